@@ -42,6 +42,8 @@ pub mod backoff;
 pub mod broker;
 mod circuit_breaker;
 mod clock;
+#[allow(unreachable_pub, reason = "it has a supertrait of `Backend`")]
+mod compiled;
 pub mod dead_letters;
 mod domain;
 mod error_text;

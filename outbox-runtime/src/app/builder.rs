@@ -301,7 +301,7 @@ impl<DB: Backend> App<DB> {
     /// If it is cancelled, the app does not start.
     pub async fn start(self) -> Result<RunningApp, AppError> {
         let health = self.health.clone();
-        let started = self.check_and_start().await;
+        let started = DB::start_compiled_app(self).await;
         if let Err(error) = &started {
             let reasons = error.reasons();
             for reason in &reasons {
@@ -313,7 +313,7 @@ impl<DB: Backend> App<DB> {
         started
     }
 
-    async fn check_and_start(self) -> Result<RunningApp, AppError> {
+    pub(crate) async fn check_and_start(self) -> Result<RunningApp, AppError> {
         let group = self.consumer_options.group_of(self.outbox.service());
         let handlers = Handlers::<DB>::collect(group, &self.selection, &self.states);
         // Without consumers, the tables can belong to another group.

@@ -201,7 +201,7 @@ impl<DB: Backend> Consumer<DB> {
         shutdown: impl Future<Output = ()> + Send,
     ) -> Result<(), ConsumerError> {
         let stop = CancellationToken::new();
-        let mut run = pin!(self.run(stop.clone()));
+        let mut run = DB::run_compiled_consumer(self, stop.clone());
         tokio::select! {
             result = &mut run => return result,
             () = shutdown => stop.cancel(),

@@ -111,6 +111,7 @@ mod shard_limit;
 mod shards;
 
 use std::fmt;
+use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -230,7 +231,12 @@ impl<DB: Backend> Relay<DB> {
     /// # Cancel safety
     /// Cancelling it loses no events. But other instances must wait until the lease ends.
     pub async fn run_until(&self, shutdown: impl Future<Output = ()> + Send) {
-        let lease = Lease::new(self.outbox.clone(), Role::Relay, self.options.lease);
+        DB::run_compiled_relay(self, pin!(shutdown)).await;
+    }
+
+    pub(crate) async fn run(&self, shutdown: impl Future<Output = ()> + Send) {
+        let duration = self.options.lease;
+        let lease = Lease::new(self.outbox.clone(), Role::Relay, duration);
         let context = Context {
             instance: lease.owner(),
             outbox: self.outbox.clone(),

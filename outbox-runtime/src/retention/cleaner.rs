@@ -76,6 +76,10 @@ impl<DB: Backend> Cleaner<DB> {
     /// Cancel safe: each step is one transaction. After a cancellation, other instances wait until
     /// the lease expires.
     pub async fn run_until(&self, shutdown: impl Future<Output = ()> + Send) {
+        DB::run_compiled_cleaner(self, pin!(shutdown)).await;
+    }
+
+    pub(crate) async fn run(&self, shutdown: impl Future<Output = ()> + Send) {
         let mut shutdown = pin!(shutdown);
         let interval = self.retention.pass.interval;
         let mut pause = interval.min(FIRST_PASS);

@@ -9,6 +9,7 @@ use super::{
     RowLock, SagaStore, ScheduleStore, StatusStore, TableMapping, TestingStore, TransactionStore,
     WriteStore,
 };
+use crate::compiled::Compiled;
 
 /// A supported database: `sqlx::Sqlite` with the cargo feature `sqlite`, `sqlx::Postgres` with `postgres`.
 ///
@@ -45,6 +46,7 @@ pub trait Backend:
     + AdminStore
     + StatusStore
     + TestingStore
+    + Compiled
 {
 }
 

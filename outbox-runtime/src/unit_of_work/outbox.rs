@@ -155,6 +155,10 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// All migrations run in one transaction, so a cancelled call changes nothing.
     pub async fn migrate(&self) -> Result<(), Error> {
+        DB::run_compiled_migrations(self).await
+    }
+
+    pub(crate) async fn apply_migrations(&self) -> Result<(), Error> {
         DB::check_version(&self.inner.pool).await?;
         store::migrate(&self.inner.pool, &self.inner.names).await?;
         store::check_migrations(&self.inner.pool, &self.inner.names).await

@@ -18,7 +18,8 @@ const LAYERS: &[(&str, &str)] = &[
     ("lock", ""),
     ("fault", "lock"),
     ("telemetry", "domain clock"),
-    ("store", "domain lock error_text"),
+    // The only import that points upwards: `Backend` has the supertrait `Compiled`.
+    ("store", "domain lock error_text compiled"),
     ("broker", "domain clock lock options_error error_text"),
     ("backoff", "domain"),
     ("circuit_breaker", "backoff"),
@@ -61,12 +62,13 @@ const LAYERS: &[(&str, &str)] = &[
 ];
 
 /// Modules that may import everything, and that no other module may import.
-const TOP: [&str; 5] = ["app", "testing", "prelude", "__private", "lib"];
+const TOP: [&str; 6] = ["app", "compiled", "testing", "prelude", "__private", "lib"];
 
 /// Files outside of the backends' own folders that may name a backend. `__private` registers a handler
 /// that is generic over the database for each of them.
-const BACKEND_USERS: [&str; 6] = [
+const BACKEND_USERS: [&str; 7] = [
     "app/",
+    "compiled.rs",
     "testing/",
     "lib.rs",
     "__private",

@@ -66,11 +66,18 @@ impl PaymentServer {
 
 async fn serve(mut stream: TcpStream, book: Arc<Mutex<BookFile>>) -> io::Result<()> {
     let request = receive(&mut stream).await?;
+    let stream = stream.into_std()?;
+    let client = stream.try_clone()?;
+    let mut stream = TcpStream::from_std(stream)?;
     let response = spawn_blocking(move || {
         let mut book = book.lock().unwrap_or_else(PoisonError::into_inner);
         // Concurrent runs of the example each start a server for the same file.
         book.file.lock()?;
-        let response = book.respond(request);
+        // A client that has timed out asks for the result next. A transfer after that answer could charge twice.
+        let response = match is_closed(&client) {
+            true => Ok(None),
+            false => book.respond(request),
+        };
         book.file.unlock()?;
         response.inspect_err(|error| eprintln!("the payment server can't use its book: {error}"))
     });
@@ -79,6 +86,14 @@ async fn serve(mut stream: TcpStream, book: Arc<Mutex<BookFile>>) -> io::Result<
         stream.write_all(&response).await?;
     }
     Ok(())
+}
+
+/// Whether the client has closed a non-blocking connection.
+fn is_closed(client: &std::net::TcpStream) -> bool {
+    match client.peek(&mut [0]) {
+        Ok(bytes) => bytes == 0,
+        Err(error) => error.kind() != io::ErrorKind::WouldBlock,
+    }
 }
 
 #[derive(Debug)]
@@ -125,5 +140,37 @@ impl BookFile {
             self.offset += line.len() as u64;
         }
         Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::payment_server::{Kind, Transfer};
+
+    #[tokio::test]
+    async fn a_request_has_no_effect_after_its_client_has_timed_out() {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        let server = PaymentServer::bind("127.0.0.1:0", file.path(), 100);
+        let server = server.await.unwrap();
+        let request = Request::Execute(Transfer {
+            key: "k1".to_owned(),
+            kind: Kind::Charge,
+            order_id: "o1".to_owned(),
+            customer_id: "c1".to_owned(),
+            cents: 1,
+        });
+        for (is_waiting, transfers) in [(false, 0), (true, 1)] {
+            let mut client = TcpStream::connect(server.address().unwrap()).await.unwrap();
+            let line = json_line(&request).unwrap();
+            client.write_all(&line).await.unwrap();
+            if !is_waiting {
+                client.shutdown().await.unwrap();
+            }
+            let (stream, _) = server.listener.accept().await.unwrap();
+            serve(stream, Arc::clone(&server.book)).await.unwrap();
+            let book = std::fs::read_to_string(file.path()).unwrap();
+            assert_eq!(book.lines().count(), transfers);
+        }
     }
 }

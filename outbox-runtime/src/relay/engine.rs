@@ -1,3 +1,5 @@
+mod shutdown;
+
 use std::pin::{Pin, pin};
 use std::sync::Arc;
 use std::time::Duration;
@@ -426,61 +428,5 @@ impl<DB: Backend> Engine<DB> {
             self.lose_shards(lost);
         }
         Ok(())
-    }
-
-    async fn shut_down(mut self, deadline: Instant) {
-        // A quarter of the time is for the positions and the lease.
-        let publish_until = deadline - self.context.options.shutdown_deadline / 4;
-        while let Ok(Some(result)) =
-            timeout_at(publish_until, self.publishing.calls.join_next()).await
-        {
-            self.finish_call(result);
-        }
-        if !self.publishing.calls.is_empty() {
-            tracing::warn!(
-                calls = self.publishing.calls.len(),
-                "shutdown timed out while publishing; the messages are published again after the restart"
-            );
-            self.publishing.calls.shutdown().await;
-        }
-        self.log.cancel();
-        match timeout_at(deadline, self.store_all_and_end_lease()).await {
-            Ok(Ok(())) => {
-                tracing::info!(instance = %self.context.instance, "the relay has stopped")
-            }
-            Ok(Err(error)) => {
-                tracing::warn!(%error, "the relay stopped; its lease remains until it expires");
-            }
-            Err(_) => tracing::warn!("the relay stopped; its lease remains until it expires"),
-        }
-    }
-
-    async fn store_all_and_end_lease(&mut self) -> Result<(), Error> {
-        if self.log.cursors.has_gaps() {
-            // The first round queries the open transactions. The second one closes gaps that can no
-            // longer be filled, so that the next owner publishes fewer events again.
-            self.read_round().await;
-            self.read_round().await;
-        }
-        self.parking
-            .store_all(&self.context, &mut self.shards)
-            .await;
-        self.store_all_positions().await?;
-        self.leases.end(&self.context, &self.shards).await
-    }
-
-    /// Reads one round.
-    async fn read_round(&mut self) {
-        self.log.cancel();
-        let held = self.held();
-        self.log.start(&self.context, held, &mut self.shards).await;
-        while self.log.is_reading() {
-            self.log.changed().await;
-            let held = self.held();
-            self.log
-                .proceed(&self.context, held, &mut self.shards)
-                .await;
-            self.distribute();
-        }
     }
 }

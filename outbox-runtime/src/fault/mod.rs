@@ -37,6 +37,7 @@ mod installed;
 mod point;
 #[cfg(feature = "testing")]
 mod steps;
+mod timers;
 
 #[cfg(feature = "fault-points")]
 pub use action::{Action, When};
@@ -49,6 +50,7 @@ pub use installed::{Installed, install};
 pub use point::Point;
 #[cfg(feature = "testing")]
 pub(crate) use steps::{PlannedCrash, step, with_steps};
+pub use timers::Timers;
 
 /// Does nothing.
 #[cfg(not(feature = "fault-points"))]

@@ -8,14 +8,12 @@ use tokio::sync::{Notify, Semaphore, SemaphorePermit};
 use tokio::time::{Instant, timeout};
 use tracing::{debug, info, warn};
 
-use crate::backoff::Backoff;
+use super::options::ConsumerOptions;
 use crate::circuit_breaker::{Change, Circuit, CircuitBreaker, Outcome, Permit};
 use crate::health::HealthHandle;
 use crate::lock::lock;
 use crate::telemetry::metrics::{INBOX_CIRCUIT_STATE, Metrics};
 
-/// A consumer is stalled if all its slots are in use and its handlers take longer than this on average.
-const STALLED_AFTER: Duration = Duration::from_secs(1);
 /// A consumer is paused after the messages of this number of aggregates have failed one after another.
 const MAX_FAILED_AGGREGATES: u32 = 5;
 
@@ -46,6 +44,7 @@ pub(super) struct ConsumerLimit {
     consumer: &'static str,
     slots: Option<Semaphore>,
     slot_count: usize,
+    stalled_after: Duration,
     /// The number of handlers that have ended.
     ended: AtomicUsize,
     /// The value of `ended` when the consumer was last found to be stalled. It is stalled until another handler ends.
@@ -94,7 +93,7 @@ impl ConsumerLimits {
     pub(super) fn new(
         consumers: &[&'static str],
         concurrency: usize,
-        backoff: Backoff,
+        options: &ConsumerOptions,
         health: &HealthHandle,
         metrics: &Metrics,
     ) -> Self {
@@ -103,11 +102,12 @@ impl ConsumerLimits {
             consumer,
             slots: slots.map(|slots| Semaphore::new(slots.min(Semaphore::MAX_PERMITS))),
             slot_count: slots.unwrap_or(0),
+            stalled_after: options.timers.stalled_after,
             ended: AtomicUsize::new(0),
             stalled_at: AtomicUsize::new(usize::MAX),
             is_failing: AtomicBool::new(false),
             failures: Mutex::new(Failures {
-                breaker: CircuitBreaker::new(MAX_FAILED_AGGREGATES, backoff),
+                breaker: CircuitBreaker::new(MAX_FAILED_AGGREGATES, options.backoff),
                 lanes: HashSet::new(),
                 probes_failed: false,
             }),
@@ -174,7 +174,7 @@ impl ConsumerLimit {
         let mut acquired = pin!(slots.acquire());
         while !self.is_stalled() {
             let before = self.ended.load(Ordering::SeqCst);
-            if let Ok(permit) = timeout(STALLED_AFTER, acquired.as_mut()).await {
+            if let Ok(permit) = timeout(self.stalled_after, acquired.as_mut()).await {
                 return Some(self.slot(Some(permit.ok()?)));
             }
             let ended = self.ended.load(Ordering::SeqCst);

@@ -2,6 +2,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crate::backoff::Backoff;
+use crate::fault::Timers;
 use crate::lease::LEASE_DURATIONS;
 use crate::options_error::{OptionsError, check_min, check_range};
 use crate::retry::RetryPolicy;
@@ -54,6 +55,7 @@ pub struct ConsumerOptions {
     retry_of: BTreeMap<String, RetryPolicy>,
     pub(super) poll_interval: Duration,
     pub(super) lease: Duration,
+    pub(super) timers: Timers,
     pub(super) broker_timeout: Duration,
     pub(super) on_unhandled: OnUnhandled,
     pub(super) shutdown_deadline: Duration,
@@ -73,6 +75,7 @@ impl ConsumerOptions {
             retry_of: BTreeMap::new(),
             poll_interval: Duration::from_secs(5),
             lease: Duration::from_secs(15),
+            timers: Timers::default(),
             broker_timeout: Duration::from_secs(30),
             on_unhandled: OnUnhandled::default(),
             shutdown_deadline: Duration::from_secs(30),
@@ -185,6 +188,20 @@ impl ConsumerOptions {
     pub fn lease(mut self, lease: Duration) -> Self {
         self.lease = lease;
         self
+    }
+
+    /// For tests only: sets the timers that depend on the speed of the machine.
+    #[cfg(feature = "fault-points")]
+    #[doc(hidden)]
+    #[must_use]
+    pub fn timers(mut self, timers: Timers) -> Self {
+        self.timers = timers;
+        self
+    }
+
+    /// How long the lease lasts after a renewal.
+    pub(super) fn lease_duration(&self) -> Duration {
+        self.lease.saturating_add(self.timers.lease_margin)
     }
 
     /// Timeout for subscriptions and acknowledgements. Default: 30 s. Minimum: 1 ms.

@@ -31,8 +31,8 @@ use crate::store::{Backend, Error, Role, Signal};
 const LEASE: &str = "the consumer's lease";
 /// Interval of queries for released partitions if other processes can't notify this one.
 const POLL: Duration = Duration::from_millis(400);
-/// Time limit for ending the lease at a shutdown.
-const END_TIMEOUT: Duration = Duration::from_secs(1);
+/// The least time for ending the lease at a shutdown.
+const MIN_END_TIMEOUT: Duration = Duration::from_secs(1);
 const RENEWING: &str = "renewing the consumer's lease";
 /// The factor for the duration of a lease without partitions on SQLite. Nothing waits for its end but new handlers.
 const SINGLE_WRITER_FACTOR: u32 = 4;
@@ -72,7 +72,7 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
         all: u16,
     ) -> Self {
         let (outbox, now) = (consumer.outbox.clone(), Instant::now());
-        let mut duration = consumer.options.lease;
+        let mut duration = consumer.options.lease_duration();
         if DB::SINGLE_WRITER && all == 0 {
             duration *= SINGLE_WRITER_FACTOR;
         }
@@ -139,7 +139,9 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
 
     /// Ends the lease at a shutdown.
     pub(super) async fn end_lease(&mut self) {
-        let limit = END_TIMEOUT.min(self.consumer.options.lease / 3);
+        // An app keeps a third of the handlers' time for this.
+        let limit = MIN_END_TIMEOUT.max(self.consumer.options.shutdown_deadline / 3);
+        let limit = limit.min(self.duration / 3);
         let ended = timeout(limit, self.lease.end());
         if !matches!(ended.await, Ok(Ok(()))) {
             warn!("the consumer could not end its lease; other instances wait until it expires");

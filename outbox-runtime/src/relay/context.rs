@@ -40,7 +40,7 @@ impl<DB: Backend> Context<DB> {
 
     /// The time limit of a database operation.
     pub(super) fn time_limit(&self) -> Duration {
-        self.options.lease / 3
+        self.options.lease_duration() / 3
     }
 }
 

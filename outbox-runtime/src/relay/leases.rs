@@ -188,7 +188,7 @@ impl<DB: Backend> Leases<DB> {
         let renew = self.lease.renew(&context.health);
         let renewed = self.lease.in_time("renewing the relay's lease", renew);
         let (renewed_at, renewal) = renewed.await?;
-        let until = renewed_at + context.options.lease;
+        let until = renewed_at + context.options.lease_duration();
         let ended = self.until.send_replace(until);
         if ended < Instant::now() {
             let kept = shards.len() - shards.lost(&renewal.shards).len();

@@ -235,7 +235,7 @@ impl<DB: Backend> Relay<DB> {
     }
 
     pub(crate) async fn run(&self, shutdown: impl Future<Output = ()> + Send) {
-        let duration = self.options.lease;
+        let duration = self.options.lease_duration();
         let lease = Lease::new(self.outbox.clone(), Role::Relay, duration);
         let context = Context {
             instance: lease.owner(),

@@ -7,6 +7,7 @@ use std::time::Duration;
 use super::backlog::Ceiling;
 use super::rate::Rate;
 use crate::backoff::Backoff;
+use crate::fault::Timers;
 use crate::lease::LEASE_DURATIONS;
 use crate::options_error::{OptionsError, check_min, check_range};
 use crate::retry::RetryPolicy;
@@ -35,6 +36,7 @@ pub struct RelayOptions {
     pub(super) rate_limit: Option<Rate>,
     pub(super) failed_calls: u32,
     pub(super) lease: Duration,
+    timers: Timers,
     pub(super) poll_min: Duration,
     pub(super) poll_max: Duration,
     pub(super) publish_timeout: Duration,
@@ -58,6 +60,7 @@ impl Default for RelayOptions {
             rate_limit: None,
             failed_calls: 5,
             lease: Duration::from_secs(15),
+            timers: Timers::default(),
             poll_min: Duration::from_millis(10),
             poll_max: Duration::from_secs(1),
             publish_timeout: Duration::from_secs(10),
@@ -119,6 +122,19 @@ impl RelayOptions {
     pub fn lease(mut self, lease: Duration) -> Self {
         self.lease = lease;
         self
+    }
+
+    /// For tests only: sets the timers that depend on the speed of the machine.
+    #[cfg(feature = "fault-points")]
+    #[doc(hidden)]
+    pub fn timers(mut self, timers: Timers) -> Self {
+        self.timers = timers;
+        self
+    }
+
+    /// How long the lease lasts after a renewal.
+    pub(super) fn lease_duration(&self) -> Duration {
+        self.lease.saturating_add(self.timers.lease_margin)
     }
 
     /// Time between two reads of the outbox when there is no notification of new events. Default: 10 ms to 1 s.

@@ -1,12 +1,15 @@
 use super::*;
+use crate::backoff::Backoff;
 use crate::clock::Clock;
+use crate::fault::Timers;
 
 const LONGEST: Duration = Duration::from_secs(30);
 
 fn limits(consumers: &[&'static str], concurrency: usize, health: &HealthHandle) -> ConsumerLimits {
     let backoff = Backoff::new(Duration::from_secs(1), LONGEST);
     let metrics = Metrics::new("test", &Clock::system());
-    ConsumerLimits::new(consumers, concurrency, backoff, health, &metrics)
+    let options = ConsumerOptions::new().backoff(backoff);
+    ConsumerLimits::new(consumers, concurrency, &options, health, &metrics)
 }
 
 fn fail(limit: &ConsumerLimit, lane: &str) {
@@ -60,7 +63,7 @@ async fn a_consumer_whose_handlers_end_is_not_stalled() {
     let slot = mail.try_slot().expect("a free slot");
     let working = async {
         for _ in 0..10 {
-            tokio::time::sleep(STALLED_AFTER * 3 / 4).await;
+            tokio::time::sleep(Timers::default().stalled_after * 3 / 4).await;
             slot.handler_ended();
         }
         drop(slot);
@@ -76,7 +79,7 @@ async fn slow_handlers_stall_a_consumer_even_if_some_end_in_each_second() {
     let slots: Vec<_> = std::iter::from_fn(|| mail.try_slot()).collect();
     let working = async {
         for slot in &slots {
-            tokio::time::sleep(STALLED_AFTER * 2 / 5).await;
+            tokio::time::sleep(Timers::default().stalled_after * 2 / 5).await;
             slot.handler_ended();
         }
     };

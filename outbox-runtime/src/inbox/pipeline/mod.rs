@@ -128,7 +128,7 @@ impl<DB: Backend> Pipeline<DB> {
         let limits = ConsumerLimits::new(
             &names,
             concurrent_handlers,
-            options.backoff,
+            &options,
             &consumer.health,
             outbox.metrics(),
         );

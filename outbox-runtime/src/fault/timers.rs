@@ -1,0 +1,33 @@
+use std::time::Duration;
+
+/// Timers that change what the runtime does when a machine is slow.
+///
+/// A test that counts exactly passes [`STOPPED`](Self::STOPPED) to `RelayOptions::timers` and `ConsumerOptions::timers`.
+/// The default has the values of production.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Timers {
+    /// Extends the lease, and with it the timeout of statements. The interval of renewals stays the same. Default: 0.
+    pub lease_margin: Duration,
+    /// A consumer is stalled if all its slots are in use and its handlers take longer than this on average.
+    /// Default: 1 s.
+    pub stalled_after: Duration,
+}
+
+#[cfg(feature = "fault-points")]
+impl Timers {
+    /// For an hour, no lease expires and no consumer is stalled.
+    pub const STOPPED: Self = Self {
+        lease_margin: Duration::from_secs(3_600),
+        stalled_after: Duration::from_secs(3_600),
+    };
+}
+
+impl Default for Timers {
+    fn default() -> Self {
+        Self {
+            lease_margin: Duration::ZERO,
+            stalled_after: Duration::from_secs(1),
+        }
+    }
+}

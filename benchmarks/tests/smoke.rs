@@ -5,19 +5,9 @@
 
 use std::process::Command;
 
-use outbox_servers::{Kind, REQUIRE_ALL};
-
 #[test]
+#[ignore = "needs all servers"]
 fn every_section_works() {
-    let variable = Kind::Postgres.variable();
-    if std::env::var_os(variable).is_none() {
-        assert!(
-            std::env::var_os(REQUIRE_ALL).is_none(),
-            "{variable} is not set"
-        );
-        eprintln!("skipped: {variable} is not set");
-        return;
-    }
     let mut bench = Command::new(env!("CARGO_BIN_EXE_outbox-bench"));
     let output = bench.arg("--tiny").output().unwrap();
     let printed = String::from_utf8_lossy(&output.stdout);

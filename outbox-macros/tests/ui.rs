@@ -1,32 +1,31 @@
 //! Compile-fail tests of the attributes: each error is on the user's token and says what to do.
 //!
 //! The expected errors of `ui/<attribute>/<mistake>.rs` are in the `.stderr` file next to it. After you have
-//! changed messages, `TRYBUILD=overwrite cargo test -p outbox-macros --test ui` updates these files.
+//! changed messages, `TRYBUILD=overwrite cargo test -p outbox-macros --test ui -- --ignored` updates these files.
 //! Review the difference before you commit it.
 
 #![allow(clippy::expect_used)]
 
 use std::collections::BTreeMap;
+use std::fs;
 use std::path::Path;
 use std::process::Command;
-use std::{env, fs};
 
 /// The version of the compiler whose messages are in the `.stderr` files.
-const COMPILER: &str = "rustc 1.95.";
+const COMPILER: &str = include_str!("compiler.txt");
 
 #[test]
+#[ignore = "needs the compiler in compiler.txt"]
 fn mistakes_are_compile_errors() {
     let version = Command::new("rustc")
         .arg("--version")
         .output()
         .expect("rustc runs");
     let version = String::from_utf8_lossy(&version.stdout).into_owned();
-    if !version.starts_with(COMPILER) {
-        let reason = format!("the expected errors are those of {COMPILER}x; this is {version}");
-        assert!(env::var_os("OUTBOX_TEST_REQUIRE_ALL").is_none(), "{reason}");
-        println!("skipped: {reason}");
-        return;
-    }
+    assert!(
+        version.starts_with(COMPILER.trim()),
+        "the expected errors are those of {COMPILER}; this is {version}"
+    );
     trybuild::TestCases::new().compile_fail("tests/ui/*/*.rs");
 }
 

@@ -41,12 +41,6 @@ pub use process::Process;
 pub use server::{Server, StartError};
 pub use setup::Setup;
 
-/// Environment variable that makes a test fail instead of skip when its server is missing.
-pub const REQUIRE_ALL: &str = "OUTBOX_TEST_REQUIRE_ALL";
-
-/// Environment variable that makes every server count as not installed, so that its tests skip.
-pub const NO_SERVERS: &str = "OUTBOX_TEST_NO_SERVERS";
-
 /// Environment variable with the folder of Kafka's jars.
 pub const KAFKA_JARS: &str = "OUTBOX_TEST_KAFKA_JARS";
 

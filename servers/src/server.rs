@@ -1,4 +1,3 @@
-use std::env;
 use std::path::Path;
 use std::thread;
 use std::time::{Duration, Instant};
@@ -9,7 +8,7 @@ use crate::folder::RunFolder;
 use crate::process::Process;
 use crate::recipes::{self, Instance, Recipe};
 use crate::tls::Certificates;
-use crate::{Kind, NO_SERVERS, Setup, ports};
+use crate::{Kind, Setup, ports};
 
 /// How long a server may take to become ready. RabbitMQ needs 6 s of a processor, which is more than a
 /// minute while many tests share two processors.
@@ -84,10 +83,6 @@ impl Server {
     /// # Errors
     /// As [`start`](Self::start). Also [`StartError::Failed`] if an option is not supported.
     pub fn start_with(kind: Kind, setup: Setup) -> Result<Self, StartError> {
-        if env::var_os(NO_SERVERS).is_some() {
-            let reason = format!("{NO_SERVERS} is set");
-            return Err(StartError::NotInstalled { kind, reason });
-        }
         let program = match &setup.program {
             Some(program) => program.clone(),
             None => kind.program()?,

@@ -8,21 +8,12 @@ use std::process::{Command, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use outbox_servers::{Kind, REQUIRE_ALL, Server, StartError};
+use outbox_servers::{Kind, Server};
 
 const TIMEOUT: Duration = Duration::from_secs(30);
 
-/// A server, or `None` if it is not installed.
-fn start(kind: Kind) -> Option<Server> {
-    match Server::start(kind) {
-        Ok(server) => Some(server),
-        Err(error @ StartError::NotInstalled { .. }) => {
-            assert!(std::env::var_os(REQUIRE_ALL).is_none(), "{error}");
-            eprintln!("skipped: {error}");
-            None
-        }
-        Err(error) => panic!("{error}"),
-    }
+fn start(kind: Kind) -> Server {
+    Server::start(kind).unwrap()
 }
 
 fn is_open(port: u16) -> bool {
@@ -30,13 +21,12 @@ fn is_open(port: u16) -> bool {
 }
 
 #[test]
+#[ignore = "needs all servers"]
 fn a_server_keeps_its_address_and_releases_its_port() {
     thread::scope(|scope| {
         for kind in Kind::ALL {
             scope.spawn(move || {
-                let Some(mut server) = start(kind) else {
-                    return;
-                };
+                let mut server = start(kind);
                 let (url, port) = (server.url().to_owned(), server.port());
                 for end in [Server::kill, Server::stop] {
                     end(&mut server);
@@ -57,11 +47,10 @@ fn a_server_keeps_its_address_and_releases_its_port() {
 
 /// Linux reports the end of the parent's thread, not of its process.
 #[test]
+#[ignore = "needs all servers"]
 fn a_server_outlives_the_thread_that_started_it() {
     let starting = thread::spawn(|| start(Kind::Redis));
-    let Some(mut server) = starting.join().unwrap() else {
-        return;
-    };
+    let mut server = starting.join().unwrap();
     thread::sleep(Duration::from_millis(300));
     assert!(server.is_running() && is_open(server.port()));
 }
@@ -70,9 +59,10 @@ fn a_server_outlives_the_thread_that_started_it() {
 const VICTIM: &str = "OUTBOX_SERVERS_VICTIM";
 
 #[test]
+#[ignore = "needs all servers"]
 fn no_server_outlives_the_process_that_started_it() {
     if std::env::var_os(VICTIM).is_some() {
-        let servers: Vec<_> = Kind::ALL.into_iter().filter_map(start).collect();
+        let servers: Vec<_> = Kind::ALL.into_iter().map(start).collect();
         for server in &servers {
             println!("port {}", server.port());
         }
@@ -80,12 +70,13 @@ fn no_server_outlives_the_process_that_started_it() {
         thread::sleep(Duration::from_secs(600));
         return;
     }
-    if outbox_servers::command::find("setpriv").is_none() {
-        eprintln!("skipped: `setpriv` is not installed");
-        return;
-    }
+    assert!(outbox_servers::command::find("setpriv").is_some());
     let mut victim = Command::new(std::env::current_exe().unwrap())
-        .args(["--exact", "no_server_outlives_the_process_that_started_it"])
+        .args([
+            "--ignored",
+            "--exact",
+            "no_server_outlives_the_process_that_started_it",
+        ])
         .arg("--nocapture")
         .env(VICTIM, "1")
         .stdout(Stdio::piped())

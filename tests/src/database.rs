@@ -3,6 +3,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 use outbox_runtime::dead_letters::{Note, ParkedFilter};
 use outbox_runtime::{Backend, Outbox};
+use outbox_test_support::eventually;
 use sqlx::Pool;
 
 /// A database with queries for tests.
@@ -113,6 +114,31 @@ impl<DB: TestDatabase> Fixture<DB> {
     /// Runs a query that returns one number.
     pub async fn number(&self, sql: &str) -> i64 {
         DB::number(&self.pool, sql).await
+    }
+
+    /// Waits until a query returns this number.
+    pub async fn wait_for(&self, sql: &str, expected: i64) {
+        let causes = "SELECT DISTINCT cause FROM outbox_parked_attempt LIMIT 20";
+        eventually!(
+            self.number(sql).await == expected,
+            "{sql} is {}, not {expected}; failures: {:?}",
+            self.number(sql).await,
+            self.texts(causes).await
+        );
+    }
+
+    /// Waits until a lease has been renewed this number of times.
+    pub async fn wait_for_renewals(&self, renewals: usize) {
+        let end = "SELECT CAST(ends_at AS text) FROM outbox_lease";
+        for _ in 0..renewals {
+            let before = self.texts(end).await;
+            eventually!(self.texts(end).await != before);
+        }
+    }
+
+    /// Ends all leases, as if they had expired. Call it after all instances have crashed.
+    pub async fn end_leases(&self) {
+        self.run_sql("DELETE FROM outbox_lease").await;
     }
 
     /// Returns the first column of all rows as text.

@@ -23,6 +23,7 @@ mod postgres;
 mod recording_publisher;
 #[cfg(feature = "postgres")]
 mod round_trips;
+mod running_consumer;
 mod running_relay;
 #[cfg(feature = "sqlite")]
 mod sqlite;
@@ -38,7 +39,8 @@ pub use postgres::{postgres, postgres_on};
 pub use recording_publisher::RecordingPublisher;
 #[cfg(feature = "postgres")]
 pub use round_trips::RoundTrips;
-pub use running_relay::{RunningRelay, quick, short_lease};
+pub use running_consumer::{RunningConsumer, consumer_options};
+pub use running_relay::{RunningRelay, expiring, quick, short_lease};
 #[cfg(feature = "sqlite")]
 pub use sqlite::sqlite;
 
@@ -56,10 +58,9 @@ macro_rules! on_both_databases {
 
         mod on_postgres {
             $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+            #[ignore = "needs PostgreSQL"]
             async fn $name() {
-                if let Some(fixture) = $crate::postgres().await {
-                    super::$name(fixture).await;
-                }
+                super::$name($crate::postgres().await).await;
             })+
         }
     };

@@ -1,7 +1,8 @@
 use std::io::{self, Write};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, OnceLock};
 
-use tracing::subscriber::DefaultGuard;
+use tracing::Dispatch;
+use tracing::subscriber::{DefaultGuard, NoSubscriber};
 
 /// What a test has logged.
 #[derive(Clone, Default)]
@@ -10,6 +11,9 @@ pub struct Log(Arc<Mutex<Vec<u8>>>);
 impl Log {
     /// Records what the current thread logs until the guard is dropped.
     pub fn record() -> (Self, DefaultGuard) {
+        // With a single subscriber, `tracing` disables a log line for all threads if one without it gets there first.
+        static OTHER: OnceLock<Dispatch> = OnceLock::new();
+        OTHER.get_or_init(|| Dispatch::new(NoSubscriber::default()));
         let log = Self::default();
         let writer = log.clone();
         let subscriber = tracing_subscriber::fmt()

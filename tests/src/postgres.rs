@@ -1,5 +1,3 @@
-use std::env;
-
 use async_trait::async_trait;
 use sqlx::postgres::{PgConnectOptions, PgPoolOptions};
 use sqlx::{AssertSqlSafe, ConnectOptions, Connection, Pool, Postgres};
@@ -7,21 +5,9 @@ use uuid::Uuid;
 
 use crate::{Fixture, TestDatabase};
 
-/// Creates a database on the server of `OUTBOX_TEST_POSTGRES_URL`; `None` if the variable is not
-/// set.
-///
-/// # Panics
-/// If the variable is not set, but `OUTBOX_TEST_REQUIRE_ALL` is.
-pub async fn postgres() -> Option<Fixture<Postgres>> {
-    let Ok(server) = env::var("OUTBOX_TEST_POSTGRES_URL") else {
-        assert!(
-            env::var_os("OUTBOX_TEST_REQUIRE_ALL").is_none(),
-            "OUTBOX_TEST_POSTGRES_URL is not set; `cargo xtask test` sets it"
-        );
-        eprintln!("skipped: OUTBOX_TEST_POSTGRES_URL is not set; `cargo xtask test` sets it");
-        return None;
-    };
-    Some(postgres_on(&server).await)
+/// Creates a database on the shared server. A test that calls it has `#[ignore = "needs PostgreSQL"]`.
+pub async fn postgres() -> Fixture<Postgres> {
+    postgres_on(&outbox_test_support::postgres_url()).await
 }
 
 /// Creates a database on the server with this URL.

@@ -1,11 +1,13 @@
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use outbox_runtime::Backend;
 use outbox_runtime::Outbox;
+use outbox_runtime::fault::Timers;
 use outbox_runtime::health::HealthHandle;
 use outbox_runtime::relay::Backlog;
 use outbox_runtime::relay::{Circuit, Relay, RelayCounts, RelayOptions};
+use outbox_test_support::eventually;
 use tokio::sync::Notify;
 use tokio::task::JoinHandle;
 
@@ -58,19 +60,16 @@ impl RunningRelay {
     }
 
     /// Waits for a backlog report for which `wanted` returns true.
-    ///
-    /// # Panics
-    /// After a minute.
     pub async fn backlog(&self, wanted: impl Fn(&Backlog) -> bool) -> Backlog {
-        let deadline = Instant::now() + Duration::from_secs(60);
-        loop {
-            let latest = (self.state)().backlog;
-            if let Some(backlog) = latest.filter(|backlog| wanted(backlog)) {
-                return backlog;
-            }
-            assert!(Instant::now() < deadline, "{latest:?}");
-            tokio::time::sleep(Duration::from_millis(10)).await;
-        }
+        let mut latest;
+        eventually!(
+            {
+                latest = (self.state)().backlog;
+                latest.as_ref().is_some_and(&wanted)
+            },
+            "{latest:?}"
+        );
+        latest.unwrap()
     }
 
     /// The state of the circuit breaker.
@@ -79,15 +78,8 @@ impl RunningRelay {
     }
 
     /// Waits until the circuit breaker is not closed.
-    ///
-    /// # Panics
-    /// After a minute.
     pub async fn wait_until_open(&self) {
-        let deadline = Instant::now() + Duration::from_secs(60);
-        while self.circuit() == Circuit::Closed {
-            assert!(Instant::now() < deadline, "the circuit is closed");
-            tokio::time::sleep(Duration::from_millis(1)).await;
-        }
+        eventually!(self.circuit() != Circuit::Closed);
     }
 
     pub fn counts(&self) -> RelayCounts {
@@ -107,17 +99,24 @@ impl RunningRelay {
     }
 }
 
-/// The options of [`quick`] with a short lease, for tests that wait for a takeover and allow duplicates.
-pub fn short_lease() -> RelayOptions {
-    quick().lease(Duration::from_millis(1500))
+/// The options of [`quick`] with a lease that expires, for tests of leases and of crashes beside other relays.
+///
+/// On a busy machine, a running relay can lose this lease. So such a test must allow duplicates.
+pub fn expiring(lease: Duration) -> RelayOptions {
+    quick().lease(lease).timers(Timers::default())
 }
 
-/// Relay options with a short poll interval and backoff.
-///
-/// A statement times out after a third of the lease, which must be enough on a busy machine.
+/// [`expiring`] with a lease of 1.5 s.
+pub fn short_lease() -> RelayOptions {
+    expiring(Duration::from_millis(1500))
+}
+
+/// Relay options with a short poll interval and backoff. The lease does not expire, and no statement times out:
+/// `lease` only sets the interval of renewals.
 pub fn quick() -> RelayOptions {
     RelayOptions::default()
-        .lease(Duration::from_secs(6))
+        .lease(Duration::from_secs(3))
+        .timers(Timers::STOPPED)
         .poll_interval(Duration::from_millis(5), Duration::from_millis(100))
         .backoff(outbox_runtime::backoff::Backoff::new(
             Duration::from_millis(5),

@@ -1,21 +1,22 @@
 //! Programs and releases with different handlers run side by side, as in a rolling deployment.
-
+//!
+//! It is a program of its own, because two releases of an event have the same name.
 #![allow(clippy::unwrap_used, clippy::panic, unreachable_pub)]
-
-mod consumer_support;
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use consumer_support::{Running, eventually, options};
 use outbox_runtime::Message;
 use outbox_runtime::broker::{Publisher, Subscriber, Subscription};
 use outbox_runtime::dead_letters::{Note, ParkedFilter, ParkedState};
+use outbox_runtime::fault::Timers;
 use outbox_runtime::inbox::{Consumer, ConsumerOptions, States};
 use outbox_runtime::prelude::*;
+use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase, message, on_both_databases};
+use outbox_tests::{RunningConsumer as Running, consumer_options as options};
 
 on_both_databases!(
     a_new_consumer_gets_what_the_old_release_receives,
@@ -233,7 +234,7 @@ impl<DB: TestDatabase> Service<DB> {
     ) -> Running<DB> {
         let others = self.fixture.number(LEASES).await;
         let running = Running::start(self.consumer(release, functions, options));
-        self.wait_for(KNOW_ALL, others + 1).await;
+        self.fixture.wait_for(KNOW_ALL, others + 1).await;
         running
     }
 
@@ -250,30 +251,17 @@ impl<DB: TestDatabase> Service<DB> {
         }
     }
 
-    /// Waits until a query returns this number.
-    async fn wait_for(&self, sql: &str, expected: i64) {
-        let reached = async {
-            while self.fixture.number(sql).await != expected {
-                tokio::time::sleep(Duration::from_millis(10)).await;
-            }
-        };
-        let in_time = tokio::time::timeout(Duration::from_secs(60), reached).await;
-        if in_time.is_err() {
-            let found = self.fixture.number(sql).await;
-            panic!("{found} instead of {expected}: {sql}");
-        }
-    }
-
     /// Waits until the consumers have handled this number of messages, and checks that none is parked.
     async fn handled<const N: usize>(&self, expected: [(&str, i64); N]) {
         let all = expected.iter().map(|(_, messages)| messages).sum();
-        self.wait_for("SELECT count(*) FROM inbox_message", all)
+        self.fixture
+            .wait_for("SELECT count(*) FROM inbox_message", all)
             .await;
         let of_each = "SELECT consumer || ': ' || count(*) FROM inbox_message \
                        GROUP BY consumer ORDER BY consumer";
         let expected = expected.map(|(consumer, messages)| format!("{consumer}: {messages}"));
         assert_eq!(self.fixture.texts(of_each).await, expected);
-        self.wait_for(PARKED, 0).await;
+        self.fixture.wait_for(PARKED, 0).await;
     }
 }
 
@@ -297,7 +285,7 @@ async fn a_new_consumer_gets_what_the_old_release_receives<DB: TestDatabase>(fix
     service.calls.assert_complete(&["prices"], 5);
     assert!(old.consumer.counts().parked > 0, "it received none");
     let handled = || old.consumer.counts().handled + new.consumer.counts().handled;
-    eventually(|| handled() >= 200).await;
+    eventually!(handled() >= 200);
     assert_eq!(handled(), 200);
     old.stop().await.unwrap();
     new.stop().await.unwrap();
@@ -358,7 +346,7 @@ async fn a_version_that_is_published_first_waits_for_its_program<DB: TestDatabas
     let discard = dead_letters.discard(first("1").id, note());
     assert_eq!(discard.finish().await.unwrap().done, 1);
     let lanes = "SELECT count(*) FROM outbox_parked_lane WHERE waits_for = 'program'";
-    service.wait_for(lanes, 20).await;
+    service.fixture.wait_for(lanes, 20).await;
     assert_eq!(service.fixture.number(WAITING).await, 39);
 
     let health = old.consumer.health();
@@ -371,9 +359,10 @@ async fn a_version_that_is_published_first_waits_for_its_program<DB: TestDatabas
 
     let new = service.start("2", &["prices"]).await;
     service
+        .fixture
         .wait_for("SELECT count(*) FROM inbox_message", 39)
         .await;
-    service.wait_for(WAITING, 0).await;
+    service.fixture.wait_for(WAITING, 0).await;
     new.wait_for_handled(39).await;
     health.wait_for(|health| health.is_healthy()).await;
     old.stop().await.unwrap();
@@ -422,7 +411,7 @@ async fn a_payload_that_no_release_can_decode_is_dead_after_one_attempt_of_each<
     // Another instance of the same release does not try them.
     let same = service.start("1", &["old_parcels"]).await;
     let new = service.start("2", &["parcels"]).await;
-    service.wait_for(&dead(2), 20).await;
+    service.fixture.wait_for(&dead(2), 20).await;
     let newest = service.start("3", &["parcels"]).await;
     service.publish(2..=2, lost).await;
     for (program, attempts) in [(old, 20), (same, 0), (new, 20), (newest, 0)] {
@@ -452,11 +441,9 @@ async fn another_consumer_name_is_a_new_consumer_and_is_reported<DB: TestDatabas
     let degraded = degraded.await.to_string();
     let remedy = "If it was renamed, end it now";
     assert!(degraded.contains(remedy), "{degraded}");
-    eventually(|| renamed.consumer.counts().handled == 40).await;
+    eventually!(renamed.consumer.counts().handled == 40);
     assert_eq!(service.fixture.number(WAITING).await, 40);
     renamed.stop().await.unwrap();
-    // Ending the short lease can time out. `start` would then count it as a running instance.
-    service.fixture.run_sql("DELETE FROM outbox_lease").await;
 
     let corrected = service.start("3", &["prices"]).await;
     service
@@ -504,9 +491,7 @@ async fn a_renamed_function_is_refused_at_startup<DB: TestDatabase>(fixture: Fix
         .await
         .unwrap();
     let running = Running::start(renamed);
-    while fixture.number(registered).await == 0 {
-        tokio::time::sleep(Duration::from_millis(20)).await;
-    }
+    eventually!(fixture.number(registered).await != 0);
     running.stop().await.unwrap();
 }
 
@@ -525,11 +510,12 @@ async fn a_removed_consumer_is_forgotten_on_request<DB: TestDatabase>(fixture: F
     assert!(!forget("shop.audit").await.unwrap());
     let cause = "no program handles price.set for the consumer `shop.audit` any more%";
     let ended = format!("{DEAD} AND consumer = 'shop.audit' AND last_cause LIKE '{cause}'");
-    service.wait_for(&ended, 40).await;
-    service.wait_for(KNOW_ALL, 1).await;
+    service.fixture.wait_for(&ended, 40).await;
+    service.fixture.wait_for(KNOW_ALL, 1).await;
     service.publish(3..=3, price).await;
     assert_eq!(service.fixture.number(PARKED).await, 40);
     service
+        .fixture
         .wait_for("SELECT count(*) FROM inbox_message", 60)
         .await;
     service.calls.assert_complete(&["prices"], 3);
@@ -633,11 +619,11 @@ async fn a_program_waits_until_the_others_know_its_handlers<DB: TestDatabase>(
     knows(0).await;
     let running = Running::start(service.consumer("1", &["prices"], options()));
     let list = "SELECT coalesce(max(consumer_list), 0) FROM inbox_group";
-    service.wait_for(list, 1).await;
+    service.fixture.wait_for(list, 1).await;
     tokio::time::sleep(Duration::from_millis(100)).await;
     assert_eq!(service.fixture.number(LEASES).await, 1, "it has started");
     knows(1).await;
-    service.wait_for(KNOW_ALL, 2).await;
+    service.fixture.wait_for(KNOW_ALL, 2).await;
     service.publish(1..=1, price).await;
     service.handled([("shop.prices", 20)]).await;
     running.stop().await.unwrap();
@@ -648,7 +634,9 @@ async fn a_program_waits_until_the_others_know_its_handlers<DB: TestDatabase>(
 async fn a_busy_database_does_not_stop_a_consumer_on_sqlite() {
     let service = Service::new(outbox_tests::sqlite().await).await;
     let mut writers = service.fixture.keep_busy();
-    let short = options().lease(Duration::from_millis(600));
+    let short = options()
+        .lease(Duration::from_millis(600))
+        .timers(Timers::default());
     let running = service.start_with("1", &["prices"], short).await;
     service.publish(1..=1, price).await;
     service.handled([("shop.prices", 20)]).await;

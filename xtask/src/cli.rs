@@ -16,10 +16,10 @@ pub(crate) struct Cli {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Task {
-    /// Starts test servers, runs all tests and checks the book
+    /// Installs and starts test servers, runs the tests and checks the book
     Test(TestOptions),
-    /// Runs everything that a change must pass: formatting, spelling, links, lints, documentation, licences,
-    /// features, packages, tests
+    /// Runs everything that a change must pass: formatting, spelling, links, licences, clippy and
+    /// `cargo xtask test --require-all`
     Ci,
     /// Checks the architecture rules, such as which module may import which
     Tidy,
@@ -51,14 +51,18 @@ pub(crate) struct Policy {
 
 #[derive(Debug, Default, Args)]
 pub(crate) struct TestOptions {
-    /// Run only what needs no server, without the fault matrix: less than 2 minutes after the build
-    #[arg(long)]
+    /// Run only tests that need no server and little time. Installs nothing
+    #[arg(long, conflicts_with_all = ["full", "require_all"])]
     pub(crate) quick: bool,
+
+    /// Also test clusters, server versions, TLS, other languages and each feature alone, with a random seed
+    #[arg(long)]
+    pub(crate) full: bool,
 
     #[command(flatten)]
     pub(crate) policy: Policy,
 
-    /// Run only tests whose name contains one of these words, and skip tidy, demo and book
+    /// Run only tests whose name contains one of these words, and skip all other checks
     pub(crate) filter: Vec<String>,
 }
 
@@ -78,7 +82,7 @@ pub(crate) struct RunOptions {
 
     /// Repeat the random choices of an earlier run. Timing still differs
     #[arg(long)]
-    seed: Option<u64>,
+    pub(crate) seed: Option<u64>,
 
     /// Print a JSON object for each cell instead of a table
     #[arg(long)]

@@ -153,6 +153,9 @@ pub(crate) fn with_pip(folder: &Path, packages: &[&OsStr]) -> Result<()> {
 
 /// Installs the npm packages of the lock file `list` into a folder.
 pub(crate) fn with_npm(folder: &Path, list: &Path) -> Result<()> {
+    if command::find("npm").is_none() {
+        with_apt("npm")?;
+    }
     fs::create_dir_all(folder)?;
     for name in ["package.json", "package-lock.json"] {
         fs::copy(list.with_file_name(name), folder.join(name))?;

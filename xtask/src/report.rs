@@ -56,7 +56,7 @@ impl Report {
         failed == 0 && (missing == 0 || !self.require_all)
     }
 
-    /// Runs a step. An error makes the step fail, and the next step still runs.
+    /// Runs a step, and returns whether it passed. An error makes the step fail, and the next step still runs.
     ///
     /// # Errors
     /// Only if the task was interrupted.
@@ -64,7 +64,7 @@ impl Report {
         &mut self,
         name: &str,
         work: impl FnOnce() -> Result<Outcome>,
-    ) -> Result<()> {
+    ) -> Result<bool> {
         process::check_interrupted()?;
         if !self.quiet {
             heading(name);
@@ -82,12 +82,13 @@ impl Report {
             (true, Outcome::Failed(_)) => eprintln!("{name}: {word}: {detail}"),
             (true, _) => {}
         }
+        let has_passed = matches!(outcome, Outcome::Passed(_));
         self.rows.push(Row {
             step: name.to_owned(),
             outcome,
             took,
         });
-        Ok(())
+        Ok(has_passed)
     }
 
     /// Prints the summary; returns whether every step passed.

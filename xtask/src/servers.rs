@@ -5,7 +5,7 @@ use std::process::Command;
 use std::thread;
 
 use anyhow::{Context, Result, anyhow, ensure};
-use outbox_servers::{KAFKA_JARS, Kind, REQUIRE_ALL, Server, Setup, kafka_folder};
+use outbox_servers::{KAFKA_JARS, Kind, Server, Setup, kafka_folder};
 
 use crate::cli::Policy;
 use crate::install;
@@ -16,7 +16,6 @@ use crate::workspace::Workspace;
 /// Running servers. When dropped, they are stopped and their data is removed.
 pub(crate) struct Servers {
     pub(crate) running: Vec<Server>,
-    require_all: bool,
 }
 
 impl Servers {
@@ -54,10 +53,7 @@ impl Servers {
             }
             anyhow::Ok(())
         })?;
-        Ok(Self {
-            running,
-            require_all: policy.require_all,
-        })
+        Ok(Self { running })
     }
 
     /// The environment variables with the addresses of the servers.
@@ -75,9 +71,6 @@ impl Servers {
     /// Sets these variables for a command.
     pub(crate) fn set_environment(&self, command: &mut Command) {
         command.envs(self.environment());
-        if self.require_all {
-            command.env(REQUIRE_ALL, "1");
-        }
     }
 }
 

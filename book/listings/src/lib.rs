@@ -31,17 +31,11 @@ impl SqliteFile {
     }
 }
 
-/// A schema of its own on the test server's PostgreSQL, with the tables that `sql` creates; none
-/// where no server is announced.
+/// A schema of its own on the test server's PostgreSQL, with the tables that `sql` creates.
 ///
 /// The schema stays behind: the server is thrown away after the tests.
-pub async fn postgres(schema: &str, sql: &'static str) -> Option<PgPool> {
-    let Ok(url) = std::env::var("OUTBOX_TEST_POSTGRES_URL") else {
-        let must = std::env::var("OUTBOX_TEST_REQUIRE_ALL").is_ok_and(|value| value == "1");
-        assert!(!must, "OUTBOX_TEST_POSTGRES_URL is not set");
-        println!("skipped: OUTBOX_TEST_POSTGRES_URL is not set");
-        return None;
-    };
+pub async fn postgres(schema: &str, sql: &'static str) -> PgPool {
+    let url = outbox_test_support::postgres_url();
     let schema = format!("book_{schema}_{}", std::process::id());
     let options: PgConnectOptions = url.parse().expect("the server's address");
     let pool = PgPoolOptions::new()
@@ -55,5 +49,5 @@ pub async fn postgres(schema: &str, sql: &'static str) -> Option<PgPool> {
         .await
         .expect("a schema");
     sqlx::raw_sql(sql).execute(&pool).await.expect("tables");
-    Some(pool)
+    pool
 }

@@ -1,6 +1,5 @@
 //! Listings of the chapters on brokers.
 
-use std::env;
 use std::error::Error;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -13,6 +12,7 @@ use outbox_runtime::broker::{
     RabbitMqBroker, RedisBroker, Topics, open,
 };
 use outbox_runtime::prelude::*;
+use outbox_test_support::eventually;
 use sqlx::{PgPool, Postgres, Sqlite};
 
 #[domain_event(version = 1)]
@@ -110,19 +110,14 @@ fn doors(stream: &str) -> ForeignTopic {
 // ANCHOR_END: foreign
 
 #[tokio::test]
-async fn an_app_relays_and_handles_through_the_broker_of_its_url() -> Result<(), Box<dyn Error>> {
+#[ignore = "needs NATS"]
+async fn an_app_relays_and_handles_through_nats() -> Result<(), Box<dyn Error>> {
     drop(replicated("nats://127.0.0.1:4222")?);
     kafka()?;
     drop(rabbitmq()?);
     drop(redis()?);
     let _ = options()?.foreign(doors("doors"));
-    let Ok(url) = env::var("OUTBOX_TEST_NATS_URL") else {
-        assert!(
-            env::var_os("OUTBOX_TEST_REQUIRE_ALL").is_none(),
-            "OUTBOX_TEST_NATS_URL is not set; `cargo xtask test` sets it"
-        );
-        return Ok(());
-    };
+    let url = outbox_test_support::required("OUTBOX_TEST_NATS_URL");
     let file = SqliteFile::with_tables("").await;
     let outbox = Outbox::new("house", file.pool.clone());
     outbox.migrate().await?;
@@ -134,12 +129,7 @@ async fn an_app_relays_and_handles_through_the_broker_of_its_url() -> Result<(),
     let mut uow = outbox.begin(MessageContext::new()).await?;
     uow.raise(DoorOpened { door: 17 })?;
     uow.commit().await?;
-    let handled = async {
-        while seen.0.load(Ordering::Relaxed) == 0 {
-            tokio::time::sleep(Duration::from_millis(20)).await;
-        }
-    };
-    tokio::time::timeout(Duration::from_secs(60), handled).await?;
+    eventually!(seen.0.load(Ordering::Relaxed) != 0);
     running.shutdown().await?;
     Ok(())
 }

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use book_listings::SqliteFile;
 use outbox_runtime::prelude::*;
+use outbox_test_support::eventually;
 use sqlx::Sqlite;
 use time::OffsetDateTime;
 
@@ -166,9 +167,7 @@ async fn only_a_key_of_the_action_has_the_right_effect() -> Result<(), Box<dyn s
     let running = app.start().await?;
     let handled = async {
         // Five consumers get three payments, and two of them get the refund. Five events are duplicates.
-        while running.counts().consumers.handled < 12 {
-            tokio::time::sleep(Duration::from_millis(10)).await;
-        }
+        eventually!(running.counts().consumers.handled >= 12);
     };
     tokio::time::timeout(Duration::from_secs(60), handled).await?;
     running.shutdown().await?;

@@ -1,10 +1,9 @@
 //! Listings about the order across consumers.
 
-use std::time::Duration;
-
 use book_listings::SqliteFile;
 use outbox_runtime::app::RunningApp;
 use outbox_runtime::prelude::*;
+use outbox_test_support::eventually;
 use sqlx::Sqlite;
 
 #[domain_event(version = 1)]
@@ -88,20 +87,11 @@ const TABLES: &str = "
 
 /// Waits until this many messages are parked and handled.
 async fn wait_for(file: &SqliteFile, app: &RunningApp, parked: i64, handled: u64) {
-    let reached = async {
-        loop {
-            let found: i64 = sqlx::query_scalar("SELECT count(*) FROM outbox_parked")
-                .fetch_one(&file.pool)
-                .await
-                .expect("a count");
-            if (found, app.counts().consumers.handled) == (parked, handled) {
-                return;
-            }
-            tokio::time::sleep(Duration::from_millis(10)).await;
-        }
-    };
-    let waited = tokio::time::timeout(Duration::from_secs(60), reached).await;
-    waited.expect("the messages are handled or parked");
+    let count = || sqlx::query_scalar::<_, i64>("SELECT count(*) FROM outbox_parked");
+    eventually!(
+        count().fetch_one(&file.pool).await.expect("a count") == parked
+            && app.counts().consumers.handled == handled
+    );
 }
 
 /// Books and cancels a room for a guest without a card, and then adds the card. `parked` and `handled` are the numbers

@@ -161,10 +161,9 @@ async fn a_renamed_service_keeps_its_group() -> Result<(), Box<dyn StdError>> {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_schema_holds_the_tables_on_postgres() -> Result<(), Box<dyn StdError>> {
-    let Some(pool) = postgres("schema", "").await else {
-        return Ok(());
-    };
+    let pool = postgres("schema", "").await;
     let messaging = format!("messaging_{}", std::process::id());
     let messaging = messaging.as_str();
     // ANCHOR: schema

@@ -11,6 +11,7 @@ use outbox_runtime::dead_letters::{
 };
 use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Keep, Retention};
+use outbox_test_support::eventually;
 
 #[domain_event(version = 1)]
 pub struct LampSwitched {
@@ -43,9 +44,7 @@ async fn house() -> Result<(DeadLetters<sqlx::Sqlite>, SqliteFile), Box<dyn std:
     let dead_letters = outbox.dead_letters();
     let app = App::new(outbox).publisher(Wall).without_consumers();
     let running = app.start().await?;
-    while dead_letters.count(&ParkedFilter::new()).await? < 3 {
-        tokio::time::sleep(Duration::from_millis(5)).await;
-    }
+    eventually!(dead_letters.count(&ParkedFilter::new()).await? >= 3);
     running.shutdown().await?;
     Ok((dead_letters, file))
 }

@@ -1,7 +1,6 @@
 //! Listings of the tutorial for an existing service. `existing_service/steps.rs` runs each step on both databases.
 
 use std::error::Error as StdError;
-use std::time::Duration;
 
 use book_listings::{SqliteFile, postgres};
 use outbox_runtime::app::RunningApp;
@@ -10,11 +9,26 @@ use outbox_runtime::broker::{
 };
 use outbox_runtime::prelude::*;
 use outbox_runtime::{AggregateRef, Message, MessageId};
+use outbox_test_support::eventually;
 use serde::Deserialize;
 use sqlx::migrate::{MigrateError, Migration, MigrationType, Migrator};
 use sqlx::types::Uuid;
 use sqlx::{AssertSqlSafe, Pool, SqlSafeStr};
 use time::OffsetDateTime;
+
+/// Creates the test of `steps.rs` on one database.
+macro_rules! test_steps {
+    ($(#[$attribute:meta])?) => {
+        #[tokio::test]
+        $(#[$attribute])?
+        async fn all_steps_work() -> Result<(), Box<dyn StdError>> {
+            an_existing_transaction_publishes_events().await?;
+            the_old_release_writes_beside_the_new_one().await?;
+            one_tool_runs_all_migrations().await?;
+            a_hand_written_outbox_is_replaced_while_it_runs().await
+        }
+    };
+}
 
 mod on_sqlite {
     use sqlx::Sqlite as Db;
@@ -25,12 +39,13 @@ mod on_sqlite {
     const HANDLED_KEYS: &str = include_str!("../sql/handled_keys/sqlite.sql");
 
     /// A new database, and what removes it when it is dropped.
-    async fn database(_name: &str) -> Option<(Pool<Db>, SqliteFile)> {
+    async fn database(_name: &str) -> (Pool<Db>, SqliteFile) {
         let file = SqliteFile::with_tables("").await;
-        Some((file.pool.clone(), file))
+        (file.pool.clone(), file)
     }
 
     include!("existing_service/steps.rs");
+    test_steps!();
 
     #[tokio::test]
     async fn the_old_release_must_ignore_newer_migrations() -> Result<(), Box<dyn StdError>> {
@@ -57,19 +72,19 @@ mod on_postgres {
     static MIGRATIONS: Migrator = sqlx::migrate!("sql/shop/postgres");
     const HANDLED_KEYS: &str = include_str!("../sql/handled_keys/postgres.sql");
 
-    /// A new schema, if there is a server.
-    async fn database(name: &str) -> Option<(Pool<Db>, ())> {
-        Some((postgres(name, "").await?, ()))
+    /// A new schema.
+    async fn database(name: &str) -> (Pool<Db>, ()) {
+        (postgres(name, "").await, ())
     }
 
     include!("existing_service/steps.rs");
+    test_steps!(#[ignore = "needs PostgreSQL"]);
 
     /// Why the running release must name the columns before they change.
     #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
     async fn a_new_column_breaks_prepared_statements() -> Result<(), Box<dyn StdError>> {
-        let Some((pool, ())) = database("columns").await else {
-            return Ok(());
-        };
+        let (pool, ()) = database("columns").await;
         MIGRATIONS.run_to(10, &pool).await?;
         let mut connection = pool.acquire().await?;
         let orders = "SELECT * FROM orders";
@@ -258,15 +273,6 @@ fn old_message(id: i64, order_id: i64, payload: String) -> Message {
 
 /// Waits until the consumers have handled this many events, and ignored this many duplicates.
 async fn wait_for(consumers: &RunningApp, handled: u64, duplicates: u64) {
-    let reached = async {
-        loop {
-            let counts = consumers.counts().consumers;
-            if counts.handled >= handled && counts.duplicates >= duplicates {
-                return;
-            }
-            tokio::time::sleep(Duration::from_millis(10)).await;
-        }
-    };
-    let waited = tokio::time::timeout(Duration::from_secs(60), reached).await;
-    waited.expect("the events arrive");
+    let counts = || consumers.counts().consumers;
+    eventually!(counts().handled >= handled && counts().duplicates >= duplicates);
 }

@@ -5,6 +5,7 @@ use std::time::Duration;
 use book_listings::SqliteFile;
 use outbox_runtime::Error;
 use outbox_runtime::prelude::*;
+use outbox_test_support::eventually;
 use sqlx::Sqlite;
 
 typed_id! { pub struct Sku(String); }
@@ -209,9 +210,9 @@ async fn each_handler_has_its_effect_once() -> Result<(), Box<dyn std::error::Er
     let running = app.start().await?;
     let all_handled = async {
         // Two deliveries, one order and its repetition, one reservation.
-        while running.counts().consumers.handled < 4 || running.counts().consumers.duplicates < 1 {
-            tokio::time::sleep(Duration::from_millis(10)).await;
-        }
+        eventually!(
+            running.counts().consumers.handled >= 4 && running.counts().consumers.duplicates >= 1
+        );
     };
     tokio::time::timeout(Duration::from_secs(60), all_handled).await?;
     running.shutdown().await?;

@@ -14,6 +14,7 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::relay::RelayOptions;
 use outbox_runtime::retry::{OnDead, RetryPolicy};
 use outbox_runtime::{Error, HandlerError};
+use outbox_test_support::eventually;
 use sqlx::Sqlite;
 
 #[domain_event(version = 1)]
@@ -80,20 +81,9 @@ async fn a_service_handles_what_was_committed_before_it_started() -> Result<(), 
     let (outbox, _file) = house().await?;
     let seen = Seen::default();
     let service = tokio::spawn(serve(outbox, seen.clone()));
-    wait_until(|| seen.0.load(Ordering::Relaxed) == 1).await;
+    eventually!(seen.0.load(Ordering::Relaxed) == 1);
     service.abort();
     Ok(())
-}
-
-async fn wait_until(done: impl Fn() -> bool) {
-    let waiting = async {
-        while !done() {
-            tokio::time::sleep(Duration::from_millis(10)).await;
-        }
-    };
-    tokio::time::timeout(Duration::from_secs(60), waiting)
-        .await
-        .expect("in time");
 }
 
 #[tokio::test]
@@ -199,7 +189,7 @@ async fn relay_and_consumers_can_be_separate() -> Result<(), Box<dyn std::error:
     // ANCHOR_END: separate
     let consumers = consumers.start().await?;
     let relay = relay.start().await?;
-    wait_until(|| consumers.counts().consumers.handled + relay.counts().relay.published >= 1).await;
+    eventually!(consumers.counts().consumers.handled + relay.counts().relay.published >= 1);
     relay.shutdown().await?;
     consumers.shutdown().await?;
     Ok(())

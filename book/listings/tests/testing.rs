@@ -196,7 +196,7 @@ async fn the_meter_counts() -> TestResult {
 }
 // ANCHOR_END: app
 
-#[ignore = "needs the variable DATABASE_URL"]
+#[ignore = "needs PostgreSQL"]
 // ANCHOR: postgres
 #[sqlx::test]
 async fn the_meter_counts_on_postgres(pool: PgPool) -> TestResult {

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use outbox_runtime::broker::{BrokerOptions, Subscription};
 use outbox_servers::Kind;
+use outbox_test_support::eventually;
 use outbox_tests::brokers::TestBroker;
 use outbox_tests::brokers::suite::{BrokerEnv, Member, event};
 use outbox_tests::{Fixture, TestDatabase};
@@ -12,7 +13,7 @@ use serde_json::{Value, json};
 use tokio::io::{AsyncBufReadExt, BufReader};
 use tokio::process::{Child, Command};
 
-use crate::command::{command, outbox, until};
+use crate::command::{command, outbox};
 
 const INSERT: &str = include_str!("../../../book/listings/sql/foreign_writer.sql");
 const SQLITE_TRIGGER: &str = include_str!("../../../book/listings/sql/relay/sqlite.sql");
@@ -25,13 +26,20 @@ macro_rules! on_broker {
 
             use super::*;
 
-            outbox_tests::on_both_databases!(the_relay_carries_rows_of_other_writers);
-
-            async fn the_relay_carries_rows_of_other_writers<DB: TestDatabase>(db: Fixture<DB>) {
-                relay::<$broker, DB>(db).await;
+            #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+            #[ignore = "needs a broker"]
+            async fn the_relay_carries_rows_of_other_writers_on_sqlite() {
+                relay::<$broker, _>(outbox_tests::sqlite().await).await;
             }
 
             #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+            #[ignore = "needs a broker and PostgreSQL"]
+            async fn the_relay_carries_rows_of_other_writers_on_postgres() {
+                relay::<$broker, _>(outbox_tests::postgres().await).await;
+            }
+
+            #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+            #[ignore = "needs a broker"]
             async fn status_and_check_read_the_broker_and_change_nothing() {
                 inspect::<$broker>().await;
             }
@@ -55,11 +63,10 @@ on_broker!(redis, Redis, "redis");
 
 #[cfg(feature = "nats")]
 #[tokio::test]
-async fn a_missing_stream_and_a_short_retention_are_found() {
+#[ignore = "needs NATS"]
+async fn a_missing_stream_and_a_short_retention_are_found_on_nats() {
     use outbox_runtime::broker::{NatsBroker, Publisher};
-    let Some(env) = BrokerEnv::<outbox_tests::brokers::Nats>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<outbox_tests::brokers::Nats>::shared();
     let (_fixture, database) = tracking().await;
     let check = format!("check {}", args(&env));
     outbox(&database, &check)
@@ -100,9 +107,7 @@ async fn terminate(mut relay: Child) {
 }
 
 async fn relay<B: TestBroker, DB: TestDatabase>(fixture: Fixture<DB>) {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let broker = env.broker_with(options(&env));
     let mut member = Member::join(&broker, "tracking", &["LampSwitched", "ParcelMoved"]).await;
     let is_sqlite = fixture.url.starts_with("sqlite");
@@ -171,9 +176,7 @@ async fn tracking() -> (Fixture<sqlx::Sqlite>, String) {
 }
 
 async fn inspect<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let broker = env.broker_with(options(&env));
     let (_fixture, database) = tracking().await;
     let unread = async |group| {
@@ -204,12 +207,12 @@ async fn inspect<B: TestBroker>() {
     // Some partitions stay without an acknowledgement.
     publish(2).await;
     member.take_distinct(2).await;
-    until(async || shows(0).await).await;
+    eventually!(shows(0).await);
     publish(17).await;
     let unacknowledged = member.next().await;
     member.leave().await;
     drop(unacknowledged);
-    until(async || shows(17).await).await;
+    eventually!(shows(17).await);
     outbox(&database, &format!("{status} --max-unread 16"))
         .await
         .check(1, &["consumer_behind"]);
@@ -224,7 +227,7 @@ async fn inspect<B: TestBroker>() {
     };
     assert_eq!(found.max_message_bytes, limit);
     let check = format!("check {}", args(&env));
-    until(async || {
+    eventually!({
         let output = outbox(&database, &check).await;
         output.code < 2
             && output.stdout.contains(problem)
@@ -232,8 +235,7 @@ async fn inspect<B: TestBroker>() {
                 .findings
                 .iter()
                 .all(|finding| output.stdout.contains(&finding.remedy))
-    })
-    .await;
+    });
     assert_eq!(unread("tracking").await, Some(17));
 }
 

@@ -41,10 +41,9 @@ async fn missing_and_newer_tables_are_explained() {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn missing_rights_are_explained() {
-    let Some(fixture) = outbox_tests::postgres().await else {
-        return;
-    };
+    let fixture = outbox_tests::postgres().await;
     fails(
         &with_parameter(&fixture.url, "options[role]=pg_monitor"),
         "grant the privileges",

@@ -7,10 +7,11 @@ use clap::Parser;
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
+use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase, on_both_databases};
 use serde_json::{Value, json};
 
-use crate::command::{CONFIRMED, assert_fields, outbox, until};
+use crate::command::{CONFIRMED, assert_fields, outbox};
 
 on_both_databases!(
     a_nul_in_a_header_stops_no_search,
@@ -125,13 +126,12 @@ async fn a_trace_shows_timeouts_and_operators_as_causes<DB: TestDatabase>(fixtur
         app.handle_all().await.unwrap();
     }
     // The relay stores its position later.
-    until(async || {
+    eventually!(
         !outbox(url, "trace order-1 --grace 1h")
             .await
             .stdout
             .contains("Still in progress")
-    })
-    .await;
+    );
     let text = outbox(url, "trace order-1 --grace 1h").await;
     text.check(
         0,
@@ -172,7 +172,7 @@ async fn a_trace_names_what_is_stuck<DB: TestDatabase>(fixture: Fixture<DB>) {
         app.advance(Duration::from_secs(10)).await.unwrap();
         fixture.number(dead).await == number
     };
-    until(async || are_dead(2).await).await;
+    eventually!(are_dead(2).await);
     let text = outbox(url, "trace foreign").await;
     text.check(
         1,
@@ -185,7 +185,7 @@ async fn a_trace_names_what_is_stuck<DB: TestDatabase>(fixture: Fixture<DB>) {
     );
     // This event has the same key, so it shares the call.
     order(&fixture, 1).await;
-    until(async || are_dead(4).await).await;
+    eventually!(are_dead(4).await);
     outbox(url, "trace order-1")
         .await
         .check(1, &["outbox calls settle 1"]);

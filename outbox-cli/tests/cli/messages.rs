@@ -3,10 +3,11 @@
 use outbox_runtime::dead_letters::{CauseId, Note, OperatorAction, ParkedFilter, ParkedState};
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
+use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase, on_both_databases};
 use serde_json::{Value, json};
 
-use crate::command::{CONFIRMED, outbox, until};
+use crate::command::{CONFIRMED, outbox};
 
 on_both_databases!(
     a_run_leaves_out_what_aged_or_began_to_fail_after_its_preview,
@@ -165,7 +166,7 @@ async fn a_run_leaves_out_what_died_after_its_preview<DB: TestDatabase>(fixture:
         .await
         .unwrap();
     app.deliver(&envelope(label("new"))).await.unwrap();
-    until(async || dead_letters.count(&all).await.unwrap() == 3).await;
+    eventually!(dead_letters.count(&all).await.unwrap() == 3);
     let run = dead_letters.discard(preview.selection, note());
     assert_eq!(run.finish().await.unwrap().done, 1);
     assert_eq!(dead_letters.causes(10).await.unwrap().causes.len(), 2);

@@ -4,9 +4,10 @@ use std::time::Duration;
 
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
+use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase, on_both_databases};
 
-use crate::command::{CONFIRMED, outbox, outbox_with_input, until};
+use crate::command::{CONFIRMED, outbox, outbox_with_input};
 
 on_both_databases!(
     a_saga_changes_only_with_a_reason_and_a_confirmation,
@@ -132,10 +133,10 @@ async fn a_saga_changes_only_with_a_reason_and_a_confirmation<DB: TestDatabase>(
 async fn an_unknown_call_is_settled<DB: TestDatabase>(fixture: Fixture<DB>) {
     let (app, url) = (start(&fixture, "hotel", &["a"]).await, &fixture.url);
     let failed = "SELECT count(*) FROM outbox_parked_attempt";
-    until(async || fixture.number(failed).await > 0).await;
+    eventually!(fixture.number(failed).await > 0);
     app.advance(Duration::from_secs(3600)).await.unwrap();
     let dead = "SELECT count(*) FROM outbox_parked WHERE state = 'dead'";
-    until(async || fixture.number(dead).await == 1).await;
+    eventually!(fixture.number(dead).await == 1);
     outbox(url, "calls list")
         .await
         .check(0, &["hotel.book", "unknown", "connection reset"]);

@@ -6,13 +6,14 @@ use std::time::{Duration, SystemTime};
 use outbox_runtime::Clock;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
+use outbox_test_support::eventually;
 use outbox_tests::{
     Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_both_databases,
 };
 use serde_json::{Value, json};
 use tokio::io::{AsyncBufReadExt, BufReader};
 
-use crate::command::{CONFIRMED, assert_fields, command, outbox, until, with_parameter};
+use crate::command::{CONFIRMED, assert_fields, command, outbox, with_parameter};
 
 on_both_databases!(
     a_backlog_is_explained_until_it_is_published,
@@ -76,18 +77,16 @@ async fn a_backlog_is_explained_until_it_is_published<DB: TestDatabase>(fixture:
     let relay = RunningRelay::start(&fixture.outbox, &publisher);
     let process = format!(":{}", std::process::id());
     let parts = ["circuit breaker", "is older than", "64 shard(s)", &process];
-    until(async || {
+    eventually!({
         let output = outbox(url, "status --max-age 1ms").await;
         output.code == 2 && parts.iter().all(|part| output.stdout.contains(part))
-    })
-    .await;
+    });
 
     publisher.accept();
-    until(async || {
+    eventually!({
         let status = report(url, "status").await;
         status["severity"] == "ok" && status["relay"]["per_second"].as_f64() > Some(0.0)
-    })
-    .await;
+    });
     let status = report(url, "status").await;
     assert_fields(
         &status,
@@ -117,20 +116,19 @@ async fn dead_letters_unknown_calls_and_overdue_sagas_are_warnings<DB: TestDatab
         app.deliver(&envelope(MeterRead { meter })).await.unwrap();
     }
     let finished = "SELECT count(*) FROM inbox_message, outbox_parked_attempt";
-    until(async || fixture.number(finished).await > 0).await;
+    eventually!(fixture.number(finished).await > 0);
     // The message is dead only after the lease of its call.
     app.advance(Duration::from_secs(3600)).await.unwrap();
     let saga =
         "INSERT INTO inbox_saga (key, saga, id, status) VALUES ('k', 'tour', '1', 'running');
         UPDATE inbox_saga SET overdue_at = started_at";
     fixture.run_sql(saga).await;
-    let mut status = Value::Null;
-    until(async || {
+    let mut status;
+    eventually!({
         status = report(url, "status").await;
         codes(&status) == ["dead_letters", "unknown_calls", "overdue_sagas"]
             && status["consumers"][0]["per_second"].as_f64() > Some(0.0)
-    })
-    .await;
+    });
     assert_fields(&status["findings"][0], "code is_critical problem remedy");
     assert_fields(&status["consumers"][0], "handlers name parked per_second");
     assert_fields(
@@ -191,14 +189,13 @@ async fn watch_survives_errors_and_ends_with_its_reader<DB: TestDatabase>(fixtur
         ("ALTER TABLE away RENAME TO outbox_journal", false),
     ] {
         fixture.run_sql(sql).await;
-        until(async || {
+        eventually!({
             let round: Value = lines.next_line().await.unwrap().unwrap().parse().unwrap();
             round["databases"][0]["error"].is_string() == fails
-        })
-        .await;
+        });
     }
     drop(lines);
-    until(async || child.try_wait().unwrap().is_some()).await;
+    eventually!(child.try_wait().unwrap().is_some());
     assert!(child.wait().await.unwrap().success());
 }
 
@@ -227,10 +224,9 @@ async fn check_finds_a_damaged_schema_and_a_wrong_clock<DB: TestDatabase>(fixtur
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn the_sql_of_the_remedies_works_on_postgres() {
-    let Some(fixture) = outbox_tests::postgres().await else {
-        return;
-    };
+    let fixture = outbox_tests::postgres().await;
     let url = with_parameter(&fixture.url, "outbox_schema=Shop");
     outbox(&url, "migrate").await.check(0, &[]);
     fixture

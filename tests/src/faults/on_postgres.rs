@@ -3,6 +3,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 use outbox_runtime::Metadata;
 use outbox_servers::{Kind, Setup};
+use outbox_test_support::next_rng;
 use sqlx::postgres::PgPoolOptions;
 use sqlx::{AssertSqlSafe, Pool, Postgres};
 
@@ -22,9 +23,10 @@ impl FaultDb for Postgres {
 
     async fn create_env(requirement: Requirement) -> Result<TestEnv<Self>, NotExercised> {
         if requirement == Requirement::None {
-            let fixture = crate::postgres()
-                .await
-                .ok_or_else(|| NotExercised("OUTBOX_TEST_POSTGRES_URL is not set".to_owned()))?;
+            let variable = Kind::Postgres.variable();
+            let url = std::env::var(variable)
+                .map_err(|_| NotExercised(format!("{variable} is not set")))?;
+            let fixture = crate::postgres_on(&url).await;
             return Ok(TestEnv::new(fixture, None, None).await);
         }
         let clock = (requirement == Requirement::Clock)
@@ -131,7 +133,7 @@ impl FaultDb for Postgres {
     async fn cause_outage(env: &mut TestEnv<Self>) {
         let server = env.server.as_mut().expect("the run has its own server");
         server.kill();
-        tokio::time::sleep(Duration::from_millis(fastrand::u64(100..1500))).await;
+        tokio::time::sleep(Duration::from_millis(next_rng().u64(100..1500))).await;
         server.run().expect("the server restarts");
     }
 

@@ -2,6 +2,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use outbox_runtime::Metadata;
+use outbox_test_support::next_rng;
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions, SqliteSynchronous};
 use sqlx::{AssertSqlSafe, ConnectOptions, Connection, Pool, Sqlite};
 
@@ -118,7 +119,7 @@ impl FaultDb for Sqlite {
         let mut connection = options.connect().await.expect("the file opens");
         let locked = sqlx::raw_sql("BEGIN EXCLUSIVE").execute(&mut connection);
         locked.await.expect("the lock becomes free");
-        tokio::time::sleep(Duration::from_millis(fastrand::u64(1200..2500))).await;
+        tokio::time::sleep(Duration::from_millis(next_rng().u64(1200..2500))).await;
         connection
             .close_hard()
             .await

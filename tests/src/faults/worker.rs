@@ -5,6 +5,7 @@ use std::time::{Duration, Instant};
 
 use outbox_runtime::fault::VARIABLE;
 use outbox_servers::Process;
+use outbox_test_support::{SEED, next_rng};
 use rustix::process::Signal;
 
 use super::plan::{PLAN, Plan};
@@ -50,6 +51,7 @@ impl Worker {
                 serde_json::to_string(&options.plan).expect("the plan is serializable"),
             )
             .env(VARIABLE, &options.faults)
+            .env(SEED, next_rng().u64(..).to_string())
             .envs(
                 options
                     .environment

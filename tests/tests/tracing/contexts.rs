@@ -7,8 +7,7 @@ use outbox_tests::{
 
 use super::recorder::{Recorded, install, spans_of};
 use super::shop::{
-    Billing, Failing, ShopDb, app, eventually, open_shop, place, placed, relay_options, stop,
-    unique,
+    Billing, Failing, ShopDb, app, open_shop, place, placed, relay_options, stop, unique,
 };
 
 on_both_databases!(
@@ -50,14 +49,14 @@ async fn the_second_attempt_to_publish_after_a_restart_has_the_trace_of_the_firs
     publisher.respond_with(|_| Err(PublishError::permanent("refused")));
     let relay = RunningRelay::start_with(&fixture.outbox, &publisher, relay_options());
     let parked = "SELECT count(*) FROM outbox_parked";
-    eventually(&fixture, parked, 1).await;
+    fixture.wait_for(parked, 1).await;
     relay.stop().await;
 
     publisher.accept();
     fixture.make_due().await;
     let relay = RunningRelay::start_with(&fixture.outbox, &publisher, relay_options());
     publisher.wait_for(1).await;
-    eventually(&fixture, parked, 0).await;
+    fixture.wait_for(parked, 0).await;
     relay.stop().await;
     let taken = &publisher.taken()[0].metadata;
     assert_eq!(taken.traceparent.as_deref(), Some(TRACEPARENT));
@@ -95,7 +94,7 @@ async fn the_second_attempt_to_handle_after_a_restart_has_the_trace_of_the_first
     billing.fail(None);
     fixture.make_due().await;
     let running = start().start().await.unwrap();
-    eventually(&fixture, parked, 0).await;
+    fixture.wait_for(parked, 0).await;
     stop(running).await;
     let seen = billing.attempts();
     assert_eq!(seen.len(), 2);
@@ -141,7 +140,7 @@ async fn a_malformed_context_stays_in_its_message_and_goes_no_further<DB: ShopDb
 
     billing.fail(None);
     fixture.make_due().await;
-    eventually(&fixture, "SELECT count(*) FROM invoices", 1).await;
+    fixture.wait_for("SELECT count(*) FROM invoices", 1).await;
     stop(running).await;
     let without =
         "SELECT count(*) FROM outbox_message WHERE traceparent IS NULL AND tracestate IS NULL";

@@ -5,9 +5,7 @@ use outbox_tests::{
 };
 
 use super::recorder::{install, text};
-use super::shop::{
-    Billing, Failing, ShopDb, app, eventually, open_shop, place, placed, relay_options, stop,
-};
+use super::shop::{Billing, Failing, ShopDb, app, open_shop, place, placed, relay_options, stop};
 
 on_both_databases!(
     no_payload_is_logged_by_the_relay,
@@ -36,7 +34,9 @@ async fn no_payload_is_logged_by_the_relay<DB: ShopDb>(fixture: Fixture<DB>) {
     relay.health.wait_for(|health| !health.is_healthy()).await;
     let mut said = relay.health.get().to_string();
     publisher.respond_with(quoting(true));
-    eventually(&fixture, "SELECT count(*) FROM outbox_parked_attempt", 1).await;
+    fixture
+        .wait_for("SELECT count(*) FROM outbox_parked_attempt", 1)
+        .await;
     relay
         .health
         .wait_for(|health| health.to_string().contains("parked"))
@@ -64,7 +64,9 @@ async fn no_payload_is_logged_by_a_consumer<DB: ShopDb>(fixture: Fixture<DB>) {
     let mut unreadable = message(&placed("o-2", SECRET), "o-2", 1);
     unreadable.payload = format!(r#"{{"order":"o-2","note":["{SECRET}"]}}"#);
     subscriber.deliver(&unreadable).await.unwrap();
-    eventually(&fixture, "SELECT count(*) FROM outbox_parked_attempt", 2).await;
+    fixture
+        .wait_for("SELECT count(*) FROM outbox_parked_attempt", 2)
+        .await;
     stop(running).await;
     let causes = fixture
         .texts("SELECT cause FROM outbox_parked_attempt ORDER BY cause")

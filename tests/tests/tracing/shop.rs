@@ -167,7 +167,8 @@ pub(crate) fn app<DB: ShopDb>(fixture: &Fixture<DB>, billing: &Billing) -> App<D
     let options = ConsumerOptions::new()
         .retry(patient())
         .poll_interval(Duration::from_millis(50));
-    App::new(fixture.outbox.clone())
+    crate::new_app(&fixture.outbox)
+        .select_consumers(|name| name == "billing.invoice")
         .state(billing.clone())
         .without_table_check::<bank::Account>()
         .relay_options(relay_options())
@@ -176,30 +177,6 @@ pub(crate) fn app<DB: ShopDb>(fixture: &Fixture<DB>, billing: &Billing) -> App<D
 
 pub(crate) async fn stop(app: RunningApp) {
     app.shutdown().await.unwrap();
-}
-
-/// Waits until the query answers the number; far longer than it ever takes.
-pub(crate) async fn eventually<DB: TestDatabase>(fixture: &Fixture<DB>, sql: &str, number: i64) {
-    let waiting = async {
-        while fixture.number(sql).await != number {
-            tokio::time::sleep(Duration::from_millis(5)).await;
-        }
-    };
-    tokio::time::timeout(Duration::from_secs(60), waiting)
-        .await
-        .unwrap_or_else(|_| panic!("it did not happen: {sql} = {number}"));
-}
-
-/// Waits until the condition holds, as long.
-pub(crate) async fn until(condition: impl Fn() -> bool) {
-    let waiting = async {
-        while !condition() {
-            tokio::time::sleep(Duration::from_millis(5)).await;
-        }
-    };
-    tokio::time::timeout(Duration::from_secs(60), waiting)
-        .await
-        .expect("it did not happen");
 }
 
 /// An id that no other test uses, on either database.

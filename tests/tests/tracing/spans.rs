@@ -1,11 +1,12 @@
 use std::collections::BTreeMap;
 
 use outbox_runtime::prelude::*;
+use outbox_test_support::eventually;
 use outbox_tests::{Fixture, on_both_databases};
 use tracing::{Instrument, info_span};
 
 use super::recorder::{Recorded, install, spans_of};
-use super::shop::{Billing, ShopDb, app, eventually, open_shop, place, stop, unique, until};
+use super::shop::{Billing, ShopDb, app, open_shop, place, stop, unique};
 
 on_both_databases!(
     commit_publish_and_handle_are_spans_with_all_ids,
@@ -31,8 +32,8 @@ async fn commit_publish_and_handle_are_spans_with_all_ids<DB: ShopDb>(fixture: F
     place(&fixture, context, "o-1", "quick")
         .instrument(info_span!("request"))
         .await;
-    eventually(&fixture, "SELECT count(*) FROM invoices", 1).await;
-    until(|| spans_of(&correlation).len() == 5).await;
+    fixture.wait_for("SELECT count(*) FROM invoices", 1).await;
+    eventually!(spans_of(&correlation).len() == 5);
     stop(running).await;
 
     let spans = spans_of(&correlation);

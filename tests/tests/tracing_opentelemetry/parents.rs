@@ -1,12 +1,13 @@
 use opentelemetry::trace::{SpanId, SpanKind};
 use outbox_runtime::prelude::*;
+use outbox_test_support::eventually;
 use outbox_tests::{
     Fixture, MockSubscriber, RecordingPublisher, RunningRelay, message, on_both_databases, quick,
 };
 use tracing::{Instrument, info_span};
 
 use super::exported::{Exported, ended, install, of_process};
-use super::shop::{Billing, ShopDb, app, open_shop, place, placed, stop, unique, until};
+use super::shop::{Billing, ShopDb, app, open_shop, place, placed, stop, unique};
 
 on_both_databases!(
     a_trace_goes_from_a_commit_through_a_handler_to_the_next_message,
@@ -49,7 +50,7 @@ async fn a_trace_goes_from_a_commit_through_a_handler_to_the_next_message<DB: Sh
     place(&fixture, context(), "o-1", "")
         .instrument(request)
         .await;
-    until(|| of_process(&correlation).len() == 5).await;
+    eventually!(of_process(&correlation).len() == 5);
     stop(running).await;
 
     let spans = of_process(&correlation);
@@ -96,7 +97,7 @@ async fn a_context_of_the_users_own_is_what_the_messages_carry<DB: ShopDb>(fixtu
     let mut message = message(&placed("o-2", ""), "o-2", 1);
     message.metadata.correlation_id = correlation.clone();
     subscriber.deliver(&message).await.unwrap();
-    until(|| of_process(&correlation).len() == 3).await;
+    eventually!(of_process(&correlation).len() == 3);
     stop(running).await;
     let handle = one(&of_process(&correlation), "handle", "order.placed");
     assert_eq!(handle.trace_id(), TRACEPARENT[3..35]);
@@ -118,7 +119,7 @@ async fn a_malformed_context_starts_a_new_trace<DB: ShopDb>(fixture: Fixture<DB>
     message.metadata.traceparent = Some(TRACEPARENT.replace("-01", "-zz"));
     subscriber.deliver(&message).await.unwrap();
     let spans = || of_process(&message.metadata.correlation_id);
-    until(|| spans().len() == 2).await;
+    eventually!(spans().len() == 2);
     stop(running).await;
     let handle = one(&spans(), "handle", "order.placed");
     let commit = one(&spans(), "commit", "invoice.issued");
@@ -139,7 +140,7 @@ async fn a_batch_is_linked_to_all_of_its_messages<DB: ShopDb>(fixture: Fixture<D
     let publisher = RecordingPublisher::new();
     let relay = RunningRelay::start_with(&fixture.outbox, &publisher, quick());
     publisher.wait_for(3).await;
-    until(|| of_process(&correlation).len() == 6).await;
+    eventually!(of_process(&correlation).len() == 6);
     relay.stop().await;
     assert_eq!(publisher.calls(), 1);
     let commits: Vec<_> = of_process(&correlation)

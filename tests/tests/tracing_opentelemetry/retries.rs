@@ -1,13 +1,13 @@
 use outbox_runtime::broker::PublishError;
 use outbox_runtime::prelude::*;
+use outbox_test_support::eventually;
 use outbox_tests::{
     Fixture, MockSubscriber, RecordingPublisher, RunningRelay, message, on_both_databases,
 };
 
 use super::exported::{Exported, install, of_process};
 use super::shop::{
-    Billing, Failing, ShopDb, app, eventually, open_shop, place, placed, relay_options, stop,
-    unique, until,
+    Billing, Failing, ShopDb, app, open_shop, place, placed, relay_options, stop, unique,
 };
 
 on_both_databases!(
@@ -43,13 +43,13 @@ async fn both_attempts_to_publish_are_children_of_the_commit<DB: ShopDb>(fixture
     publisher.respond_with(|_| Err(PublishError::permanent("refused")));
     let relay = RunningRelay::start_with(&fixture.outbox, &publisher, relay_options());
     let parked = "SELECT count(*) FROM outbox_parked";
-    eventually(&fixture, parked, 1).await;
+    fixture.wait_for(parked, 1).await;
     relay.stop().await;
 
     publisher.accept();
     fixture.make_due().await;
     let relay = RunningRelay::start_with(&fixture.outbox, &publisher, relay_options());
-    eventually(&fixture, parked, 0).await;
+    fixture.wait_for(parked, 0).await;
     relay.stop().await;
     let commit = &attempts(&correlation, "commit")[0];
     let published = attempts(&correlation, "publish");
@@ -84,7 +84,7 @@ async fn both_attempts_to_handle_are_children_of_what_created_the_message<DB: Sh
     billing.fail(None);
     fixture.make_due().await;
     let running = start().start().await.unwrap();
-    until(|| attempts(correlation, "handle").len() == 2).await;
+    eventually!(attempts(correlation, "handle").len() == 2);
     stop(running).await;
     let handled = attempts(correlation, "handle");
     assert_failed_once(&handled);

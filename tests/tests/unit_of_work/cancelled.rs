@@ -6,6 +6,7 @@ use std::task::Poll;
 use std::time::Duration;
 
 use outbox_runtime::prelude::*;
+use outbox_test_support::next_rng;
 use outbox_tests::bank::BellRang;
 use outbox_tests::{Fixture, TestDatabase, on_both_databases};
 use sqlx::pool::PoolOptions;
@@ -58,7 +59,7 @@ async fn a_begin_that_is_cancelled_while_it_waits_for_another_writer_leaves_no_t
         // Of another pool, so that SQLite's own lock is waited for and not the outbox's queue.
         let other = fixture.pool.begin_with("BEGIN IMMEDIATE").await.unwrap();
         let mut uow = outbox.begin(MessageContext::new()).await.unwrap();
-        let patience = Duration::from_micros(fastrand::u64(1..5_000));
+        let patience = Duration::from_micros(next_rng().u64(1..5_000));
         let begun = timeout(patience, uow.connection()).await;
         assert!(begun.is_err(), "two writers at once");
         drop(uow);

@@ -22,10 +22,9 @@ async fn outbox(fixture: &Fixture<Postgres>) -> Outbox<Postgres> {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_changed_column_type_fails_at_most_once_on_each_connection() {
-    let Some(fixture) = outbox_tests::postgres().await else {
-        return;
-    };
+    let fixture = outbox_tests::postgres().await;
     fixture.run_sql(SCHEMA).await;
     fixture
         .run_sql("INSERT INTO account VALUES ('a', 0, 1)")

@@ -107,10 +107,9 @@ impl CustomPersistence<Postgres> for Basket {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn an_aggregate_mapped_by_hand_commits_with_its_events() {
-    let Some(fixture) = outbox_tests::postgres().await else {
-        return;
-    };
+    let fixture = outbox_tests::postgres().await;
     fixture
         .run_sql(
             "CREATE TABLE basket (id bigint PRIMARY KEY, version bigint NOT NULL);
@@ -150,10 +149,9 @@ async fn an_aggregate_mapped_by_hand_commits_with_its_events() {
 
 /// Otherwise it would be stored without its events.
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn an_aggregate_mapped_by_hand_is_not_written_after_the_end_of_the_transaction() {
-    let Some(fixture) = outbox_tests::postgres().await else {
-        return;
-    };
+    let fixture = outbox_tests::postgres().await;
     fixture
         .run_sql("CREATE TABLE basket (id bigint PRIMARY KEY, version bigint NOT NULL)")
         .await;
@@ -236,10 +234,9 @@ impl CustomPersistence<Postgres> for Member {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_unique_constraint_of_the_user_is_not_reported_as_an_aggregate_that_exists() {
-    let Some(fixture) = outbox_tests::postgres().await else {
-        return;
-    };
+    let fixture = outbox_tests::postgres().await;
     fixture
         .run_sql(
             "CREATE TABLE member (

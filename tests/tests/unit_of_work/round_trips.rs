@@ -13,11 +13,11 @@ struct Counted {
 }
 
 impl Counted {
-    async fn new() -> Option<Self> {
-        let fixture = outbox_tests::postgres().await?;
+    async fn new() -> Self {
+        let fixture = outbox_tests::postgres().await;
         fixture.run_sql(SCHEMA).await;
         let trips = RoundTrips::count(&fixture).await;
-        Some(Self {
+        Self {
             // A notice is sent later and for several commits: nobody can say into which count.
             outbox: Outbox::builder("test", trips.pool.clone())
                 .notify(false)
@@ -25,7 +25,7 @@ impl Counted {
                 .unwrap(),
             trips,
             _fixture: fixture,
-        })
+        }
     }
 
     async fn begin(&self) -> UnitOfWork<'static, Postgres> {
@@ -54,10 +54,9 @@ impl Counted {
 /// A statement is prepared at its first use (one more round trip), so each shape runs once before
 /// it is counted.
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn each_shape_costs_what_it_should() {
-    let Some(bank) = Counted::new().await else {
-        return;
-    };
+    let bank = Counted::new().await;
     for name in ["a", "b", "c"] {
         bank.add(name).await;
     }
@@ -150,10 +149,9 @@ async fn each_shape_costs_what_it_should() {
 
 /// PostgreSQL turns the COMMIT of a failed transaction into a rollback and says nothing.
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_failed_statement_that_nobody_looked_at_fails_the_commit() {
-    let Some(fixture) = outbox_tests::postgres().await else {
-        return;
-    };
+    let fixture = outbox_tests::postgres().await;
     fixture.run_sql("CREATE TABLE note (text TEXT)").await;
     for with_event in [false, true] {
         let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();

@@ -145,10 +145,9 @@ async fn a_schema_on_sqlite_is_refused() {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_custom_schema_is_created_and_used() {
-    let Some(fixture) = outbox_tests::postgres().await else {
-        return;
-    };
+    let fixture = outbox_tests::postgres().await;
     let outbox = Outbox::builder("shop", fixture.pool.clone())
         .schema("shop")
         .prefix("s_")
@@ -169,6 +168,7 @@ async fn a_custom_schema_is_created_and_used() {
 
 /// Our tables beside the user's own sqlx migrations, whichever runs first.
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn migrations_live_beside_those_of_sqlx() {
     use std::borrow::Cow;
 
@@ -190,9 +190,7 @@ async fn migrations_live_beside_those_of_sqlx() {
         migrator.run(&pool).await.unwrap();
     };
     for ours_first in [true, false] {
-        let Some(fixture) = outbox_tests::postgres().await else {
-            return;
-        };
+        let fixture = outbox_tests::postgres().await;
         let outbox = Outbox::builder("x", fixture.pool.clone())
             .prefix("x_")
             .build()

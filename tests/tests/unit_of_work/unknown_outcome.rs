@@ -1,9 +1,8 @@
 //! The connection is lost while PostgreSQL commits.
 
-use std::time::Duration;
-
 use outbox_runtime::Error;
 use outbox_runtime::prelude::*;
+use outbox_test_support::eventually;
 use outbox_tests::Fixture;
 use outbox_tests::bank::BellRang;
 use sqlx::Postgres;
@@ -12,16 +11,13 @@ use sqlx::Postgres;
 async fn cut(fixture: &Fixture<Postgres>) {
     let sql = "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity \
                WHERE wait_event = 'PgSleep' AND datname = current_database()";
-    while fixture.number(sql).await == 0 {
-        tokio::time::sleep(Duration::from_millis(10)).await;
-    }
+    eventually!(fixture.number(sql).await != 0);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL"]
 async fn a_connection_that_is_lost_during_a_commit_leaves_the_outcome_unknown() {
-    let Some(fixture) = outbox_tests::postgres().await else {
-        return;
-    };
+    let fixture = outbox_tests::postgres().await;
     // The trigger runs in the commit, also in that of a single statement.
     fixture
         .run_sql(
@@ -61,10 +57,9 @@ async fn a_connection_that_is_lost_during_a_commit_leaves_the_outcome_unknown() 
 
 /// A write that fails before the commit is known to be rolled back.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL"]
 async fn a_connection_that_is_lost_before_the_commit_is_a_transient_failure() {
-    let Some(fixture) = outbox_tests::postgres().await else {
-        return;
-    };
+    let fixture = outbox_tests::postgres().await;
     let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
     let connection = uow.connection().await.unwrap();
     let sleep = sqlx::query("SELECT pg_sleep(600)").execute(connection);

@@ -24,6 +24,7 @@ pub(crate) fn run(workspace: &Workspace, options: &BenchOptions) -> Result<bool>
         no_install: options.no_install,
     };
     let mut report = Report::new(policy.require_all);
+    super::test::needs::find_build_libraries(policy, &mut report)?;
     report.step("build the benchmarks", || {
         let mut cargo = workspace.cargo();
         outcome_of(cargo.args([

@@ -4,9 +4,7 @@ pub(crate) mod bench;
 pub(crate) mod book;
 pub(crate) mod ci;
 pub(crate) mod demo;
-mod fault_points;
 pub(crate) mod faults;
-mod packages;
 pub(crate) mod servers;
 pub(crate) mod test;
 
@@ -16,6 +14,8 @@ use anyhow::Result;
 
 use crate::process;
 use crate::report::Outcome;
+
+const DENY_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
 
 /// Runs a command; the outcome is its exit status.
 fn outcome_of(command: &mut Command) -> Result<Outcome> {

@@ -79,7 +79,8 @@ pub(crate) fn step(workspace: &Workspace, report: &mut Report) -> Result<()> {
             0 => Outcome::Passed(format!("{files} files")),
             _ => Outcome::Failed(format!("{broken} broken rules")),
         })
-    })
+    })?;
+    Ok(())
 }
 
 /// Lists all files that git tracks or would add.

@@ -76,11 +76,8 @@ async fn run_old_publisher(pool: &Pool<Db>, broker: &InProcessBroker) -> Result<
     }
 }
 
-#[tokio::test]
 async fn an_existing_transaction_publishes_events() -> Result<(), Box<dyn StdError>> {
-    let Some((pool, _guard)) = database("events").await else {
-        return Ok(());
-    };
+    let (pool, _guard) = database("events").await;
     let outbox = Outbox::new("shop", pool.clone());
     migrate(&outbox).await?;
     let id = place(&pool, &register(&outbox).await?).await?;
@@ -99,11 +96,8 @@ async fn an_existing_transaction_publishes_events() -> Result<(), Box<dyn StdErr
     Ok(())
 }
 
-#[tokio::test]
 async fn the_old_release_writes_beside_the_new_one() -> Result<(), Box<dyn StdError>> {
-    let Some((pool, _guard)) = database("beside").await else {
-        return Ok(());
-    };
+    let (pool, _guard) = database("beside").await;
     let outbox = Outbox::new("shop", pool.clone());
     migrate(&outbox).await?;
     let id = CustomerId::from(Uuid::from_u128(7));
@@ -142,11 +136,8 @@ async fn the_old_release_writes_beside_the_new_one() -> Result<(), Box<dyn StdEr
 }
 
 /// The framework's migrations as a part of the service's own.
-#[tokio::test]
 async fn one_tool_runs_all_migrations() -> Result<(), Box<dyn StdError>> {
-    let Some((pool, _guard)) = database("migrations").await else {
-        return Ok(());
-    };
+    let (pool, _guard) = database("migrations").await;
     let outbox = Outbox::new("shop", pool.clone());
     let ours = outbox.migrations().into_iter().map(|migration| {
         let sql = AssertSqlSafe(migration.sql.into_owned()).into_sql_str();
@@ -161,11 +152,8 @@ async fn one_tool_runs_all_migrations() -> Result<(), Box<dyn StdError>> {
     Ok(pay(&pool, &outbox, id).await?)
 }
 
-#[tokio::test]
 async fn a_hand_written_outbox_is_replaced_while_it_runs() -> Result<(), Box<dyn StdError>> {
-    let Some((pool, _guard)) = database("replace").await else {
-        return Ok(());
-    };
+    let (pool, _guard) = database("replace").await;
     let outbox = Outbox::new("shop", pool.clone());
     outbox.migrate().await?;
     MIGRATIONS.run_to(20, &pool).await?; // the next one copies the events

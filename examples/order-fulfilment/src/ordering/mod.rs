@@ -4,10 +4,12 @@ mod events;
 mod fulfilment;
 mod handlers;
 mod order;
+mod status;
 
 pub use events::{
     CancelReason, OrderCancelled, OrderConfirmed, OrderPlaced, PaymentWanted, RefundWanted,
     StockReturnWanted, StockWanted,
 };
 pub use fulfilment::Fulfilment;
-pub use order::{Order, OrderError, OrderStatus};
+pub use order::{Order, OrderError};
+pub use status::OrderStatus;

@@ -3,6 +3,7 @@ use std::time::Duration;
 use outbox_runtime::prelude::*;
 
 use super::events::OrderPlaced;
+use super::status::OrderStatus;
 use crate::{CustomerId, OrderId, Sku};
 
 /// An order for one product.
@@ -17,18 +18,6 @@ pub struct Order {
     total_cents: i64,
     status: OrderStatus,
     root: AggregateRoot,
-}
-
-/// The status of an order.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, sqlx::Type)]
-#[sqlx(type_name = "text", rename_all = "lowercase")]
-pub enum OrderStatus {
-    /// Waiting for the result of the saga.
-    Placed,
-    /// Reserved and paid. This status is final.
-    Confirmed,
-    /// Not reserved or not paid. This status is final.
-    Cancelled,
 }
 
 /// A violated rule of an order.

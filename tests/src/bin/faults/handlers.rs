@@ -2,6 +2,7 @@ use std::time::Duration;
 
 use outbox_runtime::Metadata;
 use outbox_runtime::prelude::*;
+use outbox_test_support::next_rng;
 use outbox_tests::bank::{AccountId, Deposited};
 use outbox_tests::faults::{FaultDb, Plan, Sabotage};
 
@@ -108,7 +109,7 @@ impl HandlerFaults {
         metadata: &Metadata,
         uow: &mut UnitOfWork<'_, DB>,
     ) -> Result<(), HandlerError> {
-        if fastrand::u32(0..1000) < self.slow_per_mille {
+        if next_rng().u32(0..1000) < self.slow_per_mille {
             tokio::time::sleep(self.delay).await;
         }
         self.maybe_fail()?;
@@ -127,10 +128,10 @@ impl HandlerFaults {
 
     fn maybe_fail(&self) -> Result<(), HandlerError> {
         // This is called twice per attempt.
-        if fastrand::u32(0..2000) < self.panics_per_mille {
+        if next_rng().u32(0..2000) < self.panics_per_mille {
             panic!("random handler panic");
         }
-        match fastrand::u32(0..2000) < self.failures_per_mille {
+        match next_rng().u32(0..2000) < self.failures_per_mille {
             true => Err(HandlerError::Random),
             false => Ok(()),
         }

@@ -1,6 +1,6 @@
 //! The processes of the fault matrix: the one that runs the cells, and its workers.
 //!
-//! Started by `cargo xtask faults`, `cargo xtask soak` and the tests in `tests/faults.rs`. Prints
+//! Started by `cargo xtask faults`, `cargo xtask soak` and the tests in `tests/faults/matrix/`. Prints
 //! one JSON value per line.
 
 #![allow(

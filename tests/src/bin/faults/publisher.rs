@@ -3,6 +3,7 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use outbox_runtime::Message;
 use outbox_runtime::broker::{Broker, PublishError, Publisher};
+use outbox_test_support::next_rng;
 use outbox_tests::faults::{Direction, Sabotage, TrafficLog};
 
 /// A publisher that can drop, swap or falsely confirm messages.
@@ -22,7 +23,7 @@ impl Publisher for TestPublisher {
             Some(Sabotage::DropsMessages) => {
                 let kept: Vec<_> = messages
                     .iter()
-                    .filter(|_| fastrand::u32(0..30) != 0)
+                    .filter(|_| next_rng().u32(0..30) != 0)
                     .cloned()
                     .collect();
                 all_or_none(messages, self.broker.publish(&kept).await)

@@ -63,7 +63,7 @@ pub(crate) struct CellRun {
 
 impl CellRun {
     pub(crate) fn new(cell: CellName, messages: u32, options: &Options) -> Self {
-        let seed = options.seed.unwrap_or_else(|| fastrand::u64(..));
+        let seed = options.seed.unwrap_or_else(outbox_test_support::seed);
         let run = Self {
             cell,
             settings: Settings {

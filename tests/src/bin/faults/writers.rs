@@ -2,6 +2,7 @@ use std::time::Duration;
 
 use outbox_runtime::prelude::*;
 use outbox_runtime::{Error, is_version_conflict};
+use outbox_test_support::next_rng;
 use outbox_tests::bank::{Account, AccountId};
 use outbox_tests::faults::{Plan, Sabotage, account, may_write};
 
@@ -13,7 +14,7 @@ const UNITS_PER_CHECK: u32 = 8;
 /// Writes until the writers must stop. Failed units of work are not retried.
 pub(crate) async fn write<DB: WorkerDb>(outbox: Outbox<DB>, plan: Plan, number: usize) {
     // Not seeded, so that all writers and workers differ.
-    let mut rng = fastrand::Rng::new();
+    let mut rng = next_rng();
     let max_pause = u64::try_from(plan.max_pause.as_micros()).unwrap_or(u64::MAX);
     for unit in 0_u32.. {
         if unit % UNITS_PER_CHECK == 0 && !wait_for_backlog(&outbox).await {

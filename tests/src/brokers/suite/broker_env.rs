@@ -1,12 +1,11 @@
-use std::collections::BTreeMap;
-use std::env;
 use std::marker::PhantomData;
 use std::num::NonZeroU16;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::time::Duration;
 
 use outbox_runtime::broker::{Broker, BrokerOptions, Topics, open};
-use outbox_servers::{Kind, REQUIRE_ALL, Server, Setup, StartError};
+use outbox_servers::{Server, Setup};
+use outbox_test_support::required;
 use uuid::Uuid;
 
 use crate::brokers::TestBroker;
@@ -22,23 +21,20 @@ pub struct BrokerEnv<B> {
 }
 
 impl<B: TestBroker> BrokerEnv<B> {
-    /// Uses a server that other tests share; `None` if it is missing.
-    pub fn shared() -> Option<Self> {
-        let url = env::var(B::KIND.variable())
-            .ok()
-            .or_else(|| shared_url(B::KIND))?;
-        Some(Self::at(url, None))
+    /// Uses the server that all tests share.
+    pub fn shared() -> Self {
+        Self::at(required(B::KIND.variable()), None)
     }
 
-    /// Starts a server for this test, which may kill it; `None` if it is not installed.
-    pub fn private() -> Option<Self> {
+    /// Starts a server for this test, which may kill it.
+    pub fn private() -> Self {
         Self::with(Setup::default())
     }
 
     /// Starts a server with these options.
-    pub fn with(setup: Setup) -> Option<Self> {
-        let server = started(B::KIND, Server::start_with(B::KIND, setup))?;
-        Some(Self::at(server.url().to_owned(), Some(server)))
+    pub fn with(setup: Setup) -> Self {
+        let server = Server::start_with(B::KIND, setup).unwrap();
+        Self::at(server.url().to_owned(), Some(server))
     }
 
     fn at(url: String, server: Option<Server>) -> Self {
@@ -72,27 +68,4 @@ impl<B: TestBroker> BrokerEnv<B> {
     pub fn server(&mut self) -> &mut Server {
         self.server.as_mut().expect("a private server")
     }
-}
-
-/// Returns `None` if the server is not installed, unless all servers are required.
-fn started(kind: Kind, server: Result<Server, StartError>) -> Option<Server> {
-    match server {
-        Ok(server) => Some(server),
-        Err(error @ StartError::NotInstalled { .. }) => {
-            assert!(env::var_os(REQUIRE_ALL).is_none(), "{error}");
-            eprintln!("skipped: {}: {error}", kind.name());
-            None
-        }
-        Err(error) => panic!("{error}"),
-    }
-}
-
-/// Starts a server of this kind for all tests of the process.
-fn shared_url(kind: Kind) -> Option<String> {
-    static SERVERS: Mutex<BTreeMap<Kind, Option<Server>>> = Mutex::new(BTreeMap::new());
-    let mut servers = SERVERS.lock().unwrap();
-    let server = servers
-        .entry(kind)
-        .or_insert_with(|| started(kind, Server::start(kind)));
-    server.as_ref().map(|server| server.url().to_owned())
 }

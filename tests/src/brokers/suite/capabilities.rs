@@ -28,19 +28,19 @@ pub struct Capabilities {
 
 impl Capabilities {
     /// Measures the broker; `None` if it is missing.
-    pub async fn of<B: TestBroker>() -> Option<Self> {
-        let env = BrokerEnv::<B>::shared()?;
+    pub async fn of<B: TestBroker>() -> Self {
+        let env = BrokerEnv::<B>::shared();
         let broker = env.broker();
         let (drops_duplicates, has_publish_time) = publish_twice(&broker).await;
         let tracks_each_ack = redeliver_after_crash(&broker).await;
-        Some(Self {
+        Self {
             keeps_for_new_groups: keeps_messages(&broker).await,
             drops_duplicates,
             accepts_unrouted_events: accepts_unrouted(&env).await,
             assigns_partitions: broker.leased_partitions().is_none(),
             tracks_each_ack,
             has_publish_time,
-        })
+        }
     }
 
     /// The rows of the table in the book.

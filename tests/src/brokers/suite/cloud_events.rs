@@ -4,17 +4,16 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use outbox_runtime::broker::{ContentMode, ForeignEvent, ForeignTopic};
+use outbox_test_support::eventually;
 use uuid::Uuid;
 
 use super::delivering::publish;
-use super::{BrokerEnv, Member, event, wait_until};
+use super::{BrokerEnv, Member, event};
 use crate::brokers::{PlainMessage, TestBroker};
 
 /// In binary mode, the attributes are headers.
 pub async fn a_plain_client_sees_a_cloud_event_in_binary_mode<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let broker = env.broker();
     let _member = Member::join(&broker, "group", &["order.placed"]).await;
     let mut reader = B::read_topic(&env.url, &env.topics, "events").await;
@@ -53,9 +52,7 @@ pub async fn a_plain_client_sees_a_cloud_event_in_binary_mode<B: TestBroker>() {
 
 /// In structured mode, the message is one JSON object.
 pub async fn a_plain_client_sees_a_cloud_event_in_structured_mode<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let broker = env.broker_with(env.options().content_mode(ContentMode::Structured));
     let _member = Member::join(&broker, "group", &["order.placed"]).await;
     let mut reader = B::read_topic(&env.url, &env.topics, "events").await;
@@ -74,9 +71,7 @@ pub async fn a_plain_client_sees_a_cloud_event_in_structured_mode<B: TestBroker>
 
 /// In both modes, with an id that is not a UUID.
 pub async fn a_cloud_event_without_our_extensions_is_delivered<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let broker = env.broker();
     let mut member = Member::join(&broker, "group", &["order.placed"]).await;
     let in_binary = PlainMessage {
@@ -110,9 +105,7 @@ pub async fn a_cloud_event_without_our_extensions_is_delivered<B: TestBroker>() 
 
 /// Other messages are delivered, and no data is lost.
 pub async fn what_is_no_cloud_event_is_delivered_with_its_bytes<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let broker = env.broker();
     let mut member = Member::join(&broker, "group", &["order.placed"]).await;
     let hello = PlainMessage {
@@ -167,9 +160,7 @@ pub async fn what_is_no_cloud_event_is_delivered_with_its_bytes<B: TestBroker>()
 
 /// A mapping turns foreign messages into events.
 pub async fn a_foreign_topic_is_mapped<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let topic = format!("billing{}", Uuid::new_v4().simple());
     B::create_foreign(&env.url, &topic).await;
     let mapped = ForeignTopic::mapped(&topic, |raw| {
@@ -224,9 +215,7 @@ pub async fn a_foreign_topic_is_mapped<B: TestBroker>() {
 pub async fn a_foreign_topic_that_is_missing_stops_nothing_and_is_read_once_it_is_there<
     B: TestBroker,
 >() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let topic = format!("late{}", Uuid::new_v4().simple());
     let theirs = ForeignTopic::mapped(&topic, |_| {
         let event = ForeignEvent::new("Theirs", "{}").id("theirs-1");
@@ -240,15 +229,17 @@ pub async fn a_foreign_topic_that_is_missing_stops_nothing_and_is_read_once_it_i
     B::create_foreign(&env.url, &topic).await;
     // Some brokers keep no messages for later subscribers, so this publishes until one arrives.
     let mut arrived = false;
-    wait_until("a message of the foreign topic is delivered", async || {
-        B::send_foreign(&env.url, &topic, plain("anything", "1")).await;
-        while let Some(delivery) = member.next_within(Duration::from_millis(500)).await {
-            arrived |= delivery.message.metadata.event_type == "Theirs";
-            delivery.ack().await.unwrap();
-        }
-        arrived
-    })
-    .await;
+    eventually!(
+        {
+            B::send_foreign(&env.url, &topic, plain("anything", "1")).await;
+            while let Some(delivery) = member.next_within(Duration::from_millis(500)).await {
+                arrived |= delivery.message.metadata.event_type == "Theirs";
+                delivery.ack().await.unwrap();
+            }
+            arrived
+        },
+        "a message of the foreign topic is delivered"
+    );
     publish(&broker, &[event("Ours", "1", 2)]).await;
     while member.take().await.metadata.event_type != "Ours" {}
 }

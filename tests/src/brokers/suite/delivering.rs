@@ -12,9 +12,7 @@ use crate::brokers::TestBroker;
 
 /// With the exact metadata and payload, and the publish time.
 pub async fn all_of_a_message_arrives_in_both_modes<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     for mode in [ContentMode::Binary, ContentMode::Structured] {
         let broker = env.broker_with(env.options().content_mode(mode));
         let mut member = Member::join(&broker, "group", &["order.placed", "Other"]).await;
@@ -49,9 +47,7 @@ pub async fn all_of_a_message_arrives_in_both_modes<B: TestBroker>() {
 
 /// With many aggregates per call and several calls at the same time.
 pub async fn each_aggregate_arrives_in_its_order<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let broker = env.broker();
     let mut member = Member::join(&broker, "group", &["Happened"]).await;
     let publishing = (0..4).map(|part| {
@@ -82,9 +78,7 @@ pub async fn each_aggregate_arrives_in_its_order<B: TestBroker>() {
 
 /// Each group gets only the event types that it has subscribed to.
 pub async fn each_group_gets_what_it_asked_for<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let broker = env.broker();
     // One name contains the other on purpose.
     let mut both = Member::join(&broker, "shop", &["A", "A.b"]).await;
@@ -104,9 +98,7 @@ pub async fn each_group_gets_what_it_asked_for<B: TestBroker>() {
 
 /// A consumer crashes after it has acknowledged some of its messages.
 pub async fn what_was_not_acknowledged_comes_again_in_order<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let broker = env.broker();
     let mut first = Member::join(&broker, "group", &["Happened"]).await;
     let messages: Vec<_> = (1..=10).map(|n| event("Happened", "1", n)).collect();
@@ -148,9 +140,7 @@ pub async fn what_was_not_acknowledged_comes_again_in_order<B: TestBroker>() {
 
 /// A dropped delivery is redelivered.
 pub async fn what_was_given_back_comes_again_before_what_follows<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let broker = env.broker();
     let mut member = Member::join(&broker, "group", &["Happened"]).await;
     let messages: Vec<_> = (1..=6).map(|n| event("Happened", "1", n)).collect();
@@ -180,9 +170,7 @@ pub async fn what_was_given_back_comes_again_before_what_follows<B: TestBroker>(
 
 /// A second consumer joins, and later the first one leaves.
 pub async fn members_of_a_group_share_its_messages_and_take_over<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let broker = env.broker();
     let mut first = Member::join_without_retry(&broker, "group", &["Happened"]).await;
     let batch = |from: i64| -> Vec<Message> {
@@ -240,9 +228,7 @@ pub async fn members_of_a_group_share_its_messages_and_take_over<B: TestBroker>(
 
 /// The broker delivers at most `prefetch` unacknowledged messages.
 pub async fn a_slow_member_holds_no_more_than_its_prefetch<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let broker = env.broker_with(env.options().prefetch(5));
     let mut member = Member::join(&broker, "group", &["Happened"]).await;
     let messages: Vec<_> = (1..=40).map(|n| event("Happened", "1", n)).collect();

@@ -15,15 +15,13 @@ static LEAKS: Mutex<Vec<String>> = Mutex::new(Vec::new());
 
 /// No payload appears in log lines of the level DEBUG or above, whatever happens to the message.
 pub async fn no_payload_is_logged<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
-    // No other test of this program sets a subscriber.
-    tracing_subscriber::fmt()
+    let env = BrokerEnv::<B>::shared();
+    // The test of another broker in this process may have set it.
+    let _ = tracing_subscriber::fmt()
         .with_max_level(tracing::Level::DEBUG)
         .with_ansi(false)
         .with_writer(|| Leaks)
-        .init();
+        .try_init();
     tracing::info!("a line with the mark {MARK} is found");
     assert_eq!(take_leaks().len(), 1);
 

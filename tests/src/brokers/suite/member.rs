@@ -1,6 +1,6 @@
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use outbox_runtime::broker::{Broker, Delivery, Subscription};
 use outbox_runtime::{AggregateRef, Message, MessageId, Metadata};
@@ -180,20 +180,5 @@ pub fn event(event_type: &str, aggregate_id: &str, sequence: i64) -> Message {
             headers: BTreeMap::new(),
         },
         payload: format!("{{\"sequence\":{sequence}}}"),
-    }
-}
-
-/// Waits until a condition is true.
-///
-/// # Panics
-/// After a minute.
-pub async fn wait_until(what: &str, mut condition: impl AsyncFnMut() -> bool) {
-    let since = Instant::now();
-    while !condition().await {
-        assert!(
-            since.elapsed() < TIMEOUT,
-            "timed out after a minute: {what}"
-        );
-        tokio::time::sleep(Duration::from_millis(50)).await;
     }
 }

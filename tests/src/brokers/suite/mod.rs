@@ -14,7 +14,7 @@ pub mod topology;
 
 pub use broker_env::BrokerEnv;
 pub use capabilities::Capabilities;
-pub use member::{Member, event, wait_until};
+pub use member::{Member, event};
 
 /// Creates all tests of the suite for one [`TestBroker`](super::TestBroker).
 #[macro_export]
@@ -69,6 +69,7 @@ macro_rules! broker_suite {
     (@tests $broker:ty, $($module:ident::{$($name:ident),+ $(,)?}),+ $(,)?) => {
         $(mod $module {
             $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+            #[ignore = "needs a broker"]
             async fn $name() {
                 $crate::brokers::suite::$module::$name::<$broker>().await;
             })+

@@ -12,9 +12,7 @@ use crate::brokers::TestBroker;
 
 /// The backlog is published and delivered when the broker starts.
 pub async fn a_broker_that_is_down_at_the_start_is_waited_for<B: TestBroker>() {
-    let Some(mut env) = BrokerEnv::<B>::private() else {
-        return;
-    };
+    let mut env = BrokerEnv::<B>::private();
     env.server().stop();
     let broker = env.broker();
     let (mut member, _) = Member::join_in_background(&broker, "group", &["Happened"]);
@@ -38,9 +36,7 @@ pub async fn a_broker_that_is_down_at_the_start_is_waited_for<B: TestBroker>() {
 
 /// The broker is killed twice while four tasks publish and a consumer reads.
 pub async fn nothing_is_lost_when_the_broker_is_killed_midway<B: TestBroker>() {
-    let Some(mut env) = BrokerEnv::<B>::private() else {
-        return;
-    };
+    let mut env = BrokerEnv::<B>::private();
     let broker = env.broker();
     let mut member = Member::join(&broker, "group", &["Happened"]).await;
     let mut publishing = Vec::new();
@@ -84,9 +80,7 @@ pub async fn nothing_is_lost_when_the_broker_is_killed_midway<B: TestBroker>() {
 
 /// The broker is paused while a message is published.
 pub async fn a_broker_that_stands_still_is_not_waited_for_for_ever<B: TestBroker>() {
-    let Some(mut env) = BrokerEnv::<B>::private() else {
-        return;
-    };
+    let mut env = BrokerEnv::<B>::private();
     let broker = env.broker_with(env.options().confirm_within(Duration::from_millis(1500)));
     let mut member = Member::join(&broker, "group", &["Happened"]).await;
     publish(&broker, &[event("Happened", "1", 1)]).await;

@@ -10,9 +10,7 @@ use crate::brokers::TestBroker;
 
 /// The broker may drop or keep the duplicate.
 pub async fn a_repetition_counts_as_published<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let broker = env.broker();
     let mut member = Member::join(&broker, "group", &["Happened"]).await;
     let messages = [event("Happened", "1", 1), event("Happened", "1", 2)];
@@ -26,9 +24,7 @@ pub async fn a_repetition_counts_as_published<B: TestBroker>() {
 /// The failure is permanent. Later messages of the aggregate are withheld, all others are
 /// published.
 pub async fn a_message_that_is_too_large_stops_its_own_aggregate_alone<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let (broker, bytes) = B::open_limited(&env.url, env.options());
     let mut member = Member::join(&env.broker(), "group", &["Happened"]).await;
     let mut large = event("Happened", "large", 2);
@@ -57,9 +53,7 @@ pub async fn a_message_that_is_too_large_stops_its_own_aggregate_alone<B: TestBr
 
 /// The failure is permanent.
 pub async fn a_message_that_is_no_cloud_event_is_refused_for_good<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let structured = env.options().content_mode(ContentMode::Structured);
     let broker = env.broker_with(structured);
     let _member = Member::join(&broker, "group", &["Happened"]).await;
@@ -74,9 +68,7 @@ pub async fn a_message_that_is_no_cloud_event_is_refused_for_good<B: TestBroker>
 
 /// A relay drops a call after its timeout.
 pub async fn a_call_that_is_dropped_leaves_the_broker_usable<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let broker = env.broker();
     let mut member = Member::join(&broker, "group", &["Happened"]).await;
     let mut messages: Vec<_> = (1..=200).map(|n| event("Happened", "1", n)).collect();

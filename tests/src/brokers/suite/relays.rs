@@ -18,9 +18,7 @@ use crate::{insert_events, short_lease, sqlite};
 pub async fn a_thousand_events_of_one_aggregate_through_two_relays_arrive_in_order<
     B: TestBroker,
 >() {
-    let Some(mut env) = BrokerEnv::<B>::private() else {
-        return;
-    };
+    let mut env = BrokerEnv::<B>::private();
     let fixture = sqlite().await;
     for from in (1..=1000).step_by(250) {
         fixture

@@ -15,9 +15,7 @@ const PASSWORD: &str = "se:cr/et %@";
 /// The password is part of the URL or of the options. Neither errors nor `Debug` contain it.
 pub async fn a_password_is_needed_and_never_logged<B: TestBroker>() {
     let setup = Setup::default().credentials("shop", PASSWORD);
-    let Some(mut env) = BrokerEnv::<B>::with(setup) else {
-        return;
-    };
+    let mut env = BrokerEnv::<B>::with(setup);
     let scheme = env.url.split("://").next().unwrap().to_owned();
     let rest = env.url.rsplit('@').next().unwrap();
     let host = rest
@@ -48,14 +46,9 @@ pub async fn a_password_is_needed_and_never_logged<B: TestBroker>() {
 
 /// The server's certificate is signed by a private authority.
 pub async fn a_certificate_of_ones_own_is_trusted_if_configured<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::with(Setup::default().tls(true)) else {
-        return;
-    };
+    let env = BrokerEnv::<B>::with(Setup::default().tls(true));
     let server = env.server.as_ref().unwrap();
-    let Some(authority) = server.ca().map(ToOwned::to_owned) else {
-        eprintln!("skipped: the test server does not support TLS");
-        return;
-    };
+    let authority = server.ca().expect("a server with TLS").to_owned();
     works(&env.broker_with(env.options().root_certificate(authority))).await;
     refuses(&env.broker()).await;
 }

@@ -3,17 +3,16 @@
 use std::time::Duration;
 
 use outbox_runtime::broker::{Publisher, Subscriber, Subscription};
+use outbox_test_support::eventually;
 
 use super::delivering::{publish, sequence};
 use super::outages::publish_all;
-use super::{BrokerEnv, Member, event, wait_until};
+use super::{BrokerEnv, Member, event};
 use crate::brokers::TestBroker;
 
 /// Publishers and consumers create the topic again without a restart.
 pub async fn what_was_deleted_while_running_is_made_again<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let broker = env.broker();
     let mut member = Member::join(&broker, "group", &["Happened"]).await;
     publish(&broker, &[event("Happened", "1", 1)]).await;
@@ -28,9 +27,8 @@ pub async fn what_was_deleted_while_running_is_made_again<B: TestBroker>() {
         let broker = [&broker, &elsewhere][usize::from(n % 2 == 0)];
         publish_all(broker, vec![message]).await;
     }
-    wait_until(
-        "all messages after the deletion are delivered",
-        async || {
+    eventually!(
+        {
             while let Some(delivery) = member.next_within(Duration::from_millis(500)).await {
                 let n = sequence(&delivery.message);
                 if delivery.ack().await.is_ok() && !arrived.contains(&n) {
@@ -39,8 +37,8 @@ pub async fn what_was_deleted_while_running_is_made_again<B: TestBroker>() {
             }
             arrived.len() == 10
         },
-    )
-    .await;
+        "all messages after the deletion are delivered"
+    );
     for aggregate in 0..3 {
         let of: Vec<_> = arrived.iter().filter(|n| *n % 3 == aggregate).collect();
         assert!(of.is_sorted(), "{arrived:?}");
@@ -49,9 +47,7 @@ pub async fn what_was_deleted_while_running_is_made_again<B: TestBroker>() {
 
 /// Publishers and consumers report the missing topic until it is created.
 pub async fn what_may_not_be_made_is_reported<B: TestBroker>() {
-    let Some(env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let env = BrokerEnv::<B>::shared();
     let broker = env.broker_with(env.options().declare(false));
     let message = event("Happened", "1", 1);
     let results = broker.publish(std::slice::from_ref(&message)).await;
@@ -67,17 +63,15 @@ pub async fn what_may_not_be_made_is_reported<B: TestBroker>() {
 
     let _maker = Member::join(&env.broker(), "group", &["Happened"]).await;
     publish(&env.broker(), &[event("Happened", "2", 1)]).await;
-    wait_until("the message is accepted", async || {
-        broker.publish(std::slice::from_ref(&message)).await[0].is_ok()
-    })
-    .await;
+    eventually!(
+        broker.publish(std::slice::from_ref(&message)).await[0].is_ok(),
+        "the message is accepted"
+    );
 }
 
 /// One event type has its own topic, and a group reads from both.
 pub async fn types_can_have_topics_of_their_own<B: TestBroker>() {
-    let Some(mut env) = BrokerEnv::<B>::shared() else {
-        return;
-    };
+    let mut env = BrokerEnv::<B>::shared();
     env.topics = env.topics.clone().topic("Billed", "billing").unwrap();
     let broker = env.broker();
     let mut member = Member::join(&broker, "group", &["Happened", "Billed"]).await;

@@ -3,6 +3,7 @@ use std::sync::atomic::Ordering;
 use std::sync::{Arc, MutexGuard};
 use std::time::Duration;
 
+use outbox_test_support::next_rng;
 use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
 use tokio::net::tcp::{OwnedReadHalf, OwnedWriteHalf};
 use tokio::net::{TcpListener, TcpStream};
@@ -186,5 +187,5 @@ impl Shared {
 }
 
 fn happens(per_mille: u32) -> bool {
-    fastrand::u32(0..1000) < per_mille
+    next_rng().u32(0..1000) < per_mille
 }

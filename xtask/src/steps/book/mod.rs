@@ -48,7 +48,8 @@ pub(super) fn step(workspace: &Workspace, policy: Policy, report: &mut Report) -
         let pages = files(&book.join("book"), "html")?;
         errors.extend(links::check(&pages)?);
         Ok(outcome(&errors, &pages))
-    })
+    })?;
+    Ok(())
 }
 
 /// Copies the current code into the pages and the README, or reports those that are out of date.

@@ -52,6 +52,7 @@ pub(crate) fn run(workspace: &Workspace, options: &DemoOptions) -> Result<bool> 
         logs: options.logs.clone(),
     };
     let mut report = Report::new(policy.require_all);
+    super::test::needs::find_build_libraries(policy, &mut report)?;
     report.step("build the example", || {
         outcome_of(
             workspace
@@ -65,20 +66,21 @@ pub(crate) fn run(workspace: &Workspace, options: &DemoOptions) -> Result<bool> 
     Ok(report.finish())
 }
 
-/// A short run on each broker, for `cargo xtask test`.
-pub(super) fn steps(workspace: &Workspace, policy: Policy, report: &mut Report) -> Result<()> {
-    report.step("build the demo", || {
-        // With the features of the tests, most of it is already built.
-        let build = ["build", "--quiet", "--workspace", "--all-features"];
-        outcome_of(workspace.cargo().args(build).args(["--bin", PROGRAM]))
-    })?;
-    for broker in [Kind::Nats, Kind::Kafka, Kind::RabbitMq, Kind::Redis] {
+/// A short run on each of the brokers. Cargo has built the program together with its tests.
+pub(super) fn steps(
+    workspace: &Workspace,
+    policy: Policy,
+    brokers: &[Kind],
+    seed: u64,
+    report: &mut Report,
+) -> Result<()> {
+    for &broker in brokers {
         let plan = Plan {
             broker,
             orders: 150,
             kills: 6,
             kills_broker: true,
-            seed: fastrand::u64(..),
+            seed,
             logs: None,
         };
         step(workspace, policy, &plan, report)?;
@@ -111,7 +113,8 @@ fn step(workspace: &Workspace, policy: Policy, plan: &Plan, report: &mut Report)
         Ok(Outcome::Passed(format!(
             "{orders} orders in {seconds} s, all databases are consistent"
         )))
-    })
+    })?;
+    Ok(())
 }
 
 /// Places orders, kills processes and the broker, and checks the databases.

@@ -8,10 +8,11 @@ mod table;
 use std::process::Command;
 
 use anyhow::{Result, bail, ensure};
-use outbox_servers::{KAFKA_JARS, Kind, REQUIRE_ALL, Setup};
+use outbox_servers::{KAFKA_JARS, Kind, Setup};
 use serde::Serialize;
 
-use super::{outcome_of, packages};
+use super::outcome_of;
+use super::test::needs;
 use crate::cli::{FaultsOptions, RunOptions, SoakOptions};
 use crate::process;
 use crate::report::{Outcome, Report};
@@ -53,7 +54,8 @@ fn run(
 ) -> Result<bool> {
     let policy = options.policy;
     let mut report = Report::new(policy.require_all).quiet(options.json);
-    packages::find_libfaketime(policy, &mut report)?;
+    needs::LIBFAKETIME.find(policy, &mut report)?;
+    needs::find_build_libraries(policy, &mut report)?;
     let databases = match options.database.as_deref() {
         Some("sqlite") => &[][..],
         _ => &[Kind::Postgres],
@@ -76,8 +78,8 @@ fn run(
         bail!("the runs need all of these steps");
     }
     command.envs(servers.environment());
-    // A cell without its server is reported, but does not fail.
-    command.env_remove(REQUIRE_ALL);
+    let seed = options.seed.unwrap_or_else(|| fastrand::u64(..));
+    command.env(outbox_test_support::SEED, seed.to_string());
     let mut results = Results::new(options.json);
     let status = process::run_lines(command, |line| results.add(line))?;
     let passed = results.finish(policy.require_all)?;

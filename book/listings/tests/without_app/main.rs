@@ -1,0 +1,8 @@
+//! Listings that start no app. The others are programs of their own, because an app finds all handlers of its program.
+#![allow(dead_code, reason = "listings show more than their tests use")]
+
+mod aggregate;
+mod domain_event;
+mod options;
+mod quick_start;
+mod unit_of_work;

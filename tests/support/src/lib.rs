@@ -1,0 +1,123 @@
+//! Waits and seeds for all tests of the workspace.
+//!
+//! Unlike `outbox-tests`, it has no aggregates and no handlers, so the tests of examples and listings can link it.
+
+#![allow(clippy::expect_used, clippy::panic)]
+
+use std::env;
+use std::sync::{LazyLock, Mutex};
+use std::time::Duration;
+
+use fastrand::Rng;
+use tokio::time::{Instant, sleep};
+
+/// The time after which a wait counts as a hang. No test may come close to it.
+pub const PATIENCE: Duration = Duration::from_secs(120);
+
+/// Environment variable with the seed of all random choices.
+pub const SEED: &str = "OUTBOX_TEST_SEED";
+
+/// The seed if [`SEED`] is not set.
+pub const DEFAULT_SEED: u64 = 1;
+
+/// Waits until a condition is true. The condition and the optional message can use `.await`.
+///
+/// # Panics
+/// After [`PATIENCE`].
+#[macro_export]
+macro_rules! eventually {
+    ($condition:expr $(,)?) => {
+        $crate::eventually!($condition, "{}", stringify!($condition))
+    };
+    ($condition:expr, $($message:tt)+) => {{
+        let wait = $crate::Wait::start();
+        loop {
+            let is_met: bool = $condition;
+            if is_met {
+                break;
+            }
+            assert!(wait.pause().await, $($message)+);
+        }
+    }};
+}
+
+/// The state of [`eventually!`].
+#[doc(hidden)]
+#[derive(Debug)]
+pub struct Wait(Instant);
+
+impl Wait {
+    pub fn start() -> Self {
+        Self(Instant::now())
+    }
+
+    /// Sleeps for a time that grows with the wait. Returns `false` after [`PATIENCE`].
+    pub async fn pause(&self) -> bool {
+        let elapsed = self.0.elapsed();
+        if elapsed >= PATIENCE {
+            eprintln!("a wait timed out after {PATIENCE:?}");
+            return false;
+        }
+        sleep((elapsed / 10).clamp(Duration::from_millis(1), Duration::from_millis(50))).await;
+        true
+    }
+}
+
+/// Returns the seed, and prints it.
+///
+/// # Panics
+/// If [`SEED`] is not a number.
+pub fn seed() -> u64 {
+    let seed = env::var(SEED).map_or(Ok(DEFAULT_SEED), |text| text.parse());
+    let seed = seed.unwrap_or_else(|error| panic!("{SEED} must be a number: {error}"));
+    eprintln!("{SEED}={seed}");
+    seed
+}
+
+/// A random number generator for one test.
+pub fn rng() -> Rng {
+    Rng::with_seed(seed())
+}
+
+/// The next of this process's random number generators, for handlers and tasks that can't own one.
+pub fn next_rng() -> Rng {
+    static SHARED: LazyLock<Mutex<Rng>> = LazyLock::new(|| Mutex::new(rng()));
+    SHARED.lock().expect("the lock is not poisoned").fork()
+}
+
+/// The value of a variable that names a server or a tool.
+///
+/// # Panics
+/// If it is not set.
+pub fn required(variable: &str) -> String {
+    env::var(variable).unwrap_or_else(|_| {
+        panic!("{variable} is not set; run this test with `cargo xtask test --full <name>`")
+    })
+}
+
+/// The URL of the shared PostgreSQL server.
+///
+/// # Panics
+/// If there is none.
+pub fn postgres_url() -> String {
+    required("OUTBOX_TEST_POSTGRES_URL")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn a_wait_ends_when_its_condition_is_true() {
+        let mut checks = 0..;
+        eventually!(checks.next() == Some(5));
+        assert_eq!(checks.start, 6);
+    }
+
+    #[tokio::test(start_paused = true)]
+    #[should_panic(expected = "start.elapsed() > PATIENCE * 2")]
+    async fn a_hang_fails_with_its_condition() {
+        let start = Instant::now();
+        eventually!(start.elapsed() > PATIENCE * 2);
+    }
+}

@@ -1,0 +1,16 @@
+//! Apps: start and shutdown, retention, republishing and the test kit.
+//!
+//! An app finds all handlers and aggregates of its program, so each test selects its own.
+#![allow(
+    missing_docs,
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::panic,
+    clippy::indexing_slicing,
+    unreachable_pub
+)]
+
+mod life;
+mod republish;
+mod retention;
+mod testing;

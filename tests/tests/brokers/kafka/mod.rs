@@ -1,0 +1,12 @@
+//! The suite of brokers against Kafka, and what only that has.
+
+mod cluster;
+mod faults;
+mod gaps;
+mod groups;
+mod plain;
+mod records;
+mod security;
+
+outbox_tests::broker_suite!(outbox_tests::brokers::Kafka);
+crate::handling::handling_suite!(outbox_tests::brokers::Kafka);

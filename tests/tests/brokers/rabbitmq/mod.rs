@@ -1,0 +1,65 @@
+//! The suite of brokers against RabbitMQ, and what only that has.
+
+mod queues;
+mod reading;
+mod sending;
+
+use lapin::{Channel, Connection, ConnectionProperties};
+use outbox_runtime::Message;
+use outbox_runtime::broker::{
+    Deliveries, Delivery, Publisher, RabbitMqBroker, Subscriber, Subscription,
+};
+use outbox_tests::brokers::RabbitMq;
+use outbox_tests::brokers::suite::BrokerEnv;
+
+outbox_tests::broker_suite!(outbox_tests::brokers::RabbitMq);
+crate::handling::handling_suite!(outbox_tests::brokers::RabbitMq);
+
+type Reading = Box<dyn Deliveries>;
+
+fn rabbit(env: &BrokerEnv<RabbitMq>) -> RabbitMqBroker {
+    RabbitMqBroker::new(&env.url, env.options()).unwrap()
+}
+
+fn exchange(env: &BrokerEnv<RabbitMq>) -> String {
+    format!("{}.events", env.topics.namespace())
+}
+
+/// A reader of all partitions.
+async fn read_all(broker: &RabbitMqBroker, event_types: &[&str]) -> Reading {
+    let subscription = Subscription::new("group", event_types.iter().copied());
+    broker.subscribe(subscription).await.unwrap()
+}
+
+/// Publishes all of them. What a call had no time for goes with the next one, as with a relay.
+async fn publish(broker: &RabbitMqBroker, messages: &[Message]) {
+    let mut left = messages.to_vec();
+    while !left.is_empty() {
+        let mut results = broker.publish(&left).await.into_iter();
+        left.retain(|_| match results.next().unwrap() {
+            Ok(()) => false,
+            Err(error) => {
+                assert!(error.is_withheld(), "{error}");
+                true
+            }
+        });
+    }
+}
+
+fn sequence(delivery: &Delivery) -> i64 {
+    delivery
+        .message
+        .metadata
+        .aggregate
+        .as_ref()
+        .unwrap()
+        .sequence
+}
+
+/// A channel of a client that is not ours.
+async fn channel(env: &BrokerEnv<RabbitMq>) -> (Connection, Channel) {
+    let connection = Connection::connect(&env.url, ConnectionProperties::default());
+    let connection = connection.await.unwrap();
+    let channel = connection.create_channel().await.unwrap();
+    (connection, channel)
+}

@@ -1,0 +1,24 @@
+//! Consumers: effects, retries, limits, partitions, dead letters, health and metrics.
+#![allow(
+    missing_docs,
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::panic,
+    clippy::indexing_slicing,
+    unreachable_pub
+)]
+
+mod batches;
+mod dead_letters;
+mod effect;
+mod health;
+mod limits;
+mod metrics;
+mod outcomes;
+mod parking;
+mod partitions;
+mod postgres;
+mod rows_written;
+mod support;
+mod timeouts;
+mod versions;

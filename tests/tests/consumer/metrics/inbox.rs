@@ -1,0 +1,326 @@
+use std::sync::Arc;
+
+use outbox_runtime::broker::Gap;
+use outbox_runtime::inbox::OnUnhandled;
+use outbox_runtime::prelude::*;
+use outbox_test_support::eventually;
+use outbox_tests::{DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message};
+use tokio::sync::Semaphore;
+
+use super::in_one_thread;
+use super::recording::Recording;
+use crate::support::*;
+
+in_one_thread!(
+    what_is_handled,
+    what_is_running,
+    what_is_handled_in_batches,
+    what_fails,
+    external_calls,
+    sagas,
+    what_nobody_takes,
+    what_the_broker_removed
+);
+
+async fn acknowledged(subscriber: &MockSubscriber, message: &outbox_runtime::Message) {
+    let answer = subscriber.deliver(message).await.unwrap();
+    assert_eq!(answer, DeliveryOutcome::Acknowledged);
+}
+
+pub async fn what_is_handled<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
+    let recording = Recording::start();
+    open_accounts(&fixture, &["a"]).await;
+    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT, BONUS]));
+    for sequence in 1..=20 {
+        let message = message(&paid("a", 1), "order-1", sequence);
+        acknowledged(&subscriber, &message).await;
+        if sequence <= 5 {
+            acknowledged(&subscriber, &message).await;
+        }
+    }
+    running.wait_for_handled(40).await;
+    running.stop().await.unwrap();
+    let figures = recording.figures();
+    let duration = |consumer, outcome| {
+        let labels = format!("consumer={consumer},event_type=money.paid,outcome={outcome}");
+        figures
+            .values("inbox_handler_duration_seconds", &labels)
+            .len()
+    };
+    for consumer in [CREDIT, BONUS] {
+        assert_eq!(duration(consumer, "committed"), 20);
+        assert_eq!(duration(consumer, "duplicate"), 5);
+        let labels = format!("consumer={consumer}");
+        assert_eq!(figures.count("inbox_duplicates_total", &labels), 5);
+        assert_eq!(figures.gauge("inbox_running_handlers", &labels), Some(0.0));
+    }
+    assert_eq!(figures.counts_of("inbox_handler_duration_seconds").len(), 4);
+    // The commits of the handlers' units of work, and the events that they raised.
+    let commits = figures.counts_of("unit_of_work_commit_duration_seconds");
+    assert_eq!(commits, [("outcome=committed", 40)].into());
+    assert_eq!(figures.count("unit_of_work_events_total", ""), 40);
+    assert!(
+        figures
+            .counts_of("inbox_published_to_handled_seconds")
+            .is_empty(),
+        "this broker does not report when a message was published"
+    );
+    for name in ["retries", "parked", "dead", "unhandled", "unreadable"] {
+        assert_eq!(figures.sum(&format!("inbox_{name}_total")), 0, "{name}");
+    }
+}
+
+pub async fn what_is_running<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
+    let recording = Recording::start();
+    open_accounts(&fixture, &["a"]).await;
+    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let gate = Arc::new(Semaphore::new(0));
+    script.set(CREDIT, [Act::WaitFor(Arc::clone(&gate))]);
+    let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
+    let answer = subscriber.deliver(&message(&paid("a", 1), "order-1", 1));
+    script.wait_for_attempts(1).await;
+    let labels = format!("consumer={CREDIT}");
+    let figures = recording.figures();
+    assert_eq!(figures.gauge("inbox_running_handlers", &labels), Some(1.0));
+    gate.add_permits(1);
+    assert_eq!(answer.await.unwrap(), DeliveryOutcome::Acknowledged);
+    running.stop().await.unwrap();
+}
+
+pub async fn what_is_handled_in_batches<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
+    let recording = Recording::start();
+    let ids: Vec<_> = (0..20).map(|n| format!("account-{n}")).collect();
+    open_accounts(&fixture, &ids.iter().map(|id| &**id).collect::<Vec<_>>()).await;
+    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    // The first ten succeed, and one of the others fails once: in the batch.
+    let mut acts = vec![Act::Succeed; 15];
+    acts.push(Act::Fail(FailureKind::Transient));
+    script.set(CREDIT, acts);
+    let answers: Vec<_> = ids
+        .iter()
+        .map(|id| subscriber.deliver(&message(&paid(id, 1), id, 1)))
+        .collect();
+    let in_batches = options().concurrency(1).batch(10);
+    let consumer = consumer(&fixture, &subscriber, &script, &[CREDIT]).with_options(in_batches);
+    let running = Running::start(consumer);
+    for answer in answers {
+        assert_eq!(answer.await.unwrap(), DeliveryOutcome::Acknowledged);
+    }
+    running.wait_for_handled(20).await;
+    running.stop().await.unwrap();
+    let figures = recording.figures();
+    let sizes = |outcome| figures.values("inbox_batch_messages", &format!("outcome={outcome}"));
+    assert_eq!(sizes("rolled_back").len(), 1);
+    assert!(!sizes("committed").is_empty());
+    assert!(
+        sizes("committed")
+            .iter()
+            .all(|size| (2.0..=10.0).contains(size))
+    );
+    // Each message is handled once, and its event committed once, whatever was tried before.
+    let labels = format!("consumer={CREDIT},event_type=money.paid,outcome=committed");
+    assert_eq!(
+        figures
+            .values("inbox_handler_duration_seconds", &labels)
+            .len(),
+        20
+    );
+    assert_eq!(figures.counts_of("inbox_handler_duration_seconds").len(), 1);
+    assert_eq!(figures.count("unit_of_work_events_total", ""), 20);
+    assert_eq!(figures.sum("inbox_retries_total"), 0);
+}
+
+pub async fn what_fails<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
+    let recording = Recording::start();
+    open_accounts(&fixture, &["a", "b"]).await;
+    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let transient = Act::Fail(FailureKind::Transient);
+    script.set(CREDIT, [transient.clone(), Act::Panic, transient]);
+    let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
+    acknowledged(&subscriber, &message(&paid("a", 1), "order-1", 1)).await;
+    running.wait_for_handled(1).await;
+
+    script.set(CREDIT, [Act::Fail(FailureKind::Permanent)]);
+    acknowledged(&subscriber, &message(&paid("b", 1), "order-2", 1)).await;
+    acknowledged(&subscriber, &message(&paid("b", 1), "order-2", 2)).await;
+    eventually!(running.consumer.counts().parked == 3);
+    running.stop().await.unwrap();
+    let figures = recording.figures();
+    let duration = |outcome: &str| {
+        let labels = format!("consumer=ledger.credit,event_type=money.paid,outcome={outcome}");
+        figures
+            .values("inbox_handler_duration_seconds", &labels)
+            .len()
+    };
+    assert_eq!(duration("transient"), 3);
+    assert_eq!(duration("committed"), 1);
+    assert_eq!(duration("permanent"), 1);
+    assert_eq!(duration("parked"), 1, "behind the dead one");
+    let counter =
+        |name: &str| figures.count(&format!("inbox_{name}_total"), "consumer=ledger.credit");
+    assert_eq!(counter("retries"), 3);
+    assert_eq!(counter("parked"), 3);
+    assert_eq!(counter("dead"), 1);
+    assert_eq!(counter("duplicates"), 0);
+}
+
+pub async fn what_nobody_takes<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
+    let recording = Recording::start();
+    open_accounts(&fixture, &["a"]).await;
+    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let parking = options().on_unhandled(OnUnhandled::Park);
+    let consumer = consumer(&fixture, &subscriber, &script, &[CREDIT]).with_options(parking);
+    let running = Running::start(consumer);
+    for n in 0..50 {
+        let mut strange = message(&paid("a", 1), "order-1", n);
+        strange.metadata.event_type = format!("made-up-{n}");
+        acknowledged(&subscriber, &strange).await;
+    }
+    let mut newer = message(&paid("a", 1), "order-2", 1);
+    newer.metadata.schema_version = 9;
+    acknowledged(&subscriber, &newer).await;
+    running.stop().await.unwrap();
+    let figures = recording.figures();
+    assert_eq!(figures.count("inbox_unhandled_total", ""), 50);
+    assert_eq!(
+        figures.count("inbox_unreadable_total", "consumer=ledger.credit"),
+        1
+    );
+    // The others wait behind the first one of their aggregate, and the newer version for a program.
+    for (name, of_none, of_credit) in [("inbox_parked_total", 50, 1), ("inbox_dead_total", 1, 0)] {
+        assert_eq!(figures.count(name, "consumer=(none)"), of_none, "{name}");
+        let credit = figures.count(name, "consumer=ledger.credit");
+        assert_eq!(credit, of_credit, "{name}");
+        assert_eq!(figures.sum(name), of_none + of_credit, "{name}");
+    }
+    let shown = format!("{figures:?}");
+    assert!(
+        !shown.contains("made-up"),
+        "types from outside are no labels: {shown}"
+    );
+    assert!(!shown.contains("order-"), "ids are no labels: {shown}");
+}
+
+pub async fn what_the_broker_removed<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
+    let recording = Recording::start();
+    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    for (topic, partition) in [("events", 1), ("events", 2), ("billing", 1)] {
+        subscriber.report_gap(Gap {
+            topic: topic.to_owned(),
+            partition: Some(partition),
+            messages: Some(100),
+        });
+    }
+    let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
+    let health = running.consumer.health();
+    let reason = "100 in partition 2 of events";
+    let lost = health.wait_for(|health| health.to_string().contains(reason));
+    let lost = tokio::time::timeout(std::time::Duration::from_secs(60), lost).await;
+    assert!(lost.is_ok(), "{health:?}");
+    running.stop().await.unwrap();
+    let figures = recording.figures();
+    assert_eq!(figures.count("inbox_gaps_total", "topic=events"), 2);
+    assert_eq!(figures.count("inbox_gaps_total", "topic=billing"), 1);
+    assert!(!health.get().is_healthy(), "only an operator can repair it");
+}
+
+#[external_call(name = "notify", on_unknown = operator, timeout = "3s")]
+async fn notify(event: &NoticeWanted, _: &Call) -> Result<(), CallError> {
+    match event.is_lost {
+        true => Err(CallError::unknown("connection reset")),
+        false => Ok(()),
+    }
+}
+
+#[domain_event(version = 1)]
+struct NoticeWanted {
+    is_lost: bool,
+}
+
+#[idempotent_handler(consumer = "notify", key = "{message_id}", after = notify)]
+async fn notified<DB: Backend>(
+    _: Envelope<NoticeWanted>,
+    _: &mut UnitOfWork<'_, DB>,
+) -> Result<(), Error> {
+    Ok(())
+}
+
+pub async fn external_calls<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
+    let recording = Recording::start();
+    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let running = Running::start(consumer(&fixture, &subscriber, &script, &["notify"]));
+    for (sequence, is_lost) in [(1, false), (2, true)] {
+        acknowledged(
+            &subscriber,
+            &message(&NoticeWanted { is_lost }, "a", sequence),
+        )
+        .await;
+    }
+    let health = running.consumer.health();
+    health
+        .wait_for(|health| health.to_string().contains("settle the call"))
+        .await;
+    running.stop().await.unwrap();
+    let figures = recording.figures();
+    let requests = [
+        ("call=notify,outcome=answered", 1),
+        ("call=notify,outcome=unknown", 1),
+    ];
+    assert_eq!(figures.counts_of("call_duration_seconds"), requests.into());
+    assert_eq!(
+        figures.gauge("call_unsettled", "call=notify,state=unknown"),
+        Some(1.0)
+    );
+    assert_eq!(
+        figures.gauge("call_circuit_state", "call=notify"),
+        Some(0.0)
+    );
+}
+
+#[domain_event(version = 1)]
+struct TrialBegan {
+    seconds: u64,
+}
+
+#[saga(id = u64)]
+struct Trial;
+
+#[saga(consumer = "trial", correlate = seconds, overdue_after = "1ms")]
+impl Trial {
+    fn began(event: &TrialBegan, saga: &mut SagaContext<Self>) -> Self {
+        saga.schedule(Self::OVER, std::time::Duration::from_secs(event.seconds));
+        Self
+    }
+
+    #[timeout]
+    fn over(&mut self, _: &mut SagaContext<Self>) -> Next {
+        Next::Complete
+    }
+}
+
+pub async fn sagas<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
+    let recording = Recording::start();
+    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let options = options().poll_interval(std::time::Duration::from_millis(50));
+    let running =
+        Running::start(consumer(&fixture, &subscriber, &script, &["trial"]).with_options(options));
+    acknowledged(&subscriber, &message(&TrialBegan { seconds: 0 }, "a", 1)).await;
+    running.wait_for_handled(2).await;
+    for seconds in [3_600, 7_200] {
+        acknowledged(&subscriber, &message(&TrialBegan { seconds }, "a", 1)).await;
+    }
+    let health = running.consumer.health();
+    health
+        .wait_for(|health| health.to_string().contains("2 overdue"))
+        .await;
+    running.stop().await.unwrap();
+    let (figures, ended) = (recording.figures(), "saga=trial,status=completed");
+    assert_eq!(figures.gauge("saga_running", "saga=trial"), Some(2.0));
+    assert_eq!(figures.gauge("saga_overdue", "saga=trial"), Some(2.0));
+    assert_eq!(figures.count("saga_ended_total", ended), 1);
+    assert_eq!(
+        figures.counts_of("saga_duration_seconds"),
+        [(ended, 1)].into()
+    );
+}

@@ -1,0 +1,16 @@
+//! What works together on one database: services, releases, column types, versions of the server and PgBouncer.
+#![allow(
+    missing_docs,
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::panic,
+    clippy::indexing_slicing,
+    unreachable_pub
+)]
+
+mod column_types;
+mod notes;
+mod pgbouncer;
+mod releases;
+mod servers;
+mod services;

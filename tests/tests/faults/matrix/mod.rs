@@ -1,0 +1,222 @@
+//! Each cell of the fault matrix as a test, with fewer messages than in `cargo xtask faults`.
+//! `tests/README.md` lists the failure that each test covers.
+
+mod broken_on_purpose;
+#[cfg(feature = "brokers")]
+mod on_brokers;
+mod run;
+
+use std::time::Duration;
+
+use outbox_runtime::fault::Point;
+use outbox_tests::faults::{Fault, FaultDb, soak};
+use run::{assert_clean, check_fault, settings};
+
+/// Creates a test for each database from a generic function.
+macro_rules! on_both {
+    ($($name:ident),+ $(,)?) => {
+        mod on_sqlite {
+            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+            async fn $name() {
+                super::$name::<sqlx::Sqlite>().await;
+            })+
+        }
+
+        mod on_postgres {
+            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+            #[ignore = "needs PostgreSQL"]
+            async fn $name() {
+                super::$name::<sqlx::Postgres>().await;
+            })+
+        }
+    };
+}
+pub(crate) use on_both;
+
+on_both!(
+    killed_at_random,
+    killed_before_commit,
+    killed_after_commit,
+    killed_before_publish,
+    killed_after_publish,
+    killed_before_settle,
+    killed_before_park,
+    killed_before_handle,
+    killed_before_ack,
+    steps_fail,
+    database_restarted,
+    connections_cut,
+    listener_cut,
+    broker_refuses,
+    broker_black_hole,
+    broker_restarted,
+    broker_down_at_start,
+    answers_lost,
+    slow_publish,
+    slow_handler,
+    process_clocks,
+    poison,
+    relay_paused,
+    shards_move,
+    shutdown_under_load,
+    rolling_deployment,
+    recovery_every_millisecond,
+    one_aggregate,
+    crowd,
+    old_snapshot,
+    a_short_soak,
+);
+
+mod with_libfaketime {
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs libfaketime"]
+    async fn database_clock_on_sqlite() {
+        super::database_clock::<sqlx::Sqlite>().await;
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs libfaketime and PostgreSQL"]
+    async fn database_clock_on_postgres() {
+        super::database_clock::<sqlx::Postgres>().await;
+    }
+}
+
+async fn killed_at_random<DB: FaultDb>() {
+    check_fault::<DB>(Fault::KilledAtRandom, 200).await;
+}
+
+async fn killed_before_commit<DB: FaultDb>() {
+    check_fault::<DB>(Fault::KilledAt(Point::BeforeCommit), 100).await;
+}
+
+async fn killed_after_commit<DB: FaultDb>() {
+    check_fault::<DB>(Fault::KilledAt(Point::AfterCommit), 100).await;
+}
+
+async fn killed_before_publish<DB: FaultDb>() {
+    check_fault::<DB>(Fault::KilledAt(Point::BeforePublish), 200).await;
+}
+
+async fn killed_after_publish<DB: FaultDb>() {
+    check_fault::<DB>(Fault::KilledAt(Point::AfterPublish), 200).await;
+}
+
+async fn killed_before_settle<DB: FaultDb>() {
+    check_fault::<DB>(Fault::KilledAt(Point::BeforeSettle), 200).await;
+}
+
+async fn killed_before_park<DB: FaultDb>() {
+    check_fault::<DB>(Fault::KilledAt(Point::BeforePark), 200).await;
+}
+
+async fn killed_before_handle<DB: FaultDb>() {
+    check_fault::<DB>(Fault::KilledAt(Point::BeforeHandle), 100).await;
+}
+
+async fn killed_before_ack<DB: FaultDb>() {
+    check_fault::<DB>(Fault::KilledAt(Point::BeforeAck), 100).await;
+}
+
+async fn steps_fail<DB: FaultDb>() {
+    check_fault::<DB>(Fault::StepsFail, 300).await;
+}
+
+async fn database_restarted<DB: FaultDb>() {
+    check_fault::<DB>(Fault::DatabaseRestarted, 200).await;
+}
+
+async fn connections_cut<DB: FaultDb>() {
+    check_fault::<DB>(Fault::ConnectionsCut, 200).await;
+}
+
+async fn listener_cut<DB: FaultDb>() {
+    check_fault::<DB>(Fault::ListenerCut, 200).await;
+}
+
+async fn broker_refuses<DB: FaultDb>() {
+    check_fault::<DB>(Fault::BrokerRefuses, 200).await;
+}
+
+async fn broker_black_hole<DB: FaultDb>() {
+    check_fault::<DB>(Fault::BrokerBlackHole, 200).await;
+}
+
+async fn broker_restarted<DB: FaultDb>() {
+    check_fault::<DB>(Fault::BrokerRestarted, 200).await;
+}
+
+async fn broker_down_at_start<DB: FaultDb>() {
+    check_fault::<DB>(Fault::BrokerDownAtStart, 300).await;
+}
+
+async fn answers_lost<DB: FaultDb>() {
+    check_fault::<DB>(Fault::AnswersLost, 300).await;
+}
+
+async fn slow_publish<DB: FaultDb>() {
+    check_fault::<DB>(Fault::SlowPublish, 200).await;
+}
+
+async fn slow_handler<DB: FaultDb>() {
+    check_fault::<DB>(Fault::SlowHandler, 200).await;
+}
+
+async fn process_clocks<DB: FaultDb>() {
+    check_fault::<DB>(Fault::ProcessClocks, 200).await;
+}
+
+async fn database_clock<DB: FaultDb>() {
+    check_fault::<DB>(Fault::DatabaseClock, 200).await;
+}
+
+async fn poison<DB: FaultDb>() {
+    check_fault::<DB>(Fault::Poison, 1_000).await;
+}
+
+async fn relay_paused<DB: FaultDb>() {
+    check_fault::<DB>(Fault::RelayPaused, 200).await;
+}
+
+async fn shards_move<DB: FaultDb>() {
+    check_fault::<DB>(Fault::ShardsMove, 200).await;
+}
+
+async fn shutdown_under_load<DB: FaultDb>() {
+    check_fault::<DB>(Fault::ShutdownUnderLoad, 200).await;
+}
+
+async fn rolling_deployment<DB: FaultDb>() {
+    check_fault::<DB>(Fault::RollingDeployment, 200).await;
+}
+
+async fn recovery_every_millisecond<DB: FaultDb>() {
+    check_fault::<DB>(Fault::Recovery, 300).await;
+}
+
+/// A thousand events of the writers, and one of the ledger for each.
+async fn one_aggregate<DB: FaultDb>() {
+    check_fault::<DB>(Fault::OneAggregate, 2_000).await;
+}
+
+async fn crowd<DB: FaultDb>() {
+    check_fault::<DB>(Fault::Crowd, 300).await;
+}
+
+async fn old_snapshot<DB: FaultDb>() {
+    check_fault::<DB>(Fault::OldSnapshot, 600).await;
+}
+
+async fn a_short_soak<DB: FaultDb>() {
+    let result = soak::<DB>(settings(300), Duration::from_secs(20), &|_| {});
+    assert_clean("soak", result.await);
+}
+
+/// Each cell of the matrix needs a test here.
+#[test]
+fn each_fault_has_its_test() {
+    let source = include_str!("mod.rs");
+    for fault in Fault::all() {
+        let name = fault.name().replace('-', "_");
+        assert!(source.contains(&format!("async fn {name}<")), "{name}");
+    }
+}

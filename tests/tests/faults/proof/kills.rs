@@ -1,0 +1,110 @@
+use std::env;
+use std::process::{Child, Command, Stdio};
+use std::time::Duration;
+
+use outbox_runtime::Outbox;
+use outbox_test_support::next_rng;
+use outbox_tests::Fixture;
+use sqlx::postgres::PgPoolOptions;
+use sqlx::sqlite::SqlitePoolOptions;
+
+use crate::proof::shop::{self, LOAD, ShopDb};
+use crate::proof::writers::open_accounts;
+
+/// The URL of the database for [`child_process`].
+const DATABASE: &str = "OUTBOX_PROOF_DATABASE";
+/// Set if [`child_process`] must write.
+const WRITES: &str = "OUTBOX_PROOF_WRITES";
+const KILLS: usize = 20;
+/// Minimum number of kills while writers, relay and handlers were all active, even on a slow
+/// machine.
+const MIN_KILLS_AT_WORK: usize = 3;
+const MAX_KILLS: usize = 100;
+
+outbox_tests::on_both_databases!(a_process_that_is_killed_at_random_loses_and_repeats_nothing);
+
+/// The process that the test starts and kills: runs writers, relay, broker and handlers.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "the other tests start it as a process"]
+async fn child_process() {
+    let url = env::var(DATABASE).unwrap();
+    if url.starts_with("postgres") {
+        let pool = PgPoolOptions::new().max_connections(20).connect(&url);
+        run(Outbox::new("test", pool.await.unwrap())).await;
+    } else {
+        let pool = SqlitePoolOptions::new().max_connections(8).connect(&url);
+        run(Outbox::new("test", pool.await.unwrap())).await;
+    }
+}
+
+async fn run<DB: ShopDb>(outbox: Outbox<DB>) {
+    let _app = shop::start_app(&outbox).await;
+    if env::var_os(WRITES).is_some() {
+        LOAD.run(&outbox, &mut next_rng()).await;
+    }
+    std::future::pending().await
+}
+
+/// A child process, which is killed when dropped.
+struct Program(Child);
+
+impl Program {
+    /// Kills the process with SIGKILL.
+    fn kill(mut self) {
+        let ended = self.0.try_wait().unwrap();
+        assert!(
+            ended.is_none(),
+            "the process exited unexpectedly: {ended:?}"
+        );
+    }
+}
+
+impl Drop for Program {
+    fn drop(&mut self) {
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}
+
+fn start(url: &str, writes: bool) -> Program {
+    let mut command = Command::new(env::current_exe().unwrap());
+    command
+        .args(["--ignored", "--exact", "proof::kills::child_process"])
+        .env(DATABASE, url)
+        .env(outbox_test_support::SEED, next_rng().u64(..).to_string())
+        .stdin(Stdio::null())
+        .stdout(Stdio::null());
+    if writes {
+        command.env(WRITES, "yes");
+    }
+    Program(command.spawn().unwrap())
+}
+
+async fn a_process_that_is_killed_at_random_loses_and_repeats_nothing<DB: ShopDb>(
+    fixture: Fixture<DB>,
+) {
+    let mut rng = outbox_test_support::rng();
+    open_accounts(&fixture.outbox, LOAD.accounts).await;
+    shop::create_tables(&fixture.outbox).await;
+    let (mut kills, mut killed_at_work) = (0, 0);
+    while kills < KILLS || (killed_at_work < MIN_KILLS_AT_WORK && kills < MAX_KILLS) {
+        kills += 1;
+        let before = shop::effects(&fixture).await;
+        let program = start(&fixture.url, true);
+        tokio::time::sleep(Duration::from_millis(rng.u64(100..1500))).await;
+        program.kill();
+        let (deposits, mirrored, audited) = shop::effects(&fixture).await;
+        let worked = deposits > before.0 && mirrored > before.1 && audited > before.2;
+        killed_at_work += usize::from(worked && audited < deposits);
+    }
+    assert!(
+        killed_at_work >= MIN_KILLS_AT_WORK,
+        "{killed_at_work} of {kills}"
+    );
+    let program = start(&fixture.url, false);
+    shop::wait_for_all_effects(&fixture).await;
+    program.kill();
+    shop::assert_exact_effects(&fixture).await;
+    let (deposits, ..) = shop::effects(&fixture).await;
+    println!("{deposits} events, {killed_at_work} of {kills} kills while all tasks were active");
+}

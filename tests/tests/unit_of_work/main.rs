@@ -1,0 +1,25 @@
+//! What a unit of work promises, on both databases.
+#![allow(
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::panic,
+    clippy::indexing_slicing
+)]
+
+mod atomicity;
+mod cancelled;
+#[cfg(feature = "postgres")]
+mod changed_column;
+mod concurrency;
+#[cfg(feature = "sqlite")]
+mod ended;
+mod envelopes;
+mod joined;
+mod large;
+mod not_committed;
+mod persistence;
+mod round_trips;
+mod savepoints;
+mod tables;
+#[cfg(feature = "postgres")]
+mod unknown_outcome;

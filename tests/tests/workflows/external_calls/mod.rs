@@ -1,0 +1,8 @@
+//! External calls happen once, whatever the provider, the process and the operator do.
+
+mod deployments;
+mod kills;
+mod limits;
+mod operators;
+mod results;
+mod shop;

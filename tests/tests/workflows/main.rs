@@ -1,0 +1,12 @@
+//! Work over several steps: sagas and external calls.
+#![allow(
+    missing_docs,
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::panic,
+    clippy::indexing_slicing,
+    unreachable_pub
+)]
+
+mod external_calls;
+mod sagas;

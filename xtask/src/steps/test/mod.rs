@@ -1,0 +1,155 @@
+//! `cargo xtask test`: runs the tests against test servers.
+//!
+//! A test that needs a server or a tool has `#[ignore]`, and fails without it. This task runs these tests too, except
+//! those whose server or tool is missing. `.config/nextest.toml` lists the tests that only `--full` runs.
+
+mod fault_points;
+mod features;
+mod invariants;
+pub(super) mod needs;
+mod quick;
+
+use std::num::NonZero;
+use std::process::Command;
+use std::{env, thread};
+
+use anyhow::{Context, Result};
+use outbox_servers::{Kind, Setup};
+use outbox_test_support::SEED;
+
+use self::needs::Needs;
+use super::{book, demo, outcome_of};
+use crate::cli::TestOptions;
+use crate::install::CARGO_NEXTEST;
+use crate::report::Report;
+use crate::servers::Servers;
+use crate::tidy;
+use crate::workspace::{Workspace, command};
+
+/// The variable with the number of tests that run in parallel.
+const THREADS: &str = "NEXTEST_TEST_THREADS";
+
+pub(crate) fn run(workspace: &Workspace, options: &TestOptions) -> Result<bool> {
+    let mut report = Report::new(options.policy.require_all);
+    match options.quick {
+        true => quick::steps(workspace, &options.filter, &mut report)?,
+        false => steps(workspace, options, &mut report)?,
+    }
+    Ok(report.finish())
+}
+
+/// The steps without `--quick`. `cargo xtask ci` has them too.
+pub(super) fn steps(
+    workspace: &Workspace,
+    options: &TestOptions,
+    report: &mut Report,
+) -> Result<()> {
+    let (policy, everything) = (options.policy, options.filter.is_empty());
+    let seed = seed(options.full)?;
+    if everything {
+        tidy::step(workspace, report)?;
+    }
+    if !build(workspace, options, report)? {
+        return Ok(());
+    }
+    if everything {
+        report.step("each invariant has its tests", || {
+            let mut list = nextest(workspace, options, "list")?;
+            invariants::check(workspace, list.args(["--run-ignored", "all"]))
+        })?;
+    }
+    run_tests(workspace, options, seed, report)?;
+    if !everything {
+        return Ok(());
+    }
+    report.step("documentation tests", || {
+        let mut cargo = workspace.cargo();
+        outcome_of(cargo.args(["test", "--doc"]).args(packages(options)))
+    })?;
+    let brokers: &[Kind] = match options.full {
+        true => &[Kind::Nats, Kind::Kafka, Kind::RabbitMq, Kind::Redis],
+        false => &[Kind::Nats],
+    };
+    demo::steps(workspace, policy, brokers, seed, report)?;
+    book::step(workspace, policy, report)?;
+    match options.full {
+        true => features::steps(workspace, policy, report),
+        false => Ok(()),
+    }
+}
+
+/// The number of tests that run in parallel. Most of them wait for a server or a timer most of the time.
+fn threads() -> String {
+    (thread::available_parallelism().map_or(1, NonZero::get) * 4).to_string()
+}
+
+/// The seed of the environment. Without one, it is fixed unless `is_random`.
+fn seed(is_random: bool) -> Result<u64> {
+    match env::var(SEED) {
+        Ok(text) => {
+            (text.parse()).with_context(|| format!("{SEED} must be a number, got {text:?}"))
+        }
+        Err(_) if is_random => Ok(fastrand::u64(..)),
+        Err(_) => Ok(outbox_test_support::DEFAULT_SEED),
+    }
+}
+
+/// Builds the tests, and installs the servers at the same time. Returns whether the tests can run.
+fn build(workspace: &Workspace, options: &TestOptions, report: &mut Report) -> Result<bool> {
+    needs::find_build_libraries(options.policy, report)?;
+    report.step("build the tests", || {
+        thread::scope(|scope| {
+            scope.spawn(|| needs::install_ahead(workspace, options.policy));
+            let mut cargo = workspace.cargo();
+            outcome_of(cargo.args(["test", "--no-run"]).args(packages(options)))
+        })
+    })
+}
+
+fn run_tests(
+    workspace: &Workspace,
+    options: &TestOptions,
+    seed: u64,
+    report: &mut Report,
+) -> Result<()> {
+    let mut needs = Needs::find(workspace, options, report)?;
+    let servers = Servers::start(
+        &Kind::ALL,
+        Setup::default(),
+        workspace,
+        options.policy,
+        report,
+    )?;
+    needs.add_servers(&servers.running);
+    report.step(&format!("tests, with {SEED}={seed}"), || {
+        let mut command = nextest(workspace, options, "run")?;
+        if env::var_os(THREADS).is_none() {
+            command.env(THREADS, threads());
+        }
+        servers.set_environment(&mut command);
+        needs.apply(&mut command);
+        outcome_of(command.env(SEED, seed.to_string()).args(&options.filter))
+    })?;
+    Ok(())
+}
+
+/// Cargo's arguments for the packages and their features. All steps use the same, so that nothing is built twice.
+fn packages(options: &TestOptions) -> &'static [&'static str] {
+    match options.full {
+        true => &["--workspace", "--all-features"],
+        false => &[
+            "--workspace",
+            "--all-features",
+            "--exclude",
+            "outbox-benchmarks",
+        ],
+    }
+}
+
+fn nextest(workspace: &Workspace, options: &TestOptions, task: &str) -> Result<Command> {
+    let mut command = command(CARGO_NEXTEST.locate(workspace, options.policy)?);
+    let profile = if options.full { "full" } else { "default" };
+    command.args(["nextest", task, "--profile", profile]);
+    command.args(packages(options)).current_dir(&workspace.root);
+    Ok(command)
+}

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use outbox_runtime::app::{App, RunningApp};
 use outbox_runtime::backoff::Backoff;
+use outbox_runtime::fault::Timers;
 use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
 use outbox_runtime::relay::RelayOptions;
@@ -165,6 +166,7 @@ pub(crate) fn relay_options() -> RelayOptions {
 /// An app that handles, and relays by its own broker if it gets one.
 pub(crate) fn app<DB: ShopDb>(fixture: &Fixture<DB>, billing: &Billing) -> App<DB> {
     let options = ConsumerOptions::new()
+        .timers(Timers::STOPPED)
         .retry(patient())
         .poll_interval(Duration::from_millis(50));
     crate::new_app(&fixture.outbox)

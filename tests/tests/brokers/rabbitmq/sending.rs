@@ -3,11 +3,9 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use futures_util::StreamExt;
 use lapin::options::{
-    BasicConsumeOptions, ConfirmSelectOptions, ExchangeDeleteOptions, QueueDeleteOptions,
+    BasicGetOptions, ConfirmSelectOptions, ExchangeDeleteOptions, QueueDeleteOptions,
 };
-use lapin::types::FieldTable;
 use outbox_runtime::broker::{ContentMode, PublishError, Publisher, RabbitMqBroker};
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::relay::Relay;
@@ -330,16 +328,9 @@ async fn messages_are_persistent_and_have_their_id_type_and_time() {
     let mut seen = Vec::new();
     for partition in 0..4 {
         let queue = format!("{}.group.{partition}", exchange(&env));
-        let consumer = channel.basic_consume(
-            queue.into(),
-            "".into(),
-            BasicConsumeOptions::default(),
-            FieldTable::default(),
-        );
-        let mut consumer = consumer.await.unwrap();
-        let next = tokio::time::timeout(Duration::from_secs(2), consumer.next());
-        if let Ok(Some(delivery)) = next.await {
-            seen.push((partition, delivery.unwrap()));
+        let got = channel.basic_get(queue.into(), BasicGetOptions::default());
+        if let Some(message) = got.await.unwrap() {
+            seen.push((partition, message.delivery));
         }
     }
     assert_eq!(seen.len(), 1);

@@ -3,6 +3,7 @@ use std::time::Duration;
 
 use outbox_runtime::backoff::Backoff;
 use outbox_runtime::broker::{InProcessBroker, Publisher};
+use outbox_runtime::fault::Timers;
 use outbox_runtime::inbox::{Consumer, ConsumerCounts, ConsumerOptions};
 use outbox_runtime::{Message, MessageContext, Outbox};
 use outbox_tests::bank::{Deposited, id};
@@ -35,7 +36,11 @@ impl<DB: ShopDb> Instance<DB> {
         let broker = InProcessBroker::new();
         let backoff = Backoff::new(Duration::from_millis(1), Duration::from_millis(50));
         let consumer = Consumer::new(outbox.clone(), broker.clone())
-            .with_options(ConsumerOptions::new().backoff(backoff))
+            .with_options(
+                ConsumerOptions::new()
+                    .timers(Timers::STOPPED)
+                    .backoff(backoff),
+            )
             .select_consumers(|name| name == "shop.mirror");
         let consumer = Arc::new(consumer);
         let stop = CancellationToken::new();

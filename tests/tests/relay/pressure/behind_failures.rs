@@ -1,6 +1,7 @@
 //! Healthy events behind thousands of aggregates whose events fail with transient errors.
 
 use outbox_runtime::broker::PublishError;
+use outbox_runtime::fault::Timers;
 use outbox_runtime::relay::RelayOptions;
 use outbox_test_support::eventually;
 use outbox_tests::{
@@ -17,7 +18,9 @@ const FAILING: usize = 3_000;
 /// The default backoff, so that a healthy event that waits for many probes is too late. Small calls, so that the first
 /// ones don't contain all events.
 fn options() -> RelayOptions {
-    RelayOptions::default().batch_size(50)
+    RelayOptions::default()
+        .timers(Timers::STOPPED)
+        .batch_size(50)
 }
 
 async fn healthy_events_are_published_behind_3000_failing_aggregates<DB: TestDatabase>(

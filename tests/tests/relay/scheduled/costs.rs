@@ -63,6 +63,9 @@ async fn scheduling_is_part_of_the_one_statement() {
 #[ignore = "needs PostgreSQL"]
 async fn a_relay_asks_for_scheduled_events_only_when_there_may_be_news() {
     let fixture = outbox_tests::postgres().await;
+    fixture.pool.close().await;
+    // The migration has scanned the table to build its indexes.
+    let before = scans(&fixture.url).await;
     let pool = sqlx::PgPool::connect(&fixture.url).await.unwrap();
     let outbox = Outbox::new("test", pool.clone());
     let publisher = RecordingPublisher::new();
@@ -81,12 +84,24 @@ async fn a_relay_asks_for_scheduled_events_only_when_there_may_be_news() {
     uow.commit().await.unwrap();
     publisher.wait_for(51).await;
     relay.stop().await;
-    // A server process reports what it did when it ends.
     pool.close().await;
-    let looks = "SELECT coalesce(seq_scan, 0) + coalesce(idx_scan, 0) FROM pg_stat_user_tables
-        WHERE relname = 'outbox_scheduled'";
-    eventually!(fixture.number(looks).await > 0);
-    let looks = fixture.number(looks).await;
+    let looks = scans(&fixture.url).await - before;
     // The first look, one at the signal, the move with its two, and the last; some round up early.
-    assert!(looks <= 10, "{looks} looks for 50 passes");
+    assert!((1..=10).contains(&looks), "{looks} looks for 50 passes");
+}
+
+/// The number of scans of the scheduled events. A server process reports them when it ends, so this waits for the end
+/// of all other connections.
+async fn scans(url: &str) -> i64 {
+    let pool = sqlx::postgres::PgPoolOptions::new().max_connections(1);
+    let pool = pool.connect(url).await.unwrap();
+    let number = |sql| <sqlx::Postgres as outbox_tests::TestDatabase>::number(&pool, sql);
+    let connections = "SELECT count(*) FROM pg_stat_activity
+        WHERE datname = current_database() AND backend_type = 'client backend'";
+    eventually!(number(connections).await == 1);
+    let scans = "SELECT coalesce(seq_scan, 0) + coalesce(idx_scan, 0) FROM pg_stat_user_tables
+        WHERE relname = 'outbox_scheduled'";
+    let scans = number(scans).await;
+    pool.close().await;
+    scans
 }

@@ -97,7 +97,7 @@ async fn child_process() {
             .await
             .unwrap();
     }
-    let Ok(url) = env::var(URL) else { return };
+    let url = env::var(URL).unwrap();
     fault::install_from_env().unwrap();
     match url.starts_with("sqlite") {
         true => run::<sqlx::Sqlite>(&url).await,

@@ -6,6 +6,7 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use outbox_runtime::fault;
+use outbox_runtime::fault::Timers;
 use outbox_runtime::prelude::*;
 use outbox_runtime::relay::RelayOptions;
 use outbox_test_support::next_rng;
@@ -66,12 +67,12 @@ async fn child_process() {
             .select_consumers(|name| name == "order" || name == "bank")
             .broker(InProcessBroker::new())
             .relay_options(RelayOptions::new().lease(lease).poll_interval(poll, poll))
-            .consumer_options(options().lease(lease))
+            .consumer_options(options().lease(lease).timers(Timers::default()))
             .run()
             .await
             .unwrap();
     }
-    let Ok(url) = env::var(URL) else { return };
+    let url = env::var(URL).unwrap();
     fault::install_from_env().unwrap();
     match url.starts_with("sqlite") {
         true => run::<sqlx::Sqlite>(&url).await,

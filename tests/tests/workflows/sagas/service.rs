@@ -6,6 +6,7 @@ use std::time::Duration;
 use futures_util::future::join_all;
 use outbox_runtime::Message;
 use outbox_runtime::dead_letters::Note;
+use outbox_runtime::fault::Timers;
 use outbox_runtime::inbox::{Consumer, ConsumerOptions};
 use outbox_runtime::prelude::*;
 use outbox_runtime::saga::SagaStatus;
@@ -25,7 +26,9 @@ pub struct Service<DB: Backend> {
 }
 
 pub fn options() -> ConsumerOptions {
-    ConsumerOptions::new().poll_interval(Duration::from_millis(100))
+    ConsumerOptions::new()
+        .timers(Timers::STOPPED)
+        .poll_interval(Duration::from_millis(100))
 }
 
 impl<DB: Backend> Service<DB> {
@@ -37,11 +40,13 @@ impl<DB: Backend> Service<DB> {
     pub fn start_with(outbox: &Outbox<DB>, module: &str, options: ConsumerOptions) -> Self {
         let (broker, part) = (MockSubscriber::new(), format!("::{module}::"));
         let consumer = Consumer::new(outbox.clone(), broker.clone()).with_options(options);
-        let consumer = consumer.as_release(module, move |path| path.contains(&part));
+        let consumer = consumer.as_release(module, move |path| {
+            path.contains("::sagas::") && path.contains(&part)
+        });
         Self::spawn(consumer, broker)
     }
 
-    /// Runs one saga. Beside another consumer, it would park its messages if the machine stalls for a second.
+    /// Runs one saga.
     pub fn start_only(outbox: &Outbox<DB>, saga: &'static str, options: ConsumerOptions) -> Self {
         let broker = MockSubscriber::new();
         let consumer = Consumer::new(outbox.clone(), broker.clone()).with_options(options);
@@ -71,7 +76,8 @@ impl<DB: Backend> Service<DB> {
         let outcomes = messages
             .into_iter()
             .map(|message| self.broker.deliver(&message));
-        for outcome in join_all(outcomes).await {
+        let outcomes = tokio::time::timeout(outbox_test_support::PATIENCE, join_all(outcomes));
+        for outcome in outcomes.await.expect("the consumer answers") {
             assert_eq!(outcome.unwrap(), DeliveryOutcome::Acknowledged);
         }
     }

@@ -15,8 +15,10 @@ static LEAKS: Mutex<Vec<String>> = Mutex::new(Vec::new());
 
 /// No payload appears in log lines of the level DEBUG or above, whatever happens to the message.
 pub async fn no_payload_is_logged<B: TestBroker>() {
+    // The tests of all brokers in this process share the subscriber and the list of leaks.
+    static ALONE: tokio::sync::Mutex<()> = tokio::sync::Mutex::const_new(());
+    let _alone = ALONE.lock().await;
     let env = BrokerEnv::<B>::shared();
-    // The test of another broker in this process may have set it.
     let _ = tracing_subscriber::fmt()
         .with_max_level(tracing::Level::DEBUG)
         .with_ansi(false)

@@ -55,7 +55,7 @@ async fn check_fault(broker: &str, fault: BrokerFault, messages: u32) {
 
 /// What counts the messages is the same for each broker, so one broker is enough.
 #[cfg(feature = "nats")]
-mod sabotage {
+mod sabotage_on_nats {
     use outbox_tests::faults::{RunResult, Sabotage};
 
     use super::*;

@@ -59,11 +59,9 @@ async fn drain<DB: TestDatabase>(outbox: Outbox<DB>) {
     let before = memory_kib("VmRSS:");
     let publisher = CountingPublisher::default();
     let relay = RunningRelay::start_with(&outbox, publisher.clone(), options());
-    eventually!(
-        publisher.accepted.load(Ordering::SeqCst) >= ROWS,
-        "{}",
-        publisher.accepted.load(Ordering::SeqCst)
-    );
+    for rows in (1..=10).map(|tenths| ROWS * tenths / 10) {
+        eventually!(publisher.accepted.load(Ordering::SeqCst) >= rows);
+    }
     relay.stop().await;
     println!("{RESULT}{}", memory_kib("VmHWM:") - before);
 }

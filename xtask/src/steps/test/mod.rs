@@ -13,7 +13,7 @@ use std::num::NonZero;
 use std::process::Command;
 use std::{env, thread};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use outbox_servers::{Kind, Setup};
 use outbox_test_support::SEED;
 
@@ -21,13 +21,16 @@ use self::needs::Needs;
 use super::{book, demo, outcome_of};
 use crate::cli::TestOptions;
 use crate::install::CARGO_NEXTEST;
-use crate::report::Report;
+use crate::process;
+use crate::report::{Outcome, Report};
 use crate::servers::Servers;
 use crate::tidy;
 use crate::workspace::{Workspace, command};
 
 /// The variable with the number of tests that run in parallel.
 const THREADS: &str = "NEXTEST_TEST_THREADS";
+/// The exit code of nextest if it has selected no test.
+const NO_TESTS: i32 = 4;
 
 pub(crate) fn run(workspace: &Workspace, options: &TestOptions) -> Result<bool> {
     let mut report = Report::new(options.policy.require_all);
@@ -128,7 +131,13 @@ fn run_tests(
         }
         servers.set_environment(&mut command);
         needs.apply(&mut command);
-        outcome_of(command.env(SEED, seed.to_string()).args(&options.filter))
+        let status = process::run(command.env(SEED, seed.to_string()).args(&options.filter))?;
+        ensure!(
+            status.code() != Some(NO_TESTS),
+            "no test has such a name; `--full` has more tests"
+        );
+        ensure!(status.success(), "{}", process::describe(status));
+        Ok(Outcome::Passed(String::new()))
     })?;
     Ok(())
 }

@@ -146,11 +146,14 @@ impl Needs {
     /// Adds the environment and the selection of tests to `nextest run`.
     pub(super) fn apply(self, nextest: &mut Command) {
         nextest.envs(self.environment);
-        // Without PostgreSQL, only the tests that need nothing run.
         if let Some(url) = self.postgres_url {
             // For `#[sqlx::test]`.
             nextest.env("DATABASE_URL", url);
             nextest.args(["--run-ignored", "all"]);
+        } else {
+            println!(
+                "PostgreSQL is missing, so all tests that need a server or a tool are skipped"
+            );
         }
         if !self.left_out.is_empty() {
             let filter = format!("not (({}))", self.left_out.join(") or ("));

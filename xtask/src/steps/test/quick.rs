@@ -21,7 +21,7 @@ const PROGRAMS: [&str; 9] = [
     "workflows",
 ];
 /// Parts of the names of slow tests.
-const SLOW: [&str; 1] = ["kills::"];
+const SLOW: [&str; 2] = ["kills::", "retention::crowd::"];
 
 pub(super) fn steps(workspace: &Workspace, filter: &[String], report: &mut Report) -> Result<()> {
     if filter.is_empty() {

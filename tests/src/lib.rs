@@ -39,7 +39,7 @@ pub use postgres::{postgres, postgres_on};
 pub use recording_publisher::RecordingPublisher;
 #[cfg(feature = "postgres")]
 pub use round_trips::RoundTrips;
-pub use running_consumer::{RunningConsumer, consumer_options};
+pub use running_consumer::{RunningConsumer, consumer_options, without_periodic_statements};
 pub use running_relay::{RunningRelay, expiring, quick, short_lease};
 #[cfg(feature = "sqlite")]
 pub use sqlite::sqlite;

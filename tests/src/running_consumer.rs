@@ -57,3 +57,10 @@ pub fn consumer_options() -> ConsumerOptions {
         .backoff(backoff)
         .poll_interval(Duration::from_millis(50))
 }
+
+/// For tests that count round trips: the consumer does not poll, renew its lease or replace its connections.
+pub fn without_periodic_statements(options: ConsumerOptions) -> ConsumerOptions {
+    let (hour, mut timers) = (Duration::from_secs(3_600), Timers::STOPPED);
+    timers.connection_margin = hour;
+    options.poll_interval(hour).lease(hour).timers(timers)
+}

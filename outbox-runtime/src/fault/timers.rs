@@ -12,6 +12,9 @@ pub struct Timers {
     /// A consumer is stalled if all its slots are in use and its handlers take longer than this on average.
     /// Default: 1 s.
     pub stalled_after: Duration,
+    /// Extends the time for which a consumer keeps a connection for its next message. Tests that count round trips set
+    /// it. Default: 0.
+    pub connection_margin: Duration,
 }
 
 #[cfg(feature = "fault-points")]
@@ -20,6 +23,7 @@ impl Timers {
     pub const STOPPED: Self = Self {
         lease_margin: Duration::from_secs(3_600),
         stalled_after: Duration::from_secs(3_600),
+        connection_margin: Duration::ZERO,
     };
 }
 
@@ -28,6 +32,7 @@ impl Default for Timers {
         Self {
             lease_margin: Duration::ZERO,
             stalled_after: Duration::from_secs(1),
+            connection_margin: Duration::ZERO,
         }
     }
 }

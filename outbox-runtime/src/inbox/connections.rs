@@ -33,6 +33,8 @@ pub(super) struct Connections<DB: Backend> {
     /// Has a token for each message and task that waits for a permit or a slot.
     waiting: TaskTracker,
     kept: Mutex<Vec<OpenTransaction<DB>>>,
+    /// Extends the times for which connections and transactions are kept. Only tests set it.
+    margin: Duration,
 }
 
 /// The permission to handle one message or batch.
@@ -49,12 +51,13 @@ pub(super) struct OpenTransaction<DB: Backend> {
 }
 
 impl<DB: Backend> Connections<DB> {
-    pub(super) fn new(outbox: Outbox<DB>, concurrency: usize) -> Self {
+    pub(super) fn new(outbox: Outbox<DB>, concurrency: usize, margin: Duration) -> Self {
         Self {
             outbox,
             permits: Arc::new(Semaphore::new(concurrency.min(Semaphore::MAX_PERMITS))),
             waiting: TaskTracker::new(),
             kept: Mutex::default(),
+            margin,
         }
     }
 
@@ -91,7 +94,10 @@ impl<DB: Backend> Connections<DB> {
             let mut all = lock(&self.kept);
             let kept = all.pop();
             // Messages that wait for a slot don't need the connections of other consumers. So some can get too old.
-            let old = all.iter().take_while(|open| open.is_too_old()).count();
+            let old = all
+                .iter()
+                .take_while(|open| open.is_too_old(self.margin))
+                .count();
             (kept, all.drain(..old).collect::<Vec<_>>())
         };
         for open in old {
@@ -99,7 +105,7 @@ impl<DB: Backend> Connections<DB> {
         }
         self.release_unused().await;
         match kept {
-            Some(open) if !open.is_too_old() => Ok(open),
+            Some(open) if !open.is_too_old(self.margin) => Ok(open),
             Some(open) => self.replace(open).await,
             None => self.begin_new().await,
         }
@@ -139,7 +145,7 @@ impl<DB: Backend> Connections<DB> {
         let pool = self.outbox.pool();
         let max_size = pool.options().get_max_connections();
         let has_others = || !DB::SINGLE_WRITER && (pool.num_idle() > 0 || pool.size() < max_size);
-        let age = connected_at.elapsed();
+        let age = connected_at.elapsed().saturating_sub(self.margin);
         self.is_awaited() && age < MAX_KEPT && (age < MAX_KEPT_ALONE || has_others())
     }
 
@@ -157,7 +163,7 @@ impl<DB: Backend> Connections<DB> {
 
     /// Keeps a transaction without writes for the next message, or releases it.
     pub(super) async fn keep_unused(&self, mut open: OpenTransaction<DB>) {
-        if !open.is_too_old() && self.should_keep(open.connected_at) {
+        if !open.is_too_old(self.margin) && self.should_keep(open.connected_at) {
             open.is_reused = true;
             lock(&self.kept).push(open);
             self.release_unused().await;
@@ -178,8 +184,8 @@ impl<DB: Backend> Connections<DB> {
 }
 
 impl<DB: Backend> OpenTransaction<DB> {
-    fn is_too_old(&self) -> bool {
-        self.begun_at.elapsed() >= MAX_TRANSACTION_AGE
+    fn is_too_old(&self, margin: Duration) -> bool {
+        self.begun_at.elapsed().saturating_sub(margin) >= MAX_TRANSACTION_AGE
     }
 }
 

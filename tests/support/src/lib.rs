@@ -98,7 +98,7 @@ pub fn required(variable: &str) -> String {
 /// The URL of the shared PostgreSQL server.
 ///
 /// # Panics
-/// If there is none.
+/// If its variable is not set.
 pub fn postgres_url() -> String {
     required("OUTBOX_TEST_POSTGRES_URL")
 }

@@ -156,7 +156,11 @@ impl<DB: Backend> Pipeline<DB> {
             lanes: Arc::default(),
             limits,
             calls,
-            connections: Connections::new(outbox.clone(), concurrency),
+            connections: Connections::new(
+                outbox.clone(),
+                concurrency,
+                options.timers.connection_margin,
+            ),
             batches,
             running: RunningHandlers::new(consumer.health.clone(), outbox.metrics().clone()),
             outbox,

@@ -81,7 +81,7 @@ async fn trips(fixture: &Fixture<Postgres>, batch: usize, consumer: &'static str
     states.insert(Ledger::default());
     let outbox = Outbox::builder("test", trips.pool.clone());
     let outbox = outbox.notify(false).build().unwrap();
-    let options = batches(batch).poll_interval(Duration::from_secs(3_600));
+    let options = outbox_tests::without_periodic_statements(batches(batch));
     let subscriber = MockSubscriber::new();
     let messages = about((0..100).map(|n| n % 10));
     // They are there before it begins, so it finds as many as it may take.

@@ -470,10 +470,9 @@ async fn a_message_that_succeeds_costs_no_round_trip_for_parking() {
         .notify(false)
         .build()
         .unwrap();
-    let hour = Duration::from_secs(3_600);
     let consumer = outbox_runtime::inbox::Consumer::new(outbox, subscriber.clone())
         .with_states(states)
-        .with_options(options().poll_interval(hour))
+        .with_options(outbox_tests::without_periodic_statements(options()))
         .select_consumers(|name| name == CREDIT);
     let running = Running::start(consumer);
     let count = 200;

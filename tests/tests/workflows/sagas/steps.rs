@@ -172,7 +172,7 @@ async fn a_step_has_the_round_trips_of_a_handler_with_one_aggregate() {
     let fixture = outbox_tests::postgres().await;
     let trips = outbox_tests::RoundTrips::count(&fixture).await;
     let outbox = Outbox::builder("test", trips.pool.clone()).notify(false);
-    let options = options().poll_interval(HOUR).lease(HOUR);
+    let options = outbox_tests::without_periodic_statements(options());
     let service = Service::start_with(&outbox.build().unwrap(), "shop", options);
     service.deliver(Opened { order: 1 }).await;
     trips.take();

@@ -6,6 +6,7 @@
 mod domain;
 mod load;
 mod measure;
+mod page;
 mod postgres;
 mod sections;
 
@@ -36,6 +37,10 @@ struct Cli {
     #[arg(long, value_name = "FILE")]
     peers: Option<PathBuf>,
 
+    /// Write the results into this page of the book
+    #[arg(long, value_name = "FILE")]
+    page: Option<PathBuf>,
+
     /// The PostgreSQL server. The benchmarks create databases on it
     #[arg(long, value_name = "URL", env = "OUTBOX_TEST_POSTGRES_URL")]
     postgres: String,
@@ -57,7 +62,7 @@ async fn main() -> Result<()> {
     if let Some(arguments) = cli.memory {
         return sections::memory::relay(&bench, &arguments).await;
     }
-    let (mut met, mut all) = (0, 0);
+    let mut all = Vec::new();
     for section in sections::select(&cli.only)? {
         let comparisons = (section.run)(&bench).await;
         bench.progress.set_message("");
@@ -69,13 +74,14 @@ async fn main() -> Result<()> {
             section.about,
             print(&comparisons)
         );
-        met += comparisons
-            .iter()
-            .filter(|comparison| comparison.is_met())
-            .count();
-        all += comparisons.len();
+        all.extend(comparisons);
     }
     bench.progress.finish_and_clear();
-    println!("\n{met} of {all} goals are met.");
-    Ok(())
+    let met = all.iter().filter(|comparison| comparison.is_met()).count();
+    let goals = format!("{met} of {} goals are met.", all.len());
+    println!("\n{goals}");
+    match cli.page {
+        Some(file) => page::write(&file, &bench, &format!("{goals}\n\n{}", print(&all))),
+        None => Ok(()),
+    }
 }

@@ -28,7 +28,7 @@ pub(crate) struct Bench {
     pub(crate) peers: Option<PathBuf>,
     /// Shows the current side on a terminal.
     pub(crate) progress: ProgressBar,
-    scale: Scale,
+    pub(crate) scale: Scale,
 }
 
 impl Bench {

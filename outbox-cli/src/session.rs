@@ -175,16 +175,7 @@ impl Session {
         // The standard output has only the result.
         text_of(dry_run).print_to_stderr();
         if !args.yes {
-            anstream::eprint!("Continue as {}? [y/N] ", note.operator());
-            let answer = tokio::task::spawn_blocking(|| io::stdin().lines().next()).await?;
-            let answer = answer
-                .transpose()
-                .context("can't read the answer")?
-                .unwrap_or_default();
-            ensure!(
-                matches!(answer.trim().to_lowercase().as_str(), "y" | "yes"),
-                "not confirmed, so nothing was changed; in a script, pass `--yes`"
-            );
+            ask(&format!("Continue as {}?", note.operator())).await?;
         }
         Ok(Some(note))
     }
@@ -196,6 +187,29 @@ impl Session {
             .map(|database| database.name.as_str())
             .collect();
         Ok(names.join(", "))
+    }
+}
+
+/// Asks a question on the standard error. Fails unless the answer is yes.
+pub(crate) async fn ask(question: &str) -> Result<()> {
+    anstream::eprint!("{question} [y/N] ");
+    let answer = tokio::task::spawn_blocking(|| io::stdin().lines().next()).await?;
+    let answer = answer
+        .transpose()
+        .context("can't read the answer")?
+        .unwrap_or_default();
+    ensure!(
+        matches!(answer.trim().to_lowercase().as_str(), "y" | "yes"),
+        "not confirmed, so nothing was changed; in a script, pass `--yes`"
+    );
+    Ok(())
+}
+
+impl<R> PerDatabase<R> {
+    /// The names and the results of the databases that did not fail.
+    pub(crate) fn reports(&self) -> impl Iterator<Item = (&str, &R)> {
+        let outcomes = self.databases.iter();
+        outcomes.filter_map(|outcome| Some((outcome.name.as_str(), outcome.report.as_ref()?)))
     }
 }
 

@@ -55,7 +55,7 @@ mod value_object;
 ///
 /// # Older versions
 /// To change the fields, keep the old type, write a new type with the next version, and implement
-/// `From` to convert the old one. A chain of versions is upcast step by step. A gap in the chain is a
+/// `From` to convert the old one. A chain of versions is upcast step by step. A skipped version is a
 /// compile error.
 ///
 /// ```

@@ -45,6 +45,13 @@ mod clock;
 #[allow(unreachable_pub, reason = "it has a supertrait of `Backend`")]
 mod compiled;
 pub mod dead_letters;
+mod deprecated;
+// `domain`, `handler` and `store` are public for programs of the first release. For rustdoc they are private, because
+// its JSON leaves out the items of a hidden module, even if they are exported elsewhere.
+#[cfg(not(doc))]
+#[doc(hidden)]
+pub mod domain;
+#[cfg(doc)]
 mod domain;
 mod error_text;
 pub mod external_calls;
@@ -53,6 +60,10 @@ pub mod fault;
 #[cfg(not(feature = "fault-points"))]
 #[allow(unreachable_pub, reason = "the feature makes the module public")]
 mod fault;
+#[cfg(not(doc))]
+#[doc(hidden)]
+pub mod handler;
+#[cfg(doc)]
 mod handler;
 pub mod health;
 pub mod inbox;
@@ -67,18 +78,10 @@ pub mod republish;
 pub mod retention;
 pub mod retry;
 pub mod saga;
-// Tests call the statements directly.
-#[cfg(feature = "fault-points")]
-// Otherwise, docs.rs shows this feature as a requirement of the types that are exported from here.
-#[cfg_attr(docsrs, doc(cfg(true)))]
+#[cfg(not(doc))]
 #[doc(hidden)]
 pub mod store;
-#[cfg(not(feature = "fault-points"))]
-#[allow(
-    unreachable_pub,
-    unused_imports,
-    reason = "the feature makes the module public"
-)]
+#[cfg(doc)]
 mod store;
 pub mod telemetry;
 #[cfg(feature = "testing")]

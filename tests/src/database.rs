@@ -12,6 +12,9 @@ pub trait TestDatabase: Backend {
     /// SQL that makes parking a message take some milliseconds.
     const SLOW_PARKING: &'static str;
 
+    /// Creates a database without tables. Returns its pool and its URL.
+    async fn create() -> (Pool<Self>, String);
+
     /// Runs one or more statements.
     async fn run_sql(pool: &Pool<Self>, sql: &str);
 

@@ -21,6 +21,7 @@ mod partitioned_broker;
 #[cfg(feature = "postgres")]
 mod postgres;
 mod recording_publisher;
+mod released;
 #[cfg(feature = "postgres")]
 mod round_trips;
 mod running_consumer;
@@ -37,6 +38,7 @@ pub use partitioned_broker::PartitionedBroker;
 #[cfg(feature = "postgres")]
 pub use postgres::{postgres, postgres_on};
 pub use recording_publisher::RecordingPublisher;
+pub use released::Release;
 #[cfg(feature = "postgres")]
 pub use round_trips::RoundTrips;
 pub use running_consumer::{RunningConsumer, consumer_options, without_periodic_statements};

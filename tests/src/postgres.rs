@@ -12,6 +12,11 @@ pub async fn postgres() -> Fixture<Postgres> {
 
 /// Creates a database on the server with this URL.
 pub async fn postgres_on(server: &str) -> Fixture<Postgres> {
+    let (pool, url) = create_on(server).await;
+    Fixture::new(pool, url).await
+}
+
+async fn create_on(server: &str) -> (Pool<Postgres>, String) {
     let options: PgConnectOptions = server.parse().expect("a PostgreSQL URL");
     let name = format!("outbox_test_{}", Uuid::new_v4().simple());
     let mut connection = options
@@ -30,7 +35,7 @@ pub async fn postgres_on(server: &str) -> Fixture<Postgres> {
         .connect_with(options)
         .await
         .expect("the database accepts connections");
-    Fixture::new(pool, url).await
+    (pool, url)
 }
 
 #[async_trait]
@@ -40,6 +45,10 @@ impl TestDatabase for Postgres {
         AS $$ BEGIN PERFORM pg_sleep(0.005); RETURN NEW; END $$;
         CREATE TRIGGER slowly BEFORE INSERT ON outbox_parked_message
         FOR EACH ROW EXECUTE FUNCTION slowly()";
+
+    async fn create() -> (Pool<Self>, String) {
+        create_on(&outbox_test_support::postgres_url()).await
+    }
 
     async fn run_sql(pool: &Pool<Self>, sql: &str) {
         sqlx::raw_sql(AssertSqlSafe(sql))

@@ -10,9 +10,7 @@ use crate::{Fixture, TestDatabase};
 
 /// Creates a database file in a temporary folder.
 pub async fn sqlite() -> Fixture<Sqlite> {
-    let pool = sqlite_pool().await.expect("the file opens");
-    let options = pool.connect_options();
-    let url = format!("sqlite://{}", options.get_filename().display());
+    let (pool, url) = Sqlite::create().await;
     Fixture::new(pool, url).await
 }
 
@@ -48,6 +46,13 @@ impl TestDatabase for Sqlite {
                 SELECT n FROM step
             );
         END";
+
+    async fn create() -> (Pool<Self>, String) {
+        let pool = sqlite_pool().await.expect("the file opens");
+        let options = pool.connect_options();
+        let url = format!("sqlite://{}", options.get_filename().display());
+        (pool, url)
+    }
 
     async fn run_sql(pool: &Pool<Self>, sql: &str) {
         sqlx::raw_sql(AssertSqlSafe(sql))

@@ -55,7 +55,7 @@ pub(crate) struct TestOptions {
     #[arg(long, conflicts_with_all = ["full", "require_all"])]
     pub(crate) quick: bool,
 
-    /// Also test clusters, server versions, TLS, other languages and each feature alone, with a random seed
+    /// Also test clusters, server versions, TLS, other languages, each feature alone and the installation, with a random seed
     #[arg(long)]
     pub(crate) full: bool,
 
@@ -149,6 +149,10 @@ pub(crate) struct BenchOptions {
     /// results
     #[arg(long)]
     pub(crate) quick: bool,
+
+    /// Write the results into the book's page on performance
+    #[arg(long, conflicts_with = "only")]
+    pub(crate) write: bool,
 
     /// Skip the comparison with other crates, which takes long to build
     #[arg(long)]

@@ -10,7 +10,7 @@ use crate::session::{Session, Severity};
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// An age such as 7d, a date or a time; the default includes all of last week
+    /// An age such as 7d, a date or a time
     #[arg(long, value_name = "TIME", default_value = "14d", value_parser = parse_time)]
     since: OffsetDateTime,
     /// Only this operator

@@ -1,16 +1,22 @@
+use std::io::{self, IsTerminal};
+
 use anyhow::Result;
-use outbox_runtime::{Backend, Error, Outbox};
+use outbox_runtime::{Backend, Outbox};
 use serde::Serialize;
 
 use crate::database::{Database, with_outbox};
 use crate::output::{Report, Text};
-use crate::session::{Session, Severity};
+use crate::session::{Session, Severity, ask};
 
 #[derive(clap::Args)]
+#[command(after_help = "On a terminal, it asks before it changes existing tables.")]
 pub(crate) struct Args {
     /// Only print the SQL of the missing migrations
     #[arg(long, alias = "dry-run")]
     plan: bool,
+    /// Do not ask for confirmation
+    #[arg(short, long)]
+    yes: bool,
 }
 
 #[derive(Serialize)]
@@ -28,23 +34,41 @@ struct Migration {
 
 impl Args {
     pub(super) async fn run(self, session: &Session) -> Result<Severity> {
-        session.print(&session.each(|database| self.run_on(database)).await?)
-    }
-
-    async fn run_on(&self, database: &Database) -> Result<Migrated> {
-        with_outbox!(database.connect().await?, outbox => migrate(outbox, self.plan).await)
+        if !self.plan && !self.yes && io::stdin().is_terminal() {
+            confirm(session).await?;
+        }
+        session.print(&session.each(|database| run_on(database, self.plan)).await?)
     }
 }
 
+/// Lists the migrations of existing tables, and asks for confirmation if there are any.
+async fn confirm(session: &Session) -> Result<()> {
+    let plans = session.each(|database| run_on(database, true)).await?;
+    let (mut text, mut is_change) = (Text::default(), false);
+    for (database, Migrated { migrations, .. }) in plans.reports() {
+        if migrations.first().is_some_and(|first| first.version > 1) {
+            is_change = true;
+            for Migration { version, name, .. } in migrations {
+                text.line(format!(
+                    "{database}: would apply migration {version}: {name}"
+                ));
+            }
+        }
+    }
+    if !is_change {
+        return Ok(());
+    }
+    text.line("Make a backup first. `--plan` prints the SQL.");
+    text.print_to_stderr();
+    ask("Continue?").await
+}
+
+async fn run_on(database: &Database, dry_run: bool) -> Result<Migrated> {
+    with_outbox!(database.connect().await?, outbox => migrate(outbox, dry_run).await)
+}
+
 async fn migrate<DB: Backend>(outbox: &Outbox<DB>, dry_run: bool) -> Result<Migrated> {
-    let applied = match outbox.check_migrations().await {
-        Err(Error::NotMigrated { found, .. }) => found,
-        checked => checked.map(|()| i64::MAX)?,
-    };
-    let missing = outbox
-        .migrations()
-        .into_iter()
-        .filter(|one| one.version > applied);
+    let missing = outbox.missing_migrations().await?.into_iter();
     let migrations: Vec<_> = missing
         .map(|one| Migration {
             version: one.version,

@@ -9,7 +9,7 @@ use crate::database::with_outbox;
 use crate::output::{Report, Text, or_dash, progress};
 use crate::session::{Session, Severity};
 
-/// The number of positions that the dry run searches.
+/// The number of log ids that the dry run searches.
 const MAX_SEARCHED: u64 = 10_000;
 
 #[derive(clap::Args)]
@@ -34,16 +34,16 @@ pub(crate) struct Args {
     /// Only events before this time or age
     #[arg(long, value_name = "TIME", value_parser = parse_time)]
     before: Option<OffsetDateTime>,
-    /// The first position, as `outbox reconcile` prints it
-    #[arg(long, value_name = "POSITION")]
+    /// The first log id; `outbox reconcile` prints it in the column `position`
+    #[arg(long, value_name = "LOG_ID")]
     from: Option<i64>,
-    /// The last position
-    #[arg(long, value_name = "POSITION")]
+    /// The last log id
+    #[arg(long, value_name = "LOG_ID")]
     to: Option<i64>,
     /// Include events that were discarded or whose inbox keys were removed; they may be handled twice
     #[arg(long)]
     allow_repeated_effects: bool,
-    /// Search the whole outbox in the dry run, instead of the newest 10,000 positions
+    /// Search the whole outbox in the dry run, instead of the newest 10,000 log ids
     #[arg(long)]
     count_all: bool,
     #[command(flatten)]

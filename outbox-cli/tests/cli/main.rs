@@ -1,4 +1,4 @@
-//! The `outbox` command as a process, on real databases and brokers.
+//! The `outbox` command as a process, on real databases.
 #![allow(
     clippy::unwrap_used,
     clippy::panic,
@@ -6,17 +6,11 @@
     unreachable_pub
 )]
 
-#[cfg(any(
-    feature = "nats",
-    feature = "kafka",
-    feature = "rabbitmq",
-    feature = "redis"
-))]
-mod brokers;
 mod command;
 mod errors;
 mod flow;
 mod messages;
+mod released;
 mod repairs;
 mod setup;
 mod status;

@@ -69,6 +69,7 @@ pub struct App<DB: Backend> {
     relay_options: RelayOptions,
     consumer_options: ConsumerOptions,
     retention: Option<Retention>,
+    has_default_retention: bool,
     states: States,
     selection: Selection,
     unchecked_tables: BTreeSet<&'static str>,
@@ -95,6 +96,7 @@ impl<DB: Backend> App<DB> {
             retention: Some(
                 Retention::for_age(DEFAULT_RETENTION_AGE).interval(DEFAULT_RETENTION_INTERVAL),
             ),
+            has_default_retention: true,
             states: States::default(),
             selection: Box::new(|_| true),
             unchecked_tables: BTreeSet::new(),
@@ -163,18 +165,18 @@ impl<DB: Backend> App<DB> {
     /// Sets the options of the consumers.
     #[must_use]
     pub fn consumer_options(mut self, options: ConsumerOptions) -> Self {
-        self.consumer_options = options;
+        self.consumer_options = options.within_limits();
         self
     }
 
     /// Sets which finished rows to delete or archive. Default: published events, journal entries and inbox keys
-    /// after 30 days.
+    /// after 30 days, or none in a database that was upgraded from format 1.
     ///
     /// One instance of the service at a time does the work, even one without a relay or consumers. So use the same
     /// retention in all processes of a service. To keep all rows, call [`keep_everything`](Self::keep_everything).
     #[must_use]
     pub fn retention(mut self, retention: Retention) -> Self {
-        self.retention = Some(retention);
+        (self.retention, self.has_default_retention) = (Some(retention), false);
         self
     }
 
@@ -313,7 +315,7 @@ impl<DB: Backend> App<DB> {
         started
     }
 
-    pub(crate) async fn check_and_start(self) -> Result<RunningApp, AppError> {
+    pub(crate) async fn check_and_start(mut self) -> Result<RunningApp, AppError> {
         let group = self.consumer_options.group_of(self.outbox.service());
         let handlers = Handlers::<DB>::collect(group, &self.selection, &self.states);
         // Without consumers, the tables can belong to another group.
@@ -340,6 +342,11 @@ impl<DB: Backend> App<DB> {
         warn_about_sagas(&self.outbox)
             .await
             .map_err(AppError::Database)?;
+        // The programs of format 1 rely on inbox keys that are never deleted.
+        let was_format_1 = self.outbox.complete_upgrade().await;
+        if was_format_1.map_err(AppError::Database)? && self.has_default_retention {
+            self.retention = None;
+        }
         match &self.retention {
             Some(retention) => tracing::info!("retention: keeping {retention}"),
             None => tracing::info!("retention is off: keeping all rows"),

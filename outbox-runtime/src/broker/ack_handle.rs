@@ -3,12 +3,14 @@ use futures_util::future::BoxFuture;
 
 use super::delivery::Acknowledge;
 use super::error::{BoxError, BrokerError};
+use crate::deprecated::Attempt;
 
 /// Acknowledges a message. Dropping it requests redelivery.
 pub(crate) struct AckHandle {
     acknowledge: BoxFuture<'static, Result<(), BoxError>>,
     /// `None` once the message is acknowledged.
     redeliver: Option<Box<dyn FnOnce() + Send>>,
+    attempt: Attempt,
 }
 
 impl AckHandle {
@@ -20,7 +22,15 @@ impl AckHandle {
         Self {
             acknowledge: Box::pin(acknowledge),
             redeliver: Some(Box::new(redeliver)),
+            attempt: Attempt::FIRST,
         }
+    }
+
+    /// Sets the deprecated `Delivery::attempt`.
+    #[allow(dead_code, reason = "only the adapters use it")]
+    pub(crate) fn with_attempt(mut self, attempt: u32) -> Self {
+        self.attempt = Attempt::new(attempt);
+        self
     }
 }
 
@@ -31,6 +41,10 @@ impl Acknowledge for AckHandle {
         acknowledged.map_err(|error| BrokerError::new("acknowledging", error))?;
         self.redeliver = None;
         Ok(())
+    }
+
+    fn delivery_attempt(&self) -> &Attempt {
+        &self.attempt
     }
 }
 

@@ -4,6 +4,7 @@ use async_trait::async_trait;
 use time::OffsetDateTime;
 
 use super::error::BrokerError;
+use crate::deprecated::Attempt;
 use crate::domain::Message;
 
 /// A message from a broker. It must be acknowledged.
@@ -86,4 +87,15 @@ pub trait Acknowledge: Send {
     /// # Errors
     /// [`BrokerError`] if that failed.
     async fn ack(self: Box<Self>) -> Result<(), BrokerError>;
+
+    #[doc(hidden)]
+    #[deprecated = "the runtime drops a delivery instead; request the redelivery in `Drop`"]
+    async fn nack(self: Box<Self>) -> Result<(), BrokerError> {
+        Ok(())
+    }
+
+    #[doc(hidden)]
+    fn delivery_attempt(&self) -> &Attempt {
+        &Attempt::FIRST
+    }
 }

@@ -79,7 +79,7 @@ impl PublishError {
 #[derive(Debug, thiserror::Error)]
 #[error("broker error while {operation}: {source}")]
 pub struct BrokerError {
-    operation: &'static str,
+    pub(crate) operation: &'static str,
     source: BoxError,
 }
 

@@ -77,6 +77,15 @@ pub use {
     topics::Topics,
 };
 
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use crate::deprecated::Sharing;
+
+#[cfg(feature = "rabbitmq")]
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use crate::deprecated::Unroutable;
+
 /// A broker that both accepts and delivers messages.
 ///
 /// Every type that is a [`Publisher`] and a [`Subscriber`] implements it.

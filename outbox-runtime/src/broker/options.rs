@@ -1,3 +1,4 @@
+use std::collections::BTreeSet;
 use std::fmt;
 use std::num::NonZeroU16;
 use std::ops::RangeInclusive;
@@ -7,8 +8,9 @@ use std::time::Duration;
 use super::cloud_events::ContentMode;
 use super::error::ConfigError;
 use super::foreign::ForeignTopic;
+use super::subscriber::Subscription;
 use super::topics::Topics;
-use crate::options_error;
+use crate::options_error::{self, clamp};
 
 const PARTITIONS: NonZeroU16 = NonZeroU16::MIN.saturating_add(15);
 const CONFIRM_WITHIN: Duration = Duration::from_secs(4);
@@ -19,7 +21,7 @@ const MAX_PREFETCH: usize = 10_000;
 
 /// The options that the adapters of all brokers have in common.
 ///
-/// Creating a broker with an invalid value fails with [`ConfigError`].
+/// A number that is out of range is replaced by the nearest valid one, with a warning.
 ///
 /// ```
 /// use std::time::Duration;
@@ -43,6 +45,7 @@ pub struct BrokerOptions {
     pub(super) declare: bool,
     pub(super) credentials: Option<Credentials>,
     pub(super) root_certificate: Option<PathBuf>,
+    pub(crate) deliver_also: BTreeSet<String>,
 }
 
 impl BrokerOptions {
@@ -58,6 +61,7 @@ impl BrokerOptions {
             declare: true,
             credentials: None,
             root_certificate: None,
+            deliver_also: BTreeSet::new(),
         }
     }
 
@@ -106,7 +110,11 @@ impl BrokerOptions {
     /// One call may take twice as long, so keep it below half of the relay's publish timeout (10 s).
     /// Default: 4 s. Range: 10 ms to 24 h.
     pub fn confirm_within(mut self, timeout: Duration) -> Self {
-        self.confirm_within = timeout;
+        self.confirm_within = clamp(
+            "confirm_within",
+            timeout,
+            SHORTEST_CONFIRM..=LONGEST_CONFIRM,
+        );
         self
     }
 
@@ -114,7 +122,7 @@ impl BrokerOptions {
     ///
     /// Default: 256. Range: 1 to 10,000.
     pub fn prefetch(mut self, messages: usize) -> Self {
-        self.prefetch = messages;
+        self.prefetch = clamp("prefetch", messages, 1..=MAX_PREFETCH);
         self
     }
 
@@ -154,11 +162,11 @@ impl BrokerOptions {
         self.confirm_within / 2
     }
 
-    /// Checks the values, because the setters accept all of them.
-    pub(super) fn check(&self) -> Result<(), ConfigError> {
-        let confirm_within = SHORTEST_CONFIRM..=LONGEST_CONFIRM;
-        check_range("confirm_within", self.confirm_within, confirm_within)?;
-        check_range("prefetch", self.prefetch, 1..=MAX_PREFETCH)
+    /// The subscription with the event types of the deprecated `deliver_also`.
+    #[allow(dead_code, reason = "only the adapters use it")]
+    pub(super) fn extend(&self, mut subscription: Subscription) -> Subscription {
+        subscription.event_types.extend(self.deliver_also.clone());
+        subscription
     }
 }
 
@@ -184,6 +192,7 @@ impl fmt::Debug for Credentials {
 }
 
 /// Checks the value of an option.
+#[allow(dead_code, reason = "only the adapters use it")]
 pub(super) fn check_range<T: PartialOrd + fmt::Debug>(
     option: &str,
     value: T,
@@ -206,6 +215,14 @@ mod tests {
         let names: Vec<_> = options.foreign.iter().map(|topic| &topic.name).collect();
         assert_eq!(names, ["b", "a"]);
         assert!(options.foreign.iter().any(|topic| topic.map().is_some()));
+    }
+
+    #[test]
+    fn numbers_out_of_range_are_replaced() {
+        let options = BrokerOptions::new().prefetch(0);
+        assert_eq!(options.prefetch, 1);
+        let options = options.confirm_within(Duration::MAX);
+        assert_eq!(options.confirm_within, LONGEST_CONFIRM);
     }
 
     #[test]

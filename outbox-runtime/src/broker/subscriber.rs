@@ -56,8 +56,16 @@ pub trait Subscriber: Send + Sync {
     /// With `None`, each member subscribes once. Otherwise it subscribes to each partition that it leases.
     /// They are numbered from 0, and all messages of an ordering key are in one. While a lease moves, two
     /// members may read the same partition for a short time. This causes duplicates, but keeps the order.
+    #[allow(deprecated)]
     fn leased_partitions(&self) -> Option<NonZeroU16> {
-        None
+        self.sharing().partitions()
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "use `leased_partitions`"]
+    #[allow(deprecated)]
+    fn sharing(&self) -> crate::deprecated::Sharing {
+        crate::deprecated::Sharing::ByBroker
     }
 
     /// Joins the group and starts to receive.
@@ -145,11 +153,18 @@ pub trait Deliveries: Send {
 
     /// Why the subscription currently receives only some messages or none, such as a lost connection or
     /// a missing topic. The consumer reports it in its health.
+    #[allow(deprecated)]
     fn problem(&self) -> Option<String> {
+        self.trouble()
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "use `problem`"]
+    fn trouble(&self) -> Option<String> {
         None
     }
 
-    /// Returns the gaps that were found since the last call. The consumer reports them in its health, its
+    /// Returns the removed messages that were detected since the last call. The consumer reports them in its health, its
     /// log and its metrics.
     fn take_gaps(&mut self) -> Vec<Gap> {
         Vec::new()
@@ -172,6 +187,8 @@ impl<S: Subscriber + ?Sized> Subscriber for Arc<S> {
     fn leased_partitions(&self) -> Option<NonZeroU16> {
         (**self).leased_partitions()
     }
+
+    crate::deprecated::sharing!();
 
     async fn subscribe(
         &self,

@@ -25,7 +25,7 @@ const MAX_AGE: Duration = Duration::from_secs(1_000 * 366 * 24 * 3_600);
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[must_use]
 pub struct ParkedFilter {
-    pub(super) criteria: Criteria,
+    pub(crate) criteria: Criteria,
 }
 
 impl Default for ParkedFilter {

@@ -59,3 +59,10 @@ pub use operations::{DeadLetters, MAX_COUNT, Page};
 pub use preview::Preview;
 pub use report::{ChunkReport, Outcome, Refusal, RefusalCount, Target, Totals};
 pub use run::{Run, Selection};
+
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use crate::deprecated::{
+    Act, Letter, LetterContent, LetterDetails, LetterFilter, LetterId, LetterIdError, LetterState,
+    Side,
+};

@@ -23,10 +23,30 @@ pub struct Note {
 
 /// An invalid [`Note`].
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("the note's `{parameter}` must {requirement}")]
-pub struct NoteError {
-    parameter: &'static str,
-    requirement: String,
+#[non_exhaustive]
+pub enum NoteError {
+    /// A text is empty.
+    #[error("{what} of the note must not be empty")]
+    Empty {
+        /// `the operator` or `the reason`.
+        what: &'static str,
+    },
+    /// A text is too long.
+    #[error("{what} of the note must have at most {most} bytes, got {bytes}")]
+    TooLong {
+        /// `the operator` or `the reason`.
+        what: &'static str,
+        /// The length of the text.
+        bytes: usize,
+        /// The maximum length.
+        most: usize,
+    },
+    /// A text has a control character or a line break.
+    #[error("{what} of the note must not contain control characters or line breaks")]
+    Control {
+        /// `the operator` or `the reason`.
+        what: &'static str,
+    },
 }
 
 impl Note {
@@ -37,8 +57,8 @@ impl Note {
     /// of them contains a control character or a line break.
     pub fn new(operator: &str, reason: &str) -> Result<Self, NoteError> {
         Ok(Self {
-            operator: check("operator", operator, OPERATOR_BYTES)?,
-            reason: check("reason", reason, REASON_BYTES)?,
+            operator: check("the operator", operator, OPERATOR_BYTES)?,
+            reason: check("the reason", reason, REASON_BYTES)?,
         })
     }
 
@@ -53,23 +73,16 @@ impl Note {
     }
 }
 
-fn check(parameter: &'static str, text: &str, max: usize) -> Result<String, NoteError> {
+fn check(what: &'static str, text: &str, most: usize) -> Result<String, NoteError> {
     let text = text.trim();
     // `char::is_control` does not include Unicode's line and paragraph separators.
     let breaks_the_line = |c: char| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}');
-    let requirement = if text.is_empty() {
-        "not be empty".to_owned()
-    } else if text.chars().any(breaks_the_line) {
-        "not contain control characters or line breaks".to_owned()
-    } else if text.len() > max {
-        format!("have at most {max} bytes, got {}", text.len())
-    } else {
-        return Ok(text.to_owned());
-    };
-    Err(NoteError {
-        parameter,
-        requirement,
-    })
+    match text.len() {
+        0 => Err(NoteError::Empty { what }),
+        _ if text.chars().any(breaks_the_line) => Err(NoteError::Control { what }),
+        bytes if bytes > most => Err(NoteError::TooLong { what, bytes, most }),
+        _ => Ok(text.to_owned()),
+    }
 }
 
 #[cfg(test)]

@@ -84,6 +84,10 @@ pub struct Page {
     pub messages: Vec<ParkedMessage>,
     /// Pass it to [`DeadLetters::list`] to get the next page. `None` on the last page.
     pub next: Option<ParkedId>,
+    #[doc(hidden)]
+    #[deprecated = "use `messages`"]
+    #[serde(skip)]
+    pub letters: Vec<ParkedMessage>,
 }
 
 impl<DB: Backend> Outbox<DB> {
@@ -125,7 +129,12 @@ impl<DB: Backend> DeadLetters<DB> {
             .last()
             .filter(|_| has_more)
             .map(|message| message.id);
-        Ok(Page { messages, next })
+        #[allow(deprecated)]
+        Ok(Page {
+            letters: messages.clone(),
+            messages,
+            next,
+        })
     }
 
     /// Counts messages, for example for a progress bar.
@@ -148,7 +157,11 @@ impl<DB: Backend> DeadLetters<DB> {
     ///
     /// # Cancel safety
     /// Cancel safe: it only reads.
-    pub async fn show(&self, id: ParkedId) -> Result<Option<ParkedDetails>, DeadLetterError> {
+    pub async fn show(
+        &self,
+        id: impl Into<ParkedId>,
+    ) -> Result<Option<ParkedDetails>, DeadLetterError> {
+        let id = id.into().resolve(&self.outbox).await?;
         let mut connection = self.outbox.connection().await?;
         self.read_details(&mut connection, id)
             .await
@@ -226,6 +239,7 @@ impl<DB: Backend> DeadLetters<DB> {
             0 => Vec::new(),
             _ => DB::parked_behind(connection, queries, &[number], MAX_SHOWN).await?,
         };
+        #[allow(deprecated)]
         Ok(Some(ParkedDetails {
             failed_attempts: DB::parked_attempts(connection, queries, id).await?,
             notes: DB::parked_notes(connection, queries, &message, MAX_SHOWN).await?,
@@ -233,6 +247,7 @@ impl<DB: Backend> DeadLetters<DB> {
                 .into_iter()
                 .map(|(_, id)| ParkedId::new(id))
                 .collect(),
+            letter: message.clone(),
             message,
             content,
         }))

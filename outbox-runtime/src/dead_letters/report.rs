@@ -20,6 +20,14 @@ pub struct ChunkReport {
     pub outcomes: Vec<Outcome>,
     /// The totals of the run so far.
     pub so_far: Totals,
+    #[doc(hidden)]
+    #[deprecated = "use `action`"]
+    #[serde(skip)]
+    pub act: OperatorAction,
+    #[doc(hidden)]
+    #[deprecated = "a chunk can have both sides; use `Target::consumer`"]
+    #[serde(skip)]
+    pub side: crate::deprecated::ChunkSide,
 }
 
 /// The result for one message.
@@ -32,9 +40,23 @@ pub struct Outcome {
     pub message: Option<Target>,
     /// Why nothing was done; `None` if the message was requeued or discarded.
     pub refusal: Option<Refusal>,
+    #[doc(hidden)]
+    #[deprecated = "use `message`"]
+    #[serde(skip)]
+    pub letter: Option<Target>,
 }
 
 impl Outcome {
+    #[allow(deprecated)]
+    pub(super) fn new(id: ParkedId, message: Option<Target>, refusal: Option<Refusal>) -> Self {
+        Self {
+            id,
+            letter: message.clone(),
+            message,
+            refusal,
+        }
+    }
+
     /// Whether the message was requeued or discarded, or would be in a dry run.
     pub fn is_done(&self) -> bool {
         self.refusal.is_none()
@@ -107,10 +129,10 @@ pub enum Refusal {
     /// A consumer is handling a message of its lane or making its external call, or another operator is changing one.
     #[error("its lane is in use by a consumer or another operator; try again")]
     Locked,
-    /// The relay has not yet stored a position behind it. If it were discarded now and the relay crashed, it would
+    /// The stored position of its shard has not passed it yet. If it were discarded and the relay crashed, it would
     /// be published.
     #[error(
-        "the relay has not stored a position behind it yet; try again when earlier events of its shard are \
+        "the stored position of its shard has not passed it yet; try again when earlier events of its shard are \
          published and no transaction stays open"
     )]
     NotSettled,

@@ -142,6 +142,9 @@ impl<DB: Backend> Run<DB> {
     pub async fn next_chunk(&mut self) -> Result<Option<ChunkReport>, DeadLetterError> {
         check_range("chunk_size", self.chunk, MAX_CHUNK)?;
         self.selection.filter.check()?;
+        if let (Some(ids), i64::MIN) = (&mut self.selection.ids, self.position) {
+            *ids = ParkedId::resolve_all(ids, &self.outbox).await?;
+        }
         let numbers = self.candidates().await?;
         let Some(&last) = numbers.last() else {
             return Ok(None);
@@ -150,8 +153,11 @@ impl<DB: Backend> Run<DB> {
         let outcomes = self.outbox.retry(|| self.do_chunk(&numbers)).await?;
         self.position = last;
         self.totals.add(&outcomes);
+        #[allow(deprecated)]
         Ok(Some(ChunkReport {
             action: self.action,
+            act: self.action,
+            side: crate::deprecated::Side::of_first(&outcomes),
             dry_run: self.note.is_none(),
             outcomes,
             so_far: self.totals.clone(),
@@ -261,18 +267,14 @@ impl<DB: Backend> Run<DB> {
                 Some(message) => {
                     let refusal = find_refusal(self.action, &message, locked.contains(&number));
                     let behind = behind.remove(&number).unwrap_or_default();
-                    Some(Outcome {
+                    Some(Outcome::new(
                         id,
-                        message: Some(Target::new(message, behind)),
+                        Some(Target::new(message, behind)),
                         refusal,
-                    })
+                    ))
                 }
                 // It matched the filter before the locks, but no longer.
-                None => by_id.then_some(Outcome {
-                    id,
-                    message: None,
-                    refusal: Some(Refusal::NotFound),
-                }),
+                None => by_id.then(|| Outcome::new(id, None, Some(Refusal::NotFound))),
             }
         });
         Ok(outcomes.collect())

@@ -3,7 +3,7 @@ use std::fmt::{self, Display, Write};
 use sha2::{Digest, Sha256};
 
 /// Maximum length of a key. The end of a longer key is replaced by a hash.
-const MAX_KEY_BYTES: usize = 200;
+pub const MAX_KEY_BYTES: usize = 200;
 
 /// Builds a key from a template. Different values always give different keys.
 ///

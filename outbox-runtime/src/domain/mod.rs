@@ -14,13 +14,12 @@ pub(crate) use aggregate::CommitFlag;
 pub use aggregate::{Aggregate, AggregateRoot, Raises};
 pub use context::{ContextError, MessageContext};
 pub use envelope::{AggregateRef, Envelope, Message, MessageId, Metadata};
-pub(crate) use event::AnyEvent;
-pub use event::{DecodeError, DomainEvent, EncodeError};
+pub use event::{AnyEvent, DecodeError, DomainEvent, EncodeError};
 pub use invalid_value::InvalidValue;
-pub use key::{KeyError, KeyWriter};
+pub use key::{KeyError, KeyWriter, MAX_KEY_BYTES};
 pub(crate) use republished::{REPEATED_EFFECTS, REPUBLISH_RUN, REPUBLISHED_FOR, REPUBLISHED_GROUP};
+pub(crate) use shard::fnv1a;
 #[cfg(feature = "cloud-events")]
 pub(crate) use shard::part_of;
-pub use shard::shard_of;
-pub(crate) use shard::{SHARDS, Shard, fnv1a};
+pub use shard::{SHARDS, Shard, shard_of};
 pub(crate) use trace::TraceContext;

@@ -52,6 +52,11 @@ pub use point::Point;
 pub(crate) use steps::{PlannedCrash, step, with_steps};
 pub use timers::Timers;
 
+#[cfg(feature = "fault-points")]
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use crate::deprecated::arrivals;
+
 /// Does nothing.
 #[cfg(not(feature = "fault-points"))]
 #[allow(

@@ -163,7 +163,7 @@ impl<DB: Backend> Consumer<DB> {
     /// Sets the options.
     #[must_use]
     pub fn with_options(mut self, options: ConsumerOptions) -> Self {
-        self.options = options;
+        self.options = options.within_limits();
         self
     }
 

@@ -43,3 +43,7 @@ pub use counters::ConsumerCounts;
 pub(crate) use handlers::{Handlers, Selection};
 pub use options::{ConsumerOptions, OnUnhandled};
 pub(crate) use registration::{read_consumer_list, register_handlers};
+
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use crate::deprecated::OnUnreadable;

@@ -4,7 +4,7 @@ use std::time::Duration;
 use crate::backoff::Backoff;
 use crate::fault::Timers;
 use crate::lease::LEASE_DURATIONS;
-use crate::options_error::{OptionsError, check_min, check_range};
+use crate::options_error::{OptionsError, check_min, check_range, clamp};
 use crate::retry::RetryPolicy;
 
 /// What to do with an event for which no program of the service has a handler.
@@ -34,6 +34,7 @@ const MAX_DEFAULT_CONCURRENCY: usize = 16;
 const OTHER_CONNECTIONS: u32 = 5;
 
 const MIN_TIME: Duration = Duration::from_millis(1);
+const MIN_PREFETCH_BYTES: usize = 1 << 10;
 
 /// The options of a [`Consumer`](super::Consumer). The defaults suit most services.
 ///
@@ -58,6 +59,8 @@ pub struct ConsumerOptions {
     pub(super) timers: Timers,
     pub(super) broker_timeout: Duration,
     pub(super) on_unhandled: OnUnhandled,
+    /// Set by the deprecated `on_unreadable`.
+    pub(crate) discards_unreadable: bool,
     pub(super) shutdown_deadline: Duration,
 }
 
@@ -78,6 +81,7 @@ impl ConsumerOptions {
             timers: Timers::default(),
             broker_timeout: Duration::from_secs(30),
             on_unhandled: OnUnhandled::default(),
+            discards_unreadable: false,
             shutdown_deadline: Duration::from_secs(30),
         }
     }
@@ -96,7 +100,7 @@ impl ConsumerOptions {
     /// 5, but at least half of the pool and at most 16. Minimum: 1.
     ///
     /// Each of them uses a connection of the pool. Messages of the same aggregate are handled one after another. If the
-    /// program has several consumers, each of them leaves a quarter of the places, at least one, to the others.
+    /// program has several consumers, each of them leaves a quarter of this number, at least one, to the others.
     #[must_use]
     pub fn concurrency(mut self, messages: usize) -> Self {
         self.concurrency = Some(messages);
@@ -223,14 +227,16 @@ impl ConsumerOptions {
 
     /// Time limit for running handlers after the shutdown signal. Default: 30 s.
     ///
-    /// An [`App`](crate::app::App) replaces it by a part of its own deadline.
+    /// Ending the lease can take another third of it. An [`App`](crate::app::App) replaces it by a part of its own
+    /// deadline.
     #[must_use]
     pub fn shutdown_deadline(mut self, deadline: Duration) -> Self {
         self.shutdown_deadline = deadline;
         self
     }
 
-    /// Checks the options. The consumer and the app do it when they start.
+    /// Checks the options. A consumer or an app replaces a number that is out of range by the nearest valid one, and
+    /// logs a warning.
     ///
     /// # Errors
     /// [`OptionsError`] with all invalid options.
@@ -241,12 +247,29 @@ impl ConsumerOptions {
             check_min("concurrency", self.concurrency.unwrap_or(1), 1),
             check_min("batch", self.batch, 1),
             check_min("prefetch", self.prefetch, 1),
-            check_min("prefetch_bytes", self.prefetch_bytes, 1 << 10),
+            check_min("prefetch_bytes", self.prefetch_bytes, MIN_PREFETCH_BYTES),
             check_min("poll_interval", self.poll_interval, MIN_TIME),
             check_min("broker_timeout", self.broker_timeout, MIN_TIME),
             check_range("lease", self.lease, LEASE_DURATIONS),
         ];
         OptionsError::from_checks("consumer", checks)
+    }
+
+    /// Replaces each number that is out of range by the nearest valid one, with a warning.
+    pub(crate) fn within_limits(self) -> Self {
+        let count = |option, value| clamp(option, value, 1..=usize::MAX);
+        let time = |option, value| clamp(option, value, MIN_TIME..=Duration::MAX);
+        let bytes = MIN_PREFETCH_BYTES..=usize::MAX;
+        Self {
+            concurrency: self.concurrency.map(|value| count("concurrency", value)),
+            batch: count("batch", self.batch),
+            prefetch: count("prefetch", self.prefetch),
+            prefetch_bytes: clamp("prefetch_bytes", self.prefetch_bytes, bytes),
+            poll_interval: time("poll_interval", self.poll_interval),
+            broker_timeout: time("broker_timeout", self.broker_timeout),
+            lease: clamp("lease", self.lease, LEASE_DURATIONS),
+            ..self
+        }
     }
 
     /// For tests: a paused consumer continues within milliseconds. The delays of retries stay the same.
@@ -319,6 +342,7 @@ mod tests {
              least 1024, got 1023; `poll_interval` must be at least 1ms, got 0ns; `broker_timeout` must be at \
              least 1ms, got 0ns; `lease` must be between 300ms and 86400s, got 299ms"
         );
+        assert_eq!(options.group("a").within_limits().check(), Ok(()));
         let options = ConsumerOptions::new().lease(*LEASE_DURATIONS.end() + MIN_TIME);
         assert!(options.check().is_err());
     }

@@ -135,6 +135,10 @@ pub use crate::store::{Backlog, OldestPending};
 pub use counters::RelayCounts;
 pub use options::RelayOptions;
 
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use crate::deprecated::RelayOptionsError;
+
 /// Publishes the events of an [`Outbox`] with a [`Publisher`].
 ///
 /// An [`App`](crate::App) runs one. Several instances of a service share the work.

@@ -28,6 +28,7 @@ use crate::retry::RetryPolicy;
 #[must_use]
 pub struct RelayOptions {
     pub(super) batch_size: usize,
+    has_default_batch_size: bool,
     pub(super) max_in_flight: usize,
     pub(super) max_held: usize,
     pub(super) batch_bytes: usize,
@@ -48,10 +49,13 @@ pub struct RelayOptions {
     retry_by_event: HashMap<String, RetryPolicy>,
 }
 
+const BATCH_SIZE: usize = 500;
+
 impl Default for RelayOptions {
     fn default() -> Self {
         Self {
-            batch_size: 500,
+            batch_size: BATCH_SIZE,
+            has_default_batch_size: true,
             max_in_flight: 8,
             max_held: 10_000,
             batch_bytes: 1 << 20,
@@ -91,11 +95,11 @@ impl RelayOptions {
         Self::default()
     }
 
-    /// Maximum number of messages in one publish call. Default: 500. Minimum: 1.
+    /// Maximum number of messages in one publish call. Default: 500, or [`max_held`](Self::max_held) if that is less. Minimum: 1.
     ///
     /// A batch contains about the same number of messages of each waiting aggregate.
     pub fn batch_size(mut self, messages: usize) -> Self {
-        self.batch_size = messages;
+        (self.batch_size, self.has_default_batch_size) = (messages, false);
         self
     }
 
@@ -112,6 +116,9 @@ impl RelayOptions {
     /// quarter of [`max_held_bytes`](Self::max_held_bytes). So they don't block later messages.
     pub fn max_held(mut self, messages: usize) -> Self {
         self.max_held = messages;
+        if self.has_default_batch_size {
+            self.batch_size = messages.clamp(1, BATCH_SIZE);
+        }
         self
     }
 
@@ -273,6 +280,9 @@ mod tests {
              `poll_interval.max` must be at least 2s, got 1s; `publish_timeout` must be at least 1ns, got 0ns; \
              `backlog_interval` must be at least 100ms, got 0ns"
         );
-        assert!(RelayOptions::default().max_held(499).check().is_err());
+        let small = RelayOptions::default().max_held(100);
+        assert_eq!((small.batch_size, small.check()), (100, Ok(())));
+        assert!(small.clone().batch_size(101).check().is_err());
+        assert!(small.max_held(0).check().is_err());
     }
 }

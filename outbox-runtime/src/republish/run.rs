@@ -71,10 +71,10 @@ pub struct Republished {
     /// The number of events that were refused, because an operator has discarded them or the inbox may have removed
     /// their keys.
     pub refused: u64,
-    /// The position of the last event that was processed: its id in `outbox_message`. To continue after an
-    /// interruption, pass the [positions](Republish::positions) behind it. `None` in a dry run.
+    /// The log id of the last processed event: its id in `outbox_message`. To continue after an
+    /// interruption, pass the ids after it to [`Republish::positions`]. `None` in a dry run.
     pub position: Option<i64>,
-    /// The number of older positions that [`Republish::dry_run_newest`] did not search. Otherwise 0.
+    /// The number of older log ids that [`Republish::dry_run_newest`] did not search. Otherwise 0.
     pub unsearched: u64,
 }
 
@@ -129,7 +129,7 @@ impl<DB: Backend> Republish<DB> {
         self
     }
 
-    /// Only events at these positions: their ids in `outbox_message`.
+    /// Only events with these log ids: their ids in `outbox_message`.
     pub fn positions(mut self, positions: impl RangeBounds<i64>) -> Self {
         self.after = match positions.start_bound() {
             Bound::Included(first) => first.saturating_sub(1),
@@ -180,7 +180,7 @@ impl<DB: Backend> Republish<DB> {
         self.dry_run_newest(u64::MAX).await
     }
 
-    /// Like [`dry_run`](Self::dry_run), but searches only the newest `positions`, so it is quick on a large outbox.
+    /// Like [`dry_run`](Self::dry_run), but searches only the newest log ids, so it is quick on a large outbox.
     /// [`Republished::unsearched`] counts the others. [`finish`](Self::finish) still searches all.
     ///
     /// # Errors
@@ -272,7 +272,7 @@ impl<DB: Backend> Republish<DB> {
     ///
     /// # Cancel safety
     /// Cancel safe: each chunk is committed as a whole or not at all. A new run republishes the finished chunks again,
-    /// unless you pass the [positions](Self::positions) behind them. The consumer recognises the duplicates.
+    /// unless you pass the ids after them to [`positions`](Self::positions). The consumer recognises the duplicates.
     pub async fn finish(mut self, note: &Note) -> Result<Republished, RepublishError> {
         while self.next_chunk(note).await?.is_some() {}
         Ok(self.so_far)

@@ -15,3 +15,7 @@ mod purge;
 
 pub use cleaner::Cleaner;
 pub use options::{Keep, Removed, Retention};
+
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use crate::deprecated::RetentionError;

@@ -50,6 +50,8 @@ pub struct Criteria {
     pub cause_id: Option<CauseId>,
     /// Leaves out messages that were parked, or became dead, after this time of the database.
     pub as_of: Option<OffsetDateTime>,
+    /// Whether the messages must be the relay's, or must not.
+    pub is_of_relay: Option<bool>,
 }
 
 /// The operator's note on a requeue or discard.
@@ -120,6 +122,13 @@ pub trait DeadLetterStore: Dialect {
         queries: &Self::Queries,
         request: &ParkedRequest<'_>,
     ) -> impl Future<Output = Result<i64, sqlx::Error>> + Send;
+
+    /// The id of the relay's message for an event of the outbox.
+    fn parked_event(
+        connection: &mut Self::Connection,
+        queries: &Self::Queries,
+        log_id: i64,
+    ) -> impl Future<Output = Result<Option<i64>, sqlx::Error>> + Send;
 
     /// Returns the columns that [`list_parked`](Self::list_parked) leaves out.
     fn parked_content(
@@ -279,10 +288,14 @@ pub(super) fn into_note<T>(
     (run, action, number, operator, reason, noted_at): NoteColumns<T>,
     as_time: fn(T) -> Result<OffsetDateTime, sqlx::Error>,
 ) -> Result<OperatorNote, sqlx::Error> {
+    let (action, parked_id) = (read_name(action)?, ParkedId::new(number));
+    #[allow(deprecated)]
     Ok(OperatorNote {
         run,
-        action: read_name(action)?,
-        parked_id: ParkedId::new(number),
+        action,
+        parked_id,
+        act: action,
+        letter: parked_id,
         operator,
         reason,
         noted_at: as_time(noted_at)?,

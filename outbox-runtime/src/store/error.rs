@@ -13,7 +13,8 @@ pub struct ConflictMark;
 
 /// An error of a unit of work or of the database.
 ///
-/// If a method of a unit of work fails, none of its changes and events are stored.
+/// If a method of a unit of work fails, none of its changes and events are stored. The exception is
+/// [`CommitOutcomeUnknown`](Self::CommitOutcomeUnknown).
 ///
 /// `Debug` prints the message and its causes. It leaves out values that a database has rejected, so the
 /// error can be logged.
@@ -191,7 +192,7 @@ pub enum Error {
     /// The outbox tables are missing or outdated.
     #[error(
         "the outbox tables are at migration {found}, but this program needs {needed}; \
-         run `Outbox::migrate` or the SQL of `Outbox::migrations`"
+         run `Outbox::migrate` or the SQL of `Outbox::missing_migrations`"
     )]
     NotMigrated {
         /// The newest applied migration; 0 for an empty database.
@@ -211,6 +212,15 @@ pub enum Error {
         needed: i64,
         /// The newest migration of this program.
         known: i64,
+    },
+    /// The outbox tables have format 1, and can't be upgraded while instances of that release use them.
+    #[error(
+        "the outbox tables can't be upgraded, because instances of the old release hold {leases} lease(s); stop all \
+         instances, also those without a lease, which can't be detected, and try again"
+    )]
+    OldInstances {
+        /// The number of leases. That of a crashed instance ends after its duration.
+        leases: u64,
     },
     /// The version of PostgreSQL or SQLite is not supported.
     #[error("{database} {found} is too old; upgrade it to {oldest} or newer")]

@@ -3,7 +3,10 @@ use std::future::Future;
 
 use sqlx::Pool;
 
-use super::{Error, Names, TransactionStore};
+use super::{CauseId, Error, Names, TransactionStore};
+
+/// The migration that converts tables of format 1, which has used the numbers 1 to 7. It changes no other tables.
+const UPGRADE: i64 = 8;
 
 /// A migration of the outbox tables.
 ///
@@ -23,12 +26,46 @@ use super::{Error, Names, TransactionStore};
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Migration {
-    /// The number of the migration, from 1.
+    /// The number of the migration. Numbers increase, and can have gaps.
     pub version: i64,
     /// The name.
     pub name: &'static str,
     /// The SQL, with the schema and the prefix of the outbox. It can contain several statements.
     pub sql: Cow<'static, str>,
+}
+
+/// The migrations that a database has.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Applied {
+    /// The newest one; 0 if there is none.
+    pub(crate) newest: i64,
+    /// The oldest one that a program must know to work with the unknown ones; 0 if there are none.
+    pub(crate) needed: i64,
+    /// Whether the tables have format 1.
+    pub(crate) is_format_1: bool,
+    /// Whether the tables were converted from format 1.
+    pub(crate) was_format_1: bool,
+}
+
+impl Applied {
+    /// `newest` is the newest migration in tables of format 1.
+    pub(super) fn format_1(newest: i64) -> Self {
+        Self {
+            newest,
+            is_format_1: true,
+            ..Self::default()
+        }
+    }
+
+    /// Takes the row of `migrations_applied.sql`.
+    pub(super) fn from_row((newest, needed, was_format_1): (i64, i64, bool)) -> Self {
+        Self {
+            newest,
+            needed,
+            is_format_1: false,
+            was_format_1,
+        }
+    }
 }
 
 /// Applies migrations and checks versions.
@@ -39,6 +76,9 @@ pub trait MigrationStore: TransactionStore {
     /// The number, name and SQL of each migration, oldest first.
     const MIGRATIONS: &'static [(i64, &'static str, &'static str)];
 
+    /// The SQL of migration 8 for tables of format 1.
+    const UPGRADE_OF_FORMAT_1: &'static str;
+
     /// Prepares the migrations that follow in the transaction: makes other processes wait for its end, and creates the
     /// schema.
     fn begin_migration(
@@ -46,28 +86,51 @@ pub trait MigrationStore: TransactionStore {
         names: &Names,
     ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
 
-    /// Returns the number of the newest applied migration, and of the oldest one that a program must know to work with
-    /// the applied migrations above `known`. A number is 0 if no such migration is applied.
+    /// Reads which migrations are applied. `known` is the newest one of this program.
     fn applied(
         connection: &mut Self::Connection,
         names: &Names,
         known: i64,
-    ) -> impl Future<Output = Result<(i64, i64), sqlx::Error>> + Send;
+    ) -> impl Future<Output = Result<Applied, sqlx::Error>> + Send;
+
+    /// Counts the leases in tables of format 1.
+    fn format_1_leases(
+        connection: &mut Self::Connection,
+        names: &Names,
+    ) -> impl Future<Output = Result<i64, sqlx::Error>> + Send;
+
+    /// Returns some failed messages of an upgraded database that have no cause id, each with its last error.
+    fn missing_cause_ids(
+        pool: &Pool<Self>,
+        names: &Names,
+    ) -> impl Future<Output = Result<Vec<(i64, Option<String>)>, sqlx::Error>> + Send;
+
+    /// Stores the cause ids of such messages. Returns the number of changed lanes.
+    fn set_cause_ids(
+        pool: &Pool<Self>,
+        names: &Names,
+        causes: &[(i64, i64)],
+    ) -> impl Future<Output = Result<u64, sqlx::Error>> + Send;
 
     /// Fails with [`Error::DatabaseTooOld`] if the version of the database is not supported.
     fn check_version(pool: &Pool<Self>) -> impl Future<Output = Result<(), Error>> + Send;
 }
 
-/// All migrations for a database.
-pub(crate) fn migrations<DB: MigrationStore>(names: &Names) -> Vec<Migration> {
-    DB::MIGRATIONS
-        .iter()
-        .map(|&(version, name, sql)| Migration {
-            version,
-            name,
-            sql: names.render(sql).into(),
-        })
-        .collect()
+/// The migrations that a database lacks.
+pub(crate) fn missing_migrations<DB: MigrationStore>(
+    names: &Names,
+    applied: Applied,
+) -> Vec<Migration> {
+    let missing = DB::MIGRATIONS.iter().filter(|one| one.0 > applied.newest);
+    let missing = missing.map(|&(version, name, sql)| {
+        let sql = match version {
+            UPGRADE if applied.is_format_1 => DB::UPGRADE_OF_FORMAT_1,
+            _ => sql,
+        };
+        let sql = names.render(sql).into();
+        Migration { version, name, sql }
+    });
+    missing.collect()
 }
 
 /// Applies the missing migrations in one transaction. Several processes can do it at the same time.
@@ -75,51 +138,105 @@ pub(crate) async fn migrate<DB: MigrationStore>(
     pool: &Pool<DB>,
     names: &Names,
 ) -> Result<(), Error> {
-    let migrated = async {
-        let mut transaction = DB::begin(pool).await?;
-        DB::begin_migration(&mut transaction, names).await?;
-        let (applied, _) = DB::applied(&mut transaction, names, 0).await?;
-        for migration in migrations::<DB>(names) {
-            if migration.version > applied {
-                DB::run(&mut transaction, migration.sql.into_owned()).await?;
-            }
+    let failed = |source| Error::database("migrating the outbox tables")(source);
+    let mut transaction = DB::begin(pool).await.map_err(failed)?;
+    let begun = DB::begin_migration(&mut transaction, names).await;
+    begun.map_err(failed)?;
+    let applied = DB::applied(&mut transaction, names, 0).await;
+    let applied = applied.map_err(failed)?;
+    // The SQL checks it too, but only after it has locked the tables of the running instances.
+    if applied.is_format_1 && applied.newest == UPGRADE - 1 {
+        let leases = DB::format_1_leases(&mut transaction, names).await;
+        if let leases @ 1.. = leases.map_err(failed)?.unsigned_abs() {
+            return Err(Error::OldInstances { leases });
         }
-        transaction.commit().await
-    };
-    migrated
-        .await
-        .map_err(Error::database("migrating the outbox tables"))
+    }
+    for migration in missing_migrations::<DB>(names, applied) {
+        let done = DB::run(&mut transaction, migration.sql.into_owned()).await;
+        done.map_err(failed)?;
+    }
+    transaction.commit().await.map_err(failed)
 }
 
-/// Checks that this program works with the applied migrations.
+/// Computes the cause ids that the SQL of an upgrade leaves out.
+pub(crate) async fn complete_upgrade<DB: MigrationStore>(
+    pool: &Pool<DB>,
+    names: &Names,
+) -> Result<(), Error> {
+    let failed = |source| Error::database("grouping the causes of parked messages")(source);
+    loop {
+        let missing = DB::missing_cause_ids(pool, names).await.map_err(failed)?;
+        let causes = missing.into_iter().map(|(id, cause)| {
+            // 0 marks a missing id.
+            (id, CauseId::of(&cause.unwrap_or_default()).number().max(1))
+        });
+        let causes: Vec<_> = causes.collect();
+        if causes.is_empty()
+            || DB::set_cause_ids(pool, names, &causes)
+                .await
+                .map_err(failed)?
+                == 0
+        {
+            return Ok(());
+        }
+    }
+}
+
+/// Reads which migrations are applied.
 ///
 /// A program also works with newer tables if each unknown migration allows it. So a release can be rolled back without
 /// its migrations.
 ///
 /// # Errors
-/// [`Error::NotMigrated`] or [`Error::MigrationsTooNew`].
-pub(crate) async fn check_migrations<DB: MigrationStore>(
+/// [`Error::DatabaseTooOld`] or [`Error::MigrationsTooNew`].
+pub(crate) async fn read_applied<DB: MigrationStore>(
     pool: &Pool<DB>,
     names: &Names,
-) -> Result<(), Error> {
+) -> Result<Applied, Error> {
+    DB::check_version(pool).await?;
     let operation = "reading which migrations are applied";
-    let known = DB::MIGRATIONS.iter().map(|m| m.0).max().unwrap_or(0);
+    let known = known::<DB>();
     let mut connection = pool.acquire().await.map_err(Error::database(operation))?;
-    let (found, needed) = DB::applied(&mut connection, names, known)
+    let applied = DB::applied(&mut connection, names, known)
         .await
         .map_err(Error::database(operation))?;
-    if found < known {
-        return Err(Error::NotMigrated {
-            found,
-            needed: known,
-        });
-    }
-    if needed > known {
+    if applied.needed > known {
         return Err(Error::MigrationsTooNew {
-            found,
-            needed,
+            found: applied.newest,
+            needed: applied.needed,
             known,
         });
     }
-    Ok(())
+    Ok(applied)
+}
+
+/// Checks that this program works with the applied migrations.
+///
+/// # Errors
+/// [`Error::NotMigrated`], and those of [`read_applied`].
+pub(crate) async fn check_migrations<DB: MigrationStore>(
+    pool: &Pool<DB>,
+    names: &Names,
+) -> Result<Applied, Error> {
+    let applied = read_applied(pool, names).await?;
+    let is_needed =
+        |version| version > applied.newest && (version != UPGRADE || applied.is_format_1);
+    if DB::MIGRATIONS.iter().any(|one| is_needed(one.0)) {
+        return Err(Error::NotMigrated {
+            found: applied.newest,
+            needed: known::<DB>(),
+        });
+    }
+    Ok(applied)
+}
+
+/// The SQL of the migrations that create the tables of a new database.
+pub(super) fn creating_sql<DB: MigrationStore>() -> impl Iterator<Item = &'static str> {
+    let migrations = DB::MIGRATIONS.iter().filter(|one| one.0 != UPGRADE);
+    migrations.map(|one| one.2)
+}
+
+/// The newest migration of this program.
+fn known<DB: MigrationStore>() -> i64 {
+    DB::MIGRATIONS.last().map_or(0, |one| one.0)
 }

@@ -82,8 +82,10 @@ pub use inbox::{Claim, ClaimResult, InboxStore};
 pub use lease::{HealthReport, LeaseStore, RelayReport, Renewal, Role, UsedList};
 pub(crate) use mapping::quote;
 pub use mapping::{TableMapping, ValueObject, ValueObjectRow};
-pub use migration::{Migration, MigrationStore};
-pub(crate) use migration::{check_migrations, migrate, migrations};
+pub use migration::{Applied, Migration, MigrationStore};
+pub(crate) use migration::{
+    check_migrations, complete_upgrade, migrate, missing_migrations, read_applied,
+};
 pub use parked_lookup::ParkedLookup;
 pub use parked_message::{
     FailedAttempt, OperatorAction, OperatorNote, ParkedContent, ParkedDetails, ParkedId,
@@ -120,6 +122,11 @@ pub use transaction::TransactionStore;
 pub(crate) use write::key_taken;
 pub use write::{EventRow, RowWrite, SharedColumns, WriteBatch, WriteStore};
 pub use writers::{Snapshot, Writers, Xid};
+
+#[allow(deprecated)]
+pub use crate::deprecated::{
+    Act, Letter, LetterContent, LetterDetails, LetterId, LetterIdError, LetterState, Side,
+};
 
 /// Without the cargo feature `testing`, there are no statements of the test kit.
 #[cfg(not(feature = "testing"))]

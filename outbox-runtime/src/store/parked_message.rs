@@ -37,7 +37,10 @@ impl ParkedId {
 
 impl fmt::Display for ParkedId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(f)
+        match self.log_id() {
+            Some(log_id) => write!(f, "relay:{log_id}"),
+            None => self.0.fmt(f),
+        }
     }
 }
 
@@ -65,6 +68,7 @@ pub enum ParkedState {
     /// another release also tries it once.
     Dead,
     /// It failed and is retried.
+    #[serde(alias = "failing")]
     Retrying,
     /// It was not tried since it was parked or requeued.
     Waiting,
@@ -188,6 +192,10 @@ pub struct ParkedDetails {
     pub first_behind: Vec<ParkedId>,
     /// The last 100 operators' notes about this message, newest first.
     pub notes: Vec<OperatorNote>,
+    #[doc(hidden)]
+    #[deprecated = "use `message`"]
+    #[serde(skip)]
+    pub letter: ParkedMessage,
 }
 
 /// The payload and the metadata that lists leave out. `Debug` prints only the size of the payload.
@@ -274,6 +282,14 @@ pub struct OperatorNote {
     /// When, by the database's clock.
     #[serde(with = "time::serde::rfc3339")]
     pub noted_at: OffsetDateTime,
+    #[doc(hidden)]
+    #[deprecated = "use `action`"]
+    #[serde(skip)]
+    pub act: OperatorAction,
+    #[doc(hidden)]
+    #[deprecated = "use `parked_id`"]
+    #[serde(skip)]
+    pub letter: ParkedId,
 }
 
 #[cfg(test)]

@@ -1,5 +1,5 @@
 /// The tables and other objects of an outbox. SQL files contain these names without schema and prefix.
-const OBJECTS: [&str; 24] = [
+const OBJECTS: [&str; 30] = [
     "outbox_migration",
     "outbox_lease",
     "outbox_lease_ended",
@@ -24,6 +24,13 @@ const OBJECTS: [&str; 24] = [
     "inbox_message_archive",
     "outbox_discarded_archive",
     "outbox_operator_note_archive",
+    // Tables of format 1. An upgraded database has views with the first three names.
+    "inbox_parked",
+    "inbox_parked_attempt",
+    "outbox_discarded",
+    "outbox_relay",
+    "outbox_cleaner",
+    "inbox_member",
 ];
 
 /// The indexes. `CREATE INDEX` does not allow a schema before their names.

@@ -2,6 +2,7 @@ use std::future::Future;
 
 use uuid::Uuid;
 
+use super::migration::creating_sql;
 use super::{Dialect, MigrationStore, Names};
 
 /// A lease: owner, role, process, health, milliseconds until it ends, and the number of its partitions.
@@ -63,6 +64,6 @@ pub(crate) fn created_objects<DB: MigrationStore>(names: &Names) -> Vec<String> 
         words.find(|word| ["TABLE", "VIEW", "INDEX"].contains(word))?;
         Some(format!("{}{}", names.prefix(), words.next()?))
     };
-    let lines = DB::MIGRATIONS.iter().flat_map(|(_, _, sql)| sql.lines());
+    let lines = creating_sql::<DB>().flat_map(str::lines);
     lines.filter_map(name).collect()
 }

@@ -150,10 +150,11 @@ impl<DB: Backend> Outbox<DB> {
     ///
     /// # Errors
     /// [`Error::DatabaseTooOld`] if the database version is not supported, [`Error::MigrationsTooNew`] if
-    /// the tables are too new for this program, [`Error::Database`] if the database fails.
+    /// the tables are too new for this program, [`Error::OldInstances`] if instances that use tables of format 1
+    /// are running, [`Error::Database`] if the database fails.
     ///
     /// # Cancel safety
-    /// All migrations run in one transaction, so a cancelled call changes nothing.
+    /// All migrations run in one transaction, so a cancelled call applies all of them or none.
     pub async fn migrate(&self) -> Result<(), Error> {
         DB::run_compiled_migrations(self).await
     }
@@ -161,13 +162,37 @@ impl<DB: Backend> Outbox<DB> {
     pub(crate) async fn apply_migrations(&self) -> Result<(), Error> {
         DB::check_version(&self.inner.pool).await?;
         store::migrate(&self.inner.pool, &self.inner.names).await?;
-        store::check_migrations(&self.inner.pool, &self.inner.names).await
+        self.complete_upgrade().await.map(drop)
+    }
+
+    /// Checks the migrations, and does the part of an upgrade from format 1 that SQL can't do. Returns whether the
+    /// tables had that format.
+    pub(crate) async fn complete_upgrade(&self) -> Result<bool, Error> {
+        let Inner { pool, names, .. } = &*self.inner;
+        let was_format_1 = store::check_migrations(pool, names).await?.was_format_1;
+        if was_format_1 {
+            store::complete_upgrade(pool, names).await?;
+        }
+        Ok(was_format_1)
     }
 
     /// The SQL of all migrations. Add it to your own migrations if you do not call
     /// [`migrate`](Self::migrate).
     pub fn migrations(&self) -> Vec<Migration> {
-        store::migrations::<DB>(&self.inner.names)
+        store::missing_migrations::<DB>(&self.inner.names, store::Applied::default())
+    }
+
+    /// The SQL of the migrations that this database lacks, which [`migrate`](Self::migrate) would apply.
+    ///
+    /// # Errors
+    /// [`Error::DatabaseTooOld`] if the database version is not supported, [`Error::MigrationsTooNew`] if
+    /// the tables are too new for this program, [`Error::Database`] if the database fails.
+    ///
+    /// # Cancel safety
+    /// Cancelling it has no effect.
+    pub async fn missing_migrations(&self) -> Result<Vec<Migration>, Error> {
+        let applied = store::read_applied(&self.inner.pool, &self.inner.names).await?;
+        Ok(store::missing_migrations::<DB>(&self.inner.names, applied))
     }
 
     /// Checks that this program supports the database version and the outbox tables.
@@ -182,8 +207,8 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// Cancelling it has no effect.
     pub async fn check_migrations(&self) -> Result<(), Error> {
-        DB::check_version(&self.inner.pool).await?;
-        store::check_migrations(&self.inner.pool, &self.inner.names).await
+        let applied = store::check_migrations(&self.inner.pool, &self.inner.names);
+        applied.await.map(drop)
     }
 
     /// Begins a unit of work. It uses no connection before the first load or write.

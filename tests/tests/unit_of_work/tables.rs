@@ -36,7 +36,13 @@ async fn the_book_names_every_table<DB: BankDb>(fixture: Fixture<DB>) {
         .filter(|line| line.starts_with("| `"))
         .collect();
     let mut tables = 0;
-    for migration in fixture.outbox.migrations() {
+    // Migration 8 creates the same tables in a database of format 1.
+    for migration in fixture
+        .outbox
+        .migrations()
+        .iter()
+        .filter(|one| one.version != 8)
+    {
         for rest in migration.sql.split("CREATE TABLE ").skip(1) {
             let words = |c: char| !c.is_alphanumeric() && c != '_';
             let table = rest.split(words).find(|word| !word.is_empty()).unwrap();

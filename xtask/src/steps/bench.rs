@@ -67,6 +67,11 @@ pub(crate) fn run(workspace: &Workspace, options: &BenchOptions) -> Result<bool>
     if options.quick {
         command.arg("--quick");
     }
+    if options.write {
+        command
+            .arg("--page")
+            .arg(workspace.root.join("book/src/performance.md"));
+    }
     servers.set_environment(&mut command);
     let status = process::run(&mut command)?;
     if !status.success() {

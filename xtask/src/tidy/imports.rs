@@ -64,6 +64,9 @@ const LAYERS: &[(&str, &str)] = &[
 /// Modules that may import everything, and that no other module may import.
 const TOP: [&str; 6] = ["app", "compiled", "testing", "prelude", "__private", "lib"];
 
+/// It may import everything, and all modules may export its items under their old paths.
+const DEPRECATED: &str = "deprecated";
+
 /// Files outside of the backends' own folders that may name a backend. `__private` registers a handler
 /// that is generic over the database for each of them.
 const BACKEND_USERS: [&str; 7] = [
@@ -84,7 +87,7 @@ pub(super) fn check_layers(source: &Source) -> Vec<Finding> {
     let segments: Vec<&str> = path.trim_end_matches(".rs").split('/').collect();
     let segment = |index: usize| segments.get(index).copied().unwrap_or_default();
     let from = Layer::new(segment(0), segment(1));
-    if TOP.contains(&from.module) {
+    if TOP.contains(&from.module) || from.module == DEPRECATED {
         return Vec::new();
     }
     let Some(allowed) = from.allowed() else {
@@ -98,7 +101,7 @@ pub(super) fn check_layers(source: &Source) -> Vec<Finding> {
         let to = Layer::new(path.segment(0), path.segment(1));
         let is_known = to.allowed().is_some() || TOP.contains(&to.module);
         let is_allowed = from == to
-            || to.module.is_empty()
+            || ["", DEPRECATED].contains(&to.module)
             || (to.backend.is_none() && allowed.split(' ').any(|layer| layer == to.module))
             || (!is_known && path.is_macro);
         let message = match is_known {

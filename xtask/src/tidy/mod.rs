@@ -84,7 +84,7 @@ pub(crate) fn step(workspace: &Workspace, report: &mut Report) -> Result<()> {
 }
 
 /// Lists all files that git tracks or would add.
-fn list_files(root: &Path) -> Result<Vec<String>> {
+pub(crate) fn list_files(root: &Path) -> Result<Vec<String>> {
     let mut git = Command::new("git");
     // In a container, the checkout often belongs to another user.
     git.args(["-c", "safe.directory=*", "ls-files", "-z"]);

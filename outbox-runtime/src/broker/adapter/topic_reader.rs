@@ -131,6 +131,10 @@ impl Deliveries for TopicReader {
         next.map_err(|error| BrokerError::new("receiving", error))
     }
 
+    fn trouble(&self) -> Option<String> {
+        self.problem()
+    }
+
     fn problem(&self) -> Option<String> {
         self.unreadable.problem()
     }

@@ -64,17 +64,23 @@ impl BrokerUrl {
         format: &UrlFormat,
         options: &BrokerOptions,
     ) -> Result<Self, ConfigError> {
-        options.check()?;
+        let url = &join_urls(url.trim(), format);
         let (scheme, rest) = url.split_once("://").unwrap_or_default();
         let mut schemes = format.schemes.into_iter().zip([false, true]);
         let ((_, port), is_tls) = schemes
             .find(|((known, _), _)| *known == scheme)
             .ok_or_else(|| format.invalid("unknown scheme"))?;
-        // Clients of NATS repeat the scheme for each host.
-        let rest = rest.replace(&format!(",{scheme}://"), ",");
-        let (rest, query) = rest.split_once('?').unwrap_or((&*rest, ""));
+        let (rest, query) = rest.split_once('?').unwrap_or((rest, ""));
         let (authority, path) = rest.split_once('/').unwrap_or((rest, ""));
-        if path.contains(['@', '/']) || query.contains('@') || url.contains('#') {
+        // An `@` can be the end of a password that contains `?`. But the settings of a client, whose names have a dot,
+        // can be Kerberos principals and the like.
+        let is_setting = |text: &str| {
+            text.split_once('=')
+                .is_some_and(|(name, _)| name.contains('.'))
+        };
+        let has_stray_at = (query.split('&'))
+            .any(|text| text.contains('@') && !(format.parameters.is_none() && is_setting(text)));
+        if path.contains(['@', '/']) || has_stray_at || url.contains('#') {
             return Err(format.invalid("special characters must be percent-encoded"));
         }
         if !path.is_empty() && !format.has_path {
@@ -84,7 +90,7 @@ impl BrokerUrl {
             Some((user_info, hosts)) => (Some(user_info), hosts),
             None => (None, authority),
         };
-        let hosts = hosts.split(',').map(|host| Host::parse(host, port));
+        let hosts = hosts.split(',').map(|host| Host::parse(host.trim(), port));
         let hosts = hosts.collect::<Option<_>>();
         let decode = |text: &str| {
             let text = percent_decode_str(text).decode_utf8();
@@ -131,6 +137,31 @@ impl BrokerUrl {
             },
         })
     }
+}
+
+/// Joins a list of URLs, as clients of NATS accept it, to one URL with several hosts. It has the first credentials, and
+/// TLS if one of the URLs has it.
+fn join_urls(urls: &str, format: &UrlFormat) -> String {
+    let [(plain, _), (tls, _)] = format.schemes;
+    let mut parts = urls.split(',');
+    let mut joined = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        joined.push(',');
+        let url = part.trim().split_once("://");
+        let Some((scheme, rest)) = url.filter(|(scheme, _)| [plain, tls].contains(scheme)) else {
+            joined.push_str(part);
+            continue;
+        };
+        let (user_info, host) = rest.split_at(rest.rfind('@').map_or(0, |at| at + 1));
+        if !joined.contains('@') {
+            joined = joined.replacen("://", &format!("://{user_info}"), 1);
+        }
+        if scheme == tls && joined.starts_with(&format!("{plain}://")) {
+            joined = joined.replacen(plain, tls, 1);
+        }
+        joined.push_str(host);
+    }
+    joined
 }
 
 /// Prints only the hosts, because any other part may be secret.
@@ -275,10 +306,30 @@ mod tests {
     }
 
     #[test]
-    fn invalid_options_are_refused() {
-        let options = BrokerOptions::new().prefetch(0);
-        let error = BrokerUrl::parse("test://h", &FORMAT, &options).unwrap_err();
-        let expected = "`prefetch` must be between 1 and 10000, got 0";
-        assert_eq!(error.to_string(), expected);
+    fn a_list_of_urls_is_one_url() {
+        for list in [
+            "tests://u:p@a,tests://u:p@b",
+            "tests://u:p@a, test://b
+",
+            "test://a,tests://u:p@b",
+            "tests://u:p@a, b",
+        ] {
+            let url = parse(list).unwrap();
+            assert_eq!(format!("{url:?}"), r#"["a:2", "b:2"]"#, "{list}");
+            assert_eq!(credentials(&url), ("u", "p"), "{list}");
+        }
+        assert_eq!(credentials(&parse("test://u:p, w@a").unwrap()).1, "p, w");
+    }
+
+    #[test]
+    fn only_the_setting_of_a_client_may_contain_an_at_sign() {
+        let format = UrlFormat {
+            parameters: None,
+            ..FORMAT
+        };
+        let parse = |url| BrokerUrl::parse(url, &format, &BrokerOptions::new());
+        let url = parse("test://h?sasl.principal=shop@REALM").unwrap();
+        assert_eq!(url.parameters["sasl.principal"], "shop@REALM");
+        assert!(parse("test://u:1?secret=2@h").is_err());
     }
 }

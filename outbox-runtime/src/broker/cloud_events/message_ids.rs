@@ -13,7 +13,7 @@ pub(super) fn position_id(raw: &RawMessage) -> MessageId {
 
 /// A UUID of version 8 ([RFC 9562](https://www.rfc-editor.org/rfc/rfc9562), section 5.8) from the
 /// SHA-256 of the texts. The first text names the kind of the others.
-pub(super) fn derived_id(texts: &[&str]) -> MessageId {
+pub(crate) fn derived_id(texts: &[&str]) -> MessageId {
     let mut hash = Sha256::new();
     for text in texts {
         // With the length first, different lists never have the same hash.

@@ -34,7 +34,12 @@ mod message_ids;
 mod reading;
 mod writing;
 
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use crate::deprecated::cloud_events::{binary, structured};
 pub use decoding::{Decoded, Decoder};
+#[cfg(feature = "nats")]
+pub(crate) use message_ids::derived_id;
 pub use writing::{CloudEventError, Encoded, encode};
 
 /// The media type of a CloudEvent in JSON.

@@ -26,7 +26,7 @@ const URL: UrlFormat = UrlFormat {
 /// librdkafka's default is 60 s.
 pub(super) const SOCKET_TIMEOUT: Duration = Duration::from_secs(6);
 /// The settings, with their aliases, that the guarantees of the adapter depend on.
-const RESERVED: [&str; 28] = [
+const RESERVED: [&str; 26] = [
     "acks",
     "allow.auto.create.topics",
     "auto.offset.reset",
@@ -42,12 +42,10 @@ const RESERVED: [&str; 28] = [
     "group.id",
     "group.protocol",
     "isolation.level",
-    "message.send.max.retries",
     "message.timeout.ms",
     "metadata.broker.list",
     "partitioner",
     "request.required.acks",
-    "retries",
     "sasl.password",
     "sasl.username",
     "security.protocol",
@@ -96,6 +94,12 @@ impl Config {
 
     /// Sets one of librdkafka's settings. Errors don't quote the value, which may be secret.
     pub(super) fn set(&mut self, name: &str, value: &str) -> Result<(), ConfigError> {
+        if ["retries", "message.send.max.retries"].contains(&name) {
+            tracing::warn!(
+                "the setting `{name}` is ignored, because the order of events depends on it"
+            );
+            return Ok(());
+        }
         if RESERVED.contains(&name) {
             return Err(ConfigError::new(format!(
                 "the setting `{name}` can't be changed: the adapter's guarantees depend on it, or the \

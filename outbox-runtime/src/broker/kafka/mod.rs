@@ -164,6 +164,7 @@ impl Subscriber for KafkaBroker {
         subscription: Subscription,
     ) -> Result<Box<dyn Deliveries>, BrokerError> {
         self.settings.options.check_partition(&subscription)?;
+        let subscription = self.settings.options.extend(subscription);
         let subscribed = subscribe::subscribe(self, &subscription).await;
         subscribed.map_err(|error| BrokerError::new("subscribing", error))
     }

@@ -175,6 +175,10 @@ impl Deliveries for Reader {
         }))
     }
 
+    fn trouble(&self) -> Option<String> {
+        self.problem()
+    }
+
     fn problem(&self) -> Option<String> {
         self.assignment
             .connection_error()

@@ -5,7 +5,7 @@ use async_nats::jetstream::consumer::{AckPolicy, Consumer, DeliverPolicy};
 use async_nats::jetstream::stream::{Info, RetentionPolicy, Stream};
 use futures_util::TryStreamExt;
 
-use super::names::ConsumerName;
+use super::names::{ConsumerName, Prefixes};
 use crate::broker::BoxError;
 use crate::clock::Clock;
 
@@ -16,7 +16,7 @@ use crate::clock::Clock;
 /// the group's consumers begin with `prefix`. The former consumer is deleted last, since it holds the group's position.
 pub(super) async fn take_over(
     stream: &Stream<Info>,
-    prefix: &str,
+    [format_1, current]: &Prefixes,
     config: Config,
 ) -> Result<(Consumer<Config>, u64), BoxError> {
     let state = stream.cached_info();
@@ -31,20 +31,19 @@ pub(super) async fn take_over(
     }
     // A server that lost the end of its stream reuses those sequence numbers.
     let end = state.state.last_sequence.saturating_add(1);
-    let former = generations(stream, prefix).await?;
-    let (generation, start) = match former.iter().max() {
+    let mut prefix = current;
+    let mut former = latest(stream, current).await?;
+    if format_1 != current
+        && let Some((generation, start)) = latest(stream, format_1).await?
+    {
+        // If both names exist, the group has handled what either of them has acknowledged.
+        let start = former.map_or(start, |(_, other)| start.max(other));
+        (prefix, former) = (format_1, Some((generation, start)));
+    }
+    let (generation, start) = match former {
         // The group does not miss what the stream has removed before.
         None => (1, state.state.first_sequence.max(1)),
-        Some(latest) => {
-            let info = stream.consumer_info(latest.full(prefix)).await?;
-            let started = match info.config.deliver_policy {
-                DeliverPolicy::ByStartSequence { start_sequence } => start_sequence,
-                _ => 1,
-            };
-            let unacknowledged = info.ack_floor.stream_sequence.saturating_add(1);
-            let start = unacknowledged.max(started).min(end);
-            (latest.generation.saturating_add(1), start)
-        }
+        Some((generation, start)) => (generation.saturating_add(1), start.min(end)),
     };
     let ours = ConsumerName {
         generation,
@@ -85,4 +84,18 @@ async fn generations(stream: &Stream<Info>, prefix: &str) -> Result<Vec<Consumer
         .iter()
         .filter_map(|name| ConsumerName::parse(name, prefix))
         .collect())
+}
+
+/// The latest generation with a prefix, and the first sequence number that it has not acknowledged.
+async fn latest(stream: &Stream<Info>, prefix: &str) -> Result<Option<(u64, u64)>, BoxError> {
+    let Some(latest) = generations(stream, prefix).await?.into_iter().max() else {
+        return Ok(None);
+    };
+    let info = stream.consumer_info(latest.full(prefix)).await?;
+    let started = match info.config.deliver_policy {
+        DeliverPolicy::ByStartSequence { start_sequence } => start_sequence,
+        _ => 1,
+    };
+    let unacknowledged = info.ack_floor.stream_sequence.saturating_add(1);
+    Ok(Some((latest.generation, unacknowledged.max(started))))
 }

@@ -22,15 +22,17 @@ pub(super) async fn unread(
         };
         let consumers: Vec<_> = stream.consumers().try_collect().await?;
         for partition in broker.options.partitions_of(subscription) {
-            let prefix = ConsumerName::prefix(&subscription.group, partition);
+            let prefixes = ConsumerName::prefixes(&subscription.group, partition);
             // While a partition moves, it has two consumers.
-            let latest = consumers
-                .iter()
-                .filter_map(|info| {
-                    let count = info.num_pending + u64::try_from(info.num_ack_pending).ok()?;
-                    Some((ConsumerName::parse(&info.name, &prefix)?, count))
-                })
-                .max();
+            let latest = prefixes.iter().find_map(|prefix| {
+                consumers
+                    .iter()
+                    .filter_map(|info| {
+                        let count = info.num_pending + u64::try_from(info.num_ack_pending).ok()?;
+                        Some((ConsumerName::parse(&info.name, prefix)?, count))
+                    })
+                    .max()
+            });
             if let Some((_, count)) = latest {
                 *unread.get_or_insert(0) += count;
             }

@@ -44,7 +44,7 @@ const LONGEST_ACK_WAIT: Duration = Duration::from_secs(24 * 60 * 60);
 ///   partition creates a new one, which starts at the oldest unacknowledged message, and deletes the
 ///   former one. So a former reader gets no more messages, and the order is kept. A new group starts
 ///   at the first message of the stream.
-/// - **Gaps.** A message names the previous one of its partition in the header `Outbox-Previous`, so that a
+/// - **Removed messages.** A message names the previous one of its partition in the header `Outbox-Previous`, so that a
 ///   group notices if the stream has removed messages before it received them.
 /// - **Acknowledging.** The server confirms each acknowledgement. While a handler runs, the deadline of
 ///   its message is extended.
@@ -62,6 +62,8 @@ pub struct NatsBroker {
     replicas: u16,
     ack_wait: Duration,
     keep: Duration,
+    /// Set by the deprecated `duplicate_window`. Zero: the server's default.
+    pub(crate) duplicate_window: Duration,
     settings: Settings,
     connection: SharedConnection<Connection>,
     last_sent: Arc<LastSent>,
@@ -85,6 +87,7 @@ impl NatsBroker {
             replicas: 1,
             ack_wait: ACK_WAIT,
             keep: Duration::ZERO,
+            duplicate_window: Duration::ZERO,
             last_sent: Arc::default(),
             removal_warnings: RemovalWarnings::default(),
         })
@@ -146,11 +149,14 @@ impl Subscriber for NatsBroker {
         Some(self.options.partitions)
     }
 
+    crate::deprecated::sharing!();
+
     async fn subscribe(
         &self,
         subscription: Subscription,
     ) -> Result<Box<dyn Deliveries>, BrokerError> {
         self.options.check_partition(&subscription)?;
+        let subscription = self.options.extend(subscription);
         let subscribed = reader::subscribe(self, &subscription).await;
         subscribed.map_err(|error| BrokerError::new("subscribing", error))
     }

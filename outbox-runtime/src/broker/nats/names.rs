@@ -1,6 +1,7 @@
 //! Names of streams, subjects and consumers.
 
 use crate::broker::adapter::name_part;
+use crate::broker::cloud_events::derived_id;
 use crate::broker::{BrokerOptions, Topics};
 use crate::domain::Message;
 
@@ -8,6 +9,7 @@ use crate::domain::Message;
 const LONGEST_TOKEN: usize = 200;
 /// The longest group in a consumer's name, which may have 255 bytes.
 const LONGEST_GROUP: usize = 80;
+const LONGEST_GROUP_IN_FORMAT_1: usize = 100;
 
 /// The stream of a topic.
 pub(super) fn stream(topics: &Topics, topic: &str) -> String {
@@ -59,6 +61,18 @@ fn tokens(event_type: &str) -> String {
     }
 }
 
+/// The prefix of a consumer's name in format 1, and the one for new consumers. They differ only for long groups.
+pub(super) type Prefixes = [String; 2];
+
+/// A group in the names of consumers, in the order of [`Prefixes`].
+fn group_names(group: &str) -> [String; 2] {
+    let mut format_1 = name_part(group, '=', false, usize::MAX);
+    if format_1.len() > LONGEST_GROUP_IN_FORMAT_1 {
+        format_1 = format!("={}", derived_id(&["group", group]).as_uuid().simple());
+    }
+    [format_1, name_part(group, '=', false, LONGEST_GROUP)]
+}
+
 /// The name of a consumer, after the prefix that it shares with the others of its group and source.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct ConsumerName {
@@ -68,18 +82,14 @@ pub(super) struct ConsumerName {
 }
 
 impl ConsumerName {
-    /// The prefix for a partition.
-    pub(super) fn prefix(group: &str, partition: u16) -> String {
-        format!(
-            "{}-{partition}-",
-            name_part(group, '=', false, LONGEST_GROUP)
-        )
+    /// The prefixes for a partition.
+    pub(super) fn prefixes(group: &str, partition: u16) -> Prefixes {
+        group_names(group).map(|group| format!("{group}-{partition}-"))
     }
 
-    /// The prefix for a foreign stream, which services of several namespaces may read.
-    pub(super) fn foreign_prefix(topics: &Topics, group: &str) -> String {
-        let group = name_part(group, '=', false, LONGEST_GROUP);
-        format!("{}-{group}-foreign-", topics.namespace())
+    /// The prefixes for a foreign stream, which services of several namespaces may read.
+    pub(super) fn foreign_prefixes(topics: &Topics, group: &str) -> Prefixes {
+        group_names(group).map(|group| format!("{}-{group}-foreign-", topics.namespace()))
     }
 
     pub(super) fn parse(name: &str, prefix: &str) -> Option<Self> {
@@ -116,7 +126,8 @@ mod tests {
 
     #[test]
     fn consumers_of_other_partitions_and_groups_are_recognised() {
-        let prefix = ConsumerName::prefix("a-b", 1);
+        let [format_1, prefix] = ConsumerName::prefixes("a-b", 1);
+        assert_eq!(format_1, prefix);
         assert_eq!(prefix, "a-b-1-");
         let name = ConsumerName {
             generation: 12,
@@ -126,9 +137,9 @@ mod tests {
             ConsumerName::parse(&name.full(&prefix), &prefix),
             Some(name)
         );
-        let long = ConsumerName::prefix(&"ö".repeat(99), 65_535);
+        let [_, long] = ConsumerName::prefixes(&"ö".repeat(99), 65_535);
         assert!(long.len() < 120);
-        assert_ne!(long, ConsumerName::prefix(&"ö".repeat(98), 65_535));
+        assert_ne!(long, ConsumerName::prefixes(&"ö".repeat(98), 65_535)[1]);
         for other in [
             "a-b-1-",
             "a-b-1-x-0af",

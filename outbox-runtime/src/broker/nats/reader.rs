@@ -84,15 +84,15 @@ impl Reader {
     async fn open(self: Arc<Self>, source: Source) -> Result<TopicStream, BoxError> {
         let (options, topic) = (&self.broker.options, source.topic.as_str());
         let connection = self.broker.connected().await?;
-        let (stream, prefix, filter_subject) = match source.partition {
+        let (stream, prefixes, filter_subject) = match source.partition {
             Some(partition) => (
                 stream::of_topic(&self.broker, &connection, topic).await?,
-                ConsumerName::prefix(&self.group, partition),
+                ConsumerName::prefixes(&self.group, partition),
                 names::subjects_of_partition(&options.topics, topic, partition),
             ),
             None => (
                 stream::existing(&connection, topic).await?,
-                ConsumerName::foreign_prefix(&options.topics, &self.group),
+                ConsumerName::foreign_prefixes(&options.topics, &self.group),
                 String::new(),
             ),
         };
@@ -102,7 +102,7 @@ impl Reader {
             max_ack_pending: i64::try_from(options.prefetch).unwrap_or(i64::MAX),
             ..Config::default()
         };
-        let (consumer, last_received) = take_over(&stream, &prefix, config).await?;
+        let (consumer, last_received) = take_over(&stream, &prefixes, config).await?;
         let messages = consumer
             .stream()
             .max_messages_per_batch(options.prefetch)
@@ -174,7 +174,11 @@ impl Reader {
         };
         lock(&self.unacknowledged).insert(reply.clone());
         let acknowledge = Arc::clone(&self).acknowledge(reply);
-        let ack_handle = self.redelivery.ack_handle(acknowledge);
+        let attempt = u32::try_from(info.delivered).unwrap_or(u32::MAX);
+        let ack_handle = self
+            .redelivery
+            .ack_handle(acknowledge)
+            .with_attempt(attempt);
         Ok(Some(decoded.deliver(ack_handle)))
     }
 

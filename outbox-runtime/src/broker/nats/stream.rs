@@ -24,6 +24,11 @@ pub(super) async fn of_topic(
         storage: StorageType::File,
         num_replicas: broker.replicas.into(),
         max_age: broker.keep,
+        // The server rejects a window that is longer than `max_age`.
+        duplicate_window: match broker.keep.is_zero() {
+            true => broker.duplicate_window,
+            false => broker.duplicate_window.min(broker.keep),
+        },
         ..Config::default()
     };
     let stream = connection.jetstream.get_or_create_stream(config).await;

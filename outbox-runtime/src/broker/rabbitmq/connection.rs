@@ -1,7 +1,6 @@
 use std::collections::{BTreeSet, HashMap};
 use std::ops::Deref;
 use std::sync::{Arc, Mutex};
-use std::time::Duration;
 
 use futures_util::future::FutureExt;
 use lapin::options::ConfirmSelectOptions;
@@ -21,8 +20,6 @@ use crate::lock::lock;
 
 /// How many messages are published at the same time, each on its own channel.
 const CHANNELS: usize = 64;
-/// How long one host may take to answer.
-const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 
 pub(super) struct Connection {
     connection: lapin::Connection,
@@ -68,7 +65,7 @@ async fn connect_to(
     address: AMQPUri,
     name: &'static str,
 ) -> Result<Connection, Failure> {
-    let tls = settings.tls();
+    let (tls, limit) = (settings.tls(), settings.connect_timeout);
     let connecting = lapin::Connection::connector(
         address,
         lapin::runtime::default_runtime()?,
@@ -76,16 +73,16 @@ async fn connect_to(
         async move |address: AMQPUri, runtime| {
             silence_this_thread();
             let stream = address.connect_with_config_async(tls.as_ref(), &runtime);
-            match timeout(CONNECT_TIMEOUT, stream).await {
+            match timeout(limit, stream).await {
                 Ok(stream) => Ok(stream?),
                 Err(elapsed) => Err(std::io::Error::from(elapsed).into()),
             }
         },
         ConnectionProperties::default().with_connection_name(name.into()),
     );
-    let connection = timeout(CONNECT_TIMEOUT, connecting)
+    let connection = timeout(limit, connecting)
         .await
-        .map_err(|_| Failure::NoAnswer(CONNECT_TIMEOUT))??;
+        .map_err(|_| Failure::NoAnswer(limit))??;
     Ok(Connection {
         connection,
         permits: Semaphore::new(CHANNELS),

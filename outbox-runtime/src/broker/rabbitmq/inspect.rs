@@ -12,8 +12,9 @@ pub(super) async fn unread(
     subscription: &Subscription,
 ) -> Result<Option<u64>, Failure> {
     let mut unread = None;
-    let mut channel = new_channel(broker).await?;
-    for queue in broker.own_queues(subscription)? {
+    let connection = broker.consuming.get().await.map_err(Failure::Unreachable)?;
+    let mut channel = connection.channel().await?;
+    for queue in broker.own_queues(&connection, subscription).await? {
         match queue.ready_messages(&channel).await {
             Ok(count) => *unread.get_or_insert(0) += u64::from(count),
             // The server has closed the channel.

@@ -76,6 +76,8 @@ pub struct RabbitMqBroker {
     queue_type: QueueType,
     unroutable_after: Duration,
     allow_unroutable: BTreeSet<String>,
+    /// Set by the deprecated `unroutable`: whether events without a queue are published or dead.
+    pub(crate) accepts_unroutable: Option<bool>,
     max_message_bytes: usize,
     publishing: SharedConnection<Connection>,
     consuming: SharedConnection<Connection>,
@@ -112,6 +114,7 @@ impl RabbitMqBroker {
             queue_type: QueueType::default(),
             unroutable_after: UNROUTABLE_AFTER,
             allow_unroutable: BTreeSet::new(),
+            accepts_unroutable: None,
             max_message_bytes: MAX_MESSAGE_BYTES,
             publishing: connect(&settings, "outbox publishing"),
             consuming: connect(&settings, "outbox consuming"),
@@ -182,11 +185,14 @@ impl Subscriber for RabbitMqBroker {
         Some(self.options.partitions)
     }
 
+    crate::deprecated::sharing!();
+
     async fn subscribe(
         &self,
         subscription: Subscription,
     ) -> Result<Box<dyn Deliveries>, BrokerError> {
         self.options.check_partition(&subscription)?;
+        let subscription = self.options.extend(subscription);
         let subscribed = reader::subscribe(self, subscription).await;
         subscribed.map_err(|error| BrokerError::new("subscribing", error))
     }

@@ -25,6 +25,17 @@ pub(super) fn foreign_queue(
     short(&format!("{namespace}:{exchange}:{group}"))
 }
 
+/// The name that format 1 has for a queue, if it differs. That format keeps 40 instead of 47 bytes of a shortened part.
+pub(super) fn format_1_queue(name: &ShortString) -> Option<ShortString> {
+    // Only a shortened part contains `~`.
+    let (parts, hash) = name.as_str().rsplit_once('~')?;
+    let kept = parts
+        .split('~')
+        .map(|part| part.get(..part.len().checked_sub(7)?));
+    let kept: Vec<_> = kept.collect::<Option<_>>()?;
+    short(&format!("{}~{hash}", kept.join("~"))).ok()
+}
+
 /// The exchange that marks an event type to which a group has subscribed.
 ///
 /// It is bound to the groups' queues, but no messages are published to it. RabbitMQ deletes it with the last of these
@@ -60,6 +71,18 @@ mod tests {
         assert!(subscription_marker(&format!("{name}.{name}"), &"e".repeat(249)).is_ok());
         let marker = subscription_marker("shop.events", "order.placed").unwrap();
         assert_eq!(marker.as_str(), "shop.events:order.placed");
+    }
+
+    #[test]
+    fn format_1_keeps_40_bytes_of_each_long_part() {
+        assert_eq!(
+            format_1_queue(&queue("a.b", &"g".repeat(80), 3).unwrap()),
+            None
+        );
+        let name = foreign_queue("shop", &"f".repeat(81), &"g".repeat(81)).unwrap();
+        let old = name.as_str().replace(&"f".repeat(47), &"f".repeat(40));
+        let old = old.replace(&"g".repeat(47), &"g".repeat(40));
+        assert_eq!(format_1_queue(&name).unwrap().as_str(), old);
     }
 
     #[test]

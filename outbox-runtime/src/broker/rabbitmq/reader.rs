@@ -70,7 +70,10 @@ pub(super) async fn subscribe(
 
 impl Reader {
     async fn open(self: Arc<Self>, source: Source) -> Result<TopicStream, Failure> {
-        let queue = self.broker.queue(&self.subscription, &source)?;
+        let queue = self
+            .broker
+            .queue(&self.connection, &self.subscription, &source)
+            .await?;
         // The server closes the channel on which something is missing, so this needs another one.
         if !self.broker.options.declare {
             queue.check(&*self.connection.channel().await?).await?;
@@ -109,7 +112,11 @@ impl Reader {
             let _ = message.acker.ack(BasicAckOptions::default()).now_or_never();
             return None;
         };
-        let ack_handle = self.redelivery.ack_handle(acknowledge(message.acker));
+        let attempt = 1 + u32::from(message.redelivered);
+        let ack_handle = self
+            .redelivery
+            .ack_handle(acknowledge(message.acker))
+            .with_attempt(attempt);
         Some(Ok(decoded.deliver(ack_handle)))
     }
 
@@ -157,7 +164,7 @@ impl Reader {
             partition: None,
             ..self.subscription.clone()
         };
-        let queues = self.broker.own_queues(&all)?;
+        let queues = self.broker.own_queues(&self.connection, &all).await?;
         declare(&*self.connection.channel().await?, &queues).await
     }
 
@@ -167,7 +174,10 @@ impl Reader {
     /// lose messages, so the first reader that notices it binds all queues of the group.
     async fn restore(&self) -> Result<(), Failure> {
         let _lock = self.connection.declared.lock().await;
-        let own = self.broker.own_queues(&self.subscription)?;
+        let own = self
+            .broker
+            .own_queues(&self.connection, &self.subscription)
+            .await?;
         for exchange in exchanges(&own) {
             let channel = self.connection.channel().await?;
             match check_exchange(&channel, exchange).await {
@@ -181,7 +191,10 @@ impl Reader {
         declare(&*self.connection.channel().await?, &own).await?;
         let sources = self.broker.options.sources(&self.subscription);
         for source in sources.iter().filter(|source| source.is_foreign()) {
-            let queue = self.broker.queue(&self.subscription, source)?;
+            let queue = self
+                .broker
+                .queue(&self.connection, &self.subscription, source)
+                .await?;
             let channel = self.connection.channel().await?;
             // A missing exchange is reported when the source is opened.
             let _ = queue.declare_foreign(&channel).await;
@@ -191,7 +204,10 @@ impl Reader {
 
     /// Reports missing exchanges. Their queues still exist, but get no messages.
     async fn check_exchanges(&self, unreadable: &UnreadableTopics) -> Result<(), Failure> {
-        let queues = self.broker.own_queues(&self.subscription)?;
+        let queues = self
+            .broker
+            .own_queues(&self.connection, &self.subscription)
+            .await?;
         for exchange in exchanges(&queues) {
             let channel = self.connection.channel().await?;
             match check_exchange(&channel, exchange).await {

@@ -1,4 +1,5 @@
 use std::num::NonZeroU16;
+use std::time::Duration;
 
 use lapin::tcp::OwnedTLSConfig;
 use lapin::uri::{AMQPScheme, AMQPUri, AMQPUserInfo};
@@ -13,11 +14,14 @@ const URL: UrlFormat = UrlFormat {
             TLS",
     has_path: true,
     has_token: false,
-    parameters: Some(&["heartbeat"]),
+    parameters: Some(&["heartbeat", "connection_timeout"]),
 };
 /// In seconds. Each side closes a connection after two to three heartbeats of silence. The server has
 /// to do so as well, before it delivers to the next reader of a queue.
 const HEARTBEAT: u16 = 4;
+/// The default and the maximum of `connection_timeout`, in milliseconds.
+const CONNECT_TIMEOUT: u64 = 10_000;
+const LONGEST_CONNECT_TIMEOUT: u64 = 600_000;
 /// AMQP's names have at most 255 bytes.
 const LONGEST_VHOST: usize = 255;
 
@@ -26,6 +30,7 @@ const LONGEST_VHOST: usize = 255;
 pub(super) struct Settings {
     url: BrokerUrl,
     heartbeat: u16,
+    pub(super) connect_timeout: Duration,
 }
 
 impl Settings {
@@ -45,7 +50,21 @@ impl Settings {
                     ))
                 })?,
         };
-        Ok(Self { url, heartbeat })
+        let millis = match url.parameters.get("connection_timeout") {
+            None => CONNECT_TIMEOUT,
+            Some(text) => (text.parse().ok())
+                .filter(|millis| (1..=LONGEST_CONNECT_TIMEOUT).contains(millis))
+                .ok_or_else(|| {
+                    URL.invalid(&format!(
+                        "`connection_timeout` must be between 1 and {LONGEST_CONNECT_TIMEOUT} milliseconds, got `{text}`"
+                    ))
+                })?,
+        };
+        Ok(Self {
+            url,
+            heartbeat,
+            connect_timeout: Duration::from_millis(millis),
+        })
     }
 
     /// The addresses of the hosts, in the order in which they are tried.

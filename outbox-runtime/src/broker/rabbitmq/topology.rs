@@ -5,8 +5,9 @@ use lapin::options::{ExchangeDeclareOptions, QueueBindOptions, QueueDeclareOptio
 use lapin::types::{AMQPValue, FieldTable, ShortString};
 use lapin::{Channel, ExchangeKind};
 
+use super::connection::Connection;
 use super::failure::{Failure, short};
-use super::names::{foreign_queue, queue, routing_key, subscription_marker};
+use super::names::{foreign_queue, format_1_queue, queue, routing_key, subscription_marker};
 use super::{QueueType, RabbitMqBroker};
 use crate::broker::Subscription;
 use crate::broker::adapter::Source;
@@ -25,15 +26,24 @@ pub(super) struct Queue {
 
 impl RabbitMqBroker {
     /// The queues of a subscription for our own topics.
-    pub(super) fn own_queues(&self, subscription: &Subscription) -> Result<Vec<Queue>, Failure> {
-        let sources = self.options.sources(subscription);
-        let own = sources.iter().filter(|source| !source.is_foreign());
-        own.map(|source| self.queue(subscription, source)).collect()
+    pub(super) async fn own_queues(
+        &self,
+        connection: &Connection,
+        subscription: &Subscription,
+    ) -> Result<Vec<Queue>, Failure> {
+        let mut queues = Vec::new();
+        for source in self.options.sources(subscription) {
+            if !source.is_foreign() {
+                queues.push(self.queue(connection, subscription, &source).await?);
+            }
+        }
+        Ok(queues)
     }
 
     /// The queue from which a subscription reads the source.
-    pub(super) fn queue(
+    pub(super) async fn queue(
         &self,
+        connection: &Connection,
         subscription: &Subscription,
         source: &Source,
     ) -> Result<Queue, Failure> {
@@ -58,7 +68,7 @@ impl RabbitMqBroker {
             }
         };
         Ok(Queue {
-            name,
+            name: existing_name(connection, name).await?,
             exchange: short(&exchange)?,
             routing_keys,
             markers,
@@ -208,4 +218,25 @@ fn arguments(queue_type: QueueType) -> FieldTable {
     };
     arguments.insert("x-queue-type".into(), AMQPValue::LongString(name.into()));
     arguments
+}
+
+/// The name of format 1 if such a queue exists, because messages can wait in it. Otherwise `name`.
+async fn existing_name(connection: &Connection, name: ShortString) -> Result<ShortString, Failure> {
+    let Some(old) = format_1_queue(&name) else {
+        return Ok(name);
+    };
+    let options = QueueDeclareOptions {
+        passive: true,
+        ..QueueDeclareOptions::default()
+    };
+    let channel = connection.channel().await?;
+    match channel
+        .queue_declare(old.clone(), options, FieldTable::default())
+        .await
+    {
+        Ok(_) => Ok(old),
+        // A queue whose server is down has the same code, with another text.
+        Err(error) if error.to_string().contains("NOT_FOUND - no queue") => Ok(name),
+        Err(error) => Err(error.into()),
+    }
 }

@@ -41,7 +41,7 @@ const MAX_MESSAGE_BYTES: usize = 16 << 20;
 /// - **Consuming.** The instance that leases a partition is the only consumer of its group on the
 ///   stream. In one step it takes over all unacknowledged messages and removes the former consumer,
 ///   which then can't read any more. A new group starts at the oldest entry.
-/// - **Gaps.** The field `outbox-previous` of an entry names the one before it, so that a group notices if
+/// - **Removed messages.** The field `outbox-previous` of an entry names the one before it, so that a group notices if
 ///   entries were trimmed before it read them. This needs Redis 7.
 /// - **Acknowledging.** A message is acknowledged (`XACK`) after its inbox has committed. If a message is
 ///   not acknowledged, the group reads again from the oldest unacknowledged one.
@@ -168,11 +168,14 @@ impl Subscriber for RedisBroker {
         Some(self.options.partitions)
     }
 
+    crate::deprecated::sharing!();
+
     async fn subscribe(
         &self,
         subscription: Subscription,
     ) -> Result<Box<dyn Deliveries>, BrokerError> {
         self.options.check_partition(&subscription)?;
+        let subscription = self.options.extend(subscription);
         let subscribed = reader::subscribe(self, &subscription).await;
         subscribed.map_err(|error| BrokerError::new("subscribing", error))
     }

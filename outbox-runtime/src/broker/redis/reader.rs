@@ -225,6 +225,7 @@ impl Reader {
                         let _permit = permit;
                         Ok(reader.acknowledge(&key, &group, &[id]).await?)
                     });
+                    let ack_handle = ack_handle.with_attempt(if is_new { 1 } else { 2 });
                     batch.push(decoded.deliver(ack_handle));
                 }
                 (None, _) => done.push(id),

@@ -16,7 +16,8 @@ const URL: UrlFormat = UrlFormat {
     usage: "redis://[user:password@]host[:port][/database], or rediss:// for TLS",
     has_path: true,
     has_token: false,
-    parameters: Some(&[]),
+    // `protocol` has no effect, because both versions of RESP give the same results.
+    parameters: Some(&["protocol"]),
 };
 
 /// The connection settings of the client.

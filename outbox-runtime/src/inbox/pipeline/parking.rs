@@ -56,7 +56,7 @@ impl<DB: Backend> Pipeline<DB> {
         })
     }
 
-    /// Parks a message that had no consumer for all that it has now, and commits.
+    /// Parks a message that had no consumer for each of its current consumers, and commits.
     pub(super) async fn park_for_recipients(
         &self,
         mut transaction: WriteTransaction<DB>,

@@ -75,9 +75,21 @@ impl<DB: Backend> Pipeline<DB> {
         let handlers = self.handlers.accepting(metadata);
         let handlers = handlers.skip(received.finished_handlers);
         let mut recipients: Vec<_> = handlers.map(Recipient::Own).collect();
+        let mut is_discarded = false;
         for consumer in self.consumers_elsewhere(metadata) {
             if self.handlers.has(&consumer, &metadata.event_type) {
                 self.counters.unreadable(&consumer);
+                if self.options.discards_unreadable {
+                    warn!(
+                        event_type = metadata.event_type,
+                        schema_version = metadata.schema_version,
+                        message_id = %metadata.message_id,
+                        consumer,
+                        "unsupported schema version; `on_unreadable` discards the message"
+                    );
+                    is_discarded = true;
+                    continue;
+                }
                 debug!(
                     event_type = metadata.event_type,
                     schema_version = metadata.schema_version,
@@ -88,7 +100,7 @@ impl<DB: Backend> Pipeline<DB> {
             }
             recipients.push(Recipient::OfOtherProgram(consumer));
         }
-        if recipients.is_empty() && received.finished_handlers == 0 {
+        if recipients.is_empty() && received.finished_handlers == 0 && !is_discarded {
             let failure = self.reject_event(metadata);
             recipients.extend(failure.map(Recipient::Missing));
         }

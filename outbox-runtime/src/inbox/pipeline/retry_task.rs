@@ -207,7 +207,7 @@ impl<DB: Backend> Pipeline<DB> {
     /// Retries the messages of a parked lane one after another, until one fails or the lane is empty.
     ///
     /// Removing a message from the lane, its inbox row and its effect are one transaction. If even the failure can't be
-    /// recorded, it returns an error, and the message is still due. So it is if the consumer is stalled or paused.
+    /// recorded, it returns an error, and the message is still due. It also stays due in a stalled or paused consumer.
     async fn retry_lane(self: Arc<Self>, lane: DueLane) -> Result<(), Error> {
         let mut conflicts = 0;
         while let Some((slot, permit)) = self.acquire(&lane.consumer).await {

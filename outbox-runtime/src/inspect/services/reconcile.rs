@@ -8,7 +8,7 @@ use super::{Database, ServiceError, Services, UnreachableService};
 use crate::domain::{MessageId, Shard};
 use crate::store::FlowEvent;
 
-/// The number of positions that one statement searches.
+/// The number of log ids that one statement searches.
 const MAX_SEARCHED: i64 = 50_000;
 const MAX_NAMED: usize = 5;
 
@@ -68,7 +68,7 @@ pub struct ConsumerTotals {
     pub may_be_duplicate: bool,
     /// The first five missing events.
     pub first_missing: Vec<MissingEvent>,
-    /// The position of the last missing event.
+    /// The log id of the last missing event.
     pub last_missing_position: Option<i64>,
 }
 
@@ -90,8 +90,8 @@ pub struct MissingEvent {
 impl Services {
     /// Compares the events that occurred in a time range with the inboxes of all services.
     ///
-    /// It searches each whole outbox in chunks, because times don't follow the order of positions. After each chunk,
-    /// `progress` receives the number of searched positions and their total.
+    /// It searches each whole outbox in chunks, because times don't follow the order of log ids. After each chunk,
+    /// `progress` receives the number of searched log ids and their total.
     ///
     /// # Errors
     /// [`ServiceError`] if a database fails.

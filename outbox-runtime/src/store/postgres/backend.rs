@@ -23,7 +23,7 @@ statements! {
     inbox_traces inbox_unclaim inbox_unclaimed insert_events insert_keyed_events insert_scheduled
     lease_begin lease_end lease_renew park_events park_message parked_attempts parked_behind
     parked_content parked_discard parked_due_events parked_due_lanes parked_failed parked_gone_lanes
-    parked_lanes parked_list parked_lock parked_lock_lanes parked_lock_shards parked_notes
+    parked_lanes parked_list parked_lock parked_lock_lanes parked_lock_shards parked_notes parked_of_event
     parked_published parked_remove_lanes parked_requeue parked_summary parked_take parked_wait
     partition_add partition_claim partition_release partition_vacant relay_advance relay_claim
     relay_lock relay_read relay_read_on relay_read_shards relay_release relay_vacant relay_writers

@@ -114,6 +114,15 @@ impl DeadLetterStore for Postgres {
         row.try_get(0)
     }
 
+    async fn parked_event(
+        connection: &mut PgConnection,
+        queries: &Queries,
+        log_id: i64,
+    ) -> Result<Option<i64>, sqlx::Error> {
+        let query = sqlx::query_scalar(queries.sql.parked_of_event.sql());
+        query.bind(log_id).fetch_optional(connection).await
+    }
+
     async fn parked_content(
         connection: &mut PgConnection,
         queries: &Queries,
@@ -234,4 +243,5 @@ fn bind_request<'q>(
         .bind(criteria.older_than.map(|age| age.as_secs_f64()))
         .bind(criteria.newer_than.map(|age| age.as_secs_f64()))
         .bind(criteria.cause.as_deref())
+        .bind(criteria.is_of_relay)
 }

@@ -44,7 +44,7 @@ impl Insert {
 /// Determines the SQL of an insert.
 ///
 /// A column is a single argument if all events have the same value, otherwise an array. Without arrays, the statement
-/// needs no `unnest` and takes a third less time on the server.
+/// needs no `unnest`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) struct InsertShape {
     of: InsertOf,

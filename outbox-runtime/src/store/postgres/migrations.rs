@@ -1,6 +1,6 @@
 use sqlx::{AssertSqlSafe, Database, Executor, PgConnection, Pool, Postgres};
 
-use crate::store::{Error, MigrationStore, Names};
+use crate::store::{Applied, Error, MigrationStore, Names};
 
 /// The oldest supported version of PostgreSQL. It added `pg_column_compression`, which the relay needs.
 const OLDEST: u32 = 14;
@@ -8,13 +8,21 @@ const OLDEST: u32 = 14;
 impl MigrationStore for Postgres {
     const HAS_SCHEMAS: bool = true;
 
-    const MIGRATIONS: &'static [(i64, &'static str, &'static str)] =
-        &[(1, "outbox", include_str!("migrations/0001_outbox.sql"))];
+    const MIGRATIONS: &'static [(i64, &'static str, &'static str)] = &[
+        (1, "outbox", include_str!("migrations/0001_outbox.sql")),
+        (8, "upgrade", include_str!("migrations/0008_upgrade.sql")),
+    ];
+
+    const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade.sql");
 
     async fn begin_migration(
         connection: &mut PgConnection,
         names: &Names,
     ) -> Result<(), sqlx::Error> {
+        // With a stricter level, statements would not see what was committed while they waited for a lock.
+        connection
+            .execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED")
+            .await?;
         sqlx::query("SELECT pg_advisory_xact_lock(hashtextextended($1, 0))")
             .bind(names.qualified("outbox_migration"))
             .execute(&mut *connection)
@@ -30,19 +38,51 @@ impl MigrationStore for Postgres {
         connection: &mut PgConnection,
         names: &Names,
         known: i64,
-    ) -> Result<(i64, i64), sqlx::Error> {
-        let exists: bool = sqlx::query_scalar("SELECT to_regclass($1) IS NOT NULL")
+    ) -> Result<Applied, sqlx::Error> {
+        let columns: Vec<String> = sqlx::query_scalar(include_str!("sql/table_columns.sql"))
             .bind(names.qualified("outbox_migration"))
-            .fetch_one(&mut *connection)
+            .fetch_all(&mut *connection)
             .await?;
-        if !exists {
-            return Ok((0, 0));
+        if columns.is_empty() {
+            return Ok(Applied::default());
+        }
+        if !columns.iter().any(|column| column == "compatible_from") {
+            let sql = names.render(include_str!("sql/format_1_migration.sql"));
+            let query = sqlx::query_scalar(AssertSqlSafe(sql));
+            return query.fetch_one(connection).await.map(Applied::format_1);
         }
         let sql = names.render(include_str!("sql/migrations_applied.sql"));
-        sqlx::query_as(AssertSqlSafe(sql))
-            .bind(known)
+        let query = sqlx::query_as(AssertSqlSafe(sql)).bind(known);
+        query.fetch_one(connection).await.map(Applied::from_row)
+    }
+
+    async fn format_1_leases(
+        connection: &mut PgConnection,
+        names: &Names,
+    ) -> Result<i64, sqlx::Error> {
+        let sql = names.render(include_str!("sql/format_1_leases.sql"));
+        sqlx::query_scalar(AssertSqlSafe(sql))
             .fetch_one(connection)
             .await
+    }
+
+    async fn missing_cause_ids(
+        pool: &Pool<Self>,
+        names: &Names,
+    ) -> Result<Vec<(i64, Option<String>)>, sqlx::Error> {
+        let sql = names.render(include_str!("sql/format_1_causes.sql"));
+        sqlx::query_as(AssertSqlSafe(sql)).fetch_all(pool).await
+    }
+
+    async fn set_cause_ids(
+        pool: &Pool<Self>,
+        names: &Names,
+        causes: &[(i64, i64)],
+    ) -> Result<u64, sqlx::Error> {
+        let sql = names.render(include_str!("sql/format_1_set_causes.sql"));
+        let (ids, causes): (Vec<_>, Vec<_>) = causes.iter().copied().unzip();
+        let query = sqlx::query(AssertSqlSafe(sql)).bind(ids).bind(causes);
+        Ok(query.execute(pool).await?.rows_affected())
     }
 
     async fn check_version(pool: &Pool<Self>) -> Result<(), Error> {

@@ -30,7 +30,7 @@ statements! {
     lease_others lease_remove_ended lease_renew park_check park_events park_lane park_message
     parked_attempt parked_attempts parked_behind parked_behind_event parked_content parked_delete
     parked_discard parked_due_events parked_due_lanes parked_failed parked_forget parked_gone_lanes
-    parked_lanes parked_list parked_lock parked_note parked_notes parked_own_lane parked_probe
+    parked_lanes parked_list parked_lock parked_note parked_notes parked_of_event parked_own_lane parked_probe
     parked_published parked_remove_lanes parked_requeue parked_summary parked_take parked_wait
     partition_add partition_claim partition_owned partition_release partition_vacant relay_advance
     relay_claim relay_journal relay_lock relay_owned relay_read relay_read_on relay_read_together

@@ -123,6 +123,15 @@ impl DeadLetterStore for Sqlite {
         row.try_get(0)
     }
 
+    async fn parked_event(
+        connection: &mut SqliteConnection,
+        queries: &Queries,
+        log_id: i64,
+    ) -> Result<Option<i64>, sqlx::Error> {
+        let query = sqlx::query_scalar(queries.parked_of_event.sql());
+        query.bind(log_id).fetch_optional(connection).await
+    }
+
     async fn parked_content(
         connection: &mut SqliteConnection,
         queries: &Queries,
@@ -247,4 +256,5 @@ fn bind_request<'q>(
         .bind(criteria.older_than.map(as_millis))
         .bind(criteria.newer_than.map(as_millis))
         .bind(criteria.cause.as_deref())
+        .bind(criteria.is_of_relay)
 }

@@ -1,7 +1,7 @@
 //! Metrics, emitted through the facade crate [`metrics`](https://docs.rs/metrics).
 //!
 //! To use them, enable the cargo feature `metrics` and install a recorder, such as
-//! `metrics-exporter-prometheus`.
+//! `metrics-exporter-prometheus`. It can use version 0.24 or 0.25 of that crate.
 //!
 //! # Clocks
 //!
@@ -32,6 +32,8 @@
 //!
 #![doc = include_str!("metrics.md")]
 
+#[cfg(feature = "metrics")]
+mod facades;
 mod recorder;
 mod table;
 

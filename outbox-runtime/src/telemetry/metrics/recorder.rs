@@ -5,6 +5,8 @@ use std::sync::Arc;
 
 use time::OffsetDateTime;
 
+#[cfg(feature = "metrics")]
+use super::facades::{v24, v25};
 use super::table::Metric;
 use crate::clock::Clock;
 
@@ -14,22 +16,10 @@ use crate::clock::Clock;
 /// `metrics` it does nothing.
 pub fn describe() {
     #[cfg(feature = "metrics")]
-    ::metrics::with_recorder(|recorder| {
-        use super::table::{Kind, METRICS, Unit};
-        for metric in METRICS {
-            let name = ::metrics::KeyName::from(metric.name);
-            let unit = match metric.unit {
-                Unit::Count => ::metrics::Unit::Count,
-                Unit::Seconds => ::metrics::Unit::Seconds,
-            };
-            let meaning = metric.meaning.into();
-            match metric.kind {
-                Kind::Counter => recorder.describe_counter(name, Some(unit), meaning),
-                Kind::Gauge => recorder.describe_gauge(name, Some(unit), meaning),
-                Kind::Histogram => recorder.describe_histogram(name, Some(unit), meaning),
-            }
-        }
-    });
+    for metric in super::table::METRICS {
+        v24::describe(metric);
+        v25::describe(metric);
+    }
 }
 
 /// The metrics of a service.
@@ -43,14 +33,7 @@ pub(crate) struct Metrics {
 }
 
 /// Names and values of labels, without the label `service`.
-type Labels<'a> = &'a [(&'static str, &'a str)];
-
-#[cfg(feature = "metrics")]
-const METADATA: ::metrics::Metadata<'static> = ::metrics::Metadata::new(
-    "outbox_runtime",
-    ::metrics::Level::INFO,
-    Some("outbox_runtime"),
-);
+pub(super) type Labels<'a> = &'a [(&'static str, &'a str)];
 
 impl Metrics {
     pub(crate) fn new(service: &str, clock: &Clock) -> Self {
@@ -64,53 +47,38 @@ impl Metrics {
     pub(crate) fn add(&self, metric: &'static Metric, labels: Labels<'_>, by: u64) {
         #[cfg(feature = "metrics")]
         if by > 0 {
-            ::metrics::with_recorder(|recorder| {
-                recorder
-                    .register_counter(&self.key(metric, labels), &METADATA)
-                    .increment(by);
-            });
+            v24::add(metric, &self.service, labels, by);
+            v25::add(metric, &self.service, labels, by);
         }
     }
 
     /// Sets a gauge.
     pub(crate) fn set(&self, metric: &'static Metric, labels: Labels<'_>, value: f64) {
         #[cfg(feature = "metrics")]
-        ::metrics::with_recorder(|recorder| {
-            recorder
-                .register_gauge(&self.key(metric, labels), &METADATA)
-                .set(value);
-        });
+        {
+            v24::set(metric, &self.service, labels, value);
+            v25::set(metric, &self.service, labels, value);
+        }
     }
 
     /// A histogram with these labels, to record several values.
     pub(crate) fn series(&self, metric: &'static Metric, labels: Labels<'_>) -> Series {
         Series {
             #[cfg(feature = "metrics")]
-            histogram: ::metrics::with_recorder(|recorder| {
-                recorder.register_histogram(&self.key(metric, labels), &METADATA)
-            }),
+            histograms: (
+                v24::histogram(metric, &self.service, labels),
+                v25::histogram(metric, &self.service, labels),
+            ),
             #[cfg(feature = "metrics")]
             now: self.clock.now().into(),
         }
-    }
-
-    #[cfg(feature = "metrics")]
-    fn key(&self, metric: &'static Metric, labels: Labels<'_>) -> ::metrics::Key {
-        let service = ::metrics::Label::new("service", Arc::clone(&self.service));
-        let others = labels.iter().map(|&(name, value)| {
-            // Events without a handler are parked with an empty consumer name.
-            let value = if value.is_empty() { "(none)" } else { value };
-            ::metrics::Label::new(name, value.to_owned())
-        });
-        let labels: Vec<_> = std::iter::once(service).chain(others).collect();
-        ::metrics::Key::from_parts(metric.name, labels)
     }
 }
 
 /// A histogram with its labels.
 pub(crate) struct Series {
     #[cfg(feature = "metrics")]
-    histogram: ::metrics::Histogram,
+    histograms: (v24::Histogram, v25::Histogram),
     #[cfg(feature = "metrics")]
     now: OffsetDateTime,
 }
@@ -119,7 +87,10 @@ impl Series {
     /// Records a number, or a duration in seconds.
     pub(crate) fn record(&self, value: f64) {
         #[cfg(feature = "metrics")]
-        self.histogram.record(value);
+        {
+            self.histograms.0.record(value);
+            self.histograms.1.record(value);
+        }
     }
 
     /// Records the time between `then` and the creation of this series; 0 if `then` is later.

@@ -184,3 +184,41 @@ async fn what_was_lost_on_the_way_comes_again_before_what_follows() {
         delivery.ack().await.unwrap();
     }
 }
+
+/// The names are those that the release of format 1 creates.
+#[tokio::test]
+#[ignore = "needs NATS"]
+async fn a_long_group_continues_its_consumer_of_format_1() {
+    for (group, old_name) in [
+        ("g".repeat(90), "g".repeat(90)),
+        (
+            "g".repeat(101),
+            "=3002e155a30384aeaccca092054c6ff0".to_owned(),
+        ),
+    ] {
+        let env = BrokerEnv::<Nats>::shared();
+        let subscription = Subscription {
+            group,
+            ..published(&env, 5).await
+        };
+        let prefix = format!("{old_name}-{}-", subscription.partition.unwrap());
+        let config = jetstream::consumer::pull::Config {
+            durable_name: Some(format!("{prefix}7-0af")),
+            deliver_policy: jetstream::consumer::DeliverPolicy::ByStartSequence {
+                start_sequence: 4,
+            },
+            ..Default::default()
+        };
+        stream(&env).await.create_consumer(config).await.unwrap();
+        let broker = env.broker();
+        assert_eq!(broker.unread(&subscription).await.unwrap(), Some(2));
+        let mut deliveries = broker.subscribe(subscription).await.unwrap();
+        let delivery = deliveries.next().await.unwrap().unwrap();
+        assert_eq!(delivery.message.metadata.aggregate.unwrap().sequence, 4);
+        let names = consumers(&stream(&env).await).await;
+        assert!(
+            names.len() == 1 && names[0].starts_with(&format!("{prefix}8-")),
+            "{names:?}"
+        );
+    }
+}

@@ -301,3 +301,82 @@ async fn any_name_of_a_group_has_queues_of_its_own() {
         delivery.ack().await.unwrap();
     }
 }
+
+/// The names are those that the release of format 1 creates.
+#[tokio::test]
+#[ignore = "needs RabbitMQ"]
+async fn a_long_group_reads_its_queues_of_format_1_if_they_exist() {
+    let env = BrokerEnv::<RabbitMq>::shared();
+    let broker = rabbit(&env);
+    let subscription = |group: String| Subscription::new(group, ["Happened"]);
+    let old_name = format!("{}~5522d68c8eb38a0db8753067c87443a7", "g".repeat(40));
+    let (old, new) = (subscription("g".repeat(81)), subscription("h".repeat(81)));
+    let mut new_reader = broker.subscribe(new).await.unwrap();
+    let (_connection, channel) = channel(&env).await;
+    let mut arguments = FieldTable::default();
+    arguments.insert("x-single-active-consumer".into(), true.into());
+    arguments.insert(
+        "x-queue-type".into(),
+        lapin::types::AMQPValue::LongString("classic".into()),
+    );
+    for partition in 0..4 {
+        let name = format!("{}.{old_name}.{partition}", exchange(&env));
+        let declared = channel.queue_declare(
+            name.clone().into(),
+            QueueDeclareOptions::durable(),
+            arguments.clone(),
+        );
+        declared.await.unwrap();
+        let (exchange, key) = (
+            exchange(&env).into(),
+            format!("{partition}.Happened").into(),
+        );
+        let bound = channel.queue_bind(
+            name.into(),
+            exchange,
+            key,
+            Default::default(),
+            FieldTable::default(),
+        );
+        bound.await.unwrap();
+    }
+    publish(&broker, &one_of_each(1)).await;
+    let mut old_reader = [broker.subscribe(old).await.unwrap()];
+    assert_eq!(take(&mut old_reader, AGGREGATES).await, [1; AGGREGATES]);
+    assert_eq!(sequence(&new_reader.next().await.unwrap().unwrap()), 1);
+}
+
+#[tokio::test]
+#[ignore = "needs RabbitMQ"]
+#[allow(deprecated)]
+async fn the_deprecated_options_have_their_effect() {
+    use outbox_runtime::broker::Unroutable;
+
+    let env = BrokerEnv::<RabbitMq>::shared();
+    let url = format!("{}?connection_timeout=60000", env.url);
+    let broker = RabbitMqBroker::new(&url, env.options().deliver_also(["Other"])).unwrap();
+    let broker = broker.unroutable_after(Duration::ZERO);
+    let mut reader = read_all(&broker, &["Happened"]).await;
+    publish(&broker, &[event("Other", "1", 1)]).await;
+    let first = reader.next().await.unwrap().unwrap();
+    assert_eq!(
+        (first.message.metadata.event_type.as_str(), first.attempt),
+        ("Other", 1)
+    );
+    first.nack().await.unwrap();
+    drop(reader);
+    let mut reader = read_all(&broker, &["Happened"]).await;
+    assert!(reader.next().await.unwrap().unwrap().is_redelivered());
+
+    let unread = [event("Unread", "2", 1)];
+    let results = broker
+        .clone()
+        .unroutable(Unroutable::Refuse)
+        .publish(&unread)
+        .await;
+    assert!(
+        !results[0].as_ref().unwrap_err().is_transient(),
+        "{results:?}"
+    );
+    publish(&broker.unroutable(Unroutable::Accept), &unread).await;
+}

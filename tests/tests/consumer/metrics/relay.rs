@@ -170,6 +170,8 @@ pub async fn leases_that_change_hands<DB: TestDatabase>(fixture: Fixture<DB>) {
     let owners = "SELECT count(DISTINCT owner) FROM outbox_shard WHERE owner IS NOT NULL";
     let first = RunningRelay::start(&fixture.outbox, &publisher);
     fixture.wait_for(owned, 64).await;
+    // Two relays in one process set the same gauge, in any order.
+    eventually!(recording.figures().gauge("relay_shards", "") == Some(64.0));
     let second = RunningRelay::start(&fixture.outbox, &publisher);
     fixture.wait_for(owners, 2).await;
     let shares = "SELECT count(*) FROM (SELECT owner FROM outbox_shard WHERE owner IS NOT NULL
@@ -188,7 +190,6 @@ pub async fn leases_that_change_hands<DB: TestDatabase>(fixture: Fixture<DB>) {
     assert_eq!(figure("change=claimed"), 64 + 32 + 32);
     assert_eq!(figure("change=released"), 32 + 32);
     assert_eq!(figures.sum("relay_lease_changes_total"), 192);
-    assert_eq!(figures.gauge("relay_shards", ""), Some(64.0));
     second.stop().await;
     let figures = recording.figures();
     assert_eq!(

@@ -50,17 +50,5 @@ pub(super) fn steps(workspace: &Workspace, policy: Policy, report: &mut Report) 
         hack.env("RUSTDOCFLAGS", "-D warnings");
         outcome_of(hack.current_dir(&workspace.root))
     })?;
-    report.step("packages", || {
-        let packages = [
-            "-p",
-            "outbox-macros",
-            "-p",
-            "outbox-runtime",
-            "-p",
-            "outbox-cli",
-        ];
-        let options = ["package", "--no-verify", "--allow-dirty"];
-        outcome_of(workspace.cargo().args(options).args(packages))
-    })?;
     fault_points::step(workspace, report)
 }

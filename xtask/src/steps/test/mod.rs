@@ -3,11 +3,13 @@
 //! A test that needs a server or a tool has `#[ignore]`, and fails without it. This task runs these tests too, except
 //! those whose server or tool is missing. `.config/nextest.toml` lists the tests that only `--full` runs.
 
+mod api;
 mod fault_points;
 mod features;
 mod invariants;
 pub(super) mod needs;
 mod quick;
+mod users;
 
 use std::num::NonZero;
 use std::process::Command;
@@ -69,16 +71,20 @@ pub(super) fn steps(
         let mut cargo = workspace.cargo();
         outcome_of(cargo.args(["test", "--doc"]).args(packages(options)))
     })?;
+    report.step("the released API", || {
+        api::compare(workspace, packages(options))
+    })?;
     let brokers: &[Kind] = match options.full {
         true => &[Kind::Nats, Kind::Kafka, Kind::RabbitMq, Kind::Redis],
         false => &[Kind::Nats],
     };
     demo::steps(workspace, policy, brokers, seed, report)?;
     book::step(workspace, policy, report)?;
-    match options.full {
-        true => features::steps(workspace, policy, report),
-        false => Ok(()),
+    if options.full {
+        features::steps(workspace, policy, report)?;
+        users::steps(workspace, report)?;
     }
+    Ok(())
 }
 
 /// The number of tests that run in parallel. Most of them wait for a server or a timer most of the time.

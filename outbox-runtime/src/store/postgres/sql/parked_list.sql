@@ -1,7 +1,7 @@
 -- Returns parked and discarded messages, ordered by id: $1 ids, $3 maximum number, $4 states. Optional conditions, or
 -- NULL: $2 neither parked nor failed after this time, $5 cause id, $6 event type, $7 aggregate type, $8 aggregate id, $9
 -- consumer, $10 correlation id, $11 message id, $12 minimum age and $13 maximum age in seconds, $14 part of the
--- last cause. At most 10,000 messages behind each one are counted.
+-- last cause, $15 whether it is the relay's. At most 10,000 messages behind each one are counted.
 SELECT
     parked.id,
     parked.consumer,
@@ -58,6 +58,7 @@ WHERE parked.id = ANY ($1::bigint[])
     AND ($12::float8 IS NULL OR parked.parked_at <= coalesce($2, statement_timestamp()) - $12 * interval '1 second')
     AND ($13::float8 IS NULL OR parked.parked_at >= statement_timestamp() - $13 * interval '1 second')
     AND ($14::text IS NULL OR strpos(parked.last_cause, $14) > 0)
+    AND ($15::boolean IS NULL OR (parked.consumer IS NULL) = $15)
     AND ($2::timestamptz IS NULL OR parked.parked_at <= $2 AND (parked.state <> 'dead' OR $2 >= (
         SELECT coalesce(max(attempt.failed_at), $2)
         FROM outbox_parked_attempt AS attempt

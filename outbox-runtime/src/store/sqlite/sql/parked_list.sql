@@ -1,7 +1,7 @@
 -- Returns parked and discarded messages, ordered by id: ?1 ids, ?3 maximum number, ?4 states. Optional conditions, or
 -- NULL: ?2 neither parked nor failed after this time, ?5 cause id, ?6 event type, ?7 aggregate type, ?8 aggregate id, ?9
 -- consumer, ?10 correlation id, ?11 message id, ?12 minimum age and ?13 maximum age in milliseconds, ?14 part of the
--- last cause. At most 10,000 messages behind each one are counted.
+-- last cause, ?15 whether it is the relay's. At most 10,000 messages behind each one are counted.
 SELECT
     parked.id,
     parked.consumer,
@@ -55,6 +55,7 @@ WHERE parked.id IN (SELECT value FROM json_each(?1))
     AND (?12 IS NULL OR parked.parked_at <= coalesce(?2, CAST(unixepoch('subsec') * 1000 AS INTEGER)) - ?12)
     AND (?13 IS NULL OR parked.parked_at >= CAST(unixepoch('subsec') * 1000 AS INTEGER) - ?13)
     AND (?14 IS NULL OR instr(parked.last_cause, ?14) > 0)
+    AND (?15 IS NULL OR (parked.consumer IS NULL) = ?15)
     AND (?2 IS NULL OR parked.parked_at <= ?2 AND (parked.state <> 'dead' OR ?2 >= (
         SELECT coalesce(max(attempt.failed_at), ?2)
         FROM outbox_parked_attempt AS attempt

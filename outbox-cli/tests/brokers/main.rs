@@ -1,4 +1,14 @@
 //! `relay` and `--broker` on real brokers.
+#![allow(
+    clippy::unwrap_used,
+    clippy::panic,
+    clippy::indexing_slicing,
+    unreachable_pub
+)]
+
+#[allow(dead_code, reason = "the other test program uses the rest")]
+#[path = "../cli/command.rs"]
+mod command;
 
 use std::process::Stdio;
 use std::time::Duration;
@@ -52,16 +62,11 @@ macro_rules! on_broker {
     };
 }
 
-#[cfg(feature = "nats")]
 on_broker!(nats, Nats, "nats");
-#[cfg(feature = "kafka")]
 on_broker!(kafka, Kafka, "kafka");
-#[cfg(feature = "rabbitmq")]
 on_broker!(rabbitmq, RabbitMq, "amqp");
-#[cfg(feature = "redis")]
 on_broker!(redis, Redis, "redis");
 
-#[cfg(feature = "nats")]
 #[tokio::test]
 #[ignore = "needs NATS"]
 async fn a_missing_stream_and_a_short_retention_are_found_on_nats() {

@@ -1,0 +1,101 @@
+//! The unchanged programs of the releases, on the databases that they filled.
+
+use outbox_test_support::eventually;
+use outbox_tests::{Fixture, Release, TestDatabase};
+use tokio::process::Command;
+
+on_both_databases!(
+    the_first_program_drains_its_database,
+    the_second_program_drains_its_database,
+    only_an_upgraded_database_keeps_everything_by_default,
+);
+
+/// Returns what a program prints and logs.
+async fn run(program: &str, arguments: &[&str]) -> String {
+    let mut command = Command::new(program);
+    command
+        .args(arguments)
+        .env("RUST_LOG", "outbox_runtime=info");
+    let output = command.kill_on_drop(true).output().await.unwrap();
+    let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+    assert!(output.status.success(), "{text}");
+    text
+}
+
+async fn first_program(arguments: &[&str]) -> String {
+    run(env!("CARGO_BIN_EXE_v1_program"), arguments).await
+}
+
+/// Requeues the dead letters, and runs the app for a second.
+async fn drain<DB: TestDatabase>(fixture: &Fixture<DB>) -> String {
+    first_program(&["drain", &fixture.url, "1", "requeue"]).await
+}
+
+async fn the_first_program_drains_its_database<DB: TestDatabase>() {
+    let fixture = Release::FORMAT_1.restore::<DB>().await;
+    let output = drain(&fixture).await;
+    assert!(output.contains("requeue: 4\n"), "{output}");
+    let (_, names) = output.split_once("recorder of metrics 0.24: ").unwrap();
+    assert!(!names.starts_with('0'), "{output}");
+    eventually!({
+        let output = drain(&fixture).await;
+        output.contains(" parked 0 dead 0")
+            && fixture.number("SELECT count(*) FROM inbox_message").await >= 19
+    });
+    let mut ledgers = fixture
+        .texts("SELECT id || ': ' || numbers FROM ledgers")
+        .await;
+    ledgers.sort();
+    let expected = [
+        "handled: 1 2 3",
+        "inbox-dead: 1 2",
+        "inbox-failing: 1 2",
+        "inbox-passed: 2 1",
+        "inbox-requeued: 1",
+        "relay-dead: 1 2",
+        "relay-failing: 1 2",
+        "relay-passed: 2 1",
+        "soon: 1",
+        "unpublished: 1 2",
+    ];
+    assert_eq!(ledgers, expected);
+    for (table, rows) in [
+        ("inbox_message", 19),
+        ("outbox_discarded", 2),
+        ("outbox_scheduled", 1),
+    ] {
+        assert_eq!(
+            fixture
+                .number(&format!("SELECT count(*) FROM {table}"))
+                .await,
+            rows,
+            "{table}"
+        );
+    }
+}
+
+/// The program compares what is stored, published and handled with exact lists.
+async fn the_second_program_drains_its_database<DB: TestDatabase>() {
+    let fixture = Release::FORMAT_2.restore::<DB>().await;
+    fixture.outbox.check_migrations().await.unwrap();
+    run(env!("CARGO_BIN_EXE_v2_program"), &["read", &fixture.url]).await;
+    let versions =
+        "SELECT version || ' from ' || compatible_from FROM outbox_migration ORDER BY version";
+    assert_eq!(fixture.texts(versions).await, ["1 from 1", "8 from 1"]);
+}
+
+async fn only_an_upgraded_database_keeps_everything_by_default<DB: TestDatabase>() {
+    let upgraded = Release::FORMAT_1.restore::<DB>().await;
+    let output = drain(&upgraded).await;
+    assert!(output.contains("retention is off"), "{output}");
+    let (_pool, url) = DB::create().await;
+    let output = first_program(&["drain", &url, "0"]).await;
+    assert!(output.contains("inbox keys for 30 days"), "{output}");
+}
+
+#[tokio::test]
+async fn options_out_of_range_start_with_a_warning() {
+    let output = first_program(&["options"]).await;
+    assert_eq!(output.matches(": starts\n").count(), 6, "{output}");
+    assert_eq!(output.matches("is out of range").count(), 6, "{output}");
+}

@@ -1,0 +1,238 @@
+//! Checks of `cargo xtask test --full` that use the crates as users do: outside of the workspace, and with the newest
+//! dependencies.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use anyhow::{Context, Result, ensure};
+
+use crate::process;
+use crate::report::{Outcome, Report};
+use crate::tidy::list_files;
+use crate::workspace::Workspace;
+
+const VERSION: &str = env!("CARGO_PKG_VERSION");
+const PACKAGES: [&str; 3] = ["outbox-macros", "outbox-runtime", "outbox-cli"];
+/// The source of the runtime in the README.
+const SOURCE: &str = r#"git = "<URL of this repository>""#;
+
+/// The releases, each with the changes to its examples and listings that `book/src/upgrading.md` requires.
+const RELEASES: [(&str, &[[&str; 3]]); 2] = [
+    (
+        "35444fc",
+        &[[
+            "book/listings/tests/brokers.rs",
+            ".replicas(3)",
+            ".replicas(3)?",
+        ]],
+    ),
+    ("280930b", &[]),
+];
+
+struct User<'a> {
+    workspace: &'a Workspace,
+    home: tempfile::TempDir,
+}
+
+pub(super) fn steps(workspace: &Workspace, report: &mut Report) -> Result<()> {
+    let home = tempfile::tempdir()?;
+    let user = User { workspace, home };
+    if !report.step("a copy of the repository", || user.copy_repository())? {
+        return Ok(());
+    }
+    report.step("cargo install, without brokers", || user.install(""))?;
+    report.step("cargo install, with brokers", || {
+        user.install("nats,kafka,rabbitmq,redis")
+    })?;
+    report.step("the README's program, from git", || {
+        user.run_readme(&format!("git = {:?}", user.url()), "")
+    })?;
+    report.step("the packages, and the README's program with them", || {
+        user.package()
+    })?;
+    for (commit, changes) in RELEASES {
+        let name = format!("the examples and listings of {commit}");
+        report.step(&name, || user.check_release(commit, changes))?;
+    }
+    Ok(())
+}
+
+impl User<'_> {
+    fn folder(&self, name: &str) -> PathBuf {
+        self.home.path().join(name)
+    }
+
+    fn url(&self) -> String {
+        format!("file://{}", self.folder("repository").display())
+    }
+
+    fn target(&self) -> PathBuf {
+        self.workspace.target.join("users")
+    }
+
+    /// All commands share one target folder.
+    fn cargo(&self, folder: &Path) -> Command {
+        let mut cargo = self.workspace.cargo();
+        cargo
+            .current_dir(folder)
+            .env("CARGO_TARGET_DIR", self.target());
+        cargo
+            .env("CARGO_PROFILE_DEV_DEBUG", "false")
+            .env("CFLAGS", "-O0");
+        cargo
+    }
+
+    /// Commits the files of the checkout, including changed ones, to a new repository.
+    fn copy_repository(&self) -> Result<Outcome> {
+        let copy = self.folder("repository");
+        for file in list_files(&self.workspace.root)? {
+            let (from, to) = (self.workspace.root.join(&file), copy.join(&file));
+            if from.exists() {
+                fs::create_dir_all(to.parent().unwrap_or(&copy))?;
+                fs::copy(from, to)?;
+            }
+        }
+        let commit = "-c user.name=test -c user.email=test@localhost -c commit.gpgsign=false commit --message=copy";
+        for arguments in ["init", "add .", commit] {
+            process::capture(
+                Command::new("git")
+                    .args(arguments.split(' '))
+                    .current_dir(&copy),
+            )?;
+        }
+        Ok(Outcome::Passed(String::new()))
+    }
+
+    fn install(&self, features: &str) -> Result<Outcome> {
+        let mut cargo = self.cargo(self.home.path());
+        cargo.args([
+            "install",
+            "--debug",
+            "--force",
+            "--git",
+            &self.url(),
+            "outbox-cli",
+        ]);
+        succeed(
+            cargo
+                .args(["--features", features, "--root"])
+                .arg(self.home.path()),
+        )?;
+        let mut outbox = Command::new(self.folder("bin/outbox"));
+        outbox.args(["migrate", "--database", "sqlite:installed.db?mode=rwc"]);
+        succeed(outbox.current_dir(self.home.path()))
+    }
+
+    /// Builds the README's program with its dependencies, and runs it until it has handled its event.
+    fn run_readme(&self, source: &str, manifest_end: &str) -> Result<Outcome> {
+        let readme = fs::read_to_string(self.workspace.root.join("README.md"))?;
+        let block = |language| {
+            let (_, rest) = readme.split_once(&format!("```{language}\n"))?;
+            rest.split("```").next()
+        };
+        let (code, dependencies) = block("rust")
+            .zip(block("toml"))
+            .context("the README lacks a listing")?;
+        ensure!(dependencies.contains(SOURCE), "the README lacks {SOURCE}");
+        let dependencies = dependencies.replace(SOURCE, source);
+        let project = tempfile::tempdir()?;
+        let project = project.path();
+        let package =
+            "[package]\nname = \"readme\"\nedition = \"2024\"\n[lints.rust]\nwarnings = \"deny\"\n";
+        fs::write(
+            project.join("Cargo.toml"),
+            [package, &dependencies, manifest_end].concat(),
+        )?;
+        fs::create_dir(project.join("src"))?;
+        fs::write(project.join("src/main.rs"), code)?;
+        succeed(self.cargo(project).arg("build"))?;
+        // The program runs until it is stopped, so the script stops it after the line.
+        let script = r#"timeout 120 "$0" > output & until grep -q 'order-1 is confirmed' output; do
+            kill -0 $! || exit 1; sleep 0.1; done; kill $!; wait"#;
+        let mut shell = Command::new("sh");
+        shell
+            .args(["-c", script])
+            .arg(self.target().join("debug/readme"));
+        succeed(shell.current_dir(project))
+    }
+
+    fn package(&self) -> Result<Outcome> {
+        let mut cargo = self.cargo(&self.folder("repository"));
+        succeed(
+            cargo
+                .arg("package")
+                .args(PACKAGES.iter().flat_map(|name| ["--package", name])),
+        )?;
+        for name in PACKAGES {
+            let file = self
+                .target()
+                .join(format!("package/{name}-{VERSION}.crate"));
+            succeed(
+                Command::new("tar")
+                    .arg("-xf")
+                    .arg(file)
+                    .current_dir(self.home.path()),
+            )?;
+            let readme = self.folder(&format!("{name}-{VERSION}/README.md"));
+            ensure!(readme.is_file(), "{name} has no README");
+        }
+        let [macros, runtime, _] = PACKAGES.map(|name| self.folder(&format!("{name}-{VERSION}")));
+        let patch = format!("[patch.crates-io]\noutbox-macros = {{ path = {macros:?} }}\n");
+        self.run_readme(&format!("path = {runtime:?}"), &patch)
+    }
+
+    /// Checks the examples and listings of a release with the crates of the checkout.
+    fn check_release(&self, commit: &str, changes: &[[&str; 3]]) -> Result<Outcome> {
+        let (root, folder) = (&self.workspace.root, self.folder(commit));
+        let archive = folder.with_extension("tar");
+        let mut git = Command::new("git");
+        git.args([
+            "-c",
+            "safe.directory=*",
+            "archive",
+            commit,
+            "Cargo.toml",
+            "book",
+            "examples",
+            "servers",
+        ]);
+        if process::capture(git.arg("--output").arg(&archive).current_dir(root)).is_err() {
+            return Ok(Outcome::NotExercised(format!(
+                "the clone lacks the commit {commit}"
+            )));
+        }
+        fs::create_dir(&folder)?;
+        succeed(
+            Command::new("tar")
+                .arg("-xf")
+                .arg(archive)
+                .current_dir(&folder),
+        )?;
+        let manifest = fs::read_to_string(folder.join("Cargo.toml"))?;
+        let (_, settings) = manifest
+            .split_once("[workspace.package]")
+            .context("no package settings")?;
+        let current = format!("path = \"{}/outbox-", self.folder("repository").display());
+        let members = "[workspace]\nresolver = \"3\"\nmembers = [\"book/listings\", \"examples/*\"]\n[workspace.package]";
+        fs::write(
+            folder.join("Cargo.toml"),
+            [members, &settings.replace("path = \"outbox-", &current)].concat(),
+        )?;
+        for [file, old, new] in changes {
+            let file = folder.join(file);
+            fs::write(&file, fs::read_to_string(&file)?.replace(old, new))?;
+        }
+        succeed(
+            self.cargo(&folder)
+                .args(["check", "--workspace", "--all-targets"]),
+        )
+    }
+}
+
+fn succeed(command: &mut Command) -> Result<Outcome> {
+    let status = process::run(command)?;
+    let program = command.get_program().display();
+    ensure!(status.success(), "{program} {}", process::describe(status));
+    Ok(Outcome::Passed(String::new()))
+}

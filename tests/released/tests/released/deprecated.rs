@@ -2,6 +2,7 @@
 
 use std::num::NonZeroU16;
 use std::sync::Arc;
+use std::time::Duration;
 
 use async_trait::async_trait;
 use outbox_runtime::broker::{
@@ -175,4 +176,31 @@ async fn a_version_that_cannot_be_read_is_parked_or_discarded() {
         );
         running.stop().await.unwrap();
     }
+}
+
+#[tokio::test]
+async fn options_out_of_range_are_replaced() {
+    let (fixture, subscriber) = (outbox_tests::sqlite().await, MockSubscriber::new());
+    let options = consumer_options()
+        .concurrency(0)
+        .batch(0)
+        .prefetch(0)
+        .prefetch_bytes(512);
+    let options = options
+        .lease(Duration::from_millis(100))
+        .poll_interval(Duration::ZERO);
+    let app = App::new(fixture.outbox.clone())
+        .without_relay()
+        .subscriber(subscriber.clone());
+    let app = app.without_table_check::<outbox_tests::bank::Account>();
+    let running = app.consumer_options(options).start().await.unwrap();
+    let outcome = subscriber
+        .deliver(&message(&LampSwitched {}, "lamp", 1))
+        .await;
+    assert_eq!(outcome, Ok(DeliveryOutcome::Acknowledged));
+    assert_eq!(
+        fixture.number("SELECT count(*) FROM inbox_message").await,
+        1
+    );
+    running.shutdown().await.unwrap();
 }

@@ -92,10 +92,3 @@ async fn only_an_upgraded_database_keeps_everything_by_default<DB: TestDatabase>
     let output = first_program(&["drain", &url, "0"]).await;
     assert!(output.contains("inbox keys for 30 days"), "{output}");
 }
-
-#[tokio::test]
-async fn options_out_of_range_start_with_a_warning() {
-    let output = first_program(&["options"]).await;
-    assert_eq!(output.matches(": starts\n").count(), 6, "{output}");
-    assert_eq!(output.matches("is out of range").count(), 6, "{output}");
-}

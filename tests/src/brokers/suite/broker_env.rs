@@ -15,6 +15,8 @@ pub struct BrokerEnv<B> {
     pub url: String,
     /// The namespace.
     pub topics: Topics,
+    /// Whether the test makes the broker fail, and so waits for timeouts. Default: only with a private server.
+    pub has_outages: bool,
     /// The server, if no other test uses it.
     pub server: Option<Server>,
     kind: PhantomData<B>,
@@ -41,17 +43,19 @@ impl<B: TestBroker> BrokerEnv<B> {
         Self {
             url,
             topics: Topics::new(format!("t{}", Uuid::new_v4().simple())).unwrap(),
+            has_outages: server.is_some(),
             server,
             kind: PhantomData,
         }
     }
 
-    /// Options with this namespace, 4 partitions and a confirm timeout of 2 s.
+    /// Options with this namespace and 4 partitions. Only with outages is the confirm timeout short, so that no other
+    /// test depends on the speed of the broker.
     pub fn options(&self) -> BrokerOptions {
         BrokerOptions::new()
             .topics(self.topics.clone())
             .partitions(NonZeroU16::new(4).unwrap())
-            .confirm_within(Duration::from_secs(2))
+            .confirm_within(Duration::from_secs(if self.has_outages { 2 } else { 30 }))
     }
 
     /// Opens a broker with the default [`options`](Self::options).

@@ -47,7 +47,8 @@ pub async fn what_was_deleted_while_running_is_made_again<B: TestBroker>() {
 
 /// Publishers and consumers report the missing topic until it is created.
 pub async fn what_may_not_be_made_is_reported<B: TestBroker>() {
-    let env = BrokerEnv::<B>::shared();
+    let mut env = BrokerEnv::<B>::shared();
+    env.has_outages = true;
     let broker = env.broker_with(env.options().declare(false));
     let message = event("Happened", "1", 1);
     let results = broker.publish(std::slice::from_ref(&message)).await;

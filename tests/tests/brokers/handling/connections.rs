@@ -13,6 +13,7 @@ pub async fn connections_that_die_silently_are_replaced<B: TestBroker>() {
     let mut env = BrokerEnv::<B>::shared();
     let proxy = Proxy::start(&env.url).await;
     env.url.clone_from(&proxy.url);
+    env.has_outages = true;
     let fixture = with_effects().await;
     let broker = env.broker();
     introduce(&broker).await;

@@ -49,6 +49,7 @@ async fn add_effect(
 /// starts, and is there again later. The service must not declare it.
 pub async fn a_missing_topic_holds_up_its_own_events_alone<B: TestBroker>() {
     let mut env = BrokerEnv::<B>::shared();
+    env.has_outages = true;
     env.topics = env.topics.clone().topic("Billed", "billing").unwrap();
     let make = async || {
         let member = Member::join(&env.broker(), "test", &["Happened", "Billed"]).await;

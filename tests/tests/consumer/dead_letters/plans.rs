@@ -245,7 +245,7 @@ async fn each_message_that_is_refused_says_why<DB: TestDatabase>(fixture: Fixtur
     assert_eq!(sums.refusals.len(), 1);
     assert_eq!(sums.refusals[0].first, Refusal::NotSettled);
     let text = sums.to_string();
-    let start = "4 done, 1 refused: 1 because the relay has not stored a position behind it";
+    let start = "4 done, 1 refused: 1 because the stored position of its shard has not passed it";
     assert!(text.starts_with(start), "{text}");
     let json = serde_json::to_value(&sums).unwrap();
     assert_eq!(json["refusals"][0]["reason"], "not_settled", "{json}");

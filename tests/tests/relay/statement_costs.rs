@@ -30,7 +30,8 @@ async fn no_statement_is_compiled_on_a_new_database() {
     for entry in fs::read_dir(FOLDER).unwrap() {
         let path = entry.unwrap().path();
         let name = path.file_stem().unwrap().to_str().unwrap().to_owned();
-        if INCOMPLETE.contains(&name.as_str()) {
+        // A new database lacks the tables of format 1.
+        if INCOMPLETE.contains(&name.as_str()) || name == "format_1_leases" {
             continue;
         }
         let prepare = format!("PREPARE {name} AS {}", fs::read_to_string(&path).unwrap());

@@ -25,6 +25,8 @@ use crate::broker::{BoxError, BrokerError, Deliveries, Delivery, Gap, Subscripti
 /// How long the shutdown of a runtime waits for a member to leave its group. Otherwise the other
 /// members would get its partitions only after the session timeout.
 const LEAVE_TIMEOUT: Duration = Duration::from_secs(3);
+/// Interval of checks whether the brokers know a new topic.
+const CHECK_TOPICS_EVERY: Duration = Duration::from_millis(50);
 
 pub(super) async fn subscribe(
     broker: &KafkaBroker,
@@ -56,6 +58,7 @@ async fn prepare(broker: &KafkaBroker, own: &[String]) -> Result<UnreadableTopic
             broker.ensure(topic, deadline)
         }))
         .await?;
+        wait_until_visible(broker, own, deadline).await?;
         return Ok(unreadable);
     }
     let (settings, topics) = (Arc::clone(settings), own.to_vec());
@@ -73,6 +76,25 @@ async fn prepare(broker: &KafkaBroker, own: &[String]) -> Result<UnreadableTopic
             Ok(unreadable)
         }
     }
+}
+
+/// Kafka confirms a new topic before its brokers know it. A member that joined then would report the topic as missing.
+///
+/// After the deadline or an error, the member reports the problem.
+async fn wait_until_visible(
+    broker: &KafkaBroker,
+    own: &[String],
+    deadline: Instant,
+) -> Result<(), BoxError> {
+    while Instant::now() < deadline {
+        let (settings, topics) = (Arc::clone(&broker.settings), own.to_vec());
+        let missing = spawn_blocking(move || topology::missing(&settings, &topics)).await?;
+        if missing.unwrap_or_default().is_empty() {
+            break;
+        }
+        tokio::time::sleep(CHECK_TOPICS_EVERY).await;
+    }
+    Ok(())
 }
 
 fn join(

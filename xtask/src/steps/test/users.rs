@@ -41,6 +41,7 @@ pub(super) fn steps(workspace: &Workspace, report: &mut Report) -> Result<()> {
     if !report.step("a copy of the repository", || user.copy_repository())? {
         return Ok(());
     }
+    user.forget_own_builds()?;
     report.step("cargo install, without brokers", || user.install(""))?;
     report.step("cargo install, with brokers", || {
         user.install("nats,kafka,rabbitmq,redis")
@@ -81,6 +82,17 @@ impl User<'_> {
             .env("CARGO_PROFILE_DEV_DEBUG", "false")
             .env("CFLAGS", "-O0");
         cargo
+    }
+
+    /// `cargo install --git` would reuse our packages from an earlier run, although the commit differs.
+    fn forget_own_builds(&self) -> Result<()> {
+        let builds = fs::read_dir(self.target().join("debug/.fingerprint"));
+        for build in builds.into_iter().flatten().flatten() {
+            if build.file_name().to_string_lossy().starts_with("outbox-") {
+                fs::remove_dir_all(build.path())?;
+            }
+        }
+        Ok(())
     }
 
     /// Commits the files of the checkout, including changed ones, to a new repository.

@@ -24,6 +24,9 @@ struct Generation {
     /// The transactions that may still fill the gap; `None` before they were queried. After they have ended, one more
     /// read closes the gap.
     remaining: Option<BTreeMap<String, BTreeSet<Xid>>>,
+    /// Whether a read has covered the ids since the last transaction left `remaining`. Until then, rows of transactions
+    /// that have ended can be in the gap.
+    is_read: bool,
 }
 
 impl Gaps {
@@ -33,8 +36,8 @@ impl Gaps {
 
     /// The missing ids for the next read, and the transactions that may fill the others.
     ///
-    /// A generation that waits for a long transaction can become large. It is left out while only transactions with
-    /// known numbers can fill it. [`SkippedGaps::are_still_open`] shows after the read whether that was safe.
+    /// A generation that waits for a long transaction can become large. It is left out while only open transactions
+    /// with known numbers can fill it. [`SkippedGaps::are_still_open`] shows after the read whether that was safe.
     pub(super) fn ids(&self) -> (Ranges, SkippedGaps) {
         let mut ids = Ranges::default();
         let mut skipped = SkippedGaps::default();
@@ -77,6 +80,7 @@ impl Gaps {
                 ids,
                 shards,
                 remaining: None,
+                is_read: false,
             });
         }
     }
@@ -84,8 +88,10 @@ impl Gaps {
     /// Closes the gaps up to `covered` that can no longer be filled. Call it after a read that
     /// covered them and began after the last [`observe`](Self::observe).
     pub(super) fn settle(&mut self, covered: i64) {
-        self.generations.retain(|generation| {
-            !(generation.is_closed() && generation.ids.last().is_none_or(|last| last <= covered))
+        self.generations.retain_mut(|generation| {
+            let is_covered = generation.ids.last().is_none_or(|last| last <= covered);
+            generation.is_read |= is_covered && generation.remaining.is_some();
+            !(generation.is_closed() && is_covered)
         });
     }
 
@@ -142,7 +148,8 @@ impl Gaps {
         let mut merged: Vec<Generation> = Vec::with_capacity(self.generations.len());
         for generation in self.generations.drain(..) {
             match merged.iter_mut().find(|other| {
-                other.shards == generation.shards && other.remaining == generation.remaining
+                (other.shards, other.is_read) == (generation.shards, generation.is_read)
+                    && other.remaining == generation.remaining
             }) {
                 Some(other) => other.ids.extend(&generation.ids),
                 None => merged.push(generation),
@@ -161,9 +168,11 @@ impl Generation {
         let mut may_be_renamed = false;
         remaining.retain(|writer, xids| {
             if let Some(now) = writers.in_flight.get(writer) {
+                self.is_read &= xids.is_subset(now);
                 xids.clone_from(now);
                 return true;
             }
+            self.is_read = false;
             may_be_renamed |= !Writers::is_prepared(writer);
             false
         });
@@ -182,7 +191,7 @@ impl Generation {
     fn skippable(&self) -> Option<&BTreeMap<String, BTreeSet<Xid>>> {
         let remaining = self.remaining.as_ref()?;
         let known = !remaining.is_empty() && remaining.values().all(|xids| !xids.is_empty());
-        (known && self.ids.len() > MANY).then_some(remaining)
+        (self.is_read && known && self.ids.len() > MANY).then_some(remaining)
     }
 }
 

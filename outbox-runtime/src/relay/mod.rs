@@ -56,8 +56,8 @@
 //! and only then gets its ids. So if an event of an aggregate is visible, all earlier ones are. Each read is a single
 //! statement, so it sees one snapshot. It asks for all gaps and for the rows above the cursor, and the relay processes the
 //! rows in the order of their ids, up to the last one of the read. So no event is processed before an earlier one of its
-//! aggregate. (A read may leave out many gaps that only open transactions can fill. If its snapshot shows that one of them
-//! had ended, the read is repeated with all gaps.) Then the events wait in the queue of their lane, and only one call at a
+//! aggregate. (A read may leave out many gaps that only open transactions can fill, if they were read after all their other
+//! writers had ended. If its snapshot shows that one more had ended, the read is repeated with all gaps.) Then the events wait in the queue of their lane, and only one call at a
 //! time takes events of a lane.
 //!
 //! # When the broker fails

@@ -240,12 +240,12 @@ fn each_row_is_read_once_in_any_order_of_commits() {
                 _ => {
                     for index in (0..cursors.len()).rev() {
                         let limit = 1 + usize::try_from(below(8)).unwrap();
-                        for row in log.read(&mut cursors, index, limit) {
-                            assert!(
-                                seen.insert(row.id),
-                                "seed {seed}: {} was read twice",
-                                row.id
-                            );
+                        for LogRow { id, shard, .. } in log.read(&mut cursors, index, limit) {
+                            assert!(seen.insert(id), "seed {seed}: {id} was read twice");
+                            let mut before = log.visible.range(..id);
+                            let passed =
+                                before.find(|row| *row.1 == shard && !seen.contains(row.0));
+                            assert_eq!(passed, None, "seed {seed}: {id} has overtaken a row");
                         }
                     }
                     if below(3) > 0 {

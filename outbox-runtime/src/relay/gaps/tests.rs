@@ -95,8 +95,10 @@ fn one_long_transaction_leaves_one_generation() {
         let short = format!("5/{n}");
         pass_ids(&mut gaps, &[(n * 10, n * 10)], &[1], &["3/7", &short]);
         gaps.settle(i64::MAX);
-        assert!(gaps.generations.len() <= 2);
+        assert!(gaps.generations.len() <= 3);
     }
+    gaps.observe(&writers(&["3/7"]));
+    gaps.settle(i64::MAX);
     gaps.observe(&writers(&["3/7"]));
     assert_eq!(gaps.generations.len(), 1);
 }
@@ -131,6 +133,12 @@ fn many_gaps_are_left_out_while_their_transaction_is_open() {
     gaps.observe(&numbered(&[]));
     assert_eq!(gaps.ids().0, gaps.all_ids(), "the writer has no number yet");
     gaps.observe(&numbered(&[90, 92]));
+    assert_eq!(
+        gaps.ids().0,
+        gaps.all_ids(),
+        "a writer may have committed before the query"
+    );
+    gaps.settle(i64::MAX);
     let (missing, skipped) = gaps.ids();
     assert!(missing.is_empty() && !skipped.is_empty());
     let is_open = |text: &str| skipped.are_still_open(&Snapshot::parse(text).unwrap());

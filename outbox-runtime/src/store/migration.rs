@@ -37,9 +37,9 @@ pub struct Migration {
 /// The migrations that a database has.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Applied {
-    /// The newest one; 0 if there is none.
+    /// The number of the newest migration; 0 for an empty database.
     pub(crate) newest: i64,
-    /// The oldest one that a program must know to work with the unknown ones; 0 if there are none.
+    /// The migration that a program must know to use these tables; 0 if this program knows all migrations.
     pub(crate) needed: i64,
     /// Whether the tables have format 1.
     pub(crate) is_format_1: bool,

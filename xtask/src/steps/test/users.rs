@@ -84,7 +84,7 @@ impl User<'_> {
         cargo
     }
 
-    /// `cargo install --git` would reuse our packages from an earlier run, although the commit differs.
+    /// `cargo install --git` reuses cached builds of our packages, even of another commit.
     fn forget_own_builds(&self) -> Result<()> {
         let builds = fs::read_dir(self.target().join("debug/.fingerprint"));
         for build in builds.into_iter().flatten().flatten() {

@@ -101,11 +101,13 @@ impl Database {
         }
     }
 
-    /// Connects, and checks that this program knows the tables.
+    /// Connects, and checks that this program knows the tables. Only the relay and incidents need migration 9.
     pub(crate) async fn open(&self) -> Result<&AnyOutbox> {
         let any = self.connect().await?;
-        with_outbox!(any, outbox => outbox.check_migrations().await)?;
-        Ok(any)
+        match with_outbox!(any, outbox => outbox.check_migrations().await) {
+            Ok(()) | Err(outbox_runtime::Error::NotMigrated { found: 1 | 8, .. }) => Ok(any),
+            Err(error) => Err(error.into()),
+        }
     }
 
     /// Connects, whatever the state of the tables.

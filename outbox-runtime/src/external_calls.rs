@@ -13,7 +13,7 @@ use uuid::Uuid;
 use crate::dead_letters::Note;
 use crate::domain::{InvalidValue, MessageId};
 use crate::handler::HandlerRegistration;
-use crate::store::{Backend, CallRow, CallState, Error, NoteRow, Signal};
+use crate::store::{Backend, CallRow, CallState, Error, NoteRow, Signal, next_call_key};
 use crate::unit_of_work::Outbox;
 
 const MAX_LIMIT: u32 = 1_000;
@@ -255,7 +255,7 @@ impl<DB: Backend> ExternalCalls<DB> {
         let call = describe(row.clone());
         (row.state, row.key) = match answer {
             Some(_) => (CallState::Settled, row.key),
-            None => (CallState::NotSent, self.outbox.inner.clock.new_id()),
+            None => (CallState::NotSent, next_call_key(row.key)),
         };
         DB::update_call(connection, queries, &row, answer)
             .await

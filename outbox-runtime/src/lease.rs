@@ -3,7 +3,7 @@ use std::sync::LazyLock;
 use std::time::Duration;
 use std::{env, fs, process};
 
-use tokio::time::{Instant, timeout};
+use tokio::time::Instant;
 use uuid::Uuid;
 
 use crate::health::HealthHandle;
@@ -102,7 +102,7 @@ impl<DB: Backend> Lease<DB> {
             true => Duration::MAX,
             false => self.duration / 3,
         };
-        in_time(limit, doing, operation).await
+        self.outbox.in_time(limit, doing, operation).await
     }
 
     /// Ends the lease and releases its shards and partitions.
@@ -125,20 +125,6 @@ pub(crate) fn fair_share(all: u16, renewal: &Renewal) -> usize {
     let younger = renewal.others.saturating_sub(renewal.older);
     let shared = usize::from(all).saturating_sub(renewal.reserved);
     (shared + younger) / (renewal.others + 1)
-}
-
-/// Limits the time of a database operation, so that it can't delay the next renewal of a lease for too long.
-pub(crate) async fn in_time<T>(
-    limit: Duration,
-    doing: &'static str,
-    operation: impl Future<Output = Result<T, Error>>,
-) -> Result<T, Error> {
-    timeout(limit, operation).await.unwrap_or_else(|_| {
-        Err(Error::Database {
-            operation: doing,
-            source: sqlx::Error::Io(std::io::ErrorKind::TimedOut.into()),
-        })
-    })
 }
 
 #[cfg(test)]

@@ -18,6 +18,7 @@
 //! | see what is stuck, as the `outbox` command does | [`inspect`] |
 //! | requeue or discard dead letters | [`dead_letters`] |
 //! | republish lost events | [`republish`] |
+//! | repair a service after a restore or a failover | [`incidents`] |
 //! | delete old rows | [`retention`] |
 //! | collect metrics | [`telemetry::metrics`] |
 //! | test a service | `testing`, with the feature of that name |
@@ -67,6 +68,7 @@ pub mod handler;
 mod handler;
 pub mod health;
 pub mod inbox;
+pub mod incidents;
 pub mod inspect;
 mod lease;
 mod lock;
@@ -104,7 +106,9 @@ pub use store::{
     Backend, CustomPersistence, Error, Migration, Names, NamesError, Persist, RowLock, Stores,
     ValueObject,
 };
-pub use unit_of_work::{Outbox, OutboxBuilder, Savepoint, UnitOfWork, is_version_conflict};
+pub use unit_of_work::{
+    EventLimits, Outbox, OutboxBuilder, Savepoint, UnitOfWork, is_version_conflict,
+};
 
 /// A result whose error is [`Error`] by default.
 pub type Result<T, E = Error> = std::result::Result<T, E>;

@@ -2,6 +2,7 @@ mod audit;
 mod calls;
 mod check;
 mod consumers;
+mod incidents;
 mod manuals;
 mod messages;
 mod migrate;
@@ -41,6 +42,9 @@ pub(crate) enum Command {
     Reconcile(reconcile::Args),
     /// Publish events again for one consumer, after the broker has lost them
     Republish(republish::Args),
+    /// Resolve an incident that `outbox status` reports after a restore or a failover
+    #[command(subcommand)]
+    Incidents(incidents::Command),
     /// Show who changed what, and why
     Audit(audit::Args),
     /// Check the schema, privileges, server settings, clock and broker
@@ -68,6 +72,7 @@ impl Command {
             Self::Consumers(command) => command.run(session).await,
             Self::Reconcile(args) => args.run(session).await,
             Self::Republish(args) => args.run(session).await,
+            Self::Incidents(command) => command.run(session).await,
             Self::Audit(args) => args.run(session).await,
             Self::Check(args) => args.run(session).await,
             Self::Relay(args) => args.run(session).await,

@@ -61,6 +61,8 @@ impl Args {
                 .open()
                 .await
                 .with_context(|| database.name.clone())?;
+            with_outbox!(any, outbox => outbox.check_migrations().await)
+                .with_context(|| database.name.clone())?;
             let (args, broker) = (&self, Arc::clone(&broker));
             relays
                 .push(async move { with_outbox!(any, outbox => args.relay(outbox, broker).await) });

@@ -20,6 +20,7 @@ on_both_databases!(
     dead_letters_unknown_calls_and_overdue_sagas_are_warnings,
     a_missing_consumer_is_forgotten_with_a_note,
     watch_survives_errors_and_ends_with_its_reader,
+    an_incident_is_critical_until_it_is_resolved,
     check_finds_a_damaged_schema_and_a_wrong_clock
 );
 
@@ -90,7 +91,7 @@ async fn a_backlog_is_explained_until_it_is_published<DB: TestDatabase>(fixture:
     let status = report(url, "status").await;
     assert_fields(
         &status,
-        "calls consumers error findings group instances name read_at relay sagas severity shards unread",
+        "calls consumers error findings group incidents instances name read_at relay sagas severity shards unread",
     );
     assert_fields(
         &status["relay"],
@@ -235,15 +236,18 @@ async fn the_sql_of_the_remedies_works_on_postgres() {
     let url = format!("{url}&options[role]=pg_monitor&options[synchronous_commit]=off");
     let check = report(&url, "check").await;
     assert_fields(&check["tables"][0], "bytes name rows");
-    let expected = [
+    let privileges = [
         "read_privileges",
         "read_privileges",
-        "sequence_cache",
         "write_privileges",
+        "sequence_privileges",
     ];
-    assert_eq!(codes(&check)[..4], expected);
-    for finding in &check["findings"].as_array().unwrap()[..4] {
-        fixture.run_sql(finding["remedy"].as_str().unwrap()).await;
+    for expected in [&privileges[..], &["sequence_cache"]] {
+        let check = report(&url, "check").await;
+        assert_eq!(codes(&check)[..expected.len()], *expected);
+        for finding in &check["findings"].as_array().unwrap()[..expected.len()] {
+            fixture.run_sql(finding["remedy"].as_str().unwrap()).await;
+        }
     }
     let output = outbox(&url, "check").await;
     output.check(1, &["`synchronous_commit` is off"]);
@@ -260,4 +264,36 @@ async fn check_asks_for_wal_on_sqlite() {
     outbox(&url, "check")
         .await
         .check(2, &["journal_mode = WAL"]);
+}
+
+async fn an_incident_is_critical_until_it_is_resolved<DB: TestDatabase>(fixture: Fixture<DB>) {
+    fixture.run_sql(&insert_events("a", 1..=3)).await;
+    let publisher = RecordingPublisher::new();
+    let relay = RunningRelay::start(&fixture.outbox, &publisher);
+    publisher.wait_for(3).await;
+    relay.stop().await;
+    // Another event has the id of the last one.
+    let other_event = match DB::NAME {
+        "SQLite" => "UPDATE outbox_message SET message_id = randomblob(16) WHERE id = 3",
+        _ => "UPDATE outbox_message SET message_id = gen_random_uuid() WHERE id = 3",
+    };
+    fixture.run_sql("UPDATE outbox_message SET occurred_at = (SELECT min(applied_at) FROM outbox_migration)").await;
+    fixture.run_sql(other_event).await;
+    let url = &fixture.url;
+    outbox(url, "status")
+        .await
+        .check(2, &["outbox incidents backfill reused_ids"]);
+    outbox(url, "incidents backfill reused-ids --dry-run")
+        .await
+        .check(0, &["Dry run", "3 event(s)"]);
+    let backfill = format!("incidents backfill reused_ids --after 2 {CONFIRMED}");
+    outbox(url, &backfill)
+        .await
+        .check(0, &["Done", "1 event(s)"]);
+    outbox(url, "status")
+        .await
+        .check(2, &["no relay runs", "1 pending"]);
+    outbox(url, "audit")
+        .await
+        .check(0, &["backfill", "reused_ids"]);
 }

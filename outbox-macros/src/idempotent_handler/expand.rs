@@ -179,6 +179,10 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
     } = handler;
     let event = &signature.event;
     let name = unraw(ident);
+    let key_has_sequence = handler
+        .template
+        .placeholders()
+        .any(|path| path == ["sequence"]);
     let versions = match &handler.versions {
         Some((versions, _)) => {
             let (start, end) = (versions.start(), versions.end());
@@ -223,6 +227,7 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
                 timeout: #timeout,
                 after: #after,
                 key: __key,
+                key_has_sequence: #key_has_sequence,
                 states: __states,
                 entries: #entries,
                 function: ::core::concat!(::core::module_path!(), "::", #name),

@@ -22,6 +22,7 @@ pub const fn saga_timeouts<S: Saga>(
         timeout: Some(STEP_TIMEOUT),
         after: None,
         key: timeout_key,
+        key_has_sequence: false,
         states: Vec::new,
         entries: const {
             &[

@@ -435,8 +435,11 @@ impl<DB: Backend> App<DB> {
             return Ok(vec![Problem::new(NO_PREPARED_STATEMENTS)]);
         }
         let mut problems = checks::check_tables_of_outbox(&self.outbox, group).await?;
-        if let Some(slot) = self.debezium_slot.as_ref().filter(|_| problems.is_empty()) {
-            problems.extend(debezium::check(&self.outbox, slot).await?);
+        if problems.is_empty() && (self.with_relay || self.debezium_slot.is_some()) {
+            problems = checks::check_settings(&self.outbox).await?;
+            if let Some(slot) = &self.debezium_slot {
+                problems.extend(debezium::check(&self.outbox, slot).await?);
+            }
         }
         let skipped = &self.unchecked_tables;
         problems.extend(checks::check_aggregate_tables(&self.outbox, skipped).await?);

@@ -59,6 +59,19 @@ pub(super) async fn check_tables_of_outbox<DB: Backend>(
     }
 }
 
+/// Reports the settings under which a relay would skip events.
+///
+/// # Errors
+/// If the database can't be read.
+pub(super) async fn check_settings<DB: Backend>(
+    outbox: &Outbox<DB>,
+) -> Result<Vec<Problem>, Error> {
+    let settings = outbox.unsafe_settings().await?.into_iter();
+    let critical = settings.filter(|(is_critical, ..)| *is_critical);
+    let problem = |(_, _, problem, remedy)| Problem::new(format!("{problem}; {remedy}"));
+    Ok(critical.map(problem).collect())
+}
+
 /// Checks that the tables of the aggregates exist, and that their columns match the fields.
 ///
 /// sqlx checks types only when it decodes a value. So without this check, a field could be written to a column from

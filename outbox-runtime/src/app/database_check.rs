@@ -6,13 +6,15 @@ use tokio_util::sync::CancellationToken;
 
 use crate::error_text;
 use crate::health::{DATABASE, HealthHandle};
-use crate::store::Backend;
+use crate::store::{Backend, Error};
 use crate::unit_of_work::Outbox;
 
 /// The interval between two checks.
 const INTERVAL: Duration = Duration::from_secs(5);
 /// The time limit for acquiring a connection and a ping.
 const TIMEOUT: Duration = Duration::from_secs(5);
+/// The interval of the pings that find dead connections.
+const WATCH_INTERVAL: Duration = Duration::from_secs(2);
 
 /// Checks the database regularly until `stop` is cancelled, and updates the readiness.
 ///
@@ -27,6 +29,7 @@ pub(super) async fn check_database<DB: Backend>(
         loop {
             match timeout(TIMEOUT, ping(&outbox)).await {
                 Ok(Ok(())) => health.make_ready(DATABASE),
+                Ok(Err(error @ Error::ReadOnly)) => health.make_unready(DATABASE, error.to_string()),
                 Ok(Err(error)) => {
                     health.make_unready(
                         DATABASE,
@@ -47,10 +50,16 @@ pub(super) async fn check_database<DB: Backend>(
             sleep(INTERVAL).await;
         }
     };
-    stop.run_until_cancelled(checking).await;
+    let watching = outbox.watch_connections(WATCH_INTERVAL);
+    stop.run_until_cancelled(async { tokio::join!(checking, watching) })
+        .await;
 }
 
-async fn ping<DB: Backend>(outbox: &Outbox<DB>) -> Result<(), sqlx::Error> {
-    let mut connection = outbox.pool().acquire().await?;
-    connection.ping().await
+async fn ping<DB: Backend>(outbox: &Outbox<DB>) -> Result<(), Error> {
+    let mut connection = outbox.acquire().await?;
+    if connection.is_read_only() {
+        return Err(Error::ReadOnly);
+    }
+    let answer = connection.ping().await;
+    answer.map_err(Error::database("answering a ping"))
 }

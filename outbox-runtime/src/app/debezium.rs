@@ -10,7 +10,9 @@ pub(super) async fn check<DB: Backend>(
     outbox: &Outbox<DB>,
     slot: &str,
 ) -> Result<Vec<Problem>, Error> {
-    let Some(replication) = DB::replication(outbox.pool(), outbox.names(), slot).await? else {
+    let replication =
+        DB::replication(&mut *outbox.connection().await?, outbox.names(), slot).await?;
+    let Some(replication) = replication else {
         return Ok(vec![Problem::new(format!(
             "Debezium can't publish an outbox on {}; set a broker with `.broker(..)`",
             DB::NAME

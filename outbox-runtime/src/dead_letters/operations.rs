@@ -1,5 +1,4 @@
 use serde::Serialize;
-use sqlx::pool::PoolConnection;
 
 use super::error::DeadLetterError;
 use super::filter::ParkedFilter;
@@ -217,7 +216,7 @@ impl<DB: Backend> DeadLetters<DB> {
 
     async fn read_details(
         &self,
-        connection: &mut PoolConnection<DB>,
+        connection: &mut DB::Connection,
         id: ParkedId,
     ) -> Result<Option<ParkedDetails>, sqlx::Error> {
         let queries = &self.outbox.inner.queries;

@@ -25,6 +25,8 @@ pub struct HandlerRegistration {
     pub after: Option<&'static CallRegistration>,
     /// Returns the idempotency key of a message.
     pub key: fn(&Message) -> Result<String, HandlerError>,
+    /// Whether the key contains the sequence of the message's aggregate.
+    pub key_has_sequence: bool,
     /// Returns the states that the handler needs.
     pub states: fn() -> Vec<StateRequirement>,
     /// A [`HandlerEntry`] for each database that the handler supports.

@@ -59,7 +59,7 @@ pub enum Readiness {
         /// The problems: at most 11 sentences of up to 500 characters.
         reasons: Vec<String>,
     },
-    /// The app is starting or stopping, could not start, or its database does not respond.
+    /// The app is starting or stopping, could not start, or its database does not respond or is read-only.
     NotReady {
         /// The problems: at most 11 sentences of up to 500 characters.
         reasons: Vec<String>,

@@ -211,6 +211,13 @@ impl<DB: Backend> Consumer<DB> {
 
     /// Runs the consumer until `stop` is cancelled.
     pub(crate) async fn run(&self, stop: CancellationToken) -> Result<(), ConsumerError> {
+        tokio::select! {
+            result = self.run_unwatched(stop) => result,
+            () = self.outbox.watch_connections_later(self.options.lease / 6) => Ok(()),
+        }
+    }
+
+    async fn run_unwatched(&self, stop: CancellationToken) -> Result<(), ConsumerError> {
         self.options
             .check()
             .map_err(|error| ConsumerError::Startup(vec![Problem::new(error.to_string())]))?;
@@ -254,6 +261,9 @@ impl<DB: Backend> Consumer<DB> {
                 self.outbox.check_migrations().await?;
                 announce(&self.outbox, group, own).await
             };
+            let registered = self
+                .outbox
+                .unless_lost("registering the consumers", registered);
             let error = match stop.run_until_cancelled(registered).await {
                 None => return Ok(None),
                 Some(Ok(list)) => {
@@ -269,7 +279,7 @@ impl<DB: Backend> Consumer<DB> {
             failures += 1;
             warn!(reason, failures, "can't register the consumers; retrying");
             self.health.degrade(REGISTRATION, reason);
-            let wait = sleep(self.options.backoff.delay(failures));
+            let wait = sleep(self.options.database_backoff(failures));
             if stop.run_until_cancelled(wait).await.is_none() {
                 return Ok(None);
             }

@@ -300,6 +300,11 @@ impl ConsumerOptions {
             own.clamp(1, MAX_DEFAULT_CONCURRENCY)
         })
     }
+
+    /// The delay after failures of the database. It stays short, so that work resumes soon after an outage.
+    pub(super) fn database_backoff(&self, failures: u32) -> Duration {
+        self.backoff.delay(failures).min(self.lease / 3)
+    }
 }
 
 impl Default for ConsumerOptions {

@@ -24,7 +24,7 @@ use tracing::{debug, warn};
 use super::consumer::Consumer;
 use super::registration::Registration;
 use crate::error_text;
-use crate::lease::{Lease, fair_share, in_time};
+use crate::lease::{Lease, fair_share};
 use crate::store::{Backend, Error, Role, Signal};
 
 /// The health key of the lease.
@@ -163,12 +163,13 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
             true => self.lease_until.saturating_duration_since(Instant::now()),
             false => Duration::MAX,
         };
+        let outbox = &self.consumer.outbox;
         let updated = Box::pin(async {
             self.release_finished().await?;
             self.poll().await?;
             self.renew(begin, stop).await
         });
-        let result = in_time(limit, RENEWING, updated).await;
+        let result = outbox.in_time(limit, RENEWING, updated).await;
         let (health, options) = (&self.consumer.health, &self.consumer.options);
         match result {
             Ok(()) => {

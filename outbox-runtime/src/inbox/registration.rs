@@ -39,6 +39,8 @@ const MIN_UPTIME: Duration = Duration::from_secs(60 * 60);
 /// Interval of checks whether the other instances know a new handler, if there is no signal.
 const POLL: Duration = Duration::from_millis(400);
 
+const READING: &str = "reading the list of consumers";
+
 /// The handlers of this program in the list of consumers, and the list that this instance uses.
 pub(super) struct Registration<'a, DB: Backend> {
     outbox: &'a Outbox<DB>,
@@ -136,6 +138,7 @@ impl<'a, DB: Backend> Registration<'a, DB> {
         }
         let list = register_handlers(self.outbox, self.group, &self.own).await?;
         if list.number != self.latest.number {
+            let list = read_from_primary(self.outbox, self.group).await?;
             self.adopt(&list);
         }
         if is_due {
@@ -196,7 +199,8 @@ pub(super) async fn announce<DB: Backend>(
     own: &[HandlerKey],
 ) -> Result<ConsumerList, Error> {
     let mut changes = outbox.inner.signals.subscribe(Signal::Consumers);
-    let mut list = register_handlers(outbox, group, own).await?;
+    register_handlers(outbox, group, own).await?;
+    let mut list = read_from_primary(outbox, group).await?;
     let missing = missing_consumers(&list).into_iter();
     let is_own = |name: &str| own.iter().any(|key| key.consumer == name);
     let missing: BTreeSet<_> = missing.filter(|&name| !is_own(name)).collect();
@@ -214,7 +218,7 @@ pub(super) async fn announce<DB: Backend>(
     while is_behind(&list) {
         // Without a signal from the other process, the timeout ends the wait.
         let _ = timeout(POLL, changes.changed()).await;
-        list = read_consumer_list(outbox, group).await?;
+        list = read_from_primary(outbox, group).await?;
     }
     Ok(list)
 }
@@ -273,10 +277,30 @@ pub(crate) async fn read_consumer_list<DB: Backend>(
     outbox: &Outbox<DB>,
     group: &str,
 ) -> Result<ConsumerList, Error> {
+    read_on(&mut *outbox.connection().await?, outbox, group).await
+}
+
+/// Like [`read_consumer_list`], for a list by which messages are handled. That of a standby can lack a consumer.
+async fn read_from_primary<DB: Backend>(
+    outbox: &Outbox<DB>,
+    group: &str,
+) -> Result<ConsumerList, Error> {
     let mut connection = outbox.connection().await?;
-    let list = DB::consumer_list(&mut connection, &outbox.inner.queries)
+    let server = DB::server_state(&mut connection).await;
+    if server.map_err(Error::database(READING))?.is_read_only {
+        return Err(Error::ReadOnly);
+    }
+    read_on(&mut *connection, outbox, group).await
+}
+
+async fn read_on<DB: Backend>(
+    connection: &mut DB::Connection,
+    outbox: &Outbox<DB>,
+    group: &str,
+) -> Result<ConsumerList, Error> {
+    let list = DB::consumer_list(connection, &outbox.inner.queries)
         .await
-        .map_err(Error::database("reading the list of consumers"))?;
+        .map_err(Error::database(READING))?;
     match list.group {
         Some(registered) if registered != group => Err(Error::OtherService {
             service: group.to_owned(),

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::Finding;
 use crate::domain::SHARDS;
-use crate::store::{Backend, Error, created_objects, from_millis};
+use crate::store::{Backend, Error, FindingRow, created_objects, from_millis};
 use crate::unit_of_work::Outbox;
 
 /// A larger difference between the clocks is a finding.
@@ -63,7 +63,12 @@ impl<DB: Backend> Outbox<DB> {
             .iter()
             .any(|one| one.code == "read_privileges")
         {
-            check.findings.extend(self.check_schema(&missing).await?);
+            match self.check_schema(&missing).await? {
+                Some(finding) => check.findings.push(finding),
+                None => check
+                    .findings
+                    .extend(self.unsafe_settings().await?.into_iter().map(finding)),
+            }
         }
         check.findings.sort_by_key(|one| !one.is_critical);
         Ok(check)
@@ -95,14 +100,12 @@ impl<DB: Backend> Outbox<DB> {
         let (mut connection, queries) = (self.connection().await?, &self.inner.queries);
         let mut objects = created_objects::<DB>(self.names());
         let findings = DB::check_server(&mut connection, queries, &objects).await;
-        for (is_critical, code, problem, remedy) in findings.map_err(Error::database(CHECKING))? {
-            check.findings.push(Finding {
-                is_critical,
-                code,
-                problem,
-                remedy,
-            });
-        }
+        check.findings.extend(
+            findings
+                .map_err(Error::database(CHECKING))?
+                .into_iter()
+                .map(finding),
+        );
         let found = DB::find_objects(&mut connection, queries, &objects).await;
         for (name, rows, bytes) in found.map_err(Error::database(CHECKING))? {
             objects.retain(|object| *object != name);
@@ -130,6 +133,10 @@ impl<DB: Backend> Outbox<DB> {
                 "the database has no outbox tables".to_owned(),
                 format!("check `outbox_schema` and `outbox_prefix` in the URL, or run `{migrate}`"),
             ),
+            Err(Error::NotMigrated { found: 1 | 8, .. }) => {
+                let problem = "the tables are of the previous release, which does not notice a restore or a failover";
+                return Ok(Some(Finding::warning("not_migrated", problem, migrate)));
+            }
             Err(Error::NotMigrated { found, needed }) => (
                 "not_migrated",
                 format!("the tables are at migration {found}, but this program needs {needed}"),
@@ -162,5 +169,14 @@ impl<DB: Backend> Outbox<DB> {
             format!("the shards {missing:?} are missing, so their events are not published"),
             format!("insert their numbers into {table}; their stored events are then published again"),
         )))
+    }
+}
+
+fn finding((is_critical, code, problem, remedy): FindingRow) -> Finding {
+    Finding {
+        is_critical,
+        code,
+        problem,
+        remedy,
     }
 }

@@ -6,6 +6,7 @@ use uuid::Uuid;
 
 use super::consumers::{ConsumerStatus, HandlerState, ParkedCounts, consumers, parked_of, rate_of};
 use crate::broker::Subscription;
+use crate::incidents::Incident;
 use crate::saga::SagaCount;
 use crate::saga::handlers::TIMEOUT_EVENT;
 use crate::store::{Backend, CallState, Error, InstanceRow, from_millis};
@@ -39,6 +40,8 @@ pub struct Status {
     pub calls: CallCounts,
     /// The running sagas, by name.
     pub sagas: Vec<SagaCount>,
+    /// The open incidents.
+    pub incidents: Vec<Incident>,
 }
 
 /// The backlog and the work of all relays. [`Backlog`](crate::relay::Backlog) explains which events are pending.
@@ -133,9 +136,17 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// Cancelling it has no effect.
     pub async fn status(&self) -> Result<Status, Error> {
+        const READING: &str = "reading the status";
         let mut connection = self.connection().await?;
         let status = self.read_status(&mut connection).await;
-        status.map_err(Error::database("reading the status"))
+        let mut status = status.map_err(Error::database(READING))?;
+        let incidents = self.open_incidents(&mut connection).await;
+        drop(connection);
+        match incidents {
+            Err(_) if self.predates_incidents().await => {}
+            incidents => status.incidents = incidents.map_err(Error::database(READING))?,
+        }
+        Ok(status)
     }
 
     async fn read_status(&self, connection: &mut DB::Connection) -> Result<Status, sqlx::Error> {
@@ -177,6 +188,7 @@ impl<DB: Backend> Outbox<DB> {
                 unknown: calls(CallState::Unknown),
             },
             sagas: sagas.into_iter().map(SagaCount::new).collect(),
+            incidents: Vec::new(),
         })
     }
 }

@@ -4,12 +4,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use super::{Finding, HandlerState, ParkedCounts, Status};
+use crate::incidents::{Incident, RELAY_STOPPED};
 use crate::store::Role;
 
 impl Status {
     /// The problems, critical ones first. A backlog is critical without a relay, or if it is older than `max_age`.
     pub fn findings(&self, max_age: Duration) -> Vec<Finding> {
-        let mut findings = Vec::from_iter(self.backlog_finding(max_age));
+        let incidents = self.incidents.iter().map(|Incident { kind, detail, .. }| {
+            Finding::critical(kind.as_str(), detail, kind.remedy(&self.service))
+        });
+        let mut findings = Vec::from_iter(incidents);
+        findings.extend(self.backlog_finding(max_age));
         findings.extend(self.instance_findings());
         findings.extend(self.missing_consumers());
         findings.extend(self.parked_finding("the relay", &self.relay.parked));
@@ -34,6 +39,7 @@ impl Status {
             let remedy = self.command("sagas list --overdue");
             findings.push(Finding::warning("overdue_sagas", problem, remedy));
         }
+        findings.sort_by_key(|finding| !finding.is_critical);
         findings
     }
 
@@ -83,7 +89,10 @@ impl Status {
         ));
         let degraded = reasons.into_iter().map(|(reason, processes)| {
             let remedy = format!("read the log of {}", Vec::from_iter(processes).join(", "));
-            Finding::warning("degraded", reason, remedy)
+            match reason.contains(RELAY_STOPPED) {
+                true => Finding::critical("relay_stopped", reason, remedy),
+                false => Finding::warning("degraded", reason, remedy),
+            }
         });
         expired.chain(degraded).collect()
     }

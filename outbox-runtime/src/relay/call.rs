@@ -276,7 +276,10 @@ fn results_by_lane(
             if published.rest.is_empty()
                 && let Some(Err(unreadable)) = kept.first().map(|item| &item.content)
             {
-                let text = format!("the row is not a valid message: {}", unreadable.reason);
+                let text = match unreadable.too_large {
+                    Some(_) => unreadable.reason.to_string(),
+                    None => format!("the row is not a valid message: {}", unreadable.reason),
+                };
                 published.error = Some(PublishError::permanent(text));
             }
             published.rest.extend(kept);

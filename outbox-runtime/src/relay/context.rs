@@ -1,3 +1,4 @@
+use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 use tokio::task::JoinError;
@@ -9,8 +10,6 @@ use crate::health::HealthHandle;
 use crate::store::{Backend, Error};
 use crate::unit_of_work::Outbox;
 
-pub(super) use crate::lease::in_time;
-
 /// The state that all parts of the relay share.
 pub(super) struct Context<DB: Backend> {
     pub(super) outbox: Outbox<DB>,
@@ -19,6 +18,8 @@ pub(super) struct Context<DB: Backend> {
     pub(super) counters: Counters,
     /// The id of this relay's lease.
     pub(super) instance: Uuid,
+    /// Set when a statement has found that the outbox does not match the relay's anchor.
+    pub(super) is_log_changed: AtomicBool,
 }
 
 /// A number of messages in memory, and their size.
@@ -35,7 +36,7 @@ impl<DB: Backend> Context<DB> {
         doing: &'static str,
         operation: impl Future<Output = Result<T, Error>>,
     ) -> impl Future<Output = Result<T, Error>> {
-        in_time(self.time_limit(), doing, operation)
+        self.outbox.in_time(self.time_limit(), doing, operation)
     }
 
     /// The time limit of a database operation.

@@ -1,7 +1,7 @@
 use super::gaps::{Gaps, SkippedGaps};
 use super::ranges::Ranges;
 use crate::domain::Shard;
-use crate::store::{LogRead, LogRow, ShardSet};
+use crate::store::{Anchor, LogRead, LogRow, ShardSet};
 
 /// A cursor on the outbox, for the shards that were read up to it.
 #[derive(Debug)]
@@ -21,6 +21,8 @@ pub(super) struct Cursors {
     cursors: Vec<Cursor>,
     /// Counts the changes that invalidate a running read.
     changes: u64,
+    /// The anchor at the highest id that a cursor has reached.
+    anchor: Anchor,
 }
 
 /// The request for the next read of a cursor.
@@ -42,6 +44,17 @@ impl Cursors {
     /// The number of changes of the cursors. The result of a read from before a change is invalid.
     pub(super) const fn changes(&self) -> u64 {
         self.changes
+    }
+
+    pub(super) const fn anchor(&self) -> Anchor {
+        self.anchor
+    }
+
+    /// Replaces the anchor if this one is higher. Both must hold in one snapshot.
+    pub(super) const fn raise_anchor(&mut self, anchor: Anchor) {
+        if anchor.up_to > self.anchor.up_to {
+            self.anchor = anchor;
+        }
     }
 
     /// Starts to read events of these shards after an id.
@@ -136,6 +149,7 @@ impl Cursors {
         read: LogRead,
         in_id_order: bool,
     ) -> Vec<LogRow> {
+        self.raise_anchor(read.anchor().unwrap_or_default());
         let Some(cursor) = self.cursors.get_mut(index) else {
             return Vec::new();
         };

@@ -1,4 +1,5 @@
 use std::collections::BTreeMap;
+use std::fmt;
 use std::time::Duration;
 
 use async_trait::async_trait;
@@ -8,12 +9,15 @@ use super::context::Context;
 use super::periodic_task::PeriodicTask;
 use crate::broker::{PublishError, Publisher};
 use crate::domain::{Message, Shard};
+use crate::incidents::IncidentKind;
 use crate::store::{Backend, Error, Replication};
 
 /// The pause between two queries of the slot.
 const PAUSE: Duration = Duration::from_secs(1);
 /// The health key of Debezium's connection.
 const DISCONNECTED: &str = "Debezium's connection";
+const QUERYING: &str = "querying a replication slot";
+const KIND: IncidentKind = IncidentKind::ReplacedSlot;
 
 /// Publishes nothing, because Debezium publishes the events.
 #[derive(Debug)]
@@ -71,40 +75,138 @@ impl ReplicationSlot {
         self.next = Some((read, written));
     }
 
+    /// Forgets the ids, which may belong to other events.
+    pub(super) fn forget(&mut self) {
+        (self.confirmed, self.next) = Default::default();
+    }
+
     /// Queries which events Debezium has confirmed. `read` is the highest id of each shard that was read.
     pub(super) async fn update<DB: Backend>(
         &mut self,
         context: &Context<DB>,
         read: BTreeMap<Shard, i64>,
     ) {
-        let outbox = &context.outbox;
-        let query = async {
-            match DB::replication(outbox.pool(), outbox.names(), &self.name).await? {
-                Some(Replication {
-                    written,
-                    confirmed: Some(confirmed),
-                    is_active,
-                    ..
-                }) => Ok((written, confirmed, is_active)),
-                _ => Err(Error::NoReplicationSlot {
-                    slot: self.name.clone(),
-                }),
-            }
-        };
-        let query = context.in_time("querying a replication slot", query);
-        match query.await {
-            Ok((written, confirmed, is_active)) => {
-                self.advance(read, written, confirmed);
-                self.task.succeeded(Instant::now() + PAUSE, context);
-                if is_active {
-                    context.health.recover(DISCONNECTED);
-                } else {
-                    let reason = format!("Debezium is not connected to its slot `{}`", self.name);
-                    context.health.degrade(DISCONNECTED, reason);
-                }
-            }
+        let update = self.query_and_advance(context, read);
+        match context.in_time(QUERYING, update).await {
+            Ok(()) => self.task.succeeded(Instant::now() + PAUSE, context),
             Err(error) => self.task.failed(&error, context),
         }
+    }
+
+    async fn query_and_advance<DB: Backend>(
+        &mut self,
+        context: &Context<DB>,
+        read: BTreeMap<Shard, i64>,
+    ) -> Result<(), Error> {
+        let (outbox, health) = (&context.outbox, &context.health);
+        let mut connection = outbox.connection().await?;
+        // In this order, because another relay may store a newer state in between.
+        let row = outbox.read_incident(&mut connection, KIND).await?;
+        let state = DB::replication(&mut connection, outbox.names(), &self.name).await?;
+        let seen = state.as_ref().and_then(|state| Seen::of(&self.name, state));
+        let before = Seen::parse(&row.last_seen);
+        let mut doubt = match (&before, &seen, &state) {
+            (_, None, _) => Some("was missing or invalid"),
+            (Some(before), Some(seen), Some(state)) => seen.doubt_since(before, state.is_active),
+            _ => None,
+        };
+        if doubt.is_some() {
+            self.forget();
+        }
+        let is_changed = doubt.is_some();
+        if is_changed && seen.is_some() && row.open_detail().is_none() {
+            let backlog = DB::backlog(&mut connection, &outbox.inner.queries, 1).await;
+            // A slot can't have missed anything if all events are confirmed.
+            doubt =
+                doubt.filter(|_| !matches!(&backlog, Ok(backlog) if backlog.watermark_lag == 0));
+        }
+        drop(connection);
+        let detail = row.open_detail().map(str::to_owned).or(doubt.map(|why| {
+            format!(
+                "Debezium's replication slot `{}` {why}, so it may have missed events",
+                self.name
+            )
+        }));
+        if let (Some(detail), None) = (&detail, row.open_detail()) {
+            outbox.open_incident(KIND, detail).await?;
+        }
+        outbox.report_incident(health, KIND, detail.as_deref());
+        let Some((seen, state)) = seen.zip(state) else {
+            let slot = self.name.clone();
+            return Err(Error::NoReplicationSlot { slot });
+        };
+        // While nothing happens, only the first transactions are stored: the write would cause the next one.
+        let is_news = |before: &Seen| {
+            seen.transactions != before.transactions
+                && (before.transactions == 0 || read != self.confirmed)
+        };
+        if is_changed || before.as_ref().is_none_or(is_news) {
+            outbox.store_last_seen(KIND, &seen.to_string()).await?;
+        }
+        match detail {
+            Some(_) => self.forget(),
+            None => self.advance(read, state.written, seen.confirmed),
+        }
+        if state.is_active {
+            health.recover(DISCONNECTED);
+        } else {
+            let reason = format!("Debezium is not connected to its slot `{}`", self.name);
+            health.degrade(DISCONNECTED, reason);
+        }
+        Ok(())
+    }
+}
+
+/// What tells a slot from one that has replaced it. A new slot confirms all that was written before it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct Seen {
+    name: String,
+    timeline: String,
+    transactions: i64,
+    confirmed: i64,
+}
+
+impl Seen {
+    fn of(name: &str, state: &Replication) -> Option<Self> {
+        Some(Self {
+            name: name.to_owned(),
+            timeline: state.timeline.clone(),
+            transactions: state.transactions,
+            confirmed: state.confirmed?,
+        })
+    }
+
+    fn parse(text: &str) -> Option<Self> {
+        let mut words = text.split(' ');
+        Some(Self {
+            name: words.next()?.to_owned(),
+            timeline: words.next()?.to_owned(),
+            transactions: words.next()?.parse().ok()?,
+            confirmed: words.next()?.parse().ok()?,
+        })
+    }
+
+    /// Why it may not be the same slot.
+    fn doubt_since(&self, before: &Self, is_active: bool) -> Option<&'static str> {
+        let has_jumped = self.transactions == 0 && self.confirmed > before.confirmed && !is_active;
+        if self.timeline != before.timeline {
+            Some("is on another server")
+        } else if self.name != before.name || self.transactions < before.transactions || has_jumped
+        {
+            Some("was created again")
+        } else {
+            None
+        }
+    }
+}
+
+impl fmt::Display for Seen {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(
+            f,
+            "{} {} {} {}",
+            self.name, self.timeline, self.transactions, self.confirmed
+        )
     }
 }
 

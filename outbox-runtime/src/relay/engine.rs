@@ -1,3 +1,4 @@
+mod history;
 mod shutdown;
 
 use std::pin::{Pin, pin};
@@ -6,8 +7,9 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep_until, timeout_at};
 
+use self::history::History;
 use super::backlog;
-use super::call::{History, Item, Key};
+use super::call::{self, Item, Key};
 use super::context::{Context, Memory};
 use super::debezium::ReplicationSlot;
 use super::leases::{LeaseChanges, Leases};
@@ -47,6 +49,7 @@ pub(super) struct Engine<DB: Backend> {
     scheduling: Scheduling,
     /// Plans when to measure the backlog.
     backlog: PeriodicTask,
+    history: History,
 }
 
 impl<DB: Backend> Engine<DB> {
@@ -70,6 +73,7 @@ impl<DB: Backend> Engine<DB> {
                 "the relay can't query its backlog",
                 Instant::now() + options.backlog_interval,
             ),
+            history: History::new(),
             context,
         }
     }
@@ -117,7 +121,9 @@ impl<DB: Backend> Engine<DB> {
     /// # Cancel safety
     /// The state in memory changes only after a statement has finished, so the next call continues.
     async fn work(&mut self) {
+        self.follow_history();
         self.update_lease().await;
+        self.check_history().await;
         if self.scheduling.task.is_due() && self.scheduling.move_due(&self.context).await {
             self.log.read_soon();
         }
@@ -151,13 +157,14 @@ impl<DB: Backend> Engine<DB> {
             let first_gap = self.log.cursors.first_gap();
             backlog::measure(&mut self.backlog, &self.context, first_gap).await;
         }
+        self.follow_history();
     }
 
     /// Waits until there may be work.
     async fn wait(&mut self) {
         let mut next = self.leases.due(&self.context, &self.shards);
         next = next.min(self.scheduling.task.due());
-        next = next.min(self.backlog.due());
+        next = next.min(self.backlog.due()).min(self.history.task.due());
         if let Some(slot) = &self.positions.slot {
             next = next.min(slot.task.due());
         }
@@ -253,6 +260,9 @@ impl<DB: Backend> Engine<DB> {
     }
 
     async fn start_shards(&mut self, changes: &LeaseChanges) -> Result<(), Error> {
+        if !changes.new.is_empty() && !self.may_start(&changes.new).await? {
+            return Ok(());
+        }
         // Before the first read, because parked messages come first.
         self.parking.load(&self.context, &changes.new).await?;
         let mut new = ShardSet::EMPTY;
@@ -274,7 +284,10 @@ impl<DB: Backend> Engine<DB> {
 
     /// Removes shards that belong to another relay now.
     fn lose_shards(&mut self, lost: ShardSet) {
-        tracing::warn!(shards = lost.len(), "another relay took over shards");
+        tracing::warn!(
+            shards = lost.len(),
+            "another relay took over shards, or the database has lost their progress"
+        );
         let metrics = self.context.outbox.metrics();
         metrics.add(&LEASE_CHANGES, &[("change", "lost")], lost.len() as u64);
         self.drop_shards(lost);
@@ -328,7 +341,7 @@ impl<DB: Backend> Engine<DB> {
             id: row.id,
             epoch,
             content,
-            history: History::default(),
+            history: call::History::default(),
         };
         self.publishing.lanes.push(key, item);
     }
@@ -358,7 +371,8 @@ impl<DB: Backend> Engine<DB> {
 
     /// Stores a chunk of parked messages. Returns whether all are stored.
     async fn store_parked(&mut self) -> Result<bool, Error> {
-        let store = self.parking.store(&self.context, &mut self.shards);
+        let anchor = self.log.cursors.anchor();
+        let store = self.parking.store(&self.context, &mut self.shards, anchor);
         let lost = store.await?;
         if !lost.is_empty() {
             self.lose_shards(lost);

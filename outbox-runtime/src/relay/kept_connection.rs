@@ -1,13 +1,12 @@
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use sqlx::pool::PoolConnection;
 use tokio::time::{Instant, sleep_until};
 
 use crate::error_text;
 use crate::lock::lock;
 use crate::store::{Backend, Error, LogRead, LogRequest};
-use crate::unit_of_work::Outbox;
+use crate::unit_of_work::{Connection, Outbox};
 
 /// Maximum idle time. Then the connection returns to the pool.
 const MAX_IDLE: Duration = Duration::from_millis(50);
@@ -29,7 +28,7 @@ pub(super) struct KeptConnection<DB: Backend> {
 
 #[derive(Debug)]
 struct Kept<DB: Backend> {
-    connection: PoolConnection<DB>,
+    connection: Connection<DB>,
     /// When the pool returned it.
     since: Instant,
     /// When it returns to the pool.
@@ -75,11 +74,11 @@ impl<DB: Backend> KeptConnection<DB> {
         Ok(read)
     }
 
-    fn keep(self: &Arc<Self>, connection: PoolConnection<DB>, since: Instant) {
+    fn keep(self: &Arc<Self>, connection: Connection<DB>, since: Instant) {
         let pool = self.outbox.pool();
         let has_others = pool.num_idle() > 0 || pool.size() < pool.options().get_max_connections();
         // SQLite has no round trips to save.
-        if DB::SINGLE_WRITER || !has_others || pool.is_closed() {
+        if DB::SINGLE_WRITER || connection.has_transaction() || !has_others || pool.is_closed() {
             return;
         }
         let until = (since + MAX_KEPT).min(Instant::now() + MAX_IDLE);

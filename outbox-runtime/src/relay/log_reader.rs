@@ -5,11 +5,12 @@ use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 
-use super::context::{Context, Memory, in_time, result_of_task};
+use super::context::{Context, Memory, result_of_task};
 use super::cursors::{Cursors, ReadRange};
 use super::kept_connection::{KeptConnection, READING};
 use super::periodic_task::PeriodicTask;
 use super::shards::Shards;
+use super::size_limits::SizeLimits;
 use crate::domain::SHARDS;
 use crate::store::{Backend, Error, LogRead, LogRequest, LogRow, Signal};
 use crate::unit_of_work::Outbox;
@@ -38,6 +39,9 @@ pub(super) struct LogReader<DB: Backend> {
     statement: JoinSet<Result<(ReadRange, LogRead), Error>>,
     result: Option<Result<(ReadRange, LogRead), Error>>,
     sizes: Sizes,
+    limits: SizeLimits,
+    /// When the running statement was started.
+    started: Instant,
     rows: NewRows,
 }
 
@@ -88,6 +92,8 @@ impl<DB: Backend> LogReader<DB> {
                 are_large: true,
                 no_room_for: 0,
             },
+            limits: SizeLimits::default(),
+            started: Instant::now(),
             rows: NewRows::default(),
         }
     }
@@ -166,6 +172,12 @@ impl<DB: Backend> LogReader<DB> {
         self.round = None;
     }
 
+    /// Forgets the cursors, their anchor and all rows.
+    pub(super) fn forget(&mut self) {
+        self.cancel();
+        (self.cursors, self.rows) = Default::default();
+    }
+
     /// Receives the result of the last statement, and starts the next one.
     ///
     /// # Cancel safety
@@ -184,11 +196,19 @@ impl<DB: Backend> LogReader<DB> {
                     return;
                 }
                 match result {
+                    Ok((range, read)) if self.limits.is_probe() => {
+                        self.limits
+                            .probed(read.rows.iter().find_map(|row| row.content.too_large()));
+                        self.start_read(context, held, range, round.limit);
+                    }
                     Ok((range, read)) => {
+                        self.limits
+                            .succeeded(self.started.elapsed(), context.time_limit());
                         self.receive(context, held, shards, &mut round, range, read);
                     }
                     Err(error) => {
                         // The rows may have been too large to send them in time.
+                        self.limits.failed(error.is_timeout());
                         self.sizes.are_large = true;
                         self.sizes.rows = (round.limit / 8).max(MIN_ROWS);
                         return self.task.failed(&error, context);
@@ -297,7 +317,9 @@ impl<DB: Backend> LogReader<DB> {
         let connection = Arc::clone(&self.connection);
         let Memory { messages, bytes } = self.room(context, held);
         let first_is_free = held.bytes == 0 && self.rows.rows.is_empty();
-        let measured = self.sizes.are_large;
+        let (bytes, max_row_bytes) = (bytes.min(self.limits.bytes()), self.limits.row_bytes());
+        let anchor = Some(self.cursors.anchor());
+        let measured = self.sizes.are_large || self.limits.are_set();
         let plain = !measured && range.gaps.is_empty() && range.skipped.is_empty();
         let limit = match plain {
             true => messages.min(widened(limit, range.shards.len())),
@@ -314,12 +336,16 @@ impl<DB: Backend> LogReader<DB> {
                 shards: range.shards,
                 with_snapshot: !range.skipped.is_empty(),
                 measured,
+                max_row_bytes,
+                anchor,
             };
             let read = connection.read(&request).await?;
             Ok((range, read))
         };
+        let (outbox, time) = (context.outbox.clone(), context.time_limit());
+        self.started = Instant::now();
         self.statement
-            .spawn(in_time(context.time_limit(), READING, read));
+            .spawn(async move { outbox.in_time(time, READING, read).await });
     }
 
     /// Queries which transactions may still fill the gaps. This must happen after the reads that found the gaps.

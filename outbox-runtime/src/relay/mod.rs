@@ -50,6 +50,13 @@
 //! SQLite has one writer at a time, which assigns ids in its transaction. So ids become visible in order, and a missing id
 //! stays missing.
 //!
+//! # When the database is not the one it was
+//!
+//! The proof needs the primary server, all rows, and ids that only grow. The relay remembers the highest row that it has
+//! read, its *anchor*. Each statement that reads the outbox or stores progress checks the anchor and these conditions in
+//! its own snapshot. If they don't hold, the relay forgets what it has read, checks the stored positions, and continues
+//! from them or stops (`engine/history.rs`).
+//!
 //! # Why the events of an aggregate keep their order
 //!
 //! Two commits of an aggregate follow each other: the second one waits for the row of the first one, checks its version,
@@ -109,10 +116,12 @@ mod rate;
 mod scheduling;
 mod shard_limit;
 mod shards;
+mod size_limits;
 
 use std::fmt;
 use std::pin::pin;
 use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 use tokio::time::Instant;
@@ -128,7 +137,7 @@ use crate::health::HealthHandle;
 use crate::lease::Lease;
 use crate::options_error::OptionsError;
 use crate::store::{Backend, Role};
-use crate::unit_of_work::Outbox;
+use crate::unit_of_work::{Outbox, dead_connection};
 
 pub use crate::circuit_breaker::Circuit;
 pub use crate::store::{Backlog, OldestPending};
@@ -247,6 +256,7 @@ impl<DB: Backend> Relay<DB> {
             options: self.options.clone(),
             health: self.health.clone(),
             counters: self.counters.clone(),
+            is_log_changed: AtomicBool::default(),
         };
         let engine = Engine::new(
             context,
@@ -257,6 +267,7 @@ impl<DB: Backend> Relay<DB> {
         tokio::select! {
             () = engine.run_until(shutdown) => {}
             () = self.listen() => {}
+            () = self.outbox.watch_connections_later(self.options.lease / 6) => {}
         }
     }
 
@@ -266,12 +277,11 @@ impl<DB: Backend> Relay<DB> {
         let mut failures = 0_u32;
         loop {
             let start = Instant::now();
-            let error = DB::listen(
-                self.outbox.pool(),
-                self.outbox.names(),
-                &self.outbox.inner.signals,
-            )
-            .await;
+            let (outbox, signals) = (&self.outbox, &self.outbox.inner.signals);
+            let error = tokio::select! {
+                error = DB::listen(outbox.pool(), outbox.names(), signals) => error,
+                () = outbox.connections_lost() => dead_connection(),
+            };
             if start.elapsed() > backoff.max() {
                 failures = 0;
             }

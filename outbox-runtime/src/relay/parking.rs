@@ -43,11 +43,13 @@ use super::context::{Context, Memory};
 use super::lanes::Lanes;
 use super::periodic_task::PeriodicTask;
 use super::shards::Shards;
+use super::size_limits::SizeLimits;
+use crate::domain::Shard;
 use crate::error_text;
 use crate::fault::Point;
 use crate::store::{
-    Backend, DueEvent, DueRequest, Error, EventToPark, FailedRetry, LogContent, RELAY, ShardLease,
-    ShardSet, Signal, Signals,
+    Anchor, Backend, DueEvent, DueRequest, Error, EventToPark, FailedRetry, LogContent, RELAY,
+    ShardLease, ShardSet, Signal, Signals,
 };
 use crate::unit_of_work::fault_point;
 
@@ -70,6 +72,7 @@ pub(super) struct Parking {
     /// The number of rows to store in one transaction, and to read of a lane. It shrinks after a failure, because a
     /// statement that took too long would do so again and again.
     chunk: usize,
+    limits: SizeLimits,
     /// When the next lane that failed here is due. Other lanes are found by polling.
     next_due: Option<Instant>,
     /// The last failure of a message that was parked.
@@ -85,6 +88,7 @@ impl Parking {
             to_park: Vec::new(),
             results: HashMap::new(),
             chunk: state::FIRST_CHUNK,
+            limits: SizeLimits::default(),
             next_due: None,
             last_failure: None,
         }
@@ -132,6 +136,7 @@ impl Parking {
         &mut self,
         context: &Context<DB>,
         shards: &mut Shards,
+        anchor: Anchor,
     ) -> Result<ShardSet, Error> {
         let mut lost = ShardSet::EMPTY;
         if self.is_stored() {
@@ -140,9 +145,17 @@ impl Parking {
         fault_point(Point::BeforePark, Error::database(PARKING)).await?;
         let chunk = self.next_chunk();
         let start = Instant::now();
-        let write = self.write(context, &chunk);
+        let write = self.write(context, shards, anchor, &chunk);
         let written = context.in_time(PARKING, write).await;
-        let (owned, empty) = written.inspect_err(|_| self.shrink_chunk())?;
+        let (locked, empty) = written.inspect_err(|_| self.shrink_chunk())?;
+        let mut owned = ShardSet::EMPTY;
+        for (shard, parkings) in locked {
+            owned.insert(shard);
+            shards.parked(shard, parkings);
+        }
+        for key in chunk.lanes.iter().filter(|key| !owned.contains(key.shard)) {
+            lost.insert(key.shard);
+        }
         for event in self.to_park.iter().take(chunk.rows) {
             if owned.contains(event.shard) {
                 shards.finished(event.shard, event.epoch, event.id);
@@ -163,14 +176,16 @@ impl Parking {
         &mut self,
         context: &Context<DB>,
         shards: &mut Shards,
+        anchor: Anchor,
     ) {
         let mut failures = 0;
         while !self.is_stored() {
-            match self.store(context, shards).await {
+            match self.store(context, shards, anchor).await {
                 Ok(lost) => {
                     failures = 0;
                     self.drop_shards(context, lost);
                 }
+                Err(error) if error.is_log_changed() => return,
                 Err(error) => {
                     failures += 1;
                     let reason = error_text::of_error(&error);
@@ -181,12 +196,14 @@ impl Parking {
         }
     }
 
-    /// Returns the shards that this relay still owns, and the lanes that are now empty.
+    /// Returns the shards that this relay still owns with their numbers of parkings, and the lanes that are now empty.
     async fn write<DB: Backend>(
         &self,
         context: &Context<DB>,
+        owned: &Shards,
+        anchor: Anchor,
         chunk: &Chunk,
-    ) -> Result<(ShardSet, HashSet<String>), Error> {
+    ) -> Result<(Vec<(Shard, i64)>, HashSet<String>), Error> {
         let failed = || Error::database(PARKING);
         let queries = &context.outbox.inner.queries;
         let events = self.to_park.get(..chunk.rows).unwrap_or_default();
@@ -198,14 +215,19 @@ impl Parking {
             .iter()
             .map(|(key, result)| (key.shard, result.epoch));
         let shards: BTreeSet<_> = of_events.chain(of_results).collect();
-        let shards: Vec<_> = shards.into_iter().collect();
+        let shards = Vec::from_iter(
+            shards
+                .into_iter()
+                .map(|(shard, epoch)| owned.lease(shard, epoch)),
+        );
 
         // The lock on the shards must last until all is written.
-        let mut transaction = context.outbox.begin_write().await?;
+        let mut transaction = context.outbox.begin_own().await?;
         let connection = transaction.connection();
-        let owned = DB::lock_shards(connection, queries, context.instance, &shards)
+        let locked = DB::lock_shards(connection, queries, context.instance, &shards, anchor)
             .await
             .map_err(failed())?;
+        let owned: ShardSet = locked.iter().map(|&(shard, _)| shard).collect();
         let events = events.iter().filter(|event| owned.contains(event.shard));
         let events: Vec<_> = events.collect();
         if !events.is_empty() {
@@ -236,7 +258,7 @@ impl Parking {
             empty = removed.map_err(failed())?;
         }
         transaction.commit().await?;
-        Ok((owned, empty.into_iter().collect()))
+        Ok((locked, empty.into_iter().collect()))
     }
 
     /// Moves parked messages that are due into `lanes`, and returns the pause until the next run. Needs all changes to be
@@ -271,7 +293,8 @@ impl Parking {
             lanes: batch + in_memory,
             behind: batch.min(self.chunk) - 1,
             most: room.messages,
-            bytes,
+            bytes: bytes.min(self.limits.bytes()),
+            max_row_bytes: self.limits.row_bytes(),
         };
         let read = async {
             let mut connection = context.outbox.connection().await?;
@@ -280,7 +303,18 @@ impl Parking {
                 .map_err(Error::database(READING))
         };
         let events = context.in_time(READING, read).await;
-        let events = events.inspect_err(|_| self.shrink_chunk())?;
+        let events = events.inspect_err(|error| {
+            self.limits.failed(error.is_timeout());
+            self.shrink_chunk();
+        })?;
+        if self.limits.is_probe() {
+            let first = events
+                .iter()
+                .find_map(|due| due.event.as_ref()?.content.too_large());
+            self.limits.probed(first);
+            return Ok(Duration::ZERO);
+        }
+        self.limits.succeeded(now.elapsed(), context.time_limit());
         self.next_due = self.next_due.filter(|&due| due > now);
         let has_all = events.len() < batch;
         let has_new = self.push_due(shards, lanes, events);

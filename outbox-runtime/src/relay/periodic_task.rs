@@ -1,3 +1,5 @@
+use std::sync::atomic::Ordering;
+
 use tokio::time::Instant;
 
 use super::context::Context;
@@ -57,8 +59,16 @@ impl PeriodicTask {
     }
 
     pub(super) fn failed<DB: Backend>(&mut self, error: &Error, context: &Context<DB>) {
+        if error.is_log_changed() {
+            // It is no failure, and the engine reacts to it.
+            context.is_log_changed.store(true, Ordering::Relaxed);
+            self.due = Instant::now() + context.options.poll_min;
+            return;
+        }
         self.failures = self.failures.saturating_add(1);
-        self.due = Instant::now() + context.options.backoff.delay(self.failures);
+        // The backoff stays short, so that work resumes soon after an outage of the database.
+        let backoff = context.options.backoff.delay(self.failures);
+        self.due = Instant::now() + backoff.min(context.options.lease / 3);
         let reason = error_text::of_error(error);
         tracing::warn!(failures = self.failures, %reason, "{}", self.problem);
         context

@@ -4,7 +4,7 @@ use std::time::Duration;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 
-use super::context::{Context, in_time, result_of_task};
+use super::context::{Context, result_of_task};
 use super::cursors::Cursors;
 use super::debezium::ReplicationSlot;
 use super::periodic_task::PeriodicTask;
@@ -113,22 +113,30 @@ impl Positions {
             return false;
         }
         let outbox = context.outbox.clone();
-        let instance = context.instance;
+        let (instance, anchor) = (context.instance, cursors.anchor());
         let stored = positions.clone();
         let store = async move {
             fault_point(Point::BeforeSettle, Error::database(STORING)).await?;
             let mut writing = outbox.write_connection().await?;
             let start = Instant::now();
             let queries = &outbox.inner.queries;
-            let moved = DB::advance(writing.connection(), queries, instance, &stored, journal)
-                .await
-                .map_err(Error::database(STORING))?;
+            let moved = DB::advance(
+                writing.connection(),
+                queries,
+                instance,
+                &stored,
+                journal,
+                anchor,
+            )
+            .await
+            .map_err(Error::database(STORING))?;
             writing.finish().await?;
             let duration = start.elapsed();
             Ok(StoredPositions { moved, duration })
         };
+        let (outbox, time) = (context.outbox.clone(), context.time_limit());
         self.statement
-            .spawn(in_time(context.time_limit(), STORING, store));
+            .spawn(async move { outbox.in_time(time, STORING, store).await });
         self.request = Some(Request {
             positions,
             journal,

@@ -21,6 +21,8 @@ struct OwnedShard {
     stored: i64,
     /// The highest id that was published or parked since the claim.
     done: i64,
+    /// See [`ShardLease::parkings`].
+    parkings: i64,
     /// Events that were read and are neither published nor parked.
     unfinished: BTreeSet<i64>,
     /// The number of messages in calls to the publisher.
@@ -51,11 +53,13 @@ impl Shards {
         self.owned.get(&shard).map(|owned| owned.epoch)
     }
 
-    /// The shards that are not in `leases`, which has all shards of this relay according to the database.
+    /// The shards that are not in `leases`, which has all shards of this relay according to the database, and those whose
+    /// stored position the database has lost.
     pub(super) fn lost(&self, leases: &[ShardLease]) -> ShardSet {
-        let kept = leases
-            .iter()
-            .filter(|lease| self.epoch(lease.shard) == Some(lease.epoch));
+        let kept = leases.iter().filter(|lease| {
+            let owned = self.owned.get(&lease.shard);
+            owned.is_some_and(|owned| owned.epoch == lease.epoch && owned.stored <= lease.position)
+        });
         self.all().without(kept.map(|lease| lease.shard).collect())
     }
 
@@ -67,6 +71,7 @@ impl Shards {
                 start: lease.position,
                 stored: lease.position,
                 done: lease.position,
+                parkings: 0,
                 unfinished: BTreeSet::new(),
                 in_flight: 0,
                 draining: false,
@@ -166,6 +171,7 @@ impl Shards {
                     shard,
                     epoch: owned.epoch,
                     position,
+                    parkings: owned.parkings,
                 });
             }
         }
@@ -176,6 +182,22 @@ impl Shards {
     pub(super) fn epochs(&self, of: ShardSet) -> Vec<(Shard, i64)> {
         let owned = self.owned.iter().filter(|(shard, _)| of.contains(**shard));
         owned.map(|(&shard, owned)| (shard, owned.epoch)).collect()
+    }
+
+    /// The lease of a shard in this epoch, for a transaction that changes its parked events.
+    pub(super) fn lease(&self, shard: Shard, epoch: i64) -> ShardLease {
+        let owned = self.owned.get(&shard);
+        ShardLease {
+            parkings: owned.map_or(0, |owned| owned.parkings),
+            ..ShardLease::from((shard, epoch, owned.map_or(0, |owned| owned.stored)))
+        }
+    }
+
+    /// Records that such a transaction has committed.
+    pub(super) fn parked(&mut self, shard: Shard, parkings: i64) {
+        if let Some(owned) = self.owned.get_mut(&shard) {
+            owned.parkings = parkings;
+        }
     }
 
     /// Marks the changes as stored, and returns their journal entry.
@@ -229,6 +251,7 @@ mod tests {
             shard,
             epoch,
             position,
+            parkings: 0,
         }
     }
 

@@ -2,13 +2,13 @@ use std::future::Future;
 use std::pin::pin;
 use std::time::Duration;
 
-use tokio::time::sleep;
+use tokio::time::{Instant, sleep};
 
-use super::options::{Removed, Retention};
+use super::options::{CHUNK, Removed, Retention};
 use crate::health::HealthHandle;
 use crate::lease::Lease;
 use crate::options_error::OptionsError;
-use crate::store::{Backend, Error, RemovalRequest, RemovalResult, Role};
+use crate::store::{Backend, Error, RemovalRequest, RemovalResult, RetentionTable, Role};
 use crate::telemetry::metrics::REMOVED;
 use crate::unit_of_work::Outbox;
 
@@ -20,6 +20,10 @@ const LEASE: Duration = Duration::from_secs(60);
 const FIRST_PASS: Duration = Duration::from_secs(60);
 /// Time until a failed pass is retried.
 const RETRY: Duration = Duration::from_secs(10);
+/// The interval at which a pass checks that the positions are true.
+const CHECK_INTERVAL: Duration = Duration::from_secs(10);
+/// The number of steps on a table after which retention counts as behind.
+const GENTLE_STEPS: u32 = 10;
 const PROBLEM: &str = "retention failed";
 
 /// Deletes or archives finished rows, as defined by a [`Retention`].
@@ -98,7 +102,8 @@ impl<DB: Backend> Cleaner<DB> {
     /// that a scheduler such as cron starts.
     ///
     /// # Errors
-    /// [`Error::Database`] or [`Error::Busy`]. Earlier steps stay committed.
+    /// [`Error::Database`] or [`Error::Busy`]. Earlier steps stay committed. [`Error::DoubtfulPositions`] if the other
+    /// tables were cleaned, but the outbox was left out because of an [incident](crate::incidents).
     ///
     /// # Cancel safety
     /// Cancel safe: each step is one transaction.
@@ -109,7 +114,11 @@ impl<DB: Backend> Cleaner<DB> {
     /// Runs a pass after `pause`. Returns whether it succeeded.
     async fn run_pass(&self, pause: Duration) -> bool {
         sleep(pause).await;
-        match self.clean(true, |_| ()).await {
+        match self
+            .outbox
+            .unless_lost("deleting finished rows", self.clean(true, |_| ()))
+            .await
+        {
             Ok(removed) => {
                 self.health.recover(PROBLEM);
                 if let Some(removed) = removed.filter(|removed| *removed != Removed::default()) {
@@ -131,7 +140,7 @@ impl<DB: Backend> Cleaner<DB> {
         leased: bool,
         mut progress: impl FnMut(u64) + Send,
     ) -> Result<Option<Removed>, Error> {
-        let mut removed = Removed::default();
+        let (mut removed, mut refusal, pass) = (Removed::default(), None, self.retention.pass);
         for (table, keep) in self.retention.tables() {
             let mut request = RemovalRequest {
                 table,
@@ -141,10 +150,22 @@ impl<DB: Backend> Cleaner<DB> {
                 after: 0,
                 archive: self.retention.archive,
             };
-            loop {
+            let mut next_check = Instant::now();
+            for step in 1_u32.. {
                 if leased && self.lease.renew(&self.health).await?.1.older > 0 {
                     return Ok(None);
                 }
+                if table == RetentionTable::Outbox && next_check <= Instant::now() {
+                    match self.outbox.require_true_positions().await {
+                        Err(error @ Error::DoubtfulPositions { .. }) => {
+                            refusal = Some(error);
+                            break;
+                        }
+                        result => result?,
+                    }
+                    next_check = Instant::now() + CHECK_INTERVAL;
+                }
+                let start = Instant::now();
                 let result = self.remove_finished(&request).await?;
                 removed.add(table, result.removed);
                 progress(result.removed);
@@ -154,10 +175,20 @@ impl<DB: Backend> Cleaner<DB> {
                     break;
                 }
                 request.after = result.up_to;
-                sleep(self.retention.pass.pause).await;
+                let is_behind = pass.catches_up && step >= GENTLE_STEPS;
+                // On SQLite, all writers wait for the step.
+                if is_behind && !DB::SINGLE_WRITER {
+                    request.chunk = i64::from(*CHUNK.end());
+                }
+                sleep(if is_behind {
+                    start.elapsed() / 4
+                } else {
+                    pass.pause
+                })
+                .await;
             }
         }
-        Ok(Some(removed))
+        refusal.map_or(Ok(Some(removed)), Err)
     }
 
     async fn remove_finished(&self, request: &RemovalRequest) -> Result<RemovalResult, Error> {

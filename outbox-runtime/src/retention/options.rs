@@ -5,7 +5,7 @@ use std::time::Duration;
 use crate::options_error::{OptionsError, check_range};
 use crate::store::RetentionTable;
 
-const CHUNK: RangeInclusive<u32> = 1..=10_000;
+pub(super) const CHUNK: RangeInclusive<u32> = 1..=10_000;
 /// A day in seconds.
 const DAY: u64 = 24 * 3_600;
 /// Limits ages, so that databases can subtract them from the current time.
@@ -76,6 +76,8 @@ pub(super) struct PassOptions {
     pub(super) chunk: u32,
     pub(super) pause: Duration,
     pub(super) interval: Duration,
+    /// Whether `chunk` and `pause` are the defaults, which give way when much is due.
+    pub(super) catches_up: bool,
 }
 
 impl Default for PassOptions {
@@ -84,6 +86,7 @@ impl Default for PassOptions {
             chunk: 1_000,
             pause: Duration::from_millis(100),
             interval: Duration::from_secs(60),
+            catches_up: true,
         }
     }
 }
@@ -139,13 +142,16 @@ impl Retention {
 
     /// Maximum number of rows that one statement checks. Default: 1,000. Range: 1 to 10,000.
     pub fn chunk(mut self, rows: u32) -> Self {
-        self.pass.chunk = rows;
+        (self.pass.chunk, self.pass.catches_up) = (rows, false);
         self
     }
 
     /// Pause between two statements, which limits the load on the database. Default: 100 ms.
+    ///
+    /// If you set neither this nor [`chunk`](Self::chunk), retention speeds up after ten statements on a table: it
+    /// pauses for a quarter of each statement's time, and on PostgreSQL checks 10,000 rows at once.
     pub fn pause(mut self, pause: Duration) -> Self {
-        self.pass.pause = pause;
+        (self.pass.pause, self.pass.catches_up) = (pause, false);
         self
     }
 

@@ -38,7 +38,8 @@ impl<DB: Backend> Cleaner<DB> {
     /// The note is written first. If the disk is too full for it, it is written last.
     ///
     /// # Errors
-    /// [`Error::Database`] or [`Error::Busy`]. Earlier steps stay committed.
+    /// [`Error::Database`] or [`Error::Busy`]. Earlier steps stay committed. [`Error::DoubtfulPositions`] if an
+    /// [incident](crate::incidents) protects the outbox.
     ///
     /// # Cancel safety
     /// Cancel safe: each step is one transaction.

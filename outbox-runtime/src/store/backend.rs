@@ -4,10 +4,10 @@ use sqlx::error::BoxDynError;
 use sqlx::{Database, Decode, Encode, Type};
 
 use super::{
-    AdminStore, CallStore, ColumnType, ConsumerStore, DeadLetterStore, FlowStore, InboxStore,
-    LeaseStore, MigrationStore, Names, ParkingStore, RelayStore, RepublishStore, RetentionStore,
-    RowLock, SagaStore, ScheduleStore, StatusStore, TableMapping, TestingStore, TransactionStore,
-    WriteStore,
+    AdminStore, CallStore, ColumnType, ConsumerStore, DeadLetterStore, FlowStore, HistoryStore,
+    InboxStore, LeaseStore, MigrationStore, Names, ParkingStore, RelayStore, RepublishStore,
+    RetentionStore, RowLock, SagaStore, ScheduleStore, StatusStore, TableMapping, TestingStore,
+    TransactionStore, WriteStore,
 };
 use crate::compiled::Compiled;
 
@@ -42,6 +42,7 @@ pub trait Backend:
     + RetentionStore
     + DeadLetterStore
     + RepublishStore
+    + HistoryStore
     + FlowStore
     + AdminStore
     + StatusStore

@@ -1,7 +1,8 @@
 use std::future::Future;
 use std::time::Duration;
 
-use uuid::Uuid;
+use sha2::{Digest, Sha256};
+use uuid::{Builder, Uuid};
 
 use super::parking::{MAX_DELAY, from_millis};
 use super::{Claim, Dialect, NoteRow, TakenMessage};
@@ -65,6 +66,27 @@ impl CallRow {
     pub(super) fn lease_millis(&self) -> i64 {
         i64::try_from(self.lease.min(MAX_DELAY).as_millis()).unwrap_or(i64::MAX)
     }
+}
+
+/// The provider's key of a call. It is derived, so that the call has the same key after the database has lost it.
+pub(crate) fn first_call_key(group: &str, call: &str, message_id: Uuid) -> Uuid {
+    hashed(&[group.as_bytes(), call.as_bytes(), message_id.as_bytes()])
+}
+
+/// The key of the next generation, after the call has certainly had no effect with `key`.
+pub(crate) fn next_call_key(key: Uuid) -> Uuid {
+    hashed(&[key.as_bytes()])
+}
+
+/// A UUID of version 8 from the SHA-256 of the parts, each after its length.
+fn hashed(parts: &[&[u8]]) -> Uuid {
+    let mut hash = Sha256::new();
+    for part in parts {
+        hash.update((part.len() as u64).to_be_bytes());
+        hash.update(part);
+    }
+    let hash: [u8; 32] = hash.finalize().into();
+    Builder::from_custom_bytes(hash.first_chunk().copied().unwrap_or_default()).into_uuid()
 }
 
 /// Stores external calls. A transaction locks a call first, and the lanes of its messages afterwards.
@@ -170,4 +192,21 @@ pub(super) fn read_call(columns: CallColumns) -> Result<CallRow, sqlx::Error> {
         lease: from_millis(lease),
         last_cause: cause,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Another release must derive the same keys. Python's `hashlib` has computed these.
+    #[test]
+    fn derived_keys_never_change() {
+        let first = first_call_key("shop", "charge", Uuid::from_u128(7));
+        assert_eq!(first.to_string(), "15cb1798-0a32-8b49-9abd-e8d8cb07913f");
+        assert_eq!(
+            next_call_key(first).to_string(),
+            "5a223461-23d6-8d64-a7f0-30832963cfe0"
+        );
+        assert_ne!(first, first_call_key("shopc", "harge", Uuid::from_u128(7)));
+    }
 }

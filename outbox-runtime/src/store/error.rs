@@ -112,6 +112,21 @@ pub enum Error {
     /// A value in an event's business key can't be formatted.
     #[error(transparent)]
     Key(#[from] KeyError),
+    /// An event exceeds one of the [`EventLimits`](crate::EventLimits).
+    #[error(
+        "an event {event_type} is too large: its `{option}` must be at most {limit}, got {size}; store the data \
+         elsewhere and refer to it, or raise the limit with `OutboxBuilder::event_limits`"
+    )]
+    EventTooLarge {
+        /// The event type.
+        event_type: String,
+        /// The method of `EventLimits` that sets the limit.
+        option: &'static str,
+        /// The event's size or nesting.
+        size: usize,
+        /// The limit.
+        limit: usize,
+    },
     /// A field of an aggregate can't be encoded.
     #[error("a field of {aggregate_type} can't be encoded; check the `Encode` of its type")]
     Column {
@@ -267,6 +282,15 @@ pub enum Error {
         /// The slot's name.
         slot: String,
     },
+    /// Retention keeps all events, because some may count as published although they are not.
+    #[error("no events are removed: {reason}")]
+    DoubtfulPositions {
+        /// The problem and its remedy.
+        reason: String,
+    },
+    /// The connection leads to a standby, or its transactions are read-only.
+    #[error("the database is a standby or read-only; connect to the primary server")]
+    ReadOnly,
     /// SQLite's write lock was not available in time.
     #[error(
         "no write transaction could begin within {seconds} s; check for a unit of work that stays open too long"
@@ -319,17 +343,51 @@ impl Error {
         matches!(self, Self::VersionConflict { .. })
     }
 
+    fn of_client(&self) -> Option<&sqlx::Error> {
+        match self {
+            Self::Database { source, .. } => Some(source),
+            _ => None,
+        }
+    }
+
+    fn has_code(&self, wanted: &str) -> bool {
+        let error = self.of_client().and_then(sqlx::Error::as_database_error);
+        error
+            .and_then(|error| error.code())
+            .is_some_and(|code| code == wanted)
+    }
+
+    /// Whether a statement took too long, or waited too long for a lock.
+    pub(crate) fn is_timeout(&self) -> bool {
+        matches!(self.of_client(), Some(sqlx::Error::Io(error)) if error.kind() == std::io::ErrorKind::TimedOut)
+            || self.has_code("55P03")
+    }
+
+    pub(crate) fn is_read_only(&self) -> bool {
+        matches!(self, Self::ReadOnly) || self.has_code("25006")
+    }
+
+    /// Whether a statement has found that the outbox does not match its [`Anchor`](super::Anchor).
+    pub(crate) fn is_log_changed(&self) -> bool {
+        matches!(self.of_client(), Some(sqlx::Error::InvalidArgument(text)) if text == LOG_CHANGED)
+            || self.has_code("OB001")
+    }
+
     /// Whether a retry of the unit of work can succeed.
     pub fn is_transient(&self) -> bool {
         match self {
-            Self::VersionConflict { .. } | Self::Busy { .. } | Self::DeferredTransaction { .. } => {
-                true
-            }
+            Self::VersionConflict { .. }
+            | Self::Busy { .. }
+            | Self::DeferredTransaction { .. }
+            | Self::ReadOnly => true,
             Self::Database { source, .. } => is_transient(source),
             _ => false,
         }
     }
 }
+
+/// The error message of a statement whose [`Anchor`](super::Anchor) does not match.
+pub(super) const LOG_CHANGED: &str = "the outbox has changed since the relay read it";
 
 /// The beginning of error messages about a transaction that ended before its commit.
 pub(crate) const TRANSACTION_OVER: &str = "the transaction has ended";

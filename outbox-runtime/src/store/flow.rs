@@ -57,6 +57,14 @@ pub trait FlowStore: Dialect {
         correlation_id: &str,
     ) -> impl Future<Output = Result<Vec<FlowEvent>, sqlx::Error>> + Send;
 
+    /// Returns the lowest and the highest id of the events of a time range, or 0.
+    fn ids_in_range(
+        connection: &mut Self::Connection,
+        queries: &Self::Queries,
+        since: OffsetDateTime,
+        before: Option<OffsetDateTime>,
+    ) -> impl Future<Output = Result<(i64, i64), sqlx::Error>> + Send;
+
     /// Returns the first 1,000 events of a time range, with positions above the first and up to the second one.
     fn events_in_range(
         connection: &mut Self::Connection,

@@ -139,7 +139,7 @@ pub(crate) async fn migrate<DB: MigrationStore>(
     names: &Names,
 ) -> Result<(), Error> {
     let failed = |source| Error::database("migrating the outbox tables")(source);
-    let mut transaction = DB::begin(pool).await.map_err(failed)?;
+    let mut transaction = pool.begin_with(DB::BEGIN).await.map_err(failed)?;
     let begun = DB::begin_migration(&mut transaction, names).await;
     begun.map_err(failed)?;
     let applied = DB::applied(&mut transaction, names, 0).await;

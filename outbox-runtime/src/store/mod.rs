@@ -9,6 +9,7 @@
 //! | `InboxStore`, `ConsumerStore`, `CallStore`, `SagaStore` | the inbox, the list of consumers, external calls, sagas |
 //! | `LeaseStore`, `ParkingStore` | relay and inbox |
 //! | `DeadLetterStore`, `RepublishStore`, `RetentionStore` | operators and retention |
+//! | `HistoryStore` | restores, failovers and reused ids |
 //! | `FlowStore` | tracing and reconciling events |
 //! | `MigrationStore`, `AdminStore` | migrations, and checks at startup |
 //! | `StatusStore` | the status of a service, and the check of its database |
@@ -35,6 +36,7 @@ mod consumers;
 mod dead_letters;
 mod error;
 mod flow;
+mod history;
 mod inbox;
 mod lease;
 mod mapping;
@@ -69,6 +71,7 @@ pub(crate) mod sqlite;
 pub use admin::AdminStore;
 pub use backend::{Backend, Dialect, Values};
 pub use calls::{CallRow, CallState, CallStore};
+pub(crate) use calls::{first_call_key, next_call_key};
 pub use cause_id::CauseId;
 pub use column_types::{ColumnMismatch, ColumnType, ColumnTypes};
 pub use consumers::{ConsumerList, ConsumerStore, HandlerKey, RegisteredHandler};
@@ -78,7 +81,10 @@ pub(crate) use error::{
     TRANSACTION_OVER, is_connection_lost, is_locked, is_serialization_failure, is_transient,
 };
 pub use flow::{FlowEvent, FlowStore, Receipt, Subscription};
-pub use inbox::{Claim, ClaimResult, InboxStore};
+pub use history::{
+    Anchor, HistoryStore, IncidentRow, LogState, RecentCommit, ShardState, StoredAnchor,
+};
+pub use inbox::{Claim, ClaimResult, InboxStore, KeyUse};
 pub use lease::{HealthReport, LeaseStore, RelayReport, Renewal, Role, UsedList};
 pub(crate) use mapping::quote;
 pub use mapping::{TableMapping, ValueObject, ValueObjectRow};
@@ -114,11 +120,11 @@ pub use schedule::{Due, MovedEvents, ScheduleStore, ScheduledRow};
 pub use signal::{ListeningGuard, Signal, Signals};
 pub use statement::Statement;
 pub use status::StatusStore;
-pub(crate) use status::{InstanceRow, RateRow, created_objects};
+pub(crate) use status::{FindingRow, InstanceRow, RateRow, created_objects};
 pub use stored_message::{LogContent, Unreadable};
 #[cfg(feature = "testing")]
 pub use testing::{PendingEvent, TestingStore};
-pub use transaction::TransactionStore;
+pub use transaction::{ServerState, TransactionStore};
 pub(crate) use write::key_taken;
 pub use write::{EventRow, RowWrite, SharedColumns, WriteBatch, WriteStore};
 pub use writers::{Snapshot, Writers, Xid};

@@ -12,10 +12,10 @@ use std::time::Duration;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::relay::ShardSet;
+use super::relay::{ShardLease, ShardSet};
 use super::stored_message::{LogContent, StoredMessage};
 use super::write::headers_json;
-use super::{Dialect, ParkedSummary};
+use super::{Anchor, Dialect, ParkedSummary};
 use crate::domain::{Message, Shard};
 use crate::error_text::Reason;
 
@@ -76,6 +76,8 @@ pub struct DueRequest {
     pub most: usize,
     /// Maximum size of all payloads and headers, in bytes. The first event may be larger.
     pub bytes: usize,
+    /// Like [`LogRequest::max_row_bytes`](super::LogRequest::max_row_bytes).
+    pub max_row_bytes: usize,
 }
 
 /// A parked event that is due for a retry.
@@ -266,13 +268,15 @@ pub struct FailedRetry {
 /// Each method is one statement, or part of a transaction of the caller. A call that fails or is cancelled has its
 /// whole effect or none, and can be repeated.
 pub trait ParkingStore: Dialect {
-    /// Locks the shards that the instance owns in the given epochs until the transaction ends, and returns them.
+    /// Locks the shards that the instance owns in the given epochs until the transaction ends, and returns them with
+    /// their new [`parkings`](ShardLease::parkings). Fails unless the outbox matches the anchor.
     fn lock_shards(
         connection: &mut Self::Connection,
         queries: &Self::Queries,
         instance: Uuid,
-        shards: &[(Shard, i64)],
-    ) -> impl Future<Output = Result<ShardSet, sqlx::Error>> + Send;
+        shards: &[ShardLease],
+        anchor: Anchor,
+    ) -> impl Future<Output = Result<Vec<(Shard, i64)>, sqlx::Error>> + Send;
 
     /// Returns all lanes of these shards that have parked events, each with its shard.
     fn parked_lanes(

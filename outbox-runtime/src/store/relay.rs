@@ -6,7 +6,7 @@ use uuid::Uuid;
 
 use super::stored_message::LogContent;
 use super::writers::{Snapshot, Writers};
-use super::{Dialect, Error, Names, Signals};
+use super::{Anchor, Dialect, Error, Names, Signals};
 use crate::domain::{SHARDS, Shard};
 
 /// A set of shards.
@@ -102,6 +102,10 @@ pub struct LogRequest<'a> {
     /// Whether the database checks the sizes before it sends rows. This takes longer. Otherwise, rows that don't fit
     /// are sent and dropped.
     pub measured: bool,
+    /// In a measured read from a server, larger rows are [unreadable](super::Unreadable::too_large) instead of being sent.
+    pub max_row_bytes: usize,
+    /// The read fails on a standby, and unless the outbox matches it.
+    pub anchor: Option<Anchor>,
 }
 
 /// The result of reading the outbox.
@@ -119,20 +123,35 @@ pub struct LogRead {
     pub passed: Option<PassedIds>,
 }
 
+impl LogRead {
+    /// The anchor at the last row that the read has passed.
+    pub(crate) fn anchor(&self) -> Option<Anchor> {
+        match &self.passed {
+            Some(passed) => Some(Anchor::at(passed.last, passed.message_id)),
+            None => self
+                .rows
+                .last()
+                .map(|row| Anchor::at(row.id, row.message_id)),
+        }
+    }
+}
+
 /// How far a read got that left out the rows of other shards, and which ids on the way have no row.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PassedIds {
     /// The last id that was read.
     pub last: i64,
+    /// Its message id.
+    pub message_id: Option<Uuid>,
     /// The ranges of ids without a row, in ascending order. Both ends are included.
     pub missing: Vec<(i64, i64)>,
 }
 
 impl PassedIds {
-    /// Limits the result to ids up to `last`.
-    pub(crate) fn up_to(mut self, last: i64) -> Self {
-        self.last = last;
-        self.missing.retain(|&(first, _)| first < last);
+    /// Limits the result to ids up to a row.
+    pub(crate) fn up_to(mut self, last: &LogRow) -> Self {
+        (self.last, self.message_id) = (last.id, last.message_id);
+        self.missing.retain(|&(first, _)| first < last.id);
         self
     }
 }
@@ -222,7 +241,7 @@ impl<'r> RowCollector<'r> {
     /// Returns the result. `checked` is the number of rows that the database has checked.
     pub(crate) fn finish(self, checked: usize, passed: Option<PassedIds>) -> LogRead {
         let is_full = self.is_full();
-        let last = self.rows.last().map(|row| row.id);
+        let last = self.rows.last();
         LogRead {
             is_cut: is_full || checked >= self.request.limit,
             no_room_for: self.no_room_for,
@@ -243,6 +262,8 @@ pub struct LogRow {
     pub id: i64,
     /// The shard.
     pub shard: Shard,
+    /// The message id, if it could be read.
+    pub message_id: Option<Uuid>,
     /// The content, if the shard was requested.
     pub content: LogContent,
 }
@@ -253,6 +274,7 @@ impl LogRow {
         Self {
             id,
             shard: shard.unwrap_or_else(|| content.shard()),
+            message_id: content.message_id(),
             content,
         }
     }
@@ -267,6 +289,9 @@ pub struct ShardLease {
     pub epoch: i64,
     /// All events of the shard up to this id are published or parked.
     pub position: i64,
+    /// The number of transactions that have changed its parked events, as far as the owner knows. If the database has
+    /// fewer, it has lost one.
+    pub parkings: i64,
 }
 
 impl From<(i16, i64, i64)> for ShardLease {
@@ -275,6 +300,7 @@ impl From<(i16, i64, i64)> for ShardLease {
             shard,
             epoch,
             position,
+            parkings: 0,
         }
     }
 }
@@ -340,7 +366,7 @@ impl Backlog {
 }
 
 /// The state of logical replication.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone)]
 pub struct Replication {
     /// The end of the write-ahead log, in bytes.
     pub written: i64,
@@ -350,6 +376,10 @@ pub struct Replication {
     pub is_active: bool,
     /// Whether a publication contains inserts into the outbox.
     pub is_published: bool,
+    /// The timeline of the write-ahead log. A failover changes it.
+    pub timeline: String,
+    /// The number of transactions that the slot has decoded. It begins with 0 for a new slot.
+    pub transactions: i64,
 }
 
 /// Reads the outbox, stores positions, and monitors both.
@@ -374,13 +404,14 @@ pub trait RelayStore: Dialect {
     ) -> impl Future<Output = Result<Writers, sqlx::Error>> + Send;
 
     /// Stores new positions of the shards that the instance still owns in the given epochs, and returns these shards.
-    /// Also writes the journal entry.
+    /// Also writes the journal entry. Fails unless the outbox matches the anchor.
     fn advance(
         connection: &mut Self::Connection,
         queries: &Self::Queries,
         instance: Uuid,
         shards: &[ShardLease],
         journal: Option<JournalEntry>,
+        anchor: Anchor,
     ) -> impl Future<Output = Result<ShardSet, sqlx::Error>> + Send;
 
     /// Counts up to `most` events above the lowest position, without locks.
@@ -393,7 +424,7 @@ pub trait RelayStore: Dialect {
     /// Returns the state of a replication slot, through which a program such as Debezium reads the outbox. `None` if
     /// the database has no logical replication.
     fn replication(
-        pool: &Pool<Self>,
+        connection: &mut Self::Connection,
         names: &Names,
         slot: &str,
     ) -> impl Future<Output = Result<Option<Replication>, Error>> + Send;
@@ -403,7 +434,7 @@ pub trait RelayStore: Dialect {
 
     /// Notifies other processes: names of [`Signal`](super::Signal)s, separated by spaces.
     fn notify(
-        pool: &Pool<Self>,
+        connection: &mut Self::Connection,
         names: &Names,
         signals: &str,
     ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;

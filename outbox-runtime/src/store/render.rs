@@ -1,5 +1,5 @@
 /// The tables and other objects of an outbox. SQL files contain these names without schema and prefix.
-const OBJECTS: [&str; 30] = [
+const OBJECTS: [&str; 34] = [
     "outbox_migration",
     "outbox_lease",
     "outbox_lease_ended",
@@ -7,6 +7,10 @@ const OBJECTS: [&str; 30] = [
     "outbox_scheduled",
     "outbox_shard",
     "outbox_journal",
+    "outbox_incident",
+    "outbox_require_primary",
+    "outbox_require_log",
+    "outbox_hides_rows",
     "inbox_message",
     "inbox_call",
     "inbox_saga",
@@ -34,11 +38,12 @@ const OBJECTS: [&str; 30] = [
 ];
 
 /// The indexes. `CREATE INDEX` does not allow a schema before their names.
-const INDEXES: [&str; 33] = [
+const INDEXES: [&str; 34] = [
     "outbox_message_business_key",
     "outbox_scheduled_due",
     "outbox_scheduled_business_key",
     "outbox_message_correlation",
+    "outbox_message_occurred",
     "outbox_scheduled_correlation",
     "inbox_message_id",
     "inbox_message_processed_at",

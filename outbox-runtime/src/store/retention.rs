@@ -57,7 +57,7 @@ pub struct RemovalRequest {
 /// The result of one step of retention.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct RemovalResult {
-    /// The last id that was checked.
+    /// The last id or time that was checked.
     pub up_to: i64,
     /// The number of deleted rows.
     pub removed: u64,

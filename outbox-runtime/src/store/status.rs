@@ -61,9 +61,15 @@ pub trait StatusStore: Dialect {
 pub(crate) fn created_objects<DB: MigrationStore>(names: &Names) -> Vec<String> {
     let name = |line: &str| {
         let mut words = line.strip_prefix("CREATE ")?.split(' ');
+        if line.starts_with("CREATE TEMP ") {
+            return None;
+        }
         words.find(|word| ["TABLE", "VIEW", "INDEX"].contains(word))?;
         Some(format!("{}{}", names.prefix(), words.next()?))
     };
     let lines = creating_sql::<DB>().flat_map(str::lines);
-    lines.filter_map(name).collect()
+    let mut objects: Vec<_> = lines.filter_map(name).collect();
+    objects.sort_unstable();
+    objects.dedup();
+    objects
 }

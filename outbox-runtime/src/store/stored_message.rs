@@ -14,7 +14,7 @@ pub enum LogContent {
     NotRead,
     /// A message.
     Message(Box<Message>),
-    /// The row is invalid. Only writers in other languages can cause this.
+    /// The row is too large, or a writer in another language has stored an invalid one.
     Unreadable(Box<Unreadable>),
 }
 
@@ -27,6 +27,7 @@ impl LogContent {
     ) -> Self {
         Self::Unreadable(Box::new(Unreadable {
             reason: error_text::with_causes(error),
+            too_large: None,
             event_type,
             aggregate: aggregate.map(|(aggregate_type, aggregate_id)| AggregateRef {
                 aggregate_type,
@@ -34,6 +35,33 @@ impl LogContent {
                 sequence: 0,
             }),
         }))
+    }
+
+    /// Sets the reason of a row that has a size instead of its payload.
+    pub(crate) fn with_size(mut self, too_large: Option<i64>) -> Self {
+        if let (Self::Unreadable(row), Some(bytes)) = (&mut self, too_large) {
+            row.too_large = usize::try_from(bytes).ok();
+            row.reason = format!(
+                "a row of {bytes} bytes can't be read within a third of the relay's `lease`; discard it, or increase \
+                 the lease and requeue it"
+            );
+        }
+        self
+    }
+
+    /// The size of a row that was too large to be sent.
+    pub(crate) fn too_large(&self) -> Option<usize> {
+        match self {
+            Self::Unreadable(row) => row.too_large,
+            Self::NotRead | Self::Message(_) => None,
+        }
+    }
+
+    pub(crate) fn message_id(&self) -> Option<Uuid> {
+        match self {
+            Self::Message(message) => Some(message.metadata.message_id.as_uuid()),
+            Self::NotRead | Self::Unreadable(_) => None,
+        }
     }
 
     /// The size of payload and headers, in bytes.
@@ -65,6 +93,8 @@ impl LogContent {
 pub struct Unreadable {
     /// Why the row is invalid.
     pub reason: String,
+    /// The size of payload and headers in bytes, if that is the reason.
+    pub too_large: Option<usize>,
     /// The event type.
     pub event_type: Option<String>,
     /// The aggregate. Its later events wait behind this row.
@@ -108,6 +138,7 @@ impl StoredMessage {
             (Err(reason), _) | (_, Err(reason)) => {
                 return LogContent::Unreadable(Box::new(Unreadable {
                     reason,
+                    too_large: None,
                     event_type: Some(self.event_type),
                     aggregate,
                 }));

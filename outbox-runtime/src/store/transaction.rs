@@ -1,14 +1,29 @@
 use std::future::Future;
 
 use futures_util::future::BoxFuture;
-use sqlx::{Database, Pool, Transaction};
+use sqlx::{Database, Pool};
+
+/// The server of a connection.
+#[derive(Debug, Default)]
+pub struct ServerState {
+    /// When it started. The text only serves to tell servers apart.
+    pub started_at: String,
+    /// Whether it is a standby, or the connection's transactions are read-only.
+    pub is_read_only: bool,
+}
 
 /// Transactions of a unit of work and of handlers.
 pub trait TransactionStore: Database {
-    /// Begins a transaction that will write.
-    fn begin(
-        pool: &Pool<Self>,
-    ) -> impl Future<Output = Result<Transaction<'static, Self>, sqlx::Error>> + Send;
+    /// The statement that begins a transaction that will write.
+    const BEGIN: &'static str;
+
+    /// The same for a transaction whose statements wait only a short time for a lock, and see each other's commits.
+    const BEGIN_WITH_LOCK_TIMEOUT: &'static str;
+
+    /// Reads the state of the server. It needs no tables.
+    fn server_state(
+        connection: &mut Self::Connection,
+    ) -> impl Future<Output = Result<ServerState, sqlx::Error>> + Send;
 
     /// Fails if the transaction has ended, or if an earlier statement aborted it. Later writes would not be part of it,
     /// and a COMMIT would silently roll back.
@@ -16,9 +31,10 @@ pub trait TransactionStore: Database {
         connection: &mut Self::Connection,
     ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
 
-    /// Checks the transaction like [`check_transaction`](Self::check_transaction), and commits it.
+    /// Checks the transaction like [`check_transaction`](Self::check_transaction), and commits it. The caller must then
+    /// drop the transaction.
     fn commit_checked(
-        transaction: Transaction<'static, Self>,
+        transaction: &mut Self::Connection,
     ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
 
     /// Commits the transaction and begins the next one on its connection, in one round trip if possible. `checked` also
@@ -26,7 +42,7 @@ pub trait TransactionStore: Database {
     ///
     /// Returns `false` if the transaction was committed but no other could begin. Close the connection then.
     fn commit_and_begin(
-        transaction: &mut Transaction<'static, Self>,
+        transaction: &mut Self::Connection,
         checked: bool,
     ) -> impl Future<Output = Result<bool, sqlx::Error>> + Send;
 

@@ -3,6 +3,7 @@ use std::time::{Duration, Instant};
 
 use tracing::{Instrument, Span};
 
+use super::connection::dead_connection;
 use super::outbox::Outbox;
 use super::saga::SagaEffects;
 use super::session::{Session, WriteTransaction};
@@ -42,7 +43,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// # Errors
     /// In these cases, nothing is stored: [`Error::VersionConflict`], [`Error::AlreadyExists`] or
     /// [`Error::DuplicateEvent`] if another unit of work was committed first; [`Error::UnsavedEvents`] if an
-    /// aggregate raised events after its last save; [`Error::MustRollBack`] after an earlier failure;
+    /// aggregate raised events after its last save; [`Error::EventTooLarge`]; [`Error::MustRollBack`] after an earlier failure;
     /// [`Error::Database`] if the database fails.
     ///
     /// [`Error::CommitOutcomeUnknown`] if the connection was lost during the commit. The changes may be
@@ -64,14 +65,22 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ) -> Result<Option<WriteTransaction<DB>>, Error> {
         let (outbox, start) = (self.outbox.clone(), Instant::now());
         let (span, is_joined) = (self.stage.commit_span(), self.is_joined);
-        let ending = self.end_in_span(keep, is_committing);
-        let result = ending.instrument(span.clone()).await;
+        let lost = self.session.lost(&outbox);
+        let result = tokio::select! {
+            biased;
+            result = self.end_in_span(keep, is_committing).instrument(span.clone()) => result,
+            () = lost => Err(match is_joined {
+                true => Error::database("writing a unit of work")(dead_connection()),
+                false => Error::committing(dead_connection()),
+            }),
+        };
         let outcome = match &result {
             Ok(_) if is_joined => "joined",
             Ok(_) => "committed",
             Err(error) => error_kind(error),
         };
-        if result.is_err() {
+        if let Err(error) = &result {
+            outbox.notice(error);
             spans::failed(&span, outcome);
         }
         outbox.record_commit(outcome, start.elapsed());
@@ -111,6 +120,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         if !self.stage.is_empty() {
             let batch = self.stage.take();
             if DB::ONE_STATEMENT && !self.session.in_transaction() {
+                self.outbox.inner.limits.check(&batch)?;
                 // This statement is also the commit.
                 fault_point(Point::BeforeCommit, Error::committing).await?;
                 let connection = self.session.reader(&self.outbox).await?;

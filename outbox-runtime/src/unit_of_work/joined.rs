@@ -113,9 +113,10 @@ impl<DB: Backend> Outbox<DB> {
                 "committing a transaction in which a statement has failed",
             ))?,
         };
-        DB::commit_checked(transaction)
+        DB::commit_checked(&mut transaction)
             .await
             .map_err(Error::committing)?;
+        drop(transaction);
         self.inner.joined.committed(&joined);
         self.wake();
         Ok(())

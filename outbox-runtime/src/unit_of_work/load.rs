@@ -1,5 +1,6 @@
 use std::collections::HashMap;
 
+use super::connection::dead_connection;
 use super::work::UnitOfWork;
 use crate::domain::Aggregate;
 use crate::store::{Backend, Error, RowLock, Stores};
@@ -116,17 +117,26 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             // `CustomPersistence` runs user code, which can ignore a failed statement.
             self.needs_check = self.session.in_transaction() || lock == RowLock::ForUpdate;
         }
+        let lost = self.session.lost(&self.outbox);
         let connection = match lock {
             RowLock::None => self.session.reader(&self.outbox).await?,
             RowLock::ForUpdate => self.session.writer(&self.outbox).await?,
         };
         let mut found = Vec::with_capacity(ids.len());
-        for chunk in ids.chunks(IDS_PER_QUERY) {
-            let loaded = <DB as Stores<A>>::load(connection, chunk, lock)
-                .await
-                .map_err(Error::database("loading an aggregate"))?;
-            found.extend(loaded);
-        }
+        let load = async {
+            for chunk in ids.chunks(IDS_PER_QUERY) {
+                found.extend(<DB as Stores<A>>::load(connection, chunk, lock).await?);
+            }
+            Ok(())
+        };
+        let loaded = tokio::select! {
+            biased;
+            loaded = load => loaded,
+            () = lost => Err(dead_connection()),
+        };
+        loaded
+            .map_err(Error::database("loading an aggregate"))
+            .inspect_err(|error| self.outbox.notice(error))?;
         // In a transaction, a load also returns uncommitted changes of that transaction.
         let flag = match self.session.in_transaction() {
             true if self.is_joined => self.joined_flag().await?,

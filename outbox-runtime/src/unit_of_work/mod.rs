@@ -10,10 +10,14 @@
 //! - `commit.rs` writes the rest and commits. If there is no transaction yet, PostgreSQL needs only one statement.
 //!
 //! Relays and consumers use the same [`Outbox`]. They write with a `WriteTransaction` (`session.rs`) or a
-//! `WriteConnection`, which wait for their turn on SQLite. `notifier.rs` notifies other processes.
+//! `WriteConnection`, which wait for their turn on SQLite. `notifier.rs` notifies other processes. `connection.rs` keeps
+//! dead, blocked and read-only connections out of the pool.
 
 mod commit;
+mod connection;
+mod connection_watch;
 mod joined;
+mod limits;
 mod load;
 mod notifier;
 mod outbox;
@@ -28,6 +32,8 @@ mod work;
 mod write_connection;
 
 pub(crate) use commit::{WrittenChanges, fault_point};
+pub(crate) use connection::{Connection, dead_connection};
+pub use limits::EventLimits;
 pub use outbox::{Outbox, OutboxBuilder};
 pub(crate) use retry::is_database_failure;
 pub use retry::is_version_conflict;

@@ -5,7 +5,10 @@ use std::time::Duration;
 use tokio::runtime::Handle;
 
 use super::outbox::Outbox;
-use crate::store::{Backend, Signal};
+use crate::store::{Backend, Error, Signal};
+
+/// Time limit of a notification. The next ones wait for it.
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Minimum delay between two notifications.
 const DELAY: Duration = Duration::from_millis(2);
@@ -48,7 +51,13 @@ impl Notifier {
 
 /// Sends a notification with names of signals, separated by spaces.
 pub(super) async fn notify<DB: Backend>(outbox: &Outbox<DB>, signals: &str) {
-    if let Err(error) = DB::notify(outbox.pool(), outbox.names(), signals).await {
+    const NOTIFYING: &str = "notifying other processes";
+    let notify = async {
+        let mut connection = outbox.acquire().await?;
+        let notified = DB::notify(&mut connection, outbox.names(), signals).await;
+        notified.map_err(Error::database(NOTIFYING))
+    };
+    if let Err(error) = outbox.in_time(TIMEOUT, NOTIFYING, notify).await {
         tracing::debug!(%error, signals, "can't notify other processes; they will poll");
     }
 }

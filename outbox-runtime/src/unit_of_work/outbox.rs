@@ -5,7 +5,9 @@ use std::time::Duration;
 use sqlx::Pool;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
+use super::connection::PoolState;
 use super::joined::JoinedUnits;
+use super::limits::{EventLimits, LimitCheck};
 use super::notifier::{Notifier, notify};
 use super::session::{Session, WriteTransaction};
 use super::work::UnitOfWork;
@@ -42,6 +44,8 @@ pub struct Outbox<DB: Backend> {
 pub(crate) struct Inner<DB: Backend> {
     pub(crate) service: String,
     pub(crate) pool: Pool<DB>,
+    pub(crate) pool_state: Arc<PoolState>,
+    pub(super) limits: LimitCheck,
     pub(crate) names: Names,
     pub(crate) queries: DB::Queries,
     pub(super) saga_table: &'static store::TableMapping,
@@ -73,6 +77,7 @@ pub struct OutboxBuilder<DB: Backend> {
     schema: Option<String>,
     prefix: String,
     notify: bool,
+    limits: EventLimits,
     clock: Clock,
 }
 
@@ -93,6 +98,7 @@ impl<DB: Backend> Outbox<DB> {
             schema: None,
             prefix: String::new(),
             notify: true,
+            limits: EventLimits::default(),
             clock: Clock::system(),
         }
     }
@@ -291,6 +297,13 @@ impl<DB: Backend> OutboxBuilder<DB> {
         self
     }
 
+    /// Sets the limits above which a commit refuses an event.
+    #[must_use]
+    pub fn event_limits(mut self, limits: EventLimits) -> Self {
+        self.limits = limits;
+        self
+    }
+
     /// Sets the wall clock, for tests. [`Clock`] describes its use. Default: the system clock.
     #[must_use]
     pub fn clock(mut self, clock: Clock) -> Self {
@@ -320,6 +333,8 @@ impl<DB: Backend> OutboxBuilder<DB> {
                 saga_table: store::saga_table(&names),
                 clock: self.clock,
                 pool: self.pool,
+                pool_state: Arc::default(),
+                limits: LimitCheck::new(self.limits),
                 names,
                 signals: Signals::default(),
                 notifier: (self.notify && DB::NOTIFIES).then(Notifier::default),

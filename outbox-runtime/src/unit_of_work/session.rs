@@ -1,10 +1,10 @@
 use std::ops::DerefMut;
 
-use sqlx::pool::PoolConnection;
-use sqlx::{Connection as _, Transaction};
+use sqlx::Connection as _;
 use tokio::sync::OwnedSemaphorePermit;
 
 use super::commit::fault_point;
+use super::connection::Connection;
 use super::outbox::Outbox;
 use crate::fault::Point;
 use crate::store::{Backend, Error, TRANSACTION_OVER};
@@ -14,7 +14,7 @@ pub(crate) enum Session<'a, DB: Backend> {
     /// No connection.
     Idle,
     /// A connection for reading, without a transaction.
-    Reading(PoolConnection<DB>),
+    Reading(Connection<DB>),
     /// The unit of work's own transaction.
     Transaction(WriteTransaction<DB>),
     /// The user's transaction, which the unit of work has joined.
@@ -24,7 +24,7 @@ pub(crate) enum Session<'a, DB: Backend> {
 /// A write transaction. On SQLite it holds the permit to write.
 pub(crate) struct WriteTransaction<DB: Backend> {
     // Fields are dropped in this order: the permit must be released after the transaction has ended.
-    transaction: Transaction<'static, DB>,
+    transaction: Connection<DB>,
     _permit: Option<OwnedSemaphorePermit>,
 }
 
@@ -48,7 +48,7 @@ impl<DB: Backend> WriteTransaction<DB> {
             return Ok(Some(self).filter(|_| is_begun));
         }
         let ended = match checked {
-            true => DB::commit_checked(self.transaction).await,
+            true => DB::commit_checked(&mut self.transaction).await,
             false => self.transaction.commit().await,
         };
         ended.map(|()| None).map_err(Error::committing)
@@ -75,13 +75,31 @@ impl<DB: Backend> WriteTransaction<DB> {
 impl<DB: Backend> Outbox<DB> {
     /// Begins a write transaction. On SQLite it waits for the permit to write.
     pub(crate) async fn begin_write(&self) -> Result<WriteTransaction<DB>, Error> {
+        self.begin_with(DB::BEGIN).await
+    }
+
+    /// Like [`begin_write`](Self::begin_write), for a transaction that has only statements of the runtime.
+    pub(crate) async fn begin_own(&self) -> Result<WriteTransaction<DB>, Error> {
+        let statement = match self.inner.pool_state.is_suspect() {
+            true => DB::BEGIN_WITH_LOCK_TIMEOUT,
+            false => DB::BEGIN,
+        };
+        self.begin_with(statement).await
+    }
+
+    pub(crate) async fn begin_with(
+        &self,
+        statement: &'static str,
+    ) -> Result<WriteTransaction<DB>, Error> {
         let permit = self.write_permit().await?;
         // The future of the pool is large. All callers would contain it, even if they already have a transaction.
-        let transaction = Box::pin(DB::begin(self.pool()))
-            .await
-            .map_err(Error::database("beginning a transaction"))?;
+        let transaction = Box::pin(async {
+            let mut connection = self.acquire().await?;
+            connection.begin(statement).await?;
+            Ok::<_, Error>(connection)
+        });
         Ok(WriteTransaction {
-            transaction,
+            transaction: transaction.await?,
             _permit: permit,
         })
     }
@@ -94,7 +112,7 @@ impl<DB: Backend> Session<'_, DB> {
         outbox: &Outbox<DB>,
     ) -> Result<&mut DB::Connection, Error> {
         if let Self::Idle = self {
-            let connection = outbox.connection().await?;
+            let connection = outbox.acquire().await?;
             *self = Self::Reading(connection);
         }
         self.connection()
@@ -112,6 +130,19 @@ impl<DB: Backend> Session<'_, DB> {
             *self = Self::Transaction(outbox.begin_write().await?);
         }
         self.connection()
+    }
+
+    /// Waits until the connection that the session has or acquires next is found dead.
+    pub(super) fn lost<'o>(
+        &self,
+        outbox: &'o Outbox<DB>,
+    ) -> impl Future<Output = ()> + use<'o, DB> {
+        let pool = &outbox.inner.pool_state;
+        pool.lost(match self {
+            Self::Reading(connection) => connection.generation,
+            Self::Transaction(transaction) => transaction.transaction.generation,
+            Self::Idle | Self::Joined(_) => pool.generation(),
+        })
     }
 
     pub(crate) fn in_transaction(&self) -> bool {

@@ -1,5 +1,6 @@
 use std::fmt;
 
+use super::connection::dead_connection;
 use super::outbox::Outbox;
 use super::saga::SagaEffects;
 use super::savepoint::OpenSavepoint;
@@ -169,10 +170,17 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
 
     /// Writes a batch in the transaction.
     pub(super) async fn write_batch(&mut self, batch: WriteBatch<DB>) -> Result<(), Error> {
+        self.outbox.inner.limits.check(&batch)?;
         self.check_transaction().await?;
+        let lost = self.session.lost(&self.outbox);
         let connection = self.session.writer(&self.outbox).await?;
-        DB::write(connection, &self.outbox.inner.queries, batch)
-            .await
+        let written = tokio::select! {
+            biased;
+            written = DB::write(connection, &self.outbox.inner.queries, batch) => written,
+            () = lost => Err(Error::database("writing a unit of work")(dead_connection())),
+        };
+        written
+            .inspect_err(|error| self.outbox.notice(error))
             .map_err(|error| self.explain_lock_error(error))
     }
 

@@ -1,6 +1,6 @@
 use sqlx::Database;
-use sqlx::pool::PoolConnection;
 
+use super::connection::Connection;
 use super::outbox::Outbox;
 use super::session::WriteTransaction;
 use crate::store::{Backend, Error, ParkedSummary};
@@ -8,7 +8,7 @@ use crate::store::{Backend, Error, ParkedSummary};
 /// A connection for writing outside of a unit of work. On SQLite it has a transaction, which holds the permit
 /// to write.
 pub(crate) enum WriteConnection<DB: Backend> {
-    Connection(PoolConnection<DB>),
+    Connection(Connection<DB>),
     Transaction(WriteTransaction<DB>),
 }
 
@@ -22,19 +22,13 @@ impl<DB: Backend> WriteConnection<DB> {
 
     pub(crate) async fn finish(self) -> Result<(), Error> {
         match self {
-            Self::Connection(_) => Ok(()),
+            Self::Connection(connection) => connection.commit().await.map_err(Error::committing),
             Self::Transaction(transaction) => transaction.commit().await,
         }
     }
 }
 
 impl<DB: Backend> Outbox<DB> {
-    /// Acquires a connection from the pool.
-    pub(crate) async fn connection(&self) -> Result<PoolConnection<DB>, Error> {
-        let connection = self.pool().acquire().await;
-        connection.map_err(Error::database("taking a connection from the pool"))
-    }
-
     /// Counts the parked messages of each consumer. A message counts as failing after `failing` attempts.
     pub(crate) async fn parked_summary(&self, failing: u32) -> Result<Vec<ParkedSummary>, Error> {
         let mut connection = self.connection().await?;

@@ -53,10 +53,12 @@ impl<'f> Writes<'f> {
         rows.into_iter().collect()
     }
 
-    /// What was written since the last call, without leases, which are renewed by time.
+    /// What was written since the last call, without leases, which are renewed by time, and the database's identity,
+    /// which a task stores once.
     async fn take_without_leases(&self) -> BTreeMap<String, i64> {
         let mut writes = self.take().await;
-        writes.retain(|what, _| !what.ends_with(" outbox_lease"));
+        writes
+            .retain(|what, _| !what.ends_with(" outbox_lease") && what != "insert outbox_incident");
         writes
     }
 }

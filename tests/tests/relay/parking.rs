@@ -600,8 +600,8 @@ async fn a_transaction_that_locks_shards_may_not_stay_idle() {
     let claimed = Postgres::claim_shards(&mut transaction, &queries, relay, 1)
         .await
         .unwrap();
-    let shards = [(claimed[0].shard, claimed[0].epoch)];
-    let locked = Postgres::lock_shards(&mut transaction, &queries, relay, &shards)
+    let anchor = Default::default();
+    let locked = Postgres::lock_shards(&mut transaction, &queries, relay, &claimed, anchor)
         .await
         .unwrap();
     assert_eq!(locked.len(), 1);

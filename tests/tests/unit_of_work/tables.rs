@@ -35,7 +35,7 @@ async fn the_book_names_every_table<DB: BankDb>(fixture: Fixture<DB>) {
         .lines()
         .filter(|line| line.starts_with("| `"))
         .collect();
-    let mut tables = 0;
+    let mut tables = std::collections::BTreeSet::new();
     // Migration 8 creates the same tables in a database of format 1.
     for migration in fixture
         .outbox
@@ -48,10 +48,10 @@ async fn the_book_names_every_table<DB: BankDb>(fixture: Fixture<DB>) {
             let table = rest.split(words).find(|word| !word.is_empty()).unwrap();
             let name = format!("`{table}`");
             assert!(rows.iter().any(|row| row.contains(&name)), "{name}");
-            tables += 1;
+            tables.insert(name);
         }
     }
-    assert_eq!(tables, 22);
+    assert_eq!(tables.len(), 23);
 }
 
 async fn tables_that_are_missing_or_newer_are_reported<DB: BankDb>(fixture: Fixture<DB>) {

@@ -29,6 +29,7 @@ const LAYERS: &[(&str, &str)] = &[
     ("handler", "domain problem store unit_of_work"),
     ("lease", "store health unit_of_work"),
     ("dead_letters", "domain clock store unit_of_work"),
+    ("incidents", "store health unit_of_work dead_letters"),
     (
         "retention",
         "domain telemetry clock options_error store health unit_of_work lease dead_letters",
@@ -45,16 +46,16 @@ const LAYERS: &[(&str, &str)] = &[
     (
         "relay",
         "domain telemetry clock lock fault problem options_error error_text store broker backoff circuit_breaker retry \
-         health unit_of_work lease",
+         health unit_of_work lease incidents",
     ),
     (
         "inbox",
         "domain telemetry clock lock fault problem options_error error_text store broker backoff circuit_breaker retry \
-         health unit_of_work lease handler saga",
+         health unit_of_work lease incidents handler saga",
     ),
     (
         "inspect",
-        "store broker unit_of_work saga domain error_text handler dead_letters",
+        "store broker unit_of_work saga domain error_text handler dead_letters incidents",
     ),
     // The backends: each knows only its port.
     ("store/*", "domain lock error_text store"),

@@ -9,6 +9,7 @@ use tokio::time::Instant;
 use tracing::{Instrument, Span, debug, warn};
 
 use super::Pipeline;
+use super::reused_keys::reused_key;
 use crate::domain::{Message, MessageContext};
 use crate::error_text;
 use crate::fault::{self, Point};
@@ -20,7 +21,7 @@ use crate::inbox::handlers::Handler;
 use crate::store::{Backend, Claim, ClaimResult, Error, TakenMessage};
 use crate::telemetry::metrics::HANDLE_DELAY;
 use crate::telemetry::spans;
-use crate::unit_of_work::{UnitOfWork, WriteTransaction, fault_point};
+use crate::unit_of_work::{UnitOfWork, WriteTransaction, dead_connection, fault_point};
 
 /// The result of a successful attempt.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -82,6 +83,13 @@ impl<DB: Backend> Pipeline<DB> {
             self.expects_duplicates
                 .store(is_duplicate, Ordering::Relaxed);
             if is_duplicate {
+                if self
+                    .is_key_reused(&mut open.transaction, handler, claim)
+                    .await?
+                {
+                    release(open.transaction).await;
+                    return Err(reused_key());
+                }
                 // Nothing was written. The next message can use the transaction if it sees newer
                 // commits.
                 match sees_commits {
@@ -113,7 +121,9 @@ impl<DB: Backend> Pipeline<DB> {
         // Attempts that are repeated without parking, after a version conflict for example, have the same number.
         let number = taken.attempts.saturating_add(1);
         let attempt = async {
-            let key = handler.key(message)?;
+            let key = self
+                .key_of_parked(&mut transaction, handler, message)
+                .await?;
             let claim = claim_of(handler, message, &key, None);
             let queries = &self.outbox.inner.queries;
             let claimed = DB::claim(transaction.connection(), queries, claim).await?;
@@ -140,7 +150,11 @@ impl<DB: Backend> Pipeline<DB> {
                 return Ok((ClaimResult::Duplicate, sees_commits));
             }
         }
-        Ok((DB::claim(connection, queries, claim).await?, false))
+        let claimed = DB::claim(connection, queries, claim).await;
+        Ok((
+            claimed.inspect_err(|error| self.outbox.notice(error))?,
+            false,
+        ))
     }
 
     /// Continues after the claim: calls the handler or parks the message, and commits.
@@ -228,12 +242,14 @@ impl<DB: Backend> Pipeline<DB> {
     ) -> Result<Effect, Failure> {
         let (registration, start) = (handler.registration, Instant::now());
         let span = spans::handle(&message.metadata, registration.consumer, number);
-        let mut result = catch_panics(attempt).instrument(span.clone()).await;
+        let attempt = self.unless_lost(catch_panics(attempt));
+        let mut result = attempt.instrument(span.clone()).await;
         let outcome = match &mut result {
             Ok(effect) => {
                 if *effect == Effect::Committed {
                     slot.succeeded();
                 }
+                self.remember(*effect, handler, message);
                 record_effect(&span, *effect)
             }
             Err(failure) => {
@@ -247,6 +263,20 @@ impl<DB: Backend> Pipeline<DB> {
         self.counters
             .attempted(registration, outcome, start.elapsed());
         result
+    }
+
+    /// Cancels an attempt whose connection is dead. Its commit may have succeeded.
+    pub(super) async fn unless_lost<T>(
+        &self,
+        attempt: impl Future<Output = Result<T, Failure>>,
+    ) -> Result<T, Failure> {
+        tokio::select! {
+            biased;
+            result = attempt => result,
+            () = self.outbox.connections_lost() => {
+                Err(Failure::of_commit(Error::database("handling a message")(dead_connection())))
+            }
+        }
     }
 
     /// Counts a successful attempt with a delivered message.

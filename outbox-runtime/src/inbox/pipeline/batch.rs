@@ -17,6 +17,7 @@ use tracing::{Instrument, Span, debug};
 use super::Pipeline;
 use super::attempt::{Effect, Origin, catch_panics, claim_of, record_effect};
 use super::batch_queue::BatchQueue;
+use super::reused_keys::reused_key;
 use crate::error_text;
 use crate::inbox::connections::{Permit, release};
 use crate::inbox::consumer_limits::HandlerSlot;
@@ -179,13 +180,17 @@ impl<DB: Backend> Pipeline<DB> {
     ) -> Result<(), Failure> {
         let start = Instant::now();
         let items: Vec<_> = batch.iter().map(BatchMessage::item).collect();
-        match self.commit_batch(&items, slot).await {
+        match self
+            .unless_lost(Box::pin(self.commit_batch(&items, slot)))
+            .await
+        {
             Ok(effects) => {
                 for (item, effect) in items.iter().zip(effects) {
                     let outcome = record_effect(&item.span, effect);
                     let registration = item.handler.registration;
                     self.counters
                         .attempted(registration, outcome, start.elapsed());
+                    self.remember(effect, item.handler, &item.received.message);
                     self.count(effect, item.handler, item.received.published_at);
                     if effect == Effect::Committed {
                         slot.succeeded();
@@ -303,9 +308,19 @@ impl<DB: Backend> Pipeline<DB> {
             match DB::claim_all(open.transaction.connection(), queries, &claims).await {
                 // The kept connection may be broken. Nothing was written yet.
                 Err(_) if open.is_reused => open = self.connections.replace(open).await?,
-                claimed => break claimed?,
+                claimed => break claimed.inspect_err(|error| self.outbox.notice(error))?,
             }
         };
+        for (((_, item), &claim), &claimed) in by_key.iter().zip(&claims).zip(&claimed) {
+            if claimed == ClaimResult::Duplicate
+                && self
+                    .is_key_reused(&mut open.transaction, item.handler, claim)
+                    .await?
+            {
+                release(open.transaction).await;
+                return Err(reused_key());
+            }
+        }
         let mut claimed: Vec<_> = by_key.iter().map(|(place, _)| place).zip(claimed).collect();
         claimed.sort_unstable_by_key(|(place, _)| *place);
         let claimed = claimed.into_iter().map(|(_, claimed)| claimed).collect();

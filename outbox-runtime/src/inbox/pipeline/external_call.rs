@@ -24,7 +24,10 @@ use crate::handler::{
 use crate::inbox::call_limits::CallSlot;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
-use crate::store::{Backend, CallRow, CallState, DueLane, Error, Signal, TakenMessage};
+use crate::store::{
+    Backend, CallRow, CallState, DueLane, Error, Signal, TakenMessage, first_call_key,
+    next_call_key,
+};
 use crate::telemetry::metrics::CALL_DURATION;
 use crate::telemetry::spans;
 use crate::unit_of_work::WriteTransaction;
@@ -76,7 +79,9 @@ impl<DB: Backend> Pipeline<DB> {
             }
             _ => return Ok(None),
         };
-        let idempotency_key = handler.key(&taken.message)?;
+        let idempotency_key = self
+            .key_of_parked(transaction, handler, &taken.message)
+            .await?;
         let claim = claim_of(handler, &taken.message, &idempotency_key, None);
         let queries = &self.outbox.inner.queries;
         let (is_handled, _) = DB::is_handled(transaction.connection(), queries, claim).await?;
@@ -106,24 +111,26 @@ impl<DB: Backend> Pipeline<DB> {
         };
         // With a stricter isolation level, two instances can conflict.
         let claim = self.outbox.retry(|| self.claim_call(lane, &pending));
-        let Some(claimed) = claim.await? else {
+        let Some(claimed) = self.outbox.unless_lost(CLAIMING, claim).await? else {
             return Ok(false);
         };
         let result = self.record_request(&mut slot, &pending, &claimed).await;
         // Only this task knows the result, so it tries until the shutdown deadline.
         let mut failures = 0_u32;
         loop {
-            let stored = match &result {
-                Ok(lookup) => self.store_answer(&claimed, lookup).await,
-                Err(failed) => self.store_failure(lane, &pending, &claimed, failed).await,
+            let store = async {
+                match &result {
+                    Ok(lookup) => self.store_answer(&claimed, lookup).await,
+                    Err(failed) => self.store_failure(lane, &pending, &claimed, failed).await,
+                }
             };
-            let Err(error) = stored else {
+            let Err(error) = self.outbox.unless_lost(STORING, store).await else {
                 return Ok(result.is_ok());
             };
             failures = failures.saturating_add(1);
             let reason = error_text::of_error(&error);
             warn!(call = name, reason, failures, "{STORING} failed; retrying");
-            sleep(self.options.backoff.delay(failures)).await;
+            sleep(self.options.database_backoff(failures)).await;
         }
     }
 
@@ -134,7 +141,7 @@ impl<DB: Backend> Pipeline<DB> {
         pending: &PendingCall<'_, DB>,
     ) -> Result<Option<ClaimedCall>, Error> {
         let PendingCall { call, taken, .. } = *pending;
-        let mut transaction = self.outbox.begin_write().await?;
+        let mut transaction = self.outbox.begin_own().await?;
         let (connection, queries) = (transaction.connection(), &self.outbox.inner.queries);
         let claimed_at = Instant::now();
         let row = self.lock_call_of(connection, pending).await;
@@ -187,7 +194,8 @@ impl<DB: Backend> Pipeline<DB> {
             &pending.idempotency_key,
             None,
         );
-        let key = self.outbox.inner.clock.new_id();
+        let message_id = taken.message.metadata.message_id.as_uuid();
+        let key = first_call_key(&self.handlers.group, pending.call.name, message_id);
         let id = match taken.call_id {
             Some(id) => id,
             None => DB::add_call(connection, queries, pending.call.name, claim, key).await?,
@@ -300,7 +308,7 @@ impl<DB: Backend> Pipeline<DB> {
         (row.state, row.key) = match lookup {
             Lookup::Found(_) => (CallState::Answered, claimed.row.key),
             Lookup::NotFound => (CallState::NotSent, claimed.row.key),
-            Lookup::Failed => (CallState::NotSent, self.outbox.inner.clock.new_id()),
+            Lookup::Failed => (CallState::NotSent, next_call_key(claimed.row.key)),
         };
         DB::update_call(connection, queries, &row, answer)
             .await

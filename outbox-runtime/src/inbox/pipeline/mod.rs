@@ -11,7 +11,7 @@
 //!    each message whose handler needs an external call (`external_call.rs`), and each timeout of a saga
 //!    (`saga_task.rs`).
 //! 6. When each consumer has handled or parked the message, [`acknowledge`](Pipeline::acknowledge) confirms it to the
-//!    broker.
+//!    broker. `lost_commits.rs` notices if the database forgets it afterwards.
 //!
 //! Futures are boxed if they are rarely needed or passed to another async function. Otherwise, each level would
 //! contain and copy them for each message.
@@ -22,11 +22,13 @@ mod batch_queue;
 mod call_health;
 mod external_call;
 mod handler_timeout;
+mod lost_commits;
 mod parked_health;
 mod parking;
 mod recipients;
 mod republished;
 mod retry_task;
+mod reused_keys;
 mod running_handlers;
 mod saga_task;
 
@@ -45,6 +47,7 @@ use tokio_util::task::task_tracker::TaskTrackerToken;
 use tracing::warn;
 
 use self::batch_queue::BatchQueue;
+use self::lost_commits::RecentCommits;
 use self::retry_task::RetryTask;
 use self::running_handlers::RunningHandlers;
 use super::call_limits::CallLimit;
@@ -95,6 +98,7 @@ pub(super) struct Pipeline<DB: Backend> {
     /// A queue for each consumer, by its name. Empty if batches are off.
     batches: BTreeMap<&'static str, Arc<BatchQueue>>,
     running: RunningHandlers,
+    commits: RecentCommits,
     /// Whether the last message was a duplicate. After a crash or a lost connection to the broker, many follow each
     /// other.
     expects_duplicates: AtomicBool,
@@ -163,6 +167,7 @@ impl<DB: Backend> Pipeline<DB> {
             ),
             batches,
             running: RunningHandlers::new(consumer.health.clone(), outbox.metrics().clone()),
+            commits: RecentCommits::default(),
             outbox,
             options,
             expects_duplicates: AtomicBool::new(false),
@@ -174,6 +179,7 @@ impl<DB: Backend> Pipeline<DB> {
         });
         let concurrent_lanes = concurrency.saturating_add(concurrent_calls);
         pipeline.spawn(RetryTask::new(Arc::clone(&pipeline), concurrent_lanes).run());
+        pipeline.spawn(Arc::clone(&pipeline).watch_commits());
         if pipeline.handlers.sagas().next().is_some() {
             pipeline.spawn(Arc::clone(&pipeline).watch_sagas());
         }
@@ -318,7 +324,7 @@ impl<DB: Backend> Pipeline<DB> {
                     metadata: &received.message.metadata,
                 });
                 problem.report(&reason, failures);
-                delay = delay.max(self.options.backoff.delay(failures));
+                delay = delay.max(self.options.database_backoff(failures));
             }
             if !delay.is_zero() {
                 self.stop.run_until_cancelled(sleep(delay)).await?;

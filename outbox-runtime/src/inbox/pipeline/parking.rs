@@ -19,13 +19,18 @@ impl<DB: Backend> Pipeline<DB> {
     /// Parks a message in its own transaction, and wakes the programs that can continue it.
     pub(super) async fn park(&self, to_park: MessageToPark<'_>) -> Result<ParkResult, Error> {
         fault_point(Point::BeforePark, Error::database(PARKING)).await?;
-        let mut transaction = self.connections.begin_checked().await?;
-        let parked = self.park_in(&mut transaction, to_park).await?;
-        transaction.commit().await?;
+        let park = async {
+            let mut transaction = self.connections.begin_checked().await?;
+            let parked = self.park_in(&mut transaction, to_park).await?;
+            transaction.commit().await?;
+            Ok(parked)
+        };
+        let parked = self.outbox.unless_lost(PARKING, Box::pin(park)).await?;
         let (consumer, failure) = (to_park.consumer, to_park.failure);
         let is_for_others = failure.map_or(to_park.waits_for_program, waits_for_release);
         if let ParkResult::First | ParkResult::Behind = parked {
             self.counters.parked(consumer);
+            self.remember_parked(&to_park);
             if !is_for_others {
                 self.parked.notify_one();
             }
@@ -91,9 +96,20 @@ impl<DB: Backend> Pipeline<DB> {
             ..to_park
         };
         let queries = &self.outbox.inner.queries;
-        DB::park_message(transaction.connection(), queries, to_park)
-            .await
-            .map_err(Error::database(PARKING))
+        let parked = DB::park_message(transaction.connection(), queries, to_park).await;
+        let parked = parked.map_err(Error::database(PARKING))?;
+        if parked != ParkResult::AlreadyHandled {
+            return Ok(parked);
+        }
+        let Some(key) = self.own_key_if_reused(transaction, &to_park).await? else {
+            return Ok(parked);
+        };
+        let to_park = MessageToPark {
+            idempotency_key: Some(&key),
+            ..to_park
+        };
+        let parked = DB::park_message(transaction.connection(), queries, to_park).await;
+        parked.map_err(Error::database(PARKING))
     }
 
     /// Records that a parked message failed again. Returns `false` if it is no longer parked or was requeued.

@@ -1,5 +1,7 @@
 use std::collections::HashMap;
+use std::pin::pin;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use tokio::task::{Id, JoinError, JoinSet};
@@ -16,7 +18,7 @@ use crate::inbox::consumer_limits::{HandlerSlot, Retries};
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::linked_consumer_names;
 use crate::store::{Backend, DueLane, Error, LaneRequest, Signal, TakeResult};
-use crate::unit_of_work::WriteTransaction;
+use crate::unit_of_work::{WriteTransaction, dead_connection};
 
 /// The lowest value of `max_lanes`.
 const MIN_LANES: usize = 100;
@@ -30,6 +32,8 @@ const QUERY_INTERVAL: Duration = Duration::from_millis(20);
 const COUNT_INTERVAL: Duration = Duration::from_millis(500);
 /// Number of poll intervals after which the messages are counted again, even without a signal of a change.
 const RECOUNT: u32 = 3;
+
+const QUERYING: &str = "querying parked messages";
 
 type EndedTask = Result<(Id, Result<(), Error>), JoinError>;
 
@@ -80,7 +84,8 @@ impl<DB: Backend> RetryTask<DB> {
         let stop = &pipeline.stop;
         let mut signals = pipeline.outbox.inner.signals.subscribe(Signal::Parked);
         loop {
-            let pause = match stop.run_until_cancelled(self.start_due()).await {
+            let start_due = pipeline.outbox.unless_lost(QUERYING, self.start_due());
+            let pause = match stop.run_until_cancelled(start_due).await {
                 None => break,
                 Some(Ok(pause)) => pause,
                 Some(Err(error)) => self.report_error(&error),
@@ -166,7 +171,7 @@ impl<DB: Backend> RetryTask<DB> {
             let running = self.lanes.entry(due.consumer.clone()).or_default();
             if running.len() < self.max_lanes && !running.contains_key(&due.lane) {
                 let lane = due.lane.clone();
-                let retry = Arc::clone(pipeline).retry_lane(due);
+                let retry = Arc::clone(pipeline).retry_unless_lost(due);
                 running.insert(lane, self.tasks.spawn(retry).id());
             }
         }
@@ -199,16 +204,32 @@ impl<DB: Backend> RetryTask<DB> {
         );
         self.health.report_error(&reason);
         self.is_changed = true;
-        self.pipeline.options.backoff.delay(self.failures)
+        self.pipeline.options.database_backoff(self.failures)
     }
 }
 
 impl<DB: Backend> Pipeline<DB> {
+    /// Cancels [`retry_lane`](Self::retry_lane) if its connection is dead. An external call continues, because its
+    /// answer would be lost.
+    async fn retry_unless_lost(self: Arc<Self>, lane: DueLane) -> Result<(), Error> {
+        let is_calling = AtomicBool::new(false);
+        let mut retry = pin!(self.retry_lane(lane, &is_calling));
+        loop {
+            tokio::select! {
+                biased;
+                result = &mut retry => return result.inspect_err(|error| self.outbox.notice(error)),
+                () = self.outbox.connections_lost() => if !is_calling.load(Ordering::Relaxed) {
+                    return Err(Error::database("retrying a parked message")(dead_connection()));
+                }
+            }
+        }
+    }
+
     /// Retries the messages of a parked lane one after another, until one fails or the lane is empty.
     ///
     /// Removing a message from the lane, its inbox row and its effect are one transaction. If even the failure can't be
     /// recorded, it returns an error, and the message is still due. It also stays due in a stalled or paused consumer.
-    async fn retry_lane(self: Arc<Self>, lane: DueLane) -> Result<(), Error> {
+    async fn retry_lane(&self, lane: DueLane, is_calling: &AtomicBool) -> Result<(), Error> {
         let mut conflicts = 0;
         while let Some((slot, permit)) = self.acquire(&lane.consumer).await {
             let Some(mut slot) = slot.and_then(HandlerSlot::for_retry) else {
@@ -251,7 +272,10 @@ impl<DB: Backend> Pipeline<DB> {
                     Ok(Some(call)) => {
                         transaction.rollback().await?;
                         drop((slot, permit));
-                        match Box::pin(self.make_call(&lane, call)).await? {
+                        is_calling.store(true, Ordering::Relaxed);
+                        let continues = Box::pin(self.make_call(&lane, call)).await?;
+                        is_calling.store(false, Ordering::Relaxed);
+                        match continues {
                             true => continue,
                             false => return Ok(()),
                         }
@@ -333,7 +357,7 @@ impl<DB: Backend> Pipeline<DB> {
         let mut connection = self.outbox.connection().await?;
         DB::due_lanes(&mut connection, &self.outbox.inner.queries, request)
             .await
-            .map_err(Error::database("querying parked messages"))
+            .map_err(Error::database(QUERYING))
     }
 
     /// Whether this release is the one that could not decode a message.

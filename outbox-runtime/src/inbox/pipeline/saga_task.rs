@@ -28,7 +28,8 @@ impl<DB: Backend> Pipeline<DB> {
         let (mut failures, mut counted_at) = (0_u32, None);
         let watch = async {
             loop {
-                match self.check_sagas(&mut counted_at).await {
+                let check = self.check_sagas(&mut counted_at);
+                match self.outbox.unless_lost("checking sagas", check).await {
                     Ok(pause) => {
                         failures = 0;
                         self.health.recover(TIMEOUTS);
@@ -41,7 +42,7 @@ impl<DB: Backend> Pipeline<DB> {
                         warn!(reason, failures, "can't check the {TIMEOUTS}");
                         self.health
                             .degrade(TIMEOUTS, format!("can't check the {TIMEOUTS}: {reason}"));
-                        sleep(self.options.backoff.delay(failures)).await;
+                        sleep(self.options.database_backoff(failures)).await;
                     }
                 }
             }

@@ -27,7 +27,11 @@ pub(super) trait Database: Debug + Send + Sync {
         since: OffsetDateTime,
         before: Option<OffsetDateTime>,
     ) -> Result<Vec<FlowEvent>>;
-    async fn event_range(&self) -> Result<(i64, i64)>;
+    async fn ids_in_range(
+        &self,
+        since: OffsetDateTime,
+        before: Option<OffsetDateTime>,
+    ) -> Result<(i64, i64)>;
     async fn published_positions(&self) -> Result<Vec<(Shard, i64)>>;
     async fn subscriptions(&self) -> Result<Vec<Subscription>>;
     async fn receipts(&self, ids: &[Uuid]) -> Result<Vec<Receipt>>;
@@ -82,8 +86,12 @@ impl<DB: Backend> Database for NamedOutbox<DB> {
         read!(self, events_in_range(positions, since, before))
     }
 
-    async fn event_range(&self) -> Result<(i64, i64)> {
-        read!(self, event_range())
+    async fn ids_in_range(
+        &self,
+        since: OffsetDateTime,
+        before: Option<OffsetDateTime>,
+    ) -> Result<(i64, i64)> {
+        read!(self, ids_in_range(since, before))
     }
 
     async fn published_positions(&self) -> Result<Vec<(Shard, i64)>> {
@@ -120,6 +128,8 @@ impl<DB: Backend> Database for NamedOutbox<DB> {
             shards: ShardSet::ALL,
             with_snapshot: false,
             measured: false,
+            max_row_bytes: usize::MAX,
+            anchor: None,
         };
         let row = read!(self, read_log(&request))?.rows.pop();
         Ok(match row.map(|row| row.content) {

@@ -90,7 +90,7 @@ pub struct MissingEvent {
 impl Services {
     /// Compares the events that occurred in a time range with the inboxes of all services.
     ///
-    /// It searches each whole outbox in chunks, because times don't follow the order of log ids. After each chunk,
+    /// It searches the log ids from the first to the last event of the range, in chunks. After each chunk,
     /// `progress` receives the number of searched log ids and their total.
     ///
     /// # Errors
@@ -103,8 +103,8 @@ impl Services {
     ) -> Result<Reconciliation, ServiceError> {
         let (mut ranges, mut searched, mut total) = (Vec::new(), 0, 0);
         for producer in &self.databases {
-            let (first, last) = producer.event_range().await?;
-            let after = first.saturating_sub(1);
+            let (first, last) = producer.ids_in_range(since, before).await?;
+            let after = first.saturating_sub(1).max(0).min(last);
             total += last.abs_diff(after);
             ranges.push((producer.as_ref(), after, last));
         }

@@ -202,6 +202,7 @@ async fn a_renewal_after_the_lease_has_expired_is_too_late() {
 fn invalid_row(id: i64) -> Item {
     let unreadable = Unreadable {
         reason: "`headers` is not a JSON object".to_owned(),
+        too_large: None,
         event_type: None,
         aggregate: None,
     };

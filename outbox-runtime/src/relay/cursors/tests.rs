@@ -7,6 +7,7 @@ fn row(id: i64, shard: Shard) -> LogRow {
     LogRow {
         id,
         shard,
+        message_id: None,
         content: LogContent::NotRead,
     }
 }
@@ -108,6 +109,7 @@ fn without_others(mut read: LogRead, range: &ReadRange) -> LogRead {
     }
     read.passed = read.rows.last().map(|row| PassedIds {
         last: row.id,
+        message_id: None,
         missing,
     });
     read.rows.retain(|row| range.shards.contains(row.shard));

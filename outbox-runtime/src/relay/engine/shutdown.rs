@@ -45,7 +45,7 @@ impl<DB: Backend> Engine<DB> {
             self.read_round().await;
         }
         self.parking
-            .store_all(&self.context, &mut self.shards)
+            .store_all(&self.context, &mut self.shards, self.log.cursors.anchor())
             .await;
         let mut failures = 0_u32;
         loop {
@@ -66,7 +66,11 @@ impl<DB: Backend> Engine<DB> {
     }
 
     async fn store_positions_and_end_lease(&mut self) -> Result<(), Error> {
-        self.store_all_positions().await?;
+        match self.store_all_positions().await {
+            // The stored positions are the true ones.
+            Err(error) if error.is_log_changed() => {}
+            result => result?,
+        }
         self.leases.end(&self.context, &self.shards).await
     }
 

@@ -3,13 +3,13 @@ use serde_json::value::RawValue;
 use sqlx::error::BoxDynError;
 use sqlx::postgres::{PgArguments, PgConnection, PgRow, Postgres};
 use sqlx::types::Json;
-use sqlx::{Arguments, AssertSqlSafe, Connection, Decode, Executor, Pool, Row, Transaction, Type};
+use sqlx::{Arguments, AssertSqlSafe, Connection, Decode, Executor, Pool, Row, Type};
 
 use super::write::CommitStatements;
 use crate::store::statement::statements;
 use crate::store::{
-    Backend, ColumnType, Dialect, Names, RowLock, Statement, TableMapping, TransactionStore,
-    Values, quote,
+    Backend, ColumnType, Dialect, Names, RowLock, ServerState, Statement, TableMapping,
+    TransactionStore, Values, quote,
 };
 
 statements! {
@@ -17,6 +17,8 @@ statements! {
     audit_runs audit_subjects parked_candidates parked_next_cause retention_count now
     backlog call_add call_find call_list call_lock call_note call_update call_wait call_wake
     check_objects check_server note_add server_info status_instances status_rates status_shards
+    inbox_key_use inbox_missing incident_close incident_open incident_read incident_see
+    log_doubtful log_rewind log_state log_backfill log_lock log_settings flow_range
     consumers_end consumers_read consumers_register
     flow_calls flow_correlated flow_events flow_receipts flow_subscriptions
     inbox_claim inbox_claim_all inbox_done
@@ -57,8 +59,18 @@ impl Dialect for Postgres {
 }
 
 impl TransactionStore for Postgres {
-    async fn begin(pool: &Pool<Self>) -> Result<Transaction<'static, Self>, sqlx::Error> {
-        pool.begin().await
+    const BEGIN: &'static str = "BEGIN";
+
+    const BEGIN_WITH_LOCK_TIMEOUT: &'static str =
+        "BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL lock_timeout = '1s'";
+
+    async fn server_state(connection: &mut PgConnection) -> Result<ServerState, sqlx::Error> {
+        let query = sqlx::query_as(include_str!("sql/server_state.sql"));
+        let (started_at, is_read_only) = query.fetch_one(connection).await?;
+        Ok(ServerState {
+            started_at,
+            is_read_only,
+        })
     }
 
     /// `SAVEPOINT` fails if there is no open transaction, or if it was aborted.
@@ -69,18 +81,14 @@ impl TransactionStore for Postgres {
 
     /// sqlx does not know about this commit, and rolls back when the connection returns to the pool. So an empty
     /// transaction follows for the rollback.
-    async fn commit_checked(
-        mut transaction: Transaction<'static, Self>,
-    ) -> Result<(), sqlx::Error> {
-        Self::commit_and_begin(&mut transaction, true)
-            .await
-            .map(drop)
+    async fn commit_checked(transaction: &mut PgConnection) -> Result<(), sqlx::Error> {
+        Self::commit_and_begin(transaction, true).await.map(drop)
     }
 
     /// The server receives all statements in one message, and skips the rest after an error. For sqlx, the transaction
     /// stays open, which is true for the new one.
     async fn commit_and_begin(
-        transaction: &mut Transaction<'static, Self>,
+        transaction: &mut PgConnection,
         checked: bool,
     ) -> Result<bool, sqlx::Error> {
         let commit = if checked {

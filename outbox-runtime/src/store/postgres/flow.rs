@@ -20,6 +20,21 @@ impl FlowStore for Postgres {
         Ok(rows.into_iter().map(read_event).collect())
     }
 
+    async fn ids_in_range(
+        connection: &mut PgConnection,
+        queries: &Queries,
+        since: OffsetDateTime,
+        before: Option<OffsetDateTime>,
+    ) -> Result<(i64, i64), sqlx::Error> {
+        sqlx::query_as(queries.sql.flow_range.sql())
+            .bind(since)
+            .bind(before)
+            // A generic plan could read the whole table.
+            .persistent(false)
+            .fetch_one(connection)
+            .await
+    }
+
     async fn events_in_range(
         connection: &mut PgConnection,
         queries: &Queries,

@@ -4,7 +4,7 @@ use uuid::Uuid;
 
 use super::Queries;
 use crate::store::inbox::CLAIMING;
-use crate::store::{Claim, ClaimResult, Error, InboxStore};
+use crate::store::{Claim, ClaimResult, Error, InboxStore, KeyUse};
 
 /// Maximum number of attempts if the lane of a message is parked and released again between two
 /// statements.
@@ -92,6 +92,20 @@ impl InboxStore for Postgres {
             .fetch_one(connection)
             .await
             .map_err(Error::database(CLAIMING))
+    }
+
+    async fn key_use(
+        connection: &mut sqlx::PgConnection,
+        queries: &Queries,
+        claim: Claim<'_>,
+    ) -> Result<KeyUse, sqlx::Error> {
+        let found: (bool, bool) = sqlx::query_as(queries.sql.inbox_key_use.sql())
+            .bind(claim.consumer)
+            .bind(claim.idempotency_key)
+            .bind(claim.metadata.message_id.as_uuid())
+            .fetch_one(connection)
+            .await?;
+        Ok(found.into())
     }
 
     async fn traces(

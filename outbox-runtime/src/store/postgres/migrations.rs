@@ -11,6 +11,7 @@ impl MigrationStore for Postgres {
     const MIGRATIONS: &'static [(i64, &'static str, &'static str)] = &[
         (1, "outbox", include_str!("migrations/0001_outbox.sql")),
         (8, "upgrade", include_str!("migrations/0008_upgrade.sql")),
+        (9, "history", include_str!("migrations/0009_history.sql")),
     ];
 
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade.sql");
@@ -28,8 +29,13 @@ impl MigrationStore for Postgres {
             .execute(&mut *connection)
             .await?;
         if let Some(schema) = names.schema() {
-            let sql = format!("CREATE SCHEMA IF NOT EXISTS \"{schema}\"");
-            connection.execute(AssertSqlSafe(sql)).await?;
+            // `IF NOT EXISTS` needs the privilege to create schemas, even if this one exists.
+            let query = sqlx::query_scalar(include_str!("sql/schema_exists.sql")).bind(schema);
+            let exists: bool = query.fetch_one(&mut *connection).await?;
+            if !exists {
+                let sql = format!("CREATE SCHEMA IF NOT EXISTS \"{schema}\"");
+                connection.execute(AssertSqlSafe(sql)).await?;
+            }
         }
         Ok(())
     }

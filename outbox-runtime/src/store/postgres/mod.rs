@@ -7,6 +7,7 @@ mod consumers;
 mod dead_letters;
 mod events;
 mod flow;
+mod history;
 mod inbox;
 mod lease;
 mod migrations;

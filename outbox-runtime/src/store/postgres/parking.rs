@@ -1,8 +1,9 @@
-use sqlx::FromRow;
 use sqlx::postgres::{PgConnection, PgRow, Postgres};
+use sqlx::{FromRow, Row};
 use uuid::Uuid;
 
 use super::Queries;
+use super::history::require;
 use super::relay::{as_i64, read_columns, read_message};
 use crate::domain::Shard;
 use crate::store::parked_summary::{MAX_COUNTED, read_summary};
@@ -10,8 +11,9 @@ use crate::store::parking::{
     ATTEMPTS_KEPT, MAX_DELAY, ParkedColumns, from_millis, into_due, into_take_result,
 };
 use crate::store::{
-    CauseId, DueEvent, DueLane, DueRequest, EventToPark, FailedRetry, LaneRequest, MessageToPark,
-    ParkResult, ParkedFailure, ParkedSummary, ParkingStore, ShardSet, TakeResult,
+    Anchor, CauseId, DueEvent, DueLane, DueRequest, EventToPark, FailedRetry, LaneRequest,
+    MessageToPark, ParkResult, ParkedFailure, ParkedSummary, ParkingStore, ShardLease, ShardSet,
+    TakeResult,
 };
 
 impl ParkingStore for Postgres {
@@ -19,16 +21,16 @@ impl ParkingStore for Postgres {
         connection: &mut PgConnection,
         queries: &Queries,
         instance: Uuid,
-        shards: &[(Shard, i64)],
-    ) -> Result<ShardSet, sqlx::Error> {
-        let (shards, epochs): (Vec<_>, Vec<_>) = shards.iter().copied().unzip();
-        let owned: Vec<i16> = sqlx::query_scalar(queries.sql.relay_lock.sql())
+        shards: &[ShardLease],
+        anchor: Anchor,
+    ) -> Result<Vec<(Shard, i64)>, sqlx::Error> {
+        let query = sqlx::query(queries.sql.relay_lock.sql())
             .bind(instance)
-            .bind(shards)
-            .bind(epochs)
-            .fetch_all(connection)
-            .await?;
-        Ok(owned.into_iter().collect())
+            .bind(Vec::from_iter(shards.iter().map(|lease| lease.shard)))
+            .bind(Vec::from_iter(shards.iter().map(|lease| lease.epoch)))
+            .bind(Vec::from_iter(shards.iter().map(|lease| lease.parkings)));
+        let query = require(query, queries, Some(anchor)).try_map(|row| FromRow::from_row(&row));
+        query.fetch_all(connection).await
     }
 
     async fn parked_lanes(
@@ -73,6 +75,7 @@ impl ParkingStore for Postgres {
             .bind(as_i64(request.behind))
             .bind(as_i64(request.most))
             .bind(as_i64(request.bytes))
+            .bind(as_i64(request.max_row_bytes))
             .fetch_all(connection)
             .await?;
         rows.iter().map(read_due).collect()
@@ -290,5 +293,8 @@ fn cause_id(failure: &ParkedFailure) -> i64 {
 }
 
 fn read_due(row: &PgRow) -> Result<DueEvent, sqlx::Error> {
-    Ok(into_due(FromRow::from_row(row)?, || read_message(row, 6)))
+    let too_large = row.try_get(20)?;
+    Ok(into_due(FromRow::from_row(row)?, || {
+        read_message(row, 6).with_size(too_large)
+    }))
 }

@@ -1,17 +1,19 @@
+use std::time::Duration;
+
 use futures_util::TryStreamExt;
 use sqlx::postgres::{PgConnection, PgListener, PgPoolOptions, PgRow, Postgres};
 use sqlx::{Pool, Row};
 use uuid::Uuid;
 
 use super::Queries;
+use super::history::{LOG, require};
 use crate::error_text::Reason;
 use crate::store::stored_message::StoredMessage;
 use crate::store::{
-    Backlog, Error, JournalEntry, LogContent, LogRead, LogRequest, LogRow, Names, PassedIds,
-    RelayStore, Replication, RowCollector, ShardLease, ShardSet, Signals, Snapshot, Writers,
+    Anchor, Backlog, Error, JournalEntry, LogContent, LogRead, LogRequest, LogRow, Names,
+    PassedIds, RelayStore, Replication, RowCollector, ShardLease, ShardSet, Signals, Snapshot,
+    Writers,
 };
-
-const LOG: &str = "outbox_message";
 
 const OUT_OF_RANGE: &str = "`occurred_at` must be between the years 1 and 9999";
 
@@ -36,7 +38,7 @@ impl RelayStore for Postgres {
             };
         }
         let (first, last): (Vec<i64>, Vec<i64>) = request.gaps.iter().copied().unzip();
-        let rows = sqlx::query(queries.sql.relay_read.sql())
+        let query = sqlx::query(queries.sql.relay_read.sql())
             .bind(request.after)
             .bind(request.up_to)
             .bind(first)
@@ -46,6 +48,8 @@ impl RelayStore for Postgres {
             .bind(request.with_snapshot)
             .bind(as_i64(request.bytes))
             .bind(request.first_is_free)
+            .bind(as_i64(request.max_row_bytes));
+        let rows = require(query, queries, request.anchor)
             .fetch_all(connection)
             .await?;
         let snapshot: Option<String> = match rows.first() {
@@ -84,19 +88,22 @@ impl RelayStore for Postgres {
         instance: Uuid,
         shards: &[ShardLease],
         journal: Option<JournalEntry>,
+        anchor: Anchor,
     ) -> Result<ShardSet, sqlx::Error> {
-        let (numbers, epochs, positions) = columns(shards);
-        let moved: Vec<i16> = sqlx::query_scalar(queries.sql.relay_advance.sql())
+        let all = || shards.iter();
+        let query = sqlx::query(queries.sql.relay_advance.sql())
             .bind(instance)
-            .bind(numbers)
-            .bind(epochs)
-            .bind(positions)
+            .bind(Vec::from_iter(all().map(|lease| lease.shard)))
+            .bind(Vec::from_iter(all().map(|lease| lease.epoch)))
+            .bind(Vec::from_iter(all().map(|lease| lease.position)))
+            .bind(Vec::from_iter(all().map(|lease| lease.parkings)))
             .bind(journal.map(|entry| entry.from))
             .bind(journal.map(|entry| entry.to))
-            .bind(journal.map(|entry| i32::try_from(entry.messages).unwrap_or(i32::MAX)))
+            .bind(journal.map(|entry| i32::try_from(entry.messages).unwrap_or(i32::MAX)));
+        let moved = require(query, queries, Some(anchor))
             .fetch_all(connection)
             .await?;
-        Ok(moved.into_iter().collect())
+        moved.iter().map(|row| row.try_get::<i16, _>(0)).collect()
     }
 
     async fn backlog(
@@ -112,15 +119,15 @@ impl RelayStore for Postgres {
     }
 
     async fn replication(
-        pool: &Pool<Self>,
+        connection: &mut PgConnection,
         names: &Names,
         slot: &str,
     ) -> Result<Option<Replication>, Error> {
-        let (written, confirmed, is_active, is_published) =
+        let (written, confirmed, is_active, is_published, timeline, transactions) =
             sqlx::query_as(include_str!("sql/replication.sql"))
                 .bind(slot)
                 .bind(names.qualified(LOG))
-                .fetch_one(pool)
+                .fetch_one(connection)
                 .await
                 .map_err(Error::database("reading the state of a replication slot"))?;
         Ok(Some(Replication {
@@ -128,14 +135,20 @@ impl RelayStore for Postgres {
             confirmed,
             is_active,
             is_published,
+            timeline,
+            transactions,
         }))
     }
 
-    async fn notify(pool: &Pool<Self>, names: &Names, signals: &str) -> Result<(), sqlx::Error> {
+    async fn notify(
+        connection: &mut PgConnection,
+        names: &Names,
+        signals: &str,
+    ) -> Result<(), sqlx::Error> {
         sqlx::query(NOTIFY)
             .bind(names.qualified(LOG))
             .bind(signals)
-            .execute(pool)
+            .execute(connection)
             .await
             .map(drop)
     }
@@ -148,7 +161,8 @@ impl RelayStore for Postgres {
             .max_lifetime(None)
             .connect_lazy_with((*pool.connect_options()).clone());
         let error = listen_on(&own, names, signals).await;
-        own.close().await;
+        // The connection may be dead.
+        let _ = tokio::time::timeout(Duration::from_secs(5), own.close()).await;
         error
     }
 }
@@ -184,11 +198,11 @@ async fn read_on(
     queries: &Queries,
     request: &LogRequest<'_>,
 ) -> Result<LogRead, sqlx::Error> {
-    let mut rows = sqlx::query(queries.sql.relay_read_on.sql())
+    let query = sqlx::query(queries.sql.relay_read_on.sql())
         .bind(request.after)
         .bind(request.up_to)
-        .bind(as_i64(request.limit))
-        .fetch(connection);
+        .bind(as_i64(request.limit));
+    let mut rows = require(query, queries, request.anchor).fetch(connection);
     let mut collector = RowCollector::new(request);
     let mut checked = 0;
     while let Some(row) = rows.try_next().await? {
@@ -206,12 +220,12 @@ async fn read_shards(
     queries: &Queries,
     request: &LogRequest<'_>,
 ) -> Result<LogRead, sqlx::Error> {
-    let mut rows = sqlx::query(queries.sql.relay_read_shards.sql())
+    let query = sqlx::query(queries.sql.relay_read_shards.sql())
         .bind(request.after)
         .bind(request.up_to)
         .bind(as_i64(request.limit))
-        .bind(request.shards.bits())
-        .fetch(connection);
+        .bind(request.shards.bits());
+    let mut rows = require(query, queries, request.anchor).fetch(connection);
     let mut collector = RowCollector::new(request);
     let mut checked = 0;
     let mut passed = None;
@@ -238,6 +252,7 @@ fn read_passed(row: &PgRow) -> Result<Option<PassedIds>, sqlx::Error> {
     };
     Ok(Some(PassedIds {
         last,
+        message_id: row.try_get(2)?,
         missing: ends.chunks(2).filter_map(range).collect(),
     }))
 }
@@ -256,10 +271,12 @@ fn read_row(row: &PgRow) -> Result<LogRow, sqlx::Error> {
         return Ok(LogRow {
             id,
             shard,
+            message_id: row.try_get_unchecked(3)?,
             content: LogContent::NotRead,
         });
     }
-    Ok(LogRow::new(id, shard, read_message(row, 3)))
+    let content = read_message(row, 3).with_size(row.try_get_unchecked(20)?);
+    Ok(LogRow::new(id, shard, content))
 }
 
 /// Reads a message whose columns begin at index `first`. Writers in other languages can store times that Rust's `time`
@@ -291,13 +308,6 @@ pub(super) fn read_columns(row: &PgRow, first: usize) -> Result<StoredMessage, s
         headers: row.try_get_unchecked(first + 12)?,
         payload: row.try_get_unchecked(first + 13)?,
     })
-}
-
-fn columns(shards: &[ShardLease]) -> (Vec<i16>, Vec<i64>, Vec<i64>) {
-    let numbers = shards.iter().map(|lease| lease.shard).collect();
-    let epochs = shards.iter().map(|lease| lease.epoch).collect();
-    let positions = shards.iter().map(|lease| lease.position).collect();
-    (numbers, epochs, positions)
 }
 
 pub(super) fn as_i64(number: usize) -> i64 {

@@ -1,14 +1,19 @@
+use std::ops::Deref;
+
 use futures_util::future::BoxFuture;
 use serde_json::value::RawValue;
 use sqlx::error::BoxDynError;
-use sqlx::sqlite::{Sqlite, SqliteArguments, SqliteConnection, SqliteRow};
+use sqlx::sqlite::{
+    Sqlite, SqliteArguments, SqliteConnection, SqliteRow, SqliteTransactionManager,
+};
 use sqlx::types::Json;
-use sqlx::{Arguments, AssertSqlSafe, Decode, Executor, Pool, Row, Transaction, Type};
+use sqlx::{Arguments, AssertSqlSafe, Decode, Executor, Pool, Row, Type};
+use sqlx_core::transaction::TransactionManager;
 
 use crate::store::statement::statements;
 use crate::store::{
-    Backend, ColumnType, Dialect, Names, RowLock, Statement, TRANSACTION_OVER, TableMapping,
-    TransactionStore, Values, quote,
+    Backend, ColumnType, Dialect, Names, RowLock, ServerState, Statement, TRANSACTION_OVER,
+    TableMapping, TransactionStore, Values, quote,
 };
 
 /// The end of SQLite's error for `BEGIN` in a transaction.
@@ -19,10 +24,12 @@ const WITHOUT: &str = "no transaction is active";
 const JOINED_TABLE: &str = "CREATE TEMP TABLE IF NOT EXISTS outbox_joined (unit_of_work INTEGER)";
 
 statements! {
-    pub struct Queries;
+    pub struct Statements;
     audit_runs audit_subjects parked_candidates parked_next_cause retention_count parked_cause
     backlog call_add call_find call_list call_lock call_note call_update call_wait call_wake
     check_objects check_server note_add server_info status_instances status_rates status_shards
+    inbox_key_use inbox_missing incident_close incident_open incident_read incident_see
+    log_doubtful log_rewind log_state log_require flow_range
     consumers_end consumers_read consumers_register
     flow_calls flow_correlated flow_events flow_receipts flow_subscriptions
     inbox_claim inbox_done inbox_lane inbox_traces
@@ -42,20 +49,45 @@ statements! {
     scheduled_move scheduled_moved scheduled_next scheduled_now
 }
 
+/// The SQL of one outbox on SQLite.
+#[derive(Debug)]
+pub struct Queries {
+    /// The prefix of the tables.
+    pub(super) prefix: String,
+    statements: Statements,
+}
+
+impl Deref for Queries {
+    type Target = Statements;
+
+    fn deref(&self) -> &Statements {
+        &self.statements
+    }
+}
+
 impl Backend for Sqlite {}
 
 impl Dialect for Sqlite {
     type Queries = Queries;
 
     fn queries(names: &Names) -> Queries {
-        Queries::new(names)
+        Queries {
+            prefix: names.prefix().to_owned(),
+            statements: Statements::new(names),
+        }
     }
 }
 
 impl TransactionStore for Sqlite {
-    async fn begin(pool: &Pool<Self>) -> Result<Transaction<'static, Self>, sqlx::Error> {
-        // A deferred transaction fails with SQLITE_BUSY if it reads first and writes later. This one waits.
-        pool.begin_with("BEGIN IMMEDIATE").await
+    /// A deferred transaction fails with SQLITE_BUSY if it reads first and writes later. This one waits.
+    const BEGIN: &'static str = "BEGIN IMMEDIATE";
+
+    /// The connection's `busy_timeout` applies.
+    const BEGIN_WITH_LOCK_TIMEOUT: &'static str = Self::BEGIN;
+
+    /// SQLite has no server.
+    async fn server_state(_: &mut SqliteConnection) -> Result<ServerState, sqlx::Error> {
+        Ok(ServerState::default())
     }
 
     /// Some errors end the whole transaction: a full disk, `ON CONFLICT ROLLBACK`, or `RAISE(ROLLBACK)` in a trigger.
@@ -73,14 +105,15 @@ impl TransactionStore for Sqlite {
     }
 
     /// `COMMIT` fails without a transaction, so no other check is needed.
-    async fn commit_checked(transaction: Transaction<'static, Self>) -> Result<(), sqlx::Error> {
-        transaction.commit().await.map_err(explain_commit_error)
+    async fn commit_checked(transaction: &mut SqliteConnection) -> Result<(), sqlx::Error> {
+        let committed = SqliteTransactionManager::commit(transaction).await;
+        committed.map_err(explain_commit_error)
     }
 
     /// If another process has taken the write lock after the commit, this begins an empty transaction that sqlx can
     /// roll back.
     async fn commit_and_begin(
-        transaction: &mut Transaction<'static, Self>,
+        transaction: &mut SqliteConnection,
         _checked: bool,
     ) -> Result<bool, sqlx::Error> {
         transaction

@@ -22,6 +22,19 @@ impl FlowStore for Sqlite {
         Ok(rows.into_iter().map(read_event).collect())
     }
 
+    async fn ids_in_range(
+        connection: &mut SqliteConnection,
+        queries: &Queries,
+        since: OffsetDateTime,
+        before: Option<OffsetDateTime>,
+    ) -> Result<(i64, i64), sqlx::Error> {
+        sqlx::query_as(queries.flow_range.sql())
+            .bind(as_unix_millis(since))
+            .bind(before.map(as_unix_millis))
+            .fetch_one(connection)
+            .await
+    }
+
     async fn events_in_range(
         connection: &mut SqliteConnection,
         queries: &Queries,

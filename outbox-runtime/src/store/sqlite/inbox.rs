@@ -5,7 +5,7 @@ use uuid::Uuid;
 use super::Queries;
 use super::relay::as_time;
 use crate::store::inbox::CLAIMING;
-use crate::store::{Claim, ClaimResult, Error, InboxStore};
+use crate::store::{Claim, ClaimResult, Error, InboxStore, KeyUse};
 
 impl InboxStore for Sqlite {
     async fn claim(
@@ -63,6 +63,20 @@ impl InboxStore for Sqlite {
             .map_err(Error::database(CLAIMING))?;
         // Other transactions can't write at the same time.
         Ok((is_handled, true))
+    }
+
+    async fn key_use(
+        connection: &mut sqlx::SqliteConnection,
+        queries: &Queries,
+        claim: Claim<'_>,
+    ) -> Result<KeyUse, sqlx::Error> {
+        let found: (bool, bool) = sqlx::query_as(queries.inbox_key_use.sql())
+            .bind(claim.consumer)
+            .bind(claim.idempotency_key)
+            .bind(claim.metadata.message_id.as_uuid())
+            .fetch_one(connection)
+            .await?;
+        Ok(found.into())
     }
 
     async fn traces(

@@ -12,6 +12,7 @@ impl MigrationStore for Sqlite {
     const MIGRATIONS: &'static [(i64, &'static str, &'static str)] = &[
         (1, "outbox", include_str!("migrations/0001_outbox.sql")),
         (8, "upgrade", include_str!("migrations/0008_upgrade.sql")),
+        (9, "history", include_str!("migrations/0009_history.sql")),
     ];
 
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade_format_1.sql");

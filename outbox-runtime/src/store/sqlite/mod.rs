@@ -6,6 +6,7 @@ mod calls;
 mod consumers;
 mod dead_letters;
 mod flow;
+mod history;
 mod inbox;
 mod lease;
 mod migrations;

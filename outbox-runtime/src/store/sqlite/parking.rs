@@ -5,6 +5,7 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::Queries;
+use super::history::require;
 use super::relay::{as_i64, as_millis, read_columns, read_message};
 use super::script::run_script;
 use crate::domain::Shard;
@@ -13,8 +14,9 @@ use crate::store::parking::{
     ATTEMPTS_KEPT, MAX_DELAY, ParkedColumns, TakenColumns, from_millis, into_due, into_take_result,
 };
 use crate::store::{
-    CauseId, DueEvent, DueLane, DueRequest, EventToPark, FailedRetry, LaneRequest, MessageToPark,
-    ParkResult, ParkedFailure, ParkedSummary, ParkingStore, ShardSet, TakeResult,
+    Anchor, CauseId, DueEvent, DueLane, DueRequest, EventToPark, FailedRetry, LaneRequest,
+    MessageToPark, ParkResult, ParkedFailure, ParkedSummary, ParkingStore, ShardLease, ShardSet,
+    TakeResult,
 };
 
 impl ParkingStore for Sqlite {
@@ -23,14 +25,18 @@ impl ParkingStore for Sqlite {
         connection: &mut SqliteConnection,
         queries: &Queries,
         instance: Uuid,
-        shards: &[(Shard, i64)],
-    ) -> Result<ShardSet, sqlx::Error> {
-        let owned: Vec<i16> = sqlx::query_scalar(queries.relay_lock.sql())
+        shards: &[ShardLease],
+        anchor: Anchor,
+    ) -> Result<Vec<(Shard, i64)>, sqlx::Error> {
+        require(connection, queries, anchor).await?;
+        let shards = shards
+            .iter()
+            .map(|lease| (lease.shard, lease.epoch, lease.parkings));
+        sqlx::query_as(queries.relay_lock.sql())
             .bind(instance)
-            .bind(json!(shards).to_string())
+            .bind(json!(Vec::from_iter(shards)).to_string())
             .fetch_all(connection)
-            .await?;
-        Ok(owned.into_iter().collect())
+            .await
     }
 
     async fn parked_lanes(

@@ -8,12 +8,13 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::Queries;
+use super::history::require;
 use super::reading::read_on;
 use crate::domain::Shard;
 use crate::store::stored_message::StoredMessage;
 use crate::store::{
-    Backlog, Error, JournalEntry, LogContent, LogRead, LogRequest, LogRow, Names, RelayStore,
-    Replication, ShardLease, ShardSet, Signals, Writers,
+    Anchor, Backlog, Error, JournalEntry, LogContent, LogRead, LogRequest, LogRow, Names,
+    RelayStore, Replication, ShardLease, ShardSet, Signals, Writers,
 };
 
 impl RelayStore for Sqlite {
@@ -27,22 +28,14 @@ impl RelayStore for Sqlite {
         queries: &Queries,
         request: &LogRequest<'_>,
     ) -> Result<LogRead, sqlx::Error> {
-        if request.shards == ShardSet::ALL && !request.measured {
-            return read_on(connection, queries, request).await;
+        let read = match request.shards == ShardSet::ALL && !request.measured {
+            true => read_on(connection, queries, request).await?,
+            false => read_measured(connection, queries, request).await?,
+        };
+        if let Some(anchor) = request.anchor {
+            require(connection, queries, anchor).await?;
         }
-        let rows = sqlx::query(queries.relay_read.sql())
-            .bind(request.after)
-            .bind(request.up_to)
-            .bind(as_i64(request.limit))
-            .bind(request.shards.bits())
-            .bind(as_i64(request.bytes))
-            .bind(request.first_is_free)
-            .fetch_all(connection)
-            .await?;
-        let sizes = |row: &SqliteRow| Ok::<_, sqlx::Error>((row.try_get(17)?, row.try_get(18)?));
-        let last = rows.last().map(sizes).transpose()?;
-        let rows: Result<_, _> = rows.iter().map(read_row).collect();
-        Ok(request.result(rows?, last))
+        Ok(read)
     }
 
     async fn writers_in_flight(
@@ -58,7 +51,9 @@ impl RelayStore for Sqlite {
         instance: Uuid,
         shards: &[ShardLease],
         journal: Option<JournalEntry>,
+        anchor: Anchor,
     ) -> Result<ShardSet, sqlx::Error> {
+        require(connection, queries, anchor).await?;
         if let Some(entry) = journal {
             sqlx::query(queries.relay_journal.sql())
                 .bind(instance)
@@ -71,6 +66,8 @@ impl RelayStore for Sqlite {
         let moved: Vec<i16> = sqlx::query_scalar(queries.relay_advance.sql())
             .bind(instance)
             .bind(as_json(shards))
+            .bind(anchor.id)
+            .bind(anchor.message_id)
             .fetch_all(connection)
             .await?;
         Ok(moved.into_iter().collect())
@@ -88,11 +85,19 @@ impl RelayStore for Sqlite {
         Ok(Backlog::new(columns))
     }
 
-    async fn replication(_: &Pool<Self>, _: &Names, _: &str) -> Result<Option<Replication>, Error> {
+    async fn replication(
+        _: &mut SqliteConnection,
+        _: &Names,
+        _: &str,
+    ) -> Result<Option<Replication>, Error> {
         Ok(None)
     }
 
-    async fn notify(_pool: &Pool<Self>, _names: &Names, _signals: &str) -> Result<(), sqlx::Error> {
+    async fn notify(
+        _: &mut SqliteConnection,
+        _names: &Names,
+        _signals: &str,
+    ) -> Result<(), sqlx::Error> {
         Ok(())
     }
 
@@ -100,6 +105,26 @@ impl RelayStore for Sqlite {
     async fn listen(_pool: &Pool<Self>, _names: &Names, _signals: &Signals) -> sqlx::Error {
         future::pending().await
     }
+}
+
+async fn read_measured(
+    connection: &mut SqliteConnection,
+    queries: &Queries,
+    request: &LogRequest<'_>,
+) -> Result<LogRead, sqlx::Error> {
+    let rows = sqlx::query(queries.relay_read.sql())
+        .bind(request.after)
+        .bind(request.up_to)
+        .bind(as_i64(request.limit))
+        .bind(request.shards.bits())
+        .bind(as_i64(request.bytes))
+        .bind(request.first_is_free)
+        .fetch_all(connection)
+        .await?;
+    let sizes = |row: &SqliteRow| Ok::<_, sqlx::Error>((row.try_get(17)?, row.try_get(18)?));
+    let last = rows.last().map(sizes).transpose()?;
+    let rows: Result<_, _> = rows.iter().map(read_row).collect();
+    Ok(request.result(rows?, last))
 }
 
 fn read_row(row: &SqliteRow) -> Result<LogRow, sqlx::Error> {
@@ -110,6 +135,7 @@ fn read_row(row: &SqliteRow) -> Result<LogRow, sqlx::Error> {
         return Ok(LogRow {
             id,
             shard,
+            message_id: row.try_get(3).ok(),
             content: LogContent::NotRead,
         });
     }
@@ -145,8 +171,8 @@ pub(super) fn read_columns(row: &SqliteRow, first: usize) -> Result<StoredMessag
     })
 }
 
-fn as_json(shards: &[ShardLease]) -> Json<Vec<(Shard, i64, i64)>> {
-    let columns = |lease: &ShardLease| (lease.shard, lease.epoch, lease.position);
+fn as_json(shards: &[ShardLease]) -> Json<Vec<(Shard, i64, i64, i64)>> {
+    let columns = |lease: &ShardLease| (lease.shard, lease.epoch, lease.position, lease.parkings);
     Json(shards.iter().map(columns).collect())
 }
 

@@ -77,11 +77,13 @@ async fn the_first_program_drains_its_database<DB: TestDatabase>() {
 /// The program compares what is stored, published and handled with exact lists.
 async fn the_second_program_drains_its_database<DB: TestDatabase>() {
     let fixture = Release::FORMAT_2.restore::<DB>().await;
-    fixture.outbox.check_migrations().await.unwrap();
     run(env!("CARGO_BIN_EXE_v2_program"), &["read", &fixture.url]).await;
     let versions =
         "SELECT version || ' from ' || compatible_from FROM outbox_migration ORDER BY version";
-    assert_eq!(fixture.texts(versions).await, ["1 from 1", "8 from 1"]);
+    assert_eq!(
+        fixture.texts(versions).await,
+        ["1 from 1", "8 from 1", "9 from 1"]
+    );
 }
 
 async fn only_an_upgraded_database_keeps_everything_by_default<DB: TestDatabase>() {

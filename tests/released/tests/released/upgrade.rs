@@ -135,15 +135,15 @@ async fn another_tool_can_run_the_upgrade<DB: TestDatabase>() {
     assert!(
         error
             .to_string()
-            .contains("at migration 7, but this program needs 8"),
+            .contains("at migration 7, but this program needs 9"),
         "{error}"
     );
     let missing = fixture.outbox.missing_migrations().await.unwrap();
-    let [upgrade] = missing.as_slice() else {
-        panic!("{missing:?}");
-    };
-    assert_eq!(upgrade.version, 8);
-    fixture.run_sql(&upgrade.sql).await;
+    let versions: Vec<_> = missing.iter().map(|one| one.version).collect();
+    assert_eq!(versions, [8, 9]);
+    for migration in &missing {
+        fixture.run_sql(&migration.sql).await;
+    }
     let causes = fixture
         .outbox
         .dead_letters()

@@ -92,7 +92,7 @@ async fn only_what_is_under_every_position_goes<DB: BankDb>(fixture: Fixture<DB>
         .unwrap();
         uow.commit().await.unwrap();
         fixture
-            .run_sql("UPDATE outbox_shard SET position = 1000")
+            .run_sql("UPDATE outbox_shard SET position = (SELECT max(id) FROM outbox_message)")
             .await;
         tokio::time::sleep(Duration::from_millis(10)).await;
         assert!(clean(&fixture, all(keep)).await.outbox > 0);

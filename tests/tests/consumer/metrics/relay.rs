@@ -203,15 +203,15 @@ pub async fn leases_that_are_taken_away_or_renewed_late<DB: TestDatabase>(fixtur
     let publisher = RecordingPublisher::new();
     let lease = Duration::from_secs(4);
     let relay = RunningRelay::start_with(&fixture.outbox, &publisher, expiring(lease));
-    fixture
-        .wait_for("SELECT count(owner) FROM outbox_shard", 64)
-        .await;
+    let claimed = || {
+        let figures = recording.figures();
+        figures.count("relay_lease_changes_total", "change=claimed")
+    };
+    eventually!(claimed() == 64);
     fixture
         .run_sql("UPDATE outbox_shard SET owner = NULL, epoch = epoch + 1")
         .await;
-    fixture
-        .wait_for("SELECT count(owner) FROM outbox_shard", 64)
-        .await;
+    eventually!(claimed() == 128);
 
     // Nobody can renew while another transaction has the row.
     let pool = PoolOptions::<DB>::new().max_connections(1);

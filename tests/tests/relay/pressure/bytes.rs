@@ -110,6 +110,8 @@ async fn read<DB: TestDatabase>(
             shards: (0..shards).collect::<ShardSet>(),
             with_snapshot: false,
             measured,
+            max_row_bytes: usize::MAX,
+            anchor: None,
         };
         let read = <DB as RelayStore>::read_log(&mut connection, &queries, &request)
             .await

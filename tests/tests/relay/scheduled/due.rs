@@ -162,7 +162,7 @@ async fn it_comes_with_the_commit_or_not_at_all<DB: BankDb>(fixture: Fixture<DB>
     assert_eq!(fixture.events().await, 2);
 
     // In a transaction of the user's.
-    let mut transaction = DB::begin(&fixture.pool).await.unwrap();
+    let mut transaction = fixture.pool.begin().await.unwrap();
     let mut uow = fixture
         .outbox
         .join(&mut *transaction, MessageContext::new())

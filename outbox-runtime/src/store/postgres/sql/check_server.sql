@@ -34,13 +34,40 @@ WHERE relkind <> 'v' AND relname NOT LIKE '%outbox_migration' AND NOT (
 HAVING count(*) > 0
 UNION ALL
 SELECT
-    true, 'sequence_cache',
-    format('the ids of %s have CACHE %s, so the relay can skip events', own.name, sequence.seqcache),
-    format('ALTER TABLE %s ALTER COLUMN id SET CACHE 1;', own.name)
+    false, 'sequence_privileges',
+    format('the role %I may not read the sequence of %s, so it notices reused ids later or not at all', current_user, name),
+    format('GRANT SELECT ON SEQUENCE %s TO %I;', link.objid::regclass, current_user)
 FROM own
 JOIN pg_depend AS link ON link.refobjid = own.oid AND link.classid = 'pg_class'::regclass
 JOIN pg_sequence AS sequence ON sequence.seqrelid = link.objid
-WHERE own.relname LIKE '%outbox_message' AND sequence.seqcache <> 1
+WHERE own.relname LIKE '%outbox_message' AND NOT has_sequence_privilege(sequence.seqrelid, 'SELECT, USAGE')
+UNION ALL
+SELECT
+    false, 'time_index',
+    format('%s has no index on `occurred_at`, so `outbox reconcile` reads all events', name),
+    format(
+        'CREATE INDEX CONCURRENTLY %I ON %s USING brin (occurred_at) WITH (autosummarize = on);',
+        relname || '_occurred', name
+    )
+FROM own
+WHERE relname LIKE '%outbox_message' AND relkind = 'r' AND pg_relation_size(oid) > 8 * 1024 * 1024 AND NOT EXISTS (
+    SELECT FROM pg_index JOIN pg_attribute ON attrelid = indrelid AND attnum = indkey[0]
+    WHERE indrelid = own.oid AND indisvalid AND attname = 'occurred_at'
+)
+UNION ALL
+(
+    SELECT
+        false, 'prepared_transaction',
+        format(
+            'the transaction %L of %s has been prepared for %s; it can hold back the relay''s positions and vacuum',
+            gid, owner, date_trunc('second', clock_timestamp() - prepared)
+        ),
+        format('if its coordinator is gone, end it: COMMIT PREPARED %L; or ROLLBACK PREPARED %L;', gid, gid)
+    FROM pg_prepared_xacts
+    WHERE database = current_database() AND prepared < clock_timestamp() - interval '1 second'
+    ORDER BY prepared
+    LIMIT 5
+)
 UNION ALL
 SELECT
     false, setting.name,

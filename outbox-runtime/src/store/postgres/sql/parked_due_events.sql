@@ -1,6 +1,7 @@
 -- Returns the parked events that are due. $1 shards as bits, $2 maximum number of lanes, $3 maximum number of events
 -- behind the first one of a lane that has not failed, $4 maximum number of events, $5 maximum size of payloads and
--- headers in bytes. The first event may be larger. A lane without events returns one row, so that it can be deleted.
+-- headers in bytes. The first event may be larger. An event above $6 bytes has its size instead of payload and headers.
+-- A lane without events returns one row, so that it can be deleted.
 WITH lane AS MATERIALIZED (
     SELECT lane.*
     FROM outbox_parked_lane AS lane
@@ -8,6 +9,7 @@ WITH lane AS MATERIALIZED (
         AND lane.waits_for = 'retry'
         AND lane.next_attempt_at <= statement_timestamp()
         AND ($1::bigint >> lane.shard::integer) & 1 = 1
+        AND (SELECT outbox_require_primary())
     ORDER BY lane.next_attempt_at
     LIMIT $2
 ),
@@ -25,7 +27,7 @@ measured AS (
                 ELSE octet_length(event.payload)
             END + coalesce(octet_length(event.headers), 0),
             0
-        ) AS bytes
+        ) AS size
     FROM lane
     LEFT JOIN LATERAL (
         SELECT parked.*
@@ -40,7 +42,8 @@ measured AS (
 counted AS (
     SELECT
         measured.*,
-        sum(measured.bytes) OVER (
+        CASE WHEN measured.size <= $6::bigint THEN measured.size ELSE 0 END AS bytes,
+        sum(CASE WHEN measured.size <= $6::bigint THEN measured.size ELSE 0 END) OVER (
             ORDER BY measured.next_attempt_at, measured.of_lane, measured.id ROWS UNBOUNDED PRECEDING
         ) AS up_to_here
     FROM measured
@@ -67,8 +70,9 @@ SELECT
     END,
     due.traceparent,
     due.tracestate,
-    due.headers,
-    due.payload
+    CASE WHEN due.size <= $6 THEN due.headers END,
+    CASE WHEN due.size <= $6 THEN due.payload END,
+    CASE WHEN due.size > $6 THEN due.size::bigint END
 FROM counted AS due
 WHERE due.up_to_here <= $5 OR due.up_to_here = due.bytes
 ORDER BY due.next_attempt_at, due.of_lane, due.id

@@ -2,3 +2,4 @@
 SELECT lane.shard, lane.lane
 FROM outbox_parked_lane AS lane
 WHERE lane.consumer = '@relay' AND ($1::bigint >> lane.shard::integer) & 1 = 1
+    AND (SELECT outbox_require_primary())

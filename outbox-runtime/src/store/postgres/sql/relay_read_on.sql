@@ -1,5 +1,5 @@
--- $1 only ids above, $2 only ids up to, $3 maximum number of rows. The fastest query, for a relay that owns all
--- shards, if no id is missing.
+-- $1 only ids above, $2 only ids up to, $3 maximum number of rows, $4 to $7 the anchor. The fastest query, for a relay
+-- that owns all shards, if no id is missing.
 SELECT
     message.id,
     message.shard,
@@ -22,5 +22,6 @@ SELECT
     message.payload::text
 FROM outbox_message AS message
 WHERE message.id > $1 AND message.id <= $2
+    AND (SELECT outbox_require_log($4::text::regclass, $5, $6, $7))
 ORDER BY message.id
 LIMIT $3

@@ -1,12 +1,13 @@
--- $1 only ids above, $2 only ids up to, $3 maximum number of rows to check, $4 shards as bits. Like
--- relay_read_on.sql, for some shards. One additional row without a message contains the number of checked rows, the
--- last id, and the ranges of ids without a row. It is one statement with one snapshot.
+-- $1 only ids above, $2 only ids up to, $3 maximum number of rows to check, $4 shards as bits, $5 to $8 the anchor.
+-- Like relay_read_on.sql, for some shards. One additional row without a message contains the number of checked rows, the
+-- last id with its message id, and the ranges of ids without a row. It is one statement with one snapshot.
 WITH look AS MATERIALIZED (
     SELECT count(*) AS rows, max(page.id) AS last
     FROM (
         SELECT message.id
         FROM outbox_message AS message
         WHERE message.id > $1 AND message.id <= $2
+            AND (SELECT outbox_require_log($5::text::regclass, $6, $7, $8))
         ORDER BY message.id
         LIMIT $3
     ) AS page
@@ -14,7 +15,7 @@ WITH look AS MATERIALIZED (
 SELECT
     look.last AS id,
     NULL::smallint AS shard,
-    NULL::uuid,
+    (SELECT message.message_id FROM outbox_message AS message WHERE message.id = look.last),
     NULL::text,
     NULL::integer,
     NULL::text,

@@ -16,7 +16,8 @@ SELECT DISTINCT
         ORDER BY 1
     )
 FROM locks AS writer
-WHERE writer.locktype = 'relation'
+WHERE (SELECT outbox_require_primary())
+    AND writer.locktype = 'relation'
     AND writer.mode = 'RowExclusiveLock'
     AND writer.relation = $1::text::regclass
     AND writer.database = (

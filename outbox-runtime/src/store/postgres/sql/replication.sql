@@ -1,4 +1,4 @@
--- $1 slot, $2 the outbox table.
+-- $1 slot, $2 the outbox table. Returns the fields of `Replication`. It fails on a standby.
 SELECT
     pg_wal_lsn_diff(pg_current_wal_insert_lsn(), '0/0')::bigint,
     (SELECT pg_wal_lsn_diff(confirmed_flush_lsn, '0/0')::bigint
@@ -12,4 +12,6 @@ SELECT
         JOIN pg_namespace AS namespace ON namespace.nspname = published.schemaname
         JOIN pg_class AS class ON class.relnamespace = namespace.oid AND class.relname = published.tablename
         WHERE publication.pubinsert AND class.oid = to_regclass($2)
-    )
+    ),
+    left(pg_walfile_name(pg_current_wal_lsn()), 8),
+    coalesce((SELECT total_txns FROM pg_stat_replication_slots WHERE slot_name = $1), 0)

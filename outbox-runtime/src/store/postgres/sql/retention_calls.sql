@@ -1,23 +1,28 @@
 -- The arguments and the result are those of retention_inbox.sql.
 -- A call stays as long as its inbox row or a parked message. Unsettled calls always stay. There is no archive.
 WITH old AS MATERIALIZED (
-    SELECT finished.id
+    SELECT finished.id, finished.changed_at
     FROM inbox_call AS finished
     WHERE finished.state NOT IN ('running', 'unknown')
-        AND finished.changed_at < statement_timestamp() - $1 * interval '1 second'
+        AND finished.changed_at < (SELECT statement_timestamp() - $1 * interval '1 second')
+        AND finished.changed_at >= (
+            SELECT CASE WHEN $2::bigint = 0 THEN '-infinity' ELSE timestamptz 'epoch' + $2 * interval '1 millisecond' END
+        )
         AND NOT EXISTS (
             SELECT 1 FROM inbox_message AS message
             WHERE message.consumer = finished.consumer AND message.idempotency_key = finished.idempotency_key
         )
         AND NOT EXISTS (SELECT 1 FROM outbox_parked_message AS parked WHERE parked.call_id = finished.id)
     ORDER BY finished.changed_at
-    LIMIT $4
+    LIMIT (SELECT $4::bigint)
     FOR UPDATE OF finished SKIP LOCKED
 ),
 removed AS (
     DELETE FROM inbox_call WHERE id IN (SELECT old.id FROM old) RETURNING id
 )
-SELECT $2::bigint, count(*), count(*)
+SELECT
+    coalesce((SELECT floor(extract(epoch FROM greatest(max(changed_at), 'epoch')) * 1000)::bigint FROM old), $2),
+    count(*), count(*)
 FROM removed
 -- PostgreSQL needs the types of the unused arguments.
 CROSS JOIN (SELECT $3::bigint, $5::boolean) AS unused

@@ -1,10 +1,11 @@
--- $1 minimum age in seconds, $3 number of newest messages to keep, $4 maximum number of messages to delete, $5 whether to
--- archive them. Other tables are checked in the order of their ids, so their statements return the last checked id and
--- the number of checked rows first. Here, these are $2 and the number of deleted messages.
+-- The arguments and the result are those of retention_inbox.sql.
 WITH old AS MATERIALIZED (
-    SELECT parked.id
+    SELECT parked.id, parked.discarded_at
     FROM outbox_parked_message AS parked
-    WHERE parked.discarded_at < statement_timestamp() - $1 * interval '1 second'
+    WHERE parked.discarded_at < (SELECT statement_timestamp() - $1 * interval '1 second')
+        AND parked.discarded_at >= (
+            SELECT CASE WHEN $2::bigint = 0 THEN '-infinity' ELSE timestamptz 'epoch' + $2 * interval '1 millisecond' END
+        )
         AND ($3 = 0 OR parked.discarded_at < (
             SELECT newest.discarded_at
             FROM outbox_parked_message AS newest
@@ -14,7 +15,7 @@ WITH old AS MATERIALIZED (
             LIMIT 1
         ))
     ORDER BY parked.discarded_at
-    LIMIT $4
+    LIMIT (SELECT $4::bigint)
     FOR UPDATE OF parked SKIP LOCKED
 ),
 archived AS (
@@ -45,4 +46,6 @@ archived AS (
 removed AS (
     DELETE FROM outbox_parked_message AS parked USING old WHERE parked.id = old.id RETURNING parked.id
 )
-SELECT $2::bigint, (SELECT count(*) FROM removed), (SELECT count(*) FROM removed)
+SELECT
+    coalesce((SELECT floor(extract(epoch FROM greatest(max(discarded_at), 'epoch')) * 1000)::bigint FROM old), $2),
+    (SELECT count(*) FROM removed), (SELECT count(*) FROM removed)

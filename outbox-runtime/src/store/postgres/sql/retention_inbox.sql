@@ -1,10 +1,15 @@
--- $1 minimum age in seconds, $3 number of newest rows to keep, $4 maximum number of rows to delete, $5 whether to
--- archive them. Other tables are checked in the order of their ids, so their statements return the last checked id and
--- the number of checked rows first. Here, these are $2 and the number of deleted rows.
+-- $1 minimum age in seconds, $2 only rows from this Unix millisecond on or 0, $3 number of newest rows to keep, $4 maximum
+-- number of rows to delete, $5 whether to archive them. Returns $2 for the next step, and twice the number of deleted
+-- rows. Without $2, each step would pass all index entries that were deleted since the last vacuum. The bounds are
+-- subqueries, because the planner would do the same to estimate them. With a known limit, it could read and sort
+-- the whole range.
 WITH old AS MATERIALIZED (
-    SELECT message.consumer, message.idempotency_key
+    SELECT message.ctid AS place, message.tableoid AS source, message.processed_at
     FROM inbox_message AS message
-    WHERE message.processed_at < statement_timestamp() - $1 * interval '1 second'
+    WHERE message.processed_at < (SELECT statement_timestamp() - $1 * interval '1 second')
+        AND message.processed_at >= (
+            SELECT CASE WHEN $2::bigint = 0 THEN '-infinity' ELSE timestamptz 'epoch' + $2 * interval '1 millisecond' END
+        )
         AND ($3 = 0 OR message.processed_at < (
             SELECT newest.processed_at
             FROM inbox_message AS newest
@@ -26,13 +31,14 @@ WITH old AS MATERIALIZED (
                 AND parked.lane IS NOT NULL
         )
     ORDER BY message.processed_at
-    LIMIT $4
+    LIMIT (SELECT $4::bigint)
     FOR UPDATE OF message SKIP LOCKED
 ),
 removed AS (
     DELETE FROM inbox_message AS message
-    USING old
-    WHERE message.consumer = old.consumer AND message.idempotency_key = old.idempotency_key
+    WHERE message.ctid = ANY (ARRAY(SELECT place FROM old))
+        -- In a partitioned table, a place is not unique. `IS TRUE` makes it a lookup in a hash table.
+        AND ((message.ctid, message.tableoid) IN (SELECT place, source FROM old)) IS TRUE
     RETURNING message.*
 ),
 remembered AS (
@@ -44,4 +50,7 @@ archived AS (
     INSERT INTO inbox_message_archive (consumer, idempotency_key, message_id, event_type, processed_at)
     SELECT consumer, idempotency_key, message_id, event_type, processed_at FROM removed WHERE $5::boolean
 )
-SELECT $2::bigint, (SELECT count(*) FROM removed), (SELECT count(*) FROM removed)
+SELECT
+    coalesce((SELECT floor(extract(epoch FROM greatest(max(processed_at), 'epoch')) * 1000)::bigint FROM old), $2),
+    (SELECT count(*) FROM removed),
+    (SELECT count(*) FROM removed)

@@ -29,7 +29,13 @@ archived AS (
         causation_id, producer, occurred_at, traceparent, tracestate, headers, business_key, payload
     )
     SELECT
-        id, shard, message_id, event_type, schema_version, aggregate_type, aggregate_id, sequence, correlation_id,
+        -- An id that was used again may be in the archive. Then the row gets a negative one.
+        CASE
+            WHEN EXISTS (SELECT FROM outbox_message_archive AS other WHERE other.id = removed.id OFFSET 0)
+            THEN (SELECT least(min(id), 0) FROM outbox_message_archive) - row_number() OVER ()
+            ELSE id
+        END,
+        shard, message_id, event_type, schema_version, aggregate_type, aggregate_id, sequence, correlation_id,
         causation_id, producer, occurred_at, traceparent, tracestate, headers, business_key, payload
     FROM removed
     WHERE $5::boolean

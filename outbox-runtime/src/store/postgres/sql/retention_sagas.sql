@@ -1,10 +1,13 @@
 -- The arguments and the result are those of retention_inbox.sql.
 -- A saga stays while it runs, and as long as one of its inbox rows or parked messages. There is no archive.
 WITH old AS MATERIALIZED (
-    SELECT ended.key, ended.version
+    SELECT ended.key, ended.version, coalesce(ended.ended_at, ended.started_at) AS ended_at
     FROM inbox_saga AS ended
     WHERE ended.status <> 'running'
-        AND coalesce(ended.ended_at, ended.started_at) < statement_timestamp() - $1 * interval '1 second'
+        AND coalesce(ended.ended_at, ended.started_at) < (SELECT statement_timestamp() - $1 * interval '1 second')
+        AND coalesce(ended.ended_at, ended.started_at) >= (
+            SELECT CASE WHEN $2::bigint = 0 THEN '-infinity' ELSE timestamptz 'epoch' + $2 * interval '1 millisecond' END
+        )
         AND NOT EXISTS (
             SELECT 1 FROM inbox_message AS message
             WHERE message.consumer = ended.saga
@@ -25,7 +28,7 @@ WITH old AS MATERIALIZED (
             WHERE parked.consumer = ended.saga AND parked.idempotency_key IS NULL AND parked.lane IS NOT NULL
         )
     ORDER BY coalesce(ended.ended_at, ended.started_at)
-    LIMIT $4
+    LIMIT (SELECT $4::bigint)
 ),
 locked AS MATERIALIZED (
     -- With another version, a message has arrived since this statement began.
@@ -38,7 +41,9 @@ locked AS MATERIALIZED (
 removed AS (
     DELETE FROM inbox_saga WHERE key = ANY (ARRAY(SELECT locked.key FROM locked)) RETURNING key
 )
-SELECT $2::bigint, count(*), count(*)
+SELECT
+    coalesce((SELECT floor(extract(epoch FROM greatest(max(ended_at), 'epoch')) * 1000)::bigint FROM old), $2),
+    count(*), count(*)
 FROM removed
 -- PostgreSQL needs the types of the unused arguments.
 CROSS JOIN (SELECT $3::bigint, $5::boolean) AS unused

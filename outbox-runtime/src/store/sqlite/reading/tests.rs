@@ -41,6 +41,8 @@ fn request(bytes: usize) -> LogRequest<'static> {
         shards: ShardSet::ALL,
         with_snapshot: false,
         measured: false,
+        max_row_bytes: usize::MAX,
+        anchor: None,
     }
 }
 

@@ -5,7 +5,7 @@ SELECT
     look.id,
     look.shard,
     look.wanted,
-    CASE WHEN look.sent THEN log.message_id END,
+    log.message_id,
     CASE WHEN look.sent THEN log.event_type END,
     CASE WHEN look.sent THEN log.schema_version END,
     CASE WHEN look.sent THEN log.aggregate_type END,

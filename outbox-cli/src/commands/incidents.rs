@@ -1,0 +1,117 @@
+use anyhow::Result;
+use indicatif::HumanCount;
+use outbox_runtime::incidents::{IncidentKind, Resolution, Resolved};
+use outbox_runtime::{Backend, Outbox};
+use serde::Serialize;
+
+use crate::args::ChangeArgs;
+use crate::database::with_outbox;
+use crate::output::{Report, Text};
+use crate::session::{Session, Severity};
+
+#[derive(clap::Subcommand)]
+pub(crate) enum Command {
+    /// Publish the events that may have been skipped, and end the incident
+    Backfill {
+        /// Only the events above this log id [default: all doubtful ones]
+        #[arg(long, value_name = "ID", value_parser = clap::value_parser!(i64).range(0..))]
+        after: Option<i64>,
+        #[command(flatten)]
+        args: Args,
+    },
+    /// End the incident without publishing anything again
+    Accept(Args),
+}
+
+#[derive(clap::Args)]
+pub(crate) struct Args {
+    /// The kind from `outbox status`: reused_ids, replaced_slot or lost_commits
+    kind: IncidentKind,
+    #[command(flatten)]
+    change: ChangeArgs,
+}
+
+#[derive(Serialize)]
+struct Outcome {
+    dry_run: bool,
+    backfill: bool,
+    #[serde(flatten)]
+    resolved: Resolved,
+}
+
+impl Command {
+    pub(super) async fn run(self, session: &Session) -> Result<Severity> {
+        let (args, resolution) = match self {
+            Self::Backfill { after, args } => (
+                args,
+                after.map_or(Resolution::Backfill, Resolution::BackfillAfter),
+            ),
+            Self::Accept(args) => (args, Resolution::Accept),
+        };
+        with_outbox!(session.one().await?, outbox => args.resolve(session, outbox, resolution).await)
+    }
+}
+
+impl Args {
+    async fn resolve<DB: Backend>(
+        &self,
+        session: &Session,
+        outbox: &Outbox<DB>,
+        resolution: Resolution,
+    ) -> Result<Severity> {
+        let outcome = |dry_run, resolved| Outcome {
+            dry_run,
+            backfill: resolution != Resolution::Accept,
+            resolved,
+        };
+        outbox.check_migrations().await?;
+        let incidents = outbox.incidents();
+        let dry_run = outcome(true, incidents.dry_run(self.kind, resolution).await?);
+        let Some(note) = session.confirm(&self.change, &dry_run).await? else {
+            return Ok(Severity::Ok);
+        };
+        session.print(&outcome(
+            false,
+            incidents.resolve(self.kind, resolution, note).await?,
+        ))
+    }
+}
+
+impl Report for Outcome {
+    fn write(&self, text: &mut Text) {
+        let (kind, events) = (
+            self.resolved.incident.kind,
+            HumanCount(self.resolved.events),
+        );
+        let when = if self.dry_run { "Dry run" } else { "Done" };
+        text.line(match self.backfill {
+            true => {
+                format!("{when}: the incident {kind} ends, and {events} event(s) are published.")
+            }
+            false => format!("{when}: the incident {kind} ends, and nothing is published again."),
+        });
+        if !self.dry_run {
+            return;
+        }
+        let warning = match (kind, self.backfill) {
+            (IncidentKind::LostCommits, _) => {
+                "Messages that were not republished stay without an effect."
+            }
+            (_, false) => {
+                "Events that were skipped count as published, and retention removes them."
+            }
+            (IncidentKind::ReplacedSlot, true) => {
+                "They arrive after newer events of their aggregates."
+            }
+            (_, true) => {
+                "That includes discarded events. A consumer whose inbox keys were removed handles them again."
+            }
+        };
+        text.verdict(Severity::Warning, warning);
+        if let Some(id) = self.resolved.old_up_to.filter(|_| self.backfill) {
+            text.line(format!(
+                "The events up to log id {id} occurred before the incident. `--after {id}` leaves them out."
+            ));
+        }
+    }
+}

@@ -1,0 +1,256 @@
+//! What operators do about incidents.
+
+use serde::Serialize;
+
+use super::{Incident, IncidentKind};
+use crate::dead_letters::Note;
+use crate::store::{Backend, Error, NoteRow, Signal};
+use crate::unit_of_work::Outbox;
+
+const RESOLVING: &str = "resolving an incident";
+
+impl<DB: Backend> Outbox<DB> {
+    /// Lists and resolves incidents, such as a restore that has lost commits of handlers.
+    pub fn incidents(&self) -> Incidents<DB> {
+        Incidents {
+            outbox: self.clone(),
+        }
+    }
+}
+
+/// Lists and resolves incidents, from [`Outbox::incidents`].
+///
+/// ```
+/// use outbox_runtime::dead_letters::Note;
+/// use outbox_runtime::incidents::{IncidentKind, Resolution};
+/// use outbox_runtime::prelude::*;
+///
+/// async fn repair<DB: Backend>(outbox: &Outbox<DB>) -> Result<(), Box<dyn std::error::Error>> {
+///     let incidents = outbox.incidents();
+///     for incident in incidents.list().await? {
+///         println!("{}: {}", incident.kind, incident.detail);
+///     }
+///     let note = Note::new("ada", "the slot was lost in a failover")?;
+///     incidents.resolve(IncidentKind::ReplacedSlot, Resolution::Backfill, note).await?;
+///     Ok(())
+/// }
+/// ```
+#[derive(Debug)]
+pub struct Incidents<DB: Backend> {
+    outbox: Outbox<DB>,
+}
+
+/// How to end an incident. [`Incidents`] has an example.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Resolution {
+    /// Publishes all doubtful events. Consumers recognise those that they have handled while they have their keys.
+    Backfill,
+    /// The same for the events above this log id.
+    BackfillAfter(i64),
+    /// Publishes nothing again, because the events are delivered or not needed.
+    Accept,
+}
+
+/// What resolving an incident did or would do. [`Incidents`] has an example.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Resolved {
+    /// The incident.
+    pub incident: Incident,
+    /// The number of doubtful events. A backfill publishes them.
+    pub events: u64,
+    /// For reused ids: the events up to this log id occurred before the last position was stored. They are published,
+    /// unless they were scheduled, republished or inserted with an earlier time.
+    pub old_up_to: Option<i64>,
+}
+
+/// An error when resolving an incident.
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum IncidentError {
+    /// The text is not the name of a kind.
+    #[error("unknown kind of incident; use reused_ids, replaced_slot or lost_commits")]
+    UnknownKind,
+    /// No incident of this kind is open.
+    #[error("no incident `{0}` is open; `outbox status` lists the open ones")]
+    NotOpen(IncidentKind),
+    /// The events of lost commits are in the outboxes of their producers.
+    #[error(
+        "lost commits have no backfill; repair them with `outbox reconcile` and `outbox republish`, then accept"
+    )]
+    NoBackfill,
+    /// The cause must be removed first.
+    #[error("{problem}; first: {remedy}")]
+    #[non_exhaustive]
+    NotRepaired {
+        /// What is still wrong.
+        problem: String,
+        /// What to do.
+        remedy: String,
+    },
+    /// The database failed.
+    #[error(transparent)]
+    Store(#[from] Error),
+}
+
+impl<DB: Backend> Incidents<DB> {
+    /// Lists the open incidents.
+    ///
+    /// # Errors
+    /// [`Error::Database`] if the database fails.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it only reads.
+    pub async fn list(&self) -> Result<Vec<Incident>, Error> {
+        let mut connection = self.outbox.connection().await?;
+        let open = self.outbox.open_incidents(&mut connection).await;
+        open.map_err(Error::database(super::READING))
+    }
+
+    /// Reports what [`resolve`](Self::resolve) would do.
+    ///
+    /// # Errors
+    /// The errors of [`resolve`](Self::resolve).
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it only reads.
+    pub async fn dry_run(
+        &self,
+        kind: IncidentKind,
+        resolution: Resolution,
+    ) -> Result<Resolved, IncidentError> {
+        let mut connection = self.outbox.connection().await?;
+        Ok(self.plan(&mut connection, kind, resolution).await?.report)
+    }
+
+    /// Ends an incident, and stores the note.
+    ///
+    /// After reused ids, a backfill publishes the outbox from its start, in the order of its ids. After a replaced
+    /// slot, it copies the unconfirmed events to the end of the outbox, so they arrive after newer ones.
+    ///
+    /// # Errors
+    /// [`IncidentError`] if no such incident is open, if its cause is still there, or if the database fails.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it is one transaction.
+    pub async fn resolve(
+        &self,
+        kind: IncidentKind,
+        resolution: Resolution,
+        note: Note,
+    ) -> Result<Resolved, IncidentError> {
+        let failed = |source| Error::database(RESOLVING)(source);
+        let mut transaction = self.outbox.begin_with(DB::BEGIN_WITH_LOCK_TIMEOUT).await?;
+        let (connection, queries) = (transaction.connection(), &self.outbox.inner.queries);
+        DB::lock_log(connection, queries).await.map_err(failed)?;
+        let plan = self.plan(connection, kind, resolution).await?;
+        let is_accepted = resolution == Resolution::Accept;
+        match (kind, is_accepted) {
+            (IncidentKind::ReusedIds, true) => DB::rewind(connection, queries, plan.last_id).await,
+            (IncidentKind::ReusedIds, false) => DB::rewind(connection, queries, plan.after).await,
+            (IncidentKind::ReplacedSlot, false) => {
+                DB::backfill(connection, queries, plan.after).await
+            }
+            _ => Ok(()),
+        }
+        .map_err(failed)?;
+        DB::close_incident(connection, queries, kind.as_str())
+            .await
+            .map_err(failed)?;
+        let action = if is_accepted { "accept" } else { "backfill" };
+        let reason = format!("{} ({kind})", note.reason());
+        let row = NoteRow {
+            run: self.outbox.inner.clock.new_id(),
+            operator: note.operator(),
+            reason: &reason,
+        };
+        DB::add_note(connection, queries, action, "", row)
+            .await
+            .map_err(failed)?;
+        transaction.commit().await?;
+        tracing::info!(%kind, operator = note.operator(), action, "an operator resolved an incident");
+        self.outbox.signal_now(Signal::Released).await;
+        self.outbox.signal_now(Signal::Consumers).await;
+        Ok(plan.report)
+    }
+
+    async fn plan(
+        &self,
+        connection: &mut DB::Connection,
+        kind: IncidentKind,
+        resolution: Resolution,
+    ) -> Result<Plan, IncidentError> {
+        let (failed, queries) = (
+            |source| Error::database(RESOLVING)(source),
+            &self.outbox.inner.queries,
+        );
+        let open = self
+            .outbox
+            .open_incidents(connection)
+            .await
+            .map_err(failed)?;
+        let incident = open.into_iter().find(|incident| incident.kind == kind);
+        let incident = incident.ok_or(IncidentError::NotOpen(kind))?;
+        let row = self.outbox.read_incident(connection, kind).await?;
+        let after = match (kind, resolution) {
+            (IncidentKind::LostCommits, Resolution::Accept) => i64::MAX,
+            (IncidentKind::LostCommits, _) => return Err(IncidentError::NoBackfill),
+            (_, Resolution::BackfillAfter(id)) => id.max(0),
+            (IncidentKind::ReusedIds, _) => 0,
+            (IncidentKind::ReplacedSlot, _) => row.position,
+        };
+        self.require_repair(connection, kind, &row.last_seen)
+            .await?;
+        let doubtful =
+            DB::doubtful_events(connection, queries, after, kind == IncidentKind::ReusedIds).await;
+        let (events, last_id, old_up_to) = doubtful.map_err(failed)?;
+        let report = Resolved {
+            incident,
+            events: events.unsigned_abs(),
+            old_up_to: old_up_to.filter(|&id| id > after),
+        };
+        Ok(Plan {
+            report,
+            after,
+            last_id,
+        })
+    }
+
+    /// Fails while the same would happen again.
+    async fn require_repair(
+        &self,
+        connection: &mut DB::Connection,
+        kind: IncidentKind,
+        last_seen: &str,
+    ) -> Result<(), IncidentError> {
+        let found = match kind {
+            IncidentKind::LostCommits => None,
+            IncidentKind::ReusedIds => {
+                let settings = DB::unsafe_settings(connection, &self.outbox.inner.queries).await;
+                let mut settings = settings.map_err(Error::database(RESOLVING))?.into_iter();
+                let critical = settings.find(|setting| setting.0);
+                critical.map(|(_, _, problem, remedy)| (problem, remedy))
+            }
+            IncidentKind::ReplacedSlot => {
+                let slot = last_seen.split(' ').next().unwrap_or_default();
+                let state = DB::replication(connection, self.outbox.names(), slot).await?;
+                let is_missing =
+                    !slot.is_empty() && state.is_some_and(|state| state.confirmed.is_none());
+                let problem = format!("the replication slot `{slot}` is missing or invalid");
+                is_missing.then(|| (problem, "start Debezium, which creates it".to_owned()))
+            }
+        };
+        found.map_or(Ok(()), |(problem, remedy)| {
+            Err(IncidentError::NotRepaired { problem, remedy })
+        })
+    }
+}
+
+struct Plan {
+    report: Resolved,
+    /// The events above this id are doubtful.
+    after: i64,
+    /// The highest id of the outbox.
+    last_id: i64,
+}

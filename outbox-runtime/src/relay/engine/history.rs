@@ -1,0 +1,141 @@
+//! What the relay does when the database is not the one that it has read.
+//!
+//! It forgets everything, and starts again from the stored positions like a new relay. That is always safe, and repeats
+//! only events whose positions the database does not have. Before it starts with a shard, and at intervals, it checks
+//! the settings and the stored positions (`incidents/log_check.rs`). While they are unsafe, it keeps its lease, but reads
+//! nothing.
+
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+
+use tokio::time::Instant;
+
+use super::Engine;
+use crate::incidents::{IncidentKind, LogCheck, RELAY_STOPPED};
+use crate::relay::periodic_task::PeriodicTask;
+use crate::store::{Backend, Error, ShardLease};
+
+/// The health key of unsafe settings.
+const SETTINGS: &str = "the settings of the outbox";
+/// The pause before the relay starts again.
+const PAUSE: Duration = Duration::from_millis(50);
+
+#[derive(Debug)]
+pub(super) struct History {
+    /// Plans the next check.
+    pub(super) task: PeriodicTask,
+    /// Whether calls or statements from before the change may still run. Their ids can belong to other events.
+    is_draining: bool,
+    /// The unsafe settings that were logged.
+    reported: String,
+}
+
+impl History {
+    pub(super) fn new() -> Self {
+        Self {
+            task: PeriodicTask::new("the relay can't check its positions", Instant::now()),
+            is_draining: false,
+            reported: String::new(),
+        }
+    }
+}
+
+impl<DB: Backend> Engine<DB> {
+    /// Forgets everything if the outbox has changed, and starts again when nothing runs any more.
+    pub(super) fn follow_history(&mut self) {
+        if self.context.is_log_changed.swap(false, Ordering::Relaxed) {
+            tracing::info!(
+                "the outbox has changed; the relay starts again from the stored positions"
+            );
+            self.drop_shards(self.shards.all());
+            self.log.forget();
+            self.shards.take_changes();
+            if let Some(slot) = &mut self.positions.slot {
+                slot.forget();
+            }
+            self.history.is_draining = true;
+        }
+        if self.history.is_draining
+            && self.publishing.calls.is_empty()
+            && !self.positions.is_storing()
+        {
+            self.history.is_draining = false;
+            self.leases.renewal.run_by(Instant::now() + PAUSE);
+        }
+    }
+
+    /// Checks the settings and the positions if that is due.
+    pub(super) async fn check_history(&mut self) {
+        if self.history.task.is_due()
+            && let Err(error) = self.check_log().await
+        {
+            self.history.task.failed(&error, &self.context);
+        }
+    }
+
+    /// Whether the relay can start to read at the positions of these shards. Raises the anchor to them.
+    pub(super) async fn may_start(&mut self, new: &[ShardLease]) -> Result<bool, Error> {
+        if self.history.is_draining {
+            return Ok(false);
+        }
+        let check = self.check_log().await?;
+        if !check.allows_relaying() || self.history.is_draining {
+            return Ok(false);
+        }
+        let anchor_of = |lease: &ShardLease| {
+            let mut shards = check.state.shards.iter();
+            let found =
+                shards.find(|state| (state.shard, state.epoch) == (lease.shard, lease.epoch));
+            found
+                .map(|state| state.anchor)
+                .filter(|anchor| anchor.up_to >= lease.position)
+        };
+        let Some(anchors) = new.iter().map(anchor_of).collect::<Option<Vec<_>>>() else {
+            // The positions have changed since the claim.
+            self.history.is_draining = true;
+            return Ok(false);
+        };
+        for anchor in anchors {
+            self.log.cursors.raise_anchor(anchor);
+        }
+        Ok(true)
+    }
+
+    async fn check_log(&mut self) -> Result<LogCheck, Error> {
+        let context = &self.context;
+        let check = context.outbox.check_log(self.log.cursors.anchor());
+        let check = context.in_time("checking the outbox", check).await?;
+        self.history
+            .task
+            .succeeded(Instant::now() + context.options.lease, context);
+        self.report(&check);
+        if !check.state.has_anchor || (!check.allows_relaying() && self.shards.len() > 0) {
+            self.context.is_log_changed.store(true, Ordering::Relaxed);
+            self.follow_history();
+            // Until the next call, which also plans the renewal.
+            self.history.is_draining = true;
+        }
+        Ok(check)
+    }
+
+    fn report(&mut self, check: &LogCheck) {
+        let (outbox, health) = (&self.context.outbox, &self.context.health);
+        outbox.report_incident(
+            health,
+            IncidentKind::ReusedIds,
+            check.state.incident.as_deref(),
+        );
+        let settings = check.settings.iter().map(|(stops, _, problem, remedy)| {
+            let effect = if *stops { RELAY_STOPPED } else { "" };
+            format!("{effect}{problem}; {remedy}")
+        });
+        let text = Vec::from_iter(settings).join(" ");
+        if text.is_empty() {
+            health.recover(SETTINGS);
+        } else if text != self.history.reported {
+            tracing::error!("{text}");
+            health.degrade(SETTINGS, &text);
+        }
+        self.history.reported = text;
+    }
+}

@@ -1,0 +1,1 @@
+SELECT FROM outbox_shard AS own ORDER BY own.shard FOR UPDATE

@@ -1,0 +1,34 @@
+-- ?1 to ?3 an anchor, ?4 the prefix of the tables.
+-- Returns a row for each shard: its number, epoch and position; the id and the message id of the highest row up to the
+-- position; the id of the stored anchor unless it is outdated, whether its row has the same message, and the stored
+-- lowest id. Then, equal in all rows: the lowest id, whether its event is newer than all positions, the last id that
+-- was handed out, whether the outbox matches the given anchor, and the detail of the open incident of reused ids.
+SELECT
+    own.shard,
+    own.epoch,
+    own.position,
+    top.id,
+    CASE WHEN length(CAST(top.message_id AS BLOB)) = 16 THEN CAST(top.message_id AS BLOB) END,
+    CASE WHEN own.anchor_position = own.position THEN own.anchor_id END,
+    (
+        SELECT coalesce(CAST(message_id AS BLOB) = own.anchor_message_id, true)
+        FROM outbox_message WHERE id = own.anchor_id
+    ),
+    own.lowest_id,
+    (SELECT min(id) FROM outbox_message),
+    (
+        -- The two ways of reading the clock can differ by a millisecond.
+        SELECT occurred_at BETWEEN (SELECT max(anchored_at) FROM outbox_shard) AND unixepoch('subsec') * 1000 + 1
+        FROM outbox_message ORDER BY id LIMIT 1
+    ),
+    max(
+        coalesce((SELECT max(seq) FROM sqlite_sequence WHERE name = ?4 || 'outbox_message' COLLATE NOCASE), 0),
+        coalesce((SELECT max(id) FROM outbox_message), 0)
+    ),
+    coalesce((
+        SELECT id = ?2 AND coalesce(CAST(message_id AS BLOB) = ?3, true)
+        FROM outbox_message WHERE id <= ?1 ORDER BY id DESC LIMIT 1
+    ), ?2 = 0),
+    (SELECT detail FROM outbox_incident WHERE kind = 'reused_ids' AND detected_at IS NOT NULL)
+FROM outbox_shard AS own
+LEFT JOIN outbox_message AS top ON top.id = (SELECT max(id) FROM outbox_message WHERE id <= own.position)

@@ -1,0 +1,277 @@
+//! The connections that the runtime takes from the user's pool.
+//!
+//! sqlx keeps a connection until the server answers, however long that takes, and it keeps one to a standby. So a lock
+//! or a failover can fill the pool with useless connections. Three rules prevent that:
+//!
+//! - A connection that does not answer when it returns to the pool is closed.
+//! - After a timeout or a read-only error, the pool is *suspect* for a while. Then each connection is closed if it is
+//!   read-only, and the runtime's own statements run in a transaction with a lock timeout. Always doing so would triple
+//!   the round trips, and a setting of the session would apply to the user's statements, too.
+//! - When `connection_watch.rs` finds that open connections are dead, operations that wait for them are cancelled.
+
+use std::fmt;
+use std::io::{self, ErrorKind};
+use std::ops::{Deref, DerefMut};
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use sqlx::SqlSafeStr;
+use sqlx::pool::PoolConnection;
+use sqlx_core::transaction::TransactionManager;
+use tokio::runtime::Handle;
+use tokio::sync::Notify;
+use tokio::time::{Instant, sleep, timeout};
+
+use super::outbox::Outbox;
+use crate::lock::lock;
+use crate::store::{Backend, Error};
+
+/// The time in which a working connection answers.
+pub(super) const ANSWER_TIMEOUT: Duration = Duration::from_secs(2);
+/// How long the pool stays suspect.
+const SUSPECT_FOR: Duration = Duration::from_secs(30);
+/// Maximum number of read-only connections that one acquisition closes.
+const MAX_REPLACED: usize = 3;
+
+const ACQUIRING: &str = "taking a connection from the pool";
+
+/// What is known about the connections of a pool.
+#[derive(Debug, Default)]
+pub(crate) struct PoolState {
+    /// Increases when the open connections are found dead.
+    generation: AtomicU64,
+    lost: Notify,
+    suspect_until: Mutex<Option<Instant>>,
+    /// Held by the task that closes read-only connections.
+    replacing: tokio::sync::Mutex<()>,
+    /// Held by the task that looks for dead connections.
+    pub(super) watching: tokio::sync::Mutex<()>,
+}
+
+impl PoolState {
+    pub(super) fn generation(&self) -> u64 {
+        self.generation.load(Ordering::Acquire)
+    }
+
+    /// Declares the open connections dead.
+    pub(super) fn lose_connections(&self) {
+        self.generation.fetch_add(1, Ordering::AcqRel);
+        self.lost.notify_waiters();
+    }
+
+    /// Waits until the connections of `generation` are found dead, and then gives a working one the time to answer.
+    pub(super) async fn lost(&self, generation: u64) {
+        let lost = self.lost.notified();
+        if self.generation() == generation {
+            lost.await;
+        }
+        Box::pin(sleep(ANSWER_TIMEOUT)).await;
+    }
+
+    pub(crate) fn is_suspect(&self) -> bool {
+        lock(&self.suspect_until).is_some_and(|until| Instant::now() < until)
+    }
+
+    fn suspect(&self) {
+        *lock(&self.suspect_until) = Some(Instant::now() + SUSPECT_FOR);
+    }
+}
+
+/// A connection of the pool. Dropping it rolls its transaction back.
+pub(crate) struct Connection<DB: Backend> {
+    inner: PoolConnection<DB>,
+    pool: Arc<PoolState>,
+    pub(super) generation: u64,
+    has_transaction: bool,
+    /// Known only while the pool is suspect.
+    is_read_only: bool,
+}
+
+impl<DB: Backend> Connection<DB> {
+    pub(crate) const fn has_transaction(&self) -> bool {
+        self.has_transaction
+    }
+
+    /// Whether the connection is known to be read-only.
+    pub(crate) const fn is_read_only(&self) -> bool {
+        self.is_read_only
+    }
+
+    pub(super) async fn begin(&mut self, statement: &'static str) -> Result<(), Error> {
+        // Set first, because the statement may succeed although this call is cancelled.
+        self.has_transaction = true;
+        DB::TransactionManager::begin(&mut *self.inner, Some(statement.into_sql_str()))
+            .await
+            .map_err(Error::database("beginning a transaction"))
+    }
+
+    /// Commits the transaction, if there is one.
+    pub(super) async fn commit(mut self) -> Result<(), sqlx::Error> {
+        if self.has_transaction {
+            DB::TransactionManager::commit(&mut *self.inner).await?;
+            self.has_transaction = false;
+        }
+        Ok(())
+    }
+
+    pub(super) async fn rollback(mut self) -> Result<(), sqlx::Error> {
+        DB::TransactionManager::rollback(&mut *self.inner).await?;
+        self.has_transaction = false;
+        Ok(())
+    }
+}
+
+impl<DB: Backend> Drop for Connection<DB> {
+    fn drop(&mut self) {
+        if self.has_transaction {
+            DB::TransactionManager::start_rollback(&mut *self.inner);
+        }
+        // SQLite has no network, and a database in memory ends with its last connection.
+        if DB::SINGLE_WRITER {
+            return;
+        }
+        if self.is_read_only || self.generation != self.pool.generation() {
+            return self.inner.close_on_drop();
+        }
+        if let Ok(runtime) = Handle::try_current() {
+            let (returning, pool) = (self.inner.return_to_pool(), Arc::clone(&self.pool));
+            runtime.spawn(async move {
+                // Dropping the future closes the connection.
+                if timeout(ANSWER_TIMEOUT, returning).await.is_err() {
+                    pool.suspect();
+                }
+            });
+        }
+    }
+}
+
+impl<DB: Backend> Deref for Connection<DB> {
+    type Target = DB::Connection;
+
+    fn deref(&self) -> &Self::Target {
+        &self.inner
+    }
+}
+
+impl<DB: Backend> DerefMut for Connection<DB> {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        &mut self.inner
+    }
+}
+
+impl<DB: Backend> fmt::Debug for Connection<DB> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Connection").finish_non_exhaustive()
+    }
+}
+
+impl<DB: Backend> Outbox<DB> {
+    /// Acquires a connection for a unit of work.
+    pub(crate) async fn acquire(&self) -> Result<Connection<DB>, Error> {
+        let pool = &self.inner.pool_state;
+        loop {
+            let generation = pool.generation();
+            tokio::select! {
+                biased;
+                acquired = self.acquire_writable(generation) => {
+                    return acquired.map_err(Error::database(ACQUIRING));
+                }
+                // The pool may be testing a dead connection.
+                () = pool.lost(generation) => {}
+            }
+        }
+    }
+
+    /// Returns a read-only connection only if it finds no other.
+    async fn acquire_writable(&self, generation: u64) -> Result<Connection<DB>, sqlx::Error> {
+        let mut replaced = 0;
+        loop {
+            let mut connection = Connection {
+                inner: self.pool().acquire().await?,
+                pool: Arc::clone(&self.inner.pool_state),
+                generation,
+                has_transaction: false,
+                is_read_only: false,
+            };
+            if !DB::SINGLE_WRITER && self.inner.pool_state.is_suspect() {
+                let server = Box::pin(DB::server_state(&mut connection)).await?;
+                connection.is_read_only = server.is_read_only;
+            }
+            if !connection.is_read_only || replaced == MAX_REPLACED {
+                return Ok(connection);
+            }
+            replaced += 1;
+        }
+    }
+
+    /// Acquires a connection for the runtime's own statements. Writes need [`write_connection`](Self::write_connection).
+    pub(crate) async fn connection(&self) -> Result<Connection<DB>, Error> {
+        let mut connection = self.acquire().await?;
+        if !DB::SINGLE_WRITER && self.inner.pool_state.is_suspect() {
+            connection.begin(DB::BEGIN_WITH_LOCK_TIMEOUT).await?;
+        }
+        Ok(connection)
+    }
+
+    /// Waits until the connections that are open now are found dead.
+    pub(crate) fn connections_lost(&self) -> impl Future<Output = ()> {
+        let pool = &self.inner.pool_state;
+        pool.lost(pool.generation())
+    }
+
+    /// Runs a database operation, and cancels it if its connection is dead.
+    pub(crate) async fn unless_lost<T>(
+        &self,
+        doing: &'static str,
+        operation: impl Future<Output = Result<T, Error>>,
+    ) -> Result<T, Error> {
+        let result = tokio::select! {
+            biased;
+            result = operation => result,
+            () = self.connections_lost() => Err(Error::database(doing)(dead_connection())),
+        };
+        result.inspect_err(|error| self.notice(error))
+    }
+
+    /// Like [`unless_lost`](Self::unless_lost), with a time limit.
+    pub(crate) async fn in_time<T>(
+        &self,
+        limit: Duration,
+        doing: &'static str,
+        operation: impl Future<Output = Result<T, Error>>,
+    ) -> Result<T, Error> {
+        let limited = async {
+            let timed_out = |_| {
+                Err(Error::database(doing)(sqlx::Error::Io(
+                    ErrorKind::TimedOut.into(),
+                )))
+            };
+            timeout(limit, operation).await.unwrap_or_else(timed_out)
+        };
+        self.unless_lost(doing, Box::pin(limited)).await
+    }
+
+    /// Makes the pool suspect if an error calls for it.
+    pub(crate) fn notice(&self, error: &Error) {
+        if DB::SINGLE_WRITER || !(error.is_timeout() || error.is_read_only()) {
+            return;
+        }
+        self.inner.pool_state.suspect();
+        // A program that only joins its own transactions acquires no connection here.
+        if let (true, Ok(runtime)) = (error.is_read_only(), Handle::try_current()) {
+            let outbox = self.clone();
+            runtime.spawn(async move {
+                if let Ok(_only) = outbox.inner.pool_state.replacing.try_lock() {
+                    let _ = timeout(ANSWER_TIMEOUT, outbox.acquire()).await;
+                }
+            });
+        }
+    }
+}
+
+/// The error of an operation that was cancelled because its connection is dead.
+pub(crate) fn dead_connection() -> sqlx::Error {
+    let text = "the connection no longer answers, although new ones do";
+    sqlx::Error::Io(io::Error::new(ErrorKind::ConnectionAborted, text))
+}

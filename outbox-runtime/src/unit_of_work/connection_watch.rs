@@ -1,0 +1,86 @@
+//! Finds connections that died without a reset, as they do when the server's host vanishes.
+//!
+//! A statement that gets no answer may be waiting for a lock, so it proves nothing. The watch has a connection of its
+//! own that only gets pings. If that one is silent while a new one works, or if the new one reaches another server,
+//! all older connections count as dead.
+
+use std::future::pending;
+use std::time::Duration;
+
+use sqlx::{ConnectOptions, Connection};
+use tokio::time::{sleep, timeout};
+
+use super::connection::ANSWER_TIMEOUT;
+use super::outbox::Outbox;
+use crate::store::Backend;
+
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
+
+impl<DB: Backend> Outbox<DB> {
+    /// Like [`watch_connections`](Self::watch_connections), but lets the watch of an app go first.
+    pub(crate) async fn watch_connections_later(&self, interval: Duration) {
+        sleep(interval).await;
+        Box::pin(self.watch_connections(interval)).await;
+    }
+
+    /// Pings the database at this interval, and never returns. Only one call at a time has a connection.
+    pub(crate) async fn watch_connections(&self, interval: Duration) {
+        if DB::SINGLE_WRITER {
+            return pending().await;
+        }
+        let _only = self.inner.pool_state.watching.lock().await;
+        let mut known_server = None;
+        loop {
+            let (mut connection, server) = self.connect_apart().await;
+            if known_server.is_some_and(|known| known != server) {
+                self.lose_connections("the database server was restarted or replaced");
+            }
+            known_server = Some(server);
+            loop {
+                sleep(interval).await;
+                tokio::select! {
+                    biased;
+                    answer = connection.ping() => if answer.is_err() { break },
+                    server = self.new_connection_answers() => {
+                        self.lose_connections("open connections to the database no longer answer");
+                        known_server = Some(server);
+                        break;
+                    }
+                }
+            }
+        }
+    }
+
+    /// Waits until a new connection has answered, with enough time before and after it for an old one to do so.
+    async fn new_connection_answers(&self) -> String {
+        sleep(ANSWER_TIMEOUT).await;
+        let (connection, server) = self.connect_apart().await;
+        let _ = timeout(ANSWER_TIMEOUT, connection.close()).await;
+        sleep(ANSWER_TIMEOUT).await;
+        server
+    }
+
+    /// Opens a connection outside of the pool, which may be full. Returns it with the start time of its server.
+    async fn connect_apart(&self) -> (DB::Connection, String) {
+        loop {
+            let connect = async {
+                let mut connection = self.pool().connect_options().connect().await?;
+                let server = DB::server_state(&mut connection).await?;
+                Ok::<_, sqlx::Error>((connection, server.started_at))
+            };
+            match timeout(CONNECT_TIMEOUT, connect).await {
+                Ok(Ok(connected)) => return connected,
+                // The health has the errors of the pool's connections.
+                _ => sleep(ANSWER_TIMEOUT).await,
+            }
+        }
+    }
+
+    fn lose_connections(&self, why: &str) {
+        tracing::warn!("{why}; replacing the connections of the pool");
+        for _ in 0..self.pool().num_idle() {
+            drop(self.pool().try_acquire().map(|idle| idle.detach()));
+        }
+        self.inner.pool_state.lose_connections();
+    }
+}

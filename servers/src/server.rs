@@ -1,6 +1,6 @@
-use std::path::Path;
-use std::thread;
+use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
+use std::{mem, thread};
 
 use anyhow::{Error, Result, bail};
 
@@ -120,6 +120,31 @@ impl Server {
         start().map_err(|error| StartError::failed(kind, &error))
     }
 
+    /// Starts a standby of this PostgreSQL server from a base backup. It replicates asynchronously.
+    ///
+    /// # Errors
+    /// [`StartError::Failed`] if this server is not PostgreSQL, or if the standby does not become
+    /// ready.
+    pub fn start_standby(&self) -> Result<Self, StartError> {
+        if self.kind != Kind::Postgres {
+            let error = Error::msg("only PostgreSQL supports a standby");
+            return Err(StartError::failed(self.kind, &error));
+        }
+        let setup = Setup {
+            primary: Some(self.port()),
+            ..self.instance.setup.clone()
+        };
+        Self::start_with(self.kind, setup)
+    }
+
+    /// Kills both servers and swaps their addresses. [`run`](Self::run) starts each on its new port.
+    pub fn swap_addresses(&mut self, other: &mut Self) {
+        self.kill();
+        other.kill();
+        mem::swap(&mut self.instance.port, &mut other.instance.port);
+        mem::swap(&mut self.url, &mut other.url);
+    }
+
     /// The kind of the server.
     #[must_use]
     pub fn kind(&self) -> Kind {
@@ -149,6 +174,12 @@ impl Server {
     #[must_use]
     pub fn program(&self) -> &Path {
         &self.instance.program
+    }
+
+    /// Another program of the server's installation, such as `pg_dump`.
+    #[must_use]
+    pub fn tool(&self, name: &str) -> PathBuf {
+        self.instance.tool(name)
     }
 
     /// Kills all its processes (SIGKILL), and returns when they are gone.

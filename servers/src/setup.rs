@@ -9,6 +9,8 @@ pub struct Setup {
     pub(crate) environment: Vec<(String, String)>,
     pub(crate) program: Option<PathBuf>,
     pub(crate) node: Option<Node>,
+    /// The port of the server that this one is a standby of.
+    pub(crate) primary: Option<u16>,
     pub(crate) is_cancelled: fn() -> bool,
 }
 
@@ -31,6 +33,7 @@ impl Default for Setup {
             environment: Vec::new(),
             program: None,
             node: None,
+            primary: None,
             is_cancelled: || false,
         }
     }

@@ -78,6 +78,13 @@ pub(crate) struct Instance {
 }
 
 impl Instance {
+    /// A program next to the server's own. Follows links, because `PATH` may have only some of them.
+    pub(crate) fn tool(&self, name: &str) -> PathBuf {
+        let program = self.program.canonicalize();
+        let program = program.as_ref().unwrap_or(&self.program);
+        program.with_file_name(name)
+    }
+
     /// A command that ends with this process.
     fn command(&self, program: &Path, signal: &str) -> Command {
         let mut command = tied_to_parent(program, signal);

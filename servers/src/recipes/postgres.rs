@@ -55,12 +55,20 @@ impl Recipe for Postgres {
         if let Some((user, group)) = owner {
             chown(&instance.folder, Some(user), Some(group))?;
         }
-        let mut command = Command::new(instance.program.with_file_name("initdb"));
+        let mut command;
+        if let Some(port) = instance.setup.primary {
+            command = Command::new(instance.tool("pg_basebackup"));
+            command
+                .args(["--host=127.0.0.1", &format!("--port={port}")])
+                .args(["--checkpoint=fast", "--write-recovery-conf"]);
+        } else {
+            command = Command::new(instance.program.with_file_name("initdb"));
+            command.args(["--auth=trust", "--encoding=UTF8", "--no-locale"]);
+        }
         run_as(&mut command, owner);
         command
             .current_dir(&instance.folder)
-            .args(["--auth=trust", "--username=postgres", "--encoding=UTF8"])
-            .args(["--no-locale", "--no-sync", "--pgdata"])
+            .args(["--username=postgres", "--no-sync", "--pgdata"])
             .arg(data(instance));
         capture(&mut command).map(drop)
     }

@@ -18,13 +18,15 @@ pub struct Progress {
     pub effects: i64,
 }
 
-const EFFECTS: &str = "SELECT count(*) FROM (SELECT DISTINCT consumer, message_id FROM effect) e";
+/// Leaves out events that a failover or a restore has removed. The broker may still deliver them.
+const IS_KEPT: &str = "message_id NOT IN (SELECT message_id FROM lost_commit WHERE kind = 'event')";
 
 /// Reads the current progress.
 pub async fn progress<DB: FaultDb>(pool: &Pool<DB>) -> Result<Progress, sqlx::Error> {
     let number = |sql: String| async move { DB::try_number(pool, &sql).await };
     // Effects are counted first, so that none is counted without its event.
-    let effects = number(EFFECTS.to_owned()).await?;
+    let effects = format!("SELECT DISTINCT consumer, message_id FROM effect WHERE {IS_KEPT}");
+    let effects = number(format!("SELECT count(*) FROM ({effects}) e")).await?;
     let messages = number(format!("SELECT count(*) FROM ({}) e", events::<DB>())).await?;
     Ok(Progress { messages, effects })
 }
@@ -56,15 +58,18 @@ pub async fn count_effects<DB: FaultDb>(fixture: &Fixture<DB>) -> RunResult {
             (SELECT count(*) AS times FROM effect GROUP BY consumer, message_id) t",
     )
     .await;
+    // An effect that was lost is repeated after those of later events.
     let out_of_order = number(
         "SELECT count(*) FROM
             (SELECT sequence, max(sequence) OVER (PARTITION BY consumer, aggregate_id ORDER BY id
-                ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS highest FROM effect) f
+                ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS highest FROM effect
+             WHERE message_id NOT IN (SELECT message_id FROM lost_commit)) f
          WHERE sequence < highest",
     )
     .await;
     let without_event = number(&format!(
-        "SELECT count(*) FROM effect WHERE message_id NOT IN (SELECT id FROM ({events}) e)"
+        "SELECT count(*) FROM effect
+         WHERE {IS_KEPT} AND message_id NOT IN (SELECT id FROM ({events}) e)"
     ))
     .await;
     let of = |event_type: &str| {
@@ -112,11 +117,11 @@ pub async fn uncommitted<DB: FaultDb>(
     message_ids.difference(&committed).count()
 }
 
-/// Selects the events with a handler, including archived ones.
+/// Selects the events with a handler, including archived ones. A republished event counts once.
 fn events<DB: FaultDb>() -> String {
     let of = |table: &str| {
         format!(
-            "SELECT {} AS id, event_type FROM {table} WHERE event_type IN {TYPES}",
+            "SELECT DISTINCT {} AS id, event_type FROM {table} WHERE event_type IN {TYPES}",
             DB::MESSAGE_ID
         )
     };

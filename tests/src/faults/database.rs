@@ -1,3 +1,5 @@
+use std::path::Path;
+
 use async_trait::async_trait;
 use outbox_runtime::Metadata;
 use sqlx::Pool;
@@ -7,10 +9,13 @@ use crate::Fixture;
 use crate::bank::BankDb;
 
 /// The workers' tables, except `effect`, which differs between the databases.
+///
+/// `lost_commit` has the messages whose `event` or `effect` a failover or a restore has removed.
 const SCHEMA: &str = "
     CREATE TABLE account (id TEXT PRIMARY KEY, cents BIGINT NOT NULL, version BIGINT NOT NULL);
     CREATE TABLE ledger (id TEXT PRIMARY KEY, entries BIGINT NOT NULL, version BIGINT NOT NULL);
     CREATE TABLE poison (account TEXT PRIMARY KEY);
+    CREATE TABLE lost_commit (kind TEXT, message_id TEXT, PRIMARY KEY (kind, message_id));
     CREATE TABLE control (writing BIGINT NOT NULL, most_behind BIGINT NOT NULL);
     INSERT INTO control VALUES (1, 400);";
 
@@ -75,6 +80,13 @@ pub trait FaultDb: BankDb {
 
     /// Makes the database unavailable for a moment.
     async fn cause_outage(env: &mut TestEnv<Self>);
+
+    /// Writes a backup of the database to a new file.
+    async fn back_up(env: &TestEnv<Self>, file: &Path);
+
+    /// Replaces all tables with those of a backup, in one transaction. Returns the rows of a query
+    /// with one text column, just before and just after that.
+    async fn restore(env: &TestEnv<Self>, file: &Path, query: &str) -> (Vec<String>, Vec<String>);
 
     /// Cuts all connections except the one that it uses, and returns their number.
     async fn cut_connections(env: &TestEnv<Self>) -> i64;

@@ -1,7 +1,10 @@
+use std::path::Path;
+use std::process::Command;
 use std::time::Duration;
 
 use async_trait::async_trait;
 use outbox_runtime::Metadata;
+use outbox_servers::command::capture;
 use outbox_servers::{Kind, Setup};
 use outbox_test_support::next_rng;
 use sqlx::postgres::PgPoolOptions;
@@ -10,6 +13,21 @@ use sqlx::{AssertSqlSafe, Pool, Postgres};
 use super::database::{FaultDb, INSERT_EFFECT, effect_values};
 use super::test_env::{FakeClock, NotExercised, Requirement, TestEnv, start_server};
 use crate::Fixture;
+
+/// Locks all views and tables. After a deadlock, it is usually a worker that fails.
+const LOCK_ALL: &str = "SET deadlock_timeout = '3s';
+    DO $$ BEGIN EXECUTE (
+        SELECT 'LOCK ' || string_agg(oid::regclass::text, ', ' ORDER BY relkind DESC, relname)
+        FROM pg_class WHERE relnamespace = 'public'::regnamespace AND relkind IN ('r', 'v')
+    ); END $$";
+
+/// A client program that connects to the run's own server.
+fn client(env: &TestEnv<Postgres>, program: &str) -> Command {
+    let server = env.server.as_ref().expect("the run has its own server");
+    let mut command = Command::new(server.tool(program));
+    command.args(["--dbname", server.url()]);
+    command
+}
 
 #[async_trait]
 impl FaultDb for Postgres {
@@ -135,6 +153,34 @@ impl FaultDb for Postgres {
         server.kill();
         tokio::time::sleep(Duration::from_millis(next_rng().u64(100..1500))).await;
         server.run().expect("the server restarts");
+    }
+
+    async fn back_up(env: &TestEnv<Self>, file: &Path) {
+        let mut dump = client(env, "pg_dump");
+        dump.args(["--clean", "--no-sync", "--file"]).arg(file);
+        capture(&mut dump).expect("the backup succeeds");
+    }
+
+    async fn restore(env: &TestEnv<Self>, file: &Path, query: &str) -> (Vec<String>, Vec<String>) {
+        // The backup prints rows too, and changes the search path.
+        let labelled = |label: &str| format!("SELECT '{label}' || text FROM ({query}) AS q (text)");
+        let mut psql = client(env, "psql");
+        psql.args(["--no-psqlrc", "--quiet", "--no-align", "--tuples-only"])
+            .args(["--single-transaction", "--set=ON_ERROR_STOP=1"])
+            .args(["-c", LOCK_ALL, "-c", &labelled("old:"), "--file"])
+            .arg(file)
+            .args(["-c", "RESET search_path", "-c", &labelled("new:")]);
+        let output = loop {
+            match capture(&mut psql) {
+                Err(error) if error.to_string().contains("deadlock detected") => {}
+                other => break other.expect("the restore succeeds"),
+            }
+        };
+        let rows = |label: &str| {
+            let rows = output.lines().filter_map(|line| line.strip_prefix(label));
+            rows.map(str::to_owned).collect()
+        };
+        (rows("old:"), rows("new:"))
     }
 
     async fn cut_connections(env: &TestEnv<Self>) -> i64 {

@@ -1,14 +1,28 @@
+use std::path::Path;
 use std::time::Duration;
 
 use async_trait::async_trait;
 use outbox_runtime::Metadata;
-use outbox_test_support::next_rng;
+use outbox_test_support::{PATIENCE, next_rng};
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions, SqliteSynchronous};
-use sqlx::{AssertSqlSafe, ConnectOptions, Connection, Pool, Sqlite};
+use sqlx::{AssertSqlSafe, ConnectOptions, Connection, Pool, Sqlite, SqliteConnection};
 
 use super::database::{FaultDb, INSERT_EFFECT, effect_values};
 use super::test_env::{FakeClock, NotExercised, Requirement, TestEnv};
 use crate::Fixture;
+
+/// Opens a connection that waits for the workers' locks, and checks no foreign keys.
+async fn connect(env: &TestEnv<Sqlite>) -> SqliteConnection {
+    let options: SqliteConnectOptions = env.fixture.url.parse().expect("the URL is valid");
+    let options = options.busy_timeout(PATIENCE).foreign_keys(false);
+    options.connect().await.expect("the file opens")
+}
+
+/// Runs a statement, and returns the first column of all rows.
+async fn texts(connection: &mut SqliteConnection, sql: &str) -> Vec<String> {
+    let rows = sqlx::query_scalar(AssertSqlSafe(sql)).fetch_all(connection);
+    rows.await.expect(sql)
+}
 
 #[async_trait]
 impl FaultDb for Sqlite {
@@ -21,6 +35,9 @@ impl FaultDb for Sqlite {
         "SELECT occurred_at / 1000 FROM outbox_message ORDER BY id DESC LIMIT 1";
 
     async fn create_env(requirement: Requirement) -> Result<TestEnv<Self>, NotExercised> {
+        if requirement == Requirement::Standby {
+            return Err(NotExercised("SQLite has no standby".to_owned()));
+        }
         let clock = (requirement == Requirement::Clock)
             .then(FakeClock::new)
             .transpose()?;
@@ -114,9 +131,7 @@ impl FaultDb for Sqlite {
 
     /// Locks the file for longer than the busy timeout of the workers.
     async fn cause_outage(env: &mut TestEnv<Self>) {
-        let options: SqliteConnectOptions = env.fixture.url.parse().expect("the URL is valid");
-        let options = options.busy_timeout(Duration::from_secs(30));
-        let mut connection = options.connect().await.expect("the file opens");
+        let mut connection = connect(env).await;
         let locked = sqlx::raw_sql("BEGIN EXCLUSIVE").execute(&mut connection);
         locked.await.expect("the lock becomes free");
         tokio::time::sleep(Duration::from_millis(next_rng().u64(1200..2500))).await;
@@ -124,6 +139,37 @@ impl FaultDb for Sqlite {
             .close_hard()
             .await
             .expect("the connection closes");
+    }
+
+    async fn back_up(env: &TestEnv<Self>, file: &Path) {
+        let copy = format!("VACUUM INTO '{}'", file.display());
+        texts(&mut connect(env).await, &copy).await;
+    }
+
+    /// Copies the rows, because a file that is open must not be replaced.
+    async fn restore(env: &TestEnv<Self>, file: &Path, query: &str) -> (Vec<String>, Vec<String>) {
+        let connection = &mut connect(env).await;
+        let attach = format!("ATTACH '{}' AS backup", file.display());
+        texts(connection, &attach).await;
+        texts(connection, "BEGIN IMMEDIATE").await;
+        let old = texts(connection, query).await;
+        // Inserts change `sqlite_sequence`, so it is the last table.
+        let tables = "SELECT name FROM backup.sqlite_schema WHERE type = 'table'
+            ORDER BY name = 'sqlite_sequence'";
+        let tables = texts(connection, tables).await;
+        // A trigger on deletes would change rows that are already restored.
+        for table in &tables {
+            texts(connection, &format!("DELETE FROM main.{table}")).await;
+        }
+        for table in &tables {
+            let copy = format!(
+                "DELETE FROM main.{table}; INSERT INTO main.{table} SELECT * FROM backup.{table}"
+            );
+            texts(connection, &copy).await;
+        }
+        let new = texts(connection, query).await;
+        texts(connection, "COMMIT").await;
+        (old, new)
     }
 
     async fn cut_connections(_: &TestEnv<Self>) -> i64 {

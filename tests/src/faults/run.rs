@@ -262,6 +262,22 @@ impl<'a, DB: FaultDb> FaultRun<'a, DB> {
         }
     }
 
+    /// Waits until a query returns at least `min`, or the same number for too long. Returns the number.
+    pub async fn wait_for_number(&mut self, sql: &str, min: i64) -> i64 {
+        let (mut last, mut since) = (0, Instant::now());
+        while since.elapsed() <= self.settings.progress_timeout() {
+            match DB::try_number(&self.env.fixture.pool, sql).await {
+                Ok(number) if number >= min => return number,
+                Ok(number) if number != last => (last, since) = (number, Instant::now()),
+                Ok(_) | Err(_) => {}
+            }
+            tokio::time::sleep(POLL_INTERVAL).await;
+        }
+        let problem = format!("`{sql}` stays at {last}, below {min}");
+        self.problems.push(problem + &self.logs.last_lines());
+        last
+    }
+
     /// Number of log lines of the workers that contain the text.
     pub fn count_in_logs(&self, text: &str) -> u64 {
         self.logs.count(text)

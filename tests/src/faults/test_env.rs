@@ -11,8 +11,10 @@ use crate::Fixture;
 pub enum Requirement {
     /// No control: a shared server is enough.
     None,
-    /// The server, to restart it.
+    /// The server, to restart it or to restore its database.
     Restart,
+    /// The server, to replace it with a standby.
+    Standby,
     /// The clock of the server.
     Clock,
 }

@@ -9,4 +9,5 @@
 )]
 
 mod external_calls;
+mod failover;
 mod sagas;

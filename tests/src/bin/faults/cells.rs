@@ -23,7 +23,9 @@ impl Cell {
     /// All cells. Those of the same real broker are next to each other.
     pub(crate) fn all() -> Vec<Self> {
         let faults = Fault::all().into_iter();
-        let all = faults.flat_map(|fault| [Self::Sqlite(fault), Self::Postgres(fault)]);
+        let all = faults
+            .flat_map(|fault| [Self::Sqlite(fault), Self::Postgres(fault)])
+            .filter(|cell| !matches!(cell, Self::Sqlite(fault) if fault.needs_standby()));
         #[cfg(feature = "brokers")]
         let all = all.chain(
             BROKERS

@@ -2,6 +2,7 @@
 
 mod broker;
 mod database;
+mod history;
 pub(super) mod killed;
 pub(super) mod load;
 mod relays;
@@ -14,6 +15,7 @@ use super::broker::BrokerMode;
 use super::database::FaultDb;
 use super::run::{FaultRun, OnProgress, Settings};
 use super::run_result::RunResult;
+use super::standby::Replication;
 use super::test_env::Requirement;
 
 /// A fault. The book's page `proof.md` describes it for each database.
@@ -24,6 +26,9 @@ pub enum Fault {
     KilledAt(Point),
     StepsFail,
     DatabaseRestarted,
+    /// With this number of instances.
+    Failover(Replication, u8),
+    Restore,
     ConnectionsCut,
     ListenerCut,
     BrokerRefuses,
@@ -53,6 +58,11 @@ impl Fault {
         all.extend([
             Self::StepsFail,
             Self::DatabaseRestarted,
+            Self::Failover(Replication::Synchronous, 1),
+            Self::Failover(Replication::Synchronous, 3),
+            Self::Failover(Replication::Asynchronous, 1),
+            Self::Failover(Replication::Asynchronous, 3),
+            Self::Restore,
             Self::ConnectionsCut,
             Self::ListenerCut,
             Self::BrokerRefuses,
@@ -84,6 +94,10 @@ impl Fault {
             Self::KilledAt(point) => return format!("killed-{point}"),
             Self::StepsFail => "steps-fail",
             Self::DatabaseRestarted => "database-restarted",
+            Self::Failover(replication, instances) => {
+                return format!("failover-{replication:?}-{instances}").to_lowercase();
+            }
+            Self::Restore => "restore",
             Self::ConnectionsCut => "connections-cut",
             Self::ListenerCut => "listener-cut",
             Self::BrokerRefuses => "broker-refuses",
@@ -117,9 +131,15 @@ impl Fault {
         }
     }
 
+    /// Whether the fault exists only for a database with a server.
+    pub fn needs_standby(self) -> bool {
+        self.requirement() == Requirement::Standby
+    }
+
     fn requirement(self) -> Requirement {
         match self {
-            Self::DatabaseRestarted => Requirement::Restart,
+            Self::DatabaseRestarted | Self::Restore => Requirement::Restart,
+            Self::Failover(..) => Requirement::Standby,
             Self::DatabaseClock => Requirement::Clock,
             _ => Requirement::None,
         }
@@ -146,6 +166,10 @@ impl Fault {
             Self::KilledAt(point) => killed::at_point(run, run.plan(), point).await,
             Self::StepsFail => database::steps_fail(run, &every_step()).await,
             Self::DatabaseRestarted => database::restarted(run).await,
+            Self::Failover(replication, instances) => {
+                history::failover(run, replication, instances).await;
+            }
+            Self::Restore => history::restore(run).await,
             Self::ConnectionsCut => database::cut(run).await,
             Self::ListenerCut => database::listener_cut(run).await,
             Self::BrokerRefuses => broker::unavailable(run, BrokerMode::Rejecting).await,

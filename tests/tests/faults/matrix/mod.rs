@@ -9,7 +9,7 @@ mod run;
 use std::time::Duration;
 
 use outbox_runtime::fault::Point;
-use outbox_tests::faults::{Fault, FaultDb, soak};
+use outbox_tests::faults::{Fault, FaultDb, Replication, soak};
 use run::{assert_clean, check_fault, settings};
 
 /// Creates a test for each database from a generic function.
@@ -45,6 +45,7 @@ on_both!(
     killed_before_ack,
     steps_fail,
     database_restarted,
+    restore,
     connections_cut,
     listener_cut,
     broker_refuses,
@@ -66,6 +67,32 @@ on_both!(
     old_snapshot,
     a_short_soak,
 );
+
+mod with_standby {
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn failover_synchronous_1() {
+        super::failover_synchronous_1::<sqlx::Postgres>().await;
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn failover_synchronous_3() {
+        super::failover_synchronous_3::<sqlx::Postgres>().await;
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn failover_asynchronous_1() {
+        super::failover_asynchronous_1::<sqlx::Postgres>().await;
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn failover_asynchronous_3() {
+        super::failover_asynchronous_3::<sqlx::Postgres>().await;
+    }
+}
 
 mod with_libfaketime {
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -123,6 +150,26 @@ async fn steps_fail<DB: FaultDb>() {
 
 async fn database_restarted<DB: FaultDb>() {
     check_fault::<DB>(Fault::DatabaseRestarted, 200).await;
+}
+
+async fn failover_synchronous_1<DB: FaultDb>() {
+    check_fault::<DB>(Fault::Failover(Replication::Synchronous, 1), 300).await;
+}
+
+async fn failover_synchronous_3<DB: FaultDb>() {
+    check_fault::<DB>(Fault::Failover(Replication::Synchronous, 3), 300).await;
+}
+
+async fn failover_asynchronous_1<DB: FaultDb>() {
+    check_fault::<DB>(Fault::Failover(Replication::Asynchronous, 1), 300).await;
+}
+
+async fn failover_asynchronous_3<DB: FaultDb>() {
+    check_fault::<DB>(Fault::Failover(Replication::Asynchronous, 3), 100).await;
+}
+
+async fn restore<DB: FaultDb>() {
+    check_fault::<DB>(Fault::Restore, 300).await;
 }
 
 async fn connections_cut<DB: FaultDb>() {

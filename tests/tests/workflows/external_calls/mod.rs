@@ -4,5 +4,6 @@ mod deployments;
 mod kills;
 mod limits;
 mod operators;
+mod restore;
 mod results;
 mod shop;

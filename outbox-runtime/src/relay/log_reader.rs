@@ -40,6 +40,8 @@ pub(super) struct LogReader<DB: Backend> {
     result: Option<Result<(ReadRange, LogRead), Error>>,
     sizes: Sizes,
     limits: SizeLimits,
+    /// The index of the cursor whose read failed last.
+    failed_cursor: usize,
     /// When the running statement was started.
     started: Instant,
     rows: NewRows,
@@ -93,6 +95,7 @@ impl<DB: Backend> LogReader<DB> {
                 no_room_for: 0,
             },
             limits: SizeLimits::default(),
+            failed_cursor: 0,
             started: Instant::now(),
             rows: NewRows::default(),
         }
@@ -155,7 +158,11 @@ impl<DB: Backend> LogReader<DB> {
         self.events.mark_unchanged();
         self.sizes.no_room_for = 0;
         self.round = Some(Round {
-            cursor: self.cursors.len(),
+            // A probe must see the rows of the read that failed.
+            cursor: match self.limits.is_probe() {
+                true => self.cursors.len().min(self.failed_cursor + 1),
+                false => self.cursors.len(),
+            },
             changes: self.cursors.changes(),
             limit: 0,
             has_rows: false,
@@ -209,6 +216,7 @@ impl<DB: Backend> LogReader<DB> {
                     Err(error) => {
                         // The rows may have been too large to send them in time.
                         self.limits.failed(error.is_timeout());
+                        self.failed_cursor = round.cursor;
                         self.sizes.are_large = true;
                         self.sizes.rows = (round.limit / 8).max(MIN_ROWS);
                         return self.task.failed(&error, context);

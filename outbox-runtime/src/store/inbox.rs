@@ -36,24 +36,6 @@ pub enum ClaimResult {
     LaneParked,
 }
 
-/// What the inbox knows about the key of a message.
-#[derive(Debug, Clone, Copy, Default)]
-pub struct KeyUse {
-    /// Whether another message was handled under the key, and this one was not handled.
-    pub is_of_other: bool,
-    /// Whether an operator has requeued this message.
-    pub is_requeued: bool,
-}
-
-impl From<(bool, bool)> for KeyUse {
-    fn from((is_of_other, is_requeued): (bool, bool)) -> Self {
-        Self {
-            is_of_other,
-            is_requeued,
-        }
-    }
-}
-
 /// Stores the idempotency keys of handled messages.
 pub trait InboxStore: Dialect {
     /// Inserts the inbox row of a message in the transaction of `connection`.
@@ -82,12 +64,12 @@ pub trait InboxStore: Dialect {
         claim: Claim<'_>,
     ) -> impl Future<Output = Result<(bool, bool), Error>> + Send;
 
-    /// Returns which message has used the key of a claim.
-    fn key_use(
+    /// Whether another message was handled under the key of a claim, and this one was not handled.
+    fn is_key_reused(
         connection: &mut Self::Connection,
         queries: &Self::Queries,
         claim: Claim<'_>,
-    ) -> impl Future<Output = Result<KeyUse, sqlx::Error>> + Send;
+    ) -> impl Future<Output = Result<bool, sqlx::Error>> + Send;
 
     /// Returns what the inbox knows about a message without a key: until when retention has removed keys, and whether an
     /// operator has discarded the message.

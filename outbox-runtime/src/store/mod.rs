@@ -84,7 +84,7 @@ pub use flow::{FlowEvent, FlowStore, Receipt, Subscription};
 pub use history::{
     Anchor, HistoryStore, IncidentRow, LogState, RecentCommit, ShardState, StoredAnchor,
 };
-pub use inbox::{Claim, ClaimResult, InboxStore, KeyUse};
+pub use inbox::{Claim, ClaimResult, InboxStore};
 pub use lease::{HealthReport, LeaseStore, RelayReport, Renewal, Role, UsedList};
 pub(crate) use mapping::quote;
 pub use mapping::{TableMapping, ValueObject, ValueObjectRow};

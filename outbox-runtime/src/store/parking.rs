@@ -239,6 +239,8 @@ pub struct TakenMessage {
     pub call_id: Option<i64>,
     /// The answer to that call as JSON.
     pub answer: Option<String>,
+    /// Whether an operator has requeued it after it failed because another message has its key.
+    pub may_reuse_key: bool,
     /// The message as it was received.
     pub message: Message,
 }
@@ -444,8 +446,8 @@ pub(super) fn into_due(
 }
 
 /// The first columns of a row of `parked_take.sql`: id, attempts, how long the message has been failing, the fraction
-/// of the second at which it occurred, the release that could not decode it, and the id and the answer of its external
-/// call. Those of the message follow.
+/// of the second at which it occurred, the release that could not decode it, the id and the answer of its external
+/// call, and whether it may reuse a key. Those of the message follow.
 pub(super) type TakenColumns = (
     Option<i64>,
     i32,
@@ -454,13 +456,16 @@ pub(super) type TakenColumns = (
     Option<String>,
     Option<i64>,
     Option<String>,
+    bool,
 );
 
 /// Creates the result for a row of `parked_take.sql`.
 pub(super) fn into_take_result(
-    (id, attempts, failing_for, occurred_nanos, failed_release, call_id, answer): TakenColumns,
+    columns: TakenColumns,
     read_message: impl FnOnce() -> Result<StoredMessage, sqlx::Error>,
 ) -> Result<TakeResult, sqlx::Error> {
+    let (id, attempts, failing_for, occurred_nanos, failed_release, call_id, answer, may_reuse_key) =
+        columns;
     let Some(id) = id else {
         return Ok(TakeResult::Empty);
     };
@@ -483,6 +488,7 @@ pub(super) fn into_take_result(
         failed_release,
         call_id,
         answer,
+        may_reuse_key,
         message,
     })))
 }

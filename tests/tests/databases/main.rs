@@ -9,6 +9,7 @@
 )]
 
 mod column_types;
+mod connections;
 mod notes;
 mod pgbouncer;
 mod releases;

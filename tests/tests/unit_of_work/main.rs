@@ -16,6 +16,7 @@ mod ended;
 mod envelopes;
 mod joined;
 mod large;
+mod limits;
 mod not_committed;
 mod persistence;
 mod round_trips;

@@ -121,9 +121,7 @@ impl<DB: Backend> Pipeline<DB> {
         // Attempts that are repeated without parking, after a version conflict for example, have the same number.
         let number = taken.attempts.saturating_add(1);
         let attempt = async {
-            let key = self
-                .key_of_parked(&mut transaction, handler, message)
-                .await?;
+            let key = self.key_of_parked(&mut transaction, handler, taken).await?;
             let claim = claim_of(handler, message, &key, None);
             let queries = &self.outbox.inner.queries;
             let claimed = DB::claim(transaction.connection(), queries, claim).await?;

@@ -79,9 +79,7 @@ impl<DB: Backend> Pipeline<DB> {
             }
             _ => return Ok(None),
         };
-        let idempotency_key = self
-            .key_of_parked(transaction, handler, &taken.message)
-            .await?;
+        let idempotency_key = self.key_of_parked(transaction, handler, taken).await?;
         let claim = claim_of(handler, &taken.message, &idempotency_key, None);
         let queries = &self.outbox.inner.queries;
         let (is_handled, _) = DB::is_handled(transaction.connection(), queries, claim).await?;

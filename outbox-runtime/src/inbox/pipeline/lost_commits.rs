@@ -49,7 +49,13 @@ impl RecentCommits {
 struct Checks {
     /// The commits for the next check. The newest handled message stays, for a restore while the service is idle.
     commits: Vec<RecentCommit>,
-    has_succeeded: bool,
+    /// How many of `commits` are from the last successful check.
+    kept: usize,
+    /// The newest checked commit, if it has parked a message. An operator can discard and purge that, so it is only
+    /// checked again when the identity changes.
+    parked: Option<RecentCommit>,
+    /// The identity of the database at the last successful check.
+    identity: Option<String>,
     is_open: bool,
     idle_rounds: u32,
 }
@@ -125,14 +131,19 @@ impl<DB: Backend> Pipeline<DB> {
             (self.outbox.connection().await?, &self.outbox.inner.queries);
         let row = self.outbox.read_incident(&mut connection, KIND).await?;
         let found = DB::missing_commits(&mut connection, queries, &checks.commits).await;
-        let (missing, identity) = found.map_err(Error::database(CHECKING))?;
+        let (mut missing, identity) = found.map_err(Error::database(CHECKING))?;
+        if checks.parked.is_some() && checks.identity.as_ref() != Some(&identity) {
+            let parked = checks.parked.as_slice();
+            let found = DB::missing_commits(&mut connection, queries, parked).await;
+            missing += found.map_err(Error::database(CHECKING))?.0;
+        }
         drop(connection);
         let is_replaced = !row.last_seen.is_empty() && row.last_seen != identity;
         let detail = match missing {
             1.. => Some(
                 "the database has lost commits of handlers, so acknowledged messages have no effect",
             ),
-            _ if is_replaced && !checks.has_succeeded => Some(
+            _ if is_replaced && checks.identity.is_none() => Some(
                 "the database was restored or replaced while this instance was stopped, so acknowledged messages \
                  may have no effect",
             ),
@@ -141,17 +152,26 @@ impl<DB: Backend> Pipeline<DB> {
         if let Some(detail) = detail {
             self.outbox.open_incident(KIND, detail).await?;
             checks.commits.clear();
+            checks.parked = None;
         }
         if row.last_seen != identity {
             self.outbox.store_last_seen(KIND, &identity).await?;
+        }
+        if let Some(last) = checks
+            .commits
+            .last()
+            .filter(|_| checks.commits.len() > checks.kept)
+        {
+            checks.parked = last.parked_key.is_some().then(|| last.clone());
         }
         let newest = checks
             .commits
             .drain(..)
             .rfind(|commit| commit.parked_key.is_none());
         checks.commits.extend(newest);
+        checks.kept = checks.commits.len();
         let detail = row.open_detail().or(detail);
-        (checks.has_succeeded, checks.is_open) = (true, detail.is_some());
+        (checks.identity, checks.is_open) = (Some(identity), detail.is_some());
         checks.idle_rounds = IDLE_ROUNDS - 1;
         self.outbox.report_incident(&self.health, KIND, detail);
         Ok(())

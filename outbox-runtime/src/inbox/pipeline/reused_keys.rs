@@ -2,17 +2,16 @@
 //!
 //! After its database was restored, a producer uses sequences again for new events. But another system may also send
 //! the same event again with a new message id. Only an operator can tell, so the second message becomes a dead letter.
-//! After a requeue, it is handled under a key of its own.
+//! After a requeue of that dead letter, it is handled under a key of its own. A requeue for another cause does not count.
 
 use super::Pipeline;
 use super::attempt::claim_of;
-use crate::domain::Message;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
-use crate::store::{Backend, Claim, Error, KeyUse, MessageToPark};
+use crate::store::{Backend, Claim, Error, MessageToPark, TakenMessage};
 use crate::unit_of_work::WriteTransaction;
 
-/// The failure of a message whose key belongs to another one.
+/// The failure of a message whose key belongs to another one. `parked_take.sql` recognises it by its first words.
 pub(super) fn reused_key() -> Failure {
     Failure::refused(
         "a message with another id was handled under the same key, which is built from the sequence; if the \
@@ -22,21 +21,6 @@ pub(super) fn reused_key() -> Failure {
 }
 
 impl<DB: Backend> Pipeline<DB> {
-    async fn key_use(
-        &self,
-        transaction: &mut WriteTransaction<DB>,
-        handler: Handler<DB>,
-        claim: Claim<'_>,
-    ) -> Result<KeyUse, Error> {
-        if !handler.registration.key_has_sequence || claim.metadata.aggregate.is_none() {
-            return Ok(KeyUse::default());
-        }
-        let found = DB::key_use(transaction.connection(), &self.outbox.inner.queries, claim);
-        Box::pin(found)
-            .await
-            .map_err(Error::database("checking an idempotency key"))
-    }
-
     /// Whether a message only seems to be a duplicate.
     pub(super) async fn is_key_reused(
         &self,
@@ -44,7 +28,13 @@ impl<DB: Backend> Pipeline<DB> {
         handler: Handler<DB>,
         claim: Claim<'_>,
     ) -> Result<bool, Error> {
-        Ok(self.key_use(transaction, handler, claim).await?.is_of_other)
+        if !handler.registration.key_has_sequence || claim.metadata.aggregate.is_none() {
+            return Ok(false);
+        }
+        let found = DB::is_key_reused(transaction.connection(), &self.outbox.inner.queries, claim);
+        Box::pin(found)
+            .await
+            .map_err(Error::database("checking an idempotency key"))
     }
 
     /// The key under which a parked message is handled.
@@ -52,12 +42,12 @@ impl<DB: Backend> Pipeline<DB> {
         &self,
         transaction: &mut WriteTransaction<DB>,
         handler: Handler<DB>,
-        message: &Message,
+        taken: &TakenMessage,
     ) -> Result<String, Failure> {
-        let key = handler.key(message)?;
-        let claim = claim_of(handler, message, &key, None);
-        let found = self.key_use(transaction, handler, claim).await?;
-        match (found.is_of_other, found.is_requeued) {
+        let key = handler.key(&taken.message)?;
+        let claim = claim_of(handler, &taken.message, &key, None);
+        let is_reused = self.is_key_reused(transaction, handler, claim).await?;
+        match (is_reused, taken.may_reuse_key) {
             (false, _) => Ok(key),
             (true, true) => Ok(own_key(claim)),
             (true, false) => Err(reused_key()),

@@ -4,7 +4,7 @@ use uuid::Uuid;
 
 use super::Queries;
 use crate::store::inbox::CLAIMING;
-use crate::store::{Claim, ClaimResult, Error, InboxStore, KeyUse};
+use crate::store::{Claim, ClaimResult, Error, InboxStore};
 
 /// Maximum number of attempts if the lane of a message is parked and released again between two
 /// statements.
@@ -94,18 +94,17 @@ impl InboxStore for Postgres {
             .map_err(Error::database(CLAIMING))
     }
 
-    async fn key_use(
+    async fn is_key_reused(
         connection: &mut sqlx::PgConnection,
         queries: &Queries,
         claim: Claim<'_>,
-    ) -> Result<KeyUse, sqlx::Error> {
-        let found: (bool, bool) = sqlx::query_as(queries.sql.inbox_key_use.sql())
+    ) -> Result<bool, sqlx::Error> {
+        sqlx::query_scalar(queries.sql.inbox_key_use.sql())
             .bind(claim.consumer)
             .bind(claim.idempotency_key)
             .bind(claim.metadata.message_id.as_uuid())
             .fetch_one(connection)
-            .await?;
-        Ok(found.into())
+            .await
     }
 
     async fn traces(

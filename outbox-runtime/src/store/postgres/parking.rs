@@ -206,7 +206,7 @@ impl ParkingStore for Postgres {
             .fetch_optional(connection)
             .await?;
         match row {
-            Some(row) => into_take_result(FromRow::from_row(&row)?, || read_columns(&row, 7)),
+            Some(row) => into_take_result(FromRow::from_row(&row)?, || read_columns(&row, 8)),
             None => Ok(TakeResult::Busy),
         }
     }

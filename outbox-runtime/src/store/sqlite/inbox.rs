@@ -5,7 +5,7 @@ use uuid::Uuid;
 use super::Queries;
 use super::relay::as_time;
 use crate::store::inbox::CLAIMING;
-use crate::store::{Claim, ClaimResult, Error, InboxStore, KeyUse};
+use crate::store::{Claim, ClaimResult, Error, InboxStore};
 
 impl InboxStore for Sqlite {
     async fn claim(
@@ -65,18 +65,17 @@ impl InboxStore for Sqlite {
         Ok((is_handled, true))
     }
 
-    async fn key_use(
+    async fn is_key_reused(
         connection: &mut sqlx::SqliteConnection,
         queries: &Queries,
         claim: Claim<'_>,
-    ) -> Result<KeyUse, sqlx::Error> {
-        let found: (bool, bool) = sqlx::query_as(queries.inbox_key_use.sql())
+    ) -> Result<bool, sqlx::Error> {
+        sqlx::query_scalar(queries.inbox_key_use.sql())
             .bind(claim.consumer)
             .bind(claim.idempotency_key)
             .bind(claim.metadata.message_id.as_uuid())
             .fetch_one(connection)
-            .await?;
-        Ok(found.into())
+            .await
     }
 
     async fn traces(

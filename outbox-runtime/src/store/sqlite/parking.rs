@@ -260,7 +260,7 @@ impl ParkingStore for Sqlite {
         if let (Some(id), ..) = columns {
             run_script(connection, &queries.parked_delete, |query| query.bind(id)).await?;
         }
-        into_take_result(columns, || read_columns(&row, 7))
+        into_take_result(columns, || read_columns(&row, 8))
     }
 
     async fn record_failed_retries(

@@ -4,5 +4,6 @@ mod backlog;
 mod behind_failures;
 mod bytes;
 mod circuit;
+mod large_rows;
 mod parked;
 mod rate;

@@ -39,6 +39,16 @@ SELECT
     taken.occurred_nanos,
     CASE WHEN lane.waits_for = 'other_release' THEN lane.failed_release END,
     taken.call_id, (SELECT made.answer FROM inbox_call AS made WHERE made.id = taken.call_id),
+    -- Whether it was requeued after the failure of `reused_keys.rs`.
+    EXISTS (
+        SELECT 1
+        FROM outbox_parked_attempt AS attempt
+        JOIN outbox_operator_note AS note ON note.message_id = taken.message_id AND note.noted_at >= attempt.failed_at
+        WHERE attempt.parked_id = taken.id
+            AND attempt.cause LIKE 'a message with another id %'
+            AND note.parked_id = taken.id
+            AND note.action = 'requeue'
+    ),
     taken.message_id, taken.event_type, taken.schema_version, taken.aggregate_type, taken.aggregate_id,
     taken.sequence, taken.correlation_id, taken.causation_id, taken.producer,
     taken.occurred_at, taken.traceparent, taken.tracestate, taken.headers, taken.payload

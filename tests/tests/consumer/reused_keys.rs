@@ -1,0 +1,227 @@
+//! Two messages with one idempotency key that is built from the sequence.
+
+use std::sync::Arc;
+
+use outbox_runtime::Message;
+use outbox_runtime::dead_letters::{Note, ParkedFilter};
+use outbox_runtime::inbox::ConsumerOptions;
+use outbox_runtime::prelude::*;
+use outbox_runtime::retry::{OnDead, RetryPolicy};
+use outbox_tests::{
+    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_both_databases,
+};
+use tokio::sync::Semaphore;
+
+use crate::support::{
+    Account, AccountId, Act, LedgerError, Running, Script, balance, consumer, open_accounts,
+    options, parked,
+};
+
+on_both_databases!(
+    another_message_under_a_sequence_key_is_a_dead_letter_until_it_is_requeued,
+    a_reused_key_in_a_batch_is_parked_alone,
+    a_reused_key_behind_a_parked_message_is_not_dropped,
+    a_requeue_for_another_cause_does_not_accept_a_reused_key,
+    another_message_under_a_key_without_the_sequence_is_a_duplicate,
+);
+
+const BY_SEQUENCE: &str = "refunds.by_sequence";
+const BY_ACCOUNT: &str = "refunds.by_account";
+
+const REUSED: &str = "SELECT count(*) FROM outbox_parked \
+                      WHERE state = 'dead' AND last_cause LIKE '%another id%sequence%requeue%discard%'";
+
+#[domain_event(version = 1, name = "money.refunded")]
+struct Refunded {
+    account: AccountId,
+    cents: i64,
+}
+
+#[idempotent_handler(consumer = "refunds.by_sequence", key = "{aggregate_id}:{sequence}")]
+async fn by_sequence<DB: Stores<Account>>(
+    event: Envelope<Refunded>,
+    uow: &mut UnitOfWork<'_, DB>,
+    State(script): State<Script>,
+) -> Result<(), LedgerError> {
+    let mut account = uow.get::<Account>(&event.account).await?;
+    account.credit(event.cents);
+    uow.save(&mut account).await?;
+    let context = uow.context();
+    script.play(BY_SEQUENCE, &event.metadata, context).await
+}
+
+#[idempotent_handler(consumer = "refunds.by_account", key = "{aggregate_id}")]
+async fn by_account<DB: Stores<Account>>(
+    event: Envelope<Refunded>,
+    uow: &mut UnitOfWork<'_, DB>,
+) -> Result<(), LedgerError> {
+    let mut account = uow.get::<Account>(&event.account).await?;
+    account.credit(event.cents);
+    Ok(uow.save(&mut account).await?)
+}
+
+/// A message with a new id. The tests use powers of ten, so each digit of a balance counts the effects of one message.
+fn refund(account: &str, sequence: i64, cents: i64) -> Message {
+    let event = Refunded {
+        account: AccountId::from(account.to_owned()),
+        cents,
+    };
+    message(&event, account, sequence)
+}
+
+struct Service<DB: TestDatabase> {
+    subscriber: MockSubscriber,
+    script: Script,
+    running: Running<DB>,
+}
+
+impl<DB: TestDatabase> Service<DB> {
+    async fn start(
+        fixture: &Fixture<DB>,
+        consumers: &'static [&'static str],
+        options: ConsumerOptions,
+    ) -> Self {
+        open_accounts(fixture, &["a", "b", "c", "d"]).await;
+        let (subscriber, script) = (MockSubscriber::new(), Script::default());
+        let consumer = consumer(fixture, &subscriber, &script, consumers).with_options(options);
+        Self {
+            subscriber,
+            script,
+            running: Running::start(consumer),
+        }
+    }
+
+    /// Delivers a message, and waits for its acknowledgement.
+    async fn deliver(&self, message: &Message) {
+        let outcome = self.subscriber.deliver(message).await.unwrap();
+        assert_eq!(outcome, DeliveryOutcome::Acknowledged);
+    }
+}
+
+async fn another_message_under_a_sequence_key_is_a_dead_letter_until_it_is_requeued<DB>(
+    fixture: Fixture<DB>,
+) where
+    DB: TestDatabase,
+{
+    let service = Service::start(&fixture, &[BY_SEQUENCE], options()).await;
+    let (old, new) = (refund("a", 1, 1), refund("a", 1, 10));
+    service.deliver(&old).await;
+    service.deliver(&old).await;
+    assert_eq!(parked(&fixture).await, 0, "a redelivery is a duplicate");
+    for message in [&new, &new, &old] {
+        service.deliver(message).await;
+    }
+    assert_eq!(fixture.number(REUSED).await, 1);
+    assert_eq!(parked(&fixture).await, 1);
+    assert_eq!(balance(&fixture, "a").await, 1);
+
+    // The operator's decision also holds for the retries of the handler.
+    let failures = [Act::Fail(FailureKind::Transient), Act::Panic];
+    service.script.set(BY_SEQUENCE, failures);
+    assert_eq!(fixture.requeue(ParkedFilter::new()).await, 1);
+    service.running.wait_for_handled(2).await;
+    service.deliver(&new).await;
+    service.deliver(&old).await;
+    assert_eq!(parked(&fixture).await, 0);
+    assert_eq!(balance(&fixture, "a").await, 11);
+
+    // It does not hold for a third message.
+    service.deliver(&refund("a", 1, 100)).await;
+    fixture.wait_for(REUSED, 1).await;
+    service.running.stop().await.unwrap();
+    assert_eq!(balance(&fixture, "a").await, 11);
+}
+
+async fn a_reused_key_in_a_batch_is_parked_alone<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let options = options().concurrency(1).batch(8);
+    let service = Service::start(&fixture, &[BY_SEQUENCE], options).await;
+    let redelivered = refund("b", 1, 1);
+    service.deliver(&refund("a", 1, 1)).await;
+    service.deliver(&redelivered).await;
+
+    // While a handler waits, the next batch fills.
+    let gate = Arc::new(Semaphore::new(0));
+    let wait = Act::WaitFor(Arc::clone(&gate));
+    service.script.set(BY_SEQUENCE, [wait]);
+    let first = service.subscriber.deliver(&refund("d", 1, 1));
+    service.script.wait_for_attempts(3).await;
+    let batch = [refund("a", 1, 10), redelivered, refund("c", 1, 1)];
+    let outcomes = batch.map(|message| service.subscriber.deliver(&message));
+    service.subscriber.wait_until_received().await;
+    gate.add_permits(1);
+    for outcome in outcomes.into_iter().chain([first]) {
+        assert_eq!(outcome.await.unwrap(), DeliveryOutcome::Acknowledged);
+    }
+    assert_eq!(service.running.consumer.counts().batches_rolled_back, 1);
+    service.running.stop().await.unwrap();
+    assert_eq!(fixture.number(REUSED).await, 1);
+    assert_eq!(parked(&fixture).await, 1);
+    for account in ["a", "b", "c", "d"] {
+        assert_eq!(balance(&fixture, account).await, 1, "{account}");
+    }
+}
+
+async fn a_reused_key_behind_a_parked_message_is_not_dropped<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let service = Service::start(&fixture, &[BY_SEQUENCE], options()).await;
+    service.deliver(&refund("a", 1, 1)).await;
+    let poison = Act::Fail(FailureKind::Permanent);
+    service.script.set(BY_SEQUENCE, [poison]);
+    service.deliver(&refund("a", 2, 10)).await;
+    // The first of these keys is in the inbox, and the second one belongs to the dead letter.
+    for (sequence, cents) in [(1, 100), (2, 1_000), (3, 10_000)] {
+        service.deliver(&refund("a", sequence, cents)).await;
+    }
+    assert_eq!(parked(&fixture).await, 4);
+
+    for (handled, cents) in [(2, 11), (3, 111)] {
+        assert_eq!(fixture.requeue(ParkedFilter::new()).await, 1);
+        service.running.wait_for_handled(handled).await;
+        fixture.wait_for(REUSED, 1).await;
+        assert_eq!(balance(&fixture, "a").await, cents);
+    }
+    let note = Note::new("test", "the producer has sent it twice").unwrap();
+    let dead = ParkedFilter::new().cause("another id");
+    let discarded = fixture.outbox.dead_letters().discard(dead, note);
+    assert_eq!(discarded.finish().await.unwrap().done, 1);
+    service.running.wait_for_handled(4).await;
+    service.running.stop().await.unwrap();
+    assert_eq!(parked(&fixture).await, 0);
+    assert_eq!(balance(&fixture, "a").await, 10_111);
+}
+
+async fn a_requeue_for_another_cause_does_not_accept_a_reused_key<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let options = options().retry(RetryPolicy::new().on_dead(OnDead::Continue));
+    let service = Service::start(&fixture, &[BY_SEQUENCE], options).await;
+    let poison = Act::Fail(FailureKind::Permanent);
+    service.script.set(BY_SEQUENCE, [poison]);
+    service.deliver(&refund("a", 1, 1)).await;
+    service.deliver(&refund("a", 1, 10)).await;
+    assert_eq!(balance(&fixture, "a").await, 10);
+
+    assert_eq!(fixture.requeue(ParkedFilter::new()).await, 1);
+    let unfinished = "SELECT count(*) FROM outbox_parked WHERE state <> 'dead'";
+    fixture.wait_for(unfinished, 0).await;
+    assert_eq!(balance(&fixture, "a").await, 10);
+    assert_eq!(fixture.number(REUSED).await, 1);
+
+    assert_eq!(fixture.requeue(ParkedFilter::new()).await, 1);
+    service.running.wait_for_handled(2).await;
+    service.running.stop().await.unwrap();
+    assert_eq!(balance(&fixture, "a").await, 11);
+}
+
+async fn another_message_under_a_key_without_the_sequence_is_a_duplicate<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let service = Service::start(&fixture, &[BY_ACCOUNT], options()).await;
+    service.deliver(&refund("a", 1, 1)).await;
+    service.deliver(&refund("a", 1, 10)).await;
+    assert_eq!(service.running.consumer.counts().duplicates, 1);
+    service.running.stop().await.unwrap();
+    assert_eq!(parked(&fixture).await, 0);
+    assert_eq!(balance(&fixture, "a").await, 1);
+}

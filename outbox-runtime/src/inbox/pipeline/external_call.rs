@@ -279,7 +279,9 @@ impl<DB: Backend> Pipeline<DB> {
         let mut transaction = self.outbox.begin_write().await?;
         let (connection, queries) = (transaction.connection(), &self.outbox.inner.queries);
         let row = DB::lock_call(connection, queries, claimed.row.id).await;
-        let mut row = row.map_err(Error::database(STORING))?;
+        let Some(mut row) = claimed.own_row(row)? else {
+            return transaction.rollback().await;
+        };
         let answer = match lookup {
             Lookup::Found(answer) => Some(answer.as_str()),
             Lookup::NotFound | Lookup::Failed => None,
@@ -337,7 +339,9 @@ impl<DB: Backend> Pipeline<DB> {
         let mut transaction = self.outbox.begin_write().await?;
         let (connection, queries) = (transaction.connection(), &self.outbox.inner.queries);
         let row = DB::lock_call(connection, queries, claimed.row.id).await;
-        let mut row = row.map_err(Error::database(STORING))?;
+        let Some(mut row) = claimed.own_row(row)? else {
+            return transaction.rollback().await;
+        };
         if !claimed.is_current(&row) {
             return transaction.rollback().await;
         }
@@ -365,6 +369,19 @@ impl<DB: Backend> Pipeline<DB> {
 }
 
 impl ClaimedCall {
+    /// Returns `None` if a failover or a restore has lost the call. Its id can belong to another call then.
+    fn own_row(&self, found: Result<CallRow, sqlx::Error>) -> Result<Option<CallRow>, Error> {
+        let CallRow { name, key, .. } = &self.row;
+        match found {
+            Ok(row) if row.name == *name && row.message_id == self.row.message_id => Ok(Some(row)),
+            Ok(_) | Err(sqlx::Error::RowNotFound) => {
+                warn!(call = name, %key, "the database has lost a running external call; its result is not stored");
+                Ok(None)
+            }
+            Err(source) => Err(Error::database(STORING)(source)),
+        }
+    }
+
     /// Whether nobody has claimed, answered or settled the call since.
     fn is_current(&self, row: &CallRow) -> bool {
         row.attempts == self.row.attempts

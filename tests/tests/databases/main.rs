@@ -11,7 +11,9 @@
 mod column_types;
 mod connections;
 mod notes;
+mod old_data;
 mod pgbouncer;
 mod releases;
+mod restrictions;
 mod servers;
 mod services;

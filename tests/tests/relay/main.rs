@@ -10,6 +10,7 @@
 
 mod commit_order;
 mod delivery;
+mod history;
 mod instances;
 mod parking;
 mod pressure;

@@ -8,7 +8,13 @@ WITH old AS MATERIALIZED (
     FROM inbox_message AS message
     WHERE message.processed_at < (SELECT statement_timestamp() - $1 * interval '1 second')
         AND message.processed_at >= (
-            SELECT CASE WHEN $2::bigint = 0 THEN '-infinity' ELSE timestamptz 'epoch' + $2 * interval '1 millisecond' END
+            SELECT CASE
+                WHEN $2::bigint <> 0 THEN timestamptz 'epoch' + $2 * interval '1 millisecond'
+                -- The keys that earlier passes had to keep wait for the next vacuum.
+                WHEN pg_stat_get_dead_tuples(pg_typeof(NULL::inbox_message)::text::regclass) > 50000
+                    THEN coalesce((SELECT removed_until FROM inbox_retention), '-infinity')
+                ELSE '-infinity'
+            END
         )
         AND ($3 = 0 OR message.processed_at < (
             SELECT newest.processed_at

@@ -4,11 +4,16 @@
 //! They become false if only the outbox or its sequence goes back. Rows can be deleted at any time, so a missing row
 //! proves nothing. A row that was not there when the position was stored does.
 
+use std::time::Duration;
+
+use tokio::time::timeout;
+
 use super::IncidentKind;
 use crate::store::{Anchor, Backend, Error, FindingRow, LogState, ShardState, Signal};
 use crate::unit_of_work::Outbox;
 
 const CHECKING: &str = "checking the positions of the outbox";
+const STORE_TIMEOUT: Duration = Duration::from_secs(5);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Verdict {
@@ -139,6 +144,29 @@ impl<DB: Backend> Outbox<DB> {
     ) -> Result<LogState, Error> {
         let state = DB::log_state(connection, &self.inner.queries, Some(anchor)).await;
         state.map_err(Error::database(CHECKING))
+    }
+
+    /// Stores the incident if ids are used again, because an operator's repair of the sequence can remove the evidence.
+    ///
+    /// It is for commands that report, so it may fail: their role can be read-only.
+    pub(crate) async fn try_to_store_reused_ids(&self) {
+        let store = async {
+            let state = self
+                .log_state(&mut *self.connection().await?, Anchor::default())
+                .await?;
+            if state.incident.is_none() && verdict(&state) == Verdict::Doubtful {
+                self.repair_log(Anchor::default(), false).await?;
+            }
+            Ok::<_, Error>(())
+        };
+        let _ = timeout(STORE_TIMEOUT, Box::pin(store)).await;
+    }
+
+    pub(crate) async fn store_lowest_id(&self) -> Result<(), Error> {
+        let mut writing = self.write_connection().await?;
+        let stored = DB::store_lowest_id(writing.connection(), &self.inner.queries).await;
+        stored.map_err(Error::database(CHECKING))?;
+        writing.finish().await
     }
 
     /// Fails if an event can be below its position without being published.

@@ -100,6 +100,16 @@ pub struct Incident {
     pub detail: String,
 }
 
+impl Incident {
+    /// What an operator of this service must do.
+    pub(crate) fn remedy(&self, service: &str) -> String {
+        match log_check::Verdict::Replaced.detail() == Some(&self.detail) {
+            true => "start a relay".to_owned(),
+            false => self.kind.remedy(service),
+        }
+    }
+}
+
 impl<DB: Backend> Outbox<DB> {
     /// Whether the tables are those of a service that is not upgraded yet. Operators can still work on them.
     pub(crate) async fn predates_incidents(&self) -> bool {

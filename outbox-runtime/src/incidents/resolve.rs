@@ -159,7 +159,7 @@ impl<DB: Backend> Incidents<DB> {
             .await
             .map_err(failed)?;
         let action = if is_accepted { "accept" } else { "backfill" };
-        let reason = format!("{} ({kind})", note.reason());
+        let reason = format!("{} ({kind}, {} events)", note.reason(), plan.report.events);
         let row = NoteRow {
             run: self.outbox.inner.clock.new_id(),
             operator: note.operator(),

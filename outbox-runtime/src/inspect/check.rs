@@ -65,9 +65,11 @@ impl<DB: Backend> Outbox<DB> {
         {
             match self.check_schema(&missing).await? {
                 Some(finding) => check.findings.push(finding),
-                None => check
-                    .findings
-                    .extend(self.unsafe_settings().await?.into_iter().map(finding)),
+                None => {
+                    let settings = self.unsafe_settings().await?;
+                    check.findings.extend(settings.into_iter().map(finding));
+                    self.try_to_store_reused_ids().await;
+                }
             }
         }
         check.findings.sort_by_key(|one| !one.is_critical);

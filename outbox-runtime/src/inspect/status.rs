@@ -146,6 +146,9 @@ impl<DB: Backend> Outbox<DB> {
             Err(_) if self.predates_incidents().await => {}
             incidents => status.incidents = incidents.map_err(Error::database(READING))?,
         }
+        if status.incidents.iter().any(|one| one.detected_at.is_none()) {
+            self.try_to_store_reused_ids().await;
+        }
         Ok(status)
     }
 

@@ -4,14 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use super::{Finding, HandlerState, ParkedCounts, Status};
-use crate::incidents::{Incident, RELAY_STOPPED};
+use crate::incidents::RELAY_STOPPED;
 use crate::store::Role;
 
 impl Status {
     /// The problems, critical ones first. A backlog is critical without a relay, or if it is older than `max_age`.
     pub fn findings(&self, max_age: Duration) -> Vec<Finding> {
-        let incidents = self.incidents.iter().map(|Incident { kind, detail, .. }| {
-            Finding::critical(kind.as_str(), detail, kind.remedy(&self.service))
+        let incidents = self.incidents.iter().map(|one| {
+            Finding::critical(one.kind.as_str(), &one.detail, one.remedy(&self.service))
         });
         let mut findings = Vec::from_iter(incidents);
         findings.extend(self.backlog_finding(max_age));

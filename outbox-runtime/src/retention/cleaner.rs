@@ -187,6 +187,10 @@ impl<DB: Backend> Cleaner<DB> {
                 })
                 .await;
             }
+            if table == RetentionTable::Outbox && removed.outbox > 0 {
+                // The role may lack the privilege. Then the next stored position has the id.
+                let _ = self.outbox.store_lowest_id().await;
+            }
         }
         refusal.map_or(Ok(Some(removed)), Err)
     }

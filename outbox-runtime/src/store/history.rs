@@ -193,6 +193,12 @@ pub trait HistoryStore: Dialect {
         queries: &Self::Queries,
     ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
 
+    /// Raises [`StoredAnchor::lowest_id`] after events were removed.
+    fn store_lowest_id(
+        connection: &mut Self::Connection,
+        queries: &Self::Queries,
+    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+
     /// Lowers the positions of locked shards to `after`, and makes their owners claim them again.
     fn rewind(
         connection: &mut Self::Connection,

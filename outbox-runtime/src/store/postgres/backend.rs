@@ -18,7 +18,7 @@ statements! {
     backlog call_add call_find call_list call_lock call_note call_update call_wait call_wake
     check_objects check_server note_add server_info status_instances status_rates status_shards
     inbox_key_use inbox_missing incident_close incident_open incident_read incident_see
-    log_doubtful log_rewind log_state log_backfill log_lock log_settings flow_range
+    log_doubtful log_rewind log_trimmed log_state log_backfill log_lock log_settings flow_range
     consumers_end consumers_read consumers_register
     flow_calls flow_correlated flow_events flow_receipts flow_subscriptions
     inbox_claim inbox_claim_all inbox_done

@@ -46,6 +46,14 @@ impl HistoryStore for Postgres {
         query.execute(connection).await.map(drop)
     }
 
+    async fn store_lowest_id(
+        connection: &mut PgConnection,
+        queries: &Queries,
+    ) -> Result<(), sqlx::Error> {
+        let query = sqlx::query(queries.sql.log_trimmed.sql());
+        query.execute(connection).await.map(drop)
+    }
+
     async fn rewind(
         connection: &mut PgConnection,
         queries: &Queries,

@@ -57,6 +57,14 @@ impl HistoryStore for Sqlite {
         Ok(())
     }
 
+    async fn store_lowest_id(
+        connection: &mut SqliteConnection,
+        queries: &Queries,
+    ) -> Result<(), sqlx::Error> {
+        let query = sqlx::query(queries.log_trimmed.sql());
+        query.execute(connection).await.map(drop)
+    }
+
     async fn rewind(
         connection: &mut SqliteConnection,
         queries: &Queries,

@@ -1,12 +1,17 @@
 //! Ids of the outbox that are handed out twice.
 
+use std::time::Duration;
+
 use outbox_runtime::Error;
 use outbox_runtime::broker::PublishError;
 use outbox_runtime::incidents::{IncidentError, IncidentKind, Resolution};
+use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_test_support::eventually;
 use outbox_tests::{
     Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_both_databases,
+    postgres,
 };
+use sqlx::Postgres;
 use time::OffsetDateTime;
 
 use super::{POSITION, clean, critical, note, wait_for_health};
@@ -28,13 +33,19 @@ const RESTORE_SHARDS: &str =
 
 /// SQL that removes the events above `id`, and hands out their ids again.
 fn forget_after<DB: TestDatabase>(id: i64) -> String {
-    let reset = match DB::NAME {
-        "SQLite" => format!("UPDATE sqlite_sequence SET seq = {id} WHERE name = 'outbox_message'"),
-        _ => format!(
-            "SELECT setval(pg_get_serial_sequence('outbox_message', 'id'), {id} + 1, false)"
-        ),
-    };
+    let reset = set_sequence::<DB>(id);
     format!("DELETE FROM outbox_message WHERE id > {id}; {reset}")
+}
+
+fn set_sequence<DB: TestDatabase>(last: i64) -> String {
+    match DB::NAME {
+        "SQLite" => {
+            format!("UPDATE sqlite_sequence SET seq = {last} WHERE name = 'outbox_message'")
+        }
+        _ => format!(
+            "SELECT setval(pg_get_serial_sequence('outbox_message', 'id'), {last} + 1, false)"
+        ),
+    }
 }
 
 /// Runs statements in one transaction, so that the relay sees no state in between.
@@ -237,4 +248,45 @@ async fn an_event_whose_parking_was_lost_is_read_again<DB: TestDatabase>(fixture
     publisher.wait_for(2).await;
     relay.stop().await;
     assert_eq!(publisher.sequences()["a"], [1, 2]);
+}
+
+// SQLite never hands out an id below the highest one in the table.
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn new_events_in_the_place_of_purged_ones_are_an_incident() {
+    let fixture = postgres().await;
+    fixture.run_sql(&insert_events("old", 1..=20)).await;
+    publish(&fixture, 20).await;
+    let retention = Retention::new().outbox(Keep::for_age(Duration::ZERO).at_least(10));
+    let cleaner = Cleaner::new(fixture.outbox.clone(), retention).unwrap();
+    assert_eq!(cleaner.clean_once().await.unwrap().outbox, 10);
+    fixture.run_sql(&set_sequence::<Postgres>(0)).await;
+    fixture.run_sql(&insert_events("new", 1..=5)).await;
+    fixture.run_sql(&set_sequence::<Postgres>(20)).await;
+    assert_eq!(critical(&fixture).await, ["reused_ids"]);
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_repair_of_the_sequence_does_not_end_the_incident() {
+    let fixture = postgres().await;
+    fixture.run_sql(&insert_events("old", [1])).await;
+    fixture.run_sql(&set_sequence::<Postgres>(100)).await;
+    fixture.run_sql(&insert_events("old", [2])).await;
+    publish(&fixture, 2).await;
+    fixture.run_sql(&set_sequence::<Postgres>(1)).await;
+    fixture.run_sql(&insert_events("new", 1..=5)).await;
+    let findings = fixture.outbox.check_database().await.unwrap().findings;
+    let behind = findings.iter().find(|one| one.code == "sequence_behind");
+    fixture.run_sql(&behind.unwrap().remedy).await;
+    let incidents = fixture.outbox.incidents();
+    incidents
+        .resolve(KIND, Resolution::Backfill, note())
+        .await
+        .unwrap();
+    assert_eq!(
+        publish(&fixture, 7).await.sequences()["new"],
+        [1, 2, 3, 4, 5]
+    );
 }

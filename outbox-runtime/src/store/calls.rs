@@ -207,6 +207,6 @@ mod tests {
             next_call_key(first).to_string(),
             "5a223461-23d6-8d64-a7f0-30832963cfe0"
         );
-        assert_ne!(first, first_call_key("shopc", "harge", Uuid::from_u128(7)));
+        assert_ne!(first, first_call_key("shopcharge", "", Uuid::from_u128(7)));
     }
 }

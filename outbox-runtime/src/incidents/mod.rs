@@ -201,7 +201,7 @@ impl<DB: Backend> Outbox<DB> {
         format!("{detail}; {}", kind.remedy(self.service()))
     }
 
-    /// Reports an open incident to the health, or that there is none.
+    /// Degrades the health while the incident is open.
     pub(crate) fn report_incident(
         &self,
         health: &HealthHandle,

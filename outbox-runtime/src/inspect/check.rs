@@ -45,7 +45,7 @@ impl<DB: Backend> Outbox<DB> {
     /// [`Error::Database`] if the database fails.
     ///
     /// # Cancel safety
-    /// Cancelling it has no effect.
+    /// Cancel safe. Its only write is one transaction, which stores an [incident](crate::incidents) of reused ids.
     pub async fn check_database(&self) -> Result<DatabaseCheck, Error> {
         let mut check = DatabaseCheck::default();
         if !DB::keeps_prepared_statements(self.pool()).await? {

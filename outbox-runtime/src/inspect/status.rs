@@ -134,7 +134,7 @@ impl<DB: Backend> Outbox<DB> {
     /// [`Error::Database`] if the database fails.
     ///
     /// # Cancel safety
-    /// Cancelling it has no effect.
+    /// Cancel safe. Its only write is one transaction, which stores an [incident](crate::incidents) of reused ids.
     pub async fn status(&self) -> Result<Status, Error> {
         const READING: &str = "reading the status";
         let mut connection = self.connection().await?;

@@ -15,7 +15,7 @@ use crate::domain::Shard;
 pub struct Anchor {
     /// The highest id that was passed.
     pub up_to: i64,
-    /// The id of the row; 0 if there is none.
+    /// The id of the row, or 0 without a row.
     pub id: i64,
     /// Its message id, if it could be read.
     pub message_id: Option<Uuid>,

@@ -24,7 +24,7 @@ const PAUSE: Duration = Duration::from_millis(50);
 pub(super) struct History {
     /// Plans the next check.
     pub(super) task: PeriodicTask,
-    /// Whether calls or statements from before the change may still run. Their ids can belong to other events.
+    /// Whether the relay waits for running calls and statements, whose ids can belong to other events.
     is_draining: bool,
     /// The unsafe settings that were logged.
     reported: String,

@@ -5,6 +5,7 @@ use std::sync::{Mutex, MutexGuard};
 
 use tokio::sync::Notify;
 
+use super::checkpoint::{Checkpoint, FirstMessage, Position};
 use super::offsets::OffsetTracker;
 use super::problems::Problems;
 use crate::broker::adapter::Gaps;
@@ -20,7 +21,7 @@ pub(super) type TopicPartition = (String, i32);
 #[derive(Debug, Clone)]
 pub(super) struct DeliveryTag {
     pub(super) key: TopicPartition,
-    pub(super) offset: i64,
+    pub(super) message: Checkpoint,
     epoch: u64,
 }
 
@@ -64,8 +65,10 @@ struct Partition {
     offsets: OffsetTracker,
     /// Whether the client has to seek back to a message that was not acknowledged.
     must_seek: bool,
-    /// The last committed offset.
-    committed: Option<i64>,
+    /// The last committed position.
+    committed: Option<Position>,
+    /// The committed position at whose checkpoint the client has started, until the first message arrives.
+    unverified: Option<Position>,
     /// The offset at which the client wanted to read, although the broker did not have it.
     missing: Option<i64>,
 }
@@ -99,7 +102,7 @@ impl Assignment {
             return false;
         };
         let had_uncommitted = partition.uncommitted().is_some();
-        let is_finished = partition.offsets.finish(tag.offset);
+        let is_finished = partition.offsets.finish(tag.message.offset);
         let must_commit = !had_uncommitted && partition.uncommitted().is_some();
         let limit = state.awaited_limit;
         let has_room = limit.is_some_and(|limit| state.unfinished() < limit);
@@ -118,11 +121,9 @@ impl Assignment {
         let Some(partition) = state.partition(tag) else {
             return;
         };
-        if !partition.offsets.finish(tag.offset) {
+        if !partition.offsets.rewind(tag.message.offset) {
             return;
         }
-        let first = partition.offsets.position().unwrap_or(tag.offset);
-        partition.offsets = OffsetTracker::starting_at(first.min(tag.offset));
         partition.epoch = epoch;
         partition.must_seek = true;
         state.clear_buffer(&tag.key);
@@ -164,13 +165,21 @@ impl Assignment {
         }
     }
 
+    /// Records that the client starts to read an assigned partition at the checkpoint of this position.
+    pub(super) fn verify(&self, key: &TopicPartition, committed: Position) {
+        if let Some(partition) = self.lock().partitions.get_mut(key) {
+            partition.offsets = OffsetTracker::starting_at(committed);
+            (partition.committed, partition.unverified) = (Some(committed), Some(committed));
+        }
+    }
+
     /// Reads the partitions of a topic from the start, because it was deleted and created again.
     pub(super) fn restart(&self, topic: &str) {
         let mut state = self.lock();
         let all = state.partitions.keys();
         let of_topic: Vec<_> = all.filter(|key| key.0 == topic).cloned().collect();
         for key in of_topic {
-            state.start(key, Some(0));
+            state.start(key, Some(Position::START));
         }
         drop(state);
         self.changed.notify_one();
@@ -179,8 +188,13 @@ impl Assignment {
     /// Records that the broker does not have the next message of a partition. Either it has removed it, and the client
     /// continues at a later one, or the topic was created again. The next message shows which.
     pub(super) fn out_of_range(&self, key: &TopicPartition, offset: i64) {
-        if let Some(partition) = self.lock().partitions.get_mut(key) {
-            partition.missing = Some(offset);
+        if let Some(partition) = self.lock().partitions.get_mut(key)
+            // The group has read what is missing at the start of a partition that it reads again.
+            && partition.offsets.position() != Some(Position::START)
+        {
+            // The group has finished its checkpoint.
+            let committed = partition.unverified.map(|position| position.offset);
+            partition.missing = Some(committed.unwrap_or(offset));
         }
     }
 
@@ -196,7 +210,7 @@ impl Assignment {
     pub(super) fn revoke(
         &self,
         keys: impl IntoIterator<Item = TopicPartition>,
-    ) -> Vec<(TopicPartition, i64)> {
+    ) -> Vec<(TopicPartition, Position)> {
         let mut state = self.lock();
         state.is_settled = false;
         let mut positions = Vec::new();
@@ -210,29 +224,51 @@ impl Assignment {
         positions
     }
 
-    /// Starts the delivery of a received message. Returns `None` if its partition was revoked, or will
-    /// be read again from an earlier message.
-    pub(super) fn start_delivery(&self, key: TopicPartition, offset: i64) -> Option<DeliveryTag> {
-        let mut state = self.lock();
+    /// Starts the delivery of a received message. Returns `None` if it is finished, or if its partition was revoked or
+    /// will be read again from an earlier message.
+    pub(super) fn start_delivery(
+        &self,
+        key: TopicPartition,
+        message: Checkpoint,
+    ) -> Option<DeliveryTag> {
+        let (mut state, offset) = (self.lock(), message.offset);
         let partition = state.partitions.get_mut(&key)?;
         if partition.must_seek {
             return None;
         }
+        match partition.unverified.take().map(|it| it.judge(message)) {
+            Some(FirstMessage::Finished) => return None,
+            Some(FirstMessage::AfterLoss) => {
+                self.report_gap(&key, None);
+                // Nothing shows where the new messages begin.
+                state.start(key, Some(Position::START));
+                return None;
+            }
+            Some(FirstMessage::New) | None => {}
+        }
         if partition.offsets.is_behind(offset) {
-            // The topic was deleted and created again.
+            // The partition has lost its end, or the topic was deleted and created again.
             state.start(key.clone(), None);
         } else if let Some(missing) = partition.missing.take_if(|missing| offset >= *missing)
             && offset > missing + 1
         {
             // A single missing offset may be the marker at the end of a transaction, which is never delivered.
-            self.gaps.insert(Gap {
-                topic: key.0.clone(),
-                partition: u32::try_from(key.1).ok(),
-                messages: u64::try_from(offset - missing).ok(),
-            });
+            self.report_gap(&key, u64::try_from(offset - missing).ok());
         }
         let epoch = state.partitions.get(&key)?.epoch;
-        Some(DeliveryTag { key, offset, epoch })
+        Some(DeliveryTag {
+            key,
+            message,
+            epoch,
+        })
+    }
+
+    pub(super) fn report_gap(&self, (topic, partition): &TopicPartition, messages: Option<u64>) {
+        self.gaps.insert(Gap {
+            topic: topic.clone(),
+            partition: u32::try_from(*partition).ok(),
+            messages,
+        });
     }
 
     /// Delivers a message. `None`: the subscription does not want it. Call
@@ -243,9 +279,9 @@ impl Assignment {
             return;
         };
         match decoded {
-            None => partition.offsets.skip(tag.offset),
+            None => partition.offsets.skip(tag.message),
             Some(decoded) => {
-                partition.offsets.start(tag.offset);
+                partition.offsets.start(tag.message);
                 state.buffer.push_back(BufferedMessage { tag, decoded });
             }
         }
@@ -257,8 +293,9 @@ impl Assignment {
         if let Some(partition) = self.lock().partitions.get_mut(key)
             && !partition.must_seek
             && partition.missing.is_none()
+            && partition.unverified.is_none()
         {
-            partition.offsets.skip(position - 1);
+            partition.offsets.skip_to(position);
         }
     }
 
@@ -275,7 +312,7 @@ impl Assignment {
         let state = self.lock();
         let seeks = state.partitions.iter().filter(|(_, it)| it.must_seek);
         seeks
-            .filter_map(|(key, it)| Some((key.clone(), it.offsets.position()?)))
+            .filter_map(|(key, it)| Some((key.clone(), it.offsets.position()?.offset)))
             .collect()
     }
 
@@ -287,7 +324,7 @@ impl Assignment {
     }
 
     /// The offsets to commit.
-    pub(super) fn uncommitted(&self) -> Vec<(TopicPartition, i64)> {
+    pub(super) fn uncommitted(&self) -> Vec<(TopicPartition, Position)> {
         let mut state = self.lock();
         let mut positions = Vec::new();
         for (key, partition) in &mut state.partitions {
@@ -356,21 +393,20 @@ impl Assignment {
 
 impl Partition {
     /// The offset to commit, if it differs from the last one.
-    fn uncommitted(&self) -> Option<i64> {
+    fn uncommitted(&self) -> Option<Position> {
         let position = self.offsets.position();
         position.filter(|_| position != self.committed)
     }
 }
 
 impl State {
-    /// Starts to read a partition in a new epoch. With an offset, the client has to seek there first.
-    fn start(&mut self, key: TopicPartition, offset: Option<i64>) {
+    /// Starts to read a partition in a new epoch. With a position, the client has to seek there first.
+    fn start(&mut self, key: TopicPartition, position: Option<Position>) {
         let partition = Partition {
             epoch: self.new_epoch(),
-            offsets: offset.map_or_else(OffsetTracker::default, OffsetTracker::starting_at),
-            must_seek: offset.is_some(),
-            committed: None,
-            missing: None,
+            offsets: position.map_or_else(OffsetTracker::default, OffsetTracker::starting_at),
+            must_seek: position.is_some(),
+            ..Partition::default()
         };
         self.clear_buffer(&key);
         self.partitions.insert(key, partition);

@@ -14,9 +14,10 @@ use tokio::time::{Instant, sleep_until, timeout_at};
 use tracing::{debug, info, warn};
 
 use super::assignment::{Assignment, TopicPartition};
+use super::checkpoint::{Checkpoint, Position};
 use super::context::Context;
 use super::problems::Activity;
-use super::{record, topology};
+use super::{lost_ends, record, topology};
 use crate::broker::BrokerError;
 use crate::broker::adapter::UnreadableTopics;
 use crate::broker::cloud_events::Decoder;
@@ -218,11 +219,21 @@ impl Member {
 
     fn receive(&self, message: &BorrowedMessage<'_>) {
         let key = (message.topic().to_owned(), message.partition());
-        let Some(tag) = self.assignment.start_delivery(key, message.offset()) else {
+        let checkpoint = Checkpoint {
+            offset: message.offset(),
+            time: message.timestamp().to_millis().unwrap_or_default(),
+        };
+        let Some(tag) = self.assignment.start_delivery(key, checkpoint) else {
             return;
         };
-        // No lock is held, because a mapping is user code.
-        let decoded = self.decoder.decode(record::read(message));
+        let raw = record::read(message);
+        let decoded = if lost_ends::is_marker(&raw) {
+            self.assignment.report_gap(&tag.key, None);
+            None
+        } else {
+            // No lock is held, because a mapping is user code.
+            self.decoder.decode(raw)
+        };
         self.assignment.deliver(tag, decoded);
     }
 
@@ -368,10 +379,16 @@ impl Drop for EndGuard<'_> {
     }
 }
 
-/// Converts offsets for librdkafka.
-pub(super) fn list_of(positions: &[(TopicPartition, i64)]) -> TopicPartitionList {
-    let positions = positions.iter().cloned();
-    positions
-        .map(|(key, position)| (key, Offset::Offset(position)))
-        .collect()
+/// Converts positions for librdkafka.
+pub(super) fn list_of(positions: &[(TopicPartition, Position)]) -> TopicPartitionList {
+    let mut list = TopicPartitionList::with_capacity(positions.len());
+    for ((topic, partition), position) in positions {
+        let mut element = list.add_partition(topic, *partition);
+        // Only a negative offset is invalid, and librdkafka commits none for such a partition.
+        let _ = element.set_offset(Offset::Offset(position.offset));
+        if let Some(checkpoint) = position.checkpoint {
+            element.set_metadata(checkpoint.metadata());
+        }
+    }
+    list
 }

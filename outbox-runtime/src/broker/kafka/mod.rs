@@ -5,6 +5,8 @@
 //! - **Consuming** starts in `subscribe.rs`. A thread polls librdkafka (`consume.rs`, `group.rs`) and shares the
 //!   `assignment.rs` with the subscription. `offsets.rs` finds the offset to commit. `problems.rs` decides which
 //!   errors, and which states in `statistics.rs`, reach the health.
+//! - **Partitions that lose their end.** `checkpoint.rs` keeps a group from skipping the new messages, and
+//!   `lost_ends.rs` reports the lost ones.
 //! - **Topics.** `topology.rs` creates them, through `admin.rs` and `replication.rs`. `inspect.rs` and `findings.rs`
 //!   check them, and `retention.rs` warns of those that keep messages for a short time.
 //! - **Settings** are in `config.rs`. `guards.rs` protects those that the guarantees depend on, and `token.rs` provides
@@ -12,6 +14,7 @@
 
 mod admin;
 mod assignment;
+mod checkpoint;
 mod client;
 mod config;
 mod consume;
@@ -21,6 +24,7 @@ mod group;
 mod guards;
 mod inspect;
 mod known_keys;
+mod lost_ends;
 mod offsets;
 mod problems;
 mod producer;
@@ -41,6 +45,7 @@ use std::sync::atomic::AtomicBool;
 use async_trait::async_trait;
 
 use self::config::Config;
+use self::lost_ends::LostEnds;
 use self::producer::Producers;
 use self::rejected_sizes::RejectedSizes;
 use self::retention::RetentionCheck;
@@ -118,6 +123,7 @@ impl Settings {
 struct Shared {
     producers: Producers,
     rejected_sizes: RejectedSizes,
+    lost_ends: LostEnds,
     topology: Topology,
     retention: RetentionCheck,
     /// Whether the broker has rejected the default session timeout.

@@ -130,13 +130,13 @@ impl Producer {
         &self,
         record: Record<'_>,
         deadline: Instant,
-    ) -> Option<Result<(), KafkaError>> {
+    ) -> Option<Result<Delivery, KafkaError>> {
         let confirmation = match self.enqueue(record, deadline).await {
             Ok(confirmation) => confirmation,
             Err(error) => return Some(Err(error)),
         };
         Some(match self.confirmed(confirmation, deadline).await? {
-            Ok(Ok(delivery)) if is_stored(&delivery) => Ok(()),
+            Ok(Ok(delivery)) if is_stored(&delivery) => Ok(delivery),
             Ok(Err((error, _))) => Err(error),
             Ok(Ok(_)) | Err(_) => Err(KafkaError::Canceled),
         })
@@ -152,9 +152,7 @@ impl Producer {
         let mut sent = FutureRecord::to(record.topic)
             .payload(&*record.body)
             .headers(record.headers);
-        if let Some(key) = record.key {
-            sent = sent.key(key);
-        }
+        (sent.partition, sent.key) = (record.partition, record.key);
         loop {
             match client.send_result(sent) {
                 Ok(confirmation) => return Ok(confirmation),

@@ -77,6 +77,7 @@ pub(super) async fn publish(
     let mut sent = publish_in_lanes(&rest, start_within, send)
         .await
         .into_iter();
+    broker.shared.lost_ends.mark(&call.producer, deadline).await;
     let results = results.into_iter();
     results
         .map(|result| result.or_else(|| sent.next()))
@@ -107,6 +108,7 @@ impl<'a> Call<'a> {
     async fn send(&mut self, messages: Vec<(usize, &'a Message)>) -> Vec<(usize, &'a Message)> {
         let options = &self.broker.settings.options;
         let rejected_sizes = &self.broker.shared.rejected_sizes;
+        let (lost_ends, topics) = (&self.broker.shared.lost_ends, self.topics);
         let producer = Arc::clone(&self.producer);
         let known_keys = &producer.known_keys;
         let sent_at = Instant::now();
@@ -122,17 +124,17 @@ impl<'a> Call<'a> {
                 waiting.push((index, message));
                 continue;
             }
-            let error = match self.topics.record(message, options) {
+            let error = match topics.record(message, options) {
                 Err(error) => Some(error),
                 Ok(record) if rejected_sizes.contains(&record) => None,
                 Ok(record) => {
-                    let key = known_keys.hash(&record);
+                    let (topic, key) = (record.topic, known_keys.hash(&record));
                     if key.is_some_and(|key| !known_keys.contains(key)) {
                         went_first.insert(lane);
                     }
                     match producer.enqueue(record, self.deadline).await {
                         Ok(confirmation) => {
-                            sent.push((index, message, key, confirmation));
+                            sent.push((index, message, topic, key, confirmation));
                             continue;
                         }
                         Err(error) => self.failed(&error),
@@ -143,9 +145,10 @@ impl<'a> Call<'a> {
         }
         let deadline = self.deadline.min(self.broker.confirm_by(&producer));
         let mut stored = Vec::new();
-        for (index, message, key, confirmation) in sent {
+        for (index, message, topic, key, confirmation) in sent {
             let error = match producer.confirmed(confirmation, deadline).await {
                 Some(Ok(Ok(delivery))) if is_stored(&delivery) => {
+                    lost_ends.confirm(topic, &delivery, sent_at);
                     stored.extend(key);
                     continue;
                 }
@@ -207,8 +210,10 @@ async fn send_alone(
         let producer = shared.producers.get(settings, Batching::Alone);
         let producer = producer.map_err(PublishError::transient)?;
         let confirm_by = deadline.min(broker.confirm_by(&producer));
+        let sent_at = Instant::now();
         let error = match producer.send(record, confirm_by).await {
-            Some(Ok(())) => {
+            Some(Ok(delivery)) => {
+                shared.lost_ends.confirm(topic, &delivery, sent_at);
                 shared.rejected_sizes.remove(topic, size);
                 return Ok(());
             }

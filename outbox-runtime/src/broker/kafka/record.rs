@@ -15,6 +15,8 @@ const CONTENT_TYPE: &str = "content-type";
 /// A record for a topic.
 pub(super) struct Record<'a> {
     pub(super) topic: &'a str,
+    /// `None`: the key decides.
+    pub(super) partition: Option<i32>,
     pub(super) key: Option<&'a str>,
     pub(super) headers: OwnedHeaders,
     pub(super) body: Cow<'a, str>,
@@ -39,6 +41,7 @@ pub(super) fn write<'a>(
     let aggregate = message.metadata.aggregate.as_ref();
     Ok(Record {
         topic,
+        partition: None,
         key: aggregate.map(|aggregate| &*aggregate.aggregate_id),
         headers,
         body: encoded.body,

@@ -53,6 +53,7 @@ mod tests {
             let headers = OwnedHeaders::new();
             rejected_sizes.contains(&Record {
                 topic,
+                partition: None,
                 key: None,
                 headers,
                 body,

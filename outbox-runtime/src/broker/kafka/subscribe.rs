@@ -211,7 +211,10 @@ impl Deliveries for Reader {
             };
             let assignment = Arc::clone(&self.assignment);
             let (topic, partition) = &tag.key;
-            let (stream, offset) = (format!("{topic}/{partition}"), tag.offset.try_into().ok());
+            let (stream, offset) = (
+                format!("{topic}/{partition}"),
+                tag.message.offset.try_into().ok(),
+            );
             let redeliver = move || assignment.redeliver(&tag);
             decoded.deliver(AckHandle::new(acknowledge, redeliver).at(stream, offset))
         }))

@@ -4,6 +4,7 @@ mod cluster;
 mod faults;
 mod gaps;
 mod groups;
+mod losses;
 mod plain;
 mod records;
 mod security;

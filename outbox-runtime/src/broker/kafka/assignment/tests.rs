@@ -25,13 +25,18 @@ fn decoded() -> Option<Decoded> {
 
 /// Receives a message, as the member's thread does. Returns whether it is delivered.
 fn arrive(assignment: &Assignment, offset: i64) -> bool {
-    let tag = assignment.start_delivery(key(0), offset);
+    let tag = assignment.start_delivery(key(0), Checkpoint { offset, time: 0 });
     let is_delivered = tag.is_some();
     if let Some(tag) = tag {
         assignment.deliver(tag, decoded());
     }
     assignment.notify_subscription();
     is_delivered
+}
+
+fn offsets(positions: Vec<(TopicPartition, Position)>) -> Vec<(TopicPartition, i64)> {
+    let positions = positions.into_iter();
+    positions.map(|(key, it)| (key, it.offset)).collect()
 }
 
 async fn next(assignment: &Assignment) -> DeliveryTag {
@@ -43,25 +48,25 @@ async fn a_waiting_subscription_receives_a_new_message() {
     let assignment = member();
     let (tag, is_admitted) = tokio::join!(next(&assignment), async { arrive(&assignment, 0) });
     assert!(is_admitted);
-    assert_eq!(tag.offset, 0);
+    assert_eq!(tag.message.offset, 0);
 }
 
 #[tokio::test]
 async fn offsets_are_committed_once_and_again_after_a_failure() {
     let assignment = member();
-    assert_eq!(assignment.uncommitted(), []);
+    assert_eq!(offsets(assignment.uncommitted()), []);
     for offset in 5..8 {
         assert!(arrive(&assignment, offset));
     }
-    assert_eq!(assignment.uncommitted(), [(key(0), 5)]);
+    assert_eq!(offsets(assignment.uncommitted()), [(key(0), 5)]);
     let tags = [next(&assignment).await, next(&assignment).await];
     assert!(assignment.finish(&tags[1]));
-    assert_eq!(assignment.uncommitted(), []);
+    assert_eq!(offsets(assignment.uncommitted()), []);
     assert!(assignment.finish(&tags[0]));
-    assert_eq!(assignment.uncommitted(), [(key(0), 7)]);
-    assert_eq!(assignment.uncommitted(), []);
+    assert_eq!(offsets(assignment.uncommitted()), [(key(0), 7)]);
+    assert_eq!(offsets(assignment.uncommitted()), []);
     assignment.not_committed([key(0)]);
-    assert_eq!(assignment.uncommitted(), [(key(0), 7)]);
+    assert_eq!(offsets(assignment.uncommitted()), [(key(0), 7)]);
 }
 
 #[tokio::test]
@@ -70,7 +75,7 @@ async fn the_members_thread_is_notified_only_if_it_has_something_to_do() {
     for offset in 0..4 {
         arrive(&assignment, offset);
     }
-    assert_eq!(assignment.uncommitted(), [(key(0), 0)]);
+    assert_eq!(offsets(assignment.uncommitted()), [(key(0), 0)]);
     let mut tags = Vec::new();
     for _ in 0..4 {
         tags.push(next(&assignment).await);
@@ -112,10 +117,10 @@ async fn a_redelivered_message_comes_before_those_that_follow_it() {
     }
     for offset in 1..6 {
         let tag = next(&assignment).await;
-        assert_eq!(tag.offset, offset);
+        assert_eq!(tag.message.offset, offset);
         assert!(assignment.finish(&tag));
     }
-    assert_eq!(assignment.uncommitted(), [(key(0), 6)]);
+    assert_eq!(offsets(assignment.uncommitted()), [(key(0), 6)]);
     // A second call has no effect.
     assignment.redeliver(&tags[1]);
     assert_eq!(assignment.pending_seeks(), []);
@@ -141,7 +146,7 @@ async fn deliveries_from_a_revoked_partition_are_invalid() {
     }
     let tags = [next(&assignment).await, next(&assignment).await];
     assert!(assignment.finish(&tags[0]));
-    assert_eq!(assignment.revoke([key(0), key(1)]), [(key(0), 1)]);
+    assert_eq!(offsets(assignment.revoke([key(0), key(1)])), [(key(0), 1)]);
     assert!(assignment.has_room(1));
     assert!(!assignment.finish(&tags[1]));
     assert!(!arrive(&assignment, 3));
@@ -151,7 +156,7 @@ async fn deliveries_from_a_revoked_partition_are_invalid() {
     assert!(!assignment.finish(&tags[1]));
     assignment.redeliver(&tags[1]);
     let again = next(&assignment).await;
-    assert_eq!(again.offset, 1);
+    assert_eq!(again.message.offset, 1);
     assert!(assignment.finish(&again));
 }
 
@@ -163,9 +168,9 @@ async fn a_topic_that_was_created_again_is_read_from_its_beginning() {
     }
     let old = next(&assignment).await;
     arrive(&assignment, 0);
-    assert_eq!(next(&assignment).await.offset, 0);
+    assert_eq!(next(&assignment).await.message.offset, 0);
     assert!(!assignment.finish(&old));
-    assert_eq!(assignment.uncommitted(), [(key(0), 0)]);
+    assert_eq!(offsets(assignment.uncommitted()), [(key(0), 0)]);
 }
 
 #[tokio::test]
@@ -184,7 +189,7 @@ async fn a_dropped_call_loses_no_message() {
     let wait = Duration::from_millis(1);
     assert!(tokio::time::timeout(wait, assignment.next()).await.is_err());
     arrive(&assignment, 0);
-    assert_eq!(next(&assignment).await.offset, 0);
+    assert_eq!(next(&assignment).await.message.offset, 0);
 }
 
 #[tokio::test]
@@ -197,10 +202,10 @@ async fn a_topic_that_was_created_again_is_read_from_its_start() {
     assignment.restart("t");
     assert!(!arrive(&assignment, 7), "it comes from before the seek");
     assert_eq!(assignment.pending_seeks(), [(key(0), 0)]);
-    assert_eq!(assignment.uncommitted(), [(key(0), 0)]);
+    assert_eq!(offsets(assignment.uncommitted()), [(key(0), 0)]);
     assignment.finish_seek(&key(0));
     assert!(arrive(&assignment, 0));
-    assert_eq!(next(&assignment).await.offset, 0);
+    assert_eq!(next(&assignment).await.message.offset, 0);
 }
 
 #[test]
@@ -234,7 +239,7 @@ async fn markers_are_skipped_but_no_unfinished_message() {
     let assignment = member();
     arrive(&assignment, 0);
     assignment.skip_to(&key(0), 2);
-    assert_eq!(assignment.uncommitted(), [(key(0), 0)]);
+    assert_eq!(offsets(assignment.uncommitted()), [(key(0), 0)]);
     assignment.redeliver(&next(&assignment).await);
     assignment.skip_to(&key(0), 2);
     assert_eq!(assignment.pending_seeks(), [(key(0), 0)]);
@@ -242,7 +247,7 @@ async fn markers_are_skipped_but_no_unfinished_message() {
     arrive(&assignment, 0);
     assignment.skip_to(&key(0), 2);
     assert!(assignment.finish(&next(&assignment).await));
-    assert_eq!(assignment.uncommitted(), [(key(0), 2)]);
+    assert_eq!(offsets(assignment.uncommitted()), [(key(0), 2)]);
 }
 
 #[test]
@@ -254,4 +259,39 @@ fn a_topic_that_was_created_again_has_no_gap() {
         assert!(arrive(&assignment, offset));
     }
     assert_eq!(assignment.gaps.take(), []);
+}
+
+/// A member whose group has finished the message at offset 6, which had this time.
+fn member_after(time: i64) -> Assignment {
+    let (assignment, metadata) = (member(), Checkpoint { offset: 6, time }.metadata());
+    assignment.verify(&key(0), Position::committed(7, &metadata));
+    assignment
+}
+
+#[test]
+fn a_checkpoint_is_neither_delivered_nor_missed() {
+    let assignment = member_after(0);
+    assert!(!arrive(&assignment, 6));
+    assert_eq!(assignment.uncommitted(), []);
+    assert!(arrive(&assignment, 7));
+    assert_eq!(assignment.gaps.take(), []);
+
+    for (first, missed) in [(7, vec![]), (10, vec![Some(3)])] {
+        let assignment = member_after(0);
+        assignment.out_of_range(&key(0), 6);
+        assert!(arrive(&assignment, first));
+        let gaps = assignment.gaps.take().into_iter();
+        assert_eq!(Vec::from_iter(gaps.map(|gap| gap.messages)), missed);
+    }
+}
+
+#[test]
+fn a_partition_that_lost_the_checkpoint_is_read_from_its_start() {
+    let assignment = member_after(1);
+    assert!(!arrive(&assignment, 6) && !arrive(&assignment, 7));
+    assert_eq!(assignment.pending_seeks(), [(key(0), 0)]);
+    assignment.finish_seek(&key(0));
+    assignment.out_of_range(&key(0), 0);
+    assert!(arrive(&assignment, 3));
+    assert_eq!(assignment.gaps.take().len(), 1);
 }

@@ -20,6 +20,8 @@ mod handling;
 mod interop;
 #[cfg(feature = "kafka")]
 mod kafka;
+#[allow(dead_code, reason = "each broker uses a part of it")]
+mod load;
 #[cfg(feature = "nats")]
 mod nats;
 #[cfg(feature = "rabbitmq")]

@@ -15,8 +15,9 @@ use outbox_tests::brokers::suite::{BrokerEnv, event};
 use outbox_tests::{RunningConsumer, consumer_options};
 use sqlx::SqlitePool;
 
-use super::service::{CRASHED, CRASHES, assert_exact, consumer, database};
+use super::service::{CRASHED, CRASHES, consumer};
 use super::{channel, declare_queue, exchange, publish};
+use crate::load::{assert_exact, database};
 
 /// The lowest limit that the book allows.
 const LIMIT: i32 = 5;

@@ -6,7 +6,7 @@ use outbox_test_support::eventually;
 use outbox_tests::brokers::Redis;
 use outbox_tests::brokers::suite::{BrokerEnv, event};
 
-use crate::redis::load::Load;
+use crate::load::Load;
 use crate::redis::servers::{
     Monitored, Switch, has_replicas, node, owner, promote, quick_sync, replica_of, sentinel,
     start_cluster, try_ask, wait_until_complete,

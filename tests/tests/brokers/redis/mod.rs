@@ -4,7 +4,6 @@ mod cluster;
 mod consuming;
 mod gaps;
 mod limits;
-mod load;
 mod losses;
 mod operating;
 mod replicas;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::{Duration, Instant};
 
-use outbox_runtime::broker::{BoxError, BrokerOptions, open};
+use outbox_runtime::broker::{BoxError, BrokerOptions, Topics, open};
 use outbox_runtime::health::HealthHandle;
 use outbox_runtime::inbox::Consumer;
 use outbox_runtime::prelude::*;
@@ -23,8 +23,10 @@ const AGGREGATES: i64 = 20;
 
 /// The writer waits at this number of unhandled events, so that a slow machine can catch up.
 const MAX_BACKLOG: i64 = 100;
+const EFFECTS: &str = "SELECT count(*) FROM effect";
+const PARKED: &str = "SELECT count(*) FROM outbox_parked";
 
-#[idempotent_handler(consumer = "redis-load", key = "{message_id}")]
+#[idempotent_handler(consumer = "load", key = "{message_id}")]
 async fn record(
     event: Envelope<Happened>,
     uow: &mut UnitOfWork<'_, Sqlite>,
@@ -38,9 +40,35 @@ async fn record(
     Ok(())
 }
 
+/// A database with a table for the effects, in their order.
+pub async fn database() -> Fixture<Sqlite> {
+    let fixture = sqlite().await;
+    let table = "CREATE TABLE effect (id INTEGER PRIMARY KEY, aggregate TEXT, sequence BIGINT)";
+    fixture.run_sql(table).await;
+    fixture
+}
+
+/// Waits for the effects. Those of each aggregate must have the sequences 1, 2, 3 and so on.
+pub async fn assert_exact(fixture: &Fixture<Sqlite>, expected: i64) {
+    let effects = async || fixture.number(EFFECTS).await;
+    eventually!(
+        effects().await >= expected,
+        "{} of {expected} effects",
+        effects().await
+    );
+    fixture.wait_for(PARKED, 0).await;
+    let misplaced = "SELECT count(*) FROM (
+        SELECT sequence, row_number() OVER (PARTITION BY aggregate ORDER BY id) AS place FROM effect
+    ) WHERE sequence <> place";
+    assert_eq!(fixture.number(misplaced).await, 0);
+    assert_eq!(effects().await, expected);
+}
+
 pub struct Load {
     producer: Arc<Fixture<Sqlite>>,
     consumer: Arc<Fixture<Sqlite>>,
+    relay: Arc<Relay<Sqlite>>,
+    /// The consumer's.
     health: HealthHandle,
     /// The sequence that all aggregates have reached.
     committed: Arc<AtomicI64>,
@@ -51,20 +79,23 @@ pub struct Load {
 
 impl Load {
     pub async fn start(url: &str) -> Self {
-        let (producer, consumer) = (Arc::new(sqlite().await), Arc::new(sqlite().await));
-        let table = "CREATE TABLE effect (id INTEGER PRIMARY KEY, aggregate TEXT, sequence BIGINT)";
-        consumer.run_sql(table).await;
-        let broker = || open(url, BrokerOptions::new()).unwrap();
-        let relay = Relay::new(producer.outbox.clone(), broker());
+        Self::start_in(url, Topics::default()).await
+    }
+
+    pub async fn start_in(url: &str, topics: Topics) -> Self {
+        let (producer, consumer) = (Arc::new(sqlite().await), Arc::new(database().await));
+        let broker = || open(url, BrokerOptions::new().topics(topics.clone())).unwrap();
+        let relay = Arc::new(Relay::new(producer.outbox.clone(), broker()));
         let handlers = Consumer::new(consumer.outbox.clone(), broker())
-            .select_consumers(|name| name == "redis-load");
+            .select_consumers(|name| name == "load");
         let health = handlers.health();
         let (committed, last) = (Arc::default(), Arc::new(AtomicI64::new(i64::MAX)));
         let mut tasks = JoinSet::new();
         tasks.spawn(print_changes("relay", relay.health()));
         tasks.spawn(print_changes("consumer", health.clone()));
+        let running = Arc::clone(&relay);
         tasks.spawn(async move {
-            let _ = relay.run_until(pending()).await;
+            let _ = running.run_until(pending()).await;
         });
         tasks.spawn(async move { handlers.run_until(pending()).await.unwrap() });
         tasks.spawn(write(
@@ -75,6 +106,7 @@ impl Load {
         let load = Self {
             producer,
             consumer,
+            relay,
             health,
             committed,
             last,
@@ -92,6 +124,14 @@ impl Load {
     /// Waits until the events that are committed next have their effects, and prints how long it took.
     pub async fn catch_up(&self, after: &str) {
         let (since, sequence) = (Instant::now(), self.committed.load(Ordering::SeqCst) + 2);
+        // The writer may wait for the consumer, so publishing only has to reach what it has committed.
+        let committed = ((sequence - 2) * AGGREGATES).unsigned_abs();
+        eventually!(
+            self.relay.counts().published >= committed,
+            "{after}: {}",
+            self.relay.health().get()
+        );
+        let published = since.elapsed();
         eventually!(
             self.effects(sequence).await >= sequence * AGGREGATES,
             "{after}: {} of {} effects; {}",
@@ -99,22 +139,25 @@ impl Load {
             sequence * AGGREGATES,
             self.health.get()
         );
-        println!("{after}: caught up in {:.1?}", since.elapsed());
+        println!(
+            "{after}: published in {published:.1?}, handled in {:.1?}",
+            since.elapsed()
+        );
+    }
+
+    pub async fn wait_until_healthy(&self) {
+        for health in [&self.relay.health(), &self.health] {
+            eventually!(health.get().is_healthy(), "{}", health.get());
+        }
     }
 
     /// Checks that each event has had its effect once and in order, and that no gap was reported.
     pub async fn finish(self) {
         let last = self.committed.load(Ordering::SeqCst) + 5;
         self.last.store(last, Ordering::SeqCst);
-        eventually!(self.effects(last).await >= last * AGGREGATES);
-        eventually!(self.health.get().is_healthy(), "{}", self.health.get());
-        assert_eq!(self.effects(i64::MAX).await, last * AGGREGATES);
-        let out_of_order = "SELECT count(*) FROM (SELECT sequence, \
-            row_number() OVER (PARTITION BY aggregate ORDER BY id) AS place FROM effect) WHERE sequence <> place";
-        assert_eq!(self.consumer.number(out_of_order).await, 0);
-        for fixture in [&self.producer, &self.consumer] {
-            eventually!(fixture.number("SELECT count(*) FROM outbox_parked").await == 0);
-        }
+        assert_exact(&self.consumer, last * AGGREGATES).await;
+        self.wait_until_healthy().await;
+        self.producer.wait_for(PARKED, 0).await;
         println!("{} events", last * AGGREGATES);
     }
 }
@@ -144,7 +187,7 @@ async fn write(
         committed.store(sequence, Ordering::SeqCst);
         loop {
             sleep(Duration::from_millis(100)).await;
-            let handled = consumer.number("SELECT count(*) FROM effect").await;
+            let handled = consumer.number(EFFECTS).await;
             if sequence * AGGREGATES - handled < MAX_BACKLOG {
                 break;
             }

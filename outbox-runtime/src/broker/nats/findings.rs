@@ -4,7 +4,7 @@ use async_nats::jetstream::stream::{
     Config, PersistenceMode, RetentionPolicy, StorageType, SubjectTransform,
 };
 
-use super::stream::limits;
+use super::stream::{has_sources, limits};
 use crate::broker::BrokerCheck;
 
 /// A subject has the events of one type and aggregate, so a short backlog exceeds a lower limit.
@@ -57,6 +57,12 @@ fn check_removals(check: &mut BrokerCheck, config: &Config) {
 
 fn check_delivery(check: &mut BrokerCheck, config: &Config, topic: &str) {
     let name = &config.name;
+    if !has_sources(config) && config.subjects.iter().all(|it| is_unrelated(it, topic)) {
+        check.report_critical(
+            format!("{name} does not have the subjects {topic}.>, so consumers get no messages"),
+            "add them with `nats stream edit`",
+        );
+    }
     if config.sealed {
         check.report_critical(
             format!("{name} is sealed, so it accepts no messages"),
@@ -121,18 +127,22 @@ fn check_storage(check: &mut BrokerCheck, config: &Config) {
 /// Whether the subjects of the topic keep their first tokens, up to the partition.
 fn keeps_partitions(transform: &SubjectTransform, topic: &str) -> bool {
     let (source, destination) = (&transform.source, &transform.destination);
-    let mut tokens = source.split('.').zip(topic.split('.'));
-    let is_unrelated = tokens.any(|(its, ours)| !["", "*", ">", ours].contains(&its));
     let destination = destination.replace(' ', "").to_lowercase();
     let keeps_wildcard = |first: &str| {
         source.starts_with(&format!("{topic}.*."))
             && transform.destination.starts_with(&format!("{topic}."))
             && destination.split('.').nth(2) == Some(first)
     };
-    is_unrelated
+    is_unrelated(source, topic)
         || *source == transform.destination
         || keeps_wildcard("$1")
         || keeps_wildcard("{{wildcard(1)}}")
+}
+
+/// Whether a pattern matches none of the subjects that begin with `topic`.
+fn is_unrelated(pattern: &str, topic: &str) -> bool {
+    let mut tokens = pattern.split('.').zip(topic.split('.'));
+    tokens.any(|(its, ours)| !["", "*", ">", ours].contains(&its))
 }
 
 #[cfg(test)]

@@ -2,10 +2,11 @@
 //!
 //! The partitions of a topic share the sequence numbers of its stream, so a reader can't see that one of its messages
 //! is missing. That is why each message names the one that its publisher had sent to the partition before. If the
-//! group has not received that one, the stream has removed or lost it.
+//! group has not received that one, the stream has removed or lost it. A message that is sent while others of its
+//! partition are in flight can't name them, and only says that they exist.
 
 use std::collections::HashMap;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 
 use async_nats::HeaderMap;
@@ -18,36 +19,65 @@ use crate::broker::BoxError;
 use crate::lock::lock;
 
 /// The header with the sequence number of the publisher's previous message in the partition.
-pub(super) const PREVIOUS: &str = "Outbox-Previous";
+const PREVIOUS: &str = "Outbox-Previous";
+/// The header of a message that was sent while an earlier one of its partition was not confirmed yet.
+const FOLLOWS: &str = "Outbox-Follows";
 /// The headers of messages that were sourced or republished from another stream, which has other sequence numbers.
 const COPIED: [&str; 2] = ["Nats-Stream-Source", "Nats-Sequence"];
 
-/// The sequence number of the last message that was sent to each partition.
+/// The messages that were sent to each partition.
 #[derive(Debug, Default)]
-pub(super) struct LastSent(Mutex<HashMap<String, u64>>);
+pub(super) struct LastSent(Mutex<HashMap<String, Arc<Sent>>>);
+
+#[derive(Debug, Default)]
+struct Sent {
+    /// The sequence number of the last confirmed message, or 0.
+    confirmed: AtomicU64,
+    in_flight: AtomicUsize,
+}
+
+/// A message whose confirmation is awaited.
+pub(super) struct InFlight(Arc<Sent>);
 
 impl LastSent {
-    /// The last message in the partition of this subject.
-    pub(super) fn get(&self, subject: &str) -> Option<u64> {
-        lock(&self.0).get(partition_of(subject)).copied()
-    }
-
-    pub(super) fn set(&self, subject: &str, sequence: u64) {
+    /// Adds the headers about the earlier messages in the partition of this subject.
+    pub(super) fn start(&self, subject: &str, headers: &mut HeaderMap) -> InFlight {
         let partition = partition_of(subject);
-        let mut last = lock(&self.0);
-        if let Some(last) = last.get_mut(partition) {
-            *last = sequence;
-        } else {
-            last.insert(partition.to_owned(), sequence);
+        let mut all = lock(&self.0);
+        let sent = match all.get(partition) {
+            Some(sent) => Arc::clone(sent),
+            None => Arc::clone(all.entry(partition.to_owned()).or_default()),
+        };
+        if sent.in_flight.fetch_add(1, Ordering::Relaxed) > 0 {
+            headers.insert(FOLLOWS, "1");
         }
+        if let previous @ 1.. = sent.confirmed.load(Ordering::Relaxed) {
+            headers.insert(PREVIOUS, previous.to_string());
+        }
+        InFlight(sent)
+    }
+}
+
+impl InFlight {
+    pub(super) fn confirm(self, sequence: u64) {
+        self.0.confirmed.store(sequence, Ordering::Relaxed);
+    }
+}
+
+impl Drop for InFlight {
+    fn drop(&mut self) {
+        self.0.in_flight.fetch_sub(1, Ordering::Relaxed);
     }
 }
 
 /// The sequence number of the message that the publisher had sent to the partition before this one.
 pub(super) fn previous(headers: Option<&HeaderMap>) -> Option<u64> {
-    let headers =
-        headers.filter(|headers| COPIED.iter().all(|name| headers.get(*name).is_none()))?;
-    headers.get(PREVIOUS)?.as_str().parse().ok()
+    own(headers)?.get(PREVIOUS)?.as_str().parse().ok()
+}
+
+/// The headers, if they are about this stream.
+fn own(headers: Option<&HeaderMap>) -> Option<&HeaderMap> {
+    headers.filter(|headers| COPIED.iter().all(|name| headers.get(*name).is_none()))
 }
 
 /// The highest sequence number that the group has received in a partition. For a new group, the one before its start.
@@ -67,6 +97,15 @@ impl LastReceived {
             missing: AtomicU64::new(delivered.load(Ordering::Relaxed)),
             delivered,
         }
+    }
+
+    /// If a message follows others that the group may not have received, returns the first sequence number that they
+    /// can have. `is_first`: the reader has received nothing yet, so it does not know what its group has.
+    pub(super) fn unnamed(&self, headers: Option<&HeaderMap>, is_first: bool) -> Option<u64> {
+        own(headers)?.get(FOLLOWS)?;
+        let last = self.sequence.load(Ordering::Relaxed);
+        let has_none = previous(headers).is_some_and(|previous| last <= previous);
+        (is_first || has_none).then(|| last.saturating_add(1))
     }
 
     /// Records a message. Returns the sequence number of the `previous` one if the group has not received that.
@@ -105,6 +144,16 @@ pub(super) async fn is_gap(
     }))
 }
 
+/// Whether the stream has removed its messages up to this sequence number.
+pub(super) async fn is_removed(
+    connection: &Connection,
+    name: &str,
+    sequence: u64,
+) -> Result<bool, BoxError> {
+    let stream = stream::existing(connection, name).await?;
+    Ok(sequence < stream.cached_info().state.first_sequence)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -126,11 +175,24 @@ mod tests {
     #[test]
     fn partitions_are_distinguished() {
         let last = LastSent::default();
-        last.set("shop.events.1.order.placed.17", 4);
-        last.set("shop.events.1.paid.18", 6);
-        assert_eq!(last.get("shop.events.1.paid.19"), Some(6));
-        assert_eq!(last.get("shop.events.11.paid.19"), None);
-        assert_eq!(last.get("shop.other.1.paid.19"), None);
+        let send = |subject| {
+            let mut headers = HeaderMap::new();
+            let in_flight = last.start(subject, &mut headers);
+            (
+                previous(Some(&headers)),
+                headers.get(FOLLOWS).is_some(),
+                in_flight,
+            )
+        };
+        send("shop.events.1.order.placed.17").2.confirm(4);
+        send("shop.events.1.paid.18").2.confirm(6);
+        let first = send("shop.events.1.paid.19");
+        assert!(matches!(first, (Some(6), false, _)));
+        assert!(matches!(send("shop.events.1.paid.20"), (Some(6), true, _)));
+        assert!(matches!(send("shop.events.11.paid.19"), (None, false, _)));
+        assert!(matches!(send("shop.other.1.paid.19"), (None, false, _)));
+        drop(first);
+        assert!(matches!(send("shop.events.1.paid.19"), (Some(6), false, _)));
     }
 
     #[test]

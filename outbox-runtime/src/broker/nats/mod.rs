@@ -1,6 +1,7 @@
 //! NATS JetStream.
 
 mod api;
+mod changes;
 mod checkpoint;
 mod client_errors;
 mod connection;
@@ -15,9 +16,10 @@ mod publish;
 mod reader;
 mod stream;
 
+use std::collections::BTreeSet;
 use std::num::NonZeroU16;
 use std::path::PathBuf;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use async_trait::async_trait;
@@ -80,6 +82,8 @@ pub struct NatsBroker {
     connection: SharedConnection<Connection>,
     creator: Arc<StreamCreator>,
     last_sent: Arc<LastSent>,
+    /// Streams with other names than ours that may receive our messages.
+    other_streams: Arc<Mutex<BTreeSet<String>>>,
     last_readers: Arc<LastReaders>,
     removal_warnings: RemovalWarnings,
 }
@@ -112,6 +116,7 @@ impl NatsBroker {
             duplicate_window: Duration::ZERO,
             creator: Arc::default(),
             last_sent: Arc::default(),
+            other_streams: Arc::default(),
             last_readers: Arc::default(),
             removal_warnings: RemovalWarnings::default(),
         })

@@ -8,11 +8,12 @@ use bytes::Bytes;
 use tokio::time::timeout;
 
 use super::client_errors::ClientErrors;
-use super::gaps::PREVIOUS;
+use super::connection::Connection;
 use super::{NatsBroker, names, stream};
 use crate::broker::PublishError;
 use crate::broker::cloud_events::{Binding, encode};
 use crate::domain::{Message, Metadata};
+use crate::lock::lock;
 
 const MESSAGE_ID: &str = "Nats-Msg-Id";
 const CONTENT_TYPE: &str = "Content-Type";
@@ -48,11 +49,10 @@ async fn publish_without_limit(
     }
     let body = Bytes::from(encoded.body.into_owned());
     let subject = names::subject(options, message);
-    if let Some(previous) = broker.last_sent.get(&subject) {
-        headers.insert(PREVIOUS, previous.to_string());
-    }
     let connection = broker.connected().await.map_err(PublishError::transient)?;
     *errors = Some(Arc::clone(&connection.errors));
+    let in_flight = broker.last_sent.start(&subject, &mut headers);
+    let topic = options.topics.of(&message.metadata.event_type);
     let send = || async {
         connection
             .jetstream
@@ -63,7 +63,6 @@ async fn publish_without_limit(
     let mut sent = send().await;
     let is_missing = |error: &NatsError| matches!(error.kind(), PublishErrorKind::StreamNotFound);
     if options.declare && sent.as_ref().is_err_and(is_missing) {
-        let topic = options.topics.of(&message.metadata.event_type);
         let stream = stream::of_topic(broker, &connection, topic).await;
         stream.map_err(PublishError::transient)?;
         sent = send().await;
@@ -71,7 +70,8 @@ async fn publish_without_limit(
     match sent {
         // If the stream already has a duplicate, this is the sequence number of the first one.
         Ok(stored) => {
-            broker.last_sent.set(&subject, stored.sequence);
+            check_stream(broker, &connection, topic, stored.stream).await?;
+            in_flight.confirm(stored.sequence);
             Ok(())
         }
         // The stream exists.
@@ -88,6 +88,30 @@ async fn publish_without_limit(
         }
         Err(error) => Err(PublishError::transient(error)),
     }
+}
+
+/// Fails if consumers can't get the messages of the stream that has `confirmed` one.
+async fn check_stream(
+    broker: &NatsBroker,
+    connection: &Connection,
+    topic: &str,
+    confirmed: String,
+) -> Result<(), PublishError> {
+    let own = names::stream(&broker.options.topics, topic);
+    if confirmed == own || lock(&broker.other_streams).contains(&confirmed) {
+        return Ok(());
+    }
+    // Without our stream, the consumers are elsewhere.
+    let found = stream::find(connection, &own).await;
+    let found = found.map_err(PublishError::transient)?;
+    if found.is_some_and(|own| !stream::has_sources(&own.cached_info().config)) {
+        return Err(PublishError::destination_missing(format!(
+            "the stream {confirmed} receives the messages, but consumers read {own}; correct the subjects of \
+             the streams, or the server's mappings"
+        )));
+    }
+    lock(&broker.other_streams).insert(confirmed);
+    Ok(())
 }
 
 /// The id by which the stream recognises duplicates. A republished event is not one.

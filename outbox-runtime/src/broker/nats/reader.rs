@@ -1,10 +1,11 @@
 use std::collections::BTreeSet;
 use std::future::ready;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, SystemTime};
 
 use async_nats::jetstream::consumer::pull::{Config, MessagesError, MessagesErrorKind};
-use async_nats::{Subject, jetstream};
+use async_nats::{RequestErrorKind, Subject, jetstream};
 use async_trait::async_trait;
 use futures_util::StreamExt;
 use futures_util::stream::once;
@@ -14,14 +15,17 @@ use tokio_util::task::AbortOnDropHandle;
 use tracing::error;
 
 use super::api::unix_nanos;
+use super::changes::ChangeWatch;
 use super::checkpoint::Progress;
 use super::client_errors::ClientErrors;
 use super::connection::Connection;
 use super::consumer::take_over;
-use super::gaps::{LastReceived, is_gap, previous};
+use super::gaps::{LastReceived, is_gap, is_removed, previous};
 use super::names::{self, ConsumerName};
 use super::{NatsBroker, stream};
-use crate::broker::adapter::{Gaps, Redelivery, Source, TopicReader, TopicStream};
+use crate::broker::adapter::{
+    Gaps, Redelivery, Source, TopicReader, TopicStream, UnreadableTopics,
+};
 use crate::broker::cloud_events::{Binding, Decoder};
 use crate::broker::{BoxError, BrokerError, Deliveries, Delivery, Gap, RawMessage, Subscription};
 use crate::lock::lock;
@@ -51,8 +55,11 @@ struct Reader {
     decoder: Decoder,
     redelivery: Redelivery,
     gaps: Gaps,
+    unreadable: UnreadableTopics,
     /// The subjects at which the delivered messages must be acknowledged.
     unacknowledged: Mutex<BTreeSet<Subject>>,
+    /// Whether an acknowledgement has timed out, which ends the subscription.
+    has_timed_out: AtomicBool,
 }
 
 /// A stream, or a partition of one, that is read.
@@ -61,7 +68,7 @@ struct OpenStream {
     source: Source,
     last_received: LastReceived,
     progress: Arc<Progress>,
-    _checkpoints: AbortOnDropHandle<()>,
+    _tasks: [AbortOnDropHandle<()>; 2],
 }
 
 /// The deliveries of a subscription, with the errors of its connection.
@@ -113,7 +120,9 @@ pub(super) async fn subscribe(
         decoder: Decoder::new(Binding::NATS, subscription, &broker.options.foreign),
         redelivery: topics.redelivery.clone(),
         gaps: topics.gaps.clone(),
+        unreadable: topics.unreadable.clone(),
         unacknowledged: Mutex::default(),
+        has_timed_out: AtomicBool::new(false),
     });
     topics.spawn(Arc::clone(&reader).extend_deadlines());
     let open = move |source| Arc::clone(&reader).open(source);
@@ -140,7 +149,7 @@ impl Reader {
             ),
         };
         let config = Config {
-            filter_subject,
+            filter_subject: filter_subject.clone(),
             ack_wait: self.broker.ack_wait,
             max_ack_pending: i64::try_from(options.prefetch).unwrap_or(i64::MAX),
             ..Config::default()
@@ -159,12 +168,23 @@ impl Reader {
             .expires(REQUEST_EXPIRES)
             .messages()
             .await?;
+        let changes = ChangeWatch {
+            connection,
+            stream: new.checkpoints.stream.clone(),
+            consumer: new.checkpoints.consumer.clone(),
+            filter: filter_subject,
+            unreadable: self.unreadable.clone(),
+        };
         let stream = Arc::new(OpenStream {
             name: stream.cached_info().config.name.clone(),
             source,
             last_received: new.last_received,
             progress: Arc::clone(&new.checkpoints.progress),
-            _checkpoints: AbortOnDropHandle::new(tokio::spawn(new.checkpoints.run())),
+            _tasks: [
+                tokio::spawn(new.checkpoints.run()),
+                tokio::spawn(changes.run()),
+            ]
+            .map(AbortOnDropHandle::new),
         });
         if new.start.is_after_loss {
             error!(
@@ -221,14 +241,8 @@ impl Reader {
         if message.payload.is_empty() && headers.is_some_and(|it| it.get(DELETE_MARKER).is_some()) {
             return self.skip(stream, sequence, reply).await;
         }
-        if let Some(missing) = stream.last_received.receive(sequence, previous(headers))
-            && !stream.source.is_foreign()
-            && is_gap(
-                &self.connection,
-                &stream.name,
-                missing,
-                (sequence, message.subject.as_str()),
-            )
+        if self
+            .is_after_gap(stream, &message, sequence, number == 1)
             .await?
         {
             self.report_gap(&stream.source);
@@ -266,6 +280,26 @@ impl Reader {
         Ok(Some(decoded.deliver(ack_handle)))
     }
 
+    /// Records a message. Returns whether the group has missed one before it.
+    async fn is_after_gap(
+        &self,
+        stream: &OpenStream,
+        message: &jetstream::Message,
+        sequence: u64,
+        is_first: bool,
+    ) -> Result<bool, BoxError> {
+        let (connection, headers) = (&self.connection, message.headers.as_ref());
+        let unnamed = stream.last_received.unnamed(headers, is_first);
+        let missing = stream.last_received.receive(sequence, previous(headers));
+        let named_by = (sequence, message.subject.as_str());
+        match (missing, unnamed) {
+            _ if stream.source.is_foreign() => Ok(false),
+            (Some(missing), _) => is_gap(connection, &stream.name, missing, named_by).await,
+            (None, Some(unnamed)) => is_removed(connection, &stream.name, unnamed).await,
+            (None, None) => Ok(false),
+        }
+    }
+
     /// Acknowledges a message that is not delivered.
     async fn skip(
         &self,
@@ -291,13 +325,21 @@ impl Reader {
     }
 
     async fn acknowledge(self: Arc<Self>, reply: Subject) -> Result<(), BoxError> {
+        // The messages of a lane are acknowledged one after another, and each would wait for the timeout.
+        if self.has_timed_out.load(Ordering::Relaxed) {
+            return Err("not sent, because an earlier acknowledgement has timed out".into());
+        }
         let limit = self.broker.options.confirm_within;
         let request = self.connection.client.request(reply.clone(), ACK.into());
         let answer = timeout(limit, request).await;
         lock(&self.unacknowledged).remove(&reply);
         match answer {
-            Ok(answer) => Ok(answer.map(drop)?),
-            Err(_) => Err(format!("NATS did not answer within {limit:?}").into()),
+            Ok(Ok(_)) => Ok(()),
+            Ok(Err(error)) if error.kind() != RequestErrorKind::TimedOut => Err(error.into()),
+            _ => {
+                self.has_timed_out.store(true, Ordering::Relaxed);
+                Err(format!("NATS did not answer within {limit:?}").into())
+            }
         }
     }
 

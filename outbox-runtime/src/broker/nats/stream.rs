@@ -68,6 +68,11 @@ pub(super) async fn find(
     }
 }
 
+/// Whether the stream copies messages from other streams.
+pub(super) fn has_sources(config: &Config) -> bool {
+    config.mirror.is_some() || config.sources.as_ref().is_some_and(|all| !all.is_empty())
+}
+
 /// Warns of limits with which the stream removes messages even if they were not read.
 fn warn_of_limits(broker: &NatsBroker, stream: &Stream<Info>) {
     let config = &stream.cached_info().config;

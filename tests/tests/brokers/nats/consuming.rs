@@ -222,3 +222,19 @@ async fn a_long_group_continues_its_consumer_of_format_1() {
         );
     }
 }
+
+#[tokio::test]
+#[ignore = "needs NATS"]
+async fn only_the_first_acknowledgement_waits_for_a_paused_server() {
+    let mut env = BrokerEnv::<Nats>::private();
+    let subscription = published(&env, 2).await;
+    let mut deliveries = env.broker().subscribe(subscription).await.unwrap();
+    let first = deliveries.next().await.unwrap().unwrap();
+    let second = deliveries.next().await.unwrap().unwrap();
+    env.server().pause();
+    for (delivery, expected) in [(first, "did not answer"), (second, "not sent")] {
+        let error = format!("{:?}", delivery.ack().await.unwrap_err());
+        assert!(error.contains(expected), "{error}");
+    }
+    env.server().resume();
+}

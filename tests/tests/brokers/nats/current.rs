@@ -2,15 +2,17 @@
 
 use std::time::Duration;
 
+use futures_util::TryStreamExt;
 use outbox_runtime::broker::open as open_url;
 use outbox_servers::Setup;
 use outbox_test_support::eventually;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::limits::restarts_continue_at_the_limit;
 use super::security::assert_works;
 use super::support::{
-    Env, assert_finding, configure, open, options, publish, stream, subscribe, take_until,
+    Env, assert_finding, configure, jetstream, open, options, publish, stream, stream_name,
+    subscribe, take_until,
 };
 
 #[tokio::test]
@@ -79,4 +81,51 @@ async fn a_delete_marker_is_not_delivered_and_hides_no_gap() {
     let mut deliveries = subscribe(&broker).await;
     assert_eq!(take_until(&mut deliveries, 2).await, [2]);
     assert_eq!(deliveries.take_gaps().len(), 1);
+}
+
+#[tokio::test]
+#[ignore = "needs NATS"]
+async fn a_consumer_that_is_paused_or_has_another_filter_is_reported() {
+    let reported = async |is_paused, expected| {
+        let env = Env::shared();
+        let deliveries = subscribe(&open(&env)).await;
+        let name = stream(&env)
+            .await
+            .consumer_names()
+            .try_next()
+            .await
+            .unwrap()
+            .unwrap();
+        let (jetstream, consumer) = (
+            jetstream(&env).await,
+            format!("{}.{name}", stream_name(&env)),
+        );
+        let request = async |action: &str, body: Value| -> Value {
+            let subject = format!("CONSUMER.{action}.{consumer}");
+            jetstream.request(subject, &body).await.unwrap()
+        };
+        let info = stream(&env).await.consumer_info(&name).await.unwrap();
+        let mut config = json!(info.config);
+        config["filter_subject"] = json!(format!("{}.events.9.>", env.topics.namespace()));
+        let answer = match is_paused {
+            true => request("PAUSE", json!({ "pause_until": "2100-01-01T00:00:00Z" })).await,
+            false => {
+                request(
+                    "CREATE",
+                    json!({ "stream_name": stream_name(&env), "config": config }),
+                )
+                .await
+            }
+        };
+        assert_eq!(answer.get("error"), None);
+        eventually!(
+            deliveries
+                .problem()
+                .is_some_and(|problem| problem.contains::<&str>(expected))
+        );
+    };
+    tokio::join!(
+        reported(true, "is paused"),
+        reported(false, "another filter")
+    );
 }

@@ -174,3 +174,24 @@ async fn a_republished_event_is_stored_again() {
     }
     relaying.abort();
 }
+
+/// They are sent together, so none can name the one before it.
+#[tokio::test]
+#[ignore = "needs NATS"]
+async fn removed_messages_of_a_burst_are_reported() {
+    for (read_before, burst, gaps) in [(0, KEPT + 5, 1), (2, KEPT + 5, 1), (2, KEPT, 0)] {
+        let scene = Scene::new().await;
+        let broker = super::support::open(&scene.env);
+        let mut deliveries = super::support::subscribe(&broker).await;
+        super::support::publish(&broker, "before", 1..=read_before).await;
+        take(&mut deliveries, 1..=read_before).await;
+        drop(deliveries);
+        let messages = Vec::from_iter((0..burst).map(|n| event("Happened", &n.to_string(), 1)));
+        assert!(broker.publish(&messages).await.iter().all(Result::is_ok));
+        let mut deliveries = super::support::subscribe(&broker).await;
+        for _ in 0..KEPT {
+            take(&mut deliveries, 1..=1).await;
+        }
+        assert_eq!(deliveries.take_gaps().len(), gaps, "{read_before} {burst}");
+    }
+}

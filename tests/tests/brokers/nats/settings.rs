@@ -1,8 +1,12 @@
 //! What a check finds in the streams of operators.
 
-use serde_json::json;
+use outbox_runtime::broker::Publisher;
+use outbox_tests::brokers::suite::event;
+use serde_json::{Value, json};
 
-use super::support::{Env, assert_finding, configure, findings, open, publish};
+use super::support::{
+    Env, assert_finding, configure, findings, jetstream, open, publish, stream_name,
+};
 
 #[tokio::test]
 #[ignore = "needs NATS"]
@@ -48,4 +52,36 @@ async fn a_stream_that_will_soon_reject_messages_is_found() {
     assert_eq!(findings(&broker).await, []);
     publish(&broker, "1", 9..=9).await;
     assert_finding(&broker, "80% full", false).await;
+}
+
+#[tokio::test]
+#[ignore = "needs NATS"]
+async fn another_stream_can_only_confirm_messages_that_ours_copies() {
+    let env = Env::shared();
+    let (jetstream, namespace) = (jetstream(&env).await, env.topics.namespace());
+    let apply = async |action: &str, config: Value| {
+        let subject = format!("STREAM.{action}.{}", config["name"].as_str().unwrap());
+        let answer: Value = jetstream.request(subject, &config).await.unwrap();
+        assert_eq!(answer.get("error"), None);
+    };
+    let own = json!({ "name": stream_name(&env), "subjects": [format!("old{namespace}.>")] });
+    apply("CREATE", own).await;
+    apply(
+        "CREATE",
+        json!({ "name": namespace, "subjects": [format!("{namespace}.>")] }),
+    )
+    .await;
+    let (broker, message) = (open(&env), [event("Happened", "1", 1)]);
+    let error = broker.publish(&message).await.remove(0).unwrap_err();
+    assert!(error.to_string().contains("but consumers read"), "{error}");
+    assert_finding(&broker, "does not have the subjects", true).await;
+
+    jetstream.delete_stream(stream_name(&env)).await.unwrap();
+    apply(
+        "CREATE",
+        json!({ "name": stream_name(&env), "sources": [{ "name": namespace }] }),
+    )
+    .await;
+    broker.publish(&message).await.remove(0).unwrap();
+    assert_eq!(findings(&broker).await, []);
 }

@@ -359,8 +359,9 @@ impl<DB: Backend> App<DB> {
             .publisher
             .as_ref()
             .filter(|_| self.debezium_slot.is_none());
-        if let Some(routing) = publisher.and_then(Publisher::routing) {
-            self.outbox.store_app_routing(&routing).await;
+        let routing = publisher.and_then(Publisher::routing);
+        if let Some(routing) = &routing {
+            self.outbox.store_app_routing(routing).await;
         }
         let brokers = CheckedBroker::all(
             self.subscriber.as_ref().filter(|_| self.with_consumers),
@@ -408,6 +409,7 @@ impl<DB: Backend> App<DB> {
             consumer,
             cleaner,
             brokers,
+            routing: routing.filter(|_| self.with_relay),
             #[cfg(feature = "metrics")]
             sampler,
             health: self.health,

@@ -1,13 +1,20 @@
-//! Stores where the events of an outbox are published, for the `outbox` command.
+//! Stores where the events of an outbox are published, for the `outbox` command and for other instances.
 
-use tracing::warn;
+use std::time::Duration;
+
+use tokio::time::sleep;
+use tracing::{debug, error, warn};
 
 use crate::broker::Routing;
 use crate::error_text;
+use crate::health::HealthHandle;
 use crate::store::{Backend, Error};
 use crate::unit_of_work::Outbox;
 
 const STORING: &str = "storing the routing";
+/// Also the health key.
+const COMPARING: &str = "comparing the routing";
+const COMPARE_EVERY: Duration = Duration::from_secs(30);
 
 impl<DB: Backend> Outbox<DB> {
     /// The routing with which an [`App`](super::App) last started. If none has, it is the last one of
@@ -54,6 +61,33 @@ impl<DB: Backend> Outbox<DB> {
         }
     }
 
+    /// Reports other instances that publish with another routing. It never returns.
+    pub(super) async fn watch_routing(self, own: Routing, health: HealthHandle) {
+        loop {
+            sleep(COMPARE_EVERY).await;
+            let comparing = Box::pin(self.compare_routing(&own, &health));
+            if let Err(error) = self.unless_lost(COMPARING, comparing).await {
+                debug!(reason = error_text::of_error(&error), "{COMPARING} failed");
+            }
+        }
+    }
+
+    /// Each instance stores its routing again. So they notice each other, and the routing of a stopped one disappears.
+    async fn compare_routing(&self, own: &Routing, health: &HealthHandle) -> Result<(), Error> {
+        let stored = self.read_routing().await?;
+        let Some(other) = stored.filter(|stored| !stored.agrees_with(own)) else {
+            health.recover(COMPARING);
+            return Ok(());
+        };
+        let problem = format!(
+            "another instance publishes to ({other}) instead of ({own}), so consumers miss events; give all \
+             instances the same options, and republish the events"
+        );
+        error!("{problem}");
+        health.degrade(COMPARING, problem);
+        self.write_routing("app", own).await
+    }
+
     async fn read_routing(&self) -> Result<Option<Routing>, Error> {
         let parse = |json: String| {
             serde_json::from_str(&json).map_err(|error| sqlx::Error::Decode(error.into()))
@@ -71,5 +105,36 @@ impl<DB: Backend> Outbox<DB> {
             .await
             .map_err(Error::database(STORING))?;
         writing.finish().await
+    }
+}
+
+#[cfg(all(test, feature = "sqlite", feature = "testing"))]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn instances_with_different_routings_are_degraded_until_one_stops() {
+        let outbox = Outbox::new("test", crate::testing::sqlite_pool().await.unwrap());
+        outbox.migrate().await.unwrap();
+        let [first, second] = ["shop", "outbox"].map(|namespace| {
+            let routing = Routing {
+                namespace: namespace.to_owned(),
+                topics: std::collections::BTreeMap::new(),
+                partitions: None,
+            };
+            (routing, HealthHandle::new())
+        });
+        outbox.store_app_routing(&first.0).await;
+        outbox.store_app_routing(&second.0).await;
+        for ((routing, health), is_healthy) in [
+            (&first, false),
+            (&second, false),
+            (&first, false),
+            (&first, true),
+        ] {
+            outbox.compare_routing(routing, health).await.unwrap();
+            assert_eq!(health.get().is_healthy(), is_healthy, "{}", health.get());
+        }
+        assert_eq!(outbox.stored_routing().await.unwrap(), Some(first.0));
     }
 }

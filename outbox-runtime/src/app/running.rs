@@ -12,6 +12,7 @@ use super::error::AppError;
 #[cfg(feature = "metrics")]
 use super::sampling::Sampler;
 use super::supervisor::supervise;
+use crate::broker::Routing;
 use crate::health::{HealthHandle, Milestone};
 use crate::inbox::{Consumer, ConsumerCounts, SUBSCRIPTION};
 use crate::relay::{Relay, RelayCounts};
@@ -76,6 +77,8 @@ pub(super) struct AppParts<DB: Backend> {
     pub(super) consumer: Option<Consumer<DB>>,
     pub(super) cleaner: Option<Cleaner<DB>>,
     pub(super) brokers: Vec<CheckedBroker>,
+    /// That of the relay.
+    pub(super) routing: Option<Routing>,
     #[cfg(feature = "metrics")]
     pub(super) sampler: Option<Sampler<DB>>,
     pub(super) health: HealthHandle,
@@ -98,6 +101,14 @@ impl RunningApp {
             health.make_unready(SUBSCRIPTION, "the consumers are not subscribed yet");
         }
         health.make_ready(APP);
+        if let Some(routing) = app.routing {
+            let watching = app.outbox.clone().watch_routing(routing, health.clone());
+            parts.spawn(
+                stop.clone()
+                    .run_until_cancelled_owned(watching)
+                    .map(|_| Ok(())),
+            );
+        }
         parts.spawn(check_database(app.outbox, health.clone(), stop.clone()).map(Ok));
         for broker in app.brokers {
             let watching = stop

@@ -21,7 +21,10 @@ use super::options::BrokerOptions;
 /// # Errors
 /// [`ConfigError`] for an invalid URL or option, and if the broker's feature is not enabled.
 pub fn open(url: &str, options: BrokerOptions) -> Result<Arc<dyn Broker>, ConfigError> {
-    let scheme = url.split_once("://").map_or("", |(scheme, _)| scheme);
+    let scheme = url
+        .trim()
+        .split_once("://")
+        .map_or("", |(scheme, _)| scheme);
     match scheme {
         #[cfg(feature = "nats")]
         "nats" | "tls" => Ok(Arc::new(super::NatsBroker::new(url, options)?)),
@@ -35,9 +38,9 @@ pub fn open(url: &str, options: BrokerOptions) -> Result<Arc<dyn Broker>, Config
             // Without any adapter, nothing else uses them.
             drop(options);
             Err(ConfigError::new(
-                "unsupported broker URL; enable the feature of its scheme: `nats` for nats:// and \
-                 tls://, `kafka` for kafka:// and kafkas://, `rabbitmq` for amqp:// and amqps://, \
-                 `redis` for redis:// and rediss://",
+                "unsupported broker URL; it must begin with one of these schemes, whose feature must be enabled: \
+                 nats:// or tls:// (`nats`), kafka:// or kafkas:// (`kafka`), amqp:// or amqps:// (`rabbitmq`), \
+                 redis:// or rediss:// (`redis`)",
             ))
         }
     }

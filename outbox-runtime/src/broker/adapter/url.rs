@@ -58,7 +58,7 @@ impl BrokerUrl {
     ///
     /// # Errors
     /// [`ConfigError`] for an invalid URL, invalid options and an unreadable root certificate. It
-    /// contains the name of an unknown parameter, but no other part of the URL.
+    /// contains no part of the URL, except for the name of an unknown parameter before any password.
     pub(crate) fn parse(
         url: &str,
         format: &UrlFormat,
@@ -110,7 +110,7 @@ impl BrokerUrl {
                 })
             }
         };
-        let mut parameters = BTreeMap::new();
+        let mut parameters = BTreeMap::<String, String>::new();
         for parameter in query.split('&').filter(|text| !text.is_empty()) {
             let (name, value) = parameter.split_once('=').unwrap_or((parameter, ""));
             let (name, value) = (decode(name)?, decode(value)?);
@@ -118,7 +118,20 @@ impl BrokerUrl {
                 .parameters
                 .is_some_and(|known| !known.contains(&&*name))
             {
-                return Err(format.invalid(&format!("unknown parameter `{name}`")));
+                let is_secret = |name: &String| name.contains("password");
+                return Err(format.invalid(&match parameters.keys().any(is_secret)
+                    || is_secret(&name)
+                {
+                    true => "unknown parameter; write `&` in a password as %26".to_owned(),
+                    false => format!("unknown parameter `{name}`"),
+                }));
+            }
+            // Errors quote values such as names and paths.
+            if !name.contains("password")
+                && format.parameters.is_some()
+                && value.contains("password=")
+            {
+                return Err(format.invalid("parameters must be separated by `&`"));
             }
             parameters.insert(name, value);
         }
@@ -221,6 +234,25 @@ mod tests {
     fn credentials(url: &BrokerUrl) -> (&str, &str) {
         let credentials = url.credentials.as_ref().unwrap();
         (&credentials.user, &credentials.password)
+    }
+
+    #[test]
+    fn a_mistyped_parameter_shows_no_password() {
+        let format = UrlFormat {
+            parameters: Some(&["name", "the_password"]),
+            ..FORMAT
+        };
+        for query in [
+            "name=a?the_password=s3cret",
+            "name=a;the_password=s3cret",
+            "the_password=a&s3cret",
+            "the_password:s3cret",
+        ] {
+            let parsed =
+                BrokerUrl::parse(&format!("test://h?{query}"), &format, &BrokerOptions::new());
+            let error = parsed.unwrap_err().to_string();
+            assert!(!error.contains("s3cret"), "{error}");
+        }
     }
 
     #[test]

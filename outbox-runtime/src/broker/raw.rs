@@ -65,6 +65,7 @@ impl RawMessage {
 }
 
 /// Converts a Unix time in milliseconds.
+#[cfg(any(feature = "kafka", feature = "rabbitmq", feature = "redis"))]
 pub(super) fn time_of_millis(milliseconds: i64) -> Option<OffsetDateTime> {
     OffsetDateTime::from_unix_timestamp_nanos(i128::from(milliseconds) * 1_000_000).ok()
 }

@@ -64,6 +64,13 @@ impl LostEnds {
         ends.insert(partition, (offset, Instant::now()));
     }
 
+    /// Forgets a deleted topic. Its groups may have read all of it, so a marker could be a false alarm.
+    pub(super) fn forget(&self, topic: &str) {
+        let mut state = lock(&self.0);
+        state.ends.remove(topic);
+        state.unmarked.retain(|(name, _)| name != topic);
+    }
+
     /// Appends the markers. The next call sends those that are not confirmed by the deadline.
     pub(super) async fn mark(&self, producer: &Producer, deadline: Instant) {
         let unmarked = lock(&self.0).unmarked.clone();

@@ -221,6 +221,9 @@ async fn send_alone(
             None => return Err(broker.unconfirmed(&producer)),
         };
         let failure = Failure::of(&error);
+        if matches!(failure, Failure::NoTopic) {
+            shared.lost_ends.forget(topic);
+        }
         // A producer rarely checks for a missing topic, so creating the topic needs a new producer. In
         // all other cases a new producer would only delay the other topics.
         let creates_topic = matches!(failure, Failure::NoTopic) && settings.declares();

@@ -24,6 +24,9 @@ async fn an_operator_decides_about_a_replay<DB: TestDatabase>(fixture: Fixture<D
         OffsetDateTime::now_utc(),
     );
     subscriber.deliver_stored(&event, at, 1).await.unwrap();
+    // The consumer records its progress only after the broker has the acknowledgement.
+    let progress = "SELECT count(*) FROM outbox_incident WHERE kind LIKE 'stream %'";
+    fixture.wait_for(progress, 1).await;
     let forget = "INSERT INTO inbox_retention (only_row, removed_until) SELECT true, processed_at FROM inbox_message;
                   DELETE FROM inbox_message";
     fixture.run_sql(forget).await;

@@ -189,10 +189,10 @@ impl Assignment {
     /// continues at a later one, or the topic was created again. The next message shows which.
     pub(super) fn out_of_range(&self, key: &TopicPartition, offset: i64) {
         if let Some(partition) = self.lock().partitions.get_mut(key)
-            // The group has read what is missing at the start of a partition that it reads again.
+            // Reading again from offset 0 is no gap, even if retention has removed the first messages.
             && partition.offsets.position() != Some(Position::START)
         {
-            // The group has finished its checkpoint.
+            // The checkpoint was handled, so a gap can only begin after it.
             let committed = partition.unverified.map(|position| position.offset);
             partition.missing = Some(committed.unwrap_or(offset));
         }

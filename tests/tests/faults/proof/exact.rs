@@ -15,18 +15,26 @@ use crate::proof::writers::{Load, ProofDb, open_accounts};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
+async fn ten_thousand_events_of_32_writers_on_postgres() {
+    none_is_lost_or_out_of_order(outbox_tests::postgres().await, of_32_writers(10_000)).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL"]
 async fn fifty_thousand_events_of_32_writers_on_postgres() {
-    let fixture = outbox_tests::postgres().await;
-    let load = Load {
-        events: 50_000,
+    none_is_lost_or_out_of_order(outbox_tests::postgres().await, of_32_writers(50_000)).await;
+}
+
+fn of_32_writers(events: u64) -> Load {
+    Load {
+        events,
         writers: 32,
         accounts: 800,
         wait: 20_000,
         open_for: Duration::from_secs(3),
         pause: Duration::from_secs(1),
         may_fail: false,
-    };
-    none_is_lost_or_out_of_order(fixture, load).await;
+    }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

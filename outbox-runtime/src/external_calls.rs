@@ -13,7 +13,7 @@ use uuid::Uuid;
 use crate::dead_letters::Note;
 use crate::domain::{InvalidValue, MessageId};
 use crate::handler::HandlerRegistration;
-use crate::storable;
+use crate::store::storable;
 use crate::store::{Backend, CallRow, CallState, Error, NoteRow, Signal, next_call_key};
 use crate::unit_of_work::Outbox;
 

@@ -39,12 +39,8 @@
 #[doc(hidden)]
 pub mod __private;
 pub mod app;
-pub mod backoff;
 pub mod broker;
-mod circuit_breaker;
 mod clock;
-#[allow(unreachable_pub, reason = "it has a supertrait of `Backend`")]
-mod compiled;
 pub mod dead_letters;
 mod deprecated;
 // `domain`, `handler` and `store` are public for programs of the first release. For rustdoc they are private, because
@@ -54,7 +50,7 @@ mod deprecated;
 pub mod domain;
 #[cfg(doc)]
 mod domain;
-mod error_text;
+mod error;
 pub mod external_calls;
 #[cfg(feature = "fault-points")]
 pub mod fault;
@@ -72,15 +68,12 @@ pub mod incidents;
 pub mod inspect;
 mod lease;
 mod lock;
-mod options_error;
+mod policy;
 pub mod prelude;
-mod problem;
 pub mod relay;
 pub mod republish;
 pub mod retention;
-pub mod retry;
 pub mod saga;
-mod storable;
 #[cfg(not(doc))]
 #[doc(hidden)]
 pub mod store;
@@ -97,13 +90,13 @@ pub use domain::{
     Aggregate, AggregateRef, AggregateRoot, ContextError, DecodeError, DomainEvent, EncodeError,
     Envelope, InvalidValue, KeyWriter, Message, MessageContext, MessageId, Metadata, Raises,
 };
+pub use error::{options_error::OptionsError, problem::Problem};
 pub use handler::{Answer, Call, CallError, Classify, FailureKind, HandlerError, Lookup, State};
-pub use options_error::OptionsError;
 pub use outbox_macros::{
     aggregate, domain_event, external_call, idempotent_handler, saga, value_object,
 };
-pub use problem::Problem;
-pub use storable::UnstorableValue;
+pub use policy::{backoff, retry};
+pub use store::storable::UnstorableValue;
 pub use store::{
     Backend, CustomPersistence, Error, Migration, Names, NamesError, Persist, RowLock, Stores,
     ValueObject,

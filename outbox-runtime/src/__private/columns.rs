@@ -7,7 +7,7 @@ use sqlx::error::{BoxDynError, UnexpectedNullError};
 use sqlx::{Column, Database, Decode, Encode, Row, Type, TypeInfo};
 
 use crate::domain::InvalidValue;
-use crate::storable::{self, UnstorableValue};
+use crate::store::storable::{self, UnstorableValue};
 use crate::store::{ValueObjectRow, Values};
 
 /// A type that sqlx can store in a column.

@@ -8,7 +8,7 @@ use tokio::time::{sleep, timeout};
 use tracing::{debug, error};
 
 use crate::broker::{BrokerCheck, BrokerError, Publisher, Subscriber};
-use crate::error_text;
+use crate::error::error_text;
 use crate::health::HealthHandle;
 
 /// Operators change settings while services run.

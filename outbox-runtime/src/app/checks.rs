@@ -1,8 +1,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::error::problem::Problem;
 use crate::handler::{AggregateRegistration, EventRegistration};
 use crate::inbox::read_consumer_list;
-use crate::problem::Problem;
 use crate::store::{Backend, ColumnMismatch, ColumnTypes, Error};
 use crate::unit_of_work::Outbox;
 

@@ -4,7 +4,7 @@ use sqlx::Connection;
 use tokio::time::{sleep, timeout};
 use tokio_util::sync::CancellationToken;
 
-use crate::error_text;
+use crate::error::error_text;
 use crate::health::{DATABASE, HealthHandle};
 use crate::store::{Backend, Error};
 use crate::unit_of_work::Outbox;

@@ -1,4 +1,4 @@
-use crate::problem::Problem;
+use crate::error::problem::Problem;
 use crate::store::{Backend, Error};
 use crate::unit_of_work::Outbox;
 

@@ -2,8 +2,8 @@ use std::error::Error as StdError;
 use std::fmt;
 use std::time::Duration;
 
-use crate::error_text;
-use crate::problem::{self, Problem};
+use crate::error::error_text;
+use crate::error::problem::{self, Problem};
 use crate::store::Error;
 
 /// An app could not start, or its shutdown timed out.

@@ -5,6 +5,8 @@
 mod broker_check;
 mod builder;
 mod checks;
+#[allow(unreachable_pub, reason = "it has a supertrait of `Backend`")]
+pub(crate) mod compiled;
 mod database_check;
 mod debezium;
 mod error;

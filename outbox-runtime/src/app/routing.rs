@@ -6,7 +6,7 @@ use tokio::time::sleep;
 use tracing::{debug, error, warn};
 
 use crate::broker::Routing;
-use crate::error_text;
+use crate::error::error_text;
 use crate::health::HealthHandle;
 use crate::store::{Backend, Error};
 use crate::unit_of_work::Outbox;

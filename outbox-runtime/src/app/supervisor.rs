@@ -8,9 +8,9 @@ use futures_util::FutureExt;
 use tokio_util::sync::CancellationToken;
 use tracing::error;
 
-use crate::backoff::Backoff;
-use crate::error_text;
+use crate::error::error_text;
 use crate::health::HealthHandle;
+use crate::policy::backoff::Backoff;
 
 /// A restarted part that runs for this time counts as recovered.
 const RECOVERED_AFTER: Duration = Duration::from_secs(10);

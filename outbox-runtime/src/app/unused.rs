@@ -2,8 +2,8 @@
 
 use std::any::TypeId;
 
+use crate::error::problem::Problem;
 use crate::handler::HandlerRegistration;
-use crate::problem::Problem;
 
 /// The state of a saga in the program. `#[saga]` on a struct registers it.
 #[derive(Debug)]

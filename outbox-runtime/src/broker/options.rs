@@ -10,7 +10,7 @@ use super::error::ConfigError;
 use super::foreign::ForeignTopic;
 use super::subscriber::Subscription;
 use super::topics::Topics;
-use crate::options_error::{self, clamp};
+use crate::error::options_error::{self, clamp};
 
 const PARTITIONS: NonZeroU16 = NonZeroU16::MIN.saturating_add(15);
 const CONFIRM_WITHIN: Duration = Duration::from_secs(4);

@@ -29,12 +29,12 @@ pub use fault::arrivals;
 #[cfg(feature = "fault-points")]
 pub(crate) use fault::count_arrival;
 
-use crate::backoff::Backoff;
+use crate::error::options_error::OptionsError;
+use crate::error::problem::Problem;
 use crate::handler::{Classify, FailureKind, HandlerError};
 use crate::inbox::ConsumerOptions;
-use crate::options_error::OptionsError;
-use crate::problem::Problem;
-use crate::retry::OnDead;
+use crate::policy::backoff::Backoff;
+use crate::policy::retry::OnDead;
 use crate::unit_of_work::is_version_conflict;
 
 /// The type of a field, for which a derive macro must not warn.

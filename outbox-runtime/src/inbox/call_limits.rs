@@ -4,11 +4,11 @@ use tokio::sync::{Notify, Semaphore, SemaphorePermit};
 use tokio::time::{Instant, timeout_at};
 use tracing::{info, warn};
 
-use crate::backoff::Backoff;
-use crate::circuit_breaker::{Change, CircuitBreaker, Outcome, Permit};
 use crate::handler::CallRegistration;
 use crate::health::HealthHandle;
 use crate::lock::lock;
+use crate::policy::backoff::Backoff;
+use crate::policy::circuit_breaker::{Change, CircuitBreaker, Outcome, Permit};
 use crate::telemetry::metrics::{CALL_CIRCUIT_STATE, Metrics};
 
 /// The number of consecutive failed first requests that open the circuit.

@@ -22,10 +22,10 @@ use super::registration::{Registration, announce};
 use super::subscription_lag::SubscriptionLag;
 use super::subscription_reader::SubscriptionReader;
 use crate::broker::Subscriber;
-use crate::error_text;
+use crate::error::error_text;
+use crate::error::problem::{self, Problem};
 use crate::handler::{HandlerRegistration, States};
 use crate::health::{HealthHandle, Milestone};
-use crate::problem::{self, Problem};
 use crate::store::{Backend, ConsumerList};
 use crate::unit_of_work::Outbox;
 

@@ -9,9 +9,9 @@ use tokio::time::{Instant, timeout};
 use tracing::{debug, info, warn};
 
 use super::options::ConsumerOptions;
-use crate::circuit_breaker::{Change, Circuit, CircuitBreaker, Outcome, Permit};
 use crate::health::HealthHandle;
 use crate::lock::lock;
+use crate::policy::circuit_breaker::{Change, Circuit, CircuitBreaker, Outcome, Permit};
 use crate::store::ConsumerNames;
 use crate::telemetry::metrics::{INBOX_CIRCUIT_STATE, Metrics};
 

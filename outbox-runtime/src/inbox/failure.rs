@@ -2,11 +2,11 @@ use std::any::Any;
 use std::error::Error as StdError;
 use std::time::Duration;
 
-use crate::backoff::Backoff;
 use crate::broker::POSITION_HEADER;
 use crate::domain::Metadata;
-use crate::error_text::{self, with_causes};
+use crate::error::error_text::{self, with_causes};
 use crate::handler::{Classify, FailureKind, HandlerError, Refusal};
+use crate::policy::backoff::Backoff;
 use crate::store::{Error, UNDECODABLE};
 use crate::unit_of_work::{is_database_failure, is_version_conflict};
 

@@ -6,10 +6,10 @@ use tracing::warn;
 use super::failure::Failure;
 use super::renames::resolve_names;
 use crate::domain::{Message, Metadata};
+use crate::error::problem::Problem;
 use crate::handler::{
     CallRegistration, HandlerEntry, HandlerRegistration, StateRequirement, States,
 };
-use crate::problem::Problem;
 use crate::saga::handlers::TIMEOUT_EVENT;
 use crate::store::{Backend, ConsumerList, ConsumerNames, Error, HandlerKey};
 

@@ -2,11 +2,11 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use crate::backoff::Backoff;
+use crate::error::options_error::{OptionsError, check_min, check_range, clamp};
 use crate::fault::Timers;
 use crate::lease::LEASE_DURATIONS;
-use crate::options_error::{OptionsError, check_min, check_range, clamp};
-use crate::retry::RetryPolicy;
+use crate::policy::backoff::Backoff;
+use crate::policy::retry::RetryPolicy;
 use crate::store::ConsumerNames;
 
 /// What to do with an event for which no program of the service has a handler.

@@ -26,7 +26,7 @@ use tracing::{debug, warn};
 use super::consumer::Consumer;
 use super::registration::Registration;
 use super::subscription_lag::ReaderLag;
-use crate::error_text;
+use crate::error::error_text;
 use crate::lease::{Lease, fair_share};
 use crate::store::{Backend, Error, Role, Signal};
 

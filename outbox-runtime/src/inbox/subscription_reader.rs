@@ -15,7 +15,7 @@ use super::event_filter::FilterObserver;
 use super::pipeline::Pipeline;
 use super::subscription_lag::ReaderLag;
 use crate::broker::{BrokerError, Deliveries, Delivery, Subscription};
-use crate::error_text;
+use crate::error::error_text;
 use crate::store::Backend;
 
 /// Interval at which problems and gaps of the subscription are reported.

@@ -14,7 +14,7 @@ use super::lanes::{ByteSize, LaneBatch};
 use super::missing_subscriptions::MissingSubscriptions;
 use crate::broker::{PublishError, Publisher};
 use crate::domain::{Message, Shard};
-use crate::error_text;
+use crate::error::error_text;
 use crate::fault::{self, Point};
 use crate::store::{Unreadable, own_lane};
 use crate::telemetry::metrics::{BATCHES, Metrics, PUBLISH_DELAY};

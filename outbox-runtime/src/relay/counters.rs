@@ -1,7 +1,7 @@
 use std::sync::{Arc, Mutex};
 
-use crate::circuit_breaker::Circuit;
 use crate::lock::lock;
+use crate::policy::circuit_breaker::Circuit;
 use crate::store::Backlog;
 use crate::telemetry::metrics::{
     CIRCUIT_OPENED, CIRCUIT_STATE, Metrics, OLDEST_PENDING, PENDING, PUBLISHED, RELAY_DEAD,

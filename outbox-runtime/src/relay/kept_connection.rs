@@ -3,7 +3,7 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep_until};
 
-use crate::error_text;
+use crate::error::error_text;
 use crate::lock::lock;
 use crate::store::{Backend, Error, LogRead, LogRequest};
 use crate::unit_of_work::{Connection, Outbox};

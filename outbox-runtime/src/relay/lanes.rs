@@ -4,7 +4,7 @@ use std::hash::Hash;
 
 use tokio::time::Instant;
 
-use crate::backoff::Backoff;
+use crate::policy::backoff::Backoff;
 
 /// An item whose size counts towards the limits.
 pub(super) trait ByteSize {

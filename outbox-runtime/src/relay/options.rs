@@ -6,11 +6,11 @@ use std::time::Duration;
 
 use super::backlog::Ceiling;
 use super::rate::Rate;
-use crate::backoff::Backoff;
+use crate::error::options_error::{OptionsError, check_min, check_range};
 use crate::fault::Timers;
 use crate::lease::LEASE_DURATIONS;
-use crate::options_error::{OptionsError, check_min, check_range};
-use crate::retry::RetryPolicy;
+use crate::policy::backoff::Backoff;
+use crate::policy::retry::RetryPolicy;
 
 /// Options of a [`Relay`](super::Relay). The defaults suit a service with one to ten instances.
 ///

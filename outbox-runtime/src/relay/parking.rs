@@ -45,7 +45,7 @@ use super::periodic_task::PeriodicTask;
 use super::shards::Shards;
 use super::size_limits::SizeLimits;
 use crate::domain::Shard;
-use crate::error_text;
+use crate::error::error_text;
 use crate::fault::Point;
 use crate::store::{
     Anchor, Backend, DueEvent, DueRequest, Error, EventToPark, FailedRetry, LogContent, RELAY,

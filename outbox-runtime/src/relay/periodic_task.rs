@@ -3,7 +3,7 @@ use std::sync::atomic::Ordering;
 use tokio::time::Instant;
 
 use super::context::Context;
-use crate::error_text;
+use crate::error::error_text;
 use crate::store::{Backend, Error};
 
 /// Plans when to repeat a database operation. After a failure, it waits with backoff and reports to

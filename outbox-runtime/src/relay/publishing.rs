@@ -17,8 +17,8 @@ use super::rate::TokenBucket;
 use super::shard_limit::Acceptance;
 use super::shards::Shards;
 use crate::broker::{PublishError, Publisher};
-use crate::circuit_breaker::{Change, Circuit, CircuitBreaker, Outcome, Permit};
-use crate::error_text;
+use crate::error::error_text;
+use crate::policy::circuit_breaker::{Change, Circuit, CircuitBreaker, Outcome, Permit};
 use crate::store::Backend;
 use crate::telemetry::metrics::{PUBLISH_FAILURES, PUBLISH_RETRIES};
 

@@ -5,9 +5,9 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep};
 
 use super::options::{CHUNK, Removed, Retention};
+use crate::error::options_error::OptionsError;
 use crate::health::HealthHandle;
 use crate::lease::Lease;
-use crate::options_error::OptionsError;
 use crate::store::{Backend, Error, RemovalRequest, RemovalResult, RetentionTable, Role};
 use crate::telemetry::metrics::REMOVED;
 use crate::unit_of_work::Outbox;

@@ -2,7 +2,7 @@ use std::fmt;
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use crate::options_error::{OptionsError, check_range};
+use crate::error::options_error::{OptionsError, check_range};
 use crate::store::RetentionTable;
 
 pub(super) const CHUNK: RangeInclusive<u32> = 1..=10_000;

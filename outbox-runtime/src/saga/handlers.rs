@@ -20,7 +20,7 @@ use super::definition::{Method, On, Saga, SagaRegistration, read_state};
 use super::locked::{LockedSaga, lane_of};
 use super::step::{Step, on_event, on_timeout};
 use crate::domain::{DomainEvent, Envelope, Message, MessageContext, MessageId};
-use crate::error_text;
+use crate::error::error_text;
 use crate::handler::{HandlerCall, HandlerError, Refusal};
 use crate::store::{Backend, Error, ParkedFailure, SagaRow, SagaStatus, millis_of_time, own_lane};
 use crate::telemetry::spans;

@@ -7,7 +7,7 @@ use super::context::SagaContext;
 use super::definition::{Method, Next, On, Saga, read_state};
 use crate::domain::{DomainEvent, Envelope, MessageId, Metadata};
 use crate::handler::{HandlerError, Refusal};
-use crate::storable;
+use crate::store::storable;
 use crate::store::{EncodedEvent, SagaProgress, SagaRow, SagaStatus, StoredTimeout, delay_millis};
 
 /// The changed row and the raised events.

@@ -9,7 +9,7 @@ use super::{
     RepublishStore, RetentionStore, RowLock, SagaStore, ScheduleStore, StatusStore, TableMapping,
     TestingStore, TransactionStore, WriteStore,
 };
-use crate::compiled::Compiled;
+use crate::app::compiled::Compiled;
 
 /// A supported database: `sqlx::Sqlite` with the cargo feature `sqlite`, `sqlx::Postgres` with `postgres`.
 ///

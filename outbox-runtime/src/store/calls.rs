@@ -6,7 +6,7 @@ use uuid::{Builder, Uuid};
 
 use super::parking::{MAX_DELAY, from_millis};
 use super::{Claim, Dialect, NoteRow, TakenMessage};
-use crate::error_text::Reason;
+use crate::error::error_text::Reason;
 
 /// What is known about an external call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 use crate::domain::{ContextError, EncodeError, KeyError};
-use crate::error_text;
-use crate::storable::UnstorableValue;
+use crate::error::error_text;
+use crate::store::storable::UnstorableValue;
 
 mod codes;
 

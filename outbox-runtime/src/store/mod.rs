@@ -60,6 +60,7 @@ mod schedule;
 mod signal;
 mod statement;
 mod status;
+pub(crate) mod storable;
 mod stored_message;
 #[cfg(feature = "testing")]
 mod testing;

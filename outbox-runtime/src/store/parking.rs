@@ -17,7 +17,7 @@ use super::stored_message::{LogContent, StoredMessage};
 use super::write::headers_json;
 use super::{Anchor, Dialect, ParkedSummary};
 use crate::domain::{Message, Shard};
-use crate::error_text::Reason;
+use crate::error::error_text::Reason;
 
 /// The number of failed attempts that are stored for each parked message.
 pub(super) const ATTEMPTS_KEPT: i64 = 50;

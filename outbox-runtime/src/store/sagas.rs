@@ -134,7 +134,7 @@ impl EncodedEvent {
             payload: event.encode()?,
             has_undo: false,
         };
-        crate::storable::check_event(event, &encoded.payload)?;
+        crate::store::storable::check_event(event, &encoded.payload)?;
         Ok(encoded)
     }
 }

@@ -5,7 +5,7 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::domain::{AggregateRef, Message, MessageId, Metadata, Shard, shard_of};
-use crate::error_text;
+use crate::error::error_text;
 
 /// The content of a row of the outbox.
 #[derive(Debug)]

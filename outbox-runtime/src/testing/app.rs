@@ -9,7 +9,7 @@ use super::progress::{AttemptsBefore, Progress, has_saga_backlog};
 use crate::app::{App, RunningApp};
 use crate::domain::{DecodeError, DomainEvent, Envelope, Message, Metadata};
 use crate::handler::HandlerRegistration;
-use crate::storable::Strict;
+use crate::store::storable::Strict;
 use crate::store::{Backend, Error, Signal};
 use crate::unit_of_work::Outbox;
 

@@ -1,7 +1,7 @@
 use std::error::Error;
 use std::fmt;
 
-use crate::error_text;
+use crate::error::error_text;
 
 /// Why a test can't continue, for example because a handler keeps failing.
 ///

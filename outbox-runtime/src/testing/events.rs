@@ -6,9 +6,9 @@ use serde_json::Value;
 
 use crate::clock::Clock;
 use crate::domain::{Aggregate, AnyEvent, DomainEvent, Envelope, MessageId, Metadata};
-use crate::error_text;
-use crate::storable::Strict;
+use crate::error::error_text;
 use crate::store::EncodedEvent;
+use crate::store::storable::Strict;
 
 /// The content of an event, as consumers receive it: name, version and payload.
 ///

@@ -7,7 +7,7 @@ use tracing::Span;
 
 use crate::clock::Clock;
 use crate::domain::{Aggregate, AnyEvent, MessageContext, MessageId, shard_of};
-use crate::storable::UnstorableValue;
+use crate::store::storable::UnstorableValue;
 use crate::store::{
     Backend, Change, Due, EncodedEvent, Error, EventRow, RowWrite, SagaRow, ScheduledRow,
     SharedColumns, Stores, TableMapping, WriteBatch,

@@ -11,72 +11,63 @@ pub(super) const MACROS: &str = "outbox-macros/src";
 /// databases and brokers do not know each other.
 const LAYERS: &[(&str, &str)] = &[
     ("domain", ""),
-    ("problem", ""),
-    ("options_error", ""),
-    ("error_text", "domain"),
+    ("error", "domain"),
     ("clock", ""),
     ("lock", ""),
+    ("policy", "domain"),
     ("fault", "lock"),
-    ("storable", "domain lock"),
     ("telemetry", "domain clock"),
-    // The only import that points upwards: `Backend` has the supertrait `Compiled`.
-    ("store", "domain lock storable error_text compiled"),
-    ("broker", "domain clock lock options_error error_text"),
-    ("backoff", "domain"),
-    ("circuit_breaker", "backoff"),
-    ("retry", "domain backoff"),
     ("health", "domain"),
-    (
-        "unit_of_work",
-        "domain telemetry clock lock fault storable store",
-    ),
-    ("handler", "domain problem storable store unit_of_work"),
+    ("store", "domain error lock"),
+    ("broker", "domain error clock lock"),
+    ("unit_of_work", "domain telemetry clock lock fault store"),
+    ("handler", "domain error store unit_of_work"),
     ("lease", "store health unit_of_work"),
     ("dead_letters", "domain clock store unit_of_work"),
     ("incidents", "store health unit_of_work dead_letters"),
     (
         "retention",
-        "domain telemetry clock options_error store health unit_of_work lease dead_letters",
+        "domain error telemetry clock store health unit_of_work lease dead_letters",
     ),
     (
         "external_calls",
-        "domain storable store unit_of_work handler dead_letters",
+        "domain store unit_of_work handler dead_letters",
     ),
     (
         "saga",
-        "domain telemetry error_text storable store unit_of_work handler dead_letters",
+        "domain error telemetry store unit_of_work handler dead_letters",
     ),
     ("republish", "domain store unit_of_work dead_letters"),
     (
         "relay",
-        "domain telemetry clock lock fault problem options_error error_text store broker backoff circuit_breaker retry \
-         health unit_of_work lease incidents",
+        "domain error telemetry clock lock policy fault store broker health unit_of_work lease incidents",
     ),
     (
         "inbox",
-        "domain telemetry clock lock fault problem options_error error_text store broker backoff circuit_breaker retry \
-         health unit_of_work lease incidents handler saga",
+        "domain error telemetry clock lock policy fault store broker health unit_of_work lease incidents handler saga",
     ),
     (
         "inspect",
-        "store broker unit_of_work saga domain error_text handler dead_letters incidents",
+        "domain error store broker unit_of_work saga handler dead_letters incidents",
     ),
     // The backends: each knows only its port.
-    ("store/*", "domain lock error_text store"),
+    ("store/*", "domain error lock store"),
     ("broker/*", "domain clock lock broker"),
 ];
 
 /// Modules that may import everything, and that no other module may import.
-const TOP: [&str; 6] = ["app", "compiled", "testing", "prelude", "__private", "lib"];
+const TOP: [&str; 5] = ["app", "testing", "prelude", "__private", "lib"];
+
+/// The only import that points upwards: `Backend` has the supertrait `Compiled`.
+const UPWARDS: (&str, &str) = ("store/backend.rs", "compiled");
 
 /// It may import everything, and all modules may export its items under their old paths.
 const DEPRECATED: &str = "deprecated";
 
 /// Files outside of the backends' own folders that may name a backend. `__private` registers a handler
 /// that is generic over the database for each of them.
-const BACKEND_USERS: [&str; 7] = [
+const BACKEND_USERS: [&str; 6] = [
     "app/",
-    "compiled.rs",
     "testing/",
     "lib.rs",
     "__private",
@@ -86,10 +77,10 @@ const BACKEND_USERS: [&str; 7] = [
 
 /// Reports imports that neither point downwards nor stay inside a module.
 pub(super) fn check_layers(source: &Source) -> Vec<Finding> {
-    let Some(path) = source.below(RUNTIME) else {
+    let Some(file) = source.below(RUNTIME) else {
         return Vec::new();
     };
-    let segments: Vec<&str> = path.trim_end_matches(".rs").split('/').collect();
+    let segments: Vec<&str> = file.trim_end_matches(".rs").split('/').collect();
     let segment = |index: usize| segments.get(index).copied().unwrap_or_default();
     let from = Layer::new(segment(0), segment(1));
     if TOP.contains(&from.module) || from.module == DEPRECATED {
@@ -106,6 +97,7 @@ pub(super) fn check_layers(source: &Source) -> Vec<Finding> {
         let to = Layer::new(path.segment(0), path.segment(1));
         let is_known = to.allowed().is_some() || TOP.contains(&to.module);
         let is_allowed = from == to
+            || (file, path.segment(1)) == UPWARDS
             || ["", DEPRECATED].contains(&to.module)
             || (to.backend.is_none() && allowed.split(' ').any(|layer| layer == to.module))
             || (!is_known && path.is_macro);

@@ -11,7 +11,7 @@ use crate::broker::foreign::{ForeignEvent, ForeignTopic, Map};
 use crate::broker::{Acknowledge, Delivery, RawMessage, Subscription};
 use crate::clock::Clock;
 use crate::domain::{AggregateRef, Message, Metadata};
-use crate::error_text;
+use crate::error::error_text;
 
 /// Decodes received messages: CloudEvents, and messages of foreign topics.
 ///

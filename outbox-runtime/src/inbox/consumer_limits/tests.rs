@@ -1,7 +1,7 @@
 use super::*;
-use crate::backoff::Backoff;
 use crate::clock::Clock;
 use crate::fault::Timers;
+use crate::policy::backoff::Backoff;
 
 const LONGEST: Duration = Duration::from_secs(30);
 

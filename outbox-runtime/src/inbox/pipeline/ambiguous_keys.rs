@@ -5,7 +5,7 @@ use uuid::Uuid;
 
 use super::Pipeline;
 use crate::domain::Metadata;
-use crate::error_text;
+use crate::error::error_text;
 use crate::inbox::handlers::Handler;
 use crate::store::{Backend, Error};
 use crate::unit_of_work::WriteTransaction;

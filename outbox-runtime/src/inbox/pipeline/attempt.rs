@@ -11,7 +11,7 @@ use tracing::{Instrument, Span, debug, warn};
 use super::Pipeline;
 use super::reused_keys::reused_key;
 use crate::domain::{CHAIN_HEADER, Message, MessageContext};
-use crate::error_text;
+use crate::error::error_text;
 use crate::fault::{self, Point};
 use crate::handler::HandlerCall;
 use crate::inbox::connections::release;

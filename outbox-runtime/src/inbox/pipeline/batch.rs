@@ -18,7 +18,7 @@ use super::Pipeline;
 use super::attempt::{Effect, Origin, catch_panics, claim_of, record_effect};
 use super::batch_queue::BatchQueue;
 use super::reused_keys::reused_key;
-use crate::error_text;
+use crate::error::error_text;
 use crate::inbox::connections::{Permit, release};
 use crate::inbox::consumer_limits::HandlerSlot;
 use crate::inbox::failure::Failure;

@@ -17,7 +17,7 @@ use tracing::warn;
 use super::Pipeline;
 use super::retry_task::BUSY_DELAY;
 use crate::domain::MessageId;
-use crate::error_text;
+use crate::error::error_text;
 use crate::inbox::connections::{count_down, release};
 use crate::inbox::failure::Failure;
 use crate::lock::lock;

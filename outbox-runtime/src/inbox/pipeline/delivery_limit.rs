@@ -12,7 +12,7 @@ use tracing::debug;
 
 use super::Pipeline;
 use crate::domain::Message;
-use crate::error_text;
+use crate::error::error_text;
 use crate::inbox::handlers::Handler;
 use crate::lock::lock;
 use crate::store::{Backend, MessageToPark};

@@ -19,6 +19,8 @@ use tracing::{Instrument, error, warn};
 use super::Pipeline;
 use super::attempt::claim_of;
 use super::crashes::{Turn, crashed};
+use crate::error::error_text;
+use crate::fault;
 use crate::handler::{
     Call, CallError, CallRegistration, HandlerError, Lookup, OnUnknown, RequestError, RequestResult,
 };
@@ -32,7 +34,6 @@ use crate::store::{
 use crate::telemetry::metrics::CALL_DURATION;
 use crate::telemetry::spans;
 use crate::unit_of_work::WriteTransaction;
-use crate::{error_text, fault};
 
 const CLAIMING: &str = "claiming an external call";
 const STORING: &str = "storing the result of an external call";

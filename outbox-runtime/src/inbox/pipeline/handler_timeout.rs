@@ -7,7 +7,7 @@ use tracing::warn;
 
 use super::Pipeline;
 use crate::domain::Message;
-use crate::error_text;
+use crate::error::error_text;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::store::Backend;

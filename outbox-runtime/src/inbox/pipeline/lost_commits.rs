@@ -13,7 +13,7 @@ use tracing::debug;
 use super::Pipeline;
 use super::attempt::Effect;
 use crate::domain::Message;
-use crate::error_text;
+use crate::error::error_text;
 use crate::inbox::handlers::Handler;
 use crate::incidents::IncidentKind;
 use crate::lock::lock;

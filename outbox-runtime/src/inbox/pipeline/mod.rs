@@ -78,7 +78,7 @@ use super::release::hash_executable;
 use super::replay_tracker::ReplayTracker;
 use crate::broker::Delivery;
 use crate::domain::Metadata;
-use crate::error_text;
+use crate::error::error_text;
 use crate::fault::{self, Point};
 use crate::handler::States;
 use crate::health::HealthHandle;

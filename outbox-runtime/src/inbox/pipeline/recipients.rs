@@ -16,7 +16,7 @@ use super::attempt::Effect;
 use super::crashes::crashed;
 use super::parking::dead;
 use crate::domain::{Message, Metadata};
-use crate::error_text;
+use crate::error::error_text;
 use crate::inbox::consumer_limits::HandlerSlot;
 use crate::inbox::failure::describe_unhandled;
 use crate::inbox::handlers::Handler;

@@ -14,7 +14,7 @@ use uuid::Uuid;
 
 use super::Pipeline;
 use crate::domain::Metadata;
-use crate::error_text;
+use crate::error::error_text;
 use crate::inbox::failure::Failure;
 use crate::inbox::replay_tracker::replay_of;
 use crate::incidents::{Replay, Resolution};

@@ -13,7 +13,7 @@ use super::attempt::Effect;
 use super::crashes::{Turn, crashed};
 use super::parked_health::ParkedHealth;
 use crate::domain::Metadata;
-use crate::error_text;
+use crate::error::error_text;
 use crate::inbox::connections::Permit;
 use crate::inbox::consumer_limits::{HandlerSlot, Retries};
 use crate::inbox::failure::{Failure, is_undecoded};

@@ -6,7 +6,7 @@ use tracing::warn;
 
 use super::Pipeline;
 use super::saga_backlog::SagaBacklog;
-use crate::error_text;
+use crate::error::error_text;
 use crate::saga::SagaCount;
 use crate::saga::handlers::{TIMEOUT_EVENT, fire_timeouts};
 use crate::store::{Backend, Error, Signal, from_millis};

@@ -8,7 +8,7 @@ use uuid::Uuid;
 use super::delivery::{DeliveryState, EventDelivery, Inbox, PublishState, TracedCall};
 use super::{Database, ServiceError, Services, UnreachableService};
 use crate::domain::MessageId;
-use crate::error_text;
+use crate::error::error_text;
 use crate::saga::handlers::TIMEOUT_EVENT;
 use crate::saga::{SagaInput, SagaSummary};
 use crate::store::{FlowEvent, ParkedMessage, ParkedState, SagaRow};

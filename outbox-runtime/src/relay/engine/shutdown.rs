@@ -3,7 +3,7 @@
 use tokio::time::{Instant, sleep, timeout_at};
 
 use super::Engine;
-use crate::error_text;
+use crate::error::error_text;
 use crate::store::{Backend, Error};
 
 impl<DB: Backend> Engine<DB> {

@@ -2,7 +2,7 @@ use tokio::time::Instant;
 
 use super::Parking;
 use crate::broker::PublishError;
-use crate::error_text;
+use crate::error::error_text;
 use crate::relay::call::{Item, Key};
 use crate::relay::context::Context;
 use crate::relay::lanes::Lanes;

@@ -3,7 +3,7 @@ use sqlx::{
     Statement, TypeInfo,
 };
 
-use crate::error_text::is_statement_lost;
+use crate::error::error_text::is_statement_lost;
 use crate::store::{AdminStore, ColumnMismatch, ColumnType, Error, Names, TableMapping};
 
 impl AdminStore for Postgres {

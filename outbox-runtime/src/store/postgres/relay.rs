@@ -7,7 +7,7 @@ use uuid::Uuid;
 
 use super::Queries;
 use super::history::{LOG, require};
-use crate::error_text::Reason;
+use crate::error::error_text::Reason;
 use crate::store::stored_message::StoredMessage;
 use crate::store::{
     Anchor, Backlog, Error, JournalEntry, LogContent, LogRead, LogRequest, LogRow, Names,

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::backoff::Backoff;
+use crate::policy::backoff::Backoff;
 
 /// The default of [`RetryPolicy::max_age`].
 const MAX_AGE: Duration = Duration::from_secs(24 * 60 * 60);

@@ -3,7 +3,7 @@
 
 use tokio::time::Instant;
 
-use crate::backoff::Backoff;
+use crate::policy::backoff::Backoff;
 
 /// The state of the relay's circuit breaker, see [`RelayOptions::circuit_breaker`].
 ///

@@ -1,0 +1,5 @@
+//! How failures are reported. The error types of a part are in that part.
+
+pub(crate) mod error_text;
+pub(crate) mod options_error;
+pub(crate) mod problem;

@@ -83,7 +83,7 @@ impl Tool {
         if let Err(error) = with_pip(&environment, &[package.as_ref()]) {
             process::check_interrupted()?;
             println!("cannot install {package} ({error:#}); building {program} from source");
-            let mut cargo = workspace.cargo();
+            let mut cargo = crate::workspace::cargo();
             cargo.args([
                 "install",
                 "--locked",

@@ -10,14 +10,19 @@ use serde_json::Value;
 
 use crate::process;
 
+/// The compiler with the lints of clippy.
+pub(crate) const CLIPPY: &str = "clippy-driver";
+
 /// The folders of this workspace.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct Workspace {
     pub(crate) root: PathBuf,
     /// Cargo's target folder.
     pub(crate) target: PathBuf,
     /// The folder for tools that only this workspace uses.
     pub(crate) tools: PathBuf,
+    /// Whether clippy compiles the packages of the workspace, and a warning fails the build.
+    pub(crate) is_linted: bool,
 }
 
 impl Workspace {
@@ -35,18 +40,29 @@ impl Workspace {
             root: root.to_owned(),
             tools: target.join("tools"),
             target,
+            is_linted: false,
         })
     }
 
     /// A cargo command in the root of the workspace.
     pub(crate) fn cargo(&self) -> Command {
-        let mut command = cargo();
+        self.prepare(cargo())
+    }
+
+    /// Sets up a command that builds the workspace.
+    pub(crate) fn prepare(&self, mut command: Command) -> Command {
+        if self.is_linted {
+            // `cargo clippy` sets the same two variables.
+            command.env("RUSTC_WORKSPACE_WRAPPER", CLIPPY);
+            command.env("CLIPPY_ARGS", "-Dwarnings");
+        }
         command.current_dir(&self.root);
         command
     }
 }
 
-fn cargo() -> Command {
+/// A cargo command for packages outside of the workspace.
+pub(crate) fn cargo() -> Command {
     command(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
 }
 

@@ -1,12 +1,14 @@
 //! `cargo xtask ci`: everything that a change must pass.
 
-use anyhow::Result;
+use std::fs;
 
-use super::{DENY_WARNINGS, outcome_of, test};
+use anyhow::{Context, Result, ensure};
+
+use super::{outcome_of, test};
 use crate::cli::{Policy, TestOptions};
 use crate::install::{CARGO_DENY, LYCHEE, TYPOS};
-use crate::report::Report;
-use crate::workspace::{Workspace, command};
+use crate::report::{Outcome, Report};
+use crate::workspace::{CLIPPY, Workspace, command};
 
 /// Runs all steps, even after one has failed.
 pub(crate) fn run(workspace: &Workspace) -> Result<bool> {
@@ -34,15 +36,35 @@ pub(crate) fn run(workspace: &Workspace) -> Result<bool> {
         deny.args(["bans", "licenses", "sources"]);
         outcome_of(deny.current_dir(&workspace.root))
     })?;
-    test::needs::find_build_libraries(policy, &mut report)?;
-    report.step("clippy", || {
-        let all = ["clippy", "--workspace", "--all-targets", "--all-features"];
-        outcome_of(workspace.cargo().args(all).args(DENY_WARNINGS))
-    })?;
+    // `cargo clippy` would check all packages and their dependencies a second time.
+    let workspace = &Workspace {
+        is_linted: true,
+        ..workspace.clone()
+    };
+    report.step("clippy refuses a warning", || refuses_a_warning(workspace))?;
     let options = TestOptions {
         policy,
         ..TestOptions::default()
     };
     test::steps(workspace, &options, &mut report)?;
     Ok(report.finish())
+}
+
+/// Checks that this version of clippy reads the variables of a linted build.
+fn refuses_a_warning(workspace: &Workspace) -> Result<Outcome> {
+    let folder = workspace.target.join("tmp");
+    fs::create_dir_all(&folder)?;
+    let file = folder.join("warning.rs");
+    fs::write(&file, "pub fn one() -> u8 { return 1; }")?;
+    let mut clippy = workspace.prepare(command(CLIPPY));
+    clippy.args(["--crate-type=lib", "--emit=metadata", "--out-dir"]);
+    let output = clippy.arg(&folder).arg(&file).output();
+    let output =
+        output.context("cannot run clippy; install it with `rustup component add clippy`")?;
+    let errors = String::from_utf8_lossy(&output.stderr);
+    ensure!(
+        !output.status.success() && errors.contains("needless_return"),
+        "clippy does not report a needless `return` as an error:\n{errors}"
+    );
+    Ok(Outcome::Passed(String::new()))
 }

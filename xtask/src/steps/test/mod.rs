@@ -112,11 +112,19 @@ fn seed(is_random: bool) -> Result<u64> {
 /// Builds the tests, and installs the servers at the same time. Returns whether the tests can run.
 fn build(workspace: &Workspace, options: &TestOptions, report: &mut Report) -> Result<bool> {
     needs::find_build_libraries(options.policy, report)?;
-    report.step("build the tests", || {
+    let mut cargo = workspace.cargo();
+    let name = if workspace.is_linted {
+        cargo.args(["build", "--profile", "test", "--all-targets"]);
+        cargo.args(["--workspace", "--all-features"]);
+        "clippy, while all targets are built"
+    } else {
+        cargo.args(["test", "--no-run"]).args(packages(options));
+        "build the tests"
+    };
+    report.step(name, || {
         thread::scope(|scope| {
             scope.spawn(|| needs::install_ahead(workspace, options.policy));
-            let mut cargo = workspace.cargo();
-            outcome_of(cargo.args(["test", "--no-run"]).args(packages(options)))
+            outcome_of(&mut cargo)
         })
     })
 }
@@ -175,11 +183,12 @@ fn nextest_with(
     task: &str,
     profile: &str,
 ) -> Result<Command> {
-    let mut command = command(CARGO_NEXTEST.locate(workspace, options.policy)?);
+    let nextest = CARGO_NEXTEST.locate(workspace, options.policy)?;
+    let mut command = workspace.prepare(command(nextest));
     if env::var_os(THREADS).is_none() {
         command.env(THREADS, threads());
     }
     command.args(["nextest", task, "--profile", profile]);
-    command.args(packages(options)).current_dir(&workspace.root);
+    command.args(packages(options));
     Ok(command)
 }

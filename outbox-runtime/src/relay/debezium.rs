@@ -34,7 +34,7 @@ impl Publisher for PublishedByDebezium {
 }
 
 /// The ids that Debezium has confirmed to its replication slot. Positions never pass them.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct ReplicationSlot {
     name: String,
     /// The highest confirmed id of each shard.

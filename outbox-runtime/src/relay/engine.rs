@@ -11,7 +11,6 @@ use self::history::History;
 use super::backlog;
 use super::call::{self, Item, Key};
 use super::context::{Context, Memory};
-use super::debezium::ReplicationSlot;
 use super::leases::{LeaseChanges, Leases};
 use super::log_reader::LogReader;
 use super::parking::Parking;
@@ -20,6 +19,7 @@ use super::positions::{Positions, StoredPositions};
 use super::publishing::{CallResult, Publishing};
 use super::scheduling::Scheduling;
 use super::shards::Shards;
+use super::source::Source;
 use crate::broker::Publisher;
 use crate::health::Milestone;
 use crate::lease::Lease;
@@ -42,6 +42,7 @@ pub(super) struct Engine<DB: Backend> {
     leases: Leases<DB>,
     /// The shards of this relay, and which of their events are not published yet.
     shards: Shards,
+    source: Source,
     log: LogReader<DB>,
     publishing: Publishing,
     parking: Parking,
@@ -53,21 +54,21 @@ pub(super) struct Engine<DB: Backend> {
 }
 
 impl<DB: Backend> Engine<DB> {
-    /// `slot` is the replication slot of Debezium, if Debezium publishes the events.
     pub(super) fn new(
         context: Context<DB>,
         lease: Lease<DB>,
         publisher: Arc<dyn Publisher>,
-        slot: Option<String>,
+        source: Source,
     ) -> Self {
         let (outbox, options) = (&context.outbox, &context.options);
         Self {
             leases: Leases::new(outbox, lease),
             shards: Shards::default(),
+            source,
             log: LogReader::new(outbox),
             publishing: Publishing::new(publisher, &context),
             parking: Parking::new(&outbox.inner.signals),
-            positions: Positions::new(slot.map(ReplicationSlot::new)),
+            positions: Positions::new(),
             scheduling: Scheduling::new(outbox),
             backlog: PeriodicTask::new(
                 "the relay can't query its backlog",
@@ -127,8 +128,8 @@ impl<DB: Backend> Engine<DB> {
         if self.scheduling.task.is_due() && self.scheduling.move_due(&self.context).await {
             self.log.read_soon();
         }
-        self.positions
-            .update_slot(&self.context, &self.shards, &self.log.cursors)
+        self.source
+            .update(&self.context, &self.shards, &self.log.cursors)
             .await;
         let held = self.held();
         self.log
@@ -165,8 +166,8 @@ impl<DB: Backend> Engine<DB> {
         let mut next = self.leases.due(&self.context, &self.shards);
         next = next.min(self.scheduling.task.due());
         next = next.min(self.backlog.due()).min(self.history.task.due());
-        if let Some(slot) = &self.positions.slot {
-            next = next.min(slot.task.due());
+        if let Some(due) = self.source.due() {
+            next = next.min(due);
         }
         if !self.log.is_reading() && self.can_read() {
             next = next.min(self.log.task.due());
@@ -316,8 +317,7 @@ impl<DB: Backend> Engine<DB> {
     }
 
     fn distribute_row(&mut self, epoch: i64, row: LogRow) {
-        if self.positions.slot.is_some() {
-            // Debezium publishes it.
+        if !self.source.is_published_by_relay() {
             self.shards.finished(row.shard, epoch, row.id);
             return;
         }
@@ -396,7 +396,8 @@ impl<DB: Backend> Engine<DB> {
             }
         } else {
             let (shards, cursors) = (&mut self.shards, &self.log.cursors);
-            self.positions.store(&self.context, shards, cursors);
+            self.positions
+                .store(&self.context, shards, cursors, &self.source);
         }
     }
 
@@ -422,7 +423,8 @@ impl<DB: Backend> Engine<DB> {
             self.finish_positions_and_report(result);
         }
         let (shards, cursors) = (&mut self.shards, &self.log.cursors);
-        self.positions.start(&self.context, shards, cursors, true);
+        self.positions
+            .start(&self.context, shards, cursors, &self.source, true);
         match self.positions.result().await {
             Some(result) => self.finish_positions(result),
             None => Ok(()),

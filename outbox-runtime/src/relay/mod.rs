@@ -17,7 +17,7 @@
 //! 4. `positions.rs` stores how far each shard is published: up to its first unfinished event.
 //!
 //! `leases.rs` shares the shards among relays, and `parking.rs` stores and retries messages that can't be
-//! published.
+//! published. `source.rs` decides whether the relay publishes the rows that it reads, or Debezium does.
 //!
 //! # Several relays
 //!
@@ -117,6 +117,7 @@ mod scheduling;
 mod shard_limit;
 mod shards;
 mod size_limits;
+mod source;
 
 use std::fmt;
 use std::pin::pin;
@@ -128,8 +129,9 @@ use tokio::time::Instant;
 
 use self::context::Context;
 use self::counters::Counters;
-use self::debezium::PublishedByDebezium;
+use self::debezium::{PublishedByDebezium, ReplicationSlot};
 use self::engine::Engine;
+use self::source::Source;
 use crate::broker::Publisher;
 use crate::error::error_text;
 use crate::error::options_error::OptionsError;
@@ -174,8 +176,8 @@ pub struct Relay<DB: Backend> {
     options: RelayOptions,
     health: HealthHandle,
     counters: Counters,
-    /// Set if Debezium publishes the events, from this replication slot.
-    slot: Option<String>,
+    /// The source in its initial state. Each run starts with a copy.
+    source: Source,
 }
 
 impl<DB: Backend> Relay<DB> {
@@ -187,14 +189,14 @@ impl<DB: Backend> Relay<DB> {
             publisher: Arc::new(publisher),
             options: RelayOptions::default(),
             health: HealthHandle::new(),
-            slot: None,
+            source: Source::Table,
         }
     }
 
     /// Creates a relay that publishes nothing, because Debezium reads the outbox from this replication slot.
     pub(crate) fn published_by_debezium(outbox: Outbox<DB>, slot: String) -> Self {
         Self {
-            slot: Some(slot),
+            source: Source::Debezium(ReplicationSlot::new(slot)),
             ..Self::new(outbox, PublishedByDebezium)
         }
     }
@@ -262,7 +264,7 @@ impl<DB: Backend> Relay<DB> {
             context,
             lease,
             Arc::clone(&self.publisher),
-            self.slot.clone(),
+            self.source.clone(),
         );
         tokio::select! {
             () = engine.run_until(shutdown) => {}

@@ -8,7 +8,7 @@ use crate::store::{Backend, Error};
 
 /// Plans when to repeat a database operation. After a failure, it waits with backoff and reports to
 /// the health.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct PeriodicTask {
     /// The problem that a failure causes, as a sentence without a full stop.
     problem: &'static str,

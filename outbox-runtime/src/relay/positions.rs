@@ -1,4 +1,3 @@
-use std::collections::BTreeMap;
 use std::time::Duration;
 
 use tokio::task::JoinSet;
@@ -6,9 +5,9 @@ use tokio::time::Instant;
 
 use super::context::{Context, result_of_task};
 use super::cursors::Cursors;
-use super::debezium::ReplicationSlot;
 use super::periodic_task::PeriodicTask;
 use super::shards::Shards;
+use super::source::Source;
 use crate::fault::Point;
 use crate::store::{Backend, Error, JournalEntry, ShardLease, ShardSet};
 use crate::unit_of_work::fault_point;
@@ -35,8 +34,6 @@ pub(super) struct Positions {
     request: Option<Request>,
     /// When to store the positions of all shards.
     next_for_all: Instant,
-    /// Set if Debezium publishes the events.
-    pub(super) slot: Option<ReplicationSlot>,
 }
 
 #[derive(Debug)]
@@ -55,14 +52,13 @@ pub(super) struct StoredPositions {
 }
 
 impl Positions {
-    pub(super) fn new(slot: Option<ReplicationSlot>) -> Self {
+    pub(super) fn new() -> Self {
         let now = Instant::now();
         Self {
             task: PeriodicTask::new("the relay can't store its positions", now),
             statement: JoinSet::new(),
             request: None,
             next_for_all: now,
-            slot,
         }
     }
 
@@ -86,10 +82,11 @@ impl Positions {
         context: &Context<DB>,
         shards: &mut Shards,
         cursors: &Cursors,
+        source: &Source,
     ) {
         let for_all = self.next_for_all <= Instant::now();
         let has_changes = for_all || shards.have_changes();
-        if has_changes && !self.start(context, shards, cursors, for_all) {
+        if has_changes && !self.start(context, shards, cursors, source, for_all) {
             self.succeeded(context, for_all, PAUSE);
         }
     }
@@ -100,12 +97,12 @@ impl Positions {
         context: &Context<DB>,
         shards: &mut Shards,
         cursors: &Cursors,
+        source: &Source,
         for_all: bool,
     ) -> bool {
         let positions = shards.positions(for_all, |shard| {
             let read = cursors.settled(shard)?;
-            let limit = self.slot.as_ref().map(|slot| slot.limit(shard));
-            Some(limit.map_or(read, |limit| read.min(limit)))
+            Some(read.min(source.max_position(shard)))
         });
         let journal = shards.take_changes();
         if positions.is_empty() && journal.is_none() {
@@ -173,22 +170,5 @@ impl Positions {
             self.next_for_all = now + ADVANCE_ALL;
         }
         self.task.succeeded(now + pause, context);
-    }
-
-    /// Queries which events Debezium has confirmed, if it publishes the events.
-    pub(super) async fn update_slot<DB: Backend>(
-        &mut self,
-        context: &Context<DB>,
-        shards: &Shards,
-        cursors: &Cursors,
-    ) {
-        let Some(slot) = self.slot.as_mut().filter(|slot| slot.task.is_due()) else {
-            return;
-        };
-        let owned = shards.all().iter();
-        let read: BTreeMap<_, _> = owned
-            .filter_map(|shard| Some((shard, cursors.settled(shard)?)))
-            .collect();
-        slot.update(context, read).await;
     }
 }

@@ -50,9 +50,7 @@ impl<DB: Backend> Engine<DB> {
             self.drop_shards(self.shards.all());
             self.log.forget();
             self.shards.take_changes();
-            if let Some(slot) = &mut self.positions.slot {
-                slot.forget();
-            }
+            self.source.forget();
             self.history.is_draining = true;
         }
         if self.history.is_draining

@@ -9,14 +9,14 @@ use tokio::time::{Instant, sleep_until, timeout_at};
 
 use self::history::History;
 use super::backlog;
-use super::call::{self, Item, Key};
 use super::context::{Context, Memory};
+use super::item::{Attempts, Item, Key};
 use super::leases::{LeaseChanges, Leases};
 use super::log_reader::LogReader;
 use super::parking::Parking;
 use super::periodic_task::PeriodicTask;
 use super::positions::{Positions, StoredPositions};
-use super::publishing::{CallResult, Publishing};
+use super::publishing::{PublishCallResult, Publishing};
 use super::scheduling::Scheduling;
 use super::shards::Shards;
 use super::source::Source;
@@ -201,7 +201,7 @@ impl<DB: Backend> Engine<DB> {
         }
     }
 
-    fn finish_call(&mut self, result: CallResult) {
+    fn finish_call(&mut self, result: PublishCallResult) {
         let (context, shards) = (&self.context, &mut self.shards);
         self.publishing
             .finish(context, shards, &mut self.parking, result);
@@ -341,7 +341,7 @@ impl<DB: Backend> Engine<DB> {
             id: row.id,
             epoch,
             content,
-            history: call::History::default(),
+            attempts: Attempts::default(),
         };
         self.publishing.lanes.push(key, item);
     }

@@ -11,9 +11,9 @@
 //!
 //! 1. `log_reader.rs` reads new rows of the outbox. `cursors.rs` and `gaps.rs` make sure that none is skipped.
 //!    `shards.rs` has them as unfinished until they are published or parked.
-//! 2. `engine.rs` distributes them to *lanes* (`lanes.rs`), one queue for each aggregate.
+//! 2. `engine.rs` distributes them to *lanes* (`lanes.rs`, `item.rs`), one queue for each aggregate.
 //! 3. `publishing.rs` calls the publisher with messages of many lanes, and never twice at a time for the same lane.
-//!    `call.rs` is a single call.
+//!    `publish_call.rs` is a single call.
 //! 4. `positions.rs` stores how far each shard is published: up to its first unfinished event.
 //!
 //! `leases.rs` shares the shards among relays, and `parking.rs` stores and retries messages that can't be
@@ -94,13 +94,13 @@
 //! most, and one for each retry.
 
 mod backlog;
-mod call;
 mod context;
 mod counters;
 mod cursors;
 mod debezium;
 mod engine;
 mod gaps;
+mod item;
 mod kept_connection;
 mod lanes;
 mod leases;
@@ -110,6 +110,7 @@ mod options;
 mod parking;
 mod periodic_task;
 mod positions;
+mod publish_call;
 mod publishing;
 mod ranges;
 mod rate;

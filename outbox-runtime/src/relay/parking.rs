@@ -38,8 +38,8 @@ use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 
 use self::state::{Chunk, LaneResult};
-use super::call::{History, Item, Key};
 use super::context::{Context, Memory};
+use super::item::{Attempts, Item, Key};
 use super::lanes::Lanes;
 use super::periodic_task::PeriodicTask;
 use super::shards::Shards;
@@ -354,7 +354,7 @@ impl Parking {
                 LogContent::Message(message) => Ok(message),
                 LogContent::Unreadable(unreadable) => Err(unreadable),
             };
-            let history = History {
+            let attempts = Attempts {
                 parked_id: Some(event.parked_id),
                 failed: due.attempts,
                 failing_for: due.failing_for,
@@ -363,7 +363,7 @@ impl Parking {
                 id: event.id,
                 epoch,
                 content,
-                history,
+                attempts,
             };
             lanes.push(key, item);
         }

@@ -7,12 +7,13 @@ use tokio::sync::watch;
 use tokio::task::{JoinError, JoinSet};
 use tokio::time::Instant;
 
-use super::call::{Item, Key, PublishResult, publish, time_limit};
 use super::context::Context;
+use super::item::{Item, Key};
 use super::lanes::{ByteSize, LaneBatch, Lanes, Quota};
 use super::missing_subscriptions::MissingSubscriptions;
 use super::options::RelayOptions;
 use super::parking::Parking;
+use super::publish_call::{PublishResult, publish, time_limit};
 use super::rate::TokenBucket;
 use super::shard_limit::Acceptance;
 use super::shards::Shards;
@@ -33,7 +34,7 @@ pub(super) struct Publishing {
     /// The messages in memory.
     pub(super) lanes: Lanes<Key, Item>,
     /// The running calls to the publisher.
-    pub(super) calls: JoinSet<(Call, Vec<PublishResult>)>,
+    pub(super) calls: JoinSet<(PublishCall, Vec<PublishResult>)>,
     /// The size of the messages in `calls`.
     in_flight_bytes: usize,
     breaker: CircuitBreaker,
@@ -44,7 +45,7 @@ pub(super) struct Publishing {
 
 /// A running call to the publisher.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Call {
+pub(super) struct PublishCall {
     began: Instant,
     permit: Permit,
     bytes: usize,
@@ -61,7 +62,7 @@ struct Outage {
 }
 
 /// A finished call to the publisher.
-pub(super) type CallResult = Result<(Call, Vec<PublishResult>), JoinError>;
+pub(super) type PublishCallResult = Result<(PublishCall, Vec<PublishResult>), JoinError>;
 
 impl Publishing {
     pub(super) fn new<DB: Backend>(publisher: Arc<dyn Publisher>, context: &Context<DB>) -> Self {
@@ -117,7 +118,7 @@ impl Publishing {
             }
             self.breaker.began(permit);
             context.counters.circuit(self.breaker.circuit());
-            let call = Call {
+            let call = PublishCall {
                 began: now,
                 permit,
                 bytes,
@@ -206,7 +207,7 @@ impl Publishing {
         context: &Context<DB>,
         shards: &mut Shards,
         parking: &mut Parking,
-        result: CallResult,
+        result: PublishCallResult,
     ) {
         let (call, published) = match result {
             Ok(finished) => finished,

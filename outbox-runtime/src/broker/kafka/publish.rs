@@ -47,7 +47,7 @@ pub(super) async fn publish(
     };
     let ready_at = producer.starts_at.max(Instant::now());
     let send_until = deadline.min(ready_at + options.start_within());
-    let mut call = Call {
+    let mut call = PublishCall {
         broker,
         producer,
         topics: &topics,
@@ -86,7 +86,7 @@ pub(super) async fn publish(
 }
 
 /// The messages that one call sends together.
-struct Call<'a> {
+struct PublishCall<'a> {
     broker: &'a KafkaBroker,
     producer: Arc<Producer>,
     topics: &'a Topics,
@@ -102,7 +102,7 @@ struct Unpublished {
     error: Option<PublishError>,
 }
 
-impl<'a> Call<'a> {
+impl<'a> PublishCall<'a> {
     /// Sends messages and waits for their confirmations. Returns those that wait for the first message of
     /// their aggregate.
     async fn send(&mut self, messages: Vec<(usize, &'a Message)>) -> Vec<(usize, &'a Message)> {

@@ -46,7 +46,7 @@ pub(super) async fn publish(
     broker: &RedisBroker,
     messages: &[Message],
 ) -> Vec<Result<(), PublishError>> {
-    let call = Publish {
+    let call = PublishCall {
         broker,
         deadline: Instant::now() + broker.options.confirm_within,
     };
@@ -93,12 +93,12 @@ struct Batch<'a> {
 }
 
 /// One call of [`publish`].
-struct Publish<'a> {
+struct PublishCall<'a> {
     broker: &'a RedisBroker,
     deadline: Instant,
 }
 
-impl Publish<'_> {
+impl PublishCall<'_> {
     /// Sends the messages of one primary, and waits for its replicas.
     async fn send(&self, destination: Destination<'_>, batches: Vec<Batch<'_>>) -> Results {
         let (broker, primaries) = (self.broker, &self.broker.publishing);
@@ -299,7 +299,7 @@ impl Sender<'_> {
         self.added.is_some() || self.results.iter().any(|(_, result)| result.is_ok())
     }
 
-    async fn run(&mut self, call: Call) {
+    async fn run(&mut self, call: ScriptCall) {
         if call.entries.is_empty() {
             return;
         }
@@ -324,7 +324,7 @@ impl Sender<'_> {
         }
     }
 
-    async fn answers(&self, call: &Call) -> Result<(String, Vec<String>), Failure> {
+    async fn answers(&self, call: &ScriptCall) -> Result<(String, Vec<String>), Failure> {
         let connection = self.connection.clone()?;
         let left = self.deadline.saturating_duration_since(Instant::now());
         if left.is_zero() {
@@ -372,9 +372,9 @@ impl Sender<'_> {
         self.results.push((index, result));
     }
 
-    fn new_call(&self) -> Call {
+    fn new_call(&self) -> ScriptCall {
         let (keep, declares) = (self.broker.keep, self.broker.options.declare);
-        Call {
+        ScriptCall {
             command: publish_call(&self.stream, keep, declares, self.added.or(self.confirmed)),
             entries: Vec::new(),
             bytes: 0,
@@ -383,14 +383,14 @@ impl Sender<'_> {
 }
 
 /// Entries that one script call appends.
-struct Call {
+struct ScriptCall {
     command: Cmd,
     /// Index and lane of each.
     entries: Vec<(usize, usize)>,
     bytes: usize,
 }
 
-impl Call {
+impl ScriptCall {
     fn has_room_for(&self, fields: &Fields<'_>) -> bool {
         self.entries.is_empty()
             || (self.entries.len() < CALL_ENTRIES && self.bytes + size(fields) <= CALL_BYTES)

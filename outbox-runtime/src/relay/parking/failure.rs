@@ -3,8 +3,8 @@ use tokio::time::Instant;
 use super::Parking;
 use crate::broker::PublishError;
 use crate::error::error_text;
-use crate::relay::call::{Item, Key};
 use crate::relay::context::Context;
+use crate::relay::item::{Item, Key};
 use crate::relay::lanes::Lanes;
 use crate::store::{Backend, FailedRetry, ParkedFailure};
 use crate::telemetry::metrics::PUBLISH_RETRIES;
@@ -32,11 +32,11 @@ impl Parking {
         let own_lane = others_continue.then(|| Key::alone(key.shard, first.id));
         let own_lane = own_lane.filter(|own| *own != key);
         self.lanes.extend(own_lane.clone());
-        if let Some(id) = first.history.parked_id {
+        if let Some(id) = first.attempts.parked_id {
             // The messages behind it are in the table, too, except for those that came after an operator had
             // discarded the whole lane.
             for item in rest.chain(lanes.remove(&key)) {
-                if item.history.parked_id.is_none() {
+                if item.attempts.parked_id.is_none() {
                     self.push(&key, item.epoch, item.id, None);
                     self.lanes.insert(key.clone());
                     context.counters.parked(1);
@@ -44,7 +44,7 @@ impl Parking {
             }
             self.result(&key, first.epoch).failed = Some(FailedRetry {
                 id,
-                attempts: first.history.failed,
+                attempts: first.attempts.failed,
                 failure,
                 own_lane: own_lane.map(|own| own.lane.to_string()),
             });
@@ -72,7 +72,7 @@ impl Parking {
         item: &Item,
         error: &PublishError,
     ) -> (ParkedFailure, bool) {
-        let attempts = item.history.failed.saturating_add(1);
+        let attempts = item.attempts.failed.saturating_add(1);
         let event_type = item.event_type();
         let mut policy = *context.options.retry_policy(event_type);
         // The message is not the cause.
@@ -82,7 +82,7 @@ impl Parking {
         let retry_after = policy.retry_after(
             !error.is_transient(),
             attempts,
-            item.history.failing_for,
+            item.attempts.failing_for,
             context.options.backoff,
         );
         let payload = item.payload();

@@ -1,7 +1,7 @@
 use std::collections::HashSet;
 
 use super::Parking;
-use crate::relay::call::Key;
+use crate::relay::item::Key;
 use crate::store::{EventToPark, FailedRetry, ParkedFailure};
 
 /// The first and the largest number of rows that are stored in one transaction.

@@ -8,6 +8,7 @@ use uuid::Uuid;
 use super::*;
 use crate::domain::{AggregateRef, MessageId, Metadata};
 use crate::health::HealthHandle;
+use crate::store::Unreadable;
 use crate::telemetry::metrics::Metrics;
 
 #[derive(Clone, Copy)]
@@ -51,7 +52,7 @@ fn item(id: i64, aggregate: &str) -> Item {
     Item {
         id,
         epoch: 1,
-        history: History::default(),
+        attempts: Attempts::default(),
         content: Ok(Box::new(Message {
             metadata: Metadata {
                 message_id: MessageId::from_uuid(Uuid::from_u128(1)),
@@ -115,7 +116,7 @@ async fn outcome_of(
     published
         .into_iter()
         .map(|one| {
-            let accepted = one.accepted.iter().map(|place| place.0).collect();
+            let accepted = one.accepted.iter().map(|&(id, _)| id).collect();
             let rest = one.rest.iter().map(|item| item.id).collect();
             (accepted, rest, one.error.map(|error| error.to_string()))
         })

@@ -1,8 +1,9 @@
+//! A single call to the publisher, with the messages of many lanes.
+
 mod spans;
 
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
-use std::time::Duration;
 
 use futures_util::FutureExt;
 use tokio::sync::watch;
@@ -10,92 +11,14 @@ use tokio::time::{Instant, sleep_until};
 use tracing::Instrument;
 
 use self::spans::PublishSpans;
-use super::lanes::{ByteSize, LaneBatch};
+use super::item::{Attempts, Item, Key};
+use super::lanes::LaneBatch;
 use super::missing_subscriptions::MissingSubscriptions;
 use crate::broker::{PublishError, Publisher};
-use crate::domain::{Message, Shard};
+use crate::domain::Message;
 use crate::error::error_text;
 use crate::fault::{self, Point};
-use crate::store::{Unreadable, own_lane};
 use crate::telemetry::metrics::{BATCHES, Metrics, PUBLISH_DELAY};
-
-/// The ordering key of messages, with their shard.
-#[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(super) struct Key {
-    pub(super) shard: Shard,
-    pub(super) lane: Arc<str>,
-}
-
-impl Key {
-    pub(super) fn new(shard: Shard, lane: impl Into<Arc<str>>) -> Self {
-        let lane = lane.into();
-        Self { shard, lane }
-    }
-
-    /// Returns the key for a row that is not a valid message: that of its aggregate, if it can be
-    /// read.
-    pub(super) fn of_unreadable(shard: Shard, id: i64, row: &Unreadable) -> Self {
-        match &row.aggregate {
-            Some(aggregate) => Self::new(shard, aggregate.lane()),
-            None => Self::alone(shard, id),
-        }
-    }
-
-    /// Returns the key for a message that no other message waits for.
-    pub(super) fn alone(shard: Shard, id: i64) -> Self {
-        Self::new(shard, own_lane(id))
-    }
-}
-
-/// An event that the relay has read and not published yet.
-#[derive(Debug)]
-pub(super) struct Item {
-    pub(super) id: i64,
-    /// The epoch of its shard when it was read.
-    pub(super) epoch: i64,
-    pub(super) content: Result<Box<Message>, Box<Unreadable>>,
-    /// The earlier attempts. Empty if the event was never parked.
-    pub(super) history: History,
-}
-
-/// The earlier attempts of an event.
-#[derive(Debug, Clone, Copy, Default)]
-pub(super) struct History {
-    /// Its id among the parked messages, if it was parked.
-    pub(super) parked_id: Option<i64>,
-    /// The number of failed attempts.
-    pub(super) failed: u32,
-    /// The time since the first of them.
-    pub(super) failing_for: Duration,
-}
-
-impl Item {
-    /// The payload, if the row is a valid message.
-    pub(super) fn payload(&self) -> Option<&str> {
-        self.content.as_ref().ok().map(|message| &*message.payload)
-    }
-
-    /// Whether an operator has republished the event.
-    pub(super) fn is_republished(&self) -> bool {
-        let message = self.content.as_ref();
-        message.is_ok_and(|message| message.metadata.republished_for().is_some())
-    }
-
-    /// The event type, if it could be read.
-    pub(super) fn event_type(&self) -> Option<&str> {
-        match &self.content {
-            Ok(message) => Some(&message.metadata.event_type),
-            Err(unreadable) => unreadable.event_type.as_deref(),
-        }
-    }
-}
-
-impl ByteSize for Item {
-    /// The size of payload and headers.
-    fn bytes(&self) -> usize {
-        self.content.as_ref().map_or(0, |message| message.bytes())
-    }
-}
 
 /// The result of a call for the messages of one lane.
 #[derive(Debug)]
@@ -148,7 +71,7 @@ pub(super) async fn publish(
         for item in items {
             match item.content {
                 Ok(message) if kept.is_empty() => {
-                    sent.push((item.id, item.epoch, item.history));
+                    sent.push((item.id, item.epoch, item.attempts));
                     messages.push(*message);
                 }
                 content => kept.push(Item { content, ..item }),
@@ -160,9 +83,9 @@ pub(super) async fn publish(
         true => Vec::new(),
         false => {
             let sent = keys.iter().flat_map(|key| &key.sent);
-            let attempts = sent.map(|&(_, _, history)| history.failed.saturating_add(1));
+            let attempts = sent.map(|&(_, _, earlier)| earlier.failed.saturating_add(1));
             let spans = PublishSpans::open(&messages, attempts);
-            let call = call(&*publisher, &messages, limit);
+            let call = call_publisher(&*publisher, &messages, limit);
             let results = call.instrument(spans.around(&messages)).await;
             spans.close(&results);
             missing_subscriptions.update(&messages, &results);
@@ -177,12 +100,12 @@ pub(super) async fn publish(
 struct Sent {
     key: Key,
     /// Id, epoch and earlier attempts of the messages that go to the publisher.
-    sent: Vec<(i64, i64, History)>,
+    sent: Vec<(i64, i64, Attempts)>,
     /// An invalid message and the messages behind it.
     kept: Vec<Item>,
 }
 
-async fn call(
+async fn call_publisher(
     publisher: &dyn Publisher,
     messages: &[Message],
     limit: impl Future<Output = ()>,
@@ -253,7 +176,7 @@ fn results_by_lane(
                 rest: Vec::new(),
                 error: None,
             };
-            for ((id, epoch, history), (message, result)) in sent.into_iter().zip(&mut answered) {
+            for ((id, epoch, attempts), (message, result)) in sent.into_iter().zip(&mut answered) {
                 match result {
                     Ok(()) | Err(PublishError::NoSubscription) if published.rest.is_empty() => {
                         // A republished event has the time of the original.
@@ -268,7 +191,7 @@ fn results_by_lane(
                             id,
                             epoch,
                             content: Ok(Box::new(message)),
-                            history,
+                            attempts,
                         });
                     }
                 }

@@ -7,9 +7,9 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep_until, timeout_at};
 
-use self::history::History;
 use super::backlog;
 use super::context::{Context, Memory};
+use super::history_check::HistoryCheck;
 use super::item::{Attempts, Item, Key};
 use super::leases::{LeaseChanges, Leases};
 use super::log_reader::LogReader;
@@ -50,7 +50,7 @@ pub(super) struct Engine<DB: Backend> {
     scheduling: Scheduling,
     /// Plans when to measure the backlog.
     backlog: PeriodicTask,
-    history: History,
+    history: HistoryCheck,
 }
 
 impl<DB: Backend> Engine<DB> {
@@ -74,7 +74,7 @@ impl<DB: Backend> Engine<DB> {
                 "the relay can't query its backlog",
                 Instant::now() + options.backlog_interval,
             ),
-            history: History::new(),
+            history: HistoryCheck::new(),
             context,
         }
     }

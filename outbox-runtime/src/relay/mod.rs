@@ -94,12 +94,14 @@
 //! most, and one for each retry.
 
 mod backlog;
+mod backlog_ceiling;
 mod context;
 mod counters;
 mod cursors;
 mod debezium;
 mod engine;
 mod gaps;
+mod history_check;
 mod item;
 mod kept_connection;
 mod lanes;

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use super::backlog::Ceiling;
+use super::backlog_ceiling::Ceiling;
 use super::rate::Rate;
 use crate::error::options_error::{OptionsError, check_min, check_range};
 use crate::fault::Timers;

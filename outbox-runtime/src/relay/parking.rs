@@ -31,25 +31,23 @@
 mod failure;
 mod state;
 
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeSet, HashSet};
 use std::time::Duration;
 
-use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 
-use self::state::{Chunk, LaneResult};
+use self::state::Chunk;
+pub(super) use self::state::Parking;
 use super::context::{Context, Memory};
 use super::item::{Attempts, Item, Key};
 use super::lanes::Lanes;
-use super::periodic_task::PeriodicTask;
 use super::shards::Shards;
-use super::size_limits::SizeLimits;
 use crate::domain::Shard;
 use crate::error::error_text;
 use crate::fault::Point;
 use crate::store::{
-    Anchor, Backend, DueEvent, DueRequest, Error, EventToPark, FailedRetry, LogContent, RELAY,
-    ShardLease, ShardSet, Signal, Signals,
+    Anchor, Backend, DueEvent, DueRequest, Error, FailedRetry, LogContent, RELAY, ShardLease,
+    ShardSet,
 };
 use crate::unit_of_work::fault_point;
 
@@ -57,43 +55,7 @@ use crate::unit_of_work::fault_point;
 const PARKED: &str = "the relay's parked messages";
 const PARKING: &str = "parking messages";
 
-/// Parks messages that can't be published, and retries them.
-#[derive(Debug)]
-pub(super) struct Parking {
-    pub(super) task: PeriodicTask,
-    /// Signals that an operator changed parked messages.
-    pub(super) changes: watch::Receiver<u64>,
-    /// Every lane with a message in the table or in `to_park`.
-    lanes: HashSet<Key>,
-    /// Events that are still to be stored.
-    to_park: Vec<EventToPark>,
-    /// The results of publishing parked lanes, which are still to be stored.
-    results: HashMap<Key, LaneResult>,
-    /// The number of rows to store in one transaction, and to read of a lane. It shrinks after a failure, because a
-    /// statement that took too long would do so again and again.
-    chunk: usize,
-    limits: SizeLimits,
-    /// When the next lane that failed here is due. Other lanes are found by polling.
-    next_due: Option<Instant>,
-    /// The last failure of a message that was parked.
-    last_failure: Option<String>,
-}
-
 impl Parking {
-    pub(super) fn new(signals: &Signals) -> Self {
-        Self {
-            task: PeriodicTask::new("the relay can't park messages", Instant::now()),
-            changes: signals.subscribe(Signal::Parked),
-            lanes: HashSet::new(),
-            to_park: Vec::new(),
-            results: HashMap::new(),
-            chunk: state::FIRST_CHUNK,
-            limits: SizeLimits::default(),
-            next_due: None,
-            last_failure: None,
-        }
-    }
-
     /// Removes shards that belong to another relay now.
     pub(super) fn drop_shards<DB: Backend>(&mut self, context: &Context<DB>, gone: ShardSet) {
         self.lanes.retain(|key| !gone.contains(key.shard));

@@ -2,8 +2,8 @@
 //!
 //! It forgets everything, and starts again from the stored positions like a new relay. That is always safe, and repeats
 //! only events whose positions the database does not have. Before it starts with a shard, and at intervals, it checks
-//! the settings and the stored positions (`incidents/log_check.rs`). While they are unsafe, it keeps its lease, but reads
-//! nothing.
+//! the settings and the stored positions (`relay/history_check.rs`). While they are unsafe, it keeps its lease, but
+//! reads nothing.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -11,34 +11,11 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use super::Engine;
-use crate::incidents::{IncidentKind, LogCheck, RELAY_STOPPED};
-use crate::relay::periodic_task::PeriodicTask;
+use crate::incidents::LogCheck;
 use crate::store::{Backend, Error, ShardLease};
 
-/// The health key of unsafe settings.
-const SETTINGS: &str = "the settings of the outbox";
 /// The pause before the relay starts again.
 const PAUSE: Duration = Duration::from_millis(50);
-
-#[derive(Debug)]
-pub(super) struct History {
-    /// Plans the next check.
-    pub(super) task: PeriodicTask,
-    /// Whether the relay waits for running calls and statements, whose ids can belong to other events.
-    is_draining: bool,
-    /// The unsafe settings that were logged.
-    reported: String,
-}
-
-impl History {
-    pub(super) fn new() -> Self {
-        Self {
-            task: PeriodicTask::new("the relay can't check its positions", Instant::now()),
-            is_draining: false,
-            reported: String::new(),
-        }
-    }
-}
 
 impl<DB: Backend> Engine<DB> {
     /// Forgets everything if the outbox has changed, and starts again when nothing runs any more.
@@ -100,13 +77,8 @@ impl<DB: Backend> Engine<DB> {
     }
 
     async fn check_log(&mut self) -> Result<LogCheck, Error> {
-        let context = &self.context;
-        let check = context.outbox.check_log(self.log.cursors.anchor());
-        let check = context.in_time("checking the outbox", check).await?;
-        self.history
-            .task
-            .succeeded(Instant::now() + context.options.lease, context);
-        self.report(&check);
+        let anchor = self.log.cursors.anchor();
+        let check = self.history.check(&self.context, anchor).await?;
         if !check.state.has_anchor || (!check.allows_relaying() && self.shards.len() > 0) {
             self.context.is_log_changed.store(true, Ordering::Relaxed);
             self.follow_history();
@@ -114,26 +86,5 @@ impl<DB: Backend> Engine<DB> {
             self.history.is_draining = true;
         }
         Ok(check)
-    }
-
-    fn report(&mut self, check: &LogCheck) {
-        let (outbox, health) = (&self.context.outbox, &self.context.health);
-        outbox.report_incident(
-            health,
-            IncidentKind::ReusedIds,
-            check.state.incident.as_deref(),
-        );
-        let settings = check.settings.iter().map(|(stops, _, problem, remedy)| {
-            let effect = if *stops { RELAY_STOPPED } else { "" };
-            format!("{effect}{problem}; {remedy}")
-        });
-        let text = Vec::from_iter(settings).join(" ");
-        if text.is_empty() {
-            health.recover(SETTINGS);
-        } else if text != self.history.reported {
-            tracing::error!("{text}");
-            health.degrade(SETTINGS, &text);
-        }
-        self.history.reported = text;
     }
 }

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use super::{LONGEST, RelayOptions};
-use crate::relay::backlog::Ceiling;
+use crate::relay::backlog_ceiling::Ceiling;
 use crate::relay::rate::Rate;
 
 /// # Backpressure

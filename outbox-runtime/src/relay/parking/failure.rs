@@ -1,6 +1,6 @@
 use tokio::time::Instant;
 
-use super::Parking;
+use super::state::Parking;
 use crate::broker::PublishError;
 use crate::error::error_text;
 use crate::relay::context::Context;

@@ -1,12 +1,40 @@
-use std::collections::HashSet;
+//! The state of parking in memory. It changes without I/O.
 
-use super::Parking;
+use std::collections::{HashMap, HashSet};
+
+use tokio::sync::watch;
+use tokio::time::Instant;
+
 use crate::relay::item::Key;
-use crate::store::{EventToPark, FailedRetry, ParkedFailure};
+use crate::relay::periodic_task::PeriodicTask;
+use crate::relay::size_limits::SizeLimits;
+use crate::store::{EventToPark, FailedRetry, ParkedFailure, Signal, Signals};
 
 /// The first and the largest number of rows that are stored in one transaction.
-pub(super) const FIRST_CHUNK: usize = 250;
+const FIRST_CHUNK: usize = 250;
 const MAX_CHUNK: usize = 1000;
+
+/// Parks messages that can't be published, and retries them.
+#[derive(Debug)]
+pub(in crate::relay) struct Parking {
+    pub(in crate::relay) task: PeriodicTask,
+    /// Signals that an operator changed parked messages.
+    pub(in crate::relay) changes: watch::Receiver<u64>,
+    /// Every lane with a message in the table or in `to_park`.
+    pub(super) lanes: HashSet<Key>,
+    /// Events that are still to be stored.
+    pub(super) to_park: Vec<EventToPark>,
+    /// The results of publishing parked lanes, which are still to be stored.
+    pub(super) results: HashMap<Key, LaneResult>,
+    /// The number of rows to store in one transaction, and to read of a lane. It shrinks after a failure, because a
+    /// statement that took too long would do so again and again.
+    pub(super) chunk: usize,
+    pub(super) limits: SizeLimits,
+    /// When the next lane that failed here is due. Other lanes are found by polling.
+    pub(super) next_due: Option<Instant>,
+    /// The last failure of a message that was parked.
+    pub(super) last_failure: Option<String>,
+}
 
 /// The results of publishing a parked lane, which are still to be stored.
 #[derive(Debug)]
@@ -27,8 +55,21 @@ pub(super) struct Chunk {
     pub(super) lanes: Vec<Key>,
 }
 
-/// The state in memory.
 impl Parking {
+    pub(in crate::relay) fn new(signals: &Signals) -> Self {
+        Self {
+            task: PeriodicTask::new("the relay can't park messages", Instant::now()),
+            changes: signals.subscribe(Signal::Parked),
+            lanes: HashSet::new(),
+            to_park: Vec::new(),
+            results: HashMap::new(),
+            chunk: FIRST_CHUNK,
+            limits: SizeLimits::default(),
+            next_due: None,
+            last_failure: None,
+        }
+    }
+
     /// Whether the lane is parked.
     pub(in crate::relay) fn holds(&self, key: &Key) -> bool {
         !self.lanes.is_empty() && self.lanes.contains(key)

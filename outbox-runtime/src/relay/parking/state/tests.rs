@@ -1,7 +1,6 @@
 #![allow(clippy::unwrap_used)]
 
 use super::*;
-use crate::store::Signals;
 
 fn key(lane: &str) -> Key {
     Key {

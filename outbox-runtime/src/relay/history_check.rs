@@ -1,0 +1,66 @@
+use tokio::time::Instant;
+
+use super::context::Context;
+use super::periodic_task::PeriodicTask;
+use crate::incidents::{IncidentKind, LogCheck, RELAY_STOPPED};
+use crate::store::{Anchor, Backend, Error};
+
+/// The health key of unsafe settings.
+const SETTINGS: &str = "the settings of the outbox";
+
+/// Checks the settings and the stored positions (`incidents/log_check.rs`), and reports the problems to the health.
+/// `engine/history.rs` acts on the result.
+#[derive(Debug)]
+pub(super) struct HistoryCheck {
+    /// Plans the next check.
+    pub(super) task: PeriodicTask,
+    /// Whether the relay waits for running calls and statements, whose ids can belong to other events.
+    pub(super) is_draining: bool,
+    /// The unsafe settings that were logged.
+    reported: String,
+}
+
+impl HistoryCheck {
+    pub(super) fn new() -> Self {
+        Self {
+            task: PeriodicTask::new("the relay can't check its positions", Instant::now()),
+            is_draining: false,
+            reported: String::new(),
+        }
+    }
+
+    /// Checks the outbox, and plans the next check. The caller reports an error.
+    pub(super) async fn check<DB: Backend>(
+        &mut self,
+        context: &Context<DB>,
+        anchor: Anchor,
+    ) -> Result<LogCheck, Error> {
+        let check = context.outbox.check_log(anchor);
+        let check = context.in_time("checking the outbox", check).await?;
+        let next = Instant::now() + context.options.lease;
+        self.task.succeeded(next, context);
+        self.report(context, &check);
+        Ok(check)
+    }
+
+    fn report<DB: Backend>(&mut self, context: &Context<DB>, check: &LogCheck) {
+        let (outbox, health) = (&context.outbox, &context.health);
+        outbox.report_incident(
+            health,
+            IncidentKind::ReusedIds,
+            check.state.incident.as_deref(),
+        );
+        let settings = check.settings.iter().map(|(stops, _, problem, remedy)| {
+            let effect = if *stops { RELAY_STOPPED } else { "" };
+            format!("{effect}{problem}; {remedy}")
+        });
+        let text = Vec::from_iter(settings).join(" ");
+        if text.is_empty() {
+            health.recover(SETTINGS);
+        } else if text != self.reported {
+            tracing::error!("{text}");
+            health.degrade(SETTINGS, &text);
+        }
+        self.reported = text;
+    }
+}

@@ -13,7 +13,7 @@ use tokio::sync::mpsc;
 
 use self::delivery::{Queue, QueuedMessage};
 use self::group::Group;
-use super::{BrokerError, Deliveries, PublishError, Publisher, Subscriber, Subscription};
+use super::{BrokerError, Deliveries, Subscriber, Subscription};
 use crate::domain::Message;
 use crate::lock::lock;
 
@@ -25,7 +25,7 @@ const LONGEST_CONFIRM: Duration = Duration::from_secs(24 * 60 * 60);
 /// A broker for services in one process.
 ///
 /// It keeps messages in memory only. To lose none when the process dies,
-/// [`publish`](Publisher::publish) confirms a message **only after every subscribed group has
+/// [`publish`](super::Publisher::publish) confirms a message **only after every subscribed group has
 /// acknowledged it**. If a group does not acknowledge it within
 /// [`confirm_within`](Self::confirm_within), the relay retries it.
 ///
@@ -73,7 +73,7 @@ impl InProcessBroker {
         self
     }
 
-    /// Sets how long a call of [`publish`](Publisher::publish) waits for the acknowledgements.
+    /// Sets how long a call of [`publish`](super::Publisher::publish) waits for the acknowledgements.
     ///
     /// The relay retries messages that are not acknowledged in time. Keep the limit below the
     /// relay's publish timeout. Default: 5 s. Maximum: 24 h.
@@ -103,13 +103,6 @@ impl InProcessBroker {
 impl Default for InProcessBroker {
     fn default() -> Self {
         Self::new()
-    }
-}
-
-#[async_trait]
-impl Publisher for InProcessBroker {
-    async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
-        publish::publish(self, messages).await
     }
 }
 

@@ -1,19 +1,20 @@
+use async_trait::async_trait;
 use futures_util::future::try_join_all;
 use tokio::time::Instant;
 
 use super::InProcessBroker;
 use super::delivery::QueuedMessage;
-use crate::broker::{PublishError, publish_in_lanes};
+use crate::broker::{PublishError, Publisher, publish_in_lanes};
 use crate::domain::Message;
 
-/// Publishes the messages of an ordering key one after another, and the keys concurrently.
-pub(super) async fn publish(
-    broker: &InProcessBroker,
-    messages: &[Message],
-) -> Vec<Result<(), PublishError>> {
-    let deadline = Instant::now() + broker.confirm_within;
-    let publish = |message| publish_one(broker, message, deadline);
-    publish_in_lanes(messages, broker.confirm_within, publish).await
+#[async_trait]
+impl Publisher for InProcessBroker {
+    /// Publishes the messages of an ordering key one after another, and the keys concurrently.
+    async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
+        let deadline = Instant::now() + self.confirm_within;
+        let publish = |message| publish_one(self, message, deadline);
+        publish_in_lanes(messages, self.confirm_within, publish).await
+    }
 }
 
 /// Sends the message to every group that wants it, and waits for their acknowledgements.

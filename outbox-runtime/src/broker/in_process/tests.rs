@@ -6,7 +6,7 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::*;
-use crate::broker::Delivery;
+use crate::broker::{Delivery, PublishError, Publisher};
 use crate::domain::{AggregateRef, MessageId, Metadata};
 
 fn message(event_type: &str, aggregate_id: &str, sequence: i64) -> Message {

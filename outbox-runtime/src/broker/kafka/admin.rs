@@ -8,12 +8,12 @@ use rdkafka::error::RDKafkaErrorCode as Code;
 use tokio::task::spawn_blocking;
 use tracing::{debug, info};
 
-use super::Settings;
 use super::client::BackgroundClient;
 use super::config::Config;
 use super::context::Context;
 use super::replication::Replication;
 use super::retention::text;
+use super::settings::Settings;
 
 /// The default replication factor of the broker.
 const BROKER_DEFAULT: i32 = -1;

@@ -1,4 +1,4 @@
-//! Kafka, through librdkafka.
+//! Kafka, through librdkafka. `ports.rs` implements `Publisher` and `Subscriber`.
 //!
 //! - **Publishing** starts in `publish.rs`. `producer.rs` has the producers, `known_keys.rs` and `rejected_sizes.rs`
 //!   decide which messages are sent alone, and `record.rs` converts messages.
@@ -9,8 +9,8 @@
 //!   `lost_ends.rs` reports the lost ones.
 //! - **Topics.** `topology.rs` creates them, through `admin.rs` and `replication.rs`. `inspect.rs` and `findings.rs`
 //!   check them, and `retention.rs` warns of those that keep messages for a short time.
-//! - **Settings** are in `config.rs`. `guards.rs` protects those that the guarantees depend on, and `token.rs` provides
-//!   OAuth tokens.
+//! - **Settings** are in `settings.rs` and `config.rs`. `guards.rs` protects those that the guarantees depend on, and
+//!   `token.rs` provides OAuth tokens.
 
 mod admin;
 mod assignment;
@@ -26,6 +26,7 @@ mod inspect;
 mod known_keys;
 mod lost_ends;
 mod offsets;
+mod ports;
 mod problems;
 mod producer;
 mod publish;
@@ -33,6 +34,7 @@ mod record;
 mod rejected_sizes;
 mod replication;
 mod retention;
+mod settings;
 mod statistics;
 mod subscribe;
 mod token;
@@ -42,22 +44,17 @@ use std::fmt;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
-use async_trait::async_trait;
-
 use self::config::Config;
 use self::lost_ends::LostEnds;
 use self::producer::Producers;
 use self::rejected_sizes::RejectedSizes;
 use self::retention::RetentionCheck;
+use self::settings::Settings;
 pub use self::token::KafkaToken;
 use self::token::TokenSource;
 use self::topology::Topology;
 use super::options::BrokerOptions;
-use super::{
-    BoxError, BrokerCheck, BrokerError, ConfigError, Deliveries, PublishError, Publisher, Routing,
-    Subscriber, Subscription,
-};
-use crate::domain::Message;
+use super::{BoxError, ConfigError};
 
 /// The adapter for Apache Kafka and servers with its protocol.
 ///
@@ -100,24 +97,6 @@ pub struct KafkaBroker {
     shared: Arc<Shared>,
 }
 
-#[derive(Clone)]
-struct Settings {
-    config: Config,
-    options: BrokerOptions,
-}
-
-impl Settings {
-    /// Whether topics can be created, and their settings read. rdkafka's admin client can't receive OAuth tokens.
-    const fn has_admin(&self) -> bool {
-        self.config.tokens.is_none()
-    }
-
-    /// Whether missing topics are created.
-    const fn declares(&self) -> bool {
-        self.options.declare && self.has_admin()
-    }
-}
-
 /// The state that all clones share.
 #[derive(Default)]
 struct Shared {
@@ -125,7 +104,7 @@ struct Shared {
     rejected_sizes: RejectedSizes,
     lost_ends: LostEnds,
     topology: Topology,
-    retention: RetentionCheck,
+    retention: Arc<RetentionCheck>,
     /// Whether the broker has rejected the default session timeout.
     needs_long_session: Arc<AtomicBool>,
 }
@@ -215,45 +194,6 @@ impl KafkaBroker {
     fn changed(&mut self) -> &mut Settings {
         self.shared = Arc::default();
         Arc::make_mut(&mut self.settings)
-    }
-}
-
-#[async_trait]
-impl Publisher for KafkaBroker {
-    async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
-        publish::publish(self, messages).await
-    }
-
-    fn routing(&self) -> Option<Routing> {
-        Some(self.settings.options.topics.routing(None))
-    }
-
-    async fn check_destination(&self) -> Result<BrokerCheck, BrokerError> {
-        self.check().await
-    }
-}
-
-#[async_trait]
-impl Subscriber for KafkaBroker {
-    async fn subscribe(
-        &self,
-        subscription: Subscription,
-    ) -> Result<Box<dyn Deliveries>, BrokerError> {
-        self.settings.options.check_partition(&subscription)?;
-        let subscription = self.settings.options.extend(subscription);
-        let subscribed = subscribe::subscribe(self, &subscription).await;
-        subscribed.map_err(|error| BrokerError::new("subscribing", error))
-    }
-
-    /// Returns `None` until the group has committed an offset.
-    async fn unread(&self, subscription: &Subscription) -> Result<Option<u64>, BrokerError> {
-        let counted = inspect::unread(self, subscription).await;
-        counted.map_err(|error| BrokerError::new("counting unread messages", error))
-    }
-
-    async fn check(&self) -> Result<BrokerCheck, BrokerError> {
-        let checked = inspect::check(self).await;
-        checked.map_err(|error| BrokerError::new("reading its settings", error))
     }
 }
 

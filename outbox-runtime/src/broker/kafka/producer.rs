@@ -10,12 +10,12 @@ use rdkafka::producer::future_producer::Delivery;
 use rdkafka::producer::{DeliveryFuture, FutureProducer, FutureRecord, Producer as _, PurgeConfig};
 use tokio::time::{Instant, timeout_at};
 
-use super::Settings;
 use super::client::BackgroundClient;
 use super::config::SOCKET_TIMEOUT;
 use super::context::Context;
 use super::known_keys::KnownKeys;
 use super::record::Record;
+use super::settings::Settings;
 use crate::lock::lock;
 
 /// How long librdkafka needs until an idempotent producer can send. It requests a producer id after

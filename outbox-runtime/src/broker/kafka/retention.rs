@@ -10,7 +10,7 @@ use tracing::debug;
 
 use super::client::BackgroundClient;
 use super::context::Context;
-use super::{KafkaBroker, Settings};
+use super::settings::Settings;
 use crate::broker::adapter::RemovalWarnings;
 
 /// A consumer can be down for a day. Less is probably a mistake.
@@ -25,18 +25,18 @@ pub(super) struct RetentionCheck {
     warnings: RemovalWarnings,
 }
 
-impl KafkaBroker {
+impl RetentionCheck {
     /// Checks the retention of these topics in the background, once.
-    pub(super) fn check_retention(&self, topics: &[String]) {
-        let (settings, shared) = (Arc::clone(&self.settings), Arc::clone(&self.shared));
-        if !settings.has_admin() || shared.retention.is_done.swap(true, Ordering::Relaxed) {
+    pub(super) fn start(self: &Arc<Self>, settings: &Arc<Settings>, topics: &[String]) {
+        if !settings.has_admin() || self.is_done.swap(true, Ordering::Relaxed) {
             return;
         }
+        let (retention, settings) = (Arc::clone(self), Arc::clone(settings));
         let topics = topics.to_vec();
         tokio::spawn(async move {
-            if let Err(error) = check(&settings, &topics, &shared.retention.warnings).await {
+            if let Err(error) = check(&settings, &topics, &retention.warnings).await {
                 debug!(error, "can't check the retention of the topics");
-                shared.retention.is_done.store(false, Ordering::Relaxed);
+                retention.is_done.store(false, Ordering::Relaxed);
             }
         });
     }

@@ -46,7 +46,7 @@ pub(super) async fn subscribe(
         .map(|topic| options.topics.full_name(topic, '.'))
         .collect();
     let unreadable = prepare(broker, &own).await?;
-    broker.check_retention(&own);
+    broker.shared.retention.start(&broker.settings, &own);
     // No `await` from here on, so a cancelled call leaves no member in the group.
     join(broker, subscription, own, unreadable)
 }

@@ -12,10 +12,10 @@ use rdkafka::metadata::Metadata;
 use rdkafka::producer::{FutureProducer, Producer as _};
 use tokio::time::{Instant, sleep_until};
 
-use super::Settings;
 use super::admin::Admin;
 use super::client::provide_token;
 use super::context::Context;
+use super::settings::Settings;
 use crate::lock::lock;
 
 /// How long to wait before a missing topic is created. It may have just been deleted, and a consumer

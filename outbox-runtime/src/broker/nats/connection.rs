@@ -3,14 +3,12 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use async_nats::connection::State;
 use async_nats::jetstream::Context;
 use async_nats::jetstream::context::ContextBuilder;
 use async_nats::{Client, ConnectError, ConnectErrorKind, ConnectOptions, Event, ServerAddr};
 use tokio::sync::watch;
 use tracing::{info, warn};
 
-use super::NatsBroker;
 use super::client_errors::ClientErrors;
 use crate::broker::adapter::{BrokerUrl, SharedConnection, UrlFormat};
 use crate::broker::options::ClientCertificate;
@@ -199,20 +197,6 @@ fn read_seed(path: &Path) -> Result<String, ConfigError> {
 pub(super) fn connect(settings: &Settings) -> SharedConnection<Connection> {
     let settings = settings.clone();
     SharedConnection::new("NATS", move || settings.clone().connect(), |_| true)
-}
-
-impl NatsBroker {
-    /// The connection. Fails while the client is reconnecting.
-    pub(super) async fn connected(&self) -> Result<Arc<Connection>, BoxError> {
-        let connection = self.connection.get().await?;
-        match connection.client.connection_state() {
-            State::Connected => Ok(connection),
-            _ => {
-                let lost = "the connection to NATS is lost; the client is reconnecting";
-                Err(connection.errors.explain(lost).into())
-            }
-        }
-    }
 }
 
 async fn log(event: Event) {

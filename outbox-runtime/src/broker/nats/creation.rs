@@ -15,8 +15,8 @@ use tracing::{debug, info, warn};
 use super::api::{Configured, error_code};
 use super::client_errors::OptionalApi;
 use super::connection::Connection;
-use super::{NatsBroker, names, stream};
-use crate::broker::BoxError;
+use super::{names, stream};
+use crate::broker::{BoxError, Topics};
 use crate::lock::lock;
 
 /// The fewest replicas with which a stream works while one server is down.
@@ -30,6 +30,15 @@ const SMALLEST_MAX_BYTES: i64 = 1 << 20;
 /// A stream reserves its size, so it takes only this part of the account's storage.
 const STORAGE_PARTS: i64 = 4;
 
+/// The options of the adapter for the streams that it creates.
+pub(super) struct StreamOptions<'a> {
+    pub(super) topics: &'a Topics,
+    pub(super) replicas: Option<u16>,
+    pub(super) max_bytes: Option<i64>,
+    pub(super) keep: Duration,
+    pub(super) duplicate_window: Duration,
+}
+
 /// Creates streams, and raises their replicas later.
 #[derive(Debug, Default)]
 pub(super) struct StreamCreator {
@@ -41,18 +50,18 @@ pub(super) struct StreamCreator {
 impl StreamCreator {
     pub(super) async fn find_or_create(
         &self,
-        broker: &NatsBroker,
+        options: &StreamOptions<'_>,
         connection: &Arc<Connection>,
         topic: &str,
     ) -> Result<Stream<Info>, BoxError> {
-        let name = names::stream(&broker.options.topics, topic);
+        let name = names::stream(options.topics, topic);
         let stream = match stream::find(connection, &name).await? {
             Some(stream) => stream,
             None => {
                 let _creating = self.creating.lock().await;
                 match stream::find(connection, &name).await? {
                     Some(stream) => stream,
-                    None => create(broker, connection, topic).await?,
+                    None => create(options, connection, topic).await?,
                 }
             }
         };
@@ -67,22 +76,22 @@ impl StreamCreator {
     }
 }
 
-fn config(broker: &NatsBroker, topic: &str) -> Config {
-    let topics = &broker.options.topics;
+fn config(options: &StreamOptions<'_>, topic: &str) -> Config {
+    let topics = options.topics;
     let mut config = Config {
         name: names::stream(topics, topic),
         subjects: vec![names::subjects(topics, topic)],
         storage: StorageType::File,
-        num_replicas: broker.replicas.map_or(REPLICAS, usize::from),
-        max_age: broker.keep,
+        num_replicas: options.replicas.map_or(REPLICAS, usize::from),
+        max_age: options.keep,
         // The server rejects a window that is longer than `max_age`.
-        duplicate_window: match broker.keep.is_zero() {
-            true => broker.duplicate_window,
-            false => broker.duplicate_window.min(broker.keep),
+        duplicate_window: match options.keep.is_zero() {
+            true => options.duplicate_window,
+            false => options.duplicate_window.min(options.keep),
         },
         ..Config::default()
     };
-    if let Some(bytes) = broker.max_bytes {
+    if let Some(bytes) = options.max_bytes {
         limit_size(&mut config, bytes);
     }
     config
@@ -96,11 +105,11 @@ const fn limit_size(config: &mut Config, bytes: i64) {
 
 /// Each failed attempt lowers a default. The connected server does not show whether JetStream is a cluster.
 async fn create(
-    broker: &NatsBroker,
+    options: &StreamOptions<'_>,
     connection: &Connection,
     topic: &str,
 ) -> Result<Stream<Info>, BoxError> {
-    let mut config = config(broker, topic);
+    let mut config = config(options, topic);
     loop {
         let error = match connection.jetstream.create_stream(config.clone()).await {
             Ok(stream) => return Ok(stream),
@@ -110,8 +119,8 @@ async fn create(
             CreateStreamErrorKind::JetStream(cause) => Some(cause.error_code()),
             _ => None,
         };
-        let may_reduce = broker.replicas.is_none() && config.num_replicas > 1;
-        let may_shrink = broker.max_bytes.is_none() && config.max_bytes > SMALLEST_MAX_BYTES;
+        let may_reduce = options.replicas.is_none() && config.num_replicas > 1;
+        let may_shrink = options.max_bytes.is_none() && config.max_bytes > SMALLEST_MAX_BYTES;
         let lacks_storage = code == Some(ErrorCode::STORAGE_RESOURCES_EXCEEDED)
             || error.to_string().contains("insufficient storage");
         match code {

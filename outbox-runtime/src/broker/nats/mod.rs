@@ -11,31 +11,27 @@ mod findings;
 mod gaps;
 mod inspect;
 mod names;
+mod ports;
 mod position;
 mod publish;
 mod reader;
 mod stream;
+mod topology;
 
 use std::collections::BTreeSet;
-use std::num::NonZeroU16;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use async_trait::async_trait;
+use async_nats::connection::State;
 
 use self::connection::{Connection, Settings, connect};
 use self::consumer::LastReaders;
 use self::creation::StreamCreator;
 use self::gaps::LastSent;
-use self::inspect::Role;
 use super::adapter::{RemovalWarnings, SharedConnection};
 use super::options::check_range;
-use super::{
-    BrokerCheck, BrokerError, BrokerOptions, ConfigError, Deliveries, PublishError, Publisher,
-    Routing, Subscriber, Subscription, publish_in_lanes,
-};
-use crate::domain::Message;
+use super::{BoxError, BrokerOptions, ConfigError};
 
 const ACK_WAIT: Duration = Duration::from_secs(30);
 const SHORTEST_ACK_WAIT: Duration = Duration::from_secs(1);
@@ -177,50 +173,16 @@ impl NatsBroker {
         self.connection = connect(&self.settings);
         self
     }
-}
 
-#[async_trait]
-impl Publisher for NatsBroker {
-    async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
-        let publish = |message| publish::publish(self, message);
-        publish_in_lanes(messages, self.options.start_within(), publish).await
-    }
-
-    fn routing(&self) -> Option<Routing> {
-        Some(self.options.topics.routing(Some(self.options.partitions)))
-    }
-
-    async fn check_destination(&self) -> Result<BrokerCheck, BrokerError> {
-        let checked = inspect::check(self, Role::Publisher).await;
-        checked.map_err(|error| BrokerError::new("reading its settings", error))
-    }
-}
-
-#[async_trait]
-impl Subscriber for NatsBroker {
-    fn leased_partitions(&self) -> Option<NonZeroU16> {
-        Some(self.options.partitions)
-    }
-
-    crate::deprecated::sharing!();
-
-    async fn subscribe(
-        &self,
-        subscription: Subscription,
-    ) -> Result<Box<dyn Deliveries>, BrokerError> {
-        self.options.check_partition(&subscription)?;
-        let subscription = self.options.extend(subscription);
-        let subscribed = reader::subscribe(self, &subscription).await;
-        subscribed.map_err(|error| BrokerError::new("subscribing", error))
-    }
-
-    async fn unread(&self, subscription: &Subscription) -> Result<Option<u64>, BrokerError> {
-        let counted = inspect::unread(self, subscription).await;
-        counted.map_err(|error| BrokerError::new("counting unread messages", error))
-    }
-
-    async fn check(&self) -> Result<BrokerCheck, BrokerError> {
-        let checked = inspect::check(self, Role::Subscriber).await;
-        checked.map_err(|error| BrokerError::new("reading its settings", error))
+    /// The connection. Fails while the client is reconnecting.
+    async fn connected(&self) -> Result<Arc<Connection>, BoxError> {
+        let connection = self.connection.get().await?;
+        match connection.client.connection_state() {
+            State::Connected => Ok(connection),
+            _ => {
+                let lost = "the connection to NATS is lost; the client is reconnecting";
+                Err(connection.errors.explain(lost).into())
+            }
+        }
     }
 }

@@ -9,7 +9,7 @@ use tokio::time::timeout;
 
 use super::client_errors::ClientErrors;
 use super::connection::Connection;
-use super::{NatsBroker, names, stream};
+use super::{NatsBroker, names, stream, topology};
 use crate::broker::PublishError;
 use crate::broker::cloud_events::{Binding, encode};
 use crate::domain::{Message, Metadata};
@@ -63,7 +63,7 @@ async fn publish_without_limit(
     let mut sent = send().await;
     let is_missing = |error: &NatsError| matches!(error.kind(), PublishErrorKind::StreamNotFound);
     if options.declare && sent.as_ref().is_err_and(is_missing) {
-        let stream = stream::of_topic(broker, &connection, topic).await;
+        let stream = topology::stream_of(broker, &connection, topic).await;
         stream.map_err(PublishError::transient)?;
         sent = send().await;
     }

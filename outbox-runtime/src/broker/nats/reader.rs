@@ -22,7 +22,7 @@ use super::connection::Connection;
 use super::consumer::take_over;
 use super::gaps::{LastReceived, is_gap, is_removed, previous};
 use super::names::{self, ConsumerName};
-use super::{NatsBroker, stream};
+use super::{NatsBroker, stream, topology};
 use crate::broker::adapter::{
     Gaps, Redelivery, Source, TopicReader, TopicStream, UnreadableTopics,
 };
@@ -138,7 +138,7 @@ impl Reader {
         let connection = self.broker.connected().await?;
         let (stream, prefixes, filter_subject) = match source.partition {
             Some(partition) => (
-                stream::of_topic(&self.broker, &connection, topic).await?,
+                topology::stream_of(&self.broker, &connection, topic).await?,
                 ConsumerName::prefixes(&self.group, partition),
                 names::subjects_of_partition(&options.topics, topic, partition),
             ),

@@ -1,43 +1,9 @@
-use std::sync::Arc;
-
 use async_nats::jetstream::ErrorCode;
 use async_nats::jetstream::context::GetStreamErrorKind;
 use async_nats::jetstream::stream::{Config, DiscardPolicy, Info, Stream};
 
 use super::connection::Connection;
-use super::{NatsBroker, names};
 use crate::broker::BoxError;
-
-/// The stream of a topic. Creates it if it is missing, unless that is disabled.
-pub(super) async fn of_topic(
-    broker: &NatsBroker,
-    connection: &Arc<Connection>,
-    topic: &str,
-) -> Result<Stream<Info>, BoxError> {
-    let topics = &broker.options.topics;
-    if !broker.options.declare {
-        let stream = existing(connection, &names::stream(topics, topic)).await?;
-        warn_of_limits(broker, &stream);
-        return Ok(stream);
-    }
-    let subjects = names::subjects(topics, topic);
-    let stream = broker
-        .creator
-        .find_or_create(broker, connection, topic)
-        .await?;
-    warn_of_limits(broker, &stream);
-    let known = &stream.cached_info().config;
-    match known.subjects.contains(&subjects) {
-        true => Ok(stream),
-        false => Err(format!(
-            "the stream {} has the subjects {:?} instead of {subjects}, probably because another \
-             namespace has a stream of this name; rename the namespace or the topic, or change the \
-             stream's subjects",
-            known.name, known.subjects
-        )
-        .into()),
-    }
-}
 
 /// A stream that must exist.
 pub(super) async fn existing(
@@ -71,14 +37,6 @@ pub(super) async fn find(
 /// Whether the stream copies messages from other streams.
 pub(super) fn has_sources(config: &Config) -> bool {
     config.mirror.is_some() || config.sources.as_ref().is_some_and(|all| !all.is_empty())
-}
-
-/// Warns of limits with which the stream removes messages even if they were not read.
-fn warn_of_limits(broker: &NatsBroker, stream: &Stream<Info>) {
-    let config = &stream.cached_info().config;
-    for limit in limits(config) {
-        broker.removal_warnings.report(&config.name, &limit);
-    }
 }
 
 pub(super) fn limits(config: &Config) -> Vec<String> {

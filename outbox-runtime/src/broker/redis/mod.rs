@@ -9,6 +9,7 @@ mod info;
 mod inspect;
 mod layout;
 mod pool;
+mod ports;
 mod primaries;
 mod progress;
 mod publish;
@@ -19,24 +20,17 @@ mod scripts;
 mod settings;
 
 use std::fmt;
-use std::num::NonZeroU16;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
-
-use async_trait::async_trait;
 
 use self::connection::Connection;
 use self::pool::Pool;
 use self::primaries::Primaries;
 use self::progress::AllProgress;
-use self::publish::Replication;
+use self::replicas::Replication;
 use self::settings::Settings;
-use super::{
-    BrokerCheck, BrokerError, BrokerOptions, ConfigError, Deliveries, PublishError, Publisher,
-    Routing, Subscriber, Subscription,
-};
-use crate::domain::Message;
+use super::{BrokerOptions, ConfigError};
 
 const MAX_MESSAGE_BYTES: usize = 16 << 20;
 
@@ -176,51 +170,6 @@ impl RedisBroker {
     fn stream(&self, topic: &str, partition: u16) -> String {
         let topic = self.options.topics.full_name(topic, '.');
         format!("{{{topic}.{partition}}}")
-    }
-}
-
-#[async_trait]
-impl Publisher for RedisBroker {
-    async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
-        publish::publish(self, messages).await
-    }
-
-    fn routing(&self) -> Option<Routing> {
-        Some(self.options.topics.routing(Some(self.options.partitions)))
-    }
-
-    async fn check_destination(&self) -> Result<BrokerCheck, BrokerError> {
-        self.check().await
-    }
-}
-
-#[async_trait]
-impl Subscriber for RedisBroker {
-    fn leased_partitions(&self) -> Option<NonZeroU16> {
-        Some(self.options.partitions)
-    }
-
-    crate::deprecated::sharing!();
-
-    async fn subscribe(
-        &self,
-        subscription: Subscription,
-    ) -> Result<Box<dyn Deliveries>, BrokerError> {
-        self.options.check_partition(&subscription)?;
-        let subscription = self.options.extend(subscription);
-        let subscribed = reader::subscribe(self, &subscription).await;
-        subscribed.map_err(|error| BrokerError::new("subscribing", error))
-    }
-
-    /// Returns `None` before Redis 7, and after an unread entry was deleted.
-    async fn unread(&self, subscription: &Subscription) -> Result<Option<u64>, BrokerError> {
-        let counted = inspect::unread(self, subscription).await;
-        counted.map_err(|error| BrokerError::new("counting unread messages", error))
-    }
-
-    async fn check(&self) -> Result<BrokerCheck, BrokerError> {
-        let checked = inspect::check(self).await;
-        checked.map_err(|error| BrokerError::new("reading its settings", error))
     }
 }
 

@@ -33,13 +33,6 @@ const WAIT_GRACE: Duration = Duration::from_millis(500);
 /// Results with the indexes of their messages.
 type Results = Vec<(usize, Result<(), PublishError>)>;
 
-/// How many replicas must have an entry before it counts as published.
-#[derive(Debug, Clone, Copy)]
-pub(super) struct Replication {
-    pub(super) replicas: u32,
-    pub(super) timeout: Duration,
-}
-
 /// Appends the messages to their streams. The messages of one stream are sent in order, and the
 /// streams at the same time.
 pub(super) async fn publish(

@@ -23,6 +23,13 @@ const GRACE: Duration = Duration::from_secs(30);
 /// The number of primaries that are remembered for one address.
 const REMEMBERED: usize = 8;
 
+/// How many replicas must have an entry before it counts as published.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Replication {
+    pub(super) replicas: u32,
+    pub(super) timeout: Duration,
+}
+
 /// The primaries that were seen at one address, the latest last. During a failover, a proxy may lead to two.
 #[derive(Default)]
 pub(super) struct Replicas(Vec<Primary>);

@@ -1,0 +1,59 @@
+//! Implements `Publisher` and `Subscriber`.
+
+use std::num::NonZeroU16;
+
+use async_trait::async_trait;
+
+use super::inspect::{self, Role};
+use super::{NatsBroker, publish, reader};
+use crate::broker::{
+    BrokerCheck, BrokerError, Deliveries, PublishError, Publisher, Routing, Subscriber,
+    Subscription, publish_in_lanes,
+};
+use crate::domain::Message;
+
+#[async_trait]
+impl Publisher for NatsBroker {
+    async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
+        let publish = |message| publish::publish(self, message);
+        publish_in_lanes(messages, self.options.start_within(), publish).await
+    }
+
+    fn routing(&self) -> Option<Routing> {
+        Some(self.options.topics.routing(Some(self.options.partitions)))
+    }
+
+    async fn check_destination(&self) -> Result<BrokerCheck, BrokerError> {
+        let checked = inspect::check(self, Role::Publisher).await;
+        checked.map_err(|error| BrokerError::new("reading its settings", error))
+    }
+}
+
+#[async_trait]
+impl Subscriber for NatsBroker {
+    fn leased_partitions(&self) -> Option<NonZeroU16> {
+        Some(self.options.partitions)
+    }
+
+    crate::deprecated::sharing!();
+
+    async fn subscribe(
+        &self,
+        subscription: Subscription,
+    ) -> Result<Box<dyn Deliveries>, BrokerError> {
+        self.options.check_partition(&subscription)?;
+        let subscription = self.options.extend(subscription);
+        let subscribed = reader::subscribe(self, &subscription).await;
+        subscribed.map_err(|error| BrokerError::new("subscribing", error))
+    }
+
+    async fn unread(&self, subscription: &Subscription) -> Result<Option<u64>, BrokerError> {
+        let counted = inspect::unread(self, subscription).await;
+        counted.map_err(|error| BrokerError::new("counting unread messages", error))
+    }
+
+    async fn check(&self) -> Result<BrokerCheck, BrokerError> {
+        let checked = inspect::check(self, Role::Subscriber).await;
+        checked.map_err(|error| BrokerError::new("reading its settings", error))
+    }
+}

@@ -6,6 +6,7 @@ use std::ops::Deref;
 use async_trait::async_trait;
 use time::OffsetDateTime;
 
+use super::attempt::Attempt;
 use crate::broker::{Acknowledge, BrokerError, Delivery, PublishError};
 use crate::domain::Message;
 
@@ -58,24 +59,6 @@ macro_rules! sharing {
     };
 }
 pub(crate) use sharing;
-
-/// Provides `delivery.attempt` through `Deref`. A field would break programs that create a [`Delivery`] from its
-/// fields.
-#[doc(hidden)]
-#[derive(Debug)]
-pub struct Attempt {
-    /// Above 1 if the adapter knows that the message is redelivered.
-    #[deprecated = "the inbox detects redeliveries"]
-    pub attempt: u32,
-}
-
-impl Attempt {
-    pub(crate) const FIRST: Self = Self::new(1);
-
-    pub(crate) const fn new(attempt: u32) -> Self {
-        Self { attempt }
-    }
-}
 
 #[doc(hidden)]
 impl Deref for Delivery {

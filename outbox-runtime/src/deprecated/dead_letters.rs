@@ -6,6 +6,7 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+use super::side::Side;
 use crate::dead_letters::{
     DeadLetters, OperatorAction, Outcome, ParkedContent, ParkedDetails, ParkedFilter, ParkedId,
     ParkedMessage, ParkedState, Refusal, Selection,
@@ -59,23 +60,7 @@ impl<DB: Backend> DeadLetters<DB> {
     }
 }
 
-#[doc(hidden)]
-#[deprecated = "the relay's messages have no `consumer`"]
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Side {
-    Relay,
-    Inbox,
-}
-
 impl Side {
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Relay => "relay",
-            Self::Inbox => "inbox",
-        }
-    }
-
     /// The side of the first message.
     pub(crate) fn of_first(outcomes: &[Outcome]) -> Self {
         let is_relay = |first: &Outcome| match &first.message {

@@ -5,29 +5,32 @@
 #![allow(deprecated, missing_docs)]
 
 mod adapters;
+mod attempt;
 mod brokers;
 #[cfg(feature = "cloud-events")]
 pub(crate) mod cloud_events;
 mod dead_letters;
 #[cfg(feature = "fault-points")]
 mod fault;
+mod side;
 
 use std::time::Duration;
 
-pub(crate) use adapters::Attempt;
 pub use adapters::Sharing;
 #[allow(unused_imports, reason = "not every build has an adapter")]
 pub(crate) use adapters::sharing;
+pub(crate) use attempt::Attempt;
 #[cfg(feature = "rabbitmq")]
 pub use brokers::Unroutable;
 pub use dead_letters::{
     Act, Letter, LetterContent, LetterDetails, LetterFilter, LetterId, LetterIdError, LetterState,
-    Side,
 };
 #[cfg(feature = "fault-points")]
 pub use fault::arrivals;
 #[cfg(feature = "fault-points")]
 pub(crate) use fault::count_arrival;
+pub(crate) use side::ChunkSide;
+pub use side::Side;
 
 use crate::error::options_error::OptionsError;
 use crate::error::problem::Problem;
@@ -36,9 +39,6 @@ use crate::inbox::ConsumerOptions;
 use crate::policy::backoff::Backoff;
 use crate::policy::retry::OnDead;
 use crate::unit_of_work::is_version_conflict;
-
-/// The type of a field, for which a derive macro must not warn.
-pub(crate) type ChunkSide = Side;
 
 #[doc(hidden)]
 #[deprecated = "use `OptionsError`"]

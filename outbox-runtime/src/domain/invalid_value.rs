@@ -1,7 +1,7 @@
 use std::borrow::Cow;
 use std::fmt;
 
-use serde::de::{self, DeserializeOwned, Expected, Unexpected};
+use serde::de::{self, Expected, Unexpected};
 
 mod diagnosis;
 
@@ -40,12 +40,6 @@ enum Segment {
 }
 
 impl InvalidValue {
-    /// Deserializes JSON text.
-    pub(crate) fn read_json<T: DeserializeOwned>(json: &str) -> Result<T, Self> {
-        serde_json::from_str(json)
-            .map_err(|error| diagnosis::of::<T>(json).unwrap_or_else(|| Self::at(&error)))
-    }
-
     /// The error for a column that does not contain a valid `T`.
     pub(crate) fn in_column<T>(sql_type: &str, is_null: bool) -> Self {
         let rust_type = std::any::type_name::<T>();
@@ -65,11 +59,6 @@ impl InvalidValue {
             path: Vec::new(),
             expected: None,
         }
-    }
-
-    fn at(error: &serde_json::Error) -> Self {
-        let (line, column) = (error.line(), error.column());
-        Self::new(format!("invalid JSON at line {line}, column {column}"))
     }
 
     fn expecting(problem: &'static str, expected: &dyn Expected) -> Self {

@@ -7,17 +7,12 @@
 
 #[cfg(feature = "opentelemetry")]
 mod opentelemetry;
+mod owned;
 
 use tracing::Span;
 
+pub(crate) use self::owned::OwnedTraceContext;
 use crate::domain::{MessageContext, TraceContext};
-
-/// The trace context of a span.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct OwnedTraceContext {
-    pub(crate) traceparent: String,
-    pub(crate) tracestate: Option<String>,
-}
 
 /// Sets the parent of a span. Call it before the span is entered.
 pub(crate) fn set_parent(span: &Span, parent: TraceContext<'_>) {

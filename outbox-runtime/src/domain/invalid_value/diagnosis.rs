@@ -1,4 +1,4 @@
-//! Finds the invalid field in a JSON text.
+//! Reads JSON text, and finds the invalid field if that fails.
 //!
 //! Errors of serde_json contain the rejected value. So after a failure, the text is deserialized again
 //! with a [`Deserializer`] whose error type never contains a value.
@@ -15,8 +15,21 @@ use serde_json::{Map, Value, map};
 
 use super::{InvalidValue, Segment};
 
+impl InvalidValue {
+    /// Deserializes JSON text.
+    pub(crate) fn read_json<T: DeserializeOwned>(json: &str) -> Result<T, Self> {
+        serde_json::from_str(json)
+            .map_err(|error| diagnose::<T>(json).unwrap_or_else(|| Self::at(&error)))
+    }
+
+    fn at(error: &serde_json::Error) -> Self {
+        let (line, column) = (error.line(), error.column());
+        Self::new(format!("invalid JSON at line {line}, column {column}"))
+    }
+}
+
 /// The error in the JSON text; `None` if the second attempt does not fail.
-pub(super) fn of<T: DeserializeOwned>(json: &str) -> Option<InvalidValue> {
+fn diagnose<T: DeserializeOwned>(json: &str) -> Option<InvalidValue> {
     let value: Value = serde_json::from_str(json).ok()?;
     T::deserialize(Node(&value)).err()
 }

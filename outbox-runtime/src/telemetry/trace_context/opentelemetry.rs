@@ -5,7 +5,7 @@ use opentelemetry::trace::{SpanContext, SpanId, TraceContextExt, TraceFlags, Tra
 use tracing::Span;
 use tracing_opentelemetry::OpenTelemetrySpanExt;
 
-use super::OwnedTraceContext;
+use super::owned::OwnedTraceContext;
 use crate::domain::TraceContext;
 
 pub(super) fn set_parent(span: &Span, parent: TraceContext<'_>) {

@@ -192,10 +192,10 @@ impl fmt::Debug for HealthHandle {
 /// Groups equal reasons, so that the same problem of many partitions does not hide other problems.
 fn grouped<'a>(reasons: impl Iterator<Item = &'a String>) -> Vec<String> {
     let mut groups: Vec<(&str, usize)> = Vec::new();
-    let mut places = HashMap::new();
+    let mut indexes = HashMap::new();
     for reason in reasons {
-        let place = *places.entry(reason.as_str()).or_insert(groups.len());
-        match groups.get_mut(place) {
+        let index = *indexes.entry(reason.as_str()).or_insert(groups.len());
+        match groups.get_mut(index) {
             Some((_, times)) => *times += 1,
             None => groups.push((reason, 1)),
         }

@@ -11,21 +11,21 @@ use crate::unit_of_work::Outbox;
 pub(super) fn check_names() -> Vec<Problem> {
     let events = EventRegistration::all().map(|event| {
         let name = format!("event {} v{}", event.name, event.version);
-        let place = (event.file, event.line, event.rust_type);
-        (place, name, "`name` or `version`")
+        let location = (event.file, event.line, event.rust_type);
+        (location, name, "`name` or `version`")
     });
     let aggregates = AggregateRegistration::all().map(|aggregate| {
         let name = format!("aggregate type {}", aggregate.aggregate_type);
-        let place = (aggregate.file, aggregate.line, aggregate.rust_type);
-        (place, name, "`type_name`")
+        let location = (aggregate.file, aggregate.line, aggregate.rust_type);
+        (location, name, "`type_name`")
     });
     let mut items: Vec<_> = events.chain(aggregates).collect();
     items.sort();
     let mut seen = BTreeMap::new();
     let mut problems = Vec::new();
-    for (place, name, argument) in items {
-        if let Some((first_file, first_line, first)) = seen.insert(name.clone(), place) {
-            let (file, line, rust_type) = place;
+    for (location, name, argument) in items {
+        if let Some((first_file, first_line, first)) = seen.insert(name.clone(), location) {
+            let (file, line, rust_type) = location;
             let message = format!(
                 "duplicate {name}: `{rust_type}` and `{first}` ({first_file}:{first_line}); change the \
                  {argument} of one of them"

@@ -12,7 +12,7 @@ pub(crate) struct AckHandle {
     /// `None` once the message is acknowledged.
     redeliver: Option<Box<dyn FnOnce() + Send>>,
     attempt: Attempt,
-    place: StreamOffset,
+    stream_offset: StreamOffset,
     is_near_delivery_limit: bool,
 }
 
@@ -26,15 +26,15 @@ impl AckHandle {
             acknowledge: Box::pin(acknowledge),
             redeliver: Some(Box::new(redeliver)),
             attempt: Attempt::FIRST,
-            place: StreamOffset::NOT_STORED,
+            stream_offset: StreamOffset::NOT_STORED,
             is_near_delivery_limit: false,
         }
     }
 
-    /// Sets the place of a message that the broker has stored.
+    /// Sets the offset of a message that the broker has stored.
     #[allow(dead_code, reason = "only the adapters use it")]
     pub(crate) fn at(mut self, stream: impl Into<String>, offset: Option<u64>) -> Self {
-        self.place = StreamOffset::new(stream, offset);
+        self.stream_offset = StreamOffset::new(stream, offset);
         self
     }
 
@@ -63,7 +63,7 @@ impl Acknowledge for AckHandle {
     }
 
     fn stream_offset(&self) -> Option<&StreamOffset> {
-        Some(&self.place)
+        Some(&self.stream_offset)
     }
 
     fn is_near_delivery_limit(&self) -> bool {

@@ -72,8 +72,8 @@ pub(super) fn in_order(
     let withheld = || Err(PublishError::Withheld);
     let mut results: Vec<_> = repeat_with(withheld).take(messages).collect();
     for (index, result) in lanes.into_iter().flatten() {
-        if let Some(place) = results.get_mut(index) {
-            *place = result;
+        if let Some(slot) = results.get_mut(index) {
+            *slot = result;
         }
     }
     results

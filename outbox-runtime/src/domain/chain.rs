@@ -45,7 +45,7 @@ impl Chain {
             let header = serde_json::to_string(&self.0).unwrap_or_default();
             let steps = self.0.iter().enumerate();
             match steps.min_by_key(|(_, (_, runs))| *runs) {
-                Some((place, _)) if header.len() > MAX_BYTES => self.0.remove(place),
+                Some((index, _)) if header.len() > MAX_BYTES => self.0.remove(index),
                 _ => return header,
             };
         }

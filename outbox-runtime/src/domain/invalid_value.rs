@@ -88,11 +88,11 @@ impl fmt::Display for InvalidValue {
         f.write_str(&self.problem)?;
         if !self.path.is_empty() {
             write!(f, "{} `", self.preposition)?;
-            for (place, segment) in self.path.iter().enumerate() {
+            for (index, segment) in self.path.iter().enumerate() {
                 match segment {
-                    Segment::Field(name) if place == 0 => f.write_str(name)?,
+                    Segment::Field(name) if index == 0 => f.write_str(name)?,
                     Segment::Field(name) => write!(f, ".{name}")?,
-                    Segment::Index(index) => write!(f, "[{index}]")?,
+                    Segment::Index(element) => write!(f, "[{element}]")?,
                     Segment::Entry => f.write_str("[..]")?,
                 }
             }

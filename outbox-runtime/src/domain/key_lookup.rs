@@ -63,9 +63,9 @@ impl KeyLookup {
 
 fn fill(literals: &[&str], values: &[&str]) -> Option<String> {
     let mut key = KeyWriter::new();
-    for (place, literal) in literals.iter().enumerate() {
+    for (index, literal) in literals.iter().enumerate() {
         key.literal(literal);
-        if let Some(value) = values.get(place) {
+        if let Some(value) = values.get(index) {
             key.value(value);
         }
     }

@@ -63,11 +63,11 @@ impl Cursors {
             return;
         }
         self.changes += 1;
-        let place = self
+        let index = self
             .cursors
             .partition_point(|cursor| cursor.read_up_to < after);
         self.cursors.insert(
-            place,
+            index,
             Cursor {
                 shards,
                 read_up_to: after,

@@ -94,16 +94,16 @@ impl<K: Hash + Eq + Clone, T: ByteSize> Lanes<K, T> {
         self.held += 1;
         self.held_bytes += item.bytes();
         match self.lanes.entry(key) {
-            Entry::Occupied(mut place) => {
-                let lane = place.get_mut();
+            Entry::Occupied(mut entry) => {
+                let lane = entry.get_mut();
                 if let State::Waiting(_) = lane.state {
                     self.delayed += 1;
                 }
                 lane.queue.push_back(item);
             }
-            Entry::Vacant(place) => {
-                self.ready.push_back(place.key().clone());
-                place.insert(Lane {
+            Entry::Vacant(entry) => {
+                self.ready.push_back(entry.key().clone());
+                entry.insert(Lane {
                     queue: VecDeque::from([item]),
                     state: State::Ready,
                     attempts: 0,
@@ -227,10 +227,10 @@ impl<K: Hash + Eq + Clone, T: ByteSize> Lanes<K, T> {
     }
 
     fn finish(&mut self, key: K, rest: Vec<T>, failed: Option<(Instant, &Backoff)>) {
-        let Entry::Occupied(mut place) = self.lanes.entry(key) else {
+        let Entry::Occupied(mut entry) = self.lanes.entry(key) else {
             return;
         };
-        let lane = place.get_mut();
+        let lane = entry.get_mut();
         let State::Busy {
             taken,
             bytes,
@@ -253,7 +253,7 @@ impl<K: Hash + Eq + Clone, T: ByteSize> Lanes<K, T> {
             }
         }
         if lane.queue.is_empty() {
-            place.remove();
+            entry.remove();
         } else if let Some((now, backoff)) = failed.filter(|_| !dropped) {
             lane.attempts = lane.attempts.saturating_add(1);
             lane.failing_since.get_or_insert(now);
@@ -261,10 +261,10 @@ impl<K: Hash + Eq + Clone, T: ByteSize> Lanes<K, T> {
             let ticket = (now + backoff.delay(lane.attempts), self.tickets);
             lane.state = State::Waiting(ticket);
             self.delayed += lane.queue.len();
-            self.waiting.insert(ticket, place.key().clone());
+            self.waiting.insert(ticket, entry.key().clone());
         } else {
             lane.state = State::Ready;
-            self.ready.push_back(place.key().clone());
+            self.ready.push_back(entry.key().clone());
         }
     }
 

@@ -96,9 +96,9 @@ impl Shards {
             .collect();
         by_work.sort_unstable();
         let surplus = by_work.len().saturating_sub(share);
-        for (place, (.., shard)) in by_work.into_iter().enumerate() {
+        for (rank, (.., shard)) in by_work.into_iter().enumerate() {
             if let Some(owned) = self.owned.get_mut(&shard) {
-                owned.draining = place < surplus;
+                owned.draining = rank < surplus;
             }
         }
     }

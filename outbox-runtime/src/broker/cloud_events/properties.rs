@@ -69,8 +69,8 @@ fn a_damaged_message_can_be_stored_and_is_skipped_only_for_its_type() {
         let binding = random.choice(BINDINGS).unwrap();
         let mut raw = in_binary(&message(), binding);
         let has_its_type = if random.bool() {
-            let place = random.usize(..raw.headers.len());
-            let (name, value) = raw.headers.iter_mut().nth(place).unwrap();
+            let index = random.usize(..raw.headers.len());
+            let (name, value) = raw.headers.iter_mut().nth(index).unwrap();
             *value = String::from_utf8_lossy(&damaged(random, value.as_bytes())).into_owned();
             *name != format!("{}type", binding.prefix)
         } else {

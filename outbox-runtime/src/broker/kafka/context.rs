@@ -140,8 +140,8 @@ fn recreated_topic(text: &str) -> Option<&str> {
 /// The partition and the offset at which the client wanted to read, according to an entry of librdkafka's log, if the
 /// broker does not have that offset.
 fn out_of_range(text: &str) -> Option<(TopicPartition, i64)> {
-    let (place, offsets) = text.split_once("]: offset reset (at offset ")?;
-    let (topic, partition) = place.rsplit_once(" [")?;
+    let (location, offsets) = text.split_once("]: offset reset (at offset ")?;
+    let (topic, partition) = location.rsplit_once(" [")?;
     let topic = topic.rsplit(' ').next()?;
     let (offset, reason) = offsets.split_once(' ')?;
     if !reason.ends_with("Offset out of range") {

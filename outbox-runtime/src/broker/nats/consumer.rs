@@ -23,7 +23,7 @@ use crate::broker::BoxError;
 use crate::clock::Clock;
 use crate::lock::lock;
 
-/// At the limit of consumers, the reader of another partition can take a free place until it has deleted its former
+/// At the limit of consumers, the reader of another partition can take a free slot until it has deleted its former
 /// consumer.
 const ATTEMPTS_AT_LIMIT: usize = 50;
 const DELAY_AT_LIMIT: Duration = Duration::from_millis(100);
@@ -249,7 +249,7 @@ async fn replace(
     let limit = connection.max_consumers(&info.config).await?;
     let limit = limit.or(connection.default_max_consumers());
     let count = i64::try_from(info.state.consumer_count)?;
-    // Above the limit, it would free no place. With the policy interest, it would remove the unread messages.
+    // Above the limit, it would free no slot. With the policy interest, it would remove the unread messages.
     if limit.is_some_and(|limit| count > limit) || info.config.retention != RetentionPolicy::Limits
     {
         return Err(too_many_consumers(info));

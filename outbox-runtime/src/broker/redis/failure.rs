@@ -59,9 +59,9 @@ impl Failure {
     }
 
     /// The same error, for this stream or host.
-    pub(super) fn at(self, place: impl Display) -> Self {
+    pub(super) fn at(self, location: impl Display) -> Self {
         Self {
-            text: format!("{place}: {}", self.text),
+            text: format!("{location}: {}", self.text),
             ..self
         }
     }

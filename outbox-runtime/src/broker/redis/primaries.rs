@@ -17,7 +17,7 @@ use super::info::Info;
 use super::layout::Layout;
 use super::pool::{Pool, Pooled};
 use super::replicas::Replicas;
-use super::scripts::{PUBLISH, publish_call};
+use super::scripts::{PUBLISH, publish_command};
 use super::settings::Settings;
 use crate::broker::adapter::Host;
 use crate::lock::lock;
@@ -165,7 +165,7 @@ impl Primaries {
         }
         self.required_replicas(layout, &primary)?;
         for (stream, last) in streams.iter().filter(|(_, last)| last.is_some()) {
-            let call = publish_call(stream, Duration::ZERO, self.settings.declares, *last);
+            let call = publish_command(stream, Duration::ZERO, self.settings.declares, *last);
             let running = primary.connection.run_script(&PUBLISH, &call, limit);
             let (marker, _): (String, Vec<String>) = running.await?;
             if let Some(marker) = loss_marker(stream, &marker) {

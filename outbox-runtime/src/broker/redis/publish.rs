@@ -15,7 +15,7 @@ use super::entry::{CONTENT_TYPE, DATA, EntryId};
 use super::failure::Failure;
 use super::layout::Layout;
 use super::primaries::{Primary, loss_marker};
-use super::scripts::{PUBLISH, publish_call};
+use super::scripts::{PUBLISH, publish_command};
 use crate::broker::PublishError;
 use crate::broker::adapter::Host;
 use crate::broker::cloud_events::{Binding, encode};
@@ -368,7 +368,7 @@ impl Sender<'_> {
     fn new_call(&self) -> ScriptCall {
         let (keep, declares) = (self.broker.keep, self.broker.options.declare);
         ScriptCall {
-            command: publish_call(&self.stream, keep, declares, self.added.or(self.confirmed)),
+            command: publish_command(&self.stream, keep, declares, self.added.or(self.confirmed)),
             entries: Vec::new(),
             bytes: 0,
         }

@@ -27,7 +27,7 @@ pub(super) fn script_call(script: &Script, stream: &str) -> Cmd {
 }
 
 /// A call of [`PUBLISH`] without entries. It checks that the stream has not lost the entry `confirmed`.
-pub(super) fn publish_call(
+pub(super) fn publish_command(
     stream: &str,
     keep: Duration,
     declares: bool,

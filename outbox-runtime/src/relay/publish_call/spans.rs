@@ -31,8 +31,8 @@ impl PublishSpans {
 
     /// Closes all spans, and marks those of failed messages.
     pub(super) fn close(self, results: &[Result<(), PublishError>]) {
-        for (place, span) in self.0 {
-            let Some(Err(error)) = results.get(place) else {
+        for (index, span) in self.0 {
+            let Some(Err(error)) = results.get(index) else {
                 continue;
             };
             let error_type = match error {

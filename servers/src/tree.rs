@@ -112,7 +112,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn brackets_in_a_name_are_no_problem() {
+    fn a_name_may_contain_brackets() {
         let process = Process::parse(7, "7 (a) b)) S 3 5 7 0").unwrap();
         assert_eq!((process.parent, process.group), (3, 5));
         assert!(Process::parse(7, "7 (sleep) Z 3 5 7 0").is_none());

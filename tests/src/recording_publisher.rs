@@ -101,7 +101,7 @@ impl RecordingPublisher {
     }
 
     /// Rejects all messages with a transient error.
-    pub fn go_down(&self) {
+    pub fn start_outage(&self) {
         self.respond_with(|_| Err(PublishError::transient("the broker is down")));
     }
 

@@ -121,7 +121,7 @@ fn only<'a>(sentences: &[&'a str]) -> &'a str {
 }
 
 #[tokio::test]
-async fn all_problems_are_reported_at_once_with_their_places() {
+async fn all_problems_are_reported_together_with_their_locations() {
     let fixture = sqlite().await;
     fixture
         .run_sql("CREATE TABLE orders (id text PRIMARY KEY, version bigint NOT NULL)")
@@ -181,7 +181,7 @@ async fn all_problems_are_reported_at_once_with_their_places() {
 }
 
 #[tokio::test]
-async fn what_belongs_elsewhere_can_be_left_out() {
+async fn handlers_and_tables_of_other_programs_can_be_left_out() {
     let fixture = sqlite().await;
     let app = app(&fixture)
         .broker(InProcessBroker::new())
@@ -197,7 +197,7 @@ async fn what_belongs_elsewhere_can_be_left_out() {
 }
 
 #[tokio::test]
-async fn handlers_need_somewhere_to_get_messages_from() {
+async fn handlers_need_a_subscriber() {
     let fixture = sqlite().await;
     let app = app(&fixture)
         .publisher(InProcessBroker::new())
@@ -225,7 +225,7 @@ async fn tables_that_are_newer_than_the_program_are_refused() {
 }
 
 #[tokio::test]
-async fn a_database_that_is_gone_is_no_problem_of_the_program() {
+async fn an_unavailable_database_is_a_database_error() {
     let fixture = sqlite().await;
     fixture.pool.close().await;
     let started = app(&fixture).start().await;

@@ -77,11 +77,11 @@ pub enum Moved {
 }
 
 /// The function, aggregate and sequence of a call.
-type Call = (&'static str, String, i64);
+type HandlerCall = (&'static str, String, i64);
 
 /// The calls of all handlers.
 #[derive(Clone, Default)]
-pub struct Calls(Arc<Mutex<Vec<Call>>>);
+pub struct Calls(Arc<Mutex<Vec<HandlerCall>>>);
 
 impl Calls {
     fn add(&self, function: &'static str, metadata: &Metadata) -> Result<()> {

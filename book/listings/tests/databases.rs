@@ -90,7 +90,7 @@ async fn the_sql_lives_among_own_migrations() -> Result<(), Box<dyn StdError>> {
 }
 
 #[tokio::test]
-async fn own_migrations_and_ours_go_in_either_order() -> Result<(), Box<dyn StdError>> {
+async fn own_migrations_and_ours_run_in_either_order() -> Result<(), Box<dyn StdError>> {
     for ours_first in [true, false] {
         let file = SqliteFile::with_tables("").await;
         let folder = file.folder().join("migrations");

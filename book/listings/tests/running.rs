@@ -57,7 +57,7 @@ async fn house() -> Result<(Outbox<Sqlite>, SqliteFile), Error> {
 }
 
 #[tokio::test]
-async fn a_missing_state_is_reported_with_its_place() -> Result<(), Error> {
+async fn a_missing_state_is_reported_with_its_location() -> Result<(), Error> {
     let (outbox, _file) = house().await?;
     // ANCHOR: startup
     let answer = App::new(outbox)

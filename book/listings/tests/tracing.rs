@@ -93,7 +93,7 @@ async fn an_event_carries_the_context_of_its_commit() {
 }
 
 #[tokio::test]
-async fn the_headers_of_a_request_are_taken_on() {
+async fn the_headers_of_a_request_are_propagated() {
     let traceparent = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
     let database = SqliteFile::with_tables("").await;
     let outbox = Outbox::new("ordering", database.pool.clone());

@@ -38,13 +38,13 @@ macro_rules! on_broker {
 
             #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
             #[ignore = "needs a broker"]
-            async fn the_relay_carries_rows_of_other_writers_on_sqlite() {
+            async fn the_relay_publishes_rows_of_other_writers_on_sqlite() {
                 relay::<$broker, _>(outbox_tests::sqlite().await).await;
             }
 
             #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
             #[ignore = "needs a broker and PostgreSQL"]
-            async fn the_relay_carries_rows_of_other_writers_on_postgres() {
+            async fn the_relay_publishes_rows_of_other_writers_on_postgres() {
                 relay::<$broker, _>(outbox_tests::postgres().await).await;
             }
 

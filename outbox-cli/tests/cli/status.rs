@@ -69,7 +69,7 @@ async fn a_backlog_is_explained_until_it_is_published<DB: TestDatabase>(fixture:
         .check(2, &["no relay runs", "3 pending", "lease expired"]);
 
     let publisher = RecordingPublisher::new();
-    publisher.go_down();
+    publisher.start_outage();
     for aggregate in 0..20 {
         fixture
             .run_sql(&insert_events(&aggregate.to_string(), [1]))

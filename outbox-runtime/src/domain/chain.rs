@@ -69,7 +69,7 @@ mod tests {
     }
 
     #[test]
-    fn an_invalid_header_is_no_chain() {
+    fn an_invalid_header_is_not_a_chain() {
         let long = format!(r#"[["{}",1]]"#, "a".repeat(MAX_BYTES));
         for header in ["", "7", r#"[["a",-1]]"#, r#"[["\u001b[2J",2]]"#, &long] {
             assert_eq!(Chain::parse(header), None, "{header}");

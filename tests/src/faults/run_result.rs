@@ -40,7 +40,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_single_thing_makes_it_unclean() {
+    fn a_single_violation_makes_a_run_unclean() {
         let clean = RunResult {
             messages: 1,
             ..RunResult::default()

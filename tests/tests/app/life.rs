@@ -32,7 +32,7 @@ on_both_databases!(
 
 /// A type that was renamed without keeping its name changes what consumers wait for.
 #[tokio::test]
-async fn a_name_that_nobody_writes_any_more_is_reported_at_the_start_on_sqlite() {
+async fn a_name_without_a_writer_is_reported_at_startup_on_sqlite() {
     let fixture = outbox_tests::sqlite().await;
     let (log, _guard) = Log::record();
     let text = started_with_old_names(&fixture, &log).await;
@@ -41,7 +41,7 @@ async fn a_name_that_nobody_writes_any_more_is_reported_at_the_start_on_sqlite()
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn a_name_that_nobody_writes_any_more_is_reported_at_the_start_on_postgres() {
+async fn a_name_without_a_writer_is_reported_at_startup_on_postgres() {
     let fixture = outbox_tests::postgres().await;
     let (log, _guard) = Log::record();
     let text = started_with_old_names(&fixture, &log).await;
@@ -49,7 +49,7 @@ async fn a_name_that_nobody_writes_any_more_is_reported_at_the_start_on_postgres
 }
 
 #[tokio::test]
-async fn the_start_logs_what_is_kept_for_how_long() {
+async fn the_retention_is_logged_at_startup() {
     let fixture = outbox_tests::sqlite().await;
     create_orders(&fixture).await;
     let (log, _guard) = Log::record();
@@ -176,13 +176,13 @@ impl Gate {
 
 /// A broker that can be down, and whose subscription panics a given number of times.
 #[derive(Clone)]
-struct Moody {
+struct FlakyBroker {
     inner: InProcessBroker,
     is_down: Arc<AtomicBool>,
     panics: Arc<AtomicUsize>,
 }
 
-impl Moody {
+impl FlakyBroker {
     fn new(is_down: bool, panics: usize) -> Self {
         Self {
             inner: InProcessBroker::new(),
@@ -197,7 +197,7 @@ impl Moody {
 }
 
 #[async_trait]
-impl Publisher for Moody {
+impl Publisher for FlakyBroker {
     async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
         if self.is_down() {
             let refused = || Err(PublishError::transient("connection refused"));
@@ -208,7 +208,7 @@ impl Publisher for Moody {
 }
 
 #[async_trait]
-impl Subscriber for Moody {
+impl Subscriber for FlakyBroker {
     async fn subscribe(&self, wanted: Subscription) -> Result<Box<dyn Deliveries>, BrokerError> {
         if self.is_down() {
             return Err(BrokerError::new("subscribing", "connection refused"));
@@ -303,7 +303,7 @@ where
     DB: TestDatabase + Stores<Order>,
 {
     create_orders(&fixture).await;
-    let broker = Moody::new(true, 0);
+    let broker = FlakyBroker::new(true, 0);
     place(&fixture, 0..10).await;
     let running = app(&fixture).broker(broker.clone()).start().await.unwrap();
     let health = running
@@ -356,7 +356,7 @@ where
 {
     create_orders(&fixture).await;
     let running = app(&fixture)
-        .broker(Moody::new(false, 2))
+        .broker(FlakyBroker::new(false, 2))
         .start()
         .await
         .unwrap();

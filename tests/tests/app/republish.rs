@@ -34,11 +34,11 @@ const BILLING: &str = "republish.billing";
 const SHIPPING: &str = "republish.shipping";
 
 /// The consumer that handled an event, and for whom it was republished.
-type Call = (&'static str, Option<String>);
+type HandlerCall = (&'static str, Option<String>);
 
 /// The calls of all handlers.
 #[derive(Clone, Default)]
-pub struct Handled(Arc<Mutex<Vec<Call>>>);
+pub struct Handled(Arc<Mutex<Vec<HandlerCall>>>);
 
 impl Handled {
     fn add(&self, consumer: &'static str, metadata: &Metadata) {

@@ -15,7 +15,7 @@ const UPDATE: &str = "OUTBOX_UPDATE_BOOK";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs all brokers"]
-async fn the_table_of_the_book_is_what_is_seen() {
+async fn the_table_of_the_book_matches_the_brokers() {
     let (nats, kafka, rabbitmq, redis) = tokio::join!(
         Capabilities::of::<Nats>(),
         Capabilities::of::<Kafka>(),

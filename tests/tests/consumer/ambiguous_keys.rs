@@ -9,7 +9,7 @@ use crate::metrics::in_one_thread;
 use crate::support::{Noted, Running, Script, acknowledged, consumer, noted, options};
 
 in_one_thread!(
-    keys_without_any_value_are_told_apart_by_the_message_id,
+    keys_without_any_value_are_distinguished_by_the_message_id,
     a_message_that_was_handled_under_a_key_without_values_stays_a_duplicate,
     a_key_of_two_event_types_is_reported,
     a_shared_key_is_not_reported,
@@ -121,7 +121,7 @@ fn start<DB: TestDatabase>(
 
 const PARKED: &str = "SELECT count(*) FROM outbox_parked";
 
-async fn keys_without_any_value_are_told_apart_by_the_message_id<DB: TestDatabase>(
+async fn keys_without_any_value_are_distinguished_by_the_message_id<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
     for name in [&["cash.plain"], &["cash.long"], &["cash.call"]] {

@@ -17,8 +17,8 @@ use tokio::sync::Semaphore;
 use uuid::Uuid;
 
 use crate::support::{
-    Act, CREDIT, Noted, Running, Script, acknowledged, balance, consumer, noted, open_accounts,
-    options, paid, parked,
+    Behaviour, CREDIT, Noted, Running, Script, acknowledged, balance, consumer, noted,
+    open_accounts, options, paid, parked,
 };
 
 on_both_databases!(
@@ -29,7 +29,7 @@ on_both_databases!(
     a_lookup_between_two_crashes_does_not_reset_their_count,
     a_call_for_an_operator_is_not_repeated_after_a_crash,
     instances_that_share_calls_suspect_no_crash,
-    shutdowns_during_a_handler_are_no_crashes,
+    shutdowns_during_a_handler_do_not_count_as_crashes,
 );
 
 /// The database and the consumer of the child process.
@@ -108,8 +108,12 @@ struct ReportWanted {}
 
 /// It fails three times for each message.
 #[external_call(name = "flaky", on_unknown = repeat, timeout = "1h", concurrency = 1)]
-async fn flaky(_: &ReportWanted, call: &Call, State(tries): State<Tries>) -> Result<(), CallError> {
-    tries.next(call.metadata()).map_err(CallError::unknown)
+async fn flaky(
+    _: &ReportWanted,
+    call: &Call,
+    State(attempts): State<AttemptCounts>,
+) -> Result<(), CallError> {
+    attempts.next(call.metadata()).map_err(CallError::unknown)
 }
 
 #[idempotent_handler(consumer = "crash.none", key = "{message_id}", after = flaky)]
@@ -121,13 +125,13 @@ async fn reported<DB: Backend>(
 }
 
 #[derive(Clone, Default)]
-struct Tries(Arc<Mutex<HashMap<MessageId, u32>>>);
+struct AttemptCounts(Arc<Mutex<HashMap<MessageId, u32>>>);
 
-impl Tries {
+impl AttemptCounts {
     /// Each fourth try of a message succeeds.
     fn next(&self, metadata: &Metadata) -> Result<(), &'static str> {
-        let mut tries = self.0.lock().unwrap();
-        let count = tries.entry(metadata.message_id).or_default();
+        let mut attempts = self.0.lock().unwrap();
+        let count = attempts.entry(metadata.message_id).or_default();
         *count += 1;
         count.is_multiple_of(4).then_some(()).ok_or("busy")
     }
@@ -158,12 +162,12 @@ async fn child_process() {
 /// Runs until each message is handled or dead.
 async fn serve<DB: TestDatabase>(pool: Pool<DB>) {
     let (subscriber, wanted) = (MockSubscriber::new(), env::var(CONSUMER).unwrap());
-    let patient = RetryPolicy::new().permanent_attempts(match wanted.as_str() {
+    let policy = RetryPolicy::new().permanent_attempts(match wanted.as_str() {
         "crash.operator" => 1,
         _ => 100,
     });
     let consumer = Consumer::new(Outbox::new("test", pool.clone()), subscriber.clone())
-        .with_options(options().batch(4).retry(patient))
+        .with_options(options().batch(4).retry(policy))
         .select_consumers(move |name| name == wanted);
     let outcomes: Vec<_> = exports().map(|one| subscriber.deliver(&one)).collect();
     let finished = async {
@@ -285,7 +289,7 @@ async fn instances_that_share_calls_suspect_no_crash<DB: TestDatabase>(fixture: 
     };
     fixture.run_sql("CREATE TABLE suspects (one integer)").await;
     fixture.run_sql(count_suspects).await;
-    let (subscriber, tries) = (MockSubscriber::new(), Tries::default());
+    let (subscriber, attempts) = (MockSubscriber::new(), AttemptCounts::default());
     let instances = [
         subscriber.clone(),
         MockSubscriber::new(),
@@ -293,7 +297,7 @@ async fn instances_that_share_calls_suspect_no_crash<DB: TestDatabase>(fixture: 
     ]
     .map(|from| {
         let mut states = States::default();
-        states.insert(tries.clone());
+        states.insert(attempts.clone());
         let consumer = Consumer::new(fixture.outbox.clone(), from).with_states(states);
         Running::start(
             consumer
@@ -323,10 +327,12 @@ async fn a_call_for_an_operator_is_not_repeated_after_a_crash<DB: TestDatabase>(
     assert_eq!(fixture.number(unknown).await, 1);
 }
 
-async fn shutdowns_during_a_handler_are_no_crashes<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn shutdowns_during_a_handler_do_not_count_as_crashes<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
     open_accounts(&fixture, &["a"]).await;
     let (script, slow) = (Script::default(), message(&paid("a", 1), "a", 1));
-    script.set(CREDIT, [Act::WaitFor(Arc::new(Semaphore::new(0)))]);
+    script.set(CREDIT, [Behaviour::WaitFor(Arc::new(Semaphore::new(0)))]);
     fixture.add_lease("consumer", Duration::ZERO).await;
     expire(&fixture, "outbox_lease", "ends_at").await;
     let subscriber = MockSubscriber::new();

@@ -14,13 +14,13 @@ use tokio::sync::Semaphore;
 
 on_both_databases!(
     a_message_delivered_five_times_at_once_has_one_effect,
-    a_message_delivered_again_later_is_a_duplicate,
-    a_second_delivery_joins_the_one_in_work,
+    a_later_redelivery_is_a_duplicate,
+    a_second_delivery_joins_the_one_in_progress,
     two_consumers_of_one_message_have_one_effect_each,
     a_failed_attempt_leaves_nothing_and_is_repeated,
     a_panic_is_a_failed_attempt,
     a_permanent_failure_is_never_dropped_and_degrades_health,
-    a_failing_message_holds_its_own_aggregate_only,
+    a_failing_message_blocks_only_its_aggregate,
     the_second_attempt_has_the_context_of_the_first,
     without_an_inbox_nothing_is_acknowledged,
 );
@@ -54,7 +54,7 @@ where
     assert_eq!((handled, duplicates), (1, 4));
 }
 
-async fn a_message_delivered_again_later_is_a_duplicate<DB>(fixture: Fixture<DB>)
+async fn a_later_redelivery_is_a_duplicate<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
@@ -73,14 +73,14 @@ where
     assert_eq!(counts.failed_attempts, 0);
 }
 
-async fn a_second_delivery_joins_the_one_in_work<DB>(fixture: Fixture<DB>)
+async fn a_second_delivery_joins_the_one_in_progress<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
     let gate = Arc::new(Semaphore::new(0));
-    script.set(CREDIT, [Act::WaitFor(Arc::clone(&gate))]);
+    script.set(CREDIT, [Behaviour::WaitFor(Arc::clone(&gate))]);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     let message = message(&paid("a", 100), "order-1", 1);
     let first = subscriber.deliver(&message);
@@ -100,7 +100,7 @@ where
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
     // The one that is done is not asked again when the other fails.
-    script.set(BONUS, vec![Act::Fail(FailureKind::Transient); 3]);
+    script.set(BONUS, vec![Behaviour::Fail(FailureKind::Transient); 3]);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT, BONUS]));
     let message = message(&paid("a", 100), "order-1", 1);
     let answer = subscriber.deliver(&message).await.unwrap();
@@ -128,9 +128,9 @@ where
     script.set(
         CREDIT,
         [
-            Act::Fail(FailureKind::Transient),
-            Act::Fail(FailureKind::Transient),
-            Act::WaitFor(Arc::clone(&gate)),
+            Behaviour::Fail(FailureKind::Transient),
+            Behaviour::Fail(FailureKind::Transient),
+            Behaviour::WaitFor(Arc::clone(&gate)),
         ],
     );
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
@@ -155,7 +155,7 @@ where
 {
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
-    script.set(CREDIT, [Act::Panic, Act::Panic]);
+    script.set(CREDIT, [Behaviour::Panic, Behaviour::Panic]);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     let answer = subscriber.deliver(&message(&paid("a", 100), "order-1", 1));
     assert_eq!(answer.await.unwrap(), DeliveryOutcome::Acknowledged);
@@ -171,7 +171,7 @@ where
 {
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
-    script.set(CREDIT, [Act::Fail(FailureKind::Permanent)]);
+    script.set(CREDIT, [Behaviour::Fail(FailureKind::Permanent)]);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     let message = message(&paid("a", 100), "order-1", 1);
     let answer = subscriber.deliver(&message).await.unwrap();
@@ -190,13 +190,13 @@ where
     assert!(health.wait_for(Health::is_healthy).await.is_healthy());
 }
 
-async fn a_failing_message_holds_its_own_aggregate_only<DB>(fixture: Fixture<DB>)
+async fn a_failing_message_blocks_only_its_aggregate<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a", "b"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
-    script.set(CREDIT, vec![Act::Fail(FailureKind::Transient); 4]);
+    script.set(CREDIT, vec![Behaviour::Fail(FailureKind::Transient); 4]);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     let mut answers = Vec::new();
     for sequence in 1..=10 {
@@ -229,7 +229,7 @@ where
 {
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
-    script.set(CREDIT, [Act::Fail(FailureKind::Transient)]);
+    script.set(CREDIT, [Behaviour::Fail(FailureKind::Transient)]);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     let message = message(&paid("a", 100), "order-1", 1);
     subscriber.deliver(&message).await.unwrap();

@@ -19,19 +19,19 @@ use outbox_tests::{Fixture, TestDatabase, bank, on_both_databases, quick};
 
 on_both_databases!(
     an_app_is_ready_from_its_start_to_its_shutdown,
-    a_broker_that_is_down_degrades_and_keeps_requests_coming,
-    a_database_that_does_not_answer_keeps_requests_out,
+    a_broker_that_is_down_degrades_the_health_but_not_the_readiness,
+    an_unresponsive_database_ends_the_readiness,
     a_dropped_app_is_not_ready_and_needs_no_restart,
 );
 
 /// A broker that can be down.
 #[derive(Clone)]
-struct Moody {
+struct FlakyBroker {
     inner: InProcessBroker,
     is_down: Arc<AtomicBool>,
 }
 
-impl Moody {
+impl FlakyBroker {
     fn down() -> Self {
         Self {
             inner: InProcessBroker::new(),
@@ -39,13 +39,13 @@ impl Moody {
         }
     }
 
-    fn come_up(&self) {
+    fn end_outage(&self) {
         self.is_down.store(false, Ordering::SeqCst);
     }
 }
 
 #[async_trait]
-impl Publisher for Moody {
+impl Publisher for FlakyBroker {
     async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
         if self.is_down.load(Ordering::SeqCst) {
             let refused = || Err(PublishError::transient("connection refused"));
@@ -56,7 +56,7 @@ impl Publisher for Moody {
 }
 
 #[async_trait]
-impl Subscriber for Moody {
+impl Subscriber for FlakyBroker {
     async fn subscribe(&self, wanted: Subscription) -> Result<Box<dyn Deliveries>, BrokerError> {
         if self.is_down.load(Ordering::SeqCst) {
             return Err(BrokerError::new("subscribing", "connection refused"));
@@ -109,11 +109,11 @@ where
     assert_eq!(health.liveness(), Liveness::Alive);
 }
 
-async fn a_broker_that_is_down_degrades_and_keeps_requests_coming<DB>(fixture: Fixture<DB>)
+async fn a_broker_that_is_down_degrades_the_health_but_not_the_readiness<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
-    let broker = Moody::down();
+    let broker = FlakyBroker::down();
     let app = app(&fixture).await.broker(broker.clone());
     let health = app.health();
     let running = app.start().await.unwrap();
@@ -131,7 +131,7 @@ where
     assert_eq!(fixture.events().await, 1, "writes are taken");
     assert_eq!(running.counts().relay.published, 0);
 
-    broker.come_up();
+    broker.end_outage();
     running.started().await;
     eventually!(running.counts().relay.published == 1);
     let ready = |readiness: &Readiness| *readiness == Readiness::Ready;
@@ -141,7 +141,7 @@ where
 }
 
 /// Its pool is closed, which is as final as the end of a database.
-async fn a_database_that_does_not_answer_keeps_requests_out<DB>(fixture: Fixture<DB>)
+async fn an_unresponsive_database_ends_the_readiness<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {

@@ -12,7 +12,7 @@ use crate::support::{Running, Script, consumer, options};
 
 on_both_databases!(
     the_health_names_a_loop,
-    a_handler_that_schedules_its_trigger_is_no_loop,
+    a_handler_that_schedules_its_trigger_is_not_a_loop,
 );
 
 pub const AT_ONCE: bool = false;
@@ -76,7 +76,9 @@ async fn the_health_names_a_loop<DB: TestDatabase>(fixture: Fixture<DB>) {
     );
 }
 
-async fn a_handler_that_schedules_its_trigger_is_no_loop<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn a_handler_that_schedules_its_trigger_is_not_a_loop<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
     assert_eq!(run(&fixture, SCHEDULED, 22).await, Health::Healthy);
     assert_eq!(fixture.number(WITH_CHAIN).await, 0);
 }

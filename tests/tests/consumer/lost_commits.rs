@@ -13,12 +13,13 @@ use outbox_tests::{
 };
 
 use crate::support::{
-    Act, CREDIT, Running, Script, balance, consumer, inbox, open_accounts, options, paid, parked,
+    Behaviour, CREDIT, Running, Script, balance, consumer, inbox, open_accounts, options, paid,
+    parked,
 };
 
 on_both_databases!(
     a_lost_commit_is_reported_until_an_operator_accepts_it,
-    retention_operators_and_rollbacks_are_no_lost_commits,
+    retention_operators_and_rollbacks_do_not_count_as_lost_commits,
 );
 
 const ACCEPT: &str = "outbox incidents accept lost_commits --service test";
@@ -58,7 +59,8 @@ impl<DB: TestDatabase> Service<DB> {
     }
 
     async fn pay_and_fail(&self, sequence: i64) {
-        self.script.set(CREDIT, [Act::Fail(FailureKind::Permanent)]);
+        self.script
+            .set(CREDIT, [Behaviour::Fail(FailureKind::Permanent)]);
         self.pay(sequence).await;
     }
 
@@ -139,12 +141,12 @@ async fn a_restore_that_loses_only_a_dead_letter_is_reported() {
     service.running.stop().await.unwrap();
 }
 
-async fn retention_operators_and_rollbacks_are_no_lost_commits<DB: TestDatabase>(
+async fn retention_operators_and_rollbacks_do_not_count_as_lost_commits<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
     open_accounts(&fixture, &["a"]).await;
     let service = Service::start(&fixture);
-    service.script.set(CREDIT, [Act::Panic]);
+    service.script.set(CREDIT, [Behaviour::Panic]);
     service.pay(1).await;
     service.running.wait_for_handled(1).await;
     service.pay_and_fail(2).await;

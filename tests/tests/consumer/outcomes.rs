@@ -16,18 +16,18 @@ use outbox_tests::{
 use tokio::sync::Semaphore;
 
 on_both_databases!(
-    an_event_that_nobody_takes_is_acknowledged_and_counted,
-    an_event_that_nobody_takes_can_be_parked,
-    what_is_no_message_is_kept_whatever_is_said_of_it,
+    an_event_without_a_handler_is_acknowledged_and_counted,
+    an_event_without_a_handler_can_be_parked,
+    a_malformed_message_is_kept_whatever_its_reason_contains,
     an_invalid_message_reaches_no_handler_after_a_requeue,
-    a_version_that_nobody_reads_waits_for_a_program,
-    a_payload_that_does_not_fit_is_a_permanent_failure,
-    a_stopping_consumer_finishes_its_work_and_gives_back_the_rest,
+    an_unknown_version_waits_for_a_program,
+    an_undecodable_payload_is_a_permanent_failure,
+    a_stopping_consumer_finishes_its_work_and_releases_the_rest,
     a_handler_that_outlives_the_deadline_is_cancelled_and_leaves_nothing,
     a_dropped_consumer_leaves_nothing,
     a_broker_that_is_down_is_waited_for,
-    a_broker_that_answers_nothing_holds_up_nothing,
-    handlers_work_side_by_side_up_to_the_limit,
+    an_unresponsive_broker_blocks_nothing,
+    handlers_run_concurrently_up_to_the_limit,
 );
 
 fn unknown() -> Message {
@@ -42,7 +42,7 @@ fn too_new() -> Message {
     message
 }
 
-async fn an_event_that_nobody_takes_is_acknowledged_and_counted<DB>(fixture: Fixture<DB>)
+async fn an_event_without_a_handler_is_acknowledged_and_counted<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
@@ -54,7 +54,7 @@ where
     assert!(running.consumer.health().get().is_healthy());
 }
 
-async fn an_event_that_nobody_takes_can_be_parked<DB>(fixture: Fixture<DB>)
+async fn an_event_without_a_handler_can_be_parked<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
@@ -75,7 +75,7 @@ where
 }
 
 /// The reason comes from outside, so it may hold what a database does not take, or the content.
-async fn what_is_no_message_is_kept_whatever_is_said_of_it<DB>(fixture: Fixture<DB>)
+async fn a_malformed_message_is_kept_whatever_its_reason_contains<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
@@ -142,7 +142,7 @@ where
     assert_eq!(refusal().await, Refusal::Invalid);
 }
 
-async fn a_version_that_nobody_reads_waits_for_a_program<DB>(fixture: Fixture<DB>)
+async fn an_unknown_version_waits_for_a_program<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
@@ -179,7 +179,7 @@ where
     );
 }
 
-async fn a_payload_that_does_not_fit_is_a_permanent_failure<DB>(fixture: Fixture<DB>)
+async fn an_undecodable_payload_is_a_permanent_failure<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
@@ -208,14 +208,14 @@ where
     assert!(!cause.contains("secret-account"), "{cause}");
 }
 
-async fn a_stopping_consumer_finishes_its_work_and_gives_back_the_rest<DB>(fixture: Fixture<DB>)
+async fn a_stopping_consumer_finishes_its_work_and_releases_the_rest<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
     let gate = Arc::new(Semaphore::new(0));
-    script.set(CREDIT, [Act::WaitFor(Arc::clone(&gate))]);
+    script.set(CREDIT, [Behaviour::WaitFor(Arc::clone(&gate))]);
     let consumer =
         consumer(&fixture, &subscriber, &script, &[CREDIT]).with_options(options().concurrency(1));
     let running = Running::start(consumer);
@@ -241,7 +241,7 @@ async fn a_handler_that_outlives_the_deadline_is_cancelled_and_leaves_nothing<DB
 {
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
-    script.set(CREDIT, [Act::WaitFor(Arc::new(Semaphore::new(0)))]);
+    script.set(CREDIT, [Behaviour::WaitFor(Arc::new(Semaphore::new(0)))]);
     let consumer = consumer(&fixture, &subscriber, &script, &[CREDIT])
         .with_options(options().shutdown_deadline(Duration::from_millis(50)));
     let running = Running::start(consumer);
@@ -263,7 +263,7 @@ where
 {
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
-    script.set(CREDIT, [Act::WaitFor(Arc::new(Semaphore::new(0)))]);
+    script.set(CREDIT, [Behaviour::WaitFor(Arc::new(Semaphore::new(0)))]);
     let first = consumer(&fixture, &subscriber, &script, &[CREDIT]);
     let message = message(&paid("a", 100), "order-1", 1);
     let answer = subscriber.deliver(&message);
@@ -280,7 +280,7 @@ where
     assert_eq!(balance(&fixture, "a").await, 100);
 }
 
-async fn a_broker_that_answers_nothing_holds_up_nothing<DB>(fixture: Fixture<DB>)
+async fn an_unresponsive_broker_blocks_nothing<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
@@ -330,14 +330,14 @@ where
     health.wait_for(|health| health.is_healthy()).await;
 }
 
-async fn handlers_work_side_by_side_up_to_the_limit<DB>(fixture: Fixture<DB>)
+async fn handlers_run_concurrently_up_to_the_limit<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a", "b", "c"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
     let gate = Arc::new(Semaphore::new(0));
-    script.set(CREDIT, vec![Act::WaitFor(Arc::clone(&gate)); 3]);
+    script.set(CREDIT, vec![Behaviour::WaitFor(Arc::clone(&gate)); 3]);
     let consumer =
         consumer(&fixture, &subscriber, &script, &[CREDIT]).with_options(options().concurrency(2));
     let _running = Running::start(consumer);

@@ -16,13 +16,13 @@ use outbox_tests::{
 };
 
 on_both_databases!(
-    partitions_are_shared_evenly_while_instances_come_and_go,
-    what_is_given_up_is_taken_long_before_leases_are_renewed,
-    an_app_without_a_partition_starts_all_the_same,
+    partitions_are_shared_evenly_while_instances_join_and_leave,
+    a_handover_does_not_wait_for_the_next_lease_renewal,
+    an_app_starts_without_a_partition,
     an_instance_at_another_broker_gets_no_partitions,
-    what_a_crashed_instance_had_is_taken_over,
+    partitions_of_a_crashed_instance_are_taken_over,
     a_former_owner_that_does_not_know_it_has_no_second_effect,
-    a_database_that_is_away_ends_no_consumer,
+    a_database_outage_stops_no_consumer,
 );
 
 const PARTITIONS: usize = 12;
@@ -91,7 +91,7 @@ async fn complete<DB: TestDatabase>(fixture: &Fixture<DB>, script: &Script, last
     }
 }
 
-async fn partitions_are_shared_evenly_while_instances_come_and_go<DB>(fixture: Fixture<DB>)
+async fn partitions_are_shared_evenly_while_instances_join_and_leave<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
@@ -122,7 +122,7 @@ where
 }
 
 /// Leases are renewed every 20 minutes here: only the look for free partitions can be in time.
-async fn what_is_given_up_is_taken_long_before_leases_are_renewed<DB>(fixture: Fixture<DB>)
+async fn a_handover_does_not_wait_for_the_next_lease_renewal<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
@@ -143,7 +143,7 @@ where
 }
 
 /// Whose partitions are all others' has subscribed to what is its: an app relays then.
-async fn an_app_without_a_partition_starts_all_the_same<DB>(fixture: Fixture<DB>)
+async fn an_app_starts_without_a_partition<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
@@ -186,7 +186,7 @@ where
     other.stop().await.unwrap();
 }
 
-async fn what_a_crashed_instance_had_is_taken_over<DB>(fixture: Fixture<DB>)
+async fn partitions_of_a_crashed_instance_are_taken_over<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
@@ -240,7 +240,7 @@ where
     complete(&fixture, &script, 10).await;
 }
 
-async fn a_database_that_is_away_ends_no_consumer<DB>(fixture: Fixture<DB>)
+async fn a_database_outage_stops_no_consumer<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {

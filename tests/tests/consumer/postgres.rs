@@ -17,7 +17,7 @@ async fn a_connection_that_is_killed_in_a_handler_costs_an_attempt_and_no_effect
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
     let gate = Arc::new(Semaphore::new(0));
-    script.set(CREDIT, [Act::WaitFor(Arc::clone(&gate))]);
+    script.set(CREDIT, [Behaviour::WaitFor(Arc::clone(&gate))]);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     let mut answer = subscriber.deliver(&message(&paid("a", 100), "order-1", 1));
     script.wait_for_attempts(1).await;
@@ -39,12 +39,12 @@ async fn a_connection_that_is_killed_in_a_handler_costs_an_attempt_and_no_effect
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
-async fn a_version_conflict_is_tried_again_at_once() {
+async fn a_version_conflict_is_retried_immediately() {
     let fixture = postgres().await;
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
     let gate = Arc::new(Semaphore::new(0));
-    script.set(CREDIT, [Act::WaitFor(Arc::clone(&gate))]);
+    script.set(CREDIT, [Behaviour::WaitFor(Arc::clone(&gate))]);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     let answer = subscriber.deliver(&message(&paid("a", 100), "order-1", 1));
     script.wait_for_attempts(1).await;
@@ -86,14 +86,14 @@ async fn a_duplicate_does_not_abort_the_transaction() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
-async fn connections_that_are_killed_again_and_again_cost_no_effect_and_repeat_none() {
+async fn repeatedly_killed_connections_lose_and_repeat_no_effect() {
     let fixture = postgres().await;
     let ids = ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j"];
     open_accounts(&fixture, &ids).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
     // The first kill hits a running handler.
     let gate = Arc::new(Semaphore::new(0));
-    script.set(CREDIT, [Act::WaitFor(Arc::clone(&gate))]);
+    script.set(CREDIT, [Behaviour::WaitFor(Arc::clone(&gate))]);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT, BONUS]));
     let mut answers = Vec::new();
     for sequence in 1..=10 {
@@ -137,7 +137,7 @@ async fn connections_that_are_killed_again_and_again_cost_no_effect_and_repeat_n
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
-async fn many_messages_that_race_for_one_aggregate_all_get_their_turn() {
+async fn many_messages_that_race_for_one_aggregate_are_all_handled() {
     let fixture = postgres().await;
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());

@@ -13,7 +13,7 @@ use outbox_tests::{
 use tokio::sync::Semaphore;
 
 use crate::support::{
-    Account, AccountId, Act, LedgerError, Running, Script, balance, consumer, open_accounts,
+    Account, AccountId, Behaviour, LedgerError, Running, Script, balance, consumer, open_accounts,
     options, parked,
 };
 
@@ -116,7 +116,7 @@ async fn another_message_under_a_sequence_key_is_a_dead_letter_until_it_is_reque
     assert_eq!(balance(&fixture, "a").await, 1);
 
     // The operator's decision also holds for the retries of the handler.
-    let failures = [Act::Fail(FailureKind::Transient), Act::Panic];
+    let failures = [Behaviour::Fail(FailureKind::Transient), Behaviour::Panic];
     service.script.set(BY_SEQUENCE, failures);
     assert_eq!(fixture.requeue(ParkedFilter::new()).await, 1);
     service.running.wait_for_handled(2).await;
@@ -141,7 +141,7 @@ async fn a_reused_key_in_a_batch_is_parked_alone<DB: TestDatabase>(fixture: Fixt
 
     // While a handler waits, the next batch fills.
     let gate = Arc::new(Semaphore::new(0));
-    let wait = Act::WaitFor(Arc::clone(&gate));
+    let wait = Behaviour::WaitFor(Arc::clone(&gate));
     service.script.set(BY_SEQUENCE, [wait]);
     let first = service.subscriber.deliver(&refund("d", 1, 1));
     service.script.wait_for_attempts(3).await;
@@ -166,7 +166,7 @@ async fn a_reused_key_behind_a_parked_message_is_not_dropped<DB: TestDatabase>(
 ) {
     let service = Service::start(&fixture, &[BY_SEQUENCE], options()).await;
     service.deliver(&refund("a", 1, 1)).await;
-    let poison = Act::Fail(FailureKind::Permanent);
+    let poison = Behaviour::Fail(FailureKind::Permanent);
     service.script.set(BY_SEQUENCE, [poison]);
     service.deliver(&refund("a", 2, 10)).await;
     // The first of these keys is in the inbox, and the second one belongs to the dead letter.
@@ -196,7 +196,7 @@ async fn a_requeue_for_another_cause_does_not_accept_a_reused_key<DB: TestDataba
 ) {
     let options = options().retry(RetryPolicy::new().on_dead(OnDead::Continue));
     let service = Service::start(&fixture, &[BY_SEQUENCE], options).await;
-    let poison = Act::Fail(FailureKind::Permanent);
+    let poison = Behaviour::Fail(FailureKind::Permanent);
     service.script.set(BY_SEQUENCE, [poison]);
     service.deliver(&refund("a", 1, 1)).await;
     service.deliver(&refund("a", 1, 10)).await;

@@ -48,7 +48,7 @@ impl Account {
 
 /// What a handler does at one of its attempts, after it has saved.
 #[derive(Debug, Clone)]
-pub enum Act {
+pub enum Behaviour {
     Succeed,
     Fail(FailureKind),
     /// Fails for good, with this text.
@@ -78,10 +78,10 @@ impl Classify for LedgerError {
     }
 }
 
-/// The acts of each consumer's coming attempts, and what the attempts saw.
+/// The behaviours of each consumer's coming attempts, and what the attempts saw.
 #[derive(Clone, Default)]
 pub struct Script {
-    acts: Arc<Mutex<HashMap<&'static str, Vec<Act>>>>,
+    behaviours: Arc<Mutex<HashMap<&'static str, Vec<Behaviour>>>>,
     pub attempts: Arc<Mutex<Vec<Attempt>>>,
 }
 
@@ -94,10 +94,10 @@ pub struct Attempt {
 }
 
 impl Script {
-    pub fn set(&self, consumer: &'static str, acts: impl IntoIterator<Item = Act>) {
-        let mut acts: Vec<_> = acts.into_iter().collect();
-        acts.reverse();
-        self.acts.lock().unwrap().insert(consumer, acts);
+    pub fn set(&self, consumer: &'static str, behaviours: impl IntoIterator<Item = Behaviour>) {
+        let mut behaviours: Vec<_> = behaviours.into_iter().collect();
+        behaviours.reverse();
+        self.behaviours.lock().unwrap().insert(consumer, behaviours);
     }
 
     pub fn attempts(&self) -> Vec<Attempt> {
@@ -114,13 +114,13 @@ impl Script {
         metadata: &Metadata,
         context: &MessageContext,
     ) -> Result<(), LedgerError> {
-        let act = self
-            .acts
+        let behaviour = self
+            .behaviours
             .lock()
             .unwrap()
             .get_mut(consumer)
             .and_then(Vec::pop)
-            .unwrap_or(Act::Succeed);
+            .unwrap_or(Behaviour::Succeed);
         let aggregate = metadata.aggregate.clone().unwrap();
         self.attempts.lock().unwrap().push(Attempt {
             consumer,
@@ -128,12 +128,12 @@ impl Script {
             sequence: aggregate.sequence,
             context: context.clone(),
         });
-        match act {
-            Act::Succeed => Ok(()),
-            Act::Fail(kind) => Err(LedgerError::Scripted(kind)),
-            Act::FailSaying(text) => Err(LedgerError::Saying(text)),
-            Act::Panic => std::panic::panic_any("scripted panic"),
-            Act::WaitFor(gate) => {
+        match behaviour {
+            Behaviour::Succeed => Ok(()),
+            Behaviour::Fail(kind) => Err(LedgerError::Scripted(kind)),
+            Behaviour::FailSaying(text) => Err(LedgerError::Saying(text)),
+            Behaviour::Panic => std::panic::panic_any("scripted panic"),
+            Behaviour::WaitFor(gate) => {
                 gate.acquire().await.unwrap().forget();
                 Ok(())
             }

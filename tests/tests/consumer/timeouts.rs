@@ -35,7 +35,7 @@ where
 {
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
-    script.set(IMPATIENT, [Act::WaitFor(Arc::new(Semaphore::new(0)))]);
+    script.set(IMPATIENT, [Behaviour::WaitFor(Arc::new(Semaphore::new(0)))]);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[IMPATIENT]));
     let answer = subscriber.deliver(&message(&paid("a", 100), "order-1", 1));
     assert_eq!(answer.await.unwrap(), DeliveryOutcome::Acknowledged);
@@ -55,9 +55,9 @@ where
     let ids: Vec<_> = (0..12).map(|n| format!("account-{n}")).collect();
     open_accounts(&fixture, &ids.iter().map(|id| &**id).collect::<Vec<_>>()).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
-    let mut acts = vec![Act::Succeed; 7];
-    acts.push(Act::WaitFor(Arc::new(Semaphore::new(0))));
-    script.set(IMPATIENT, acts);
+    let mut behaviours = vec![Behaviour::Succeed; 7];
+    behaviours.push(Behaviour::WaitFor(Arc::new(Semaphore::new(0))));
+    script.set(IMPATIENT, behaviours);
     let answers: Vec<_> = ids
         .iter()
         .map(|id| subscriber.deliver(&message(&paid(id, 1), id, 1)))

@@ -86,12 +86,12 @@ async fn audit<DB: Backend>(
     Ok(())
 }
 
-struct Scene {
+struct Setup {
     subscriber: MockSubscriber,
     calls: Calls,
 }
 
-fn start<DB: TestDatabase>(fixture: &Fixture<DB>) -> Scene {
+fn start<DB: TestDatabase>(fixture: &Fixture<DB>) -> Setup {
     let (subscriber, calls) = (MockSubscriber::new(), Calls::default());
     let mut states = States::default();
     states.insert(calls.clone());
@@ -99,14 +99,14 @@ fn start<DB: TestDatabase>(fixture: &Fixture<DB>) -> Scene {
         .with_states(states)
         .select_consumers(|name| name == "audit" || name == "prices");
     tokio::spawn(async move { consumer.run_until(std::future::pending()).await });
-    Scene { subscriber, calls }
+    Setup { subscriber, calls }
 }
 
 async fn each_consumer_gets_each_version_by_its_own_handler<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase,
 {
-    let Scene { subscriber, calls } = start(&fixture);
+    let Setup { subscriber, calls } = start(&fixture);
     let old = PriceSetV1 {
         sku: "cup".to_owned(),
         cents: 500,
@@ -129,7 +129,7 @@ async fn a_key_is_of_one_consumer_and_one_message<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase,
 {
-    let Scene { subscriber, calls } = start(&fixture);
+    let Setup { subscriber, calls } = start(&fixture);
     let price = |sku: &str| PriceSet {
         sku: sku.to_owned(),
         cents: 600,

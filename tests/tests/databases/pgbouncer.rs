@@ -41,13 +41,13 @@ async fn count<DB: Stores<Page>>(
 }
 
 /// PgBouncer in front of a test's database. It listens on a socket in its folder.
-struct Bouncer {
+struct PgBouncer {
     folder: TempDir,
     options: PgConnectOptions,
     _process: Child,
 }
 
-impl Bouncer {
+impl PgBouncer {
     fn start(program: PathBuf, database: &str, settings: &str) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path();
@@ -127,14 +127,14 @@ async fn a_pooler_that_loses_prepared_statements_is_reported_at_startup() {
         true => "pool_mode = transaction\nmax_prepared_statements = 0",
         false => "pool_mode = transaction",
     };
-    let bouncer = Bouncer::start(program, &fixture.url, settings);
-    let error = app(bouncer.pool().await).start().await.unwrap_err();
+    let pooler = PgBouncer::start(program, &fixture.url, settings);
+    let error = app(pooler.pool().await).start().await.unwrap_err();
     let text = format!("{error:?}");
     assert!(text.contains("because of 1 problem"), "{text}");
     assert!(text.contains("`max_prepared_statements`"), "{text}");
     // Without an app, the error itself says what to do. Both pools name their statements alike.
-    let first = Outbox::new("test", bouncer.pool().await);
-    let second = Outbox::new("test", bouncer.pool().await);
+    let first = Outbox::new("test", pooler.pool().await);
+    let second = Outbox::new("test", pooler.pool().await);
     let answers = [first.migrate().await, second.migrate().await];
     let error = answers.into_iter().find_map(Result::err).unwrap();
     let text = format!("{error:?}");
@@ -164,9 +164,9 @@ async fn an_app_works_in_transaction_mode_with_prepared_statements() {
 async fn works_with(program: PathBuf, settings: &str) {
     let fixture = postgres().await;
     create_pages(&fixture).await;
-    let bouncer = Bouncer::start(program, &fixture.url, settings);
-    let running = app(bouncer.pool().await).start().await.unwrap();
-    let outbox = Outbox::new("test", bouncer.pool().await);
+    let pooler = PgBouncer::start(program, &fixture.url, settings);
+    let running = app(pooler.pool().await).start().await.unwrap();
+    let outbox = Outbox::new("test", pooler.pool().await);
     let writers = (1..=10).map(|page| {
         let outbox = outbox.clone();
         tokio::spawn(async move {

@@ -26,13 +26,13 @@ async fn start(version: u32) -> Server {
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn the_oldest_supported_postgres_works() {
-    events_go_the_whole_way(14).await;
+    events_are_published_and_handled(14).await;
 }
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn the_newest_supported_postgres_works() {
-    events_go_the_whole_way(19).await;
+    events_are_published_and_handled(19).await;
 }
 
 #[tokio::test]
@@ -60,7 +60,7 @@ async fn an_older_postgres_is_refused() {
     assert!(text.contains("upgrade it to 14 or newer"), "{text}");
 }
 
-async fn events_go_the_whole_way(version: u32) {
+async fn events_are_published_and_handled(version: u32) {
     let server = start(version).await;
     let fixture = outbox_tests::postgres_on(server.url()).await;
     create_notes(&fixture).await;

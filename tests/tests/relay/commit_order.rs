@@ -112,7 +112,7 @@ async fn a_savepoint_that_rolls_back_frees_its_ids_at_the_latest_with_its_transa
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn a_long_transaction_on_other_tables_holds_back_nothing() {
+async fn a_long_transaction_on_other_tables_delays_nothing() {
     let fixture = postgres().await;
     fixture.run_sql("CREATE TABLE other (n bigint)").await;
     let mut batch = fixture.pool.begin().await.unwrap();

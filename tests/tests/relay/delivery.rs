@@ -19,21 +19,21 @@ use outbox_tests::{
 };
 
 on_both_databases!(
-    carries_what_is_committed_and_writes_down_how_far_it_came,
-    keeps_exactly_what_the_broker_refuses,
-    repeats_what_was_not_confirmed,
-    holds_back_only_the_aggregate_of_a_poison_message,
+    publishes_committed_events_and_stores_its_positions,
+    keeps_exactly_the_rejected_messages,
+    retries_unconfirmed_messages,
+    blocks_only_the_aggregate_of_a_poison_message,
     starts_without_a_broker_and_drains_later,
     survives_a_publisher_that_panics,
-    offers_at_once_what_a_call_had_no_time_for,
+    retries_withheld_messages_immediately,
     drains_a_backlog_larger_than_its_memory,
     starts_before_the_tables_exist,
-    sets_aside_a_row_that_is_no_message,
-    says_that_the_rows_of_its_shards_are_gone,
-    retries_after_a_crash_what_was_not_written_down,
+    parks_an_invalid_row,
+    reports_that_the_rows_of_its_shards_are_missing,
+    publishes_again_from_the_stored_position_after_a_crash,
 );
 
-async fn carries_what_is_committed_and_writes_down_how_far_it_came<DB: TestDatabase>(
+async fn publishes_committed_events_and_stores_its_positions<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
     let publisher = RecordingPublisher::new();
@@ -69,7 +69,7 @@ async fn carries_what_is_committed_and_writes_down_how_far_it_came<DB: TestDatab
     assert_eq!(publisher.taken().len(), 61);
 }
 
-async fn keeps_exactly_what_the_broker_refuses<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn keeps_exactly_the_rejected_messages<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::new();
     publisher.respond_with(|message| {
         let aggregate = message.metadata.aggregate.as_ref().unwrap();
@@ -100,7 +100,7 @@ async fn keeps_exactly_what_the_broker_refuses<DB: TestDatabase>(fixture: Fixtur
         12
     );
     publisher.accept();
-    try_dead_ones_again(&fixture).await;
+    retry_dead_letters(&fixture).await;
     let relay = RunningRelay::start(&fixture.outbox, &publisher);
     publisher.wait_for(12).await;
     relay.stop().await;
@@ -112,11 +112,11 @@ async fn keeps_exactly_what_the_broker_refuses<DB: TestDatabase>(fixture: Fixtur
     );
 }
 
-async fn try_dead_ones_again<DB: TestDatabase>(fixture: &Fixture<DB>) {
+async fn retry_dead_letters<DB: TestDatabase>(fixture: &Fixture<DB>) {
     fixture.requeue(ParkedFilter::new()).await;
 }
 
-async fn repeats_what_was_not_confirmed<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn retries_unconfirmed_messages<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::new();
     // Each message's first answer is lost.
     let offered: Mutex<HashSet<String>> = Mutex::default();
@@ -146,7 +146,7 @@ async fn repeats_what_was_not_confirmed<DB: TestDatabase>(fixture: Fixture<DB>) 
     );
 }
 
-async fn holds_back_only_the_aggregate_of_a_poison_message<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn blocks_only_the_aggregate_of_a_poison_message<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::new();
     publisher.respond_with(|message| {
         let aggregate = message.metadata.aggregate.as_ref().unwrap();
@@ -168,7 +168,7 @@ async fn holds_back_only_the_aggregate_of_a_poison_message<DB: TestDatabase>(fix
     assert_eq!(sequences.get("poison"), None);
     assert_eq!(sequences.len(), 20);
     publisher.accept();
-    try_dead_ones_again(&fixture).await;
+    retry_dead_letters(&fixture).await;
     publisher.wait_for(205).await;
     relay.health.wait_for(|health| health.is_healthy()).await;
     relay.stop().await;
@@ -178,9 +178,9 @@ async fn holds_back_only_the_aggregate_of_a_poison_message<DB: TestDatabase>(fix
 
 async fn starts_without_a_broker_and_drains_later<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::new();
-    publisher.go_down();
+    publisher.start_outage();
     // The backoff is long: only the first success can bring the others back soon.
-    let patient = quick().backoff(outbox_runtime::backoff::Backoff::new(
+    let long_backoff = quick().backoff(outbox_runtime::backoff::Backoff::new(
         Duration::from_millis(500),
         Duration::from_secs(600),
     ));
@@ -189,7 +189,7 @@ async fn starts_without_a_broker_and_drains_later<DB: TestDatabase>(fixture: Fix
             .run_sql(&insert_events(&format!("a{aggregate}"), 1..=4))
             .await;
     }
-    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, patient);
+    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, long_backoff);
     relay.health.wait_for(|health| !health.is_healthy()).await;
     fixture.run_sql(&insert_events("late", 1..=4)).await;
     publisher.accept();
@@ -200,10 +200,10 @@ async fn starts_without_a_broker_and_drains_later<DB: TestDatabase>(fixture: Fix
 }
 
 /// Takes the first message of each aggregate, and has no time for the others.
-struct Hurried(RecordingPublisher);
+struct WithholdingPublisher(RecordingPublisher);
 
 #[async_trait]
-impl Publisher for Hurried {
+impl Publisher for WithholdingPublisher {
     async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
         let mut begun = HashSet::new();
         let (mut firsts, mut are_first) = (Vec::new(), Vec::new());
@@ -228,16 +228,19 @@ impl Publisher for Hurried {
 }
 
 /// Nothing has failed, so nothing waits or is reported.
-async fn offers_at_once_what_a_call_had_no_time_for<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn retries_withheld_messages_immediately<DB: TestDatabase>(fixture: Fixture<DB>) {
     for aggregate in ["a", "b", "c"] {
         fixture.run_sql(&insert_events(aggregate, 1..=40)).await;
     }
     let publisher = RecordingPublisher::new();
     // A message that counted as failed would wait for an hour.
     let hour = Duration::from_secs(3600);
-    let relay = Relay::new(fixture.outbox.clone(), Hurried(publisher.clone()))
-        .with_options(quick().backoff(Backoff::new(hour, hour)))
-        .unwrap();
+    let relay = Relay::new(
+        fixture.outbox.clone(),
+        WithholdingPublisher(publisher.clone()),
+    )
+    .with_options(quick().backoff(Backoff::new(hour, hour)))
+    .unwrap();
     let health = relay.health();
     let running = tokio::spawn(async move { relay.run_until(std::future::pending()).await });
     publisher.wait_for(120).await;
@@ -296,7 +299,7 @@ async fn starts_before_the_tables_exist<DB: TestDatabase>(fixture: Fixture<DB>) 
     relay.stop().await;
 }
 
-async fn sets_aside_a_row_that_is_no_message<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn parks_an_invalid_row<DB: TestDatabase>(fixture: Fixture<DB>) {
     fixture.run_sql(&insert_events("a", 1..=2)).await;
     let bad =
         "INSERT INTO outbox_message (event_type, headers, payload) VALUES ('Bad', '[1]', '{}')";
@@ -315,7 +318,9 @@ async fn sets_aside_a_row_that_is_no_message<DB: TestDatabase>(fixture: Fixture<
     assert_eq!(fixture.number(dead).await, 1);
 }
 
-async fn retries_after_a_crash_what_was_not_written_down<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn publishes_again_from_the_stored_position_after_a_crash<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
     for aggregate in 0..20 {
         fixture
             .run_sql(&insert_events(&format!("a{aggregate}"), 1..=50))
@@ -341,7 +346,7 @@ async fn retries_after_a_crash_what_was_not_written_down<DB: TestDatabase>(fixtu
 #[cfg(feature = "postgres")]
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
-async fn goes_on_beside_a_row_whose_time_is_none() {
+async fn continues_after_a_row_with_an_invalid_time() {
     let fixture = outbox_tests::postgres().await;
     for time in ["infinity", "-infinity", "20000-01-01", "4000-01-01 BC"] {
         let insert = format!(
@@ -359,7 +364,7 @@ async fn goes_on_beside_a_row_whose_time_is_none() {
     publisher.assert_complete(1, 5);
 }
 
-async fn says_that_the_rows_of_its_shards_are_gone<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn reports_that_the_rows_of_its_shards_are_missing<DB: TestDatabase>(fixture: Fixture<DB>) {
     fixture.run_sql("DELETE FROM outbox_shard").await;
     let relay = RunningRelay::start(&fixture.outbox, &RecordingPublisher::new());
     eventually!(relay.health.get().to_string().contains("outbox_shard"));

@@ -12,10 +12,10 @@ use outbox_tests::{
 };
 
 on_both_databases!(
-    share_the_shards_and_hand_them_over,
-    what_is_given_up_is_taken_long_before_leases_are_renewed,
+    share_and_transfer_the_shards,
+    a_handover_does_not_wait_for_the_next_lease_renewal,
     take_over_from_one_that_crashed,
-    keep_order_while_instances_come_and_go,
+    keep_order_while_instances_join_and_leave,
     a_former_owner_moves_nothing,
     a_call_that_outlives_a_lease_is_not_repeated,
     release_their_shards_if_only_others_can_publish,
@@ -25,12 +25,12 @@ on_both_databases!(
 const OWNED: &str = "SELECT count(*) FROM outbox_shard WHERE owner IS NOT NULL";
 
 /// Its lease expires.
-fn hasty() -> RelayOptions {
-    calm().timers(Timers::default())
+fn expiring_lease() -> RelayOptions {
+    long_lease().timers(Timers::default())
 }
 
 /// Its lease does not expire.
-fn calm() -> RelayOptions {
+fn long_lease() -> RelayOptions {
     quick()
         .lease(Duration::from_millis(600))
         .batch_size(20)
@@ -65,13 +65,13 @@ async fn write<DB: TestDatabase>(
     }
 }
 
-async fn share_the_shards_and_hand_them_over<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn share_and_transfer_the_shards<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::new();
-    let first = RunningRelay::start_with(&fixture.outbox, &publisher, calm());
+    let first = RunningRelay::start_with(&fixture.outbox, &publisher, long_lease());
     shared_among(&fixture, 1).await;
     write(&fixture, 100, 1..=5).await;
-    let second = RunningRelay::start_with(&fixture.outbox, &publisher, calm());
-    let third = RunningRelay::start_with(&fixture.outbox, &publisher, calm());
+    let second = RunningRelay::start_with(&fixture.outbox, &publisher, long_lease());
+    let third = RunningRelay::start_with(&fixture.outbox, &publisher, long_lease());
     write(&fixture, 100, 6..=10).await;
     shared_among(&fixture, 3).await;
     write(&fixture, 100, 11..=15).await;
@@ -96,11 +96,11 @@ async fn share_the_shards_and_hand_them_over<DB: TestDatabase>(fixture: Fixture<
 }
 
 /// Leases are renewed every 20 minutes here: only the look for free shards can hand over in time.
-async fn what_is_given_up_is_taken_long_before_leases_are_renewed<DB: TestDatabase>(
+async fn a_handover_does_not_wait_for_the_next_lease_renewal<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
     let publisher = RecordingPublisher::new();
-    let slow = || hasty().lease(Duration::from_secs(3600));
+    let slow = || expiring_lease().lease(Duration::from_secs(3600));
     let first = RunningRelay::start_with(&fixture.outbox, &publisher, slow());
     shared_among(&fixture, 1).await;
     let second = RunningRelay::start_with(&fixture.outbox, &publisher, slow());
@@ -116,8 +116,8 @@ async fn what_is_given_up_is_taken_long_before_leases_are_renewed<DB: TestDataba
 
 async fn take_over_from_one_that_crashed<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::with_delay(Duration::from_millis(2));
-    let first = RunningRelay::start_with(&fixture.outbox, &publisher, hasty());
-    let second = RunningRelay::start_with(&fixture.outbox, &publisher, hasty());
+    let first = RunningRelay::start_with(&fixture.outbox, &publisher, expiring_lease());
+    let second = RunningRelay::start_with(&fixture.outbox, &publisher, expiring_lease());
     shared_among(&fixture, 2).await;
     write(&fixture, 50, 1..=20).await;
     publisher.wait_for(200).await;
@@ -128,7 +128,7 @@ async fn take_over_from_one_that_crashed<DB: TestDatabase>(fixture: Fixture<DB>)
     publisher.assert_complete(50, 20);
 }
 
-async fn keep_order_while_instances_come_and_go<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn keep_order_while_instances_join_and_leave<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::with_delay(Duration::from_millis(1));
     let mut relays: Vec<RunningRelay> = Vec::new();
     for round in 0..12_i64 {
@@ -137,7 +137,7 @@ async fn keep_order_while_instances_come_and_go<DB: TestDatabase>(fixture: Fixtu
         relays.push(RunningRelay::start_with(
             &fixture.outbox,
             &publisher,
-            hasty(),
+            expiring_lease(),
         ));
         tokio::time::sleep(Duration::from_millis(150)).await;
         if relays.len() == 3 {
@@ -190,7 +190,7 @@ async fn a_former_owner_moves_nothing<DB: TestDatabase>(fixture: Fixture<DB>) {
 async fn a_call_that_outlives_a_lease_is_not_repeated<DB: TestDatabase>(fixture: Fixture<DB>) {
     write(&fixture, 20, 1..=3).await;
     let publisher = RecordingPublisher::with_delay(Duration::from_secs(7));
-    let options = || hasty().lease(Duration::from_secs(4));
+    let options = || expiring_lease().lease(Duration::from_secs(4));
     let relays: Vec<_> = (0..2)
         .map(|_| RunningRelay::start_with(&fixture.outbox, &publisher, options()))
         .collect();
@@ -208,8 +208,8 @@ async fn release_their_shards_if_only_others_can_publish<DB: TestDatabase>(fixtu
     let publisher = RecordingPublisher::new();
     let disconnected = publisher.other_connection();
     disconnected.set_connected(false);
-    let healthy = RunningRelay::start_with(&fixture.outbox, &publisher, calm());
-    let failing = RunningRelay::start_with(&fixture.outbox, &disconnected, calm());
+    let healthy = RunningRelay::start_with(&fixture.outbox, &publisher, long_lease());
+    let failing = RunningRelay::start_with(&fixture.outbox, &disconnected, long_lease());
     shared_among(&fixture, 2).await;
     write(&fixture, AGGREGATES, 1..=2).await;
     publisher.wait_for(2 * AGGREGATES).await;
@@ -245,9 +245,9 @@ async fn release_their_shards_if_only_others_can_publish<DB: TestDatabase>(fixtu
 
 async fn keep_their_shards_if_no_relay_can_publish<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::new();
-    publisher.go_down();
+    publisher.start_outage();
     let relays: Vec<_> = (0..2)
-        .map(|_| RunningRelay::start_with(&fixture.outbox, &publisher, calm()))
+        .map(|_| RunningRelay::start_with(&fixture.outbox, &publisher, long_lease()))
         .collect();
     shared_among(&fixture, 2).await;
     let epochs = "SELECT CAST(sum(epoch) AS bigint) FROM outbox_shard";
@@ -301,7 +301,7 @@ async fn a_busy_database_does_not_stop_a_relay_on_sqlite() {
     fixture.run_sql(&insert_events("a", 1..=3)).await;
     let mut writers = fixture.keep_busy();
     let publisher = RecordingPublisher::new();
-    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, hasty());
+    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, expiring_lease());
     publisher.wait_for(3).await;
     writers.shutdown().await;
     relay.stop().await;

@@ -23,18 +23,18 @@ on_both_databases!(
     a_head_that_succeeds_later_keeps_the_order,
     a_long_lane_drains_in_order_while_it_grows,
     a_crash_at_any_moment_loses_nothing,
-    a_parked_lane_is_handed_over_with_its_shard,
+    a_parked_lane_is_transferred_with_its_shard,
     a_crashed_owner_leaves_its_parked_lanes_to_the_next,
     a_former_owner_parks_nothing,
-    an_aggregate_goes_on_without_its_dead_message_where_the_event_says_so,
+    an_aggregate_continues_without_its_dead_letter_if_the_event_allows_it,
     a_retry_is_due_by_the_clock_of_the_database,
     attempts_are_kept_and_bounded,
     a_broker_that_is_down_parks_nothing,
     an_outage_does_not_count_as_attempts,
     a_missing_destination_uses_up_no_attempts,
     events_without_a_subscription_count_as_published,
-    a_row_that_is_no_message_is_dead_in_its_aggregates_order,
-    what_takes_too_long_to_park_at_once_is_parked_in_pieces,
+    an_invalid_row_is_a_dead_letter_in_the_order_of_its_aggregate,
+    parking_that_times_out_continues_in_smaller_chunks,
     a_relay_that_stops_on_a_slow_disk_parks_what_it_holds,
 );
 
@@ -61,7 +61,7 @@ fn options() -> RelayOptions {
     quick()
 }
 
-fn hurried() -> RetryPolicy {
+fn fast_retries() -> RetryPolicy {
     let backoff = Backoff::new(Duration::from_millis(1), Duration::from_millis(20));
     RetryPolicy::new().backoff(backoff)
 }
@@ -128,7 +128,8 @@ async fn a_head_that_succeeds_later_keeps_the_order<DB: TestDatabase>(fixture: F
         }
         _ => Ok(()),
     });
-    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, options().retry(hurried()));
+    let relay =
+        RunningRelay::start_with(&fixture.outbox, &publisher, options().retry(fast_retries()));
     // The failure is the message's own only while others get through.
     for round in 0..100 {
         let slow = 3 * round + 1;
@@ -191,7 +192,7 @@ async fn a_crash_at_any_moment_loses_nothing<DB: TestDatabase>(fixture: Fixture<
         expiring(Duration::from_millis(300))
             .batch_size(20)
             .max_in_flight(3)
-            .retry(hurried().permanent_attempts(1_000))
+            .retry(fast_retries().permanent_attempts(1_000))
     };
     for aggregate in 0..20 {
         let insert = insert_events(&format!("a{aggregate}"), 1..=30);
@@ -223,7 +224,7 @@ async fn a_crash_at_any_moment_loses_nothing<DB: TestDatabase>(fixture: Fixture<
     publisher.assert_complete(20, 37);
 }
 
-async fn a_parked_lane_is_handed_over_with_its_shard<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn a_parked_lane_is_transferred_with_its_shard<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = refusing(2);
     let first = RunningRelay::start_with(&fixture.outbox, &publisher, options());
     fixture.run_sql(&insert_events("bad", 1..=5)).await;
@@ -279,9 +280,9 @@ async fn a_crashed_owner_leaves_its_parked_lanes_to_the_next<DB: TestDatabase>(
 
 async fn a_former_owner_parks_nothing<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::new();
-    publisher.go_down();
-    let calm = options().lease(Duration::from_secs(10));
-    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, calm);
+    publisher.start_outage();
+    let long_lease = options().lease(Duration::from_secs(10));
+    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, long_lease);
     fixture.run_sql(&insert_events("a", 1..=3)).await;
     eventually!(publisher.calls() >= 2);
     // Another instance takes all shards, and this one hears of it by its next statement only.
@@ -294,15 +295,15 @@ async fn a_former_owner_parks_nothing<DB: TestDatabase>(fixture: Fixture<DB>) {
     assert_eq!(fixture.number(moved).await, 0);
 }
 
-async fn an_aggregate_goes_on_without_its_dead_message_where_the_event_says_so<DB: TestDatabase>(
+async fn an_aggregate_continues_without_its_dead_letter_if_the_event_allows_it<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
     let publisher = refusing(2);
-    let go_on = RetryPolicy::new().on_dead(OnDead::Continue);
+    let continuing = RetryPolicy::new().on_dead(OnDead::Continue);
     let relay = RunningRelay::start_with(
         &fixture.outbox,
         &publisher,
-        options().retry_event("Happened", go_on),
+        options().retry_event("Happened", continuing),
     );
     fixture.run_sql(&insert_events("bad", 1..=50)).await;
     publisher.wait_for(49).await;
@@ -358,7 +359,7 @@ async fn attempts_are_kept_and_bounded<DB: TestDatabase>(fixture: Fixture<DB>) {
             "can't\n\u{1b}[31m send {secret} {long}"
         )))
     });
-    let policy = hurried().permanent_attempts(60);
+    let policy = fast_retries().permanent_attempts(60);
     let relay = RunningRelay::start_with(&fixture.outbox, &publisher, options().retry(policy));
     let insert = insert_events("a", 1..=1).replace(r#"{"n":1}"#, r#"{"card":"4711"}"#);
     fixture.run_sql(&insert).await;
@@ -392,7 +393,7 @@ async fn a_broker_that_is_down_parks_nothing<DB: TestDatabase>(fixture: Fixture<
     let relay = RunningRelay::start_with(&fixture.outbox, &publisher, options());
     fixture.run_sql(&insert_events("before", 1..=2)).await;
     publisher.wait_for(2).await;
-    publisher.go_down();
+    publisher.start_outage();
     for aggregate in 0..50 {
         let insert = insert_events(&format!("a{aggregate}"), 1..=4);
         fixture.run_sql(&insert).await;
@@ -417,12 +418,12 @@ async fn a_broker_that_is_down_parks_nothing<DB: TestDatabase>(fixture: Fixture<
 
 async fn an_outage_does_not_count_as_attempts<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = refusing(1);
-    let policy = hurried().permanent_attempts(1).max_attempts(5);
+    let policy = fast_retries().permanent_attempts(1).max_attempts(5);
     let relay = RunningRelay::start_with(&fixture.outbox, &publisher, options().retry(policy));
     fixture.run_sql(&insert_events("bad", 1..=3)).await;
     fixture.run_sql(&insert_events("good", 1..=3)).await;
     fixture.wait_for(PARKED, 3).await;
-    publisher.go_down();
+    publisher.start_outage();
     requeue(&fixture).await;
     fixture.run_sql(&insert_events("good", 4..=6)).await;
     let calls = publisher.calls();
@@ -446,7 +447,7 @@ async fn a_missing_destination_uses_up_no_attempts<DB: TestDatabase>(fixture: Fi
         ("bad", _) => Err(PublishError::destination_missing("no such topic")),
         _ => Ok(()),
     });
-    let policy = hurried().max_attempts(5);
+    let policy = fast_retries().max_attempts(5);
     let relay = RunningRelay::start_with(&fixture.outbox, &publisher, options().retry(policy));
     fixture.run_sql(&insert_events("bad", 1..=3)).await;
     // An attempt counts only while the broker accepts other messages.
@@ -505,7 +506,7 @@ async fn events_without_a_subscription_count_as_published<DB: TestDatabase>(fixt
     relay.stop().await;
 }
 
-async fn a_row_that_is_no_message_is_dead_in_its_aggregates_order<DB: TestDatabase>(
+async fn an_invalid_row_is_a_dead_letter_in_the_order_of_its_aggregate<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
     let bad = insert_events("a", [3])
@@ -538,7 +539,7 @@ async fn a_row_that_is_no_message_is_dead_in_its_aggregates_order<DB: TestDataba
     assert_eq!(publisher.sequences()["a"], [1, 2, 4, 5]);
 }
 
-async fn what_takes_too_long_to_park_at_once_is_parked_in_pieces<DB: TestDatabase>(
+async fn parking_that_times_out_continues_in_smaller_chunks<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
     fixture.run_sql(DB::SLOW_PARKING).await;

@@ -15,7 +15,7 @@ use sqlx::postgres::PgPoolOptions;
 on_both_databases!(a_commit_in_the_same_process_wakes_the_relay);
 
 /// Polls so rarely that only a signal can be the reason for what a test sees.
-fn asleep() -> RelayOptions {
+fn rare_polling() -> RelayOptions {
     let never = Duration::from_secs(3600);
     quick()
         .lease(Duration::from_secs(60))
@@ -23,7 +23,7 @@ fn asleep() -> RelayOptions {
 }
 
 /// Publishes one event, so that the relay has read the log and waits.
-async fn settle_in<DB: TestDatabase>(fixture: &Fixture<DB>, publisher: &RecordingPublisher) {
+async fn wait_until_idle<DB: TestDatabase>(fixture: &Fixture<DB>, publisher: &RecordingPublisher) {
     fixture.run_sql(&insert_events("first", [1])).await;
     fixture.outbox.wake();
     publisher.wait_for(1).await;
@@ -31,8 +31,8 @@ async fn settle_in<DB: TestDatabase>(fixture: &Fixture<DB>, publisher: &Recordin
 
 async fn a_commit_in_the_same_process_wakes_the_relay<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::new();
-    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, asleep());
-    settle_in(&fixture, &publisher).await;
+    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, rare_polling());
+    wait_until_idle(&fixture, &publisher).await;
     for sequence in 1..=20 {
         fixture.run_sql(&insert_events("a", [sequence])).await;
         fixture.outbox.wake();
@@ -48,8 +48,8 @@ async fn a_commit_in_the_same_process_wakes_the_relay<DB: TestDatabase>(fixture:
 async fn a_commit_in_another_process_wakes_the_relay() {
     let fixture = postgres().await;
     let publisher = RecordingPublisher::new();
-    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, asleep());
-    settle_in(&fixture, &publisher).await;
+    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, rare_polling());
+    wait_until_idle(&fixture, &publisher).await;
     // Shares nothing with the relay's outbox but the database.
     let elsewhere = Outbox::new("other", PgPool::connect(&fixture.url).await.unwrap());
     for sequence in 1..=20 {
@@ -108,7 +108,7 @@ async fn broken_connections_are_replaced_and_lose_nothing() {
 /// Events close to each other, and whatever connection read last is cut again and again.
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn a_reader_that_is_cut_again_and_again_skips_nothing() {
+async fn a_reader_that_is_repeatedly_disconnected_skips_nothing() {
     let fixture = postgres().await;
     let publisher = RecordingPublisher::new();
     let relay = RunningRelay::start(&fixture.outbox, &publisher);
@@ -191,7 +191,7 @@ async fn a_relay_needs_one_connection_of_the_pool() {
     // Each of its statements may take a third of that, the wait for a connection included; and it
     // looks for shards far more often than it reads.
     let lease = Duration::from_secs(9);
-    let options = asleep().lease(lease).timers(Timers::default());
+    let options = rare_polling().lease(lease).timers(Timers::default());
     let relay = RunningRelay::start_with(&outbox, &publisher, options);
     for sequence in 1..=3 {
         fixture.run_sql(&insert_events("a", [sequence])).await;
@@ -213,7 +213,7 @@ async fn a_relay_needs_one_connection_of_the_pool() {
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn a_schema_and_a_prefix_of_its_own_are_listened_to_alone() {
+async fn a_relay_listens_only_to_its_schema_and_prefix() {
     let fixture = postgres().await;
     fixture.run_sql("CREATE SCHEMA shop").await;
     let builder = Outbox::builder("shop", fixture.pool.clone())
@@ -222,7 +222,7 @@ async fn a_schema_and_a_prefix_of_its_own_are_listened_to_alone() {
     let outbox = builder.build().unwrap();
     outbox.migrate().await.unwrap();
     let publisher = RecordingPublisher::new();
-    let relay = RunningRelay::start_with(&outbox, &publisher, asleep());
+    let relay = RunningRelay::start_with(&outbox, &publisher, rare_polling());
     let insert = |sequence| {
         insert_events("a", [sequence]).replace("outbox_message", "shop.b_outbox_message")
     };

@@ -13,7 +13,7 @@ use super::shop::{
 on_both_databases!(
     the_second_attempt_to_publish_after_a_restart_has_the_trace_of_the_first,
     the_second_attempt_to_handle_after_a_restart_has_the_trace_of_the_first,
-    a_malformed_context_stays_in_its_message_and_goes_no_further,
+    a_malformed_context_stays_in_its_message_and_is_not_propagated,
     a_malformed_context_of_a_caller_is_left_out,
 );
 
@@ -30,7 +30,11 @@ fn attempts(correlation_id: &str, name: &str) -> Vec<[Option<String>; 3]> {
         .collect()
 }
 
-fn said(attempt: &str, error: Option<&str>, traceparent: Option<&str>) -> [Option<String>; 3] {
+fn span_fields(
+    attempt: &str,
+    error: Option<&str>,
+    traceparent: Option<&str>,
+) -> [Option<String>; 3] {
     [Some(attempt), error, traceparent].map(|text| text.map(str::to_owned))
 }
 
@@ -64,8 +68,8 @@ async fn the_second_attempt_to_publish_after_a_restart_has_the_trace_of_the_firs
     assert_eq!(
         attempts(&correlation, "publish"),
         [
-            said("1", Some("permanent"), Some(TRACEPARENT)),
-            said("2", None, Some(TRACEPARENT))
+            span_fields("1", Some("permanent"), Some(TRACEPARENT)),
+            span_fields("2", None, Some(TRACEPARENT))
         ]
     );
 }
@@ -111,8 +115,8 @@ async fn the_second_attempt_to_handle_after_a_restart_has_the_trace_of_the_first
     assert_eq!(
         attempts(&message.metadata.correlation_id, "handle"),
         [
-            said("1", Some("transient"), Some(TRACEPARENT)),
-            said("2", None, Some(TRACEPARENT))
+            span_fields("1", Some("transient"), Some(TRACEPARENT)),
+            span_fields("2", None, Some(TRACEPARENT))
         ]
     );
     // Without a layer of OpenTelemetry the strings travel on as they came.
@@ -121,7 +125,7 @@ async fn the_second_attempt_to_handle_after_a_restart_has_the_trace_of_the_first
     assert_eq!(fixture.texts(raised).await, [expected]);
 }
 
-async fn a_malformed_context_stays_in_its_message_and_goes_no_further<DB: ShopDb>(
+async fn a_malformed_context_stays_in_its_message_and_is_not_propagated<DB: ShopDb>(
     fixture: Fixture<DB>,
 ) {
     install();
@@ -147,7 +151,10 @@ async fn a_malformed_context_stays_in_its_message_and_goes_no_further<DB: ShopDb
     assert_eq!(fixture.number(without).await, 1);
     assert_eq!(
         attempts(&message.metadata.correlation_id, "handle"),
-        [said("1", Some("transient"), None), said("2", None, None)]
+        [
+            span_fields("1", Some("transient"), None),
+            span_fields("2", None, None)
+        ]
     );
 }
 

@@ -65,7 +65,7 @@ pub(crate) fn text() -> String {
 struct Recorder;
 
 /// Where a span is among the recorded ones.
-struct Place(usize);
+struct SpanIndex(usize);
 
 impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for Recorder {
     fn on_new_span(&self, attributes: &Attributes<'_>, id: &Id, context: Context<'_, S>) {
@@ -79,7 +79,8 @@ impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for Recorder {
             parent: span.parent().map(|parent| parent.name()),
             fields: fields.0,
         });
-        span.extensions_mut().insert(Place(records.spans.len() - 1));
+        span.extensions_mut()
+            .insert(SpanIndex(records.spans.len() - 1));
     }
 
     fn on_record(&self, id: &Id, values: &Record<'_>, context: Context<'_, S>) {
@@ -88,7 +89,7 @@ impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for Recorder {
         values.record(&mut fields);
         let mut records = RECORDS.lock().unwrap_or_else(PoisonError::into_inner);
         records.text.push_str(&fields.text());
-        let place = span.extensions().get::<Place>().unwrap().0;
+        let place = span.extensions().get::<SpanIndex>().unwrap().0;
         records.spans[place].fields.append(&mut fields.0);
     }
 

@@ -152,7 +152,7 @@ pub(crate) async fn place<DB: ShopDb>(
 }
 
 /// A retry policy with a delay so long that retries only run after [`Fixture::make_due`].
-pub(crate) fn patient() -> RetryPolicy {
+pub(crate) fn manual_retries() -> RetryPolicy {
     let hours = Duration::from_secs(360_000);
     RetryPolicy::new()
         .permanent_attempts(9)
@@ -160,14 +160,14 @@ pub(crate) fn patient() -> RetryPolicy {
 }
 
 pub(crate) fn relay_options() -> RelayOptions {
-    quick().retry(patient())
+    quick().retry(manual_retries())
 }
 
 /// An app that handles, and relays by its own broker if it gets one.
 pub(crate) fn app<DB: ShopDb>(fixture: &Fixture<DB>, billing: &Billing) -> App<DB> {
     let options = ConsumerOptions::new()
         .timers(Timers::STOPPED)
-        .retry(patient())
+        .retry(manual_retries())
         .poll_interval(Duration::from_millis(50));
     crate::new_app(&fixture.outbox)
         .select_consumers(|name| name == "billing.invoice")

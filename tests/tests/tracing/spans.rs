@@ -10,7 +10,7 @@ use super::shop::{Billing, ShopDb, app, open_shop, place, stop, unique};
 
 on_both_databases!(
     commit_publish_and_handle_are_spans_with_all_ids,
-    a_commit_says_how_many_events_it_writes_and_why_it_failed,
+    the_span_of_a_commit_has_its_number_of_events_and_its_error,
 );
 
 const TRACEPARENT: &str = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
@@ -130,7 +130,7 @@ async fn commit_publish_and_handle_are_spans_with_all_ids<DB: ShopDb>(fixture: F
     }
 }
 
-async fn a_commit_says_how_many_events_it_writes_and_why_it_failed<DB: ShopDb>(
+async fn the_span_of_a_commit_has_its_number_of_events_and_its_error<DB: ShopDb>(
     fixture: Fixture<DB>,
 ) {
     install();

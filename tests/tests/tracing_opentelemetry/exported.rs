@@ -41,7 +41,7 @@ impl Exported {
 pub(crate) fn install() {
     INSTALLED.get_or_init(|| {
         let provider = SdkTracerProvider::builder()
-            .with_simple_exporter(Keep)
+            .with_simple_exporter(RecordingExporter)
             .build();
         let layer = tracing_opentelemetry::layer().with_tracer(provider.tracer("tests"));
         let subscriber = Registry::default().with(LevelFilter::INFO).with(layer);
@@ -72,9 +72,9 @@ pub(crate) fn of_process(correlation_id: &str) -> Vec<Exported> {
 }
 
 #[derive(Debug)]
-struct Keep;
+struct RecordingExporter;
 
-impl SpanExporter for Keep {
+impl SpanExporter for RecordingExporter {
     async fn export(&self, mut batch: Vec<SpanData>) -> OTelSdkResult {
         let mut exported = EXPORTED.lock().unwrap_or_else(PoisonError::into_inner);
         exported.append(&mut batch);

@@ -11,7 +11,7 @@ use super::shop::{Billing, ShopDb, app, open_shop, place, placed, stop, unique};
 
 on_both_databases!(
     a_trace_goes_from_a_commit_through_a_handler_to_the_next_message,
-    a_context_of_the_users_own_is_what_the_messages_carry,
+    messages_carry_a_context_that_the_user_has_set,
     a_malformed_context_starts_a_new_trace,
     a_batch_is_linked_to_all_of_its_messages,
 );
@@ -78,7 +78,7 @@ async fn a_trace_goes_from_a_commit_through_a_handler_to_the_next_message<DB: Sh
     );
 }
 
-async fn a_context_of_the_users_own_is_what_the_messages_carry<DB: ShopDb>(fixture: Fixture<DB>) {
+async fn messages_carry_a_context_that_the_user_has_set<DB: ShopDb>(fixture: Fixture<DB>) {
     install();
     open_shop(&fixture).await;
     let (billing, subscriber) = (Billing::default(), MockSubscriber::new());

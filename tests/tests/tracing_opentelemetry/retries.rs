@@ -12,7 +12,7 @@ use super::shop::{
 
 on_both_databases!(
     both_attempts_to_publish_are_children_of_the_commit,
-    both_attempts_to_handle_are_children_of_what_created_the_message,
+    both_attempts_to_handle_are_children_of_the_span_that_created_the_message,
 );
 
 fn attempts(correlation_id: &str, name: &str) -> Vec<Exported> {
@@ -62,7 +62,7 @@ async fn both_attempts_to_publish_are_children_of_the_commit<DB: ShopDb>(fixture
     assert_eq!(taken.traceparent, Some(commit.traceparent()));
 }
 
-async fn both_attempts_to_handle_are_children_of_what_created_the_message<DB: ShopDb>(
+async fn both_attempts_to_handle_are_children_of_the_span_that_created_the_message<DB: ShopDb>(
     fixture: Fixture<DB>,
 ) {
     install();

@@ -9,7 +9,7 @@ on_both_databases!(
     a_change_and_its_events_commit_together,
     a_rollback_and_a_drop_leave_nothing,
     cancelled_units_leave_nothing_or_everything,
-    one_refused_row_takes_back_all,
+    one_refused_row_rolls_back_all,
     events_raised_after_the_last_save_are_not_lost,
     a_failed_step_forbids_the_commit,
     sql_of_the_user_is_in_the_same_transaction,
@@ -98,7 +98,7 @@ async fn cancelled_units_leave_nothing_or_everything<DB: BankDb>(fixture: Fixtur
     );
 }
 
-async fn one_refused_row_takes_back_all<DB: BankDb>(fixture: Fixture<DB>) {
+async fn one_refused_row_rolls_back_all<DB: BankDb>(fixture: Fixture<DB>) {
     bank(&fixture, &["a", "b", "c"]).await;
     for loser in ["a", "b", "c"] {
         let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();

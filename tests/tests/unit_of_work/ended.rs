@@ -24,17 +24,17 @@ fn endings(database: &str) -> &'static [&'static str] {
 
 /// How a unit of work goes on after the statement.
 #[derive(Debug, Clone, Copy)]
-enum GoOn {
+enum NextStep {
     Add,
     Raise,
     Savepoint,
     Nothing,
 }
 
-async fn go_on_after<DB: BankDb>(
+async fn continue_after<DB: BankDb>(
     fixture: &Fixture<DB>,
     ending: &'static str,
-    how: GoOn,
+    how: NextStep,
 ) -> Result<(), Error>
 where
     for<'c> &'c mut DB::Connection: Executor<'c, Database = DB>,
@@ -44,14 +44,14 @@ where
     // Whether it succeeds does not matter to whom goes on regardless.
     let _ = Executor::execute(&mut *connection, ending).await;
     match how {
-        GoOn::Add => uow.add(&mut Account::open("new")).await?,
-        GoOn::Raise => uow.raise(BellRang { times: 1 })?,
-        GoOn::Savepoint => {
+        NextStep::Add => uow.add(&mut Account::open("new")).await?,
+        NextStep::Raise => uow.raise(BellRang { times: 1 })?,
+        NextStep::Savepoint => {
             let savepoint = uow.savepoint().await?;
             uow.add(&mut Account::open("new")).await?;
             uow.release(savepoint).await?;
         }
-        GoOn::Nothing => {}
+        NextStep::Nothing => {}
     }
     uow.commit().await
 }
@@ -66,8 +66,13 @@ async fn nothing_is_written_after_the_end_of_a_transaction_and_the_next_ones_wor
         .run_sql("INSERT INTO account VALUES ('taken', 0, 1)")
         .await;
     for ending in endings(DB::NAME) {
-        for how in [GoOn::Add, GoOn::Raise, GoOn::Savepoint, GoOn::Nothing] {
-            let error = go_on_after(&fixture, ending, how).await.unwrap_err();
+        for how in [
+            NextStep::Add,
+            NextStep::Raise,
+            NextStep::Savepoint,
+            NextStep::Nothing,
+        ] {
+            let error = continue_after(&fixture, ending, how).await.unwrap_err();
             assert!(error.is_transient(), "{ending}, {how:?}: {error:?}");
             assert_eq!(fixture.events().await, 0, "{ending}, {how:?}");
             assert_eq!(fixture.texts("SELECT id FROM account").await, ["taken"]);

@@ -10,7 +10,7 @@ on_both_databases!(
     a_commit_after_a_failed_statement_is_never_a_silent_rollback,
     an_aggregate_can_be_saved_again_only_after_a_checked_commit,
     units_of_work_in_one_transaction_can_pass_an_aggregate_on,
-    a_rolled_back_savepoint_of_the_user_takes_its_units_of_work_along,
+    a_rolled_back_savepoint_of_the_user_rolls_back_its_units_of_work,
 );
 
 async fn deposit<DB: BankDb>(
@@ -116,7 +116,7 @@ async fn units_of_work_in_one_transaction_can_pass_an_aggregate_on<DB: BankDb>(
     assert_eq!(fixture.number("SELECT cents FROM account").await, 6);
 }
 
-async fn a_rolled_back_savepoint_of_the_user_takes_its_units_of_work_along<DB: BankDb>(
+async fn a_rolled_back_savepoint_of_the_user_rolls_back_its_units_of_work<DB: BankDb>(
     fixture: Fixture<DB>,
 ) {
     let mut account = open(&fixture).await;

@@ -39,7 +39,7 @@ fn sized(option: &str, size: usize) -> (Uploaded, MessageContext) {
 }
 
 #[derive(Debug, Clone, Copy)]
-enum Way {
+enum RaiseMode {
     Plain,
     Scheduled,
     InTransaction,
@@ -50,12 +50,12 @@ enum Way {
 /// Commits a new account with a small event, and the given event.
 async fn commit<DB: BankDb>(
     outbox: &Outbox<DB>,
-    way: Way,
+    way: RaiseMode,
     (event, context): (Uploaded, MessageContext),
 ) -> Result<(), Error> {
     let mut transaction = None;
     let mut uow = match way {
-        Way::Joined => {
+        RaiseMode::Joined => {
             let own = transaction.insert(outbox.pool().begin().await.unwrap());
             outbox.join(own, context).await?
         }
@@ -63,12 +63,12 @@ async fn commit<DB: BankDb>(
     };
     let mut account = Account::without_event(&uuid::Uuid::new_v4().to_string());
     uow.add(&mut account).await?;
-    if let Way::InTransaction = way {
+    if let RaiseMode::InTransaction = way {
         uow.connection().await?;
     }
     uow.raise(BellRang { times: 1 })?;
     match way {
-        Way::Scheduled => uow.raise_after(event, Duration::from_secs(3_600))?,
+        RaiseMode::Scheduled => uow.raise_after(event, Duration::from_secs(3_600))?,
         _ => uow.raise(event)?,
     }
     uow.commit().await?;
@@ -92,7 +92,12 @@ async fn an_event_above_a_limit_is_refused_and_nothing_is_stored<DB: BankDb>(fix
         ("nesting", 8),
         ("header_bytes", 100),
     ] {
-        for way in [Way::Plain, Way::Scheduled, Way::InTransaction, Way::Joined] {
+        for way in [
+            RaiseMode::Plain,
+            RaiseMode::Scheduled,
+            RaiseMode::InTransaction,
+            RaiseMode::Joined,
+        ] {
             let refused = commit(&outbox, way, sized(option, limit + 1)).await;
             let error = refused.unwrap_err();
             assert!(matches!(error, Error::EventTooLarge { .. }), "{error}");
@@ -117,7 +122,7 @@ async fn the_default_limits_warn_long_before_they_refuse<DB: BankDb>(fixture: Fi
         ("header_bytes", 64 << 10),
     ] {
         for (size, warnings) in [(usual, 0), (usual + 1, 1), (usual + 2, 1)] {
-            let committed = commit(&fixture.outbox, Way::Plain, sized(option, size));
+            let committed = commit(&fixture.outbox, RaiseMode::Plain, sized(option, size));
             committed.await.unwrap();
             let text = log.text();
             let lines = text.lines().filter(|line| line.contains("file.uploaded"));

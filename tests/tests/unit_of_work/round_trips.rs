@@ -55,7 +55,7 @@ impl Counted {
 /// it is counted.
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn each_shape_costs_what_it_should() {
+async fn each_shape_has_the_expected_round_trips() {
     let bank = Counted::new().await;
     for name in ["a", "b", "c"] {
         bank.add(name).await;
@@ -150,7 +150,7 @@ async fn each_shape_costs_what_it_should() {
 /// PostgreSQL turns the COMMIT of a failed transaction into a rollback and says nothing.
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn a_failed_statement_that_nobody_looked_at_fails_the_commit() {
+async fn an_ignored_failure_of_a_statement_fails_the_commit() {
     let fixture = outbox_tests::postgres().await;
     fixture.run_sql("CREATE TABLE note (text TEXT)").await;
     for with_event in [false, true] {

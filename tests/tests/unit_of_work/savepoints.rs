@@ -4,14 +4,14 @@ use outbox_tests::bank::{Account, BankDb, BellRang, SCHEMA, id};
 use outbox_tests::{Fixture, on_both_databases};
 
 on_both_databases!(
-    what_came_after_a_savepoint_goes_and_the_rest_stays,
+    a_rollback_to_a_savepoint_undoes_only_later_changes,
     savepoints_nest_and_close,
-    a_savepoint_mends_a_refused_write,
+    a_savepoint_recovers_from_a_refused_write,
     unsaved_events_of_a_rolled_back_step_do_not_stop_the_commit,
     a_savepoint_of_another_unit_of_work_is_refused,
 );
 
-async fn what_came_after_a_savepoint_goes_and_the_rest_stays<DB: BankDb>(fixture: Fixture<DB>) {
+async fn a_rollback_to_a_savepoint_undoes_only_later_changes<DB: BankDb>(fixture: Fixture<DB>) {
     fixture.run_sql(SCHEMA).await;
     let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
     uow.add(&mut Account::open("outer")).await.unwrap();
@@ -47,7 +47,7 @@ async fn savepoints_nest_and_close<DB: BankDb>(fixture: Fixture<DB>) {
     assert_eq!(fixture.events().await, 1);
 }
 
-async fn a_savepoint_mends_a_refused_write<DB: BankDb>(fixture: Fixture<DB>) {
+async fn a_savepoint_recovers_from_a_refused_write<DB: BankDb>(fixture: Fixture<DB>) {
     fixture.run_sql(SCHEMA).await;
     let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
     uow.add(&mut Account::open("a")).await.unwrap();

@@ -9,7 +9,7 @@ on_both_databases!(
     tables_that_are_missing_or_newer_are_reported,
     two_services_share_a_database_by_their_prefix,
     the_sql_can_be_run_by_another_tool,
-    names_that_are_no_identifiers_are_refused,
+    invalid_identifiers_are_refused,
 );
 
 async fn migrating_again_changes_nothing<DB: BankDb>(fixture: Fixture<DB>) {
@@ -128,7 +128,7 @@ async fn the_sql_can_be_run_by_another_tool<DB: BankDb>(fixture: Fixture<DB>) {
     );
 }
 
-async fn names_that_are_no_identifiers_are_refused<DB: BankDb>(fixture: Fixture<DB>) {
+async fn invalid_identifiers_are_refused<DB: BankDb>(fixture: Fixture<DB>) {
     for bad in ["x; DROP TABLE account", "1x", "a\"b"] {
         let built = Outbox::builder("x", fixture.pool.clone())
             .prefix(bad)

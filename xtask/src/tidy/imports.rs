@@ -307,7 +307,7 @@ mod tests {
     }
 
     #[test]
-    fn backends_are_named_only_at_the_joints_and_at_home() {
+    fn backends_are_named_only_in_their_folders_and_by_allowed_users() {
         let text = "fn f(pool: sqlx::Pool<sqlx::Sqlite>) {}";
         for file in [
             "app/mod.rs",

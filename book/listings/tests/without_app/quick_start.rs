@@ -4,7 +4,7 @@ use std::path::Path;
 
 /// The listings of the chapter, from top to bottom, are the files of `examples/quick-start`.
 #[test]
-fn the_chapter_holds_every_line_of_the_program() {
+fn the_chapter_contains_every_line_of_the_program() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let read = |file: &str| std::fs::read_to_string(root.join(file)).expect("a file");
     let chapter = read("book/src/quick-start.md");

@@ -176,7 +176,7 @@ async fn own_sql_shares_the_transaction() -> Result<(), Box<dyn std::error::Erro
 }
 
 #[tokio::test]
-async fn a_savepoint_takes_back_a_part() -> Result<(), Box<dyn std::error::Error>> {
+async fn a_savepoint_rolls_back_a_part() -> Result<(), Box<dyn std::error::Error>> {
     let (outbox, file) = bank().await?;
     // ANCHOR: savepoint
     let mut uow = outbox.begin(MessageContext::new()).await?;

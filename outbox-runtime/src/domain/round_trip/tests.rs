@@ -108,7 +108,7 @@ fn changed_values_are_named() {
 }
 
 #[test]
-fn the_order_of_maps_and_sets_is_no_change() {
+fn the_order_of_maps_and_sets_is_ignored() {
     let set: HashSet<_> = (0..50).collect();
     let map: HashMap<_, _> = (0..50_u128).map(|key| (key, set.clone())).collect();
     assert_eq!(loss(&map), None);

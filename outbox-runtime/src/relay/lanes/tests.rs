@@ -176,7 +176,7 @@ fn unfinished_items_go_back_to_the_front() {
 }
 
 #[test]
-fn keys_that_are_not_allowed_keep_their_place() {
+fn keys_that_are_not_allowed_keep_their_order() {
     let mut lanes = Lanes::default();
     let now = Instant::now();
     for key in [1, 2, 3] {

@@ -42,7 +42,7 @@ mod paths {
 
 on_both_databases!(
     old_ids_name_the_same_messages_after_an_upgrade,
-    letters_are_filtered_by_side
+    parked_messages_are_filtered_by_side
 );
 
 async fn old_ids_name_the_same_messages_after_an_upgrade<DB: TestDatabase>() {
@@ -81,7 +81,7 @@ async fn old_ids_name_the_same_messages_after_an_upgrade<DB: TestDatabase>() {
     assert_eq!(letters.count(&LetterFilter::new()).await.unwrap(), 0);
 }
 
-async fn letters_are_filtered_by_side<DB: TestDatabase>() {
+async fn parked_messages_are_filtered_by_side<DB: TestDatabase>() {
     let fixture = Release::FORMAT_1.restore::<DB>().await;
     fixture.outbox.migrate().await.unwrap();
     let letters = fixture.outbox.dead_letters();

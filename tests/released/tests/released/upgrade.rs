@@ -12,7 +12,7 @@ use time::OffsetDateTime;
 use crate::schema;
 
 on_both_databases!(
-    everything_is_there_with_each_schema_and_prefix,
+    everything_is_kept_with_each_schema_and_prefix,
     another_tool_can_run_the_upgrade,
     the_tables_equal_those_of_a_new_database,
     views_have_the_rows_of_the_old_tables,
@@ -111,7 +111,7 @@ async fn assert_published<DB: TestDatabase>(fixture: &Fixture<DB>) {
     assert_eq!(published, expected);
 }
 
-async fn everything_is_there_with_each_schema_and_prefix<DB: TestDatabase>() {
+async fn everything_is_kept_with_each_schema_and_prefix<DB: TestDatabase>() {
     let schema = (DB::NAME != "SQLite").then_some("shop");
     for (schema, prefix) in [(None, ""), (None, "bank_"), (schema, "b_")] {
         let names = Names::new(schema, prefix).unwrap();

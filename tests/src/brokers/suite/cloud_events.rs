@@ -104,7 +104,7 @@ pub async fn a_cloud_event_without_our_extensions_is_delivered<B: TestBroker>() 
 }
 
 /// Other messages are delivered, and no data is lost.
-pub async fn what_is_no_cloud_event_is_delivered_with_its_bytes<B: TestBroker>() {
+pub async fn an_invalid_cloud_event_is_delivered_with_its_bytes<B: TestBroker>() {
     let env = BrokerEnv::<B>::shared();
     let broker = env.broker();
     let mut member = Member::join(&broker, "group", &["order.placed"]).await;
@@ -212,7 +212,7 @@ pub async fn a_foreign_topic_is_mapped<B: TestBroker>() {
 }
 
 /// Other topics are not affected.
-pub async fn a_foreign_topic_that_is_missing_stops_nothing_and_is_read_once_it_is_there<
+pub async fn a_foreign_topic_that_is_missing_blocks_nothing_and_is_read_once_it_exists<
     B: TestBroker,
 >() {
     let env = BrokerEnv::<B>::shared();

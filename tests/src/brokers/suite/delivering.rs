@@ -11,7 +11,7 @@ use super::{BrokerEnv, Member, event};
 use crate::brokers::TestBroker;
 
 /// With the exact metadata and payload, and the publish time.
-pub async fn all_of_a_message_arrives_in_both_modes<B: TestBroker>() {
+pub async fn a_message_arrives_unchanged_in_both_modes<B: TestBroker>() {
     let env = BrokerEnv::<B>::shared();
     for mode in [ContentMode::Binary, ContentMode::Structured] {
         let broker = env.broker_with(env.options().content_mode(mode));
@@ -77,7 +77,7 @@ pub async fn each_aggregate_arrives_in_its_order<B: TestBroker>() {
 }
 
 /// Each group gets only the event types that it has subscribed to.
-pub async fn each_group_gets_what_it_asked_for<B: TestBroker>() {
+pub async fn each_group_gets_its_event_types<B: TestBroker>() {
     let env = BrokerEnv::<B>::shared();
     let broker = env.broker();
     // One name contains the other on purpose.
@@ -97,7 +97,7 @@ pub async fn each_group_gets_what_it_asked_for<B: TestBroker>() {
 }
 
 /// A consumer crashes after it has acknowledged some of its messages.
-pub async fn what_was_not_acknowledged_comes_again_in_order<B: TestBroker>() {
+pub async fn unacknowledged_messages_are_redelivered_in_order<B: TestBroker>() {
     let env = BrokerEnv::<B>::shared();
     let broker = env.broker();
     let mut first = Member::join(&broker, "group", &["Happened"]).await;
@@ -139,7 +139,7 @@ pub async fn what_was_not_acknowledged_comes_again_in_order<B: TestBroker>() {
 }
 
 /// A dropped delivery is redelivered.
-pub async fn what_was_given_back_comes_again_before_what_follows<B: TestBroker>() {
+pub async fn a_dropped_delivery_is_redelivered_before_later_messages<B: TestBroker>() {
     let env = BrokerEnv::<B>::shared();
     let broker = env.broker();
     let mut member = Member::join(&broker, "group", &["Happened"]).await;

@@ -79,7 +79,7 @@ pub async fn nothing_is_lost_when_the_broker_is_killed_midway<B: TestBroker>() {
 }
 
 /// The broker is paused while a message is published.
-pub async fn a_broker_that_stands_still_is_not_waited_for_for_ever<B: TestBroker>() {
+pub async fn a_call_to_a_paused_broker_times_out<B: TestBroker>() {
     let mut env = BrokerEnv::<B>::private();
     let broker = env.broker_with(env.options().confirm_within(Duration::from_millis(1500)));
     let mut member = Member::join(&broker, "group", &["Happened"]).await;

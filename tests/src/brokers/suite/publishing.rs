@@ -9,7 +9,7 @@ use super::{BrokerEnv, Member, event};
 use crate::brokers::TestBroker;
 
 /// The broker may drop or keep the duplicate.
-pub async fn a_repetition_counts_as_published<B: TestBroker>() {
+pub async fn a_duplicate_counts_as_published<B: TestBroker>() {
     let env = BrokerEnv::<B>::shared();
     let broker = env.broker();
     let mut member = Member::join(&broker, "group", &["Happened"]).await;
@@ -23,7 +23,7 @@ pub async fn a_repetition_counts_as_published<B: TestBroker>() {
 
 /// The failure is permanent. Later messages of the aggregate are withheld, all others are
 /// published.
-pub async fn a_message_that_is_too_large_stops_its_own_aggregate_alone<B: TestBroker>() {
+pub async fn a_message_that_is_too_large_stops_only_its_aggregate<B: TestBroker>() {
     let env = BrokerEnv::<B>::shared();
     let (broker, bytes) = B::open_limited(&env.url, env.options());
     let mut member = Member::join(&env.broker(), "group", &["Happened"]).await;
@@ -52,7 +52,7 @@ pub async fn a_message_that_is_too_large_stops_its_own_aggregate_alone<B: TestBr
 }
 
 /// The failure is permanent.
-pub async fn a_message_that_is_no_cloud_event_is_refused_for_good<B: TestBroker>() {
+pub async fn an_invalid_cloud_event_fails_permanently<B: TestBroker>() {
     let env = BrokerEnv::<B>::shared();
     let structured = env.options().content_mode(ContentMode::Structured);
     let broker = env.broker_with(structured);

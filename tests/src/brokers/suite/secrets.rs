@@ -45,7 +45,7 @@ pub async fn a_password_is_needed_and_never_logged<B: TestBroker>() {
 }
 
 /// The server's certificate is signed by a private authority.
-pub async fn a_certificate_of_ones_own_is_trusted_if_configured<B: TestBroker>() {
+pub async fn a_custom_certificate_is_trusted_if_configured<B: TestBroker>() {
     let env = BrokerEnv::<B>::with(Setup::default().tls(true));
     let server = env.server.as_ref().unwrap();
     let authority = server.ca().expect("a server with TLS").to_owned();
@@ -65,14 +65,14 @@ async fn refuses(broker: &Arc<dyn Broker>) {
     let results = broker.publish(&[event("Happened", "1", 1)]).await;
     let error = results[0].as_ref().unwrap_err();
     assert!(error.is_transient(), "{error}");
-    says_no_password(error);
+    assert_no_password(error);
     let subscription = Subscription::new("group", ["Happened"]).of_partition(0);
     if let Err(error) = broker.subscribe(subscription).await {
-        says_no_password(&error);
+        assert_no_password(&error);
     }
 }
 
-fn says_no_password(error: &(dyn Error + 'static)) {
+fn assert_no_password(error: &(dyn Error + 'static)) {
     let mut error = Some(error);
     while let Some(one) = error {
         let text = format!("{one} {one:?}");

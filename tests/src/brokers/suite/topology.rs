@@ -11,7 +11,7 @@ use super::{BrokerEnv, Member, event};
 use crate::brokers::TestBroker;
 
 /// Publishers and consumers create the topic again without a restart.
-pub async fn what_was_deleted_while_running_is_made_again<B: TestBroker>() {
+pub async fn a_deleted_topology_is_declared_again<B: TestBroker>() {
     let env = BrokerEnv::<B>::shared();
     let broker = env.broker();
     let mut member = Member::join(&broker, "group", &["Happened"]).await;
@@ -46,7 +46,7 @@ pub async fn what_was_deleted_while_running_is_made_again<B: TestBroker>() {
 }
 
 /// Publishers and consumers report the missing topic until it is created.
-pub async fn what_may_not_be_made_is_reported<B: TestBroker>() {
+pub async fn a_missing_topic_is_reported_if_declaring_is_off<B: TestBroker>() {
     let mut env = BrokerEnv::<B>::shared();
     env.has_outages = true;
     let broker = env.broker_with(env.options().declare(false));

@@ -164,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_stays_with_a_connection_until_all_of_it_is_done() {
+    fn a_key_stays_with_a_connection_until_its_messages_are_done() {
         let mut queue = Queue::default();
         for sequence in 1..=3 {
             queue.push(wire_message("a", sequence));
@@ -180,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn what_comes_back_goes_in_front() {
+    fn a_redelivered_message_goes_to_the_front() {
         let mut queue = Queue::default();
         for sequence in 1..=3 {
             queue.push(wire_message("a", sequence));

@@ -72,7 +72,7 @@ pub(super) async fn listener_cut<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
 }
 
 /// The wall clocks of two processes are wrong by ten minutes, one ahead and one behind.
-pub(super) async fn clocks_of_processes<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
+pub(super) async fn skew_process_clocks<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
     for offset in [TEN_MINUTES, -TEN_MINUTES] {
         let mut plan = run.plan();
         plan.clock_offset = offset;
@@ -103,7 +103,7 @@ pub(super) async fn clocks_of_processes<DB: FaultDb>(run: &mut FaultRun<'_, DB>)
 
 /// The database's clock jumps ahead and back by 20 seconds, which is many times the lease. A retry
 /// that was scheduled while it was ahead is late.
-pub(super) async fn clock_of_database<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
+pub(super) async fn skew_database_clock<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
     let environment = DB::worker_environment(&run.env);
     for _ in 0..2 {
         run.start_worker(LaunchOptions {

@@ -8,8 +8,8 @@ use outbox_tests::bank::{BankDb, BellRang, Opened, id};
 use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, insert_events, on_both_databases};
 
 on_both_databases!(
-    only_what_is_under_every_position_goes,
-    age_and_floor_both_keep,
+    only_rows_below_every_position_are_removed,
+    rows_are_kept_by_age_and_by_floor,
     one_instance_cleans_at_a_time,
     an_app_cleans_if_configured,
 );
@@ -59,7 +59,7 @@ async fn rows<DB: BankDb>(fixture: &Fixture<DB>, table: &str) -> i64 {
         .await
 }
 
-async fn only_what_is_under_every_position_goes<DB: BankDb>(fixture: Fixture<DB>) {
+async fn only_rows_below_every_position_are_removed<DB: BankDb>(fixture: Fixture<DB>) {
     for n in 0..20 {
         fixture.run_sql(&insert_events(&format!("a{n}"), [1])).await;
     }
@@ -100,7 +100,7 @@ async fn only_what_is_under_every_position_goes<DB: BankDb>(fixture: Fixture<DB>
     assert_eq!(rows(&fixture, "outbox_message").await, 0);
 }
 
-async fn age_and_floor_both_keep<DB: BankDb>(fixture: Fixture<DB>) {
+async fn rows_are_kept_by_age_and_by_floor<DB: BankDb>(fixture: Fixture<DB>) {
     for n in 0..30 {
         fixture.run_sql(&insert_events(&format!("a{n}"), [1])).await;
     }

@@ -6,7 +6,7 @@ use outbox_test_support::eventually;
 use outbox_tests::brokers::suite::BrokerEnv;
 use outbox_tests::brokers::{Proxy, TestBroker};
 
-use super::{Panicked, assert_exact, effects, introduce, publish, start, with_effects};
+use super::{Panicked, assert_exact, declare_group, effects, publish, start, with_effects};
 
 /// Publisher and consumer lose their connections twice: while idle, and with messages in flight.
 pub async fn connections_that_die_silently_are_replaced<B: TestBroker>() {
@@ -16,7 +16,7 @@ pub async fn connections_that_die_silently_are_replaced<B: TestBroker>() {
     env.has_outages = true;
     let fixture = with_effects().await;
     let broker = env.broker();
-    introduce(&broker).await;
+    declare_group(&broker).await;
     let instance = start(&fixture, &broker, &Panicked::default());
     let handled = async |expected| {
         eventually!(effects(&fixture).await >= expected, "events are handled");

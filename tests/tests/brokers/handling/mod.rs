@@ -26,7 +26,7 @@ use tokio::task::JoinHandle;
 pub use self::connections::connections_that_die_silently_are_replaced;
 pub use self::releases::a_new_consumer_and_a_new_event_type_miss_nothing;
 pub use self::replays::a_replay_waits_for_an_operator_and_an_old_backlog_does_not;
-pub use self::topics::a_missing_topic_holds_up_its_own_events_alone;
+pub use self::topics::a_missing_topic_blocks_only_its_own_events;
 
 #[domain_event(version = 1)]
 pub struct Happened {
@@ -84,11 +84,11 @@ async fn record(
 }
 
 /// Two instances of a service handle while they, and the broker, die in turn.
-pub async fn an_effect_is_there_once_although_broker_and_consumers_die<B: TestBroker>() {
+pub async fn effects_happen_once_although_broker_and_consumers_crash<B: TestBroker>() {
     let mut env = BrokerEnv::<B>::private();
     let fixture = with_effects().await;
     let broker = env.broker();
-    introduce(&broker).await;
+    declare_group(&broker).await;
     let panicked = Panicked::default();
     let mut instances = [0, 1].map(|_| start(&fixture, &env.broker(), &panicked));
     let publishing = tokio::spawn(publish(broker, 1..=30));
@@ -112,11 +112,11 @@ pub async fn an_effect_is_there_once_although_broker_and_consumers_die<B: TestBr
 }
 
 /// A service that only consumes says that its broker is away, and that it is back.
-pub async fn health_reports_a_broker_that_is_away<B: TestBroker>() {
+pub async fn health_reports_an_unavailable_broker<B: TestBroker>() {
     let mut env = BrokerEnv::<B>::private();
     let fixture = with_effects().await;
     let broker = env.broker();
-    introduce(&broker).await;
+    declare_group(&broker).await;
     let (health, instance) = start_with_health(&fixture, &broker, &Panicked::default(), "record");
     let patience = Duration::from_secs(90);
     let publish = async |sequence| {
@@ -143,11 +143,11 @@ pub async fn health_reports_a_broker_that_is_away<B: TestBroker>() {
 }
 
 /// One aggregate fails for good, one handler panics, one message is none.
-pub async fn poison_stops_its_own_aggregate_and_what_is_malformed_is_kept<B: TestBroker>() {
+pub async fn poison_stops_only_its_aggregate_and_malformed_messages_are_kept<B: TestBroker>() {
     let env = BrokerEnv::<B>::shared();
     let fixture = with_effects().await;
     let broker = env.broker();
-    introduce(&broker).await;
+    declare_group(&broker).await;
     let instance = start(&fixture, &broker, &Panicked::default());
     let mut messages = Vec::new();
     for sequence in 1..=10 {
@@ -265,7 +265,7 @@ fn start_with_health(
 
 /// Makes what the service's group needs at the broker, where a group gets only what is published
 /// after that.
-async fn introduce(broker: &Arc<dyn Broker>) {
+async fn declare_group(broker: &Arc<dyn Broker>) {
     Member::join(broker, "test", &["Happened"])
         .await
         .leave()
@@ -293,11 +293,11 @@ macro_rules! handling_suite {
     ($kit:ty) => {
         mod handling {
             crate::handling::handling_suite!(@tests $kit,
-                an_effect_is_there_once_although_broker_and_consumers_die,
-                health_reports_a_broker_that_is_away,
-                poison_stops_its_own_aggregate_and_what_is_malformed_is_kept,
+                effects_happen_once_although_broker_and_consumers_crash,
+                health_reports_an_unavailable_broker,
+                poison_stops_only_its_aggregate_and_malformed_messages_are_kept,
                 connections_that_die_silently_are_replaced,
-                a_missing_topic_holds_up_its_own_events_alone,
+                a_missing_topic_blocks_only_its_own_events,
                 a_new_consumer_and_a_new_event_type_miss_nothing,
                 a_replay_waits_for_an_operator_and_an_old_backlog_does_not,
             );

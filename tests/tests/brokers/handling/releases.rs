@@ -13,7 +13,9 @@ use outbox_tests::brokers::suite::BrokerEnv;
 use sqlx::Sqlite;
 use tokio::task::JoinHandle;
 
-use super::{Happened, Refused, assert_exact, effects, introduce, publish_of_each, with_effects};
+use super::{
+    Happened, Refused, assert_exact, declare_group, effects, publish_of_each, with_effects,
+};
 
 #[domain_event(version = 1)]
 pub struct Refunded {
@@ -88,7 +90,7 @@ pub async fn a_new_consumer_and_a_new_event_type_miss_nothing<B: TestBroker>() {
     let env = BrokerEnv::<B>::shared();
     let fixture = with_effects().await;
     let broker = env.broker();
-    introduce(&broker).await;
+    declare_group(&broker).await;
     let old = start(&fixture, &env.broker(), &["releases::book"], 1).await;
     publish_of_each(&broker, "Happened", 1).await;
     eventually!(

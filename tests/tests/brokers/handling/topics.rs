@@ -47,7 +47,7 @@ async fn add_effect(
 
 /// One of two topics is deleted while publisher and consumer run, is missing when the next consumer
 /// starts, and is there again later. The service must not declare it.
-pub async fn a_missing_topic_holds_up_its_own_events_alone<B: TestBroker>() {
+pub async fn a_missing_topic_blocks_only_its_own_events<B: TestBroker>() {
     let mut env = BrokerEnv::<B>::shared();
     env.has_outages = true;
     env.topics = env.topics.clone().topic("Billed", "billing").unwrap();

@@ -16,7 +16,7 @@ use crate::interop::python::write;
 use crate::interop::service::Service;
 
 /// Attributes that any producer has, in all modes, each event twice in a row and all once more.
-pub(crate) async fn what_others_publish_has_its_effect_once_and_in_order<B: TestBroker>() {
+pub(crate) async fn foreign_events_have_their_effect_once_and_in_order<B: TestBroker>() {
     let env = BrokerEnv::<B>::shared();
     let service = Service::start(&env).await;
     let mut lines = Vec::new();
@@ -71,7 +71,7 @@ pub(crate) async fn what_others_publish_has_its_effect_once_and_in_order<B: Test
 }
 
 /// Attributes of ours, all and none.
-pub(crate) async fn what_others_know_of_us_is_understood<B: TestBroker>() {
+pub(crate) async fn our_extensions_in_foreign_events_are_read<B: TestBroker>() {
     let env = BrokerEnv::<B>::shared();
     let service = Service::start(&env).await;
     let mut lines = Vec::new();

@@ -14,7 +14,7 @@ const STRUCTURED: &str = "application/cloudevents+json";
 const JSON: &str = "application/json";
 
 /// An event whose content is no JSON though it says so: its handler's consumer keeps it.
-pub(crate) async fn what_others_publish_and_no_handler_can_read_is_kept<B: TestBroker>() {
+pub(crate) async fn a_foreign_event_that_no_handler_can_decode_is_kept<B: TestBroker>() {
     let env = BrokerEnv::<B>::shared();
     let service = Service::start(&env).await;
     let line = |id: &str, data: Value| {
@@ -44,7 +44,7 @@ pub(crate) async fn what_others_publish_and_no_handler_can_read_is_kept<B: TestB
 }
 
 /// It stands in nobody's way, and an operator finds all of it.
-pub(crate) async fn what_others_publish_and_is_no_event_is_kept_with_its_bytes<B: TestBroker>() {
+pub(crate) async fn a_malformed_foreign_message_is_kept_with_its_bytes<B: TestBroker>() {
     let env = BrokerEnv::<B>::shared();
     let service = Service::start(&env).await;
     // Content type, specversion, body in base64; how it is kept, and why.

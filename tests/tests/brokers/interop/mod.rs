@@ -20,11 +20,11 @@ macro_rules! interop {
     };
     ($name:ident, $kit:ident) => {
         interop!($name, $kit, {
-            reading::others_read_all_of_what_is_published_in_both_modes,
-            handling::what_others_publish_has_its_effect_once_and_in_order,
-            handling::what_others_know_of_us_is_understood,
-            malformed::what_others_publish_and_is_no_event_is_kept_with_its_bytes,
-            malformed::what_others_publish_and_no_handler_can_read_is_kept,
+            reading::other_clients_read_whole_events_in_both_modes,
+            handling::foreign_events_have_their_effect_once_and_in_order,
+            handling::our_extensions_in_foreign_events_are_read,
+            malformed::a_malformed_foreign_message_is_kept_with_its_bytes,
+            malformed::a_foreign_event_that_no_handler_can_decode_is_kept,
         });
     };
 }

@@ -17,7 +17,7 @@ use crate::interop::python::Reading;
 const AT: OffsetDateTime = datetime!(2026-02-24 10:11:12.123456789 +1);
 
 /// An event with all that an envelope can have, and one with as little as possible.
-pub(crate) async fn others_read_all_of_what_is_published_in_both_modes<B: TestBroker>() {
+pub(crate) async fn other_clients_read_whole_events_in_both_modes<B: TestBroker>() {
     let env = BrokerEnv::<B>::shared();
     // It makes what there has to be at the broker.
     let _member = Member::join(&env.broker(), "group", &["order.placed"]).await;

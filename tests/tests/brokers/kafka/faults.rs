@@ -104,7 +104,7 @@ async fn a_thousand_events_of_one_aggregate_are_in_order_in_spite_of_errors() {
 
 /// Those that shared its request were refused with it, and are sent again alone.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_refusal_for_size_is_for_one_message_alone() {
+async fn a_rejection_for_size_affects_only_one_message() {
     let (mock, url, broker) = mock();
     publish_all(&broker, vec![event("Happened", "warm", 1)]).await;
     // The first answer may be to several; then each is asked for alone, and one refused.
@@ -170,7 +170,7 @@ async fn nothing_is_stored_behind_a_rejection_in_a_partition_without_earlier_mes
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_broker_that_is_gone_and_back_loses_nothing() {
+async fn a_broker_outage_loses_nothing() {
     let (mock, url, broker) = mock();
     let subscription = Subscription::new("group", ["Happened"]);
     let mut deliveries = broker.subscribe(subscription).await.unwrap();
@@ -204,7 +204,7 @@ async fn a_broker_that_is_gone_and_back_loses_nothing() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn what_may_not_be_read_ends_the_subscription_with_the_reason() {
+async fn a_denied_read_ends_the_subscription_with_the_reason() {
     let (mock, _, broker) = mock();
     let forbidden = RDKafkaRespErr::RD_KAFKA_RESP_ERR_GROUP_AUTHORIZATION_FAILED;
     let errors = [forbidden; 5];
@@ -220,7 +220,7 @@ async fn what_may_not_be_read_ends_the_subscription_with_the_reason() {
 
 /// It knows no way to sign in.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn no_text_holds_user_or_password() {
+async fn no_text_contains_user_or_password() {
     let (_mock, url, _) = mock();
     let url = url.replace("kafka://", "kafka://someone:hunter2@");
     let options = BrokerOptions::new().confirm_within(Duration::from_secs(1));

@@ -140,7 +140,7 @@ fn start(broker: &KafkaBroker, seen: &Seen, batch: usize) -> JoinHandle<()> {
 /// is over: it is short here.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs Kafka"]
-async fn members_come_and_go_in_the_middle_of_a_batch() {
+async fn members_join_and_leave_in_the_middle_of_a_batch() {
     let env = BrokerEnv::<Kafka>::shared();
     let broker = KafkaBroker::new(&env.url, env.options())
         .unwrap()
@@ -210,7 +210,7 @@ async fn members_come_and_go_in_the_middle_of_a_batch() {
 /// It takes nothing for longer than Kafka lets a member be silent.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs Kafka"]
-async fn a_member_without_room_stays_in_its_group() {
+async fn a_member_with_a_full_buffer_stays_in_its_group() {
     let env = BrokerEnv::<Kafka>::shared();
     let broker = KafkaBroker::new(&env.url, env.options().prefetch(4))
         .unwrap()
@@ -254,7 +254,7 @@ async fn a_member_without_room_stays_in_its_group() {
 /// Its partitions were paused when the broker went.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs Kafka"]
-async fn a_member_without_room_goes_on_after_the_broker_was_away() {
+async fn a_member_with_a_full_buffer_continues_after_a_broker_restart() {
     let mut env = BrokerEnv::<Kafka>::private();
     let broker = env.broker_with(env.options().prefetch(4));
     let mut member = Member::join(&broker, "group", &["Happened"]).await;
@@ -281,7 +281,7 @@ async fn a_member_without_room_goes_on_after_the_broker_was_away() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs Kafka"]
-async fn a_session_that_the_broker_does_not_take_is_reported() {
+async fn a_session_timeout_that_the_broker_rejects_is_reported() {
     let env = BrokerEnv::<Kafka>::shared();
     let broker = KafkaBroker::new(&env.url, env.options())
         .unwrap()

@@ -70,7 +70,7 @@ async fn a_message_without_an_aggregate_has_no_key() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs Kafka"]
-async fn what_a_transaction_took_back_is_not_delivered() {
+async fn messages_of_an_aborted_transaction_are_not_delivered() {
     let env = BrokerEnv::<Kafka>::shared();
     let broker = env.broker();
     let mut member = Member::join(&broker, "group", &["Happened"]).await;
@@ -107,7 +107,7 @@ async fn what_a_transaction_took_back_is_not_delivered() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs Kafka"]
-async fn a_foreign_topic_that_comes_later_is_read_from_its_beginning() {
+async fn a_foreign_topic_that_is_created_later_is_read_from_its_beginning() {
     let env = BrokerEnv::<Kafka>::shared();
     let topic = format!("{}-theirs", env.topics.namespace());
     let options = env.options().foreign(ForeignTopic::cloud_events(&topic));
@@ -142,7 +142,7 @@ async fn a_foreign_topic_that_comes_later_is_read_from_its_beginning() {
 /// Kafka accepts any request of a producer that it does not know yet, also one after a refused one.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs Kafka"]
-async fn what_a_new_topic_refuses_is_not_overtaken() {
+async fn a_message_that_a_new_topic_rejects_is_not_overtaken() {
     let env = BrokerEnv::<Kafka>::shared();
     let topic = plain::events(&env.topics);
     let limit = [("max.message.bytes", "20000")];

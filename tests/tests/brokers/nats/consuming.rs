@@ -33,7 +33,7 @@ async fn published(env: &BrokerEnv<Nats>, count: i64) -> Subscription {
 
 #[tokio::test]
 #[ignore = "needs NATS"]
-async fn each_reader_goes_on_where_the_last_one_was_and_one_consumer_remains() {
+async fn each_reader_continues_after_the_last_one_and_one_consumer_remains() {
     let env = BrokerEnv::<Nats>::shared();
     let subscription = published(&env, 5).await;
     let broker = env.broker();
@@ -116,7 +116,7 @@ async fn a_deadline_is_extended_while_a_handler_runs() {
 /// A connection that breaks may swallow what the server has sent.
 #[tokio::test]
 #[ignore = "needs NATS"]
-async fn what_was_lost_on_the_way_comes_again_before_what_follows() {
+async fn a_lost_delivery_is_redelivered_before_later_messages() {
     let env = BrokerEnv::<Nats>::shared();
     let subscription = published(&env, 1).await;
     let broker = env.broker();

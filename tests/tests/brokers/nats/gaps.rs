@@ -15,12 +15,12 @@ use outbox_tests::brokers::suite::{BrokerEnv, event};
 /// The number of messages that the stream keeps.
 const KEPT: i64 = 20;
 
-struct Scene {
+struct Setup {
     env: BrokerEnv<Nats>,
     broker: Arc<dyn Broker>,
 }
 
-impl Scene {
+impl Setup {
     /// Creates a small stream.
     async fn new() -> Self {
         let env = BrokerEnv::<Nats>::shared();
@@ -85,27 +85,27 @@ async fn take(deliveries: &mut Box<dyn Deliveries>, sequences: RangeInclusive<i6
 #[tokio::test]
 #[ignore = "needs NATS"]
 async fn messages_that_the_stream_removed_unread_are_reported_once() {
-    let scene = Scene::new().await;
-    let last = scene.publish("1", 1..=3).await;
-    let partition = scene.partition(last).await;
-    let mut deliveries = scene.subscribe(partition).await;
+    let setup = Setup::new().await;
+    let last = setup.publish("1", 1..=3).await;
+    let partition = setup.partition(last).await;
+    let mut deliveries = setup.subscribe(partition).await;
     take(&mut deliveries, 1..=3).await;
     assert_eq!(deliveries.take_gaps(), []);
     drop(deliveries);
 
-    scene.publish("1", 4..=100).await;
-    let mut deliveries = scene.subscribe(partition).await;
+    setup.publish("1", 4..=100).await;
+    let mut deliveries = setup.subscribe(partition).await;
     take(&mut deliveries, 81..=100).await;
     let gaps = deliveries.take_gaps();
     assert_eq!(gaps.len(), 1, "{gaps:?}");
-    let topic = format!("{}.events", scene.env.topics.namespace());
+    let topic = format!("{}.events", setup.env.topics.namespace());
     assert_eq!(gaps[0].topic, topic);
     assert_eq!(gaps[0].partition, Some(partition.into()));
     assert_eq!(gaps[0].messages, None);
     drop(deliveries);
 
-    scene.publish("1", 101..=102).await;
-    let mut deliveries = scene.subscribe(partition).await;
+    setup.publish("1", 101..=102).await;
+    let mut deliveries = setup.subscribe(partition).await;
     take(&mut deliveries, 101..=102).await;
     assert_eq!(deliveries.take_gaps(), []);
 }
@@ -113,24 +113,24 @@ async fn messages_that_the_stream_removed_unread_are_reported_once() {
 /// The stream removes many messages, but only those of another partition, and ones that were read.
 #[tokio::test]
 #[ignore = "needs NATS"]
-async fn other_partitions_and_deleted_messages_are_no_gap() {
-    let scene = Scene::new().await;
-    let last = scene.publish("1", 1..=3).await;
-    let partition = scene.partition(last).await;
-    let mut deliveries = scene.subscribe(partition).await;
+async fn other_partitions_and_deleted_messages_cause_no_gap() {
+    let setup = Setup::new().await;
+    let last = setup.publish("1", 1..=3).await;
+    let partition = setup.partition(last).await;
+    let mut deliveries = setup.subscribe(partition).await;
     take(&mut deliveries, 1..=3).await;
-    let last = scene.publish("2", 1..=100).await;
-    assert_ne!(scene.partition(last).await, partition);
-    scene.publish("1", 4..=4).await;
+    let last = setup.publish("2", 1..=100).await;
+    assert_ne!(setup.partition(last).await, partition);
+    setup.publish("1", 4..=4).await;
     take(&mut deliveries, 4..=4).await;
     assert_eq!(deliveries.take_gaps(), []);
     drop(deliveries);
 
-    let deleted = scene.publish("1", 5..=5).await;
-    scene.publish("1", 6..=6).await;
-    let stream = scene.stream().await;
+    let deleted = setup.publish("1", 5..=5).await;
+    setup.publish("1", 6..=6).await;
+    let stream = setup.stream().await;
     assert!(stream.delete_message(deleted).await.unwrap());
-    let mut deliveries = scene.subscribe(partition).await;
+    let mut deliveries = setup.subscribe(partition).await;
     take(&mut deliveries, 6..=6).await;
     assert_eq!(deliveries.take_gaps(), []);
 }
@@ -139,15 +139,15 @@ async fn other_partitions_and_deleted_messages_are_no_gap() {
 #[tokio::test]
 #[ignore = "needs NATS"]
 async fn a_new_group_does_not_miss_what_was_removed_before() {
-    let scene = Scene::new().await;
-    let last = scene.publish("1", 1..=100).await;
-    let partition = scene.partition(last).await;
+    let setup = Setup::new().await;
+    let last = setup.publish("1", 1..=100).await;
+    let partition = setup.partition(last).await;
     for _ in 0..2 {
-        let mut deliveries = scene.subscribe(partition).await;
+        let mut deliveries = setup.subscribe(partition).await;
         next(&mut deliveries).await;
         assert_eq!(deliveries.take_gaps(), []);
     }
-    let mut deliveries = scene.subscribe(partition).await;
+    let mut deliveries = setup.subscribe(partition).await;
     take(&mut deliveries, 81..=100).await;
     assert_eq!(deliveries.take_gaps(), []);
 }
@@ -156,16 +156,16 @@ async fn a_new_group_does_not_miss_what_was_removed_before() {
 #[tokio::test]
 #[ignore = "needs NATS"]
 async fn a_republished_event_is_stored_again() {
-    let scene = Scene::new().await;
+    let setup = Setup::new().await;
     let fixture = outbox_tests::sqlite().await;
     let written = outbox_tests::insert_events("a", 1..=2);
     fixture.run_sql(&written).await;
-    let relay = Relay::new(fixture.outbox.clone(), Arc::clone(&scene.broker));
+    let relay = Relay::new(fixture.outbox.clone(), Arc::clone(&setup.broker));
     let relay = relay.with_options(outbox_tests::quick()).unwrap();
     let relaying = tokio::spawn(async move { relay.run_until(std::future::pending()).await });
     for run in 1..=3 {
         eventually!(
-            scene.stream().await.cached_info().state.messages == 2 * run,
+            setup.stream().await.cached_info().state.messages == 2 * run,
             "they are stored"
         );
         let republish = fixture.outbox.republish("any").of_other_service("other");
@@ -180,8 +180,8 @@ async fn a_republished_event_is_stored_again() {
 #[ignore = "needs NATS"]
 async fn removed_messages_of_a_burst_are_reported() {
     for (read_before, burst, gaps) in [(0, KEPT + 5, 1), (2, KEPT + 5, 1), (2, KEPT, 0)] {
-        let scene = Scene::new().await;
-        let broker = super::support::open(&scene.env);
+        let setup = Setup::new().await;
+        let broker = super::support::open(&setup.env);
         let mut deliveries = super::support::subscribe(&broker).await;
         super::support::publish(&broker, "before", 1..=read_before).await;
         take(&mut deliveries, 1..=read_before).await;

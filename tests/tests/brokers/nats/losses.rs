@@ -190,7 +190,7 @@ async fn a_purge_is_a_gap_only_if_it_removes_unread_messages() {
 
 #[tokio::test]
 #[ignore = "needs NATS"]
-async fn what_a_limit_per_subject_removes_is_a_gap() {
+async fn messages_that_a_limit_per_subject_removes_are_a_gap() {
     let env = Env::shared();
     configure(&env, "CREATE", json!({ "max_msgs_per_subject": 1 })).await;
     let broker = open(&env);

@@ -14,7 +14,7 @@ fn stream_name(env: &BrokerEnv<Nats>) -> String {
 }
 
 /// A stream of this test's making, which our broker finds.
-async fn made(env: &BrokerEnv<Nats>, change: impl FnOnce(&mut stream::Config)) {
+async fn create_own_stream(env: &BrokerEnv<Nats>, change: impl FnOnce(&mut stream::Config)) {
     let mut config = stream::Config {
         name: stream_name(env),
         subjects: vec![format!("{}.events.>", env.topics.namespace())],
@@ -26,7 +26,7 @@ async fn made(env: &BrokerEnv<Nats>, change: impl FnOnce(&mut stream::Config)) {
 
 #[tokio::test]
 #[ignore = "needs NATS"]
-async fn a_repetition_is_dropped_by_the_stream() {
+async fn a_duplicate_is_dropped_by_the_stream() {
     let env = BrokerEnv::<Nats>::shared();
     let broker = env.broker();
     let messages = [event("Happened", "1", 1), event("Happened", "1", 2)];
@@ -43,7 +43,7 @@ async fn a_repetition_is_dropped_by_the_stream() {
 #[ignore = "needs NATS"]
 async fn a_full_stream_is_waited_for_and_order_holds() {
     let env = BrokerEnv::<Nats>::shared();
-    made(&env, |config| {
+    create_own_stream(&env, |config| {
         config.max_messages = 2;
         config.discard = stream::DiscardPolicy::New;
     })
@@ -66,9 +66,9 @@ async fn a_full_stream_is_waited_for_and_order_holds() {
 
 #[tokio::test]
 #[ignore = "needs NATS"]
-async fn what_a_stream_is_too_small_for_is_refused_for_good() {
+async fn a_message_too_large_for_the_stream_fails_permanently() {
     let env = BrokerEnv::<Nats>::shared();
-    made(&env, |config| config.max_message_size = 2_000).await;
+    create_own_stream(&env, |config| config.max_message_size = 2_000).await;
     let mut large = event("Happened", "1", 1);
     large.payload = format!("\"{}\"", "x".repeat(3_000));
     let results = env
@@ -85,7 +85,7 @@ async fn what_a_stream_is_too_small_for_is_refused_for_good() {
 async fn a_stream_of_that_name_with_other_subjects_is_reported() {
     let env = BrokerEnv::<Nats>::shared();
     let elsewhere = format!("{}.other.>", env.topics.namespace());
-    made(&env, |config| config.subjects = vec![elsewhere]).await;
+    create_own_stream(&env, |config| config.subjects = vec![elsewhere]).await;
     let broker = env.broker();
     let results = broker.publish(&[event("Happened", "1", 1)]).await;
     let error = results[0].as_ref().unwrap_err();
@@ -100,9 +100,9 @@ async fn a_stream_of_that_name_with_other_subjects_is_reported() {
 
 #[tokio::test]
 #[ignore = "needs NATS"]
-async fn a_stream_that_each_message_leaves_at_once_is_not_read() {
+async fn a_work_queue_stream_is_not_read() {
     let env = BrokerEnv::<Nats>::shared();
-    made(&env, |config| {
+    create_own_stream(&env, |config| {
         config.retention = stream::RetentionPolicy::WorkQueue;
     })
     .await;
@@ -115,7 +115,7 @@ async fn a_stream_that_each_message_leaves_at_once_is_not_read() {
 
 #[tokio::test]
 #[ignore = "needs NATS"]
-async fn a_stream_is_made_as_it_was_asked_for() {
+async fn a_stream_is_created_with_the_configured_options() {
     let env = BrokerEnv::<Nats>::shared();
     let keep = std::time::Duration::from_secs(60);
     let broker = NatsBroker::new(&env.url, env.options()).unwrap().keep(keep);

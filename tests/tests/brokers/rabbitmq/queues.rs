@@ -22,7 +22,7 @@ use super::{Reading, channel, exchange, publish, rabbit, read_all, sequence};
 /// Otherwise what belongs to partitions that nobody has leased yet would go nowhere.
 #[tokio::test]
 #[ignore = "needs RabbitMQ"]
-async fn the_reader_of_one_partition_makes_the_queues_of_all() {
+async fn the_reader_of_one_partition_declares_the_queues_of_all() {
     let env = BrokerEnv::<RabbitMq>::shared();
     let broker = rabbit(&env);
     let subscription = Subscription::new("group", ["Happened"]);
@@ -43,7 +43,7 @@ async fn the_reader_of_one_partition_makes_the_queues_of_all() {
 
 #[tokio::test]
 #[ignore = "needs RabbitMQ"]
-async fn a_queue_of_another_type_is_reported_with_what_to_do() {
+async fn a_queue_of_another_type_is_reported_with_the_remedy() {
     let env = BrokerEnv::<RabbitMq>::shared();
     let broker = rabbit(&env).queue_type(QueueType::Classic);
     drop(read_all(&broker, &["Happened"]).await);
@@ -77,7 +77,7 @@ async fn an_exchange_that_was_deleted_is_bound_again() {
     let mut second = half(&env, 2..4).await;
     let relay = rabbit(&env);
     publish(&relay, &one_of_each(1)).await;
-    delete_and_wait_until_it_is_made_again(&env).await;
+    delete_and_wait_until_redeclared(&env).await;
     publish_as_a_relay(&relay, one_of_each(2)).await;
     first.append(&mut second);
     let mut arrived = take(&mut first, 2 * AGGREGATES).await;
@@ -91,7 +91,7 @@ async fn an_exchange_that_was_deleted_is_bound_again() {
 async fn a_reader_that_misses_the_exchange_binds_the_queues_of_all_partitions() {
     let env = BrokerEnv::<RabbitMq>::shared();
     let readers = half(&env, 0..2).await;
-    delete_and_wait_until_it_is_made_again(&env).await;
+    delete_and_wait_until_redeclared(&env).await;
     publish_as_a_relay(&rabbit(&env), one_of_each(1)).await;
     drop(readers);
     let mut all = [read_all(&rabbit(&env), &["Happened"]).await];
@@ -119,7 +119,7 @@ async fn half(env: &BrokerEnv<RabbitMq>, partitions: Range<u16>) -> Vec<Reading>
     readers
 }
 
-async fn delete_and_wait_until_it_is_made_again(env: &BrokerEnv<RabbitMq>) {
+async fn delete_and_wait_until_redeclared(env: &BrokerEnv<RabbitMq>) {
     let (connection, channel) = channel(env).await;
     let deleted = channel.exchange_delete(exchange(env).into(), ExchangeDeleteOptions::default());
     deleted.await.unwrap();
@@ -183,7 +183,7 @@ async fn take(readers: &mut [Reading], count: usize) -> Vec<i64> {
 
 #[tokio::test]
 #[ignore = "needs RabbitMQ"]
-async fn a_queue_that_was_deleted_is_reported_and_made_again() {
+async fn a_deleted_queue_is_reported_and_declared_again() {
     let env = BrokerEnv::<RabbitMq>::shared();
     let broker = rabbit(&env);
     let mut reader = read_all(&broker, &["Happened"]).await;
@@ -208,7 +208,7 @@ async fn a_queue_that_was_deleted_is_reported_and_made_again() {
 /// topics keep working until then.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs RabbitMQ"]
-async fn a_foreign_exchange_that_is_missing_holds_up_nothing_and_is_read_once_it_is_there() {
+async fn a_foreign_exchange_that_is_missing_blocks_nothing_and_is_read_once_it_exists() {
     let env = BrokerEnv::<RabbitMq>::shared();
     let foreign = format!("billing.of.{}", env.topics.namespace());
     let options = env.options().foreign(ForeignTopic::mapped(&foreign, |raw| {
@@ -225,7 +225,7 @@ async fn a_foreign_exchange_that_is_missing_holds_up_nothing_and_is_read_once_it
     }
     publish(&broker, &one_of_each(1)).await;
     assert_eq!(take(&mut readers, AGGREGATES).await, [1; AGGREGATES]);
-    delete_and_wait_until_it_is_made_again(&env).await;
+    delete_and_wait_until_redeclared(&env).await;
     publish_as_a_relay(&broker, one_of_each(2)).await;
     assert_eq!(take(&mut readers, AGGREGATES).await, [2; AGGREGATES]);
 
@@ -269,7 +269,7 @@ async fn a_foreign_exchange_that_is_missing_holds_up_nothing_and_is_read_once_it
 /// The same where nothing may be declared.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs RabbitMQ"]
-async fn a_foreign_queue_that_others_have_to_make_holds_up_nothing() {
+async fn a_foreign_queue_that_others_must_declare_blocks_nothing() {
     let env = BrokerEnv::<RabbitMq>::shared();
     drop(read_all(&rabbit(&env), &["Happened"]).await);
     let foreign = format!("billing.of.{}", env.topics.namespace());

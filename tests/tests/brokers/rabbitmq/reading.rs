@@ -66,7 +66,7 @@ async fn a_second_reader_waits_for_the_first_and_gets_what_that_one_left(queue_t
 
 #[tokio::test]
 #[ignore = "needs RabbitMQ"]
-async fn what_is_given_back_comes_again_each_time_on_both_types_of_queues() {
+async fn a_dropped_delivery_is_redelivered_each_time_on_both_types_of_queues() {
     let env = BrokerEnv::<RabbitMq>::shared();
     for (queue_type, group) in [
         (QueueType::Classic, "classic"),
@@ -93,7 +93,7 @@ async fn what_is_given_back_comes_again_each_time_on_both_types_of_queues() {
 
 #[tokio::test]
 #[ignore = "needs RabbitMQ"]
-async fn a_next_that_is_dropped_all_the_time_loses_nothing() {
+async fn cancelling_next_repeatedly_loses_nothing() {
     let env = BrokerEnv::<RabbitMq>::shared();
     let broker = rabbit(&env);
     let mut reader = read_all(&broker, &["Happened"]).await;
@@ -122,7 +122,7 @@ async fn a_next_that_is_dropped_all_the_time_loses_nothing() {
 /// Messages of types that the group does not want any more, though its queues are still bound.
 #[tokio::test]
 #[ignore = "needs RabbitMQ"]
-async fn what_is_not_wanted_any_more_is_passed_over_and_done() {
+async fn unsubscribed_types_are_skipped_and_acknowledged() {
     let env = BrokerEnv::<RabbitMq>::shared();
     let broker = rabbit(&env);
     drop(read_all(&broker, &["Wanted", "Unwanted"]).await);
@@ -145,7 +145,7 @@ async fn what_is_not_wanted_any_more_is_passed_over_and_done() {
 
 #[tokio::test]
 #[ignore = "needs RabbitMQ"]
-async fn a_partition_that_there_is_not_is_refused() {
+async fn an_unknown_partition_is_refused() {
     let env = BrokerEnv::<RabbitMq>::shared();
     let subscription = Subscription::new("group", ["Happened"]).of_partition(4);
     let Err(error) = rabbit(&env).subscribe(subscription).await else {

@@ -97,7 +97,7 @@ fn is_waiting(result: &Result<(), PublishError>) -> bool {
 /// Even if the exchange exists, consumers in other processes may be about to bind.
 #[tokio::test]
 #[ignore = "needs RabbitMQ"]
-async fn queues_are_waited_for_behind_an_exchange_that_any_relay_made() {
+async fn queues_are_waited_for_behind_an_exchange_that_any_relay_declared() {
     let env = BrokerEnv::<RabbitMq>::shared();
     let relays = [rabbit(&env), rabbit(&env)];
     let message = event("Happened", "1", 1);
@@ -213,7 +213,7 @@ async fn a_later_group_gets_earlier_events_from_the_outbox() {
 
 #[tokio::test]
 #[ignore = "needs RabbitMQ"]
-async fn names_that_amqp_can_not_hold_and_headers_that_no_frame_holds_are_refused_for_good() {
+async fn names_and_headers_above_the_limits_of_amqp_fail_permanently() {
     let env = BrokerEnv::<RabbitMq>::shared();
     let broker = rabbit(&env);
     let mut reader = read_all(&broker, &["Happened"]).await;
@@ -292,7 +292,7 @@ async fn a_message_above_the_servers_limit_is_refused_alone() {
 
 #[tokio::test]
 #[ignore = "needs RabbitMQ"]
-async fn a_server_that_is_short_of_memory_is_reported_and_readers_go_on() {
+async fn a_server_that_is_short_of_memory_is_reported_and_readers_continue() {
     let setup = Setup::default().environment(
         "RABBITMQ_SERVER_START_ARGS",
         "-rabbit vm_memory_high_watermark 0.0001",

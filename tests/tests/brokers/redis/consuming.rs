@@ -85,7 +85,7 @@ async fn a_new_reader_takes_what_any_other_consumer_has() {
 /// By dropping the delivery.
 #[tokio::test]
 #[ignore = "needs Redis"]
-async fn what_is_given_back_comes_again_each_time() {
+async fn a_dropped_delivery_is_redelivered_each_time() {
     let env = BrokerEnv::<Redis>::shared();
     let broker = broker(&env);
     let message = event("Happened", "1", 1);
@@ -103,7 +103,7 @@ async fn what_is_given_back_comes_again_each_time() {
 /// An unacknowledged entry that an operator or retention has removed is reported.
 #[tokio::test]
 #[ignore = "needs Redis"]
-async fn an_entry_that_was_removed_is_passed_over() {
+async fn a_removed_entry_is_skipped() {
     let env = BrokerEnv::<Redis>::shared();
     let (log, _guard) = Log::record();
     let broker = broker(&env);

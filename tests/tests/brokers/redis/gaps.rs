@@ -96,7 +96,7 @@ async fn a_new_group_does_not_miss_what_was_trimmed_before() {
 
 #[tokio::test]
 #[ignore = "needs Redis"]
-async fn single_entries_that_were_deleted_are_no_gap() {
+async fn single_deleted_entries_cause_no_gap() {
     let env = BrokerEnv::<Redis>::shared();
     let broker = broker(&env);
     let stream = stream(&env);
@@ -128,7 +128,7 @@ async fn single_entries_that_were_deleted_are_no_gap() {
 /// Before version 7.4, Redis does not replicate how many entries a group has read.
 #[tokio::test]
 #[ignore = "needs Redis"]
-async fn a_failover_is_no_gap() {
+async fn a_failover_causes_no_gap() {
     let env = BrokerEnv::<Redis>::private();
     let replica = Server::start(Kind::Redis).unwrap();
     let port = env.server.as_ref().unwrap().port().to_string();

@@ -174,7 +174,7 @@ async fn an_entry_without_content_is_malformed_with_its_fields() {
 /// It says what is in its place.
 #[tokio::test]
 #[ignore = "needs Redis"]
-async fn a_key_that_is_no_stream_is_reported() {
+async fn a_key_that_is_not_a_stream_is_reported() {
     let env = BrokerEnv::<Redis>::shared();
     let broker = broker(&env);
     let _: () = reported(&env.url, &["SET", &stream(&env), "x"]).await;

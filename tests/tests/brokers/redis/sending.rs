@@ -15,7 +15,7 @@ use crate::redis::support::{
 /// Each aggregate stops at its first failure, and none of what is behind it is tried.
 #[tokio::test]
 #[ignore = "needs Redis"]
-async fn what_the_server_refuses_is_offered_again_and_nothing_overtakes_it() {
+async fn a_rejected_message_is_retried_and_not_overtaken() {
     let env = BrokerEnv::<Redis>::shared();
     // No id is left for another entry.
     let last = "18446744073709551615-18446744073709551615";
@@ -139,7 +139,7 @@ async fn a_server_that_forgot_the_scripts_receives_them_again() {
 /// More than one call of the script takes, by number and by size.
 #[tokio::test]
 #[ignore = "needs Redis"]
-async fn many_and_large_messages_go_in_order() {
+async fn many_and_large_messages_are_published_in_order() {
     let env = BrokerEnv::<Redis>::shared();
     let broker = broker(&env);
     let messages: Vec<_> = (1..=700)
@@ -167,7 +167,7 @@ async fn many_and_large_messages_go_in_order() {
 /// Old entries go when something is published; what is younger stays.
 #[tokio::test]
 #[ignore = "needs Redis"]
-async fn streams_keep_what_is_young_enough() {
+async fn streams_keep_entries_up_to_the_configured_age() {
     let env = BrokerEnv::<Redis>::shared();
     let stream = stream(&env);
     let mut connection = Redis::connect(&env.url).await;

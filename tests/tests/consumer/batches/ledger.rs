@@ -94,7 +94,7 @@ impl Ledger {
         self.0.lock().unwrap().poison.insert(message);
     }
 
-    pub fn cure(&self) {
+    pub fn stop_failing(&self) {
         self.0.lock().unwrap().poison.clear();
     }
 

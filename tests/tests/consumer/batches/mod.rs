@@ -27,20 +27,20 @@ pub use ledger::Sum;
 use ledger::*;
 
 on_both_databases!(
-    all_of_a_batch_have_their_effects,
+    each_message_of_a_batch_has_its_effect,
     a_poison_message_of_a_batch_is_parked_alone,
-    a_poison_message_holds_its_own_lane_and_no_other,
+    a_poison_message_blocks_only_its_lane,
     messages_with_one_key_have_one_effect,
     duplicates_among_new_messages_change_nothing,
-    messages_in_several_versions_go_their_ways,
-    a_batch_that_is_cut_off_leaves_nothing,
+    messages_of_several_versions_reach_their_handlers,
+    an_interrupted_batch_leaves_nothing,
     a_batch_waits_for_no_further_message,
     faulty_handlers_in_batches_have_exact_effects,
 );
 
 use faulty::faulty_handlers_in_batches_have_exact_effects;
 
-async fn all_of_a_batch_have_their_effects<DB: LedgerDb>(fixture: Fixture<DB>) {
+async fn each_message_of_a_batch_has_its_effect<DB: LedgerDb>(fixture: Fixture<DB>) {
     let ledger = Ledger::open(&fixture).await;
     let (subscriber, running) = ledger.consume(&fixture, batches(16), &[SUM, COUNT]);
     let messages = messages(40, 5);
@@ -95,7 +95,7 @@ async fn a_poison_message_of_a_batch_is_parked_alone<DB: LedgerDb>(fixture: Fixt
     ledger.balances(&fixture, &others, 1).await;
 }
 
-async fn a_poison_message_holds_its_own_lane_and_no_other<DB: LedgerDb>(fixture: Fixture<DB>) {
+async fn a_poison_message_blocks_only_its_lane<DB: LedgerDb>(fixture: Fixture<DB>) {
     let ledger = Ledger::open(&fixture).await;
     let messages = messages(8, 10);
     let poison = messages.get(8).unwrap();
@@ -106,7 +106,7 @@ async fn a_poison_message_holds_its_own_lane_and_no_other<DB: LedgerDb>(fixture:
     // One message of the lane before it, and nine behind.
     running.wait_for_handled(71).await;
     assert_eq!(crate::support::parked(&fixture).await, 9);
-    ledger.cure();
+    ledger.stop_failing();
     fixture.requeue(ParkedFilter::new()).await;
     running.wait_for_handled(80).await;
     running.stop().await.unwrap();
@@ -143,7 +143,7 @@ async fn duplicates_among_new_messages_change_nothing<DB: LedgerDb>(fixture: Fix
     ledger.balances(&fixture, &messages, 2).await;
 }
 
-async fn messages_in_several_versions_go_their_ways<DB: LedgerDb>(fixture: Fixture<DB>) {
+async fn messages_of_several_versions_reach_their_handlers<DB: LedgerDb>(fixture: Fixture<DB>) {
     let ledger = Ledger::open(&fixture).await;
     let mut messages = messages(20, 1);
     for message in messages.iter_mut().step_by(4) {
@@ -160,7 +160,7 @@ async fn messages_in_several_versions_go_their_ways<DB: LedgerDb>(fixture: Fixtu
 }
 
 /// The process dies in the middle of a batch.
-async fn a_batch_that_is_cut_off_leaves_nothing<DB: LedgerDb>(fixture: Fixture<DB>) {
+async fn an_interrupted_batch_leaves_nothing<DB: LedgerDb>(fixture: Fixture<DB>) {
     let ledger = Ledger::open(&fixture).await;
     let messages = messages(10, 1);
     let gate = Arc::new(Semaphore::new(0));

@@ -127,13 +127,13 @@ async fn a_message_costs_few_round_trips_and_in_a_batch_only_its_own() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
-async fn a_swallowed_failure_takes_back_the_batch_and_parks_one() {
+async fn a_swallowed_failure_rolls_back_the_batch_and_parks_one() {
     costs_its_own_message_only("batch.careless").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
-async fn a_transaction_that_a_savepoint_took_back_has_no_effect_outside_of_it() {
+async fn a_handler_that_rolls_back_to_a_savepoint_affects_no_other_message() {
     costs_its_own_message_only("batch.savepoint").await;
 }
 
@@ -159,7 +159,7 @@ async fn costs_its_own_message_only(consumer: &'static str) {
 /// Two instances whose batches take the same rows in opposite orders.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
-async fn batches_that_lock_each_others_rows_get_on() {
+async fn batches_that_lock_each_others_rows_finish() {
     let fixture = postgres().await;
     open_rows(&fixture).await;
     let ledger = Ledger::default();
@@ -181,7 +181,7 @@ async fn batches_that_lock_each_others_rows_get_on() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
-async fn connections_that_are_killed_in_batches_cost_no_effect_and_repeat_none() {
+async fn connections_that_are_killed_in_batches_lose_and_repeat_no_effect() {
     let fixture = postgres().await;
     let ledger = Ledger::open(&fixture).await;
     let options = options().concurrency(4).batch(16);

@@ -17,14 +17,14 @@ use tokio::sync::Semaphore;
 
 use crate::dead_letters::stock::{self, DISCARDED, Parked, deadlocks, fill, note};
 use crate::support::{
-    Account, Act, BONUS, CREDIT, LedgerError, Running, Script, balance, consumer, inbox,
+    Account, BONUS, Behaviour, CREDIT, LedgerError, Running, Script, balance, consumer, inbox,
     open_accounts, options, paid, parked,
 };
 
 on_both_databases!(
     requeued_and_discarded_heads_leave_the_order_to_running_consumers,
     a_dead_letter_that_was_handled_since_has_no_second_effect_after_retention,
-    an_old_version_is_upcast_when_it_is_tried_again,
+    an_old_version_is_upcast_when_it_is_retried,
     messages_of_a_handler_that_was_removed_are_seen_and_wait_for_it,
     a_consumer_of_the_same_process_is_woken,
     operators_at_random_beside_consumers_lose_and_repeat_nothing,
@@ -122,7 +122,7 @@ async fn a_dead_letter_that_was_handled_since_has_no_second_effect_after_retenti
 {
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
-    script.set(CREDIT, [Act::Fail(FailureKind::Permanent)]);
+    script.set(CREDIT, [Behaviour::Fail(FailureKind::Permanent)]);
     let policy = RetryPolicy::new().on_dead(OnDead::Continue);
     let consumer = consumer(&fixture, &subscriber, &script, &[CREDIT]);
     let running = Running::start(consumer.with_options(options().retry(policy)));
@@ -198,7 +198,7 @@ async fn trace<DB: Backend>(
     Ok(())
 }
 
-async fn an_old_version_is_upcast_when_it_is_tried_again<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn an_old_version_is_upcast_when_it_is_retried<DB: TestDatabase>(fixture: Fixture<DB>) {
     // Left by a program that knew version 1 alone.
     let mut row = Parked::inbox(1, "parcels.trace", "p", "dead");
     row.event_type = "parcel.sent";
@@ -277,7 +277,7 @@ where
     };
     bonus.stop().await.unwrap();
     let first = credit();
-    script.set(CREDIT, [Act::Fail(FailureKind::Permanent)]);
+    script.set(CREDIT, [Behaviour::Fail(FailureKind::Permanent)]);
     acknowledged(&subscriber, &message(&paid("a", 1), "order", 1)).await;
     acknowledged(&subscriber, &message(&paid("a", 1), "order", 2)).await;
     eventually!(first.consumer.counts().dead == 1);
@@ -311,8 +311,8 @@ where
     script.set(
         CREDIT,
         [
-            Act::Fail(FailureKind::Permanent),
-            Act::WaitFor(Arc::clone(&gate)),
+            Behaviour::Fail(FailureKind::Permanent),
+            Behaviour::WaitFor(Arc::clone(&gate)),
         ],
     );
     // The next poll is in an hour.
@@ -357,7 +357,7 @@ where
 
 /// What was handled, in order, and whether all goes well from now on.
 #[derive(Clone, Default)]
-pub struct Rolls {
+pub struct HandlerLog {
     handled: Arc<Mutex<Vec<(String, i64)>>>,
     is_over: Arc<AtomicBool>,
 }
@@ -366,14 +366,14 @@ pub struct Rolls {
 async fn roll<DB: Backend>(
     event: Envelope<ParcelSent>,
     _: &mut UnitOfWork<'_, DB>,
-    State(rolls): State<Rolls>,
+    State(log): State<HandlerLog>,
 ) -> Result<(), LedgerError> {
-    if !rolls.is_over.load(Ordering::SeqCst) && next_rng().u8(0..6) == 0 {
+    if !log.is_over.load(Ordering::SeqCst) && next_rng().u8(0..6) == 0 {
         return Err(LedgerError::Scripted(FailureKind::Permanent));
     }
     let aggregate = event.metadata.aggregate.clone().unwrap();
     let place = (aggregate.aggregate_id, aggregate.sequence);
-    rolls.handled.lock().unwrap().push(place);
+    log.handled.lock().unwrap().push(place);
     Ok(())
 }
 
@@ -382,10 +382,10 @@ async fn operators_at_random_beside_consumers_lose_and_repeat_nothing<DB: TestDa
 ) {
     const LANES: usize = 8;
     const EACH: usize = 40;
-    let (subscriber, rolls) = (MockSubscriber::new(), Rolls::default());
+    let (subscriber, log) = (MockSubscriber::new(), HandlerLog::default());
     let start = || {
         let mut states = States::default();
-        states.insert(rolls.clone());
+        states.insert(log.clone());
         let consumer = Consumer::new(fixture.outbox.clone(), subscriber.clone())
             .with_states(states)
             .with_options(dead_at_once())
@@ -396,7 +396,7 @@ async fn operators_at_random_beside_consumers_lose_and_repeat_nothing<DB: TestDa
     let mut operators = tokio::task::JoinSet::new();
     for n in 0..3 {
         let dead_letters = Outbox::new("cli", fixture.pool.clone()).dead_letters();
-        let is_over = Arc::clone(&rolls.is_over);
+        let is_over = Arc::clone(&log.is_over);
         operators.spawn(async move {
             let mut discarded = 0;
             while !is_over.load(Ordering::SeqCst) {
@@ -428,7 +428,7 @@ async fn operators_at_random_beside_consumers_lose_and_repeat_nothing<DB: TestDa
             acknowledged(&subscriber, &message(&sent, &format!("l{lane}"), sequence)).await;
         }
     }
-    rolls.is_over.store(true, Ordering::SeqCst);
+    log.is_over.store(true, Ordering::SeqCst);
     let mut discarded = 0;
     while let Some(operator) = operators.join_next().await {
         discarded += operator.unwrap();
@@ -460,7 +460,7 @@ async fn operators_at_random_beside_consumers_lose_and_repeat_nothing<DB: TestDa
     );
     assert_eq!(deadlocks(&fixture).await, 0);
     for lane in 0..LANES {
-        let handled = rolls.handled.lock().unwrap();
+        let handled = log.handled.lock().unwrap();
         let of_lane = handled.iter().filter(|(id, _)| *id == format!("l{lane}"));
         let sequences: Vec<i64> = of_lane.map(|(_, sequence)| *sequence).collect();
         assert!(sequences.is_sorted(), "l{lane}: {sequences:?}");

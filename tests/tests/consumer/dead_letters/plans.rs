@@ -8,10 +8,10 @@ use outbox_tests::{Fixture, TestDatabase, on_both_databases};
 use crate::dead_letters::stock::{DISCARDED, Parked, count, fill, inbox, note, relay, snapshot};
 
 on_both_databases!(
-    a_dry_run_says_what_the_act_does,
-    each_message_that_is_refused_says_why,
+    a_dry_run_predicts_the_real_run,
+    each_refusal_has_a_reason,
     a_requeue_resets_the_attempts,
-    a_discarded_head_hands_its_lane_on,
+    a_discarded_head_unblocks_its_lane,
 );
 
 async fn outcomes<DB: TestDatabase>(mut run: Run<DB>) -> (Vec<Outcome>, Totals) {
@@ -84,7 +84,7 @@ fn random_selection(dice: &mut fastrand::Rng, rows: &[Parked]) -> Selection {
     filter.into()
 }
 
-async fn a_dry_run_says_what_the_act_does<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn a_dry_run_predicts_the_real_run<DB: TestDatabase>(fixture: Fixture<DB>) {
     let mut dice = outbox_test_support::rng();
     let dead_letters = fixture.outbox.dead_letters();
     for round in 0..40 {
@@ -183,7 +183,7 @@ async fn check_effect<DB: TestDatabase>(
     assert!(is.keys().all(|id| was.contains_key(id)), "{what}");
 }
 
-async fn each_message_that_is_refused_says_why<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn each_refusal_has_a_reason<DB: TestDatabase>(fixture: Fixture<DB>) {
     let rows = [
         Parked::relay(1, "a", "dead"),
         Parked::relay(2, "a", "waiting"),
@@ -288,7 +288,7 @@ async fn a_requeue_resets_the_attempts<DB: TestDatabase>(fixture: Fixture<DB>) {
     assert_eq!(again.refusals[0].messages, 3);
 }
 
-async fn a_discarded_head_hands_its_lane_on<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn a_discarded_head_unblocks_its_lane<DB: TestDatabase>(fixture: Fixture<DB>) {
     let mut rows = vec![Parked::relay(1, "a", "dead")];
     rows.extend((2..=300).map(|number| Parked::relay(number, "a", "waiting")));
     fill(&fixture, &rows).await;

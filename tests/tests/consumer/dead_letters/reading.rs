@@ -10,11 +10,11 @@ use crate::dead_letters::stock::{PAYLOAD, Parked, fill, inbox, note, relay, snap
 
 on_both_databases!(
     each_condition_of_a_filter_narrows_it,
-    a_filters_text_stands_for_itself,
-    pages_follow_each_other_while_messages_come_and_go,
+    the_text_of_a_filter_is_matched_literally,
+    pages_follow_each_other_while_messages_are_added_and_removed,
     a_message_is_shown_whole_and_byte_for_byte,
-    what_no_program_of_ours_wrote_is_shown_too,
-    a_schema_or_a_prefix_of_its_own_is_used,
+    rows_of_other_writers_are_shown,
+    a_custom_schema_or_prefix_is_used,
 );
 
 async fn ids<DB: TestDatabase>(fixture: &Fixture<DB>, filter: ParkedFilter) -> Vec<ParkedId> {
@@ -103,7 +103,7 @@ async fn each_condition_of_a_filter_narrows_it<DB: TestDatabase>(fixture: Fixtur
     }
 }
 
-async fn a_filters_text_stands_for_itself<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn the_text_of_a_filter_is_matched_literally<DB: TestDatabase>(fixture: Fixture<DB>) {
     let causes = ["100% full", "a_b", "aXb", "it's \\ \"so\"", "ÉTÉ", "*?["];
     let rows: Vec<_> = causes
         .iter()
@@ -131,7 +131,7 @@ async fn a_filters_text_stands_for_itself<DB: TestDatabase>(fixture: Fixture<DB>
     }
 }
 
-async fn pages_follow_each_other_while_messages_come_and_go<DB: TestDatabase>(
+async fn pages_follow_each_other_while_messages_are_added_and_removed<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
     let mut rows = Vec::new();
@@ -244,13 +244,13 @@ async fn a_message_is_shown_whole_and_byte_for_byte<DB: TestDatabase>(fixture: F
         assert_eq!(after.content.headers, before.content.headers);
         assert_eq!(after.message.occurred_at, before.message.occurred_at);
         assert_eq!(after.message.parked_at, before.message.parked_at);
-        let acts: Vec<_> = after
+        let actions: Vec<_> = after
             .notes
             .iter()
             .map(|note| (note.action, &*note.operator))
             .collect();
         assert_eq!(
-            acts,
+            actions,
             [
                 (OperatorAction::Discard, "ada"),
                 (OperatorAction::Requeue, "ada")
@@ -274,7 +274,7 @@ async fn a_message_is_shown_whole_and_byte_for_byte<DB: TestDatabase>(fixture: F
 }
 
 /// Another program's row can be wrong in ways that ours can't.
-async fn what_no_program_of_ours_wrote_is_shown_too<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn rows_of_other_writers_are_shown<DB: TestDatabase>(fixture: Fixture<DB>) {
     fill(&fixture, &[Parked::relay(1, "a", "dead")]).await;
     let odd = if DB::NAME == "SQLite" {
         "UPDATE outbox_parked_message SET schema_version = 'x', headers = '[1]', occurred_at = 9e99, \
@@ -301,7 +301,7 @@ async fn what_no_program_of_ours_wrote_is_shown_too<DB: TestDatabase>(fixture: F
     assert_eq!(after.message.message_id, shown.message.message_id);
 }
 
-async fn a_schema_or_a_prefix_of_its_own_is_used<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn a_custom_schema_or_prefix_is_used<DB: TestDatabase>(fixture: Fixture<DB>) {
     let mut builder = Outbox::builder("other", fixture.pool.clone()).prefix("p_");
     if DB::NAME != "SQLite" {
         builder = builder.schema("elsewhere");

@@ -7,8 +7,8 @@ use outbox_tests::{Fixture, TestDatabase, on_both_databases};
 use crate::dead_letters::stock::{PARKED, Parked, count, fill, inbox, note, relay};
 
 on_both_databases!(
-    only_what_was_discarded_goes_by_age_and_floor,
-    what_goes_can_be_archived,
+    only_discarded_messages_are_removed_by_age_and_floor,
+    removed_messages_can_be_archived,
     inbox_keys_of_parked_messages_stay,
 );
 
@@ -46,7 +46,9 @@ async fn fill_and_discard<DB: TestDatabase>(fixture: &Fixture<DB>) {
     }
 }
 
-async fn only_what_was_discarded_goes_by_age_and_floor<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn only_discarded_messages_are_removed_by_age_and_floor<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
     fill_and_discard(&fixture).await;
     let nothing = Removed::default();
     let other = Retention::new()
@@ -96,7 +98,7 @@ async fn only_what_was_discarded_goes_by_age_and_floor<DB: TestDatabase>(fixture
     }
 }
 
-async fn what_goes_can_be_archived<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn removed_messages_can_be_archived<DB: TestDatabase>(fixture: Fixture<DB>) {
     fill_and_discard(&fixture).await;
     let payloads = "SELECT id || payload FROM";
     let before = fixture

@@ -12,18 +12,18 @@ use super::recording::Recording;
 use crate::support::*;
 
 in_one_thread!(
-    what_is_handled,
-    what_is_running,
-    what_is_handled_in_batches,
-    what_fails,
+    handled_messages,
+    running_handlers,
+    handled_batches,
+    failed_messages,
     external_calls,
     sagas,
-    what_loops,
-    what_nobody_takes,
-    what_the_broker_removed
+    handler_loops,
+    events_without_a_handler,
+    messages_that_the_broker_removed
 );
 
-pub async fn what_is_handled<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
+pub async fn handled_messages<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
     let recording = Recording::start();
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
@@ -67,7 +67,7 @@ pub async fn what_is_handled<DB: TestDatabase + Stores<Account>>(fixture: Fixtur
     }
 }
 
-pub async fn what_loops<DB: TestDatabase>(fixture: Fixture<DB>) {
+pub async fn handler_loops<DB: TestDatabase>(fixture: Fixture<DB>) {
     let recording = Recording::start();
     crate::loops::run(&fixture, crate::loops::AT_ONCE, 30).await;
     let labels = "consumer=echo,event_type=Echoed";
@@ -77,12 +77,12 @@ pub async fn what_loops<DB: TestDatabase>(fixture: Fixture<DB>) {
     assert_eq!(looping, 10);
 }
 
-pub async fn what_is_running<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
+pub async fn running_handlers<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
     let recording = Recording::start();
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
     let gate = Arc::new(Semaphore::new(0));
-    script.set(CREDIT, [Act::WaitFor(Arc::clone(&gate))]);
+    script.set(CREDIT, [Behaviour::WaitFor(Arc::clone(&gate))]);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     let answer = subscriber.deliver(&message(&paid("a", 1), "order-1", 1));
     script.wait_for_attempts(1).await;
@@ -94,15 +94,15 @@ pub async fn what_is_running<DB: TestDatabase + Stores<Account>>(fixture: Fixtur
     running.stop().await.unwrap();
 }
 
-pub async fn what_is_handled_in_batches<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
+pub async fn handled_batches<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
     let recording = Recording::start();
     let ids: Vec<_> = (0..20).map(|n| format!("account-{n}")).collect();
     open_accounts(&fixture, &ids.iter().map(|id| &**id).collect::<Vec<_>>()).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
     // The first ten succeed, and one of the others fails once: in the batch.
-    let mut acts = vec![Act::Succeed; 15];
-    acts.push(Act::Fail(FailureKind::Transient));
-    script.set(CREDIT, acts);
+    let mut behaviours = vec![Behaviour::Succeed; 15];
+    behaviours.push(Behaviour::Fail(FailureKind::Transient));
+    script.set(CREDIT, behaviours);
     let answers: Vec<_> = ids
         .iter()
         .map(|id| subscriber.deliver(&message(&paid(id, 1), id, 1)))
@@ -137,17 +137,17 @@ pub async fn what_is_handled_in_batches<DB: TestDatabase + Stores<Account>>(fixt
     assert_eq!(figures.sum("inbox_retries_total"), 0);
 }
 
-pub async fn what_fails<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
+pub async fn failed_messages<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
     let recording = Recording::start();
     open_accounts(&fixture, &["a", "b"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
-    let transient = Act::Fail(FailureKind::Transient);
-    script.set(CREDIT, [transient.clone(), Act::Panic, transient]);
+    let transient = Behaviour::Fail(FailureKind::Transient);
+    script.set(CREDIT, [transient.clone(), Behaviour::Panic, transient]);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     acknowledged(&subscriber, &message(&paid("a", 1), "order-1", 1)).await;
     running.wait_for_handled(1).await;
 
-    script.set(CREDIT, [Act::Fail(FailureKind::Permanent)]);
+    script.set(CREDIT, [Behaviour::Fail(FailureKind::Permanent)]);
     acknowledged(&subscriber, &message(&paid("b", 1), "order-2", 1)).await;
     acknowledged(&subscriber, &message(&paid("b", 1), "order-2", 2)).await;
     eventually!(running.consumer.counts().parked == 3);
@@ -171,7 +171,7 @@ pub async fn what_fails<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>
     assert_eq!(counter("duplicates"), 0);
 }
 
-pub async fn what_nobody_takes<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
+pub async fn events_without_a_handler<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
     let recording = Recording::start();
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
@@ -208,7 +208,9 @@ pub async fn what_nobody_takes<DB: TestDatabase + Stores<Account>>(fixture: Fixt
     assert!(!shown.contains("order-"), "ids are no labels: {shown}");
 }
 
-pub async fn what_the_broker_removed<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
+pub async fn messages_that_the_broker_removed<DB: TestDatabase + Stores<Account>>(
+    fixture: Fixture<DB>,
+) {
     let recording = Recording::start();
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
     for (topic, partition) in [("events", 1), ("events", 2), ("billing", 1)] {

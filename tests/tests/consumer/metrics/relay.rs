@@ -17,13 +17,13 @@ use super::in_one_thread;
 use super::recording::Recording;
 
 in_one_thread!(
-    what_is_published,
+    published_messages,
     a_broker_that_fails_for_a_while,
     a_circuit_that_opens,
-    a_message_that_is_refused_for_good,
+    a_message_that_fails_permanently,
     events_without_a_subscription,
-    leases_that_change_hands,
-    leases_that_are_taken_away_or_renewed_late,
+    leases_that_change_owners,
+    leases_that_are_lost_or_renewed_late,
     scheduled_events,
     a_clock_that_is_wrong,
 );
@@ -37,7 +37,7 @@ async fn insert<DB: TestDatabase>(fixture: &Fixture<DB>, aggregates: usize, even
     }
 }
 
-pub async fn what_is_published<DB: TestDatabase>(fixture: Fixture<DB>) {
+pub async fn published_messages<DB: TestDatabase>(fixture: Fixture<DB>) {
     let recording = Recording::start();
     insert(&fixture, 30, 10).await;
     let publisher = RecordingPublisher::new();
@@ -99,7 +99,7 @@ pub async fn a_circuit_that_opens<DB: TestDatabase>(fixture: Fixture<DB>) {
     let recording = Recording::start();
     insert(&fixture, 20, 5).await;
     let publisher = RecordingPublisher::new();
-    publisher.go_down();
+    publisher.start_outage();
     let relay = RunningRelay::start_with(
         &fixture.outbox,
         &publisher,
@@ -119,7 +119,7 @@ pub async fn a_circuit_that_opens<DB: TestDatabase>(fixture: Fixture<DB>) {
     assert_eq!(figures.count("relay_dead_total", ""), 0);
 }
 
-pub async fn a_message_that_is_refused_for_good<DB: TestDatabase>(fixture: Fixture<DB>) {
+pub async fn a_message_that_fails_permanently<DB: TestDatabase>(fixture: Fixture<DB>) {
     let recording = Recording::start();
     insert(&fixture, 10, 10).await;
     let publisher = RecordingPublisher::new();
@@ -163,7 +163,7 @@ pub async fn events_without_a_subscription<DB: TestDatabase>(fixture: Fixture<DB
     assert_eq!(figures.sum("relay_failures_total"), 0);
 }
 
-pub async fn leases_that_change_hands<DB: TestDatabase>(fixture: Fixture<DB>) {
+pub async fn leases_that_change_owners<DB: TestDatabase>(fixture: Fixture<DB>) {
     let recording = Recording::start();
     let publisher = RecordingPublisher::new();
     let owned = "SELECT count(*) FROM outbox_shard WHERE owner IS NOT NULL";
@@ -198,7 +198,7 @@ pub async fn leases_that_change_hands<DB: TestDatabase>(fixture: Fixture<DB>) {
     );
 }
 
-pub async fn leases_that_are_taken_away_or_renewed_late<DB: TestDatabase>(fixture: Fixture<DB>) {
+pub async fn leases_that_are_lost_or_renewed_late<DB: TestDatabase>(fixture: Fixture<DB>) {
     let recording = Recording::start();
     let publisher = RecordingPublisher::new();
     let lease = Duration::from_secs(4);

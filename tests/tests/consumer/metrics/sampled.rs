@@ -10,7 +10,7 @@ use super::in_one_thread;
 use super::recording::{Figures, Recording};
 use crate::support::*;
 
-in_one_thread!(an_app_shows_what_waits_in_its_tables);
+in_one_thread!(an_app_samples_the_backlog_of_its_tables);
 
 const WATCH: &str = "ledger.watch";
 
@@ -46,7 +46,7 @@ async fn figures_when(recording: &Recording, condition: impl Fn(&Figures) -> boo
     figures
 }
 
-pub async fn an_app_shows_what_waits_in_its_tables<DB>(fixture: Fixture<DB>)
+pub async fn an_app_samples_the_backlog_of_its_tables<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {

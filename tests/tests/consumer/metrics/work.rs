@@ -8,7 +8,7 @@ use outbox_tests::{Fixture, RecordingPublisher, RunningRelay};
 use super::in_one_thread;
 use super::recording::Recording;
 
-in_one_thread!(commits, what_retention_removes);
+in_one_thread!(commits, rows_that_retention_removes);
 
 async fn open<DB: BankDb>(fixture: &Fixture<DB>, name: &str) {
     let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
@@ -70,7 +70,7 @@ pub async fn commits<DB: BankDb>(fixture: Fixture<DB>) {
     );
 }
 
-pub async fn what_retention_removes<DB: BankDb>(fixture: Fixture<DB>) {
+pub async fn rows_that_retention_removes<DB: BankDb>(fixture: Fixture<DB>) {
     let recording = Recording::start();
     fixture.run_sql(SCHEMA).await;
     for n in 0..10 {

@@ -17,18 +17,18 @@ use outbox_tests::{
 };
 
 on_both_databases!(
-    a_poison_message_among_a_thousand_holds_its_own_lane_only,
-    what_is_behind_a_parked_message_follows_in_order,
-    a_parked_message_is_tried_again_after_a_restart,
+    a_poison_message_among_a_thousand_blocks_only_its_lane,
+    messages_behind_a_parked_one_follow_in_order,
+    a_parked_message_is_retried_after_a_restart,
     a_dead_message_waits_with_all_behind_it_until_it_is_requeued,
-    a_kept_cause_is_clean_and_holds_no_payload,
-    a_lane_can_go_on_without_its_dead_message,
-    each_consumer_parks_for_itself,
+    a_stored_cause_is_clean_and_contains_no_payload,
+    a_lane_can_continue_without_its_dead_letter,
+    each_consumer_parks_separately,
     two_instances_keep_order_and_have_one_effect_each,
-    a_message_that_is_delivered_again_after_it_was_parked_is_absorbed,
-    what_can_not_be_parked_is_not_acknowledged,
+    the_redelivery_of_a_parked_message_has_no_effect,
+    a_message_that_fails_to_park_is_not_acknowledged,
     a_message_without_a_key_is_dead_and_keeps_its_bytes,
-    an_event_that_nobody_took_finds_its_handlers_when_it_is_requeued,
+    an_unhandled_event_finds_its_handlers_when_it_is_requeued,
 );
 
 /// Its key is in the payload, so a payload that can't be read has none.
@@ -43,7 +43,7 @@ async fn keyed<DB: Backend>(
 /// The handler fails as long as this account does not exist.
 const MISSING: &str = "missing";
 
-async fn mend<DB: TestDatabase>(fixture: &Fixture<DB>) {
+async fn repair<DB: TestDatabase>(fixture: &Fixture<DB>) {
     fixture
         .run_sql("INSERT INTO accounts VALUES ('missing', 0, 1)")
         .await;
@@ -74,7 +74,7 @@ async fn rows<DB: TestDatabase>(fixture: &Fixture<DB>) -> Vec<String> {
         .await
 }
 
-async fn a_poison_message_among_a_thousand_holds_its_own_lane_only<DB>(fixture: Fixture<DB>)
+async fn a_poison_message_among_a_thousand_blocks_only_its_lane<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
@@ -98,7 +98,7 @@ where
     running.wait_for_handled(987).await;
     assert_eq!(parked(&fixture).await, 13);
     assert_eq!(inbox(&fixture).await, 987);
-    mend(&fixture).await;
+    repair(&fixture).await;
     running.wait_for_handled(1_000).await;
     assert_eq!(parked(&fixture).await, 0);
     let total = fixture
@@ -111,7 +111,7 @@ where
     }
 }
 
-async fn what_is_behind_a_parked_message_follows_in_order<DB>(fixture: Fixture<DB>)
+async fn messages_behind_a_parked_one_follow_in_order<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
@@ -133,7 +133,7 @@ where
         states,
         ["retrying", "waiting", "waiting", "waiting", "waiting"]
     );
-    mend(&fixture).await;
+    repair(&fixture).await;
     running.wait_for_handled(6).await;
     assert_eq!(sequences(&script, CREDIT, "order-1"), [1, 2, 3, 4, 5]);
     // Once the lane is removed, new messages are handled directly again.
@@ -149,7 +149,7 @@ where
     assert_eq!(running.consumer.counts().parked, parked_before);
 }
 
-async fn a_parked_message_is_tried_again_after_a_restart<DB>(fixture: Fixture<DB>)
+async fn a_parked_message_is_retried_after_a_restart<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
@@ -159,7 +159,7 @@ where
     acknowledged(&subscriber, &message(&paid(MISSING, 1), "order-1", 1)).await;
     acknowledged(&subscriber, &message(&paid("a", 1), "order-1", 2)).await;
     running.stop().await.unwrap();
-    mend(&fixture).await;
+    repair(&fixture).await;
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     running.wait_for_handled(2).await;
     assert_eq!(sequences(&script, CREDIT, "order-1"), [1, 2]);
@@ -198,7 +198,7 @@ where
     fixture.requeue(ParkedFilter::new()).await;
     eventually!(running.consumer.counts().dead == 2);
     assert_eq!(rows(&fixture).await, expected);
-    mend(&fixture).await;
+    repair(&fixture).await;
     fixture.requeue(ParkedFilter::new()).await;
     running.wait_for_handled(2).await;
     assert_eq!(sequences(&script, CREDIT, "order-1"), [1, 2]);
@@ -210,7 +210,7 @@ where
     assert!(health.wait_for(Health::is_healthy).await.is_healthy());
 }
 
-async fn a_kept_cause_is_clean_and_holds_no_payload<DB>(fixture: Fixture<DB>)
+async fn a_stored_cause_is_clean_and_contains_no_payload<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
@@ -221,7 +221,7 @@ where
         "no\r\n room\u{1b}[31m for {} at https://me:s3cret@bank/x",
         message.payload
     );
-    script.set(CREDIT, [Act::FailSaying(said)]);
+    script.set(CREDIT, [Behaviour::FailSaying(said)]);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]));
     acknowledged(&subscriber, &message).await;
     eventually!(running.consumer.counts().dead == 1);
@@ -238,7 +238,7 @@ where
     assert!(!degraded.contains("4711"), "{degraded}");
 }
 
-async fn a_lane_can_go_on_without_its_dead_message<DB>(fixture: Fixture<DB>)
+async fn a_lane_can_continue_without_its_dead_letter<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
@@ -255,19 +255,19 @@ where
     acknowledged(&subscriber, &message(&paid("a", 1), "order-1", 3)).await;
     running.wait_for_handled(2).await;
     assert_eq!(rows(&fixture).await, ["ledger.credit|1|dead|2"]);
-    mend(&fixture).await;
+    repair(&fixture).await;
     fixture.requeue(ParkedFilter::new()).await;
     running.wait_for_handled(3).await;
     assert_eq!(sequences(&script, CREDIT, "order-1"), [2, 3, 1]);
 }
 
-async fn each_consumer_parks_for_itself<DB>(fixture: Fixture<DB>)
+async fn each_consumer_parks_separately<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
-    script.set(BONUS, [Act::Fail(FailureKind::Permanent)]);
+    script.set(BONUS, [Behaviour::Fail(FailureKind::Permanent)]);
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT, BONUS]));
     for sequence in 1..=3 {
         acknowledged(&subscriber, &message(&paid("a", 100), "order-1", sequence)).await;
@@ -317,7 +317,7 @@ where
     for lane in lanes.collect::<Vec<_>>() {
         lane.await.unwrap();
     }
-    mend(&fixture).await;
+    repair(&fixture).await;
     let handled = || -> u64 {
         let counts = running.iter().map(|running| running.consumer.counts());
         counts.map(|counts| counts.handled).sum()
@@ -338,13 +338,13 @@ where
     }
 }
 
-async fn a_message_that_is_delivered_again_after_it_was_parked_is_absorbed<DB>(fixture: Fixture<DB>)
+async fn the_redelivery_of_a_parked_message_has_no_effect<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
-    let dying = consumer(&fixture, &subscriber, &script, &[CREDIT]).with_options(patient());
+    let dying = consumer(&fixture, &subscriber, &script, &[CREDIT]).with_options(manual_retries());
     let message = message(&paid(MISSING, 1), "order-1", 1);
     let _unheard = subscriber.deliver(&message);
     // The process ends as soon as the row exists, with or without an acknowledgement.
@@ -353,13 +353,14 @@ where
         () = async { while parked(&fixture).await == 0 {} } => {}
     }
     drop(dying);
-    let running =
-        Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT]).with_options(patient()));
+    let running = Running::start(
+        consumer(&fixture, &subscriber, &script, &[CREDIT]).with_options(manual_retries()),
+    );
     acknowledged(&subscriber, &message).await;
     acknowledged(&subscriber, &message).await;
     assert_eq!(rows(&fixture).await, ["ledger.credit|1|retrying|1"]);
     assert_eq!(running.consumer.counts().duplicates, 2);
-    mend(&fixture).await;
+    repair(&fixture).await;
     fixture.make_due().await;
     running.wait_for_handled(1).await;
     acknowledged(&subscriber, &message).await;
@@ -369,13 +370,13 @@ where
 }
 
 /// Looks often, and tries again only when a test says so.
-fn patient() -> outbox_runtime::inbox::ConsumerOptions {
+fn manual_retries() -> outbox_runtime::inbox::ConsumerOptions {
     let hour = Duration::from_secs(3_600);
     let backoff = outbox_runtime::backoff::Backoff::new(hour * 1_000, hour * 1_000);
     options().retry(RetryPolicy::new().backoff(backoff))
 }
 
-async fn what_can_not_be_parked_is_not_acknowledged<DB>(fixture: Fixture<DB>)
+async fn a_message_that_fails_to_park_is_not_acknowledged<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
@@ -400,7 +401,7 @@ where
         .run_sql("ALTER TABLE hidden RENAME TO outbox_parked_attempt")
         .await;
     assert_eq!(answer.await.unwrap(), DeliveryOutcome::Acknowledged);
-    mend(&fixture).await;
+    repair(&fixture).await;
     running.wait_for_handled(2).await;
     assert_eq!(balance(&fixture, MISSING).await, 1);
 }
@@ -426,7 +427,7 @@ where
     assert_eq!(running.consumer.counts().handled, 0);
 }
 
-async fn an_event_that_nobody_took_finds_its_handlers_when_it_is_requeued<DB>(fixture: Fixture<DB>)
+async fn an_unhandled_event_finds_its_handlers_when_it_is_requeued<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {

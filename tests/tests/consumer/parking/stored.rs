@@ -15,7 +15,7 @@ use uuid::Uuid;
 use crate::support::{Account, Paid, paid};
 
 on_both_databases!(
-    a_parked_message_comes_back_byte_for_byte,
+    a_parked_message_is_loaded_byte_for_byte,
     the_newest_fifty_attempts_are_kept,
     a_program_finds_the_lanes_that_it_can_continue,
     a_paused_consumer_has_one_lane_as_a_probe,
@@ -34,7 +34,7 @@ fn failure(retry_after: Duration) -> ParkedFailure {
     }
 }
 
-async fn a_parked_message_comes_back_byte_for_byte<DB>(fixture: Fixture<DB>)
+async fn a_parked_message_is_loaded_byte_for_byte<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {

@@ -6,10 +6,10 @@ use crate::matrix::on_both;
 use crate::matrix::run::{assert_not_clean, settings};
 
 on_both!(
-    what_is_not_sent_counts_as_lost,
-    what_is_applied_twice_counts_as_duplicated,
-    what_is_swapped_counts_as_out_of_order,
-    what_is_half_committed_counts_as_torn,
+    an_unsent_event_counts_as_lost,
+    an_event_applied_twice_counts_as_duplicated,
+    swapped_events_count_as_out_of_order,
+    a_partial_commit_counts_as_torn,
 );
 
 async fn run_sabotaged<DB: FaultDb>(fault: Fault, sabotage: Sabotage) -> RunResult {
@@ -21,25 +21,25 @@ async fn run_sabotaged<DB: FaultDb>(fault: Fault, sabotage: Sabotage) -> RunResu
     assert_not_clean(&fault.name(), ended)
 }
 
-async fn what_is_not_sent_counts_as_lost<DB: FaultDb>() {
+async fn an_unsent_event_counts_as_lost<DB: FaultDb>() {
     let result = run_sabotaged::<DB>(Fault::BrokerRestarted, Sabotage::DropsMessages).await;
     assert!(result.lost > 0, "{result:#?}");
     assert_eq!((result.duplicated, result.torn), (0, 0), "{result:#?}");
 }
 
-async fn what_is_applied_twice_counts_as_duplicated<DB: FaultDb>() {
+async fn an_event_applied_twice_counts_as_duplicated<DB: FaultDb>() {
     let result = run_sabotaged::<DB>(Fault::AnswersLost, Sabotage::ForgetsInboxRows).await;
     assert!(result.duplicated > 0, "{result:#?}");
     assert_eq!(result.lost, 0, "{result:#?}");
 }
 
-async fn what_is_swapped_counts_as_out_of_order<DB: FaultDb>() {
+async fn swapped_events_count_as_out_of_order<DB: FaultDb>() {
     let result = run_sabotaged::<DB>(Fault::BrokerRestarted, Sabotage::SwapsMessages).await;
     assert!(result.out_of_order > 0, "{result:#?}");
     assert_eq!((result.lost, result.duplicated), (0, 0), "{result:#?}");
 }
 
-async fn what_is_half_committed_counts_as_torn<DB: FaultDb>() {
+async fn a_partial_commit_counts_as_torn<DB: FaultDb>() {
     let result = run_sabotaged::<DB>(Fault::BrokerRestarted, Sabotage::HalfCommits).await;
     assert!(result.torn > 0, "{result:#?}");
     assert_eq!((result.lost, result.duplicated), (0, 0), "{result:#?}");

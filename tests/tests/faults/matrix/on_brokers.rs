@@ -28,19 +28,19 @@ macro_rules! on_each_broker {
 
 on_each_broker!(
     a_killed_broker_loses_and_repeats_nothing,
-    a_killed_handler_leaves_no_half,
-    what_a_broker_refuses_stays_alone,
+    a_killed_handler_leaves_no_partial_effect,
+    a_rejected_message_blocks_no_other_aggregate,
 );
 
 async fn a_killed_broker_loses_and_repeats_nothing(broker: &str) {
     check_fault(broker, BrokerFault::BrokerKilled, 200).await;
 }
 
-async fn a_killed_handler_leaves_no_half(broker: &str) {
+async fn a_killed_handler_leaves_no_partial_effect(broker: &str) {
     check_fault(broker, BrokerFault::KilledAt(Point::BeforeHandle), 100).await;
 }
 
-async fn what_a_broker_refuses_stays_alone(broker: &str) {
+async fn a_rejected_message_blocks_no_other_aggregate(broker: &str) {
     check_fault(broker, BrokerFault::BrokerRefusesSome, 200).await;
 }
 
@@ -63,7 +63,7 @@ mod sabotage_on_nats {
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     #[ignore = "needs NATS and PostgreSQL"]
-    async fn what_is_confirmed_on_hope_counts_as_lost() {
+    async fn a_message_confirmed_before_it_is_stored_counts_as_lost() {
         let fault = BrokerFault::BrokerKilled;
         let result = run_sabotaged(fault, Sabotage::ConfirmsOnHope).await;
         assert!(result.lost > 0, "{result:#?}");
@@ -71,7 +71,7 @@ mod sabotage_on_nats {
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     #[ignore = "needs NATS and PostgreSQL"]
-    async fn what_is_acknowledged_before_the_commit_counts_as_lost() {
+    async fn a_message_acknowledged_before_the_commit_counts_as_lost() {
         let fault = BrokerFault::KilledAt(Point::BeforeHandle);
         let result = run_sabotaged(fault, Sabotage::AcksBeforeCommit).await;
         // The relay may publish a message again after the kill. Then it is late instead of lost.

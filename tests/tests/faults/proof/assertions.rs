@@ -66,14 +66,14 @@ pub(crate) async fn assert_exact_delivery<DB: ProofDb>(
     let arrivals = recorder.arrivals();
     assert_eq!(arrivals.len(), recorder.distinct());
     assert_eq!(arrivals.len(), log.len());
-    let places: HashMap<&Arrival, usize> = log.iter().zip(0..).collect();
+    let indexes: HashMap<&Arrival, usize> = log.iter().zip(0..).collect();
     let mut overtook_slow = 0;
     for (number, arrival) in arrivals.iter().enumerate() {
-        let place = places.get(arrival);
-        let place = place.unwrap_or_else(|| panic!("{arrival:?} was never committed"));
+        let index = indexes.get(arrival);
+        let index = index.unwrap_or_else(|| panic!("{arrival:?} was never committed"));
         if arrival.aggregate_id == SLOW_ACCOUNT {
             let before = &arrivals[..number];
-            let overtook = before.iter().filter(|other| places[other] > *place);
+            let overtook = before.iter().filter(|other| indexes[other] > *index);
             overtook_slow = overtook_slow.max(overtook.count());
         }
     }

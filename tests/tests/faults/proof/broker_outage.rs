@@ -16,7 +16,7 @@ use crate::proof::relays::{RunningRelay, options};
 use crate::proof::writers::{ProofDb, change, open_accounts};
 
 outbox_tests::on_both_databases!(
-    nothing_is_marked_on_hope_when_the_broker_dies_midway,
+    no_unconfirmed_event_counts_as_published_when_the_broker_crashes,
     every_way_to_write_goes_through_the_outbox,
 );
 
@@ -41,7 +41,9 @@ impl Publisher for FailingBroker {
     }
 }
 
-async fn nothing_is_marked_on_hope_when_the_broker_dies_midway<DB: ProofDb>(fixture: Fixture<DB>) {
+async fn no_unconfirmed_event_counts_as_published_when_the_broker_crashes<DB: ProofDb>(
+    fixture: Fixture<DB>,
+) {
     let mut rng = outbox_test_support::rng();
     open_accounts(&fixture.outbox, 20).await;
     for _ in 0..100 {

@@ -21,11 +21,11 @@ const TASKS: usize = 24;
 const UNITS: usize = 80;
 const CONNECTIONS: u32 = 6;
 
-outbox_tests::on_both_databases!(units_that_are_given_up_under_load_leave_nothing);
+outbox_tests::on_both_databases!(units_that_are_cancelled_under_load_leave_nothing);
 
 /// Units of work are cancelled, aborted, dropped and unwound at any point. Others commit, and the
 /// pool is too small for all.
-async fn units_that_are_given_up_under_load_leave_nothing<DB: ProofDb>(fixture: Fixture<DB>) {
+async fn units_that_are_cancelled_under_load_leave_nothing<DB: ProofDb>(fixture: Fixture<DB>) {
     let mut rng = outbox_test_support::rng();
     open_accounts(&fixture.outbox, ACCOUNTS).await;
     let pool: Pool<DB> = PoolOptions::new()

@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize, Serializer};
 use tokio_util::sync::CancellationToken;
 
 on_both_databases!(
-    in_a_handler_they_cost_an_attempt_and_the_worker_lives_on,
+    in_a_handler_they_cost_an_attempt_and_the_worker_continues,
     in_a_unit_of_work_they_leave_nothing,
 );
 
@@ -72,7 +72,7 @@ async fn raise_test_events<DB: Backend>(
     uow.raise(TestEvent { behaviour })
 }
 
-async fn in_a_handler_they_cost_an_attempt_and_the_worker_lives_on<DB: TestDatabase>(
+async fn in_a_handler_they_cost_an_attempt_and_the_worker_continues<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
     let (subscriber, attempts) = (MockSubscriber::new(), Attempts::default());

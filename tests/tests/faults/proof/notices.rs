@@ -14,7 +14,7 @@ struct LargeEvent {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
-async fn a_notice_carries_no_data() {
+async fn a_notification_contains_no_data() {
     let fixture = outbox_tests::postgres().await;
     let channel = "SELECT 'outbox_' || 'outbox_message'::regclass::oid";
     let channel = fixture.texts(channel).await.remove(0);

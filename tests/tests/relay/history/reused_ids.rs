@@ -254,7 +254,7 @@ async fn an_event_whose_parking_was_lost_is_read_again<DB: TestDatabase>(fixture
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn new_events_in_the_place_of_purged_ones_are_an_incident() {
+async fn new_events_with_the_ids_of_purged_ones_are_an_incident() {
     let fixture = postgres().await;
     fixture.run_sql(&insert_events("old", 1..=20)).await;
     publish(&fixture, 20).await;

@@ -15,17 +15,17 @@ use outbox_tests::{
 };
 
 on_both_databases!(
-    more_rows_than_the_ceiling_degrade_the_health_until_they_are_out,
-    an_old_row_degrades_the_health_until_it_is_out,
-    what_is_parked_is_not_pending,
+    more_rows_than_the_ceiling_degrade_the_health_until_they_are_published,
+    an_old_row_degrades_the_health_until_it_is_published,
+    parked_messages_are_not_pending,
     a_query_stops_at_its_limit,
     a_republished_event_is_not_the_oldest,
-    a_relay_without_shards_looks_too,
+    a_relay_without_shards_measures_the_backlog,
 );
 
 const LONG: Duration = Duration::from_secs(1000);
 
-fn watchful(rows: u32, age: Duration) -> RelayOptions {
+fn with_ceiling(rows: u32, age: Duration) -> RelayOptions {
     quick()
         .backlog_ceiling(rows, age)
         .backlog_interval(Duration::from_millis(100))
@@ -45,12 +45,14 @@ async fn healthy(health: &HealthHandle) {
     assert!(in_time.is_ok(), "{}", health.get());
 }
 
-async fn more_rows_than_the_ceiling_degrade_the_health_until_they_are_out<DB: TestDatabase>(
+async fn more_rows_than_the_ceiling_degrade_the_health_until_they_are_published<
+    DB: TestDatabase,
+>(
     fixture: Fixture<DB>,
 ) {
     let publisher = RecordingPublisher::new();
-    publisher.go_down();
-    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, watchful(10, LONG));
+    publisher.start_outage();
+    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, with_ceiling(10, LONG));
     for aggregate in ["a", "b", "c"] {
         fixture.run_sql(&insert_events(aggregate, 1..=4)).await;
     }
@@ -72,7 +74,9 @@ async fn more_rows_than_the_ceiling_degrade_the_health_until_they_are_out<DB: Te
     relay.stop().await;
 }
 
-async fn an_old_row_degrades_the_health_until_it_is_out<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn an_old_row_degrades_the_health_until_it_is_published<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
     // By the database's clock, like a writer that sets no time.
     fixture.run_sql(&insert_events("a", 1..=2)).await;
     let long_ago = if DB::NOTIFIES {
@@ -86,9 +90,10 @@ async fn an_old_row_degrades_the_health_until_it_is_out<DB: TestDatabase>(fixtur
         ))
         .await;
     let publisher = RecordingPublisher::new();
-    publisher.go_down();
+    publisher.start_outage();
     let minute = Duration::from_secs(60);
-    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, watchful(u32::MAX, minute));
+    let relay =
+        RunningRelay::start_with(&fixture.outbox, &publisher, with_ceiling(u32::MAX, minute));
     let text = reported(&relay.health, "above its ceiling").await;
     assert!(
         text.contains("the oldest pending row, 1, occurred 36"),
@@ -103,7 +108,7 @@ async fn an_old_row_degrades_the_health_until_it_is_out<DB: TestDatabase>(fixtur
     relay.stop().await;
 }
 
-async fn what_is_parked_is_not_pending<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn parked_messages_are_not_pending<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::new();
     publisher.respond_with(|message| match message.metadata.ordering_key().1 {
         key if key == "poison" => Err(PublishError::permanent("never")),
@@ -111,7 +116,7 @@ async fn what_is_parked_is_not_pending<DB: TestDatabase>(fixture: Fixture<DB>) {
     });
     fixture.run_sql(&insert_events("poison", 1..=3)).await;
     fixture.run_sql(&insert_events("a", 1..=3)).await;
-    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, watchful(1, LONG));
+    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, with_ceiling(1, LONG));
     publisher.wait_for(3).await;
     relay
         .backlog(|backlog| backlog.pending == 0 && backlog.watermark_lag == 0)
@@ -123,7 +128,7 @@ async fn what_is_parked_is_not_pending<DB: TestDatabase>(fixture: Fixture<DB>) {
     relay.stop().await;
 }
 
-async fn look<DB: TestDatabase>(fixture: &Fixture<DB>, most: u32) -> Backlog {
+async fn query_backlog<DB: TestDatabase>(fixture: &Fixture<DB>, most: u32) -> Backlog {
     let queries = DB::queries(&Default::default());
     let mut connection = fixture.pool.acquire().await.unwrap();
     <DB as RelayStore>::backlog(&mut connection, &queries, most)
@@ -132,15 +137,15 @@ async fn look<DB: TestDatabase>(fixture: &Fixture<DB>, most: u32) -> Backlog {
 }
 
 async fn a_query_stops_at_its_limit<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let empty = look(&fixture, 10).await;
+    let empty = query_backlog(&fixture, 10).await;
     assert_eq!((empty.pending, empty.is_more), (0, false));
     assert_eq!((empty.oldest, empty.watermark_lag), (None, 0));
 
     fixture.run_sql(&insert_events("a", 1..=20)).await;
-    let bounded = look(&fixture, 5).await;
+    let bounded = query_backlog(&fixture, 5).await;
     assert_eq!((bounded.pending, bounded.is_more), (5, true));
     assert_eq!(bounded.watermark_lag, 20);
-    let all = look(&fixture, 21).await;
+    let all = query_backlog(&fixture, 21).await;
     assert_eq!((all.pending, all.is_more), (20, false));
 
     // Half of the rows say their shard; those of the others count until every shard is past them.
@@ -150,19 +155,19 @@ async fn a_query_stops_at_its_limit<DB: TestDatabase>(fixture: Fixture<DB>) {
             "UPDATE outbox_shard SET position = 10 WHERE shard = {shard}"
         ))
         .await;
-    let some = look(&fixture, 21).await;
+    let some = query_backlog(&fixture, 21).await;
     assert_eq!((some.pending, some.watermark_lag), (15, 20));
     assert_eq!(some.oldest.map(|oldest| oldest.id), Some(1));
     fixture
         .run_sql("UPDATE outbox_shard SET position = 15")
         .await;
-    let rest = look(&fixture, 21).await;
+    let rest = query_backlog(&fixture, 21).await;
     assert_eq!((rest.pending, rest.watermark_lag), (5, 5));
     assert_eq!(rest.oldest.map(|oldest| oldest.id), Some(16));
     fixture
         .run_sql("DELETE FROM outbox_message; UPDATE outbox_shard SET position = 99")
         .await;
-    assert_eq!(look(&fixture, 21).await, empty);
+    assert_eq!(query_backlog(&fixture, 21).await, empty);
 }
 
 /// It has the time of the original.
@@ -174,17 +179,17 @@ async fn a_republished_event_is_not_the_oldest<DB: TestDatabase>(fixture: Fixtur
     let republish = fixture.outbox.republish("audit").of_other_service("other");
     let note = Note::new("ada", "lost").unwrap();
     assert_eq!(republish.finish(&note).await.unwrap().events, 2);
-    assert_eq!(look(&fixture, 10).await.oldest, None);
+    assert_eq!(query_backlog(&fixture, 10).await.oldest, None);
     fixture.run_sql(&insert_events("a", [3])).await;
-    let backlog = look(&fixture, 10).await;
+    let backlog = query_backlog(&fixture, 10).await;
     assert_eq!(backlog.pending, 3);
     assert_eq!(backlog.oldest.map(|oldest| oldest.id), Some(5));
 }
 
-async fn a_relay_without_shards_looks_too<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn a_relay_without_shards_measures_the_backlog<DB: TestDatabase>(fixture: Fixture<DB>) {
     // Nobody relays: another instance holds every shard and does nothing.
     let publisher = RecordingPublisher::new();
-    publisher.go_down();
+    publisher.start_outage();
     let owner = RunningRelay::start_with(
         &fixture.outbox,
         &publisher,
@@ -194,7 +199,7 @@ async fn a_relay_without_shards_looks_too<DB: TestDatabase>(fixture: Fixture<DB>
     let owned = "SELECT count(*) FROM outbox_shard WHERE owner IS NOT NULL";
     eventually!(fixture.number(owned).await >= 64);
     owner.crash().await;
-    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, watchful(3, LONG));
+    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, with_ceiling(3, LONG));
     let text = reported(&relay.health, "5 rows are pending (ceiling: 3)").await;
     assert!(text.contains("is 5 ids behind"), "{text}");
     assert_eq!(fixture.number(owned).await, 64);
@@ -204,7 +209,7 @@ async fn a_relay_without_shards_looks_too<DB: TestDatabase>(fixture: Fixture<DB>
 #[cfg(feature = "postgres")]
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn an_open_transaction_is_named_as_what_holds_the_positions_back() {
+async fn an_open_transaction_that_blocks_the_positions_is_named() {
     let fixture = outbox_tests::postgres().await;
     let mut open = fixture.pool.begin().await.unwrap();
     sqlx::query(sqlx::AssertSqlSafe(insert_events("late", [1])))
@@ -213,7 +218,7 @@ async fn an_open_transaction_is_named_as_what_holds_the_positions_back() {
         .unwrap();
     fixture.run_sql(&insert_events("a", 1..=5)).await;
     let publisher = RecordingPublisher::new();
-    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, watchful(3, LONG));
+    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, with_ceiling(3, LONG));
     publisher.wait_for(5).await;
     let text = reported(&relay.health, "the positions since row 1,").await;
     assert!(text.contains("5 rows are pending (ceiling: 3)"), "{text}");

@@ -15,7 +15,7 @@ on_both_databases!(
     bytes_in_flight_stay_within_their_bound,
     a_message_larger_than_every_bound_arrives_among_small_ones,
     a_read_takes_no_more_bytes_than_there_is_room_for,
-    large_parked_messages_come_back_in_order,
+    large_parked_messages_are_retried_in_order,
 );
 
 pub(super) const KIB: usize = 1 << 10;
@@ -158,7 +158,7 @@ async fn a_read_takes_no_more_bytes_than_there_is_room_for<DB: TestDatabase>(fix
     assert!(!rest.is_cut);
 }
 
-async fn large_parked_messages_come_back_in_order<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn large_parked_messages_are_retried_in_order<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::new();
     publisher.respond_with(|_| Err(PublishError::permanent("not yet")));
     for sequence in 1..=6 {

@@ -15,7 +15,7 @@ on_both_databases!(
     an_open_circuit_lets_one_call_through_at_a_time_until_the_broker_is_back,
     a_broker_that_never_answers_opens_it_and_loses_nothing,
     a_poison_message_does_not_open_it,
-    a_refusal_for_good_does_not_open_it,
+    a_permanent_failure_does_not_open_it,
     a_missing_destination_does_not_open_it,
     a_shutdown_does_not_wait_for_an_open_circuit,
     an_open_circuit_keeps_its_leases,
@@ -36,7 +36,7 @@ fn is_poison(message: &Message) -> bool {
 }
 
 /// A broker that takes all but what is poison.
-fn dislikes_poison(error: fn() -> PublishError) -> RecordingPublisher {
+fn rejecting_poison(error: fn() -> PublishError) -> RecordingPublisher {
     let publisher = RecordingPublisher::new();
     publisher.respond_with(move |message| match is_poison(message) {
         true => Err(error()),
@@ -51,7 +51,7 @@ async fn an_open_circuit_lets_one_call_through_at_a_time_until_the_broker_is_bac
     fixture: Fixture<DB>,
 ) {
     let publisher = RecordingPublisher::with_delay(Duration::from_millis(2));
-    publisher.go_down();
+    publisher.start_outage();
     insert(&fixture, 40, 3).await;
     // Small calls, so that many could be out at a time.
     let options = quick().batch_size(3).max_in_flight(8);
@@ -117,7 +117,7 @@ async fn a_broker_that_never_answers_opens_it_and_loses_nothing<DB: TestDatabase
 }
 
 async fn a_poison_message_does_not_open_it<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let publisher = dislikes_poison(|| PublishError::transient("not now"));
+    let publisher = rejecting_poison(|| PublishError::transient("not now"));
     let relay = RunningRelay::start(&fixture.outbox, &publisher);
     // It is retried in place as long as nothing else is sent, and might be an outage.
     fixture.run_sql(&insert_events("poison0", [1])).await;
@@ -151,8 +151,8 @@ async fn a_poison_message_does_not_open_it<DB: TestDatabase>(fixture: Fixture<DB
     relay.stop().await;
 }
 
-async fn a_refusal_for_good_does_not_open_it<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let publisher = dislikes_poison(|| PublishError::permanent("never"));
+async fn a_permanent_failure_does_not_open_it<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let publisher = rejecting_poison(|| PublishError::permanent("never"));
     let relay = RunningRelay::start_with(&fixture.outbox, &publisher, quick().batch_size(1));
     for poison in 0..30 {
         let events = insert_events(&format!("poison{poison}"), [1]);
@@ -166,7 +166,7 @@ async fn a_refusal_for_good_does_not_open_it<DB: TestDatabase>(fixture: Fixture<
 
 /// The topic of several aggregates is missing. Events of other topics must not wait for a probe.
 async fn a_missing_destination_does_not_open_it<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let publisher = dislikes_poison(|| PublishError::destination_missing("no such topic"));
+    let publisher = rejecting_poison(|| PublishError::destination_missing("no such topic"));
     let relay = RunningRelay::start_with(&fixture.outbox, &publisher, quick().batch_size(1));
     for poison in 0..10 {
         let events = insert_events(&format!("poison{poison}"), [1]);
@@ -182,7 +182,7 @@ async fn a_missing_destination_does_not_open_it<DB: TestDatabase>(fixture: Fixtu
 }
 
 /// Delays the next probe beyond the end of the test.
-fn patient() -> RelayOptions {
+fn late_probe() -> RelayOptions {
     let hour = Duration::from_secs(3600);
     quick()
         .batch_size(3)
@@ -191,9 +191,9 @@ fn patient() -> RelayOptions {
 
 async fn a_shutdown_does_not_wait_for_an_open_circuit<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::new();
-    publisher.go_down();
+    publisher.start_outage();
     insert(&fixture, 30, 2).await;
-    let options = patient().shutdown_deadline(Duration::from_secs(3000));
+    let options = late_probe().shutdown_deadline(Duration::from_secs(3000));
     let relay = RunningRelay::start_with(&fixture.outbox, &publisher, options);
     relay.wait_until_open().await;
     let stopped = tokio::time::timeout(Duration::from_secs(60), relay.stop()).await;
@@ -210,9 +210,9 @@ async fn a_shutdown_does_not_wait_for_an_open_circuit<DB: TestDatabase>(fixture:
 
 async fn an_open_circuit_keeps_its_leases<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::new();
-    publisher.go_down();
+    publisher.start_outage();
     insert(&fixture, 30, 2).await;
-    let options = patient().lease(Duration::from_millis(600));
+    let options = late_probe().lease(Duration::from_millis(600));
     let relay = RunningRelay::start_with(&fixture.outbox, &publisher, options);
     relay.wait_until_open().await;
     // Epochs count the owners; they stay over many renewals.

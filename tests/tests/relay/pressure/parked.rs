@@ -9,12 +9,12 @@ use outbox_tests::{
 
 use super::bytes::{KIB, insert};
 
-on_both_databases!(parked_messages_that_fail_in_place_leave_bytes_for_the_log);
+on_both_databases!(parked_messages_that_keep_failing_leave_bytes_for_the_log);
 
 /// One topic is down, its messages are parked, and an operator has all of them tried at once. The
 /// relay then has more of them than it can hold, and the broker's answer to them says nothing about
 /// the others.
-async fn parked_messages_that_fail_in_place_leave_bytes_for_the_log<DB: TestDatabase>(
+async fn parked_messages_that_keep_failing_leave_bytes_for_the_log<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
     const BYTES: usize = 10 * KIB;

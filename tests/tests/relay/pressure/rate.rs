@@ -10,12 +10,12 @@ use outbox_tests::{
 };
 
 on_both_databases!(
-    no_call_holds_more_than_the_burst_and_all_arrives_in_order,
-    a_large_aggregate_leaves_the_others_their_turns,
+    no_call_exceeds_the_burst_and_all_messages_arrive_in_order,
+    a_large_aggregate_does_not_starve_the_others,
     a_shutdown_does_not_wait_for_the_rate,
 );
 
-async fn no_call_holds_more_than_the_burst_and_all_arrives_in_order<DB: TestDatabase>(
+async fn no_call_exceeds_the_burst_and_all_messages_arrive_in_order<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
     for aggregate in ["a", "b", "c"] {
@@ -30,7 +30,7 @@ async fn no_call_holds_more_than_the_burst_and_all_arrives_in_order<DB: TestData
     publisher.assert_complete(3, 20);
 }
 
-async fn a_large_aggregate_leaves_the_others_their_turns<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn a_large_aggregate_does_not_starve_the_others<DB: TestDatabase>(fixture: Fixture<DB>) {
     fixture.run_sql(&insert_events("large", 1..=300)).await;
     for aggregate in 0..20 {
         let events = insert_events(&format!("small{aggregate}"), [1]);

@@ -73,7 +73,7 @@ async fn scheduling_is_part_of_the_one_statement() {
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn a_relay_asks_for_scheduled_events_only_when_there_may_be_news() {
+async fn a_relay_queries_scheduled_events_only_when_one_may_be_new_or_due() {
     let fixture = outbox_tests::postgres().await;
     fixture.pool.close().await;
     // The migration has scanned the table to build its indexes.

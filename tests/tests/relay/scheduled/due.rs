@@ -9,10 +9,10 @@ use time::OffsetDateTime;
 on_both_databases!(
     it_is_published_when_it_is_due_with_its_own_envelope,
     the_time_decides_the_order_and_the_future_waits,
-    it_comes_with_the_commit_or_not_at_all,
+    it_is_scheduled_only_if_the_commit_succeeds,
     many_are_moved_once_by_relays_that_crash,
     an_event_of_another_process_is_found_by_polling,
-    names_of_ones_own_are_kept_apart,
+    outboxes_with_different_prefixes_are_isolated,
     a_time_that_no_database_can_hold_is_refused,
 );
 
@@ -95,7 +95,7 @@ async fn the_time_decides_the_order_and_the_future_waits<DB: BankDb>(fixture: Fi
     );
 }
 
-async fn it_comes_with_the_commit_or_not_at_all<DB: BankDb>(fixture: Fixture<DB>) {
+async fn it_is_scheduled_only_if_the_commit_succeeds<DB: BankDb>(fixture: Fixture<DB>) {
     fixture.run_sql(SCHEMA).await;
     let begin = || fixture.outbox.begin(MessageContext::new());
     let mut dropped = begin().await.unwrap();
@@ -213,7 +213,7 @@ async fn an_event_of_another_process_is_found_by_polling<DB: BankDb>(fixture: Fi
     relay.stop().await;
 }
 
-async fn names_of_ones_own_are_kept_apart<DB: BankDb>(fixture: Fixture<DB>) {
+async fn outboxes_with_different_prefixes_are_isolated<DB: BankDb>(fixture: Fixture<DB>) {
     let named = Outbox::builder("named", fixture.pool.clone())
         .prefix("named_")
         .build()

@@ -6,10 +6,10 @@ use outbox_tests::bank::{BankDb, BellRang, Opened, id};
 use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, on_both_databases};
 
 on_both_databases!(
-    a_key_is_taken_by_what_is_stored_or_scheduled,
-    cancelling_says_whether_it_was_in_time,
+    a_key_is_taken_by_a_stored_or_scheduled_event,
+    cancelling_returns_whether_it_was_in_time,
     a_cancellation_that_is_rolled_back_changes_nothing,
-    what_the_unit_of_work_itself_scheduled_can_be_cancelled,
+    an_event_of_the_same_unit_of_work_can_be_cancelled,
 );
 
 const HOUR: Duration = Duration::from_secs(3600);
@@ -55,7 +55,7 @@ fn assert_taken(result: Result<(), Error>, name: &str) {
     assert!(keys.contains(&("account.opened".to_owned(), key(name))));
 }
 
-async fn a_key_is_taken_by_what_is_stored_or_scheduled<DB: BankDb>(fixture: Fixture<DB>) {
+async fn a_key_is_taken_by_a_stored_or_scheduled_event<DB: BankDb>(fixture: Fixture<DB>) {
     store(&fixture, &["stored", "stored too"]).await.unwrap();
     schedule(&fixture, &["later", "later too"]).await.unwrap();
     assert_taken(schedule(&fixture, &["free", "later"]).await, "later");
@@ -95,7 +95,7 @@ async fn a_key_is_taken_by_what_is_stored_or_scheduled<DB: BankDb>(fixture: Fixt
     schedule(&fixture, &["later too"]).await.unwrap();
 }
 
-async fn cancelling_says_whether_it_was_in_time<DB: BankDb>(fixture: Fixture<DB>) {
+async fn cancelling_returns_whether_it_was_in_time<DB: BankDb>(fixture: Fixture<DB>) {
     schedule(&fixture, &["a"]).await.unwrap();
     assert!(!cancel(&fixture, "b").await, "never scheduled");
     assert!(cancel(&fixture, "a").await);
@@ -126,7 +126,7 @@ async fn a_cancellation_that_is_rolled_back_changes_nothing<DB: BankDb>(fixture:
     assert!(cancel(&fixture, "a").await);
 }
 
-async fn what_the_unit_of_work_itself_scheduled_can_be_cancelled<DB: BankDb>(fixture: Fixture<DB>) {
+async fn an_event_of_the_same_unit_of_work_can_be_cancelled<DB: BankDb>(fixture: Fixture<DB>) {
     let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
     uow.raise_after(opened("a"), HOUR).unwrap();
     assert!(uow.cancel_scheduled::<Opened>(&key("a")).await.unwrap());

@@ -10,7 +10,7 @@ use crate::sagas::shop::*;
 
 on_both_databases!(
     two_releases_side_by_side_lose_nothing,
-    unreadable_sagas_are_set_aside_until_a_release_reads_them,
+    unreadable_sagas_wait_until_a_release_reads_them,
     startup_reports_what_can_not_continue,
 );
 
@@ -140,9 +140,7 @@ async fn two_releases_side_by_side_lose_nothing<DB: TestDatabase>(fixture: Fixtu
     );
 }
 
-async fn unreadable_sagas_are_set_aside_until_a_release_reads_them<DB: TestDatabase>(
-    fixture: Fixture<DB>,
-) {
+async fn unreadable_sagas_wait_until_a_release_reads_them<DB: TestDatabase>(fixture: Fixture<DB>) {
     // Even with this policy, a timeout must not overtake a message that waits for another release.
     let policy = RetryPolicy::new().on_dead(OnDead::Continue);
     let start = |module| Service::start_with(&fixture.outbox, module, options().retry(policy));

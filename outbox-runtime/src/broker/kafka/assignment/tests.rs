@@ -226,7 +226,7 @@ fn a_gap_ends_at_the_next_message() {
 }
 
 #[test]
-fn the_marker_of_a_transaction_is_no_gap() {
+fn the_marker_of_a_transaction_is_not_a_gap() {
     let assignment = member();
     assert!(arrive(&assignment, 4));
     assignment.out_of_range(&key(0), 5);

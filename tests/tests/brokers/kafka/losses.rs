@@ -2,18 +2,17 @@
 
 use std::fs::File;
 use std::num::NonZeroU16;
-use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use outbox_runtime::broker::{
-    Broker, BrokerOptions, Deliveries, Gap, Publisher, Subscriber, Subscription, Topics, open,
+    Broker, BrokerOptions, Deliveries, Gap, Subscriber, Subscription, Topics, open,
 };
 use outbox_servers::{Kind, Server};
-use outbox_test_support::{PATIENCE, eventually};
-use outbox_tests::brokers::suite::event;
+use outbox_test_support::eventually;
 use tokio::task::block_in_place;
 
 use super::plain;
+use crate::sequences::{publish, take_until};
 
 /// A topic with one partition, which has the events 1 to 6. Only the first three are synced.
 struct Partition {
@@ -30,23 +29,9 @@ fn connect(url: &str, namespace: &str) -> Arc<dyn Broker> {
     open(url, options.partitions(NonZeroU16::MIN)).unwrap()
 }
 
-async fn publish(broker: &Arc<dyn Broker>, sequences: RangeInclusive<i64>) {
-    for sequence in sequences {
-        let message = [event("Happened", "1", sequence)];
-        eventually!(broker.publish(&message).await[0].is_ok(), "it is published");
-    }
-}
-
-/// Acknowledges messages up to the one with the sequence `last`. Returns their sequences, without duplicates in a row.
-async fn take_until(deliveries: &mut Box<dyn Deliveries>, last: i64) -> Vec<i64> {
-    let mut sequences = Vec::new();
-    while sequences.last() != Some(&last) {
-        let next = tokio::time::timeout(PATIENCE, deliveries.next()).await;
-        let delivery = next.unwrap().unwrap().unwrap();
-        let aggregate = delivery.message.metadata.aggregate.as_ref().unwrap();
-        sequences.push(aggregate.sequence);
-        delivery.ack().await.unwrap();
-    }
+/// Like [`take_until`], without duplicates in a row.
+async fn take_deduplicated(deliveries: &mut Box<dyn Deliveries>, last: i64) -> Vec<i64> {
+    let mut sequences = take_until(deliveries, last).await;
     sequences.dedup();
     sequences
 }
@@ -54,14 +39,14 @@ async fn take_until(deliveries: &mut Box<dyn Deliveries>, last: i64) -> Vec<i64>
 impl Partition {
     async fn new(server: &Server, namespace: &'static str) -> Self {
         let broker = connect(server.url(), namespace);
-        publish(&broker, 1..=3).await;
+        publish(&broker, "1", 1..=3).await;
         let segment = format!("data/{namespace}.events-0/{:020}.log", 0);
         let segment = File::options()
             .write(true)
             .open(server.folder().join(segment));
         let segment = segment.unwrap();
         let synced = segment.metadata().unwrap().len();
-        publish(&broker, 4..=6).await;
+        publish(&broker, "1", 4..=6).await;
         Self {
             url: server.url().to_owned(),
             namespace,
@@ -123,21 +108,21 @@ async fn no_new_message_is_skipped_and_the_loss_is_reported() {
 
     // Only the checkpoint shows the loss. The partition ends after the group's offset, or before it.
     for (partition, last) in [(refilled, 12), (short, 7)] {
-        publish(&partition.restarted(), 7..=last).await;
+        publish(&partition.restarted(), "1", 7..=last).await;
         let mut deliveries = partition.subscribe().await;
         let all = Vec::from_iter((1..=3).chain(7..=last));
-        assert_eq!(take_until(&mut deliveries, last).await, all);
+        assert_eq!(take_deduplicated(&mut deliveries, last).await, all);
         assert_eq!(deliveries.take_gaps(), [partition.gap()]);
     }
 
-    publish(&running.restarted(), 7..=12).await;
-    let mut received = take_until(&mut member, 12).await;
+    publish(&running.restarted(), "1", 7..=12).await;
+    let mut received = take_deduplicated(&mut member, 12).await;
     received.retain(|sequence| *sequence > 3);
     assert_eq!(received, Vec::from_iter(7..=12));
 
     // Only the publisher knows the lost messages.
-    publish(&unread.broker, 7..=8).await;
+    publish(&unread.broker, "1", 7..=8).await;
     let mut deliveries = unread.subscribe().await;
-    assert_eq!(take_until(&mut deliveries, 8).await, [7, 8]);
+    assert_eq!(take_deduplicated(&mut deliveries, 8).await, [7, 8]);
     assert_eq!(deliveries.take_gaps(), [unread.gap()]);
 }

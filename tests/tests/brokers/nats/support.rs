@@ -1,15 +1,16 @@
 //! A topic with few partitions, and plain access to its stream.
 
 use std::num::NonZeroU16;
-use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use async_nats::jetstream::{self, Context, stream};
 use outbox_runtime::broker::{Broker, BrokerOptions, Deliveries, Subscription};
 use outbox_test_support::{PATIENCE, eventually};
 use outbox_tests::brokers::Nats;
-use outbox_tests::brokers::suite::{BrokerEnv, event};
+use outbox_tests::brokers::suite::BrokerEnv;
 use serde_json::{Value, json};
+
+pub use crate::sequences::{publish, take_until};
 
 pub type Env = BrokerEnv<Nats>;
 
@@ -57,14 +58,6 @@ pub async fn configure(env: &Env, action: &str, mut config: Value) {
     assert_eq!(answer.get("error"), None);
 }
 
-/// Publishes events of an aggregate, each until it is confirmed.
-pub async fn publish(broker: &Arc<dyn Broker>, aggregate: &str, sequences: RangeInclusive<i64>) {
-    for sequence in sequences {
-        let message = [event("Happened", aggregate, sequence)];
-        eventually!(broker.publish(&message).await[0].is_ok(), "it is published");
-    }
-}
-
 pub fn subscription(group: &str) -> Subscription {
     Subscription::new(group, ["Happened"]).of_partition(0)
 }
@@ -73,20 +66,6 @@ pub fn subscription(group: &str) -> Subscription {
 pub async fn subscribe(broker: &Arc<dyn Broker>) -> Box<dyn Deliveries> {
     eventually!(broker.check().await.is_ok());
     broker.subscribe(subscription("group")).await.unwrap()
-}
-
-/// Acknowledges messages up to the one with the sequence `last`. Returns their sequences.
-pub async fn take_until(deliveries: &mut Box<dyn Deliveries>, last: i64) -> Vec<i64> {
-    let mut sequences = Vec::new();
-    while sequences.last() != Some(&last) {
-        let next = tokio::time::timeout(PATIENCE, deliveries.next()).await;
-        let delivery = next.unwrap().unwrap().unwrap();
-        assert_eq!(delivery.decode_error, None);
-        let aggregate = delivery.message.metadata.aggregate.as_ref().unwrap();
-        sequences.push(aggregate.sequence);
-        delivery.ack().await.unwrap();
-    }
-    sequences
 }
 
 /// The problems that a check finds, apart from the single replica, each with whether it is critical.

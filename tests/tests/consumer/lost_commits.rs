@@ -155,8 +155,11 @@ async fn retention_operators_and_rollbacks_do_not_count_as_lost_commits<DB: Test
     service.running.wait_for_handled(2).await;
     service.pay_and_fail(3).await;
     fixture.wait_for(DEAD, 1).await;
-    let letters = fixture.outbox.dead_letters();
-    let discarded = letters.discard(ParkedFilter::new(), note()).finish().await;
+    let dead_letters = fixture.outbox.dead_letters();
+    let discarded = dead_letters
+        .discard(ParkedFilter::new(), note())
+        .finish()
+        .await;
     assert_eq!(discarded.unwrap().done, 1);
     assert_eq!(parked(&fixture).await, 0);
     wait_for_a_check(&fixture).await;

@@ -3,13 +3,13 @@ use std::time::{Duration, Instant};
 
 use tracing::{Instrument, Span};
 
-use super::connection::dead_connection;
+use super::connection::{dead_connection, fault_point};
 use super::outbox::Outbox;
-use super::saga::SagaEffects;
+use super::saga_effects::SagaEffects;
 use super::session::{Session, WriteTransaction};
 use super::work::UnitOfWork;
 use crate::domain::CommitFlag;
-use crate::fault::{self, Point};
+use crate::fault::Point;
 use crate::store::{self, Backend, Error, Signal};
 use crate::telemetry::metrics::{COMMIT_DURATION, EVENTS};
 use crate::telemetry::spans;
@@ -187,14 +187,6 @@ impl<DB: Backend> Outbox<DB> {
             .series(&COMMIT_DURATION, &[("outcome", outcome)])
             .record(duration.as_secs_f64());
     }
-}
-
-/// A fault point at which an injected failure looks like an error of the database.
-pub(crate) async fn fault_point(
-    point: Point,
-    error: impl FnOnce(sqlx::Error) -> Error,
-) -> Result<(), Error> {
-    fault::at(point).await.map_err(|fault| error(fault.into()))
 }
 
 /// Converts the error of a statement that is also the commit: after a lost connection, its outcome is

@@ -12,71 +12,24 @@
 use std::fmt;
 use std::io::{self, ErrorKind};
 use std::ops::{Deref, DerefMut};
-use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::time::Duration;
 
 use sqlx::SqlSafeStr;
 use sqlx::pool::PoolConnection;
 use sqlx_core::transaction::TransactionManager;
 use tokio::runtime::Handle;
-use tokio::sync::Notify;
-use tokio::time::{Instant, sleep, timeout};
+use tokio::time::timeout;
 
 use super::outbox::Outbox;
-use crate::lock::lock;
+use super::pool_state::{ANSWER_TIMEOUT, PoolState};
+use crate::fault::{self, Point};
 use crate::store::{Backend, Error};
 
-/// The time in which a working connection answers.
-pub(super) const ANSWER_TIMEOUT: Duration = Duration::from_secs(2);
-/// How long the pool stays suspect.
-const SUSPECT_FOR: Duration = Duration::from_secs(30);
 /// Maximum number of read-only connections that one acquisition closes.
 const MAX_REPLACED: usize = 3;
 
 const ACQUIRING: &str = "taking a connection from the pool";
-
-/// What is known about the connections of a pool.
-#[derive(Debug, Default)]
-pub(crate) struct PoolState {
-    /// Increases when the open connections are found dead.
-    generation: AtomicU64,
-    lost: Notify,
-    suspect_until: Mutex<Option<Instant>>,
-    /// Held by the task that closes read-only connections.
-    replacing: tokio::sync::Mutex<()>,
-    /// Held by the task that looks for dead connections.
-    pub(super) watching: tokio::sync::Mutex<()>,
-}
-
-impl PoolState {
-    pub(super) fn generation(&self) -> u64 {
-        self.generation.load(Ordering::Acquire)
-    }
-
-    /// Declares the open connections dead.
-    pub(super) fn lose_connections(&self) {
-        self.generation.fetch_add(1, Ordering::AcqRel);
-        self.lost.notify_waiters();
-    }
-
-    /// Waits until the connections of `generation` are found dead, and then gives a working one the time to answer.
-    pub(super) async fn lost(&self, generation: u64) {
-        let lost = self.lost.notified();
-        if self.generation() == generation {
-            lost.await;
-        }
-        Box::pin(sleep(ANSWER_TIMEOUT)).await;
-    }
-
-    pub(crate) fn is_suspect(&self) -> bool {
-        lock(&self.suspect_until).is_some_and(|until| Instant::now() < until)
-    }
-
-    fn suspect(&self) {
-        *lock(&self.suspect_until) = Some(Instant::now() + SUSPECT_FOR);
-    }
-}
 
 /// A connection of the pool. Dropping it rolls its transaction back.
 pub(crate) struct Connection<DB: Backend> {
@@ -274,4 +227,12 @@ impl<DB: Backend> Outbox<DB> {
 pub(crate) fn dead_connection() -> sqlx::Error {
     let text = "the connection no longer answers, although new ones do";
     sqlx::Error::Io(io::Error::new(ErrorKind::ConnectionAborted, text))
+}
+
+/// A fault point at which an injected failure looks like an error of the database.
+pub(crate) async fn fault_point(
+    point: Point,
+    error: impl FnOnce(sqlx::Error) -> Error,
+) -> Result<(), Error> {
+    fault::at(point).await.map_err(|fault| error(fault.into()))
 }

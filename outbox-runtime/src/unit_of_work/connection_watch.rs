@@ -10,8 +10,8 @@ use std::time::Duration;
 use sqlx::{ConnectOptions, Connection};
 use tokio::time::{sleep, timeout};
 
-use super::connection::ANSWER_TIMEOUT;
 use super::outbox::Outbox;
+use super::pool_state::ANSWER_TIMEOUT;
 use crate::store::Backend;
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);

@@ -1,5 +1,3 @@
-use std::collections::HashMap;
-use std::sync::Mutex;
 use std::sync::atomic::{AtomicI64, Ordering};
 
 use sqlx::Transaction;
@@ -8,41 +6,10 @@ use super::outbox::Outbox;
 use super::session::Session;
 use super::work::UnitOfWork;
 use crate::domain::{CommitFlag, MessageContext};
-use crate::lock::lock;
 use crate::store::{Backend, Error};
-
-/// Committed units of work whose joined transaction is still open, by number. [`Outbox::commit`] removes
-/// them.
-#[derive(Debug, Default)]
-pub(super) struct JoinedUnits(Mutex<HashMap<i64, Vec<CommitFlag>>>);
 
 /// The next number. It must be unique only in this process, because a transaction belongs to one process.
 static NEXT: AtomicI64 = AtomicI64::new(1);
-
-impl JoinedUnits {
-    fn add(&self, number: i64, flags: Vec<CommitFlag>) {
-        let mut units = lock(&self.0);
-        // Transactions that did not end with `Outbox::commit` leave their units of work here.
-        units.retain(|_, flags| flags.iter().any(CommitFlag::is_shared));
-        units.insert(number, flags);
-    }
-
-    fn is_empty(&self) -> bool {
-        lock(&self.0).is_empty()
-    }
-
-    fn flags(&self, numbers: &[i64]) -> Vec<CommitFlag> {
-        let units = lock(&self.0);
-        let flags = numbers.iter().filter_map(|number| units.get(number));
-        flags.flatten().cloned().collect()
-    }
-
-    fn committed(&self, numbers: &[i64]) {
-        let mut units = lock(&self.0);
-        let flags = numbers.iter().filter_map(|number| units.remove(number));
-        flags.flatten().for_each(|flag| flag.set());
-    }
-}
 
 impl<DB: Backend> Outbox<DB> {
     /// Begins a unit of work in your own transaction. Its commit writes the aggregates and events, but

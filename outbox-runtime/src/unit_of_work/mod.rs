@@ -10,34 +10,38 @@
 //! - `commit.rs` writes the rest and commits. If there is no transaction yet, PostgreSQL needs only one statement.
 //!
 //! Relays and consumers use the same [`Outbox`]. They write with a `WriteTransaction` (`session.rs`) or a
-//! `WriteConnection`, which wait for their turn on SQLite. `notifier.rs` notifies other processes. `connection.rs` keeps
+//! `WriteConnection`, which wait for their turn on SQLite. `signals.rs` notifies other processes. `connection.rs` keeps
 //! dead, blocked and read-only connections out of the pool.
 
 mod commit;
 mod connection;
 mod connection_watch;
 mod joined;
+mod joined_units;
 mod limits;
 mod load;
 mod notifier;
 mod outbox;
+mod pool_state;
 mod retry;
 mod saga;
+mod saga_effects;
 mod save;
 mod savepoint;
 mod schedule;
 mod session;
+mod signals;
 mod stage;
 mod work;
 mod write_connection;
 
-pub(crate) use commit::{WrittenChanges, fault_point};
-pub(crate) use connection::{Connection, dead_connection};
+pub(crate) use commit::WrittenChanges;
+pub(crate) use connection::{Connection, dead_connection, fault_point};
 pub use limits::EventLimits;
 pub use outbox::{Outbox, OutboxBuilder};
 pub(crate) use retry::is_database_failure;
 pub use retry::is_version_conflict;
-pub(crate) use saga::SagaEffects;
+pub(crate) use saga_effects::SagaEffects;
 pub use savepoint::Savepoint;
 pub(crate) use session::WriteTransaction;
 pub use work::UnitOfWork;

@@ -6,15 +6,12 @@ use std::time::Duration;
 use sqlx::Pool;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
-use super::connection::PoolState;
-use super::joined::JoinedUnits;
+use super::joined_units::JoinedUnits;
 use super::limits::{EventLimits, LimitCheck};
-use super::notifier::{Notifier, notify};
-use super::session::{Session, WriteTransaction};
-use super::work::UnitOfWork;
+use super::notifier::Notifier;
+use super::pool_state::PoolState;
 use crate::clock::Clock;
-use crate::domain::MessageContext;
-use crate::store::{self, Backend, Error, Migration, Names, Signal, Signals};
+use crate::store::{self, Backend, Error, Migration, Names, Signals};
 use crate::telemetry::metrics::Metrics;
 
 /// Timeout for SQLite's write lock.
@@ -126,34 +123,6 @@ impl<DB: Backend> Outbox<DB> {
         &self.inner.names
     }
 
-    /// Notifies the relays of new events. Call it after a joined transaction that you did not commit with
-    /// [`commit`](Self::commit). Otherwise, the relays find the events by polling.
-    pub fn wake(&self) {
-        self.signal(Signal::Events);
-        self.signal(Signal::Scheduled);
-    }
-
-    /// Sends a signal to the relays and consumers of all processes.
-    pub(crate) fn signal(&self, signal: Signal) {
-        self.inner.signals.send(signal);
-        if let Some(notifier) = &self.inner.notifier {
-            notifier.notify(self, signal);
-        }
-    }
-
-    /// Whether other processes notify this one of their signals. Otherwise, it must poll.
-    pub(crate) fn is_notified(&self) -> bool {
-        self.inner.notifier.is_some() && self.inner.signals.are_received()
-    }
-
-    /// Like [`signal`](Self::signal), but waits until other processes are notified, for use before the process ends.
-    pub(crate) async fn signal_now(&self, signal: Signal) {
-        self.inner.signals.send(signal);
-        if self.inner.notifier.is_some() {
-            notify(self, signal.name()).await;
-        }
-    }
-
     /// Creates the outbox tables, or migrates them to the version of this program. Several processes can
     /// call it at the same time.
     ///
@@ -218,27 +187,6 @@ impl<DB: Backend> Outbox<DB> {
     pub async fn check_migrations(&self) -> Result<(), Error> {
         let applied = store::check_migrations(&self.inner.pool, &self.inner.names);
         applied.await.map(drop)
-    }
-
-    /// Begins a unit of work. It uses no connection before the first load or write.
-    ///
-    /// # Errors
-    /// [`Error::Context`] if the context is invalid.
-    ///
-    /// # Cancel safety
-    /// Cancelling it has no effect.
-    pub async fn begin(&self, context: MessageContext) -> Result<UnitOfWork<'static, DB>, Error> {
-        context.check()?;
-        Ok(UnitOfWork::new(self.clone(), Session::Idle, context))
-    }
-
-    /// Begins a unit of work in a handler's transaction.
-    pub(crate) fn begin_within(
-        &self,
-        transaction: WriteTransaction<DB>,
-        context: MessageContext,
-    ) -> UnitOfWork<'static, DB> {
-        UnitOfWork::new(self.clone(), Session::Transaction(transaction), context)
     }
 
     /// Waits for the permit to write; `None` on a database with concurrent writers.

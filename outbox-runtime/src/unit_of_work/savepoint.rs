@@ -1,6 +1,6 @@
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use super::work::UnitOfWork;
+use super::work::{OpenSavepoint, UnitOfWork};
 use crate::domain::CommitFlag;
 use crate::store::{Backend, Error};
 
@@ -27,16 +27,6 @@ use crate::store::{Backend, Error};
 #[derive(Debug)]
 #[must_use = "release it or roll back to it"]
 pub struct Savepoint(u64);
-
-/// The state of a unit of work when the savepoint was created.
-#[derive(Debug, Clone, Copy)]
-pub(super) struct OpenSavepoint {
-    number: u64,
-    events: usize,
-    watched: usize,
-    cancellations: usize,
-    flags: usize,
-}
 
 /// The next number. It is unique in the process, so that a unit of work can't use the savepoint of another
 /// one.
@@ -79,13 +69,13 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// # Cancel safety
     /// See [`UnitOfWork`].
     pub async fn rollback_to(&mut self, savepoint: Savepoint) -> Result<(), Error> {
-        let (place, open) = self.open_savepoint(&savepoint)?;
+        let (index, open) = self.open_savepoint(&savepoint)?;
         self.broken = true;
         drop(self.stage.take_rows());
         self.stage
             .truncate(open.events, open.watched, open.cancellations);
         self.flags.truncate(open.flags);
-        self.savepoints.truncate(place);
+        self.savepoints.truncate(index);
         self.run_savepoint("ROLLBACK TO SAVEPOINT", savepoint.0)
             .await?;
         self.run_savepoint("RELEASE SAVEPOINT", savepoint.0).await?;
@@ -101,9 +91,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// # Cancel safety
     /// See [`UnitOfWork`].
     pub async fn release(&mut self, savepoint: Savepoint) -> Result<(), Error> {
-        let (place, _) = self.open_savepoint(&savepoint)?;
+        let (index, _) = self.open_savepoint(&savepoint)?;
         self.flush().await?;
-        self.savepoints.truncate(place);
+        self.savepoints.truncate(index);
         self.run_savepoint("RELEASE SAVEPOINT", savepoint.0).await
     }
 

@@ -3,8 +3,7 @@ use std::ops::DerefMut;
 use sqlx::Connection as _;
 use tokio::sync::OwnedSemaphorePermit;
 
-use super::commit::fault_point;
-use super::connection::Connection;
+use super::connection::{Connection, fault_point};
 use super::outbox::Outbox;
 use crate::fault::Point;
 use crate::store::{Backend, Error, TRANSACTION_OVER};

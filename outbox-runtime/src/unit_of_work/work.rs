@@ -2,9 +2,8 @@ use std::fmt;
 
 use super::connection::dead_connection;
 use super::outbox::Outbox;
-use super::saga::SagaEffects;
-use super::savepoint::OpenSavepoint;
-use super::session::Session;
+use super::saga_effects::SagaEffects;
+use super::session::{Session, WriteTransaction};
 use super::stage::Stage;
 use crate::domain::{CommitFlag, DomainEvent, MessageContext};
 use crate::fault;
@@ -67,6 +66,40 @@ pub struct UnitOfWork<'a, DB: Backend> {
     pub(super) is_joined: bool,
     /// Whether the transaction must be checked, because user code had access to its connection.
     pub(super) needs_check: bool,
+}
+
+/// The state of a unit of work when the savepoint was created.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct OpenSavepoint {
+    pub(super) number: u64,
+    pub(super) events: usize,
+    pub(super) watched: usize,
+    pub(super) cancellations: usize,
+    pub(super) flags: usize,
+}
+
+/// Beginning a unit of work.
+impl<DB: Backend> Outbox<DB> {
+    /// Begins a unit of work. It uses no connection before the first load or write.
+    ///
+    /// # Errors
+    /// [`Error::Context`] if the context is invalid.
+    ///
+    /// # Cancel safety
+    /// Cancelling it has no effect.
+    pub async fn begin(&self, context: MessageContext) -> Result<UnitOfWork<'static, DB>, Error> {
+        context.check()?;
+        Ok(UnitOfWork::new(self.clone(), Session::Idle, context))
+    }
+
+    /// Begins a unit of work in a handler's transaction.
+    pub(crate) fn begin_within(
+        &self,
+        transaction: WriteTransaction<DB>,
+        context: MessageContext,
+    ) -> UnitOfWork<'static, DB> {
+        UnitOfWork::new(self.clone(), Session::Transaction(transaction), context)
+    }
 }
 
 impl<'a, DB: Backend> UnitOfWork<'a, DB> {

@@ -10,7 +10,7 @@ use tokio_util::task::task_tracker::TaskTrackerToken;
 
 use crate::lock::lock;
 use crate::store::{Backend, Error};
-use crate::unit_of_work::{Outbox, WriteTransaction};
+use crate::unit_of_work::{AfterCommit, Outbox, WriteTransaction};
 
 /// Maximum time for which a connection is kept if the pool has no other one.
 const MAX_KEPT_ALONE: Duration = Duration::from_millis(100);
@@ -166,8 +166,15 @@ impl<DB: Backend> Connections<DB> {
         })
     }
 
-    /// Whether to keep a connection for the next message.
-    pub(super) fn should_keep(&self, connected_at: Instant) -> bool {
+    /// Decides whether a commit keeps its connection for the next message.
+    pub(super) fn after_commit(&self, connected_at: Instant) -> AfterCommit {
+        match self.should_keep(connected_at) {
+            true => AfterCommit::BeginNext,
+            false => AfterCommit::ReturnConnection,
+        }
+    }
+
+    fn should_keep(&self, connected_at: Instant) -> bool {
         let pool = self.outbox.pool();
         let max_size = pool.options().get_max_connections();
         let has_others = || !DB::SINGLE_WRITER && (pool.num_idle() > 0 || pool.size() < max_size);

@@ -6,7 +6,7 @@ use tracing::{Instrument, Span};
 use super::connection::{dead_connection, fault_point};
 use super::outbox::Outbox;
 use super::saga_effects::SagaEffects;
-use super::session::{Session, WriteTransaction};
+use super::session::{AfterCommit, Session, WriteTransaction};
 use super::work::UnitOfWork;
 use crate::domain::CommitFlag;
 use crate::fault::Point;
@@ -36,6 +36,21 @@ impl WrittenChanges {
     }
 }
 
+/// Shows another future how far a commit is.
+#[derive(Debug, Default)]
+pub(crate) struct CommitProgress(AtomicBool);
+
+impl CommitProgress {
+    /// Whether everything is written. Before that, cancelling the commit rolls everything back.
+    pub(crate) fn is_committing(&self) -> bool {
+        self.0.load(Ordering::Relaxed)
+    }
+
+    fn set_committing(&self) {
+        self.0.store(true, Ordering::Relaxed);
+    }
+}
+
 /// Committing.
 impl<DB: Backend> UnitOfWork<'_, DB> {
     /// Commits all changes and events in one transaction.
@@ -52,23 +67,23 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// # Cancel safety
     /// See [`UnitOfWork`].
     pub async fn commit(self) -> Result<(), Error> {
-        self.end(false, &AtomicBool::new(false)).await.map(drop)
+        let progress = CommitProgress::default();
+        let commit = self.commit_then(AfterCommit::ReturnConnection, &progress);
+        commit.await.map(drop)
     }
 
-    /// Commits. With `keep`, it begins the next transaction on the same connection and returns it.
-    ///
-    /// It sets `is_committing` when everything is written. Before that, cancelling it rolls everything back.
-    pub(crate) async fn end(
+    /// Commits, and returns the next transaction if `after` asks for one.
+    pub(crate) async fn commit_then(
         self,
-        keep: bool,
-        is_committing: &AtomicBool,
+        after: AfterCommit,
+        progress: &CommitProgress,
     ) -> Result<Option<WriteTransaction<DB>>, Error> {
         let (outbox, start) = (self.outbox.clone(), Instant::now());
         let (span, is_joined) = (self.stage.commit_span(), self.is_joined);
         let lost = self.session.lost(&outbox);
         let result = tokio::select! {
             biased;
-            result = self.end_in_span(keep, is_committing).instrument(span.clone()) => result,
+            result = self.write_and_commit(after, progress).instrument(span.clone()) => result,
             () = lost => Err(match is_joined {
                 true => Error::database("writing a unit of work")(dead_connection()),
                 false => Error::committing(dead_connection()),
@@ -87,20 +102,22 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         result
     }
 
-    async fn end_in_span(
+    async fn write_and_commit(
         mut self,
-        keep: bool,
-        is_committing: &AtomicBool,
+        after: AfterCommit,
+        progress: &CommitProgress,
     ) -> Result<Option<WriteTransaction<DB>>, Error> {
         let written = self.write_staged(self.is_joined).await?;
-        is_committing.store(true, Ordering::Relaxed);
+        progress.set_committing();
         if self.is_joined {
             self.record_joined(written.flags).await?;
             return Ok(None);
         }
         let next = match std::mem::replace(&mut self.session, Session::Idle) {
             // If the transaction still needs a check, nothing was written since then, so the commit can do it.
-            Session::Transaction(transaction) => transaction.end(keep, written.needs_check).await?,
+            Session::Transaction(transaction) => {
+                transaction.commit_then(after, written.needs_check).await?
+            }
             _ => None,
         };
         self.outbox.committed(&written).await?;
@@ -111,7 +128,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// nothing is staged.
     async fn write_staged(&mut self, must_check: bool) -> Result<WrittenChanges, Error> {
         self.update_trace_context();
-        self.begin_step()?;
+        self.step.begin()?;
         self.stage.check_saved()?;
         if must_check {
             self.check_transaction().await?;

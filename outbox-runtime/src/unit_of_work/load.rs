@@ -112,7 +112,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         {
             self.flush().await?;
         }
-        self.begin_step()?;
+        self.step.begin()?;
         if <DB as Stores<A>>::table().is_none() {
             // `CustomPersistence` runs user code, which can ignore a failed statement.
             self.needs_check = self.session.in_transaction() || lock == RowLock::ForUpdate;
@@ -149,7 +149,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             }
             self.stage.watch(aggregate);
         }
-        self.broken = false;
+        self.step.finish();
         Ok(found)
     }
 }

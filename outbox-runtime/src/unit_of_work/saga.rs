@@ -6,9 +6,9 @@ use crate::store::{Backend, EncodedEvent, Error, SagaRow};
 impl<DB: Backend> UnitOfWork<'_, DB> {
     /// The connection of the transaction for the runtime's own statements, which need no check afterwards.
     pub(crate) async fn store(&mut self) -> Result<(&mut DB::Connection, &DB::Queries), Error> {
-        self.begin_step()?;
+        self.step.begin()?;
         let connection = self.session.writer(&self.outbox).await?;
-        self.broken = false;
+        self.step.finish();
         Ok((connection, &self.outbox.inner.queries))
     }
 
@@ -23,10 +23,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         events: Vec<EncodedEvent>,
         effects: SagaEffects,
     ) -> Result<(), Error> {
-        self.begin_step()?;
+        self.step.begin()?;
         self.stage.saga(self.outbox.inner.saga_table, row, events)?;
         self.saga = Some(effects);
-        self.broken = false;
+        self.step.finish();
         Ok(())
     }
 

@@ -83,7 +83,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             // A statement can write each row only once, and `CustomPersistence` must see earlier changes.
             self.flush().await?;
         }
-        self.begin_step()?;
+        self.step.begin()?;
         let flag = self.flag();
         aggregate.root_mut().depend_on(flag);
         let expected_version = aggregate.root().version();
@@ -97,7 +97,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         } else {
             self.write_now(aggregate, change, expected_version).await?;
         }
-        self.broken = false;
+        self.step.finish();
         if self.is_joined && !mapped {
             self.flush().await?;
         }

@@ -70,7 +70,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// See [`UnitOfWork`].
     pub async fn rollback_to(&mut self, savepoint: Savepoint) -> Result<(), Error> {
         let (index, open) = self.open_savepoint(&savepoint)?;
-        self.broken = true;
+        self.step.begin_unchecked();
         drop(self.stage.take_rows());
         self.stage
             .truncate(open.events, open.watched, open.cancellations);
@@ -98,12 +98,12 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     }
 
     async fn run_savepoint(&mut self, command: &str, number: u64) -> Result<(), Error> {
-        self.broken = true;
+        self.step.begin_unchecked();
         let connection = self.session.writer(&self.outbox).await?;
         DB::run(connection, format!("{command} outbox_savepoint_{number}"))
             .await
             .map_err(Error::database("working with a savepoint"))?;
-        self.broken = false;
+        self.step.finish();
         Ok(())
     }
 

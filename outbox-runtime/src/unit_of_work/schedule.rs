@@ -129,12 +129,12 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         &mut self,
         event: &E,
     ) -> Result<bool, Error> {
-        self.begin_step()?;
+        self.step.begin()?;
         let key = event.business_key()?;
         let key = key.ok_or(Error::NoBusinessKey {
             event_type: E::NAME,
         })?;
-        self.broken = false;
+        self.step.finish();
         self.cancel(E::NAME, KeyLookup::exact(key)).await
     }
 
@@ -158,19 +158,19 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         &mut self,
         business_key: &str,
     ) -> Result<bool, Error> {
-        self.begin_step()?;
+        self.step.begin()?;
         let lookup = KeyLookup::of_text(E::KEY_LITERALS, business_key);
         let lookup = lookup.ok_or(Error::AmbiguousKey {
             event_type: E::NAME,
         })?;
-        self.broken = false;
+        self.step.finish();
         self.cancel(E::NAME, lookup).await
     }
 
     async fn cancel(&mut self, event_type: &'static str, lookup: KeyLookup) -> Result<bool, Error> {
         const CANCELLING: &str = "cancelling a scheduled event";
         self.flush().await?;
-        self.begin_step()?;
+        self.step.begin()?;
         let connection = self.session.writer(&self.outbox).await?;
         let queries = &self.outbox.inner.queries;
         let KeyLookup {
@@ -194,15 +194,15 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         for key in keys {
             self.stage.cancelled(event_type, key);
         }
-        self.broken = false;
+        self.step.finish();
         Ok(is_cancelled)
     }
 
     fn schedule<E: DomainEvent>(&mut self, event: &E, due: Due) -> Result<(), Error> {
-        self.begin_step()?;
+        self.step.begin()?;
         self.stage.schedule(event, due)?;
         self.has_scheduled = true;
-        self.broken = false;
+        self.step.finish();
         Ok(())
     }
 }

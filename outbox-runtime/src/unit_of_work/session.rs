@@ -20,9 +20,18 @@ pub(crate) enum Session<'a, DB: Backend> {
     Joined(&'a mut DB::Connection),
 }
 
+/// What happens to the connection of a transaction after its commit.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum AfterCommit {
+    /// It returns to the pool.
+    ReturnConnection,
+    /// The commit begins the next transaction on it, and returns that.
+    BeginNext,
+}
+
 /// A write transaction. On SQLite it holds the permit to write.
 pub(crate) struct WriteTransaction<DB: Backend> {
-    // Fields are dropped in this order: the permit must be released after the transaction has ended.
+    // Fields are dropped in this order: the permit must be dropped after the transaction has ended.
     transaction: Connection<DB>,
     _permit: Option<OwnedSemaphorePermit>,
 }
@@ -36,12 +45,15 @@ impl<DB: Backend> WriteTransaction<DB> {
         self.transaction.commit().await.map_err(Error::committing)
     }
 
-    /// Commits the transaction. With `checked`, it fails if the transaction is no longer open. With `keep`,
-    /// it begins the next transaction on the same connection and returns it.
-    pub(crate) async fn end(mut self, keep: bool, checked: bool) -> Result<Option<Self>, Error> {
+    /// Commits the transaction. With `checked`, it fails if the transaction is no longer open.
+    pub(crate) async fn commit_then(
+        mut self,
+        after: AfterCommit,
+        checked: bool,
+    ) -> Result<Option<Self>, Error> {
         fault_point(Point::BeforeCommit, Error::committing).await?;
         self.require_open()?;
-        if keep {
+        if after == AfterCommit::BeginNext {
             let is_begun = DB::commit_and_begin(&mut self.transaction, checked).await;
             let is_begun = is_begun.map_err(Error::committing)?;
             return Ok(Some(self).filter(|_| is_begun));
@@ -123,7 +135,7 @@ impl<DB: Backend> Session<'_, DB> {
         outbox: &Outbox<DB>,
     ) -> Result<&mut DB::Connection, Error> {
         if let Self::Idle | Self::Reading(_) = self {
-            // Release the connection before the transaction acquires one, so that a pool with one
+            // Return the connection before the transaction acquires one, so that a pool with one
             // connection is enough.
             *self = Self::Idle;
             *self = Self::Transaction(outbox.begin_write().await?);

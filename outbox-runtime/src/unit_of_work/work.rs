@@ -5,8 +5,8 @@ use super::outbox::Outbox;
 use super::saga_effects::SagaEffects;
 use super::session::{Session, WriteTransaction};
 use super::stage::Stage;
+use super::step::Step;
 use crate::domain::{CommitFlag, DomainEvent, MessageContext};
-use crate::fault;
 use crate::store::{self, Backend, Error, WriteBatch};
 use crate::telemetry::trace_context;
 
@@ -57,8 +57,7 @@ pub struct UnitOfWork<'a, DB: Backend> {
     /// The commit sets these flags. There is one for the unit of work and one for each savepoint, because
     /// the changes since a savepoint can be rolled back separately.
     pub(super) flags: Vec<CommitFlag>,
-    /// Whether an operation failed or was cancelled. See [`begin_step`](Self::begin_step).
-    pub(super) broken: bool,
+    pub(super) step: Step,
     /// Whether an event was scheduled.
     pub(super) has_scheduled: bool,
     pub(super) saga: Option<SagaEffects>,
@@ -117,7 +116,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
             context,
             savepoints: Vec::new(),
             flags: Vec::new(),
-            broken: false,
+            step: Step::default(),
             has_scheduled: false,
             saga: None,
         }
@@ -134,9 +133,9 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     /// [`Error::Encode`] or [`Error::Key`] if the event can't be serialized, [`Error::Unstorable`] if it could
     /// not be read back, [`Error::MustRollBack`] after an earlier failure.
     pub fn raise<E: DomainEvent>(&mut self, event: E) -> Result<(), Error> {
-        self.begin_step()?;
+        self.step.begin()?;
         self.stage.event(&event, None)?;
-        self.broken = false;
+        self.step.finish();
         Ok(())
     }
 
@@ -184,7 +183,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
 
     /// Opens the transaction and writes the staged changes.
     pub(super) async fn flush(&mut self) -> Result<(), Error> {
-        self.begin_step()?;
+        self.step.begin()?;
         self.update_trace_context();
         let batch = if self.is_joined {
             // The user can commit the transaction at any time, so each change needs its events.
@@ -197,7 +196,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
         } else {
             self.write_batch(batch).await?;
         }
-        self.broken = false;
+        self.step.finish();
         Ok(())
     }
 
@@ -244,17 +243,6 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
                 ))?;
             self.needs_check = false;
         }
-        Ok(())
-    }
-
-    /// Begins an operation: it sets `broken`, and the operation resets it when it succeeds. So after a failed
-    /// or cancelled operation, the unit of work can't commit a part of the changes. A test can simulate a crash here.
-    pub(super) fn begin_step(&mut self) -> Result<(), Error> {
-        fault::step();
-        if self.broken {
-            return Err(Error::MustRollBack);
-        }
-        self.broken = true;
         Ok(())
     }
 }

@@ -1,7 +1,7 @@
 use std::future::Future;
 use std::panic::AssertUnwindSafe;
 use std::pin::Pin;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::Ordering;
 
 use futures_util::FutureExt;
 use time::OffsetDateTime;
@@ -22,7 +22,9 @@ use crate::incidents::Replay;
 use crate::store::{Backend, Claim, ClaimResult, Error, TakenMessage};
 use crate::telemetry::metrics::HANDLE_DELAY;
 use crate::telemetry::spans;
-use crate::unit_of_work::{UnitOfWork, WriteTransaction, dead_connection, fault_point};
+use crate::unit_of_work::{
+    AfterCommit, CommitProgress, UnitOfWork, WriteTransaction, dead_connection, fault_point,
+};
 
 /// The result of a successful attempt.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -187,12 +189,14 @@ impl<DB: Backend> Pipeline<DB> {
         let checked = self.check_replayed(&mut transaction, claim, metadata, claimed);
         let effect = match checked.await? {
             ClaimResult::First { process } => {
-                let is_committing = AtomicBool::new(false);
+                let progress = CommitProgress::default();
                 let attempt = async {
                     let unit_of_work = self.call(transaction, handler, message, origin).await?;
                     let effect = Effect::of(&unit_of_work);
-                    let connected_at = connected_at.filter(|&at| self.connections.should_keep(at));
-                    let next = unit_of_work.end(connected_at.is_some(), &is_committing);
+                    let after = connected_at.map_or(AfterCommit::ReturnConnection, |at| {
+                        self.connections.after_commit(at)
+                    });
+                    let next = unit_of_work.commit_then(after, &progress);
                     let next = next.await.map_err(Failure::of_commit)?;
                     if let (Some(next), Some(connected_at)) = (next, connected_at) {
                         self.connections.keep(next, connected_at).await;
@@ -200,7 +204,7 @@ impl<DB: Backend> Pipeline<DB> {
                     Ok(effect)
                 };
                 return self
-                    .limit_time(Box::pin(attempt), handler, message, process, &is_committing)
+                    .limit_time(Box::pin(attempt), handler, message, process, &progress)
                     .await;
             }
             ClaimResult::Duplicate => {

@@ -8,7 +8,6 @@
 
 use std::collections::HashSet;
 use std::sync::Arc;
-use std::sync::atomic::AtomicBool;
 
 use tokio::time::Instant;
 use tokio_util::task::task_tracker::TaskTrackerToken;
@@ -26,7 +25,7 @@ use crate::inbox::handlers::Handler;
 use crate::inbox::lanes::{OpenLane, ReceivedMessage};
 use crate::store::{Backend, Claim, ClaimResult};
 use crate::telemetry::spans;
-use crate::unit_of_work::{WriteTransaction, WrittenChanges};
+use crate::unit_of_work::{CommitProgress, WriteTransaction, WrittenChanges};
 
 /// A message of a batch, with its handler and idempotency key.
 struct BatchMessage<DB: Backend> {
@@ -239,7 +238,7 @@ impl<DB: Backend> Pipeline<DB> {
         let mut written = WrittenChanges::default();
         let mut effects = Vec::with_capacity(items.len());
         // The batch commits after all handlers.
-        let is_committing = AtomicBool::new(false);
+        let progress = CommitProgress::default();
         for (item, claimed) in items.iter().zip(claimed) {
             let (handler, message) = (item.handler, &item.received.message);
             let claim = (handler.registration.consumer, item.key);
@@ -259,13 +258,8 @@ impl<DB: Backend> Pipeline<DB> {
                             unit_of_work.into_transaction().await?,
                         ))
                     };
-                    let attempt = self.limit_time(
-                        Box::pin(attempt),
-                        handler,
-                        message,
-                        process,
-                        &is_committing,
-                    );
+                    let attempt =
+                        self.limit_time(Box::pin(attempt), handler, message, process, &progress);
                     let result = catch_panics(attempt).instrument(item.span.clone()).await;
                     slot.handler_ended();
                     let (effect, (next, changes)) = result.map_err(|mut failure| {
@@ -280,9 +274,9 @@ impl<DB: Backend> Pipeline<DB> {
                 }
             });
         }
-        let keep = self.connections.should_keep(connected_at);
+        let after = self.connections.after_commit(connected_at);
         let commit = async {
-            if let Some(next) = transaction.end(keep, written.needs_check).await? {
+            if let Some(next) = transaction.commit_then(after, written.needs_check).await? {
                 self.connections.keep(next, connected_at).await;
             }
             self.outbox.committed(&written).await

@@ -1,5 +1,4 @@
 use std::pin::{Pin, pin};
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use tokio::time::timeout;
@@ -11,6 +10,7 @@ use crate::error::error_text;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::store::Backend;
+use crate::unit_of_work::CommitProgress;
 
 /// Timeout for ending the server process of a cancelled handler.
 const END_TIMEOUT: Duration = Duration::from_secs(10);
@@ -19,7 +19,7 @@ impl<DB: Backend> Pipeline<DB> {
     /// Runs a handler in its transaction, and cancels it at its timeout. `process` is the server process of the
     /// transaction.
     ///
-    /// After the attempt has set `is_committing`, it is not cancelled: a commit that waits for a synchronous replica
+    /// After its commit has begun, it is not cancelled: a commit that waits for a synchronous replica
     /// would then be visible, but not replicated.
     pub(super) async fn limit_time<T>(
         &self,
@@ -27,7 +27,7 @@ impl<DB: Backend> Pipeline<DB> {
         handler: Handler<DB>,
         message: &Message,
         process: Option<i32>,
-        is_committing: &AtomicBool,
+        progress: &CommitProgress,
     ) -> Result<T, Failure> {
         let (registration, message_id) = (handler.registration, message.metadata.message_id);
         let (function, consumer) = (registration.function, handler.name);
@@ -42,7 +42,7 @@ impl<DB: Backend> Pipeline<DB> {
         if let Ok(result) = timeout(limit, attempt.as_mut()).await {
             return result;
         }
-        if is_committing.load(Ordering::Relaxed) {
+        if progress.is_committing() {
             return attempt.await;
         }
         warn!(

@@ -75,7 +75,7 @@ impl<DB: Backend> Connections<DB> {
         drop(waiting);
         if permit.is_none() {
             // A connection may have been kept for this task.
-            self.release_unused().await;
+            self.return_unused().await;
         }
         permit?
     }
@@ -109,7 +109,7 @@ impl<DB: Backend> Connections<DB> {
     ///
     /// The answer can be outdated, but no connection stays unused. One task keeps a connection and then calls this.
     /// Another one stops waiting and then calls this. The later of the two calls sees both changes, and that task
-    /// releases the connection.
+    /// returns the connection to the pool.
     fn is_awaited(&self) -> bool {
         !self.waiting.is_empty()
     }
@@ -127,9 +127,9 @@ impl<DB: Backend> Connections<DB> {
             (kept, all.drain(..old).collect::<Vec<_>>())
         };
         for open in old {
-            release(open.transaction).await;
+            return_to_pool(open.transaction).await;
         }
-        self.release_unused().await;
+        self.return_unused().await;
         match kept {
             Some(open) if !open.is_too_old(self.margin) => Ok(open),
             Some(open) => self.replace(open).await,
@@ -147,12 +147,12 @@ impl<DB: Backend> Connections<DB> {
         Ok(open.transaction)
     }
 
-    /// Releases a transaction and begins another one on a connection that the pool has checked.
+    /// Ends a transaction without writes, and begins another one on a connection that the pool has checked.
     pub(super) async fn replace(
         &self,
         open: OpenTransaction<DB>,
     ) -> Result<OpenTransaction<DB>, Error> {
-        release(open.transaction).await;
+        return_to_pool(open.transaction).await;
         self.begin_new().await
     }
 
@@ -191,32 +191,32 @@ impl<DB: Backend> Connections<DB> {
             is_reused: true,
         });
         // The waiting tasks may have stopped.
-        self.release_unused().await;
+        self.return_unused().await;
     }
 
-    /// Keeps a transaction without writes for the next message, or releases it.
+    /// Keeps a transaction without writes for the next message, or returns it to the pool.
     pub(super) async fn keep_unused(&self, mut open: OpenTransaction<DB>) {
         if !open.is_too_old(self.margin) && self.should_keep(open.connected_at) {
             open.is_reused = true;
             lock(&self.kept).push(open);
-            self.release_unused().await;
+            self.return_unused().await;
         } else {
-            release(open.transaction).await;
+            return_to_pool(open.transaction).await;
         }
     }
 
     /// Returns the kept connections to the pool if no message waits for a permit or a slot.
-    pub(super) async fn release_unused(&self) {
+    pub(super) async fn return_unused(&self) {
         if !self.is_awaited() {
-            self.release_kept().await;
+            self.return_kept().await;
         }
     }
 
     /// Returns the kept connections to the pool. The holder of a permit calls it before a long wait.
-    pub(super) async fn release_kept(&self) {
+    pub(super) async fn return_kept(&self) {
         let kept = std::mem::take(&mut *lock(&self.kept));
         for open in kept {
-            release(open.transaction).await;
+            return_to_pool(open.transaction).await;
         }
     }
 }
@@ -238,7 +238,7 @@ impl<DB: Backend> OpenTransaction<DB> {
 ///
 /// On PostgreSQL, the pool rolls it back when it checks the connection. On SQLite, the next writer must not find the
 /// file locked, so this function waits for the rollback.
-pub(super) async fn release<DB: Backend>(transaction: WriteTransaction<DB>) {
+pub(super) async fn return_to_pool<DB: Backend>(transaction: WriteTransaction<DB>) {
     if DB::SINGLE_WRITER {
         // Without writes, a failed rollback loses nothing.
         let _ = Box::pin(transaction.rollback()).await;

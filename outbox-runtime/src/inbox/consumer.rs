@@ -341,14 +341,14 @@ impl<DB: Backend> Consumer<DB> {
                 }
             }
         }
-        // Other instances read the partitions after the end of the lease. Before, the readers must release the
+        // Other instances read the partitions after the end of the lease. Before, the readers must drop their
         // prefetched messages.
         let result = finish(pipeline, readers, partitions.expires_at()).await;
         partitions.end_lease().await;
         result
     }
 
-    /// Reads a partition until it is released or lost, and waits until its messages in progress are finished.
+    /// Reads a partition until it is stopped or lost, and waits until its messages in progress are finished.
     async fn read_partition(
         &self,
         pipeline: &Arc<Pipeline<DB>>,

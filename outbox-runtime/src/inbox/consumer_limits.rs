@@ -415,7 +415,7 @@ impl Drop for HandlerSlot<'_> {
             failures.breaker.ended(probe, Outcome::Unclear, now);
             self.limit.report_circuit(failures.breaker.circuit());
         }
-        // The permit is released afterwards, when the consumer no longer counts as stalled.
+        // The permit is dropped afterwards, when the consumer no longer counts as stalled.
         self.handler_ended();
     }
 }

@@ -202,7 +202,7 @@ impl Drop for OpenLane {
             // Redelivery is requested in the order of the lane.
             self.current.deliveries.clear();
             let closed = lock(&self.lanes.open).remove(&self.key);
-            // The lock is released before the deliveries are dropped.
+            // The lock ends before the deliveries are dropped.
             drop(closed);
         }
     }

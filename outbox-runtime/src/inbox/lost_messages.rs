@@ -17,11 +17,10 @@ pub(super) struct LostMessages {
     health: HealthHandle,
     metrics: Metrics,
     /// The number of messages by topic and partition. `None` if it is unknown.
-    lost: Mutex<BTreeMap<Place, Option<u64>>>,
+    lost: Mutex<BTreeMap<TopicPartition, Option<u64>>>,
 }
 
-/// A topic and its partition.
-type Place = (String, Option<u32>);
+type TopicPartition = (String, Option<u32>);
 
 impl LostMessages {
     pub(super) const fn new(health: HealthHandle, metrics: Metrics) -> Self {
@@ -63,14 +62,14 @@ impl LostMessages {
     }
 }
 
-fn describe(((topic, partition), messages): (&Place, &Option<u64>)) -> String {
-    let place = match partition {
+fn describe(((topic, partition), messages): (&TopicPartition, &Option<u64>)) -> String {
+    let source = match partition {
         Some(partition) => format!("partition {partition} of {topic}"),
         None => topic.clone(),
     };
     match messages {
-        Some(messages) => format!("{messages} in {place}"),
-        None => format!("an unknown number in {place}"),
+        Some(messages) => format!("{messages} in {source}"),
+        None => format!("an unknown number in {source}"),
     }
 }
 

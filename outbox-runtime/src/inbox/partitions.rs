@@ -5,7 +5,7 @@
 //! With the lease, it reports the list of consumers that it uses (`registration.rs`), and its lag
 //! (`subscription_lag.rs`).
 //!
-//! Each instance of a service owns about the same number of partitions. To release one, it stops reading it and
+//! Each instance of a service owns about the same number of partitions. To free one, it stops reading it and
 //! finishes the messages in progress. If the broker assigns partitions to consumers, there are none to lease.
 //!
 //! # Paused instances
@@ -32,7 +32,7 @@ use crate::store::{Backend, Error, Role, Signal};
 
 /// The health key of the lease.
 const LEASE: &str = "the consumer's lease";
-/// Interval of queries for released partitions if other processes can't notify this one.
+/// Interval of queries for free partitions if other processes can't notify this one.
 const POLL: Duration = Duration::from_millis(400);
 /// The least time for ending the lease at a shutdown.
 const MIN_END_TIMEOUT: Duration = Duration::from_secs(1);
@@ -66,7 +66,7 @@ pub(super) struct OwnedPartition {
     pub(super) stop: CancellationToken,
     /// Set when all its messages are finished.
     pub(super) finished: CancellationToken,
-    /// It counts from the claim to the release, also while no reader runs.
+    /// It counts from the claim until the partition is free, also while no reader runs.
     pub(super) lag: Arc<ReaderLag>,
 }
 
@@ -109,7 +109,7 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
         stop: &CancellationToken,
     ) {
         let signals = &self.consumer.outbox.inner.signals;
-        let mut released = signals.subscribe(Signal::Released);
+        let mut freed = signals.subscribe(Signal::Released);
         let mut consumers = signals.subscribe(Signal::Consumers);
         loop {
             let update = self.update(begin, stop);
@@ -127,7 +127,7 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
                 biased;
                 () = stop.cancelled() => return,
                 () = finished.notified() => {}
-                Ok(()) = released.changed(), if self.all > 0 => self.next_renewal = Instant::now(),
+                Ok(()) = freed.changed(), if self.all > 0 => self.next_renewal = Instant::now(),
                 Ok(()) = consumers.changed() => self.next_renewal = Instant::now(),
                 () = self.registration.switched() => {
                     self.registration.settle();
@@ -171,7 +171,7 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
         };
         let outbox = &self.consumer.outbox;
         let updated = Box::pin(async {
-            self.release_finished().await?;
+            self.free_finished().await?;
             self.poll().await?;
             self.renew(begin, stop).await
         });
@@ -195,8 +195,8 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
         }
     }
 
-    /// Releases the partitions that were stopped and have no messages in progress.
-    async fn release_finished(&mut self) -> Result<(), Error> {
+    /// Frees the partitions that were stopped and have no messages in progress.
+    async fn free_finished(&mut self) -> Result<(), Error> {
         let finished = |owned: &&OwnedPartition| owned.finished.is_cancelled();
         let finished: Vec<u16> = self
             .owned
@@ -208,7 +208,7 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
             return Ok(());
         }
         let outbox = &self.consumer.outbox;
-        let release = async {
+        let free = async {
             let mut writing = outbox.write_connection().await?;
             DB::release_partitions(
                 writing.connection(),
@@ -222,14 +222,14 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
             outbox.signal_now(Signal::Released).await;
             Ok(())
         };
-        self.lease.in_time(RENEWING, release).await?;
+        self.lease.in_time(RENEWING, free).await?;
         self.owned
             .retain(|partition, _| !finished.contains(partition));
         debug!(partitions = finished.len(), "released partitions");
         Ok(())
     }
 
-    /// Whether this instance must poll for released partitions.
+    /// Whether this instance must poll for free partitions.
     fn must_poll(&self) -> bool {
         self.owned.len() < usize::from(self.all) && !self.consumer.outbox.is_notified()
     }

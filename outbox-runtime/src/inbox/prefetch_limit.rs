@@ -59,7 +59,7 @@ impl PrefetchLimit {
         if self.should_refill() {
             let slots = Arc::clone(&self.messages).acquire_many_owned(self.refill);
             if let Ok(slots) = timeout(REFILL_TIMEOUT, slots).await {
-                // The others are released, and the next calls find them free.
+                // The others are dropped, so the next calls find them free.
                 return slots.ok()?.split(1);
             }
         }

@@ -65,8 +65,8 @@ impl ReplayTracker {
         let metadata = &mut delivery.message.metadata;
         // A handler may have copied it into its events.
         metadata.headers.remove(HEADER);
-        let place = delivery.answer.stream_offset();
-        if place == Some(&StreamOffset::NOT_STORED) {
+        let position = delivery.answer.stream_offset();
+        if position == Some(&StreamOffset::NOT_STORED) {
             return delivery;
         }
         let Some(published_at) = delivery.published_at else {
@@ -75,10 +75,10 @@ impl ReplayTracker {
             return delivery;
         };
         let mark = Mark {
-            offset: place.and_then(|place| place.offset),
+            offset: position.and_then(|position| position.offset),
             time: i64::try_from(published_at.unix_timestamp_nanos() / 1_000).unwrap_or(i64::MAX),
         };
-        let name = place.map_or("*", |place| place.stream.as_str());
+        let name = position.map_or("*", |position| position.stream.as_str());
         let row: Arc<str> = match partition {
             Some(partition) => format!("{ROW}{name}/{partition}").into(),
             None => format!("{ROW}{name}").into(),
@@ -184,7 +184,7 @@ impl Drop for PendingDelivery {
         if let Some(stream) = lock(&self.state).streams.get_mut(&self.row) {
             match self.is_acknowledged {
                 true => stream.progress.acknowledge(self.number, Instant::now()),
-                false => stream.progress.release(self.number),
+                false => stream.progress.forget(self.number),
             }
         }
     }

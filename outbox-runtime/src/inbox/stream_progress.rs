@@ -12,7 +12,7 @@ use tokio::time::Instant;
 /// After this time without messages, the next one is published later than all earlier ones, whatever its publisher.
 const IDLE: Duration = Duration::from_secs(1);
 
-/// The place of a message in its stream.
+/// The position of a message in its stream.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Mark {
     pub(super) offset: Option<u64>,
@@ -139,7 +139,7 @@ impl StreamProgress {
     }
 
     /// Forgets a delivery that was not acknowledged, and all later ones. The broker continues with it.
-    pub(super) fn release(&mut self, number: u64) {
+    pub(super) fn forget(&mut self, number: u64) {
         if let Some(&before) = self.pending.get(&number) {
             self.received = before;
             drop(self.pending.split_off(&number));

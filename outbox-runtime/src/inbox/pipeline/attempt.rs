@@ -14,7 +14,7 @@ use crate::domain::{CHAIN_HEADER, Message, MessageContext};
 use crate::error::error_text;
 use crate::fault::{self, Point};
 use crate::handler::HandlerCall;
-use crate::inbox::connections::release;
+use crate::inbox::connections::return_to_pool;
 use crate::inbox::consumer_limits::HandlerSlot;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
@@ -90,7 +90,7 @@ impl<DB: Backend> Pipeline<DB> {
                     .is_key_reused(&mut open.transaction, handler, claim)
                     .await?
                 {
-                    release(open.transaction).await;
+                    return_to_pool(open.transaction).await;
                     return Err(reused_key());
                 }
                 self.check_duplicate(&mut open.transaction, handler, claim.metadata, &key)
@@ -99,7 +99,7 @@ impl<DB: Backend> Pipeline<DB> {
                 // commits.
                 match sees_commits {
                     true => self.connections.keep_unused(open).await,
-                    false => release(open.transaction).await,
+                    false => return_to_pool(open.transaction).await,
                 }
                 return Ok(Effect::Duplicate);
             }

@@ -18,7 +18,7 @@ use super::attempt::{Effect, Origin, catch_panics, claim_of, record_effect};
 use super::batch_queue::BatchQueue;
 use super::reused_keys::reused_key;
 use crate::error::error_text;
-use crate::inbox::connections::{Permit, release};
+use crate::inbox::connections::{Permit, return_to_pool};
 use crate::inbox::consumer_limits::HandlerSlot;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
@@ -52,7 +52,7 @@ impl<DB: Backend> Pipeline<DB> {
     ) {
         while let Some((slot, permit)) = self.acquire(queue.consumer).await {
             let Some((token, lanes)) = queue.take(worker) else {
-                return self.connections.release_unused().await;
+                return self.connections.return_unused().await;
             };
             worker = token;
             let must_park = self.limits.of(queue.consumer).must_park();
@@ -66,7 +66,7 @@ impl<DB: Backend> Pipeline<DB> {
         // Dropped before the queue is cleared. Otherwise, a later message would start no worker and stay in the queue.
         drop(worker);
         queue.clear();
-        self.connections.release_unused().await;
+        self.connections.return_unused().await;
     }
 
     /// Handles the current messages of these lanes together if possible, otherwise one by one.
@@ -231,7 +231,7 @@ impl<DB: Backend> Pipeline<DB> {
             .iter()
             .all(|&claimed| claimed == ClaimResult::Duplicate)
         {
-            release(transaction).await;
+            return_to_pool(transaction).await;
             return Ok(vec![Effect::Duplicate; items.len()]);
         }
         let start = Instant::now();
@@ -318,14 +318,14 @@ impl<DB: Backend> Pipeline<DB> {
             }
             let transaction = &mut open.transaction;
             if self.is_key_reused(transaction, item.handler, claim).await? {
-                release(open.transaction).await;
+                return_to_pool(open.transaction).await;
                 return Err(reused_key());
             }
             self.check_duplicate(transaction, item.handler, claim.metadata, item.key)
                 .await?;
         }
-        let mut claimed: Vec<_> = by_key.iter().map(|(place, _)| place).zip(claimed).collect();
-        claimed.sort_unstable_by_key(|(place, _)| *place);
+        let mut claimed: Vec<_> = by_key.iter().map(|(index, _)| index).zip(claimed).collect();
+        claimed.sort_unstable_by_key(|(index, _)| *index);
         let claimed = claimed.into_iter().map(|(_, claimed)| claimed).collect();
         Ok((open.transaction, open.connected_at, claimed))
     }

@@ -78,7 +78,7 @@ impl BatchQueue {
     /// Removes all messages, which are then redelivered.
     pub(super) fn clear(&self) {
         let lanes = std::mem::take(&mut lock(&self.inner).lanes);
-        // The lock is released before the lanes are closed.
+        // The lock ends before the lanes are closed.
         drop(lanes);
     }
 

@@ -18,7 +18,7 @@ use super::Pipeline;
 use super::retry_task::BUSY_DELAY;
 use crate::domain::MessageId;
 use crate::error::error_text;
-use crate::inbox::connections::{count_down, release};
+use crate::inbox::connections::{count_down, return_to_pool};
 use crate::inbox::failure::Failure;
 use crate::lock::lock;
 use crate::store::{AttemptStep, Backend, DueLane, Error, Receipt, TakeResult, TakenMessage};
@@ -58,7 +58,7 @@ pub(super) struct Turn<'a> {
 
 impl Turn<'_> {
     /// Lets another message run alone, while this one waits.
-    pub(super) fn release(&mut self) {
+    pub(super) fn unlock(&mut self) {
         self.shared = None;
     }
 }
@@ -108,7 +108,7 @@ impl<DB: Backend> Pipeline<DB> {
             Ok(shared) => shared,
             Err(_) => {
                 // On SQLite, a kept transaction would block the attempts that have their turn.
-                Box::pin(self.connections.release_kept()).await;
+                Box::pin(self.connections.return_kept()).await;
                 turns.read().await
             }
         };
@@ -143,7 +143,7 @@ impl<DB: Backend> Pipeline<DB> {
             let (connection, queries) = (open.transaction.connection(), &self.outbox.inner.queries);
             let receipts = DB::receipts(connection, queries, &[id.as_uuid()]).await;
             let receipts = receipts.map_err(Error::database(RECORDING))?;
-            release(open.transaction).await;
+            return_to_pool(open.transaction).await;
             Ok(receipts)
         };
         let receipts = self.outbox.unless_lost(RECORDING, read).await;
@@ -211,8 +211,8 @@ impl<DB: Backend> Pipeline<DB> {
             turn.watched = Some(attempt);
             return Ok(turn);
         }
-        turn.release();
-        self.connections.release_kept().await;
+        turn.unlock();
+        self.connections.return_kept().await;
         if begun.is_none() && !is_exclusive {
             lock(&self.crashes.own_rows).remove(&attempt);
             sleep(BUSY_DELAY).await;

@@ -49,7 +49,7 @@ impl<DB: Backend> Pipeline<DB> {
     /// Waits until handlers may start, or until the consumer stops. The caller must not hold a permit.
     pub(super) async fn wait_for_handler_delay(&self) {
         while let Some(end) = self.delay.end().filter(|_| !self.stop.is_cancelled()) {
-            Box::pin(self.connections.release_kept()).await;
+            Box::pin(self.connections.return_kept()).await;
             Box::pin(self.stop.run_until_cancelled(sleep_until(end))).await;
         }
     }

@@ -337,7 +337,7 @@ impl<DB: Backend> Pipeline<DB> {
             let (mut delay, mut not_parked) = (Duration::ZERO, None);
             for mut recipient in std::mem::take(&mut pending) {
                 if self.stop.is_cancelled() {
-                    self.connections.release_unused().await;
+                    self.connections.return_unused().await;
                     return None;
                 }
                 match self.handle_or_park(&mut recipient, received).await {
@@ -347,7 +347,7 @@ impl<DB: Backend> Pipeline<DB> {
                 }
                 pending.push(recipient);
             }
-            self.connections.release_unused().await;
+            self.connections.return_unused().await;
             drop(permit);
             if pending.is_empty() {
                 return Some(());
@@ -390,14 +390,14 @@ impl<DB: Backend> Pipeline<DB> {
             }
             // The transactions that were kept for this message are too old now.
             waiting = None;
-            self.connections.release_unused().await;
+            self.connections.return_unused().await;
             slot.await
         };
         let slot = self.stop.run_until_cancelled(slot).await;
         let permit = self.connections.acquire(&self.stop).await;
         drop(waiting);
         if permit.is_none() {
-            self.connections.release_unused().await;
+            self.connections.return_unused().await;
         }
         Some((slot.flatten(), permit?))
     }

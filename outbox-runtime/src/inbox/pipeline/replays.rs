@@ -159,14 +159,14 @@ impl<DB: Backend> Pipeline<DB> {
         let rows = rows.map_err(Error::database(TRACKING))?;
         self.replays.load(&rows);
         for id in refused.keys() {
-            self.release_if_decided(Replay(id), &rows).await?;
+            self.requeue_if_decided(Replay(id), &rows).await?;
         }
         lock(&self.refusals.0).retain(|_, at| at.elapsed() < MAX_PARKING);
         Ok(())
     }
 
-    /// Releases the messages that were refused before the decision, but became dead letters after it.
-    async fn release_if_decided(
+    /// Requeues the messages that were refused before the decision, but became dead letters after it.
+    async fn requeue_if_decided(
         &self,
         replay: Replay<'_>,
         rows: &[IncidentRow],
@@ -176,10 +176,10 @@ impl<DB: Backend> Pipeline<DB> {
             return Ok(());
         }
         let mut writing = self.outbox.write_connection().await?;
-        let released = replay.release(&self.outbox, writing.connection()).await;
-        let released = released.map_err(Error::database(TRACKING))?;
+        let requeued = replay.release(&self.outbox, writing.connection()).await;
+        let requeued = requeued.map_err(Error::database(TRACKING))?;
         writing.finish().await?;
-        if released > 0 {
+        if requeued > 0 {
             self.parked.notify_one();
         }
         Ok(())

@@ -252,7 +252,7 @@ impl<DB: Backend> Pipeline<DB> {
         let mut conflicts = 0;
         while let Some((slot, permit)) = self.acquire(&lane.consumer).await {
             let Some(slot) = slot.and_then(HandlerSlot::for_retry) else {
-                self.connections.release_unused().await;
+                self.connections.return_unused().await;
                 return Ok(());
             };
             let (mut turn, transaction, taken) = self.take_in_turn(&lane).await?;
@@ -326,7 +326,7 @@ impl<DB: Backend> Pipeline<DB> {
                 Ok(Some(call)) => {
                     transaction.rollback().await?;
                     drop((slot, permit));
-                    turn.release();
+                    turn.unlock();
                     retry.is_calling.store(true, Ordering::Relaxed);
                     let continues = Box::pin(self.make_call(lane, call)).await;
                     retry.is_calling.store(false, Ordering::Relaxed);
@@ -398,7 +398,7 @@ impl<DB: Backend> Pipeline<DB> {
 
     /// Waits before the next attempt at a lane that another transaction uses. The lane is still due.
     async fn wait_for_others(&self, slot: HandlerSlot<'_>, permit: Permit) {
-        self.connections.release_unused().await;
+        self.connections.return_unused().await;
         drop((slot, permit));
         self.stop.run_until_cancelled(sleep(BUSY_DELAY)).await;
     }

@@ -107,7 +107,7 @@ fn only_acknowledged_messages_are_replayed_in_any_order_of_acknowledgements_and_
                     stream.restart();
                 }
                 for (number, offset) in pending.drain(..) {
-                    stream.progress.release(number);
+                    stream.progress.forget(number);
                     next = next.min(offset);
                 }
                 // The broker delivers all later messages again.

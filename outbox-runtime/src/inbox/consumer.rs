@@ -1,36 +1,27 @@
 use std::fmt;
 use std::future::Future;
-use std::num::NonZeroU16;
-use std::pin::pin;
-use std::sync::Arc;
-use std::time::Duration;
+use std::sync::{Arc, Mutex};
 
-use futures_util::StreamExt;
-use futures_util::stream::FuturesUnordered;
-use tokio::sync::{Notify, mpsc};
-use tokio::time::{Instant, sleep, timeout_at};
+use tokio::sync::{Notify, OnceCell};
+use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
-use tokio_util::task::TaskTracker;
 use tracing::{info, warn};
 
+use super::context::Context;
 use super::counters::{ConsumerCounts, Counters};
-use super::handlers::{Handlers, Selection};
+use super::engine::Engine;
+use super::error::ConsumerError;
+use super::handlers::{Handlers, KnownConsumers, Selection};
 use super::options::ConsumerOptions;
-use super::partitions::{OwnedPartition, Partitions};
-use super::pipeline::Pipeline;
-use super::registration::{Registration, announce};
-use super::subscription_lag::SubscriptionLag;
-use super::subscription_reader::SubscriptionReader;
+use super::subscription::{SubscriptionLag, announce, report_subscribed};
 use crate::broker::Subscriber;
 use crate::error::error_text;
-use crate::error::problem::{self, Problem};
+use crate::error::problem::Problem;
 use crate::handler::{HandlerRegistration, States};
-use crate::health::{HealthHandle, Milestone};
+use crate::health::HealthHandle;
 use crate::store::{Backend, ConsumerList};
 use crate::unit_of_work::Outbox;
 
-/// The health and readiness key of the subscription.
-pub(crate) const SUBSCRIPTION: &str = "subscription";
 /// The health key of the registration of the consumers.
 const REGISTRATION: &str = "registration of the consumers";
 
@@ -65,52 +56,18 @@ const REGISTRATION: &str = "registration of the consumers";
 /// # }
 /// ```
 pub struct Consumer<DB: Backend> {
-    pub(super) outbox: Outbox<DB>,
-    pub(super) subscriber: Arc<dyn Subscriber>,
-    pub(super) states: Arc<States>,
+    outbox: Outbox<DB>,
+    subscriber: Arc<dyn Subscriber>,
+    states: Arc<States>,
     selection: Selection,
     /// Whether an app has already logged the warnings about the handlers.
     is_part_of_app: bool,
     /// The release for which this program stands in a test.
-    pub(super) release: Option<String>,
-    pub(super) options: ConsumerOptions,
-    pub(super) counters: Counters,
-    pub(super) health: HealthHandle,
-    pub(super) lag: SubscriptionLag,
-}
-
-/// The error of a consumer that could not start or not shut down in time.
-///
-/// ```
-/// # use outbox_runtime::prelude::*;
-/// use outbox_runtime::app::shutdown_signal;
-/// use outbox_runtime::inbox::{Consumer, ConsumerError};
-///
-/// # #[cfg(feature = "sqlite")]
-/// # async fn example(consumer: Consumer<sqlx::Sqlite>) {
-/// match consumer.run_until(shutdown_signal()).await {
-///     Err(ConsumerError::Startup(problems)) => eprintln!("{problems:?}"),
-///     Err(error) => eprintln!("{error}"),
-///     Ok(()) => {}
-/// }
-/// # }
-/// ```
-#[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
-pub enum ConsumerError {
-    /// The options, the handlers or the tables are invalid.
-    #[error("{}", problem::list(.0))]
-    Startup(Vec<Problem>),
-    /// Some handlers were still running at the shutdown deadline. They were cancelled.
-    #[error(
-        "shutdown timed out after {deadline:?}; {unfinished} message(s) were cancelled and will be redelivered"
-    )]
-    Deadline {
-        /// The time limit.
-        deadline: Duration,
-        /// The number of ordering keys with unfinished messages.
-        unfinished: usize,
-    },
+    release: Option<String>,
+    options: ConsumerOptions,
+    counters: Counters,
+    health: HealthHandle,
+    lag: SubscriptionLag,
 }
 
 impl<DB: Backend> Consumer<DB> {
@@ -232,7 +189,7 @@ impl<DB: Backend> Consumer<DB> {
             .map_err(ConsumerError::Startup)?;
         if handlers.is_empty() {
             info!("the program has no handlers, so the consumer does nothing");
-            self.report_subscribed();
+            report_subscribed(&self.health);
             stop.cancelled().await;
             return Ok(());
         }
@@ -242,17 +199,10 @@ impl<DB: Backend> Consumer<DB> {
         let Some((handlers, list)) = self.register(&handlers, &stop).await? else {
             return Ok(());
         };
-        let own = handlers.keys();
-        let pipeline = Pipeline::new(self, handlers, &list, stop.clone());
-        let _cancel = pipeline.cancel_on_drop();
-        let registration = Registration::new(self, &pipeline, own, &list);
-        let partitions = self.subscriber.leased_partitions();
-        let all = partitions.map_or(0, NonZeroU16::get);
-        let lease = Partitions::new(self, registration, all);
-        match partitions {
-            None => self.run_assigned(&pipeline, group, lease, &stop).await,
-            Some(_) => self.run_leased(&pipeline, group, lease, &stop).await,
-        }
+        let context = self.context(handlers, &list, stop);
+        let engine = Engine::start(context, &self.subscriber, &self.lag, &list);
+        // The future is large.
+        Box::pin(engine.run(&list)).await
     }
 
     /// Registers the handlers, and waits until the other instances know them. If the database is down, it tries again.
@@ -293,104 +243,24 @@ impl<DB: Backend> Consumer<DB> {
         }
     }
 
-    /// Reads what the broker assigns to this instance.
-    async fn run_assigned(
+    fn context(
         &self,
-        pipeline: &Arc<Pipeline<DB>>,
-        group: &str,
-        mut lease: Partitions<'_, DB>,
-        stop: &CancellationToken,
-    ) -> Result<(), ConsumerError> {
-        let reader = SubscriptionReader {
-            consumer: self,
-            pipeline,
-            group,
-            partition: None,
-            stop: stop.clone(),
-            in_progress: TaskTracker::new(),
-            lag: Arc::new(self.lag.add_reader()),
-        };
-        // There are no partitions to begin or to finish.
-        let (begin, finished) = (mpsc::channel(1).0, Notify::new());
-        let (subscription, ()) = tokio::join!(reader.run(), lease.run(&begin, &finished, stop));
-        let result = finish(pipeline, subscription, lease.expires_at()).await;
-        lease.end_lease().await;
-        result
-    }
-
-    /// Reads the partitions that this instance has leased.
-    async fn run_leased(
-        &self,
-        pipeline: &Arc<Pipeline<DB>>,
-        group: &str,
-        mut partitions: Partitions<'_, DB>,
-        stop: &CancellationToken,
-    ) -> Result<(), ConsumerError> {
-        let finished = Notify::new();
-        let (begin, mut begun) = mpsc::channel(1);
-        let mut readers = FuturesUnordered::new();
-        {
-            let mut sharing = pin!(partitions.run(&begin, &finished, stop));
-            loop {
-                tokio::select! {
-                    () = &mut sharing => break,
-                    Some(owned) = begun.recv() => {
-                        readers.push(self.read_partition(pipeline, group, owned, &finished));
-                    }
-                    Some(()) = readers.next() => {}
-                }
-            }
+        handlers: Handlers<DB>,
+        list: &ConsumerList,
+        stop: CancellationToken,
+    ) -> Context<DB> {
+        Context {
+            outbox: self.outbox.clone(),
+            options: self.options.clone().with_stored_names(&handlers.names),
+            health: self.health.clone(),
+            counters: self.counters.with_names(&handlers.names),
+            states: Arc::clone(&self.states),
+            consumers: Mutex::new(Arc::new(KnownConsumers::new(list, &handlers.keys()))),
+            handlers,
+            release: OnceCell::new_with(self.release.clone()),
+            parked: Notify::new(),
+            stop,
         }
-        // Other instances read the partitions after the end of the lease. Before, the readers must drop their
-        // prefetched messages.
-        let result = finish(pipeline, readers, partitions.expires_at()).await;
-        partitions.end_lease().await;
-        result
-    }
-
-    /// Reads a partition until it is stopped or lost, and waits until its messages in progress are finished.
-    async fn read_partition(
-        &self,
-        pipeline: &Arc<Pipeline<DB>>,
-        group: &str,
-        owned: OwnedPartition,
-        finished: &Notify,
-    ) {
-        let reader = SubscriptionReader {
-            consumer: self,
-            pipeline,
-            group,
-            partition: Some(owned.partition),
-            stop: owned.stop,
-            in_progress: TaskTracker::new(),
-            lag: owned.lag,
-        };
-        let subscription = reader.run().await;
-        reader.finish(subscription).await;
-        owned.finished.cancel();
-        finished.notify_one();
-    }
-
-    /// Reports that the broker knows the consumer group, so that no message is missed from now on.
-    pub(super) fn report_subscribed(&self) {
-        self.health.reach(Milestone::Subscribed);
-        self.health.make_ready(SUBSCRIPTION);
-    }
-}
-
-/// Finishes the messages in progress. The subscriptions stay open for their acknowledgements, but not longer than the
-/// lease, because other instances then assume that this one reads nothing.
-async fn finish<DB: Backend, S>(
-    pipeline: &Pipeline<DB>,
-    subscriptions: S,
-    lease_until: Instant,
-) -> Result<(), ConsumerError> {
-    let mut finishing = pin!(pipeline.finish());
-    let in_time = timeout_at(lease_until, finishing.as_mut()).await;
-    drop(subscriptions);
-    match in_time {
-        Ok(result) => result,
-        Err(_) => finishing.await,
     }
 }
 

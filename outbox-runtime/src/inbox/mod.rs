@@ -2,51 +2,57 @@
 //!
 //! An [`App`](crate::App) runs the consumers. Start with [`ConsumerOptions`].
 //!
-//! # Startup
+//! # The parts
 //!
-//! 1. [`Consumer`] finds the handlers of the program (`handlers.rs`), registers them in the database, and waits until
-//!    all instances know them (`registration.rs`). So programs with different handlers run side by side.
-//! 2. `partitions.rs` renews the lease of the instance. If the broker does not assign partitions, it also claims some.
-//! 3. While the lease is valid, `event_filter.rs` has the event types to subscribe to. Only then do the readers read.
+//! [`Consumer`] registers the handlers of the program, and starts an engine (`engine.rs`) that connects these parts.
+//! Each imports only from those below it. All share the context (`context.rs`).
 //!
-//! # The steps of a message
+//! | folder | job |
+//! |---|---|
+//! | `sagas/` | parks a message for each timeout of a saga that is due |
+//! | `retry/` | retries parked messages, and makes their external calls |
+//! | `subscription/` | receives messages while the instance has its lease |
+//! | `pipeline/` | takes a message from its delivery to its acknowledgement |
+//! | `attempt/` | one transaction: claim the message, call the handler, commit, record the result |
+//! | `parking/` | stores a message that can't be handled now, and decides when it is retried |
+//! | `incidents/` | notices that the database or the broker has lost something |
+//! | `limits/` | limits how many messages, handlers and external calls run at the same time |
+//! | `handlers/` | the handlers of this program, and the consumers of all programs |
 //!
-//! 1. `subscription_reader.rs` receives it, if `prefetch_limit.rs` has room.
-//! 2. `pipeline/` takes it from there to its acknowledgement. `pipeline/mod.rs` lists the steps.
-//! 3. On the way, `lanes.rs` keeps the order of each aggregate, `connections.rs` limits how many messages are handled
-//!    at the same time, and `consumer_limits.rs` prevents a consumer from stopping the others.
+//! To follow a message, read `process` in `pipeline/mod.rs`, `handle_or_park` in `pipeline/dispatch.rs`, and `run` in
+//! `attempt/steps.rs`.
+//!
+//! Futures are boxed if they are rarely needed or passed to another async function. Otherwise, each level would
+//! contain and copy them for each message.
 
-mod call_limits;
-mod connections;
+mod attempt;
 mod consumer;
-mod consumer_limits;
+mod context;
 mod counters;
-mod event_filter;
+mod engine;
+mod error;
 mod failure;
+#[cfg(test)]
+mod fixtures;
 mod handlers;
-mod known_consumers;
-mod lanes;
-mod lost_messages;
-mod missing_handlers;
+mod incidents;
+mod keys;
+mod limits;
 mod options;
-mod partitions;
+mod parking;
 mod pipeline;
-mod prefetch_limit;
-mod registration;
-mod release;
-mod renames;
-mod replay_tracker;
-mod stream_progress;
-mod subscription_lag;
-mod subscription_reader;
+mod retry;
+mod sagas;
+mod subscription;
+mod tasks;
 
 pub use crate::handler::States;
-pub(crate) use consumer::SUBSCRIPTION;
-pub use consumer::{Consumer, ConsumerError};
+pub use consumer::Consumer;
 pub use counters::ConsumerCounts;
+pub use error::ConsumerError;
 pub(crate) use handlers::{Handlers, Selection};
 pub use options::{ConsumerOptions, OnUnhandled};
-pub(crate) use registration::{read_consumer_list, register_program};
+pub(crate) use subscription::{SUBSCRIPTION, read_consumer_list, register_program};
 
 #[doc(hidden)]
 #[allow(deprecated)]

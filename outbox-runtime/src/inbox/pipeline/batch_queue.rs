@@ -4,7 +4,7 @@ use std::sync::Mutex;
 use tokio_util::task::TaskTracker;
 use tokio_util::task::task_tracker::TaskTrackerToken;
 
-use crate::inbox::lanes::OpenLane;
+use super::lanes::OpenLane;
 use crate::lock::lock;
 
 /// The maximum size doubles after this number of full batches without a failure. So if every batch fails, at most a

@@ -1,305 +1,154 @@
-//! The steps of a message from its delivery to its acknowledgement.
+//! The way of a message from its delivery to its acknowledgement. [`process`](Pipeline::process) shows all of it.
 //!
-//! 1. [`receive`](Pipeline::receive) adds the message to the lane of its ordering key.
-//! 2. [`handle_lane`](Pipeline::handle_lane) handles the current message of a lane, and then starts the next one.
-//! 3. [`handle`](Pipeline::handle) finds the consumers of a message and decides what happens for each of them
-//!    (`recipients.rs`), within the [`ConsumerLimits`].
-//! 4. [`attempt`](Pipeline::attempt) claims the message in the inbox, calls the handler and commits, all in one
-//!    transaction (`attempt.rs`). If batches are on, several messages share a transaction (`batch.rs`). A handler that
-//!    takes too long is cancelled (`handler_timeout.rs`). `crashes.rs` finds a message that crashes the process.
-//! 5. A message that failed or can't be handled now is parked (`parking.rs`), and `retry_task.rs` retries it. So is
-//!    each message whose handler needs an external call (`external_call.rs`), and each timeout of a saga
-//!    (`saga_task.rs`), and each message that the broker may drop soon (`delivery_limit.rs`).
-//! 6. When each consumer has handled or parked the message, [`acknowledge`](Pipeline::acknowledge) confirms it to the
-//!    broker. `lost_commits.rs` notices if the database forgets it afterwards, and `replays.rs` if the broker does.
+//! 1. The message waits in the lane of its ordering key (`lanes.rs`).
+//! 2. `routing.rs` decides who receives it, and `recipients.rs` applies that.
+//! 3. Each of them handles or parks it (`dispatch.rs`). Those that could do neither try again (`pending.rs`).
+//! 4. It is acknowledged at the broker, and the next message of its lane starts.
 //!
-//! Futures are boxed if they are rarely needed or passed to another async function. Otherwise, each level would
-//! contain and copy them for each message.
+//! If batches are on, messages first share a transaction for each of their handlers (`batches.rs`).
 
-mod ambiguous_keys;
-mod attempt;
-mod batch;
 mod batch_queue;
-mod call_health;
-mod crashes;
-mod delivery_limit;
-mod external_call;
-mod handler_timeout;
-mod loops;
-mod lost_commits;
-mod parked_health;
-mod parking;
+mod batches;
+mod dispatch;
+mod lanes;
+mod pending;
 mod recipients;
-mod replays;
-mod republished;
-mod retry_task;
-mod reused_keys;
-mod running_handlers;
-mod saga_backlog;
-mod saga_task;
-mod slow_handlers;
+mod routing;
 
-use std::collections::{BTreeMap, HashSet};
-use std::pin::pin;
-use std::sync::atomic::AtomicBool;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::join_all;
-use tokio::sync::{Notify, OnceCell};
-use tokio::time::{Instant, sleep, timeout};
-use tokio_util::sync::{CancellationToken, DropGuard};
-use tokio_util::task::TaskTracker;
+use tokio::time::timeout;
 use tokio_util::task::task_tracker::TaskTrackerToken;
 use tracing::warn;
 
 use self::batch_queue::BatchQueue;
-use self::crashes::CrashWatch;
-use self::delivery_limit::HandlerDelay;
-use self::loops::Loops;
-use self::lost_commits::RecentCommits;
-use self::replays::RecentRefusals;
-use self::retry_task::RetryTask;
-use self::running_handlers::RunningHandlers;
-use self::saga_backlog::SagaBacklog;
-use super::call_limits::CallLimit;
-use super::connections::{Connections, MAX_TRANSACTION_AGE, Permit};
-use super::consumer::{Consumer, ConsumerError};
-use super::consumer_limits::{ConsumerLimits, HandlerSlot};
-use super::counters::Counters;
-use super::event_filter::EventFilter;
-use super::handlers::Handlers;
-use super::known_consumers::KnownConsumers;
-use super::lanes::{Lanes, OpenLane, PendingAck, Received, ReceivedMessage};
-use super::lost_messages::LostMessages;
-use super::options::ConsumerOptions;
-use super::prefetch_limit::{PrefetchLimit, PrefetchSlot};
-use super::release::hash_executable;
-use super::replay_tracker::ReplayTracker;
+use self::batches::{BatchOutcome, Batches};
+use self::dispatch::Dispatcher;
+use self::lanes::{Lanes, OpenLane, PendingAck, Received};
+use self::pending::Pending;
+use self::recipients::Recipients;
+use super::attempt::Attempts;
+use super::context::Context;
+use super::limits::{HandlerSlot, Limits, Permit, PrefetchSlot};
+use super::parking::{AttemptHistory, Parking};
+use super::tasks::Tasks;
 use crate::broker::Delivery;
-use crate::domain::Metadata;
 use crate::error::error_text;
 use crate::fault::{self, Point};
-use crate::handler::States;
-use crate::health::HealthHandle;
-use crate::lock::lock;
-use crate::store::{Backend, ConsumerList};
-use crate::unit_of_work::Outbox;
+use crate::store::Backend;
 
-/// Time for cancelled tasks to end.
-const CANCEL_TIMEOUT: Duration = Duration::from_secs(1);
-
-/// Handles the messages of a running consumer.
-pub(super) struct Pipeline<DB: Backend> {
-    outbox: Outbox<DB>,
-    handlers: Handlers<DB>,
-    consumers: Mutex<Arc<KnownConsumers>>,
-    /// Identifies the release of this program.
-    release: OnceCell<String>,
-    states: Arc<States>,
-    options: ConsumerOptions,
-    counters: Counters,
-    health: HealthHandle,
-    pub(super) filter: EventFilter,
-    pub(super) prefetch: PrefetchLimit,
-    pub(super) lost: LostMessages,
+/// Handles the delivered messages of a running consumer.
+pub(crate) struct Pipeline<DB: Backend> {
+    context: Arc<Context<DB>>,
+    limits: Arc<Limits<DB>>,
     lanes: Arc<Lanes>,
-    limits: ConsumerLimits,
-    /// The limits of each external call, by its name.
-    calls: BTreeMap<&'static str, CallLimit>,
-    connections: Connections<DB>,
-    /// A queue for each consumer, by its name. Empty if batches are off.
-    batches: BTreeMap<&'static str, Arc<BatchQueue>>,
-    running: RunningHandlers,
-    crashes: CrashWatch,
-    delay: HandlerDelay,
-    loops: Loops,
-    commits: RecentCommits,
-    pub(super) replays: ReplayTracker,
-    refusals: RecentRefusals,
-    /// Whether the last message was a duplicate. After a crash or a lost connection to the broker, many follow each
-    /// other.
-    expects_duplicates: AtomicBool,
-    /// Notifies the [`RetryTask`] of parked messages.
-    parked: Notify,
-    /// Event types without a handler that were logged.
-    logged_events: Mutex<HashSet<String>>,
-    tasks: TaskTracker,
-    /// Cancelled when the consumer stops. Handlers that are running then can finish.
-    stop: CancellationToken,
-    /// Cancelled at the shutdown deadline, or when the consumer is dropped. It cancels all tasks.
-    cancel: CancellationToken,
+    recipients: Recipients<DB>,
+    dispatcher: Dispatcher<DB>,
+    batches: Batches<DB>,
+    tasks: Tasks,
 }
 
 impl<DB: Backend> Pipeline<DB> {
-    pub(super) fn new(
-        consumer: &Consumer<DB>,
-        handlers: Handlers<DB>,
-        list: &ConsumerList,
-        stop: CancellationToken,
-    ) -> Arc<Self> {
-        let outbox = consumer.outbox.clone();
-        let options = consumer.options.clone().with_stored_names(&handlers.names);
-        let max_connections = outbox.pool().options().get_max_connections();
-        let concurrency = options.concurrency_with(max_connections);
-        let names = handlers.consumer_names();
-        // On SQLite, a handler that hangs holds the write lock, so a limit has no use.
-        let concurrent_handlers = match DB::SINGLE_WRITER {
-            true => 1,
-            false => concurrency.min(options.prefetch),
-        };
-        let limits = ConsumerLimits::new(
-            (&names, &handlers.names),
-            (concurrent_handlers, max_connections as usize),
-            &options,
-            &consumer.health,
-            outbox.metrics(),
-        );
-        let batch = limits.batch_size(options.batch, options.prefetch);
-        let queue = |name| Arc::new(BatchQueue::new(name, batch, concurrency));
-        let batches = names.into_iter().filter(|_| options.batch > 1);
-        let batches = batches.map(|name| (name, queue(name))).collect();
-        let limit =
-            |call| CallLimit::new(call, options.backoff, &consumer.health, outbox.metrics());
-        let calls = handlers
-            .calls()
-            .map(|call| (call.name, limit(call)))
-            .collect();
-        let concurrent_calls: usize = handlers.calls().map(|call| call.concurrency).sum();
-        let pipeline = Arc::new(Self {
-            consumers: Mutex::new(Arc::new(KnownConsumers::new(list, &handlers.keys()))),
-            release: OnceCell::new_with(consumer.release.clone()),
-            states: Arc::clone(&consumer.states),
-            counters: consumer.counters.with_names(&handlers.names),
-            handlers,
-            health: consumer.health.clone(),
-            filter: EventFilter::new(),
-            prefetch: PrefetchLimit::new(options.prefetch, options.prefetch_bytes),
-            lost: LostMessages::new(consumer.health.clone(), outbox.metrics().clone()),
+    pub(crate) fn new(
+        context: &Arc<Context<DB>>,
+        limits: &Arc<Limits<DB>>,
+        attempts: &Arc<Attempts<DB>>,
+        parking: &Arc<Parking<DB>>,
+        tasks: &Tasks,
+    ) -> Self {
+        Self {
+            context: Arc::clone(context),
+            limits: Arc::clone(limits),
             lanes: Arc::default(),
-            limits,
-            calls,
-            connections: Connections::new(
-                outbox.clone(),
-                concurrency,
-                options.timers.connection_margin,
-            ),
-            batches,
-            running: RunningHandlers::new(consumer.health.clone(), outbox.metrics().clone()),
-            crashes: CrashWatch::new(list.has_leases),
-            delay: HandlerDelay::new(list.has_leases && consumer.subscriber.has_delivery_limit()),
-            loops: Loops::new(
-                options.loop_threshold,
-                consumer.health.clone(),
-                outbox.metrics().clone(),
-            ),
-            commits: RecentCommits::default(),
-            replays: ReplayTracker::default(),
-            refusals: RecentRefusals::default(),
-            outbox,
-            options,
-            expects_duplicates: AtomicBool::new(false),
-            parked: Notify::new(),
-            logged_events: Mutex::default(),
-            tasks: TaskTracker::new(),
-            stop,
-            cancel: CancellationToken::new(),
-        });
-        let concurrent_lanes = concurrency.saturating_add(concurrent_calls);
-        pipeline.spawn(RetryTask::new(Arc::clone(&pipeline), concurrent_lanes).run());
-        pipeline.spawn(Arc::clone(&pipeline).watch_commits());
-        pipeline.spawn(Arc::clone(&pipeline).watch_replays());
-        if pipeline.handlers.sagas().next().is_some() {
-            pipeline.spawn(Arc::clone(&pipeline).watch_sagas(SagaBacklog::new(consumer)));
+            recipients: Recipients::new(context),
+            dispatcher: Dispatcher::new(context, limits, attempts, parking),
+            batches: Batches::new(context, limits, attempts),
+            tasks: tasks.clone(),
         }
-        pipeline
     }
 
-    /// Cancels all tasks when the returned guard is dropped.
-    pub(super) fn cancel_on_drop(&self) -> DropGuard {
-        self.cancel.clone().drop_guard()
-    }
-
-    /// The consumers for which messages are handled or parked.
-    fn consumers(&self) -> Arc<KnownConsumers> {
-        Arc::clone(&lock(&self.consumers))
-    }
-
-    pub(super) fn use_consumers(&self, known: KnownConsumers) {
-        *lock(&self.consumers) = Arc::new(known);
-        // The messages of ended consumers are due.
-        self.parked.notify_one();
-    }
-
-    /// The release of this program. It is determined when it is first needed.
-    async fn release(&self) -> &str {
-        let release = self.release.get_or_init(|| async {
-            match hash_executable().await {
-                Some(hash) => hash,
-                None => self.outbox.inner.clock.new_id().simple().to_string(),
-            }
-        });
-        release.await
+    /// The number of lanes with messages.
+    pub(crate) fn open_lanes(&self) -> usize {
+        self.lanes.len()
     }
 
     /// Receives a delivery. `in_progress` is dropped when the delivery is acknowledged or redelivered.
-    pub(super) fn receive(
+    pub(crate) fn receive(
         self: &Arc<Self>,
         delivery: Delivery,
         slot: PrefetchSlot,
         in_progress: TaskTrackerToken,
     ) {
         if delivery.answer.is_near_delivery_limit() {
-            self.delay.extend();
+            self.limits.delay.extend();
         }
         match self.lanes.receive(delivery, slot, in_progress) {
             Received::First(lane) => self.start(lane),
             Received::Waiting => {}
             Received::Redelivered(message) => {
-                for handler in self.handlers.accepting(&message.metadata) {
-                    self.counters.duplicate(handler.registration.consumer);
+                for handler in self.context.handlers.accepting(&message.metadata) {
+                    self.context
+                        .counters
+                        .duplicate(handler.registration.consumer);
                 }
             }
         }
     }
 
-    /// Starts to handle the current message of a lane.
+    /// Starts to handle the current message of a lane, alone or in a batch.
     fn start(self: &Arc<Self>, lane: OpenLane) {
-        let Some(queue) = self.batch_queue(&lane.current) else {
-            self.spawn(Arc::clone(self).handle_lane(lane, None, false));
-            return;
+        let Some(queue) = self.batches.queue_for(&lane.current) else {
+            let history = AttemptHistory::default();
+            return self
+                .tasks
+                .spawn(Arc::clone(self).process(lane, None, history));
         };
-        if let Some(worker) = queue.push(lane, self.connections.register_waiting()) {
-            self.spawn(Arc::clone(self).run_batches(Arc::clone(queue), worker));
+        if let Some(worker) = queue.push(lane, self.limits.connections.register_waiting()) {
+            self.tasks
+                .spawn(Arc::clone(self).run_batches(Arc::clone(queue), worker));
         }
     }
 
-    /// The batch queue for the next handler of a message. Returns `None` if the message is handled alone.
-    fn batch_queue(&self, received: &ReceivedMessage) -> Option<&Arc<BatchQueue>> {
-        if self.batches.is_empty() || self.is_watching() {
-            return None;
-        }
-        let handler = self.next_handler(received)?;
-        self.batches.get(handler.registration.consumer)
-    }
-
-    /// Handles the current message of a lane and starts the next one, unless the consumer stops before.
-    async fn handle_lane(
+    /// Lets each consumer handle or park the current message of a lane, and only then acknowledges it. If the consumer
+    /// stops before, the lane is dropped, and its messages are redelivered.
+    async fn process(
         self: Arc<Self>,
         lane: OpenLane,
         permit: Option<Permit>,
-        is_in_doubt: bool,
+        history: AttemptHistory,
     ) {
-        if permit.is_none() && !lane.current.is_near_delivery_limit {
-            self.wait_for_handler_delay().await;
+        let (context, limits, dispatcher) = (&self.context, &self.limits, &self.dispatcher);
+        let received = &lane.current;
+        if permit.is_none() && !received.is_near_delivery_limit {
+            limits.wait_for_handler_delay().await;
         }
         let permit = match permit {
             Some(permit) => Some(permit),
-            None => self.connections.acquire(&self.stop).await,
+            None => limits.acquire_permit().await,
         };
-        let Some(permit) = permit else { return };
+        let Some(mut permit) = permit else { return };
         // The future is large. Only lanes with a permit need the memory.
-        let handled = Box::pin(self.handle(&lane.current, permit, is_in_doubt));
+        let handled = Box::pin(async {
+            let mut pending = Pending::new(self.recipients.find(received), history);
+            loop {
+                for mut recipient in pending.begin_round() {
+                    if context.stop.is_cancelled() {
+                        limits.connections.return_unused().await;
+                        return None;
+                    }
+                    let outcome = dispatcher.handle_or_park(&mut recipient, received).await;
+                    pending.add_outcome(recipient, outcome);
+                }
+                limits.connections.return_unused().await;
+                drop(permit);
+                if pending.is_empty() {
+                    return Some(());
+                }
+                permit = pending.wait(context, limits, received).await?;
+            }
+        });
         if handled.await.is_some() {
             self.finish_lanes(vec![lane]).await;
         }
@@ -323,121 +172,95 @@ impl<DB: Backend> Pipeline<DB> {
         self.acknowledge(redelivered).await;
     }
 
-    /// Lets each consumer of a message either handle or park it. Returns `None` if the consumer stops before.
-    async fn handle(
-        &self,
-        received: &ReceivedMessage,
-        mut permit: Permit,
-        is_in_doubt: bool,
-    ) -> Option<()> {
-        let mut pending = self.pending_recipients(received, is_in_doubt);
-        let mut problem = None;
-        let mut failures = 0;
-        loop {
-            let (mut delay, mut not_parked) = (Duration::ZERO, None);
-            for mut recipient in std::mem::take(&mut pending) {
-                if self.stop.is_cancelled() {
-                    self.connections.return_unused().await;
-                    return None;
-                }
-                match self.handle_or_park(&mut recipient, received).await {
-                    Ok(None) => continue,
-                    Ok(Some(wait)) => delay = delay.max(wait),
-                    Err(reason) => not_parked = Some(reason),
-                }
-                pending.push(recipient);
-            }
-            self.connections.return_unused().await;
-            drop(permit);
-            if pending.is_empty() {
-                return Some(());
-            }
-            if let Some(reason) = not_parked {
-                failures += 1;
-                let problem = problem.get_or_insert_with(|| MessageProblem {
-                    health: &self.health,
-                    metadata: &received.message.metadata,
-                });
-                problem.report(&reason, failures);
-                delay = delay.max(self.options.database_backoff(failures));
-            }
-            if !delay.is_zero() {
-                self.stop.run_until_cancelled(sleep(delay)).await?;
-            }
-            let mut recipients = pending.iter_mut();
-            permit = match recipients.find_map(|one| Some((one.needs_slot_of?, &mut one.slot))) {
-                Some((consumer, slot)) => {
-                    let (acquired, permit) = self.acquire(consumer).await?;
-                    *slot = acquired;
-                    permit
-                }
-                None => self.connections.acquire(&self.stop).await?,
-            };
-        }
-    }
-
-    /// Waits for a slot of a consumer, and then for a permit. There is no slot if the consumer is stalled. Returns
-    /// `None` after the stop.
-    ///
-    /// The caller must not hold a permit, because other consumers may need it.
-    async fn acquire(&self, consumer: &str) -> Option<(Option<HandlerSlot<'_>>, Permit)> {
-        self.wait_for_handler_delay().await;
-        let mut waiting = Some(self.connections.register_waiting());
-        let mut slot = pin!(self.limits.of(consumer).wait_for_slot());
-        let slot = async {
-            if let Ok(slot) = timeout(MAX_TRANSACTION_AGE, slot.as_mut()).await {
-                return slot;
-            }
-            // The transactions that were kept for this message are too old now.
-            waiting = None;
-            self.connections.return_unused().await;
-            slot.await
-        };
-        let slot = self.stop.run_until_cancelled(slot).await;
-        let permit = self.connections.acquire(&self.stop).await;
-        drop(waiting);
-        if permit.is_none() {
-            self.connections.return_unused().await;
-        }
-        Some((slot.flatten(), permit?))
-    }
-
     /// Acknowledges deliveries at the broker.
     async fn acknowledge(&self, deliveries: Vec<PendingAck>) {
-        let limit = self.options.broker_timeout;
+        let limit = self.context.options.broker_timeout;
         let acks = deliveries.into_iter().map(|delivery| ack(delivery, limit));
         join_all(acks).await;
     }
 
-    /// Waits until all received messages are finished, and cancels them at the shutdown deadline.
-    pub(super) async fn finish(&self) -> Result<(), ConsumerError> {
-        let deadline = self.options.shutdown_deadline;
-        let start = Instant::now();
-        self.tasks.close();
-        if timeout(deadline, self.tasks.wait()).await.is_ok() {
-            let _ = timeout(CANCEL_TIMEOUT, self.end_cancelled_attempts()).await;
-            self.finish_replays(deadline.saturating_sub(start.elapsed()))
-                .await;
-            return Ok(());
+    /// Handles batches until the queue is empty or the consumer stops.
+    async fn run_batches(self: Arc<Self>, queue: Arc<BatchQueue>, mut worker: TaskTrackerToken) {
+        let limits = &self.limits;
+        while let Some((slot, permit)) = limits.acquire(queue.consumer).await {
+            let Some((token, lanes)) = queue.take(worker) else {
+                return limits.connections.return_unused().await;
+            };
+            worker = token;
+            let must_park = limits.consumers.of(queue.consumer).must_park();
+            match slot.filter(|_| !must_park) {
+                // The future is large.
+                Some(slot) => Box::pin(self.process_batch(&queue, lanes, slot, permit)).await,
+                // The messages are parked.
+                None => self.start_alone(lanes, Some(permit), AttemptHistory::default()),
+            }
         }
-        let unfinished = self.tasks.len().max(self.lanes.len());
-        self.cancel.cancel();
-        let cancelled = async {
-            self.tasks.wait().await;
-            self.end_cancelled_attempts().await;
-        };
-        let _ = timeout(CANCEL_TIMEOUT, cancelled).await;
-        Err(ConsumerError::Deadline {
-            deadline,
-            unfinished,
-        })
+        // Dropped before the queue is cleared. Otherwise, a later message would start no worker and stay in the queue.
+        drop(worker);
+        queue.clear();
+        limits.connections.return_unused().await;
     }
 
-    /// Spawns a task that ends at the shutdown deadline.
-    fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) {
-        let cancel = self.cancel.clone();
-        self.tasks
-            .spawn(cancel.run_until_cancelled_owned(Box::pin(task)));
+    /// Handles the current messages of these lanes together if possible, otherwise one by one.
+    async fn process_batch(
+        self: &Arc<Self>,
+        queue: &BatchQueue,
+        lanes: Vec<OpenLane>,
+        mut slot: HandlerSlot<'_>,
+        permit: Permit,
+    ) {
+        let split = self.batches.split(queue, lanes);
+        let permit = if split.together.is_empty() {
+            Some(permit)
+        } else {
+            match self
+                .batches
+                .run(queue, split.together, &mut slot, permit)
+                .await
+            {
+                BatchOutcome::Committed(lanes) => self.finish_batch(lanes),
+                BatchOutcome::Failed(lanes, history) => self.start_alone(lanes, None, history),
+            }
+            None
+        };
+        // Each of the others needs its own slot.
+        drop(slot);
+        self.start_alone(split.alone, permit, AttemptHistory::default());
+        for lane in split.later {
+            self.start(lane);
+        }
+    }
+
+    /// Starts to handle the current messages of these lanes one by one. The first one can use a permit.
+    fn start_alone(
+        self: &Arc<Self>,
+        lanes: Vec<OpenLane>,
+        mut permit: Option<Permit>,
+        history: AttemptHistory,
+    ) {
+        for lane in lanes {
+            self.tasks
+                .spawn(Arc::clone(self).process(lane, permit.take(), history));
+        }
+    }
+
+    /// Continues with the next consumer of each message, and finishes those that have no other one.
+    fn finish_batch(self: &Arc<Self>, lanes: Vec<OpenLane>) {
+        let mut finished = Vec::with_capacity(lanes.len());
+        for mut lane in lanes {
+            lane.current.finished_handlers += 1;
+            let (metadata, handlers) = (
+                &lane.current.message.metadata,
+                lane.current.finished_handlers,
+            );
+            match self.context.has_recipients(metadata, handlers) {
+                true => self.start(lane),
+                false => finished.push(lane),
+            }
+        }
+        if !finished.is_empty() {
+            self.tasks.spawn(Arc::clone(self).finish_lanes(finished));
+        }
     }
 }
 
@@ -454,31 +277,4 @@ async fn ack(delivery: PendingAck, limit: Duration) {
         reason,
         "can't acknowledge a message; its redelivery will have no effect"
     );
-}
-
-/// A health problem that ends when the message is finished or redelivered.
-struct MessageProblem<'a> {
-    health: &'a HealthHandle,
-    metadata: &'a Metadata,
-}
-
-impl MessageProblem<'_> {
-    fn report(&self, reason: &str, failures: u32) {
-        let (event, version) = (&self.metadata.event_type, self.metadata.schema_version);
-        let text = "can neither be handled nor parked, and is retried";
-        warn!(message_id = %self.metadata.message_id, reason, failures, "a message {text}");
-        // Without the message's id, the health counts messages with the same reason.
-        let reason = format!("a message of {event} v{version} {text}: {reason}");
-        self.health.degrade(&self.part(), reason);
-    }
-
-    fn part(&self) -> String {
-        format!("message {}", self.metadata.message_id)
-    }
-}
-
-impl Drop for MessageProblem<'_> {
-    fn drop(&mut self) {
-        self.health.recover(&self.part());
-    }
 }

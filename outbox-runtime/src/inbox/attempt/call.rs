@@ -1,0 +1,141 @@
+use std::pin::{Pin, pin};
+use std::sync::Arc;
+use std::time::Duration;
+
+use tokio::time::timeout;
+use tracing::warn;
+
+use super::claim::Origin;
+use super::loops::Loops;
+use super::republished::check_republished;
+use super::running_handlers::RunningHandlers;
+use crate::domain::{CHAIN_HEADER, MessageContext};
+use crate::error::error_text;
+use crate::fault::{self, Point};
+use crate::handler::HandlerCall;
+use crate::inbox::context::Context;
+use crate::inbox::failure::Failure;
+use crate::inbox::keys::KeyedMessage;
+use crate::inbox::limits::Limits;
+use crate::store::{Backend, Error};
+use crate::unit_of_work::{CommitProgress, UnitOfWork, WriteTransaction, fault_point};
+
+/// Timeout for ending the server process of a cancelled handler.
+const END_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// Calls the user's handlers, and limits their time.
+pub(super) struct HandlerCaller<DB: Backend> {
+    context: Arc<Context<DB>>,
+    limits: Arc<Limits<DB>>,
+    loops: Arc<Loops>,
+    running: RunningHandlers,
+}
+
+impl<DB: Backend> HandlerCaller<DB> {
+    pub(super) fn new(
+        context: &Arc<Context<DB>>,
+        limits: &Arc<Limits<DB>>,
+        loops: &Arc<Loops>,
+    ) -> Self {
+        Self {
+            context: Arc::clone(context),
+            limits: Arc::clone(limits),
+            loops: Arc::clone(loops),
+            running: RunningHandlers::new(context.health.clone(), context.outbox.metrics().clone()),
+        }
+    }
+
+    /// Calls the handler in a transaction that has claimed the message. The caller commits.
+    pub(super) async fn call(
+        &self,
+        mut transaction: WriteTransaction<DB>,
+        keyed: KeyedMessage<'_, DB>,
+        origin: Origin<'_>,
+    ) -> Result<UnitOfWork<'static, DB>, Failure> {
+        let (handler, message) = (keyed.handler, keyed.message);
+        fault_point(Point::BeforeHandle, Error::database("handling a message")).await?;
+        check_republished(&self.context, &mut transaction, keyed).await?;
+        // The events of all attempts have the same trace.
+        let mut cause = MessageContext::caused_by(&message.metadata);
+        if let Some(chain) = self.loops.extend(handler.name, &message.metadata) {
+            cause.headers.insert(CHAIN_HEADER.to_owned(), chain);
+        }
+        let mut unit_of_work = self.context.outbox.begin_within(transaction, cause);
+        let (parked_in, answer) = match origin {
+            Origin::Delivered { .. } => (None, None),
+            Origin::Parked { lane, answer } => (Some(lane), answer),
+        };
+        let call = HandlerCall {
+            message,
+            answer,
+            parked_in,
+            unit_of_work: &mut unit_of_work,
+            states: &self.context.states,
+        };
+        let message_id = message.metadata.message_id.as_uuid();
+        fault::with_steps(message_id, (handler.entry.call)(call))
+            .await
+            .map_err(|error| Failure::of_handler(&error))?;
+        Ok(unit_of_work)
+    }
+
+    /// Runs a handler in its transaction, and cancels it at its timeout. `process` is the server process of the
+    /// transaction.
+    ///
+    /// After its commit has begun, it is not cancelled: a commit that waits for a synchronous replica
+    /// would then be visible, but not replicated.
+    pub(super) async fn limit_time<T>(
+        &self,
+        attempt: Pin<Box<impl Future<Output = Result<T, Failure>>>>,
+        keyed: KeyedMessage<'_, DB>,
+        process: Option<i32>,
+        progress: &CommitProgress,
+    ) -> Result<T, Failure> {
+        let (registration, message_id) = (
+            keyed.handler.registration,
+            keyed.message.metadata.message_id,
+        );
+        let (function, consumer) = (registration.function, keyed.handler.name);
+        let attempt = self.limits.note_if_slow(registration.consumer, attempt);
+        let attempt = self
+            .running
+            .observe(function, consumer, message_id, attempt);
+        let Some(limit) = registration.timeout else {
+            return attempt.await;
+        };
+        let mut attempt = pin!(attempt);
+        if let Ok(result) = timeout(limit, attempt.as_mut()).await {
+            return result;
+        }
+        if progress.is_committing() {
+            return attempt.await;
+        }
+        warn!(
+            handler = function,
+            consumer,
+            %message_id,
+            timeout = ?limit,
+            "a handler timed out"
+        );
+        // The attempt still owns the connection, so the process can't belong to another transaction.
+        if let Some(process) = process {
+            Box::pin(self.end_process(process)).await;
+        }
+        Err(Failure::timed_out(limit))
+    }
+
+    /// Ends a server process. Otherwise, a running statement would continue, and the retry would wait for its locks.
+    async fn end_process(&self, process: i32) {
+        let ending = DB::end_process(self.context.outbox.pool(), process);
+        let reason = match timeout(END_TIMEOUT, ending).await {
+            Ok(Ok(())) => return,
+            Ok(Err(error)) => error_text::of_error(&error),
+            Err(_) => format!("no response within {END_TIMEOUT:?}"),
+        };
+        warn!(
+            reason,
+            process,
+            "can't end the database connection of a timed out handler; the retry waits for its statement"
+        );
+    }
+}

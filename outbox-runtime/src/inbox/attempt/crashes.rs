@@ -1,0 +1,262 @@
+//! Finds a message that crashes the process, and makes it a dead letter. See `docs/decisions/crashes.md`.
+//!
+//! 1. After a sign of a crash, an instance *watches* its next attempts: each has a row in `inbox_attempt` while it runs.
+//! 2. A message that already has a row was running at a crash. It runs alone, and its row counts that first.
+//! 3. A message that has not survived [`MAX_RUNS_ALONE`] such runs is not tried again.
+//!
+//! Each attempt, batch and external call holds a [`RunGuard`], so that another one can run alone.
+
+use std::collections::HashSet;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use tokio::sync::{RwLock, RwLockReadGuard, RwLockWriteGuard};
+use tokio::time::sleep;
+use tracing::warn;
+
+use super::claim::Claims;
+use crate::domain::MessageId;
+use crate::error::error_text;
+use crate::inbox::context::Context;
+use crate::inbox::failure::Failure;
+use crate::inbox::limits::{Limits, count_down, return_to_pool};
+use crate::lock::lock;
+use crate::store::{AttemptStep, Backend, Error, Receipt};
+
+/// The number of crashes during which a message ran alone, after which it is a dead letter.
+const MAX_RUNS_ALONE: i32 = 3;
+/// The number of attempts that are watched after a lease has expired. Duplicates don't count.
+const WATCHED_ATTEMPTS: usize = 1_000;
+/// The number of retries that are watched after a start beside another lease. Parked messages don't wait until the
+/// lease of a crashed instance has expired.
+const WATCHED_RETRIES: usize = 100;
+/// Delay before an attempt that another instance may be making.
+const BUSY_DELAY: Duration = Duration::from_millis(200);
+
+const RECORDING: &str = "recording an attempt";
+
+/// The consumer and the message of an attempt.
+type AttemptId = (String, MessageId);
+
+/// Which attempts are watched, and which are running.
+pub(crate) struct CrashWatch<DB: Backend> {
+    context: Arc<Context<DB>>,
+    limits: Arc<Limits<DB>>,
+    claims: Arc<Claims<DB>>,
+    /// The numbers of attempts and of retries that are still to be watched.
+    attempts: AtomicUsize,
+    retries: AtomicUsize,
+    /// A message that runs alone is its writer.
+    running: RwLock<()>,
+    /// The rows that this process may have written and has not deleted. They are no sign of a crash.
+    own_rows: Mutex<HashSet<AttemptId>>,
+}
+
+/// The right to run the user's code. End it with [`CrashWatch::end`].
+pub(crate) struct RunGuard<'a> {
+    shared: Option<RwLockReadGuard<'a, ()>>,
+    alone: Option<RwLockWriteGuard<'a, ()>>,
+    /// The attempt, if it has a row.
+    pub(crate) watched: Option<AttemptId>,
+    /// Whether the message must become a dead letter without an attempt.
+    pub(crate) is_crashing: bool,
+}
+
+/// Whose row an attempt can find when it begins.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Rivals {
+    /// Only that of a crashed process.
+    None,
+    /// Also that of a running instance that has the message too.
+    OtherInstances,
+}
+
+impl RunGuard<'_> {
+    /// Lets another message run alone, while this one waits.
+    pub(crate) fn unlock(&mut self) {
+        self.shared = None;
+    }
+}
+
+/// The failure of a message that crashes the process.
+pub(crate) fn crashed() -> Failure {
+    Failure {
+        is_crash: true,
+        ..Failure::refused(format!(
+            "the process crashed again and again, the last {MAX_RUNS_ALONE} times while it handled only this message; \
+             look for an abort, a stack overflow, a lack of memory or a kill, and then requeue or discard the message"
+        ))
+    }
+}
+
+impl<DB: Backend> CrashWatch<DB> {
+    /// `has_leases` is whether another instance had a lease at the start.
+    pub(super) fn new(
+        context: &Arc<Context<DB>>,
+        limits: &Arc<Limits<DB>>,
+        claims: &Arc<Claims<DB>>,
+        has_leases: bool,
+    ) -> Self {
+        Self {
+            context: Arc::clone(context),
+            limits: Arc::clone(limits),
+            claims: Arc::clone(claims),
+            attempts: AtomicUsize::new(0),
+            retries: AtomicUsize::new(if has_leases { WATCHED_RETRIES } else { 0 }),
+            running: RwLock::default(),
+            own_rows: Mutex::default(),
+        }
+    }
+
+    pub(super) fn count_attempt(&self) {
+        count_down(&self.attempts);
+    }
+
+    /// Whether all attempts are watched. Batches are off then.
+    pub(crate) fn is_watching(&self) -> bool {
+        let saw_crash = &self.context.outbox.inner.saw_crash;
+        if saw_crash.load(Ordering::Relaxed) {
+            self.attempts.store(WATCHED_ATTEMPTS, Ordering::Relaxed);
+            saw_crash.store(false, Ordering::Relaxed);
+        }
+        self.attempts.load(Ordering::Relaxed) > 0
+    }
+
+    /// Counts the retry of a parked message. Returns whether it must be watched.
+    pub(crate) fn count_retry(&self) -> bool {
+        self.is_watching() || count_down(&self.retries)
+    }
+
+    /// Waits until no message runs alone.
+    pub(crate) async fn begin_unwatched(&self) -> RunGuard<'_> {
+        let shared = match self.running.try_read() {
+            Ok(shared) => shared,
+            Err(_) => {
+                // On SQLite, a kept transaction would block the attempts that are running.
+                Box::pin(self.limits.connections.return_kept()).await;
+                self.running.read().await
+            }
+        };
+        RunGuard {
+            shared: Some(shared),
+            alone: None,
+            watched: None,
+            is_crashing: false,
+        }
+    }
+
+    /// Waits until a delivered message may run.
+    pub(crate) async fn begin_delivered(
+        &self,
+        consumer: &str,
+        id: MessageId,
+    ) -> Result<RunGuard<'_>, Error> {
+        if !self.is_watching() || Box::pin(self.is_redelivery(consumer, id)).await {
+            return Ok(self.begin_unwatched().await);
+        }
+        loop {
+            let guard = self.begin_watched((consumer.to_owned(), id)).await?;
+            if guard.watched.is_some() || self.context.stop.is_cancelled() {
+                return Ok(guard);
+            }
+        }
+    }
+
+    /// Records an attempt, and waits until it may run. If another instance may be making it too, it is not watched,
+    /// and begins after a pause.
+    pub(crate) async fn begin_watched(&self, attempt: AttemptId) -> Result<RunGuard<'_>, Error> {
+        Box::pin(self.watch(attempt, Rivals::OtherInstances)).await
+    }
+
+    /// Records an attempt that no other instance can be making, and waits until it may run.
+    pub(crate) async fn begin_exclusive(&self, attempt: AttemptId) -> Result<RunGuard<'_>, Error> {
+        Box::pin(self.watch(attempt, Rivals::None)).await
+    }
+
+    /// Records that the process has survived an attempt.
+    pub(crate) async fn end(&self, guard: RunGuard<'_>) {
+        if let Some(attempt) = &guard.watched {
+            Box::pin(self.end_attempt(attempt)).await;
+        }
+    }
+
+    /// Ends the attempts that were cancelled, so that a shutdown does not count as a crash.
+    pub(crate) async fn end_cancelled_attempts(&self) {
+        let attempts = lock(&self.own_rows).clone();
+        for attempt in &attempts {
+            self.end_attempt(attempt).await;
+        }
+    }
+
+    /// Whether a message follows a duplicate, and was handled too. A read is cheaper than watching it.
+    async fn is_redelivery(&self, consumer: &str, id: MessageId) -> bool {
+        if !self.claims.expects_duplicates() {
+            return false;
+        }
+        let read = async {
+            let mut open = self.limits.connections.begin().await?;
+            let (connection, queries) = (open.transaction.connection(), self.context.queries());
+            let receipts = DB::receipts(connection, queries, &[id.as_uuid()]).await;
+            let receipts = receipts.map_err(Error::database(RECORDING))?;
+            return_to_pool(open.transaction).await;
+            Ok(receipts)
+        };
+        let receipts = self.context.outbox.unless_lost(RECORDING, read).await;
+        let is_own = |one: &Receipt| one.consumer == consumer && one.is_discarded.is_none();
+        receipts.is_ok_and(|receipts| receipts.iter().any(is_own))
+    }
+
+    async fn watch(&self, attempt: AttemptId, rivals: Rivals) -> Result<RunGuard<'_>, Error> {
+        let mut guard = self.begin_unwatched().await;
+        let is_own = !lock(&self.own_rows).insert(attempt.clone());
+        let begun = self.store_step(AttemptStep::Begin, &attempt).await?;
+        if is_own || begun == Some(0) {
+            guard.watched = Some(attempt);
+            return Ok(guard);
+        }
+        guard.unlock();
+        self.limits.connections.return_kept().await;
+        if begun.is_none() && rivals == Rivals::OtherInstances {
+            lock(&self.own_rows).remove(&attempt);
+            sleep(BUSY_DELAY).await;
+            return Ok(self.begin_unwatched().await);
+        }
+        guard.alone = Some(self.running.write().await);
+        let runs = self.store_step(AttemptStep::BeginAlone, &attempt).await?;
+        guard.is_crashing = runs > Some(MAX_RUNS_ALONE);
+        warn!(
+            consumer = self.context.handlers.names.shown(&attempt.0),
+            message_id = %attempt.1,
+            "an earlier attempt of this message has not ended, probably because its process crashed; {}",
+            if guard.is_crashing { "it becomes a dead letter" } else { "it runs alone" }
+        );
+        guard.watched = Some(attempt);
+        Ok(guard)
+    }
+
+    async fn end_attempt(&self, attempt: &AttemptId) {
+        match self.store_step(AttemptStep::End, attempt).await {
+            Ok(_) => drop(lock(&self.own_rows).remove(attempt)),
+            Err(error) => warn!(reason = error_text::of_error(&error), "{RECORDING} failed"),
+        }
+    }
+
+    async fn store_step(
+        &self,
+        step: AttemptStep,
+        (consumer, id): &AttemptId,
+    ) -> Result<Option<i32>, Error> {
+        let store = async {
+            let mut transaction = self.limits.connections.begin_checked().await?;
+            let (connection, queries) = (transaction.connection(), self.context.queries());
+            let runs = DB::record_attempt(connection, queries, step, consumer, id.as_uuid()).await;
+            let runs = runs.map_err(Error::database(RECORDING))?;
+            transaction.commit().await.map(|()| runs)
+        };
+        self.context
+            .outbox
+            .unless_lost(RECORDING, Box::pin(store))
+            .await
+    }
+}

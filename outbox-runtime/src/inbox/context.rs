@@ -1,0 +1,82 @@
+use std::sync::{Arc, Mutex};
+
+use tokio::sync::{Notify, OnceCell};
+use tokio_util::sync::CancellationToken;
+
+use super::counters::Counters;
+use super::handlers::{Handlers, KnownConsumers, hash_executable};
+use super::options::ConsumerOptions;
+use crate::domain::Metadata;
+use crate::handler::States;
+use crate::health::HealthHandle;
+use crate::lock::lock;
+use crate::store::Backend;
+use crate::unit_of_work::Outbox;
+
+/// The state that all parts of a running consumer share.
+pub(super) struct Context<DB: Backend> {
+    pub(super) outbox: Outbox<DB>,
+    pub(super) options: ConsumerOptions,
+    pub(super) health: HealthHandle,
+    pub(super) counters: Counters,
+    pub(super) handlers: Handlers<DB>,
+    pub(super) states: Arc<States>,
+    pub(super) consumers: Mutex<Arc<KnownConsumers>>,
+    /// Identifies the release of this program.
+    pub(super) release: OnceCell<String>,
+    /// Notifies the retry task of parked messages.
+    pub(super) parked: Notify,
+    /// Cancelled when the consumer stops. Handlers that are running then can finish.
+    pub(super) stop: CancellationToken,
+}
+
+impl<DB: Backend> Context<DB> {
+    pub(super) fn queries(&self) -> &DB::Queries {
+        &self.outbox.inner.queries
+    }
+
+    /// The consumers for which messages are handled or parked.
+    pub(super) fn consumers(&self) -> Arc<KnownConsumers> {
+        Arc::clone(&lock(&self.consumers))
+    }
+
+    pub(super) fn use_consumers(&self, known: KnownConsumers) {
+        *lock(&self.consumers) = Arc::new(known);
+        // The messages of ended consumers are due.
+        self.parked.notify_one();
+    }
+
+    /// The consumers for which only another program can read a message.
+    pub(super) fn consumers_elsewhere(&self, metadata: &Metadata) -> Vec<String> {
+        let (known, group) = (self.consumers(), &self.handlers.group);
+        let consumers = known.of(&metadata.event_type);
+        let consumers = consumers.filter(|name| known.names.is_recipient(metadata, group, name));
+        let elsewhere = consumers.filter(|name| self.handlers.find(name, metadata).is_none());
+        elsewhere.cloned().collect()
+    }
+
+    /// Whether a message has a consumer, apart from the first `finished` ones of this program.
+    pub(super) fn has_recipients(&self, metadata: &Metadata, finished: usize) -> bool {
+        let next = self.handlers.accepting(metadata).nth(finished);
+        next.is_some() || !self.consumers_elsewhere(metadata).is_empty()
+    }
+
+    /// The release of this program. It is determined when it is first needed.
+    pub(super) async fn release(&self) -> &str {
+        let release = self.release.get_or_init(|| async {
+            match hash_executable().await {
+                Some(hash) => hash,
+                None => self.outbox.inner.clock.new_id().simple().to_string(),
+            }
+        });
+        release.await
+    }
+
+    /// Whether this program is the release that could not decode a message.
+    pub(super) async fn is_release(&self, failed_release: Option<&str>) -> bool {
+        match failed_release {
+            Some(release) => release == self.release().await,
+            None => false,
+        }
+    }
+}

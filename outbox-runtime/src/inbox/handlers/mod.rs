@@ -1,0 +1,340 @@
+//! The handlers of this program, and the consumers of all programs of the service (`known_consumers.rs`).
+
+mod known_consumers;
+mod missing_handlers;
+mod release;
+mod renames;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use tracing::warn;
+
+pub(crate) use self::known_consumers::KnownConsumers;
+pub(crate) use self::missing_handlers::{MissingHandlers, check_renamed, missing_consumers};
+pub(crate) use self::release::hash_executable;
+use self::renames::resolve_names;
+use super::failure::Failure;
+use crate::domain::{Message, Metadata};
+use crate::error::problem::Problem;
+use crate::handler::{
+    CallRegistration, HandlerEntry, HandlerRegistration, StateRequirement, States,
+};
+use crate::saga::handlers::TIMEOUT_EVENT;
+use crate::store::{Backend, ConsumerList, ConsumerNames, Error, HandlerKey};
+
+/// Whether to run this handler.
+pub(crate) type Selection = Box<dyn Fn(&HandlerRegistration) -> bool + Send + Sync>;
+
+/// The selected handlers of the program, by event type.
+pub(crate) struct Handlers<DB: Backend> {
+    /// The consumer group.
+    pub(crate) group: String,
+    by_event: BTreeMap<&'static str, Vec<Handler<DB>>>,
+    /// The names of renamed consumers, with those of this program as the newest.
+    pub(crate) names: ConsumerNames,
+}
+
+/// A handler for the database `DB`.
+pub(crate) struct Handler<DB: Backend> {
+    /// The consumer's name for people. That in the registration is for the tables.
+    pub(crate) name: &'static str,
+    pub(crate) registration: &'static HandlerRegistration,
+    pub(crate) entry: &'static HandlerEntry<DB>,
+}
+
+impl<DB: Backend> Handlers<DB> {
+    /// Finds the handlers that are linked into the program.
+    ///
+    /// # Errors
+    /// All problems of the handlers.
+    pub(crate) fn collect(
+        group: &str,
+        selection: &Selection,
+        states: &States,
+    ) -> Result<Self, Vec<Problem>> {
+        let mut wanted: Vec<_> = HandlerRegistration::all()
+            .filter(|&registration| selection(registration))
+            .collect();
+        // The order of the linker is arbitrary.
+        wanted.sort_by_key(|registration| (registration.file, registration.line));
+        let mut problems = Vec::new();
+        let mut by_event: BTreeMap<_, Vec<Handler<DB>>> = BTreeMap::new();
+        for (n, &registration) in wanted.iter().enumerate() {
+            let of_call = registration.after.iter().flat_map(|call| (call.states)());
+            let required = (registration.states)().into_iter().chain(of_call);
+            let missing = required.filter(|state| !states.contains(state.type_id));
+            problems.extend(missing.map(|state| missing_state(registration, state)));
+            for other in wanted.iter().take(n) {
+                problems.extend(overlap(registration, other));
+                problems.extend(shared_call_name(registration, other));
+            }
+            match registration.entry::<DB>() {
+                Some(entry) => by_event
+                    .entry(registration.event_type)
+                    .or_default()
+                    .push(Handler {
+                        name: registration.consumer,
+                        registration,
+                        entry,
+                    }),
+                None => problems.push(wrong_database::<DB>(registration)),
+            }
+        }
+        if problems.is_empty() {
+            Ok(Self {
+                group: group.to_owned(),
+                by_event,
+                names: ConsumerNames::default(),
+            })
+        } else {
+            Err(problems)
+        }
+    }
+
+    /// Gives the handlers of renamed consumers their stored names.
+    ///
+    /// # Errors
+    /// The error of [`resolve_names`].
+    pub(crate) fn with_stored_names(&self, list: &ConsumerList) -> Result<Self, Error> {
+        let names = resolve_names(self.registrations(), list)?;
+        let mut by_event = self.by_event.clone();
+        for handler in by_event.values_mut().flatten() {
+            let stored = names.stored(handler.name);
+            if stored != handler.name {
+                // Once for each start of a consumer.
+                handler.registration = Box::leak(Box::new(HandlerRegistration {
+                    consumer: stored.to_owned().leak(),
+                    ..handler.registration.clone()
+                }));
+            }
+        }
+        Ok(Self {
+            group: self.group.clone(),
+            by_event,
+            names,
+        })
+    }
+
+    /// The stored name and the new name of each consumer with `renamed_from`.
+    pub(crate) fn renamed(&self) -> BTreeSet<(&'static str, &'static str)> {
+        let handlers = self.by_event.values().flatten();
+        let renamed = handlers.filter(|one| !one.registration.renamed_from.is_empty());
+        renamed
+            .map(|one| (one.registration.consumer, one.name))
+            .collect()
+    }
+
+    /// Warns about handlers of a consumer that have one key template for different events.
+    pub(crate) fn warn_about_keys(&self) {
+        let all: Vec<_> = self.registrations().collect();
+        for (n, one) in all.iter().enumerate() {
+            for problem in all.iter().take(n).filter_map(|other| same_key(one, other)) {
+                warn!("{problem}");
+            }
+        }
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.by_event.is_empty()
+    }
+
+    fn registrations(&self) -> impl Iterator<Item = &'static HandlerRegistration> {
+        let handlers = self.by_event.values().flatten();
+        handlers.map(|handler| handler.registration)
+    }
+
+    /// The external calls of the handlers.
+    pub(crate) fn calls(&self) -> impl Iterator<Item = &'static CallRegistration> {
+        self.registrations().filter_map(|handler| handler.after)
+    }
+
+    /// The names of the sagas.
+    pub(crate) fn sagas(&self) -> impl Iterator<Item = &'static str> {
+        self.of_event(TIMEOUT_EVENT)
+            .map(|handler| handler.registration.consumer)
+    }
+
+    /// The handlers for the list of consumers.
+    pub(crate) fn keys(&self) -> Vec<HandlerKey> {
+        let key = |handler: &HandlerRegistration| HandlerKey {
+            consumer: handler.consumer.to_owned(),
+            event_type: handler.event_type.to_owned(),
+            versions: handler.versions,
+        };
+        self.registrations().map(key).collect()
+    }
+
+    /// The messages that this program can read: consumer, event type and schema version.
+    pub(crate) fn readable(&self) -> Vec<(&'static str, &'static str, u32)> {
+        let versions = |handler: &'static HandlerRegistration| {
+            let (oldest, newest) = handler.versions;
+            (oldest..=newest).map(move |version| (handler.consumer, handler.event_type, version))
+        };
+        self.registrations().flat_map(versions).collect()
+    }
+
+    /// The names of the consumers, and the empty name, which is that of events without a handler.
+    pub(crate) fn consumer_names(&self) -> Vec<&'static str> {
+        names(self.registrations())
+    }
+
+    /// The stored name and the metric label of each consumer, and the empty name.
+    #[cfg(feature = "metrics")]
+    pub(crate) fn labels(&self) -> BTreeMap<&'static str, &'static str> {
+        let handlers = self.by_event.values().flatten();
+        let labels = handlers.map(|one| (one.registration.consumer, one.name));
+        labels.chain([("", "")]).collect()
+    }
+
+    /// The handlers for a message, each of another consumer.
+    pub(crate) fn accepting(&self, metadata: &Metadata) -> impl Iterator<Item = Handler<DB>> {
+        let handlers = self.of_event(&metadata.event_type);
+        handlers.filter(move |handler| {
+            let registration = handler.registration;
+            registration.accepts(metadata.schema_version)
+                && (self.names).is_recipient(metadata, &self.group, registration.consumer)
+        })
+    }
+
+    /// Finds the consumer's handler for a message.
+    pub(crate) fn find(&self, consumer: &str, metadata: &Metadata) -> Option<Handler<DB>> {
+        let mut handlers = self.accepting(metadata);
+        handlers.find(|handler| handler.registration.consumer == consumer)
+    }
+
+    /// Whether this program handles the event type for the consumer, in any version.
+    pub(crate) fn has(&self, consumer: &str, event_type: &str) -> bool {
+        let mut handlers = self.of_event(event_type);
+        handlers.any(|handler| handler.registration.consumer == consumer)
+    }
+
+    fn of_event(&self, event_type: &str) -> impl Iterator<Item = Handler<DB>> {
+        let handlers = self.by_event.get(event_type);
+        handlers.into_iter().flatten().copied()
+    }
+}
+
+/// The names of the consumers of all handlers in the program, selected or not, and the empty name.
+pub(crate) fn linked_consumer_names() -> Vec<&'static str> {
+    names(HandlerRegistration::all())
+}
+
+fn names(handlers: impl Iterator<Item = &'static HandlerRegistration>) -> Vec<&'static str> {
+    let names: BTreeSet<_> = handlers
+        .map(|handler| handler.consumer)
+        .chain([""])
+        .collect();
+    names.into_iter().collect()
+}
+
+impl<DB: Backend> Handler<DB> {
+    /// The idempotency key of a message. Its template can call code of the program, which can panic.
+    pub(super) fn key(&self, message: &Message) -> Result<String, Failure> {
+        match catch_unwind(AssertUnwindSafe(|| self.registration.key_of(message))) {
+            Ok(key) => key.map_err(|error| Failure::of_handler(&error)),
+            Err(panic) => Err(Failure::of_panic(&*panic)),
+        }
+    }
+}
+
+impl<DB: Backend> Clone for Handler<DB> {
+    fn clone(&self) -> Self {
+        *self
+    }
+}
+
+impl<DB: Backend> Copy for Handler<DB> {}
+
+/// Returns a problem if two handlers of a consumer accept the same version of an event.
+fn overlap(registration: &HandlerRegistration, other: &HandlerRegistration) -> Option<Problem> {
+    let overlaps = registration.consumer == other.consumer
+        && registration.event_type == other.event_type
+        && registration.versions.0 <= other.versions.1
+        && other.versions.0 <= registration.versions.1;
+    if !overlaps {
+        return None;
+    }
+    if registration.event_type == TIMEOUT_EVENT {
+        let problem = format!(
+            "the sagas `{}` and `{}` have the same name `{}`; change the `consumer` of the newer one",
+            registration.function, other.function, registration.consumer
+        );
+        return Some(at(registration, problem));
+    }
+    let problem = format!(
+        "the consumer `{}` has two handlers for {}: `{}` for v{}..={} and `{}` ({}:{}) for v{}..={}; \
+         change the `consumer` of one of them, or use `versions` that do not overlap",
+        registration.consumer,
+        registration.event_type,
+        registration.function,
+        registration.versions.0,
+        registration.versions.1,
+        other.function,
+        other.file,
+        other.line,
+        other.versions.0,
+        other.versions.1,
+    );
+    Some(at(registration, problem))
+}
+
+/// Returns a problem if the events of two handlers would count as duplicates of each other.
+fn same_key(one: &HandlerRegistration, other: &HandlerRegistration) -> Option<Problem> {
+    let (key, other_key) = one.template.zip(other.template)?;
+    let collides = one.consumer == other.consumer
+        && one.event_type != other.event_type
+        && key.text == other_key.text
+        && (key.can_collide || other_key.can_collide);
+    collides.then(|| {
+        let problem = format!(
+            "the handlers `{}` and `{}` of the consumer `{}` have the same key `{}`, so {} and {} count as duplicates \
+             of each other; change one key, or add `shared_key` to both if you mean it",
+            one.function, other.function, one.consumer, key.text, one.event_type, other.event_type
+        );
+        at(one, problem)
+    })
+}
+
+/// Returns a problem if the calls of two handlers have one name, because one could get the answer to the other. Only
+/// handlers for different versions of an event can share it.
+fn shared_call_name(one: &HandlerRegistration, other: &HandlerRegistration) -> Option<Problem> {
+    let (call, other_call) = one.after.zip(other.after)?;
+    let is_other_version = one.consumer == other.consumer && one.event_type == other.event_type;
+    if call.name != other_call.name || is_other_version {
+        return None;
+    }
+    let problem = format!(
+        "the external calls of the handlers `{}` and `{}` have the same name `{}`; give the newer handler its own \
+         call with another `name`",
+        one.function, other.function, call.name
+    );
+    Some(at(one, problem))
+}
+
+fn missing_state(registration: &HandlerRegistration, state: StateRequirement) -> Problem {
+    at(
+        registration,
+        format!(
+            "the handler `{}` needs a state of type `{}`; set it with `.state(..)`",
+            registration.function, state.type_name
+        ),
+    )
+}
+
+fn wrong_database<DB: Backend>(registration: &HandlerRegistration) -> Problem {
+    at(
+        registration,
+        format!(
+            "the handler `{}` of the consumer `{}` does not support {}; make it generic over the database, or \
+             exclude the consumer with `.select_consumers(..)`",
+            registration.function,
+            registration.consumer,
+            DB::NAME,
+        ),
+    )
+}
+
+fn at(registration: &HandlerRegistration, message: String) -> Problem {
+    Problem::at(registration.file, registration.line, message)
+}

@@ -1,0 +1,161 @@
+//! Idempotency keys that two different messages have.
+//!
+//! - **Reused keys** are built from an aggregate's sequence. After its database was restored, a producer uses sequences
+//!   again for new events. But another system may also send the same event again with a new message id. Only an
+//!   operator can tell, so the second message becomes a dead letter. After a requeue of that dead letter, it is handled
+//!   under a key of its own. A requeue for another cause does not count.
+//! - **Ambiguous keys** are a mistake: keys without a value, and one key for two event types.
+
+use tracing::warn;
+use uuid::Uuid;
+
+use super::context::Context;
+use super::failure::Failure;
+use super::handlers::Handler;
+use crate::domain::Message;
+use crate::error::error_text;
+use crate::store::{Backend, Claim, Error, TakenMessage};
+use crate::unit_of_work::WriteTransaction;
+
+const CHECKING: &str = "checking an idempotency key";
+
+/// A message with a handler, and its idempotency key for that handler.
+pub(super) struct KeyedMessage<'a, DB: Backend> {
+    pub(super) handler: Handler<DB>,
+    pub(super) message: &'a Message,
+    pub(super) key: &'a str,
+}
+
+impl<'a, DB: Backend> KeyedMessage<'a, DB> {
+    pub(super) const fn new(handler: Handler<DB>, message: &'a Message, key: &'a str) -> Self {
+        Self {
+            handler,
+            message,
+            key,
+        }
+    }
+
+    /// Its inbox row. With a `lane`, the claim also checks whether that lane is parked.
+    pub(super) const fn claim(self, lane: Option<&'a str>) -> Claim<'a> {
+        Claim {
+            consumer: self.handler.registration.consumer,
+            idempotency_key: self.key,
+            lane,
+            metadata: &self.message.metadata,
+        }
+    }
+
+    /// The key for a message whose key is reused.
+    pub(super) fn own_key(self) -> String {
+        format!("{}:{}", self.key, self.message.metadata.message_id)
+    }
+
+    /// Whether the message only seems to be a duplicate.
+    pub(super) async fn is_key_reused(
+        self,
+        context: &Context<DB>,
+        transaction: &mut WriteTransaction<DB>,
+    ) -> Result<bool, Error> {
+        let claim = self.claim(None);
+        if !self.handler.registration.key_has_sequence || claim.metadata.aggregate.is_none() {
+            return Ok(false);
+        }
+        let found = DB::is_key_reused(transaction.connection(), context.queries(), claim);
+        Box::pin(found).await.map_err(Error::database(CHECKING))
+    }
+
+    /// Whether the key has no values, and the message was handled by a release that does not add the id to such keys.
+    pub(super) async fn was_handled_without_id(
+        self,
+        context: &Context<DB>,
+        transaction: &mut WriteTransaction<DB>,
+    ) -> Result<bool, Error> {
+        let Some(key) = self.handler.registration.key_without_id(self.key) else {
+            return Ok(false);
+        };
+        let owner = Self { key, ..self }.owner(context, transaction).await?;
+        Ok(owner.is_some_and(|(id, _)| id == self.message.metadata.message_id.as_uuid()))
+    }
+
+    /// Reports a duplicate whose key belongs to an event of another type. The report stays until the process ends.
+    pub(super) async fn report_collision(
+        self,
+        context: &Context<DB>,
+        transaction: &mut WriteTransaction<DB>,
+    ) -> Result<(), Error> {
+        let (registration, consumer) = (self.handler.registration, self.handler.name);
+        let can_collide = registration.template.is_some_and(|key| key.can_collide);
+        if !can_collide
+            || context
+                .consumers()
+                .event_types_of(registration.consumer)
+                .len()
+                < 2
+        {
+            return Ok(());
+        }
+        let event_type = registration.event_type;
+        let owner = self.owner(context, transaction).await?;
+        let Some((_, other)) = owner.filter(|(_, other)| other != event_type) else {
+            return Ok(());
+        };
+        let reason = format!(
+            "consumer {consumer} has dropped {event_type} as a duplicate of {}, because both have the same key; change \
+             one key and republish the dropped events, or add `shared_key` to the handlers if you mean it",
+            error_text::cause(&other, None)
+        );
+        warn!(message_id = %self.message.metadata.message_id, "{reason}");
+        let part = format!("key of {consumer} for {event_type}");
+        context.health.degrade(&part, reason);
+        Ok(())
+    }
+
+    /// The id and the event type of the message that was handled under the key.
+    async fn owner(
+        self,
+        context: &Context<DB>,
+        transaction: &mut WriteTransaction<DB>,
+    ) -> Result<Option<(Uuid, String)>, Error> {
+        let consumer = self.handler.registration.consumer;
+        let owner = DB::key_owner(
+            transaction.connection(),
+            context.queries(),
+            consumer,
+            self.key,
+        );
+        Box::pin(owner).await.map_err(Error::database(CHECKING))
+    }
+}
+
+impl<DB: Backend> Clone for KeyedMessage<'_, DB> {
+    fn clone(&self) -> Self {
+        *self
+    }
+}
+
+impl<DB: Backend> Copy for KeyedMessage<'_, DB> {}
+
+/// The key under which a parked message is handled.
+pub(super) async fn key_of_parked<DB: Backend>(
+    context: &Context<DB>,
+    transaction: &mut WriteTransaction<DB>,
+    handler: Handler<DB>,
+    taken: &TakenMessage,
+) -> Result<String, Failure> {
+    let key = handler.key(&taken.message)?;
+    let keyed = KeyedMessage::new(handler, &taken.message, &key);
+    match keyed.is_key_reused(context, transaction).await? {
+        false => Ok(key),
+        true if taken.may_reuse_key => Ok(keyed.own_key()),
+        true => Err(reused_key()),
+    }
+}
+
+/// The failure of a message whose key belongs to another one. `parked_take.sql` recognises it by its first words.
+pub(super) fn reused_key() -> Failure {
+    Failure::refused(
+        "a message with another id was handled under the same key, which is built from the sequence; if the \
+         producer's database was restored, this is a new event: requeue it; if the producer has sent the same event \
+         again, discard it",
+    )
+}

@@ -1,0 +1,215 @@
+//! Decides what follows a failed attempt. It has no I/O.
+//!
+//! A delivered message is repeated or parked ([`AttemptHistory`]). A parked one is retried, waits for another release,
+//! or is a dead letter ([`Verdict`]).
+
+use std::time::Duration;
+
+use crate::domain::Metadata;
+use crate::handler::FailureKind;
+use crate::inbox::failure::Failure;
+use crate::incidents::Replay;
+use crate::policy::backoff::Backoff;
+use crate::policy::retry::RetryPolicy;
+use crate::store::{ParkedFailure, TakenMessage, own_lane};
+
+/// The failed attempts of one consumer with a delivered message.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct AttemptHistory {
+    /// Whether one of them may have been successful.
+    pub(crate) is_in_doubt: bool,
+    /// The number of version conflicts.
+    conflicts: u32,
+}
+
+/// What follows a failed attempt with a delivered message.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum AfterFailure {
+    /// Another attempt after this delay, without parking.
+    Repeat(Duration),
+    Park,
+}
+
+impl AttemptHistory {
+    /// The history after a batch that was rolled back, or whose commit is in doubt.
+    pub(crate) const fn after_batch(failure: &Failure) -> Self {
+        Self {
+            is_in_doubt: failure.is_in_doubt,
+            conflicts: 0,
+        }
+    }
+
+    pub(crate) fn after_failure(&mut self, failure: &Failure) -> AfterFailure {
+        if failure.is_in_doubt && !self.is_in_doubt {
+            // The next claim waits for the end of this transaction, and shows whether it was committed.
+            self.is_in_doubt = true;
+            return AfterFailure::Repeat(Duration::ZERO);
+        }
+        let delay = failure.conflict_delay(&mut self.conflicts);
+        delay.map_or(AfterFailure::Park, AfterFailure::Repeat)
+    }
+}
+
+/// What happens to a failed message while it is parked.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) enum Verdict {
+    RetryAfter(Duration),
+    /// It is a dead letter, but another release tries once to decode it.
+    WaitForRelease,
+    Dead,
+}
+
+/// Applies a retry policy. `taken` is the message if it was parked before.
+pub(super) fn verdict(
+    policy: RetryPolicy,
+    backoff: Backoff,
+    failure: &Failure,
+    taken: Option<&TakenMessage>,
+) -> Verdict {
+    let is_permanent = failure.kind == FailureKind::Permanent;
+    let attempt = taken.map_or(1, |taken| taken.attempts.saturating_add(1));
+    let failing_for = taken.map_or(Duration::ZERO, |taken| taken.failing_for);
+    let retry_after = match failure.is_ended || failure.is_crash {
+        true => None,
+        false => policy.retry_after(is_permanent, attempt, failing_for, backoff),
+    };
+    let was_tried = taken.is_some_and(|taken| taken.failed_release.is_some());
+    match retry_after {
+        Some(delay) => Verdict::RetryAfter(delay),
+        None if failure.is_undecodable && !was_tried => Verdict::WaitForRelease,
+        None => Verdict::Dead,
+    }
+}
+
+/// Whether the message is a dead letter that must not block the later messages of its lane. A republished event never
+/// does, because newer events of its aggregate have already been handled.
+pub(super) fn needs_own_lane(
+    policy: RetryPolicy,
+    metadata: &Metadata,
+    parked: &ParkedFailure,
+) -> bool {
+    let is_blocking = metadata.republished_for().is_none() && policy.waits_behind_dead();
+    // The messages of a replay keep their order until the operator's decision.
+    let is_blocking = is_blocking || Replay::is_cause(&parked.cause);
+    parked.retry_after.is_none() && !is_blocking
+}
+
+/// The lane to which a parked message moves after it has failed again. Returns `None` if it stays in `lane`.
+pub(super) fn next_lane(
+    policy: RetryPolicy,
+    metadata: &Metadata,
+    lane: &str,
+    failure: &Failure,
+    parked: &ParkedFailure,
+) -> Option<String> {
+    let own_lane = own_lane(metadata.message_id);
+    let continues = failure.is_ended || needs_own_lane(policy, metadata, parked);
+    (continues && !failure.blocks_saga && own_lane != lane).then_some(own_lane)
+}
+
+/// A failure after which the message is a dead letter.
+pub(crate) const fn dead(cause: String) -> ParkedFailure {
+    ParkedFailure {
+        cause,
+        retry_after: None,
+        failed_release: None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::handler::HandlerError;
+    use crate::inbox::fixtures::{message, republished};
+    use crate::policy::retry::OnDead;
+
+    fn transient() -> Failure {
+        Failure::of_handler(&HandlerError::transient("busy"))
+    }
+
+    fn taken(attempts: u32, failed_release: Option<&str>) -> TakenMessage {
+        TakenMessage {
+            id: 1,
+            attempts,
+            failing_for: Duration::ZERO,
+            failed_release: failed_release.map(str::to_owned),
+            call_id: None,
+            answer: None,
+            may_reuse_key: false,
+            message: message(),
+        }
+    }
+
+    /// The verdict of a policy with two attempts.
+    fn decide(failure: &Failure, taken: Option<&TakenMessage>) -> Verdict {
+        let policy = RetryPolicy::new().max_attempts(2);
+        verdict(policy, Backoff::default(), failure, taken)
+    }
+
+    #[test]
+    fn a_commit_in_doubt_is_repeated_once() {
+        let in_doubt = Failure {
+            is_in_doubt: true,
+            ..transient()
+        };
+        let mut history = AttemptHistory::default();
+        let repeat = AfterFailure::Repeat(Duration::ZERO);
+        assert_eq!(history.after_failure(&in_doubt), repeat);
+        assert_eq!(history.after_failure(&in_doubt), AfterFailure::Park);
+        let mut history = AttemptHistory::after_batch(&in_doubt);
+        assert_eq!(history.after_failure(&in_doubt), AfterFailure::Park);
+    }
+
+    #[test]
+    fn a_version_conflict_is_repeated_and_another_failure_is_parked() {
+        let conflict = Failure {
+            is_version_conflict: true,
+            ..transient()
+        };
+        let mut history = AttemptHistory::default();
+        let repeat = AfterFailure::Repeat(Duration::ZERO);
+        assert_eq!(history.after_failure(&conflict), repeat);
+        assert_eq!(history.after_failure(&transient()), AfterFailure::Park);
+    }
+
+    #[test]
+    fn a_message_is_retried_until_its_attempts_are_used_up() {
+        assert!(matches!(decide(&transient(), None), Verdict::RetryAfter(_)));
+        assert_eq!(decide(&transient(), Some(&taken(1, None))), Verdict::Dead);
+    }
+
+    #[test]
+    fn a_crash_is_dead_whatever_the_policy() {
+        let crash = Failure {
+            is_crash: true,
+            ..transient()
+        };
+        assert_eq!(decide(&crash, None), Verdict::Dead);
+    }
+
+    #[test]
+    fn one_other_release_tries_an_undecodable_message() {
+        let failure = Failure::of_handler(&HandlerError::undecodable("unknown field"));
+        let (first, second) = (taken(1, None), taken(1, Some("1.0")));
+        assert_eq!(decide(&failure, Some(&first)), Verdict::WaitForRelease);
+        assert_eq!(decide(&failure, Some(&second)), Verdict::Dead);
+    }
+
+    #[test]
+    fn a_dead_letter_blocks_its_lane_unless_it_is_republished_or_ended() {
+        let (policy, dead) = (
+            RetryPolicy::new().on_dead(OnDead::Wait),
+            dead(String::new()),
+        );
+        let moves = |metadata: &Metadata, failure: &Failure| {
+            next_lane(policy, metadata, "Order/1", failure, &dead).is_some()
+        };
+        let metadata = message().metadata;
+        assert!(!moves(&metadata, &transient()));
+        assert!(moves(&republished("shop", "mail").metadata, &transient()));
+        let mut ended = Failure::ended("mail", &metadata);
+        assert!(moves(&metadata, &ended));
+        ended.blocks_saga = true;
+        assert!(!moves(&metadata, &ended));
+    }
+}

@@ -1,0 +1,245 @@
+//! Stores messages that can't be handled now. `decision.rs` has the rules, and `retry/` continues with the messages.
+
+mod decision;
+
+use std::sync::Arc;
+
+pub(crate) use self::decision::{AfterFailure, AttemptHistory, dead};
+use self::decision::{Verdict, needs_own_lane, next_lane, verdict};
+use super::context::Context;
+use super::failure::Failure;
+use super::incidents::RecentCommits;
+use super::keys::KeyedMessage;
+use super::limits::Limits;
+use crate::domain::Message;
+use crate::fault::Point;
+use crate::store::{
+    Backend, DueLane, Error, FailedRetry, MessageToPark, ParkResult, ParkedFailure, Signal,
+    TakenMessage, own_lane,
+};
+use crate::unit_of_work::{WriteTransaction, fault_point};
+
+const PARKING: &str = "parking a message";
+
+/// Parks messages, and stores the failures of parked ones.
+pub(crate) struct Parking<DB: Backend> {
+    context: Arc<Context<DB>>,
+    limits: Arc<Limits<DB>>,
+    commits: Arc<RecentCommits>,
+}
+
+/// The result of storing the failure of a parked message.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum StoredFailure {
+    Stored,
+    /// The message is no longer parked, or was requeued.
+    MessageGone,
+}
+
+impl<DB: Backend> Parking<DB> {
+    pub(crate) fn new(
+        context: &Arc<Context<DB>>,
+        limits: &Arc<Limits<DB>>,
+        commits: &Arc<RecentCommits>,
+    ) -> Self {
+        Self {
+            context: Arc::clone(context),
+            limits: Arc::clone(limits),
+            commits: Arc::clone(commits),
+        }
+    }
+
+    /// Parks a message in its own transaction, and wakes the programs that can continue it.
+    pub(crate) async fn park(&self, to_park: MessageToPark<'_>) -> Result<ParkResult, Error> {
+        let context = &self.context;
+        fault_point(Point::BeforePark, Error::database(PARKING)).await?;
+        let park = async {
+            let mut transaction = self.limits.connections.begin_checked().await?;
+            let parked = self.park_in(&mut transaction, to_park).await?;
+            transaction.commit().await?;
+            Ok(parked)
+        };
+        let parked = context.outbox.unless_lost(PARKING, Box::pin(park)).await?;
+        let (consumer, failure) = (to_park.consumer, to_park.failure);
+        let is_for_others = failure.map_or(to_park.waits_for_program, waits_for_release);
+        if let ParkResult::First | ParkResult::Behind = parked {
+            context.counters.parked(consumer);
+            // A message without a key is left out: it leaves no trace if it is a duplicate.
+            if let Some(keyed) = self.keyed(to_park) {
+                self.commits
+                    .add_parked(keyed.handler, keyed.message, keyed.key.to_owned());
+            }
+            if !is_for_others {
+                context.parked.notify_one();
+            }
+        }
+        if parked == ParkResult::First {
+            if let Some(failure) = failure {
+                self.count_failure(consumer, failure);
+            }
+            if is_for_others {
+                context.outbox.signal(Signal::Parked);
+            }
+        }
+        Ok(parked)
+    }
+
+    /// Parks a message that had no consumer for each of its current consumers, and commits.
+    pub(crate) async fn park_for_recipients(
+        &self,
+        mut transaction: WriteTransaction<DB>,
+        message: &Message,
+    ) -> Result<(), Error> {
+        for handler in self.context.handlers.accepting(&message.metadata) {
+            let key = handler.key(message).ok();
+            let consumer = handler.registration.consumer;
+            let to_park = MessageToPark::untried(consumer, key.as_deref(), message);
+            self.park_in(&mut transaction, to_park).await?;
+        }
+        for consumer in self.context.consumers_elsewhere(&message.metadata) {
+            let to_park = MessageToPark::for_other_program(&consumer, message);
+            self.park_in(&mut transaction, to_park).await?;
+        }
+        transaction.commit().await?;
+        self.context.outbox.signal(Signal::Parked);
+        Ok(())
+    }
+
+    /// Parks a message in the caller's transaction.
+    pub(crate) async fn park_in(
+        &self,
+        transaction: &mut WriteTransaction<DB>,
+        to_park: MessageToPark<'_>,
+    ) -> Result<ParkResult, Error> {
+        let (context, metadata) = (&self.context, &to_park.message.metadata);
+        let policy = context.options.policy(to_park.consumer);
+        let is_alone = to_park
+            .failure
+            .is_some_and(|failure| needs_own_lane(policy, metadata, failure));
+        let lane = is_alone.then(|| own_lane(metadata.message_id));
+        let to_park = MessageToPark {
+            lane: lane.as_deref(),
+            ..to_park
+        };
+        let queries = context.queries();
+        let parked = DB::park_message(transaction.connection(), queries, to_park).await;
+        let parked = parked.map_err(Error::database(PARKING))?;
+        if parked != ParkResult::AlreadyHandled {
+            return Ok(parked);
+        }
+        let Some(keyed) = self.keyed(to_park) else {
+            return Ok(parked);
+        };
+        if !keyed.is_key_reused(context, transaction).await? {
+            keyed.report_collision(context, transaction).await?;
+            return Ok(parked);
+        }
+        let key = keyed.own_key();
+        let to_park = MessageToPark {
+            idempotency_key: Some(&key),
+            ..to_park
+        };
+        let parked = DB::park_message(transaction.connection(), queries, to_park).await;
+        parked.map_err(Error::database(PARKING))
+    }
+
+    /// Returns `None` if the message has no key, or no handler in this program.
+    fn keyed<'a>(&self, to_park: MessageToPark<'a>) -> Option<KeyedMessage<'a, DB>> {
+        let (message, key) = (to_park.message, to_park.idempotency_key?);
+        let handler = self
+            .context
+            .handlers
+            .find(to_park.consumer, &message.metadata)?;
+        Some(KeyedMessage::new(handler, message, key))
+    }
+
+    /// Decides when a failed message is retried, and whether another release tries it. `taken` is the message if it was
+    /// parked before.
+    pub(crate) async fn apply_retry_policy(
+        &self,
+        consumer: &str,
+        failure: &Failure,
+        taken: Option<&TakenMessage>,
+    ) -> ParkedFailure {
+        let options = &self.context.options;
+        let mut parked = dead(failure.reason.clone());
+        match verdict(options.policy(consumer), options.backoff, failure, taken) {
+            Verdict::RetryAfter(delay) => parked.retry_after = Some(delay),
+            Verdict::WaitForRelease => {
+                parked.failed_release = Some(self.context.release().await.to_owned());
+            }
+            Verdict::Dead => {}
+        }
+        parked
+    }
+
+    /// Decides what happens to a parked message that failed again.
+    pub(crate) async fn failed_retry(
+        &self,
+        lane: &DueLane,
+        taken: &TakenMessage,
+        failure: &Failure,
+    ) -> FailedRetry {
+        let (consumer, metadata) = (&lane.consumer, &taken.message.metadata);
+        let parked = self
+            .apply_retry_policy(consumer, failure, Some(taken))
+            .await;
+        let policy = self.context.options.policy(consumer);
+        FailedRetry {
+            id: taken.id,
+            attempts: taken.attempts,
+            own_lane: next_lane(policy, metadata, &lane.lane, failure, &parked),
+            failure: parked,
+        }
+    }
+
+    /// Stores that a parked message failed again.
+    pub(crate) async fn store_failure(
+        &self,
+        lane: &DueLane,
+        taken: &TakenMessage,
+        failure: &Failure,
+    ) -> Result<StoredFailure, Error> {
+        let failed = self.failed_retry(lane, taken, failure).await;
+        let transaction = self.limits.connections.begin_checked().await?;
+        self.commit_failure(transaction, lane, taken, &failed).await
+    }
+
+    /// Like [`store_failure`](Self::store_failure), as the end of the caller's transaction.
+    pub(crate) async fn commit_failure(
+        &self,
+        mut transaction: WriteTransaction<DB>,
+        lane: &DueLane,
+        taken: &TakenMessage,
+        failed: &FailedRetry,
+    ) -> Result<StoredFailure, Error> {
+        let queries = self.context.queries();
+        let recorded = DB::record_failed_retries(transaction.connection(), queries, &[failed])
+            .await
+            .map_err(Error::database("recording a failed attempt"))?;
+        transaction.commit().await?;
+        if recorded == 0 {
+            return Ok(StoredFailure::MessageGone);
+        }
+        // The failure of the other release was already counted as a dead letter.
+        if taken.failed_release.is_none() {
+            self.count_failure(&lane.consumer, &failed.failure);
+        }
+        if waits_for_release(&failed.failure) {
+            self.context.outbox.signal(Signal::Parked);
+        }
+        Ok(StoredFailure::Stored)
+    }
+
+    fn count_failure(&self, consumer: &str, failure: &ParkedFailure) {
+        match failure.retry_after {
+            Some(_) => self.context.counters.retried(consumer),
+            None => self.context.counters.dead(consumer),
+        }
+    }
+}
+
+/// Whether another release tries the message once more.
+const fn waits_for_release(failure: &ParkedFailure) -> bool {
+    failure.failed_release.is_some()
+}

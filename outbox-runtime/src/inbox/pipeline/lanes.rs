@@ -1,0 +1,212 @@
+use std::collections::{HashMap, VecDeque};
+use std::sync::{Arc, Mutex, PoisonError};
+
+use time::OffsetDateTime;
+use tokio::sync::OwnedSemaphorePermit;
+use tokio_util::task::task_tracker::TaskTrackerToken;
+
+use crate::broker::{Acknowledge, BrokerError, Delivery};
+use crate::domain::{Message, MessageId, Metadata};
+use crate::inbox::limits::PrefetchSlot;
+use crate::lock::lock;
+
+/// The ordering key of a lane.
+type Key = (String, String);
+
+/// Identifies a message in a lane. A republished event has the id of the original but other consumers, so it also
+/// has its run.
+type Identity = (MessageId, Option<String>);
+
+fn identity(metadata: &Metadata) -> Identity {
+    let run = metadata.republish_run().map(str::to_owned);
+    (metadata.message_id, run)
+}
+
+/// Keeps the order of messages with the same ordering key.
+///
+/// A lane contains the messages of one key, which are handled one after another. Different lanes are handled at the
+/// same time. If a message is redelivered while it is in its lane, all its deliveries are acknowledged together.
+///
+/// A lane uses one prefetch slot, however many messages wait in it. Otherwise a handler that hangs could use up all
+/// slots with the later messages of its aggregate, and stop the other lanes. The size of all messages is limited.
+#[derive(Default)]
+pub(super) struct Lanes {
+    open: Mutex<HashMap<Key, Lane>>,
+}
+
+struct Lane {
+    current: Identity,
+    /// Redeliveries of the current message.
+    redelivered: Vec<PendingAck>,
+    waiting: VecDeque<ReceivedMessage>,
+}
+
+/// A message that is not acknowledged yet.
+pub(super) struct ReceivedMessage {
+    pub(super) message: Message,
+    /// When the message was published, if the broker stores it.
+    pub(super) published_at: Option<OffsetDateTime>,
+    /// Why the message could not be decoded; `None` if it could.
+    pub(super) decode_error: Option<String>,
+    /// Whether the message is parked without an attempt, because the broker may drop it after a crash.
+    pub(super) is_near_delivery_limit: bool,
+    /// The number of its handlers that have finished with it, in their order. Only batches finish them separately.
+    pub(super) finished_handlers: usize,
+    /// The deliveries to acknowledge.
+    pub(super) deliveries: Vec<PendingAck>,
+}
+
+/// A delivery to acknowledge. Dropping it requests redelivery.
+///
+/// Each delivery counts towards the size limit, so that a broker that redelivers a slow message again and again can't
+/// fill the memory.
+pub(super) struct PendingAck {
+    /// Never locked. The mutex makes the type `Sync`, so that tasks can borrow a message with its deliveries.
+    acknowledge: Mutex<Box<dyn Acknowledge>>,
+    _size: OwnedSemaphorePermit,
+    _in_progress: TaskTrackerToken,
+}
+
+impl PendingAck {
+    pub(super) async fn ack(self) -> Result<(), BrokerError> {
+        let acknowledge = self.acknowledge.into_inner();
+        let acknowledge = acknowledge.unwrap_or_else(PoisonError::into_inner);
+        acknowledge.ack().await
+    }
+}
+
+/// The result of [`Lanes::receive`].
+pub(super) enum Received {
+    /// It opened a lane. The caller handles this message and the next ones of the lane.
+    First(OpenLane),
+    /// It waits behind another message of its lane.
+    Waiting,
+    /// Its message is in the lane already.
+    Redelivered(Message),
+}
+
+impl Lanes {
+    /// Adds a delivery to its lane. `in_progress` is dropped when the delivery is acknowledged or redelivered.
+    pub(super) fn receive(
+        self: &Arc<Self>,
+        delivery: Delivery,
+        slot: PrefetchSlot,
+        in_progress: TaskTrackerToken,
+    ) -> Received {
+        let message = delivery.message;
+        let (slot, size) = slot;
+        let is_near_delivery_limit = delivery.answer.is_near_delivery_limit();
+        let pending = PendingAck {
+            acknowledge: Mutex::new(delivery.answer),
+            _size: size,
+            _in_progress: in_progress,
+        };
+        let key = message.metadata.ordering_key();
+        let id = identity(&message.metadata);
+        let mut open = lock(&self.open);
+        let lane = open.get_mut(&key);
+        if let Some(deliveries) = lane.and_then(|lane| lane.redeliver(&id, is_near_delivery_limit))
+        {
+            deliveries.push(pending);
+            return Received::Redelivered(message);
+        }
+        let received = ReceivedMessage {
+            message,
+            published_at: delivery.published_at,
+            decode_error: delivery.decode_error,
+            is_near_delivery_limit,
+            finished_handlers: 0,
+            deliveries: vec![pending],
+        };
+        if let Some(lane) = open.get_mut(&key) {
+            lane.waiting.push_back(received);
+            return Received::Waiting;
+        }
+        let lane = Lane {
+            current: id,
+            redelivered: Vec::new(),
+            waiting: VecDeque::new(),
+        };
+        open.insert(key.clone(), lane);
+        Received::First(OpenLane {
+            current: received,
+            lanes: Arc::clone(self),
+            key,
+            is_closed: false,
+            _slot: slot,
+        })
+    }
+
+    /// The number of lanes with messages.
+    pub(super) fn len(&self) -> usize {
+        lock(&self.open).len()
+    }
+
+    /// Removes the current message of a lane. Returns its redeliveries and the next message. Without a next message,
+    /// the lane is closed.
+    fn advance(&self, key: &Key) -> (Vec<PendingAck>, Option<ReceivedMessage>) {
+        let mut open = lock(&self.open);
+        let Some(lane) = open.get_mut(key) else {
+            return (Vec::new(), None);
+        };
+        let redelivered = std::mem::take(&mut lane.redelivered);
+        let next = lane.waiting.pop_front();
+        match &next {
+            Some(next) => lane.current = identity(&next.message.metadata),
+            None => drop(open.remove(key)),
+        }
+        (redelivered, next)
+    }
+}
+
+impl Lane {
+    /// Records a redelivery if the message is in this lane, and returns its deliveries.
+    fn redeliver(&mut self, id: &Identity, is_near_limit: bool) -> Option<&mut Vec<PendingAck>> {
+        if self.current == *id {
+            return Some(&mut self.redelivered);
+        }
+        let mut waiting = self.waiting.iter_mut();
+        let waiting = waiting.find(|waiting| identity(&waiting.message.metadata) == *id)?;
+        waiting.is_near_delivery_limit |= is_near_limit;
+        Some(&mut waiting.deliveries)
+    }
+}
+
+/// A lane and its current message. Dropping it closes the lane and requests redelivery of all its
+/// messages.
+pub(super) struct OpenLane {
+    pub(super) current: ReceivedMessage,
+    lanes: Arc<Lanes>,
+    key: Key,
+    is_closed: bool,
+    _slot: OwnedSemaphorePermit,
+}
+
+impl OpenLane {
+    /// Finishes the current message. Returns its redeliveries, and the lane with the next message if there is one.
+    pub(super) fn advance(mut self) -> (Vec<PendingAck>, Option<Self>) {
+        let (redelivered, next) = self.lanes.advance(&self.key);
+        // Another lane with this key can open from now on.
+        self.is_closed = next.is_none();
+        let lane = next.map(|next| {
+            self.current = next;
+            self
+        });
+        (redelivered, lane)
+    }
+}
+
+impl Drop for OpenLane {
+    fn drop(&mut self) {
+        if !self.is_closed {
+            // Redelivery is requested in the order of the lane.
+            self.current.deliveries.clear();
+            let closed = lock(&self.lanes.open).remove(&self.key);
+            // The lock ends before the deliveries are dropped.
+            drop(closed);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,45 @@
+use std::time::Duration;
+
+use crate::inbox::context::Context;
+use crate::inbox::limits::Limits;
+use crate::store::{Backend, CallState, Error};
+use crate::telemetry::metrics::{OLDEST_CALL, UNSETTLED_CALLS};
+
+/// Maximum number of unsettled calls to count.
+const MAX_COUNTED: i64 = 1_000;
+/// The age at which an unsettled call degrades the health.
+const MAX_HEALTHY_AGE: Duration = Duration::from_secs(300);
+
+/// Reports the unsettled external calls of all instances to the metrics and the health.
+pub(super) async fn report_calls<DB: Backend>(
+    context: &Context<DB>,
+    limits: &Limits<DB>,
+) -> Result<(), Error> {
+    if limits.calls.is_empty() {
+        return Ok(());
+    }
+    let mut connection = context.outbox.connection().await?;
+    let all = DB::unsettled_calls(&mut connection, context.queries(), 0, MAX_COUNTED)
+        .await
+        .map_err(Error::database("counting external calls"))?;
+    let metrics = context.outbox.metrics();
+    for (&name, limit) in &limits.calls {
+        let calls = || all.iter().filter(|call| call.name == name);
+        let count = |state| calls().filter(|call| call.state == state).count();
+        let (running, unknown) = (count(CallState::Running), count(CallState::Unknown));
+        for (state, count) in [("running", running), ("unknown", unknown)] {
+            let labels = [("call", name), ("state", state)];
+            metrics.set(&UNSETTLED_CALLS, &labels, count as f64);
+        }
+        let oldest = calls().map(|call| call.age).max().unwrap_or_default();
+        metrics.set(&OLDEST_CALL, &[("call", name)], oldest.as_secs_f64());
+        let minutes = oldest.as_secs() / 60;
+        let reason = format!(
+            "external call {name}: {running} running, {unknown} with an unknown result; the oldest was sent \
+             {minutes} minutes ago"
+        );
+        limit.report_unsettled((oldest >= MAX_HEALTHY_AGE).then_some(reason));
+        limit.report_if_idle();
+    }
+    Ok(())
+}

@@ -1,0 +1,171 @@
+use std::panic::AssertUnwindSafe;
+
+use futures_util::FutureExt;
+use tokio::time::{Instant, timeout};
+use tracing::{Instrument, warn};
+
+use crate::error::error_text;
+use crate::fault;
+use crate::handler::{
+    Call, CallError, CallRegistration, HandlerError, Lookup, OnUnknown, RequestError, RequestResult,
+};
+use crate::inbox::context::Context;
+use crate::inbox::failure::Failure;
+use crate::inbox::handlers::Handler;
+use crate::inbox::limits::CallSlot;
+use crate::store::{Backend, CallRow, CallState, Error, TakenMessage};
+use crate::telemetry::metrics::CALL_DURATION;
+use crate::telemetry::spans;
+
+pub(super) const CLAIMING: &str = "claiming an external call";
+pub(super) const STORING: &str = "storing the result of an external call";
+
+/// A parked message whose handler needs an answer.
+pub(super) struct PendingCall<'a, DB: Backend> {
+    pub(super) call: &'static CallRegistration,
+    pub(super) handler: Handler<DB>,
+    pub(super) taken: &'a TakenMessage,
+    pub(super) idempotency_key: String,
+}
+
+/// A call that this instance has claimed.
+pub(super) struct ClaimedCall {
+    pub(super) row: CallRow,
+    /// Whether an earlier request may have had its effect.
+    pub(super) was_unknown: bool,
+    /// Measured before the statements, so that the lease ends here before it ends in the database.
+    pub(super) claimed_at: Instant,
+}
+
+/// A request without an answer.
+pub(super) struct FailedRequest {
+    pub(super) failure: Failure,
+    pub(super) may_be_sent: bool,
+}
+
+impl<DB: Backend> PendingCall<'_, DB> {
+    /// Makes a request in a span, and records its result in the span, the log, the metrics and the circuit breaker.
+    pub(super) async fn request(
+        &self,
+        context: &Context<DB>,
+        slot: &mut CallSlot<'_>,
+        claimed: &ClaimedCall,
+    ) -> Result<Lookup<String>, FailedRequest> {
+        let (name, message, row) = (self.call.name, &self.taken.message, &claimed.row);
+        let (span, start) = (
+            spans::call(&message.metadata, name, row.id, row.attempts),
+            Instant::now(),
+        );
+        let result = self
+            .run_function(context, claimed)
+            .instrument(span.clone())
+            .await;
+        let result = result.map_err(|error| FailedRequest::new(error, &message.payload));
+        let outcome = match &result {
+            Ok(Lookup::Found(_)) => "answered",
+            Ok(Lookup::NotFound | Lookup::Failed) => "no_effect",
+            Err(failed) if failed.may_be_sent => "unknown",
+            Err(_) => "not_sent",
+        };
+        spans::outcome(&span, outcome);
+        let labels = [("call", name), ("outcome", outcome)];
+        let duration = context.outbox.metrics().series(&CALL_DURATION, &labels);
+        duration.record(start.elapsed().as_secs_f64());
+        match &result {
+            Ok(_) => slot.succeeded(),
+            Err(FailedRequest { failure, .. }) => {
+                spans::failed(&span, outcome);
+                warn!(parent: &span, call = name, reason = failure.reason, "an external call failed");
+                context.counters.failed_attempt();
+                if failure.is_of_handler {
+                    slot.failed(row.attempts > 1, &failure.reason);
+                }
+            }
+        }
+        result
+    }
+
+    /// Runs the user's function: the call, or the one that asks for its result.
+    async fn run_function(&self, context: &Context<DB>, claimed: &ClaimedCall) -> RequestResult {
+        let (limit, message) = (self.call.timeout, &self.taken.message);
+        if claimed.claimed_at.elapsed() >= limit {
+            // The request could outlast the lease.
+            let reason = format!("{CLAIMING} took longer than its `timeout` of {limit:?}");
+            return Err(RequestError::Failed(CallError::not_sent(reason)));
+        }
+        let function = match self.call.on_unknown {
+            OnUnknown::Ask(ask) if claimed.was_unknown => ask,
+            _ => self.call.send,
+        };
+        let call = Call {
+            key: claimed.row.key.to_string(),
+            metadata: message.metadata.clone(),
+        };
+        let request = fault::with_steps(message.metadata.message_id.as_uuid(), async {
+            fault::step();
+            function(message, &call, &context.states).await
+        });
+        let reason = match timeout(limit, AssertUnwindSafe(request).catch_unwind()).await {
+            Ok(Ok(result)) => return result,
+            Ok(Err(panic)) => format!("the function panicked: {}", error_text::of_panic(&*panic)),
+            Err(_) => format!("it timed out after {limit:?}"),
+        };
+        Err(RequestError::Failed(CallError::unknown(reason)))
+    }
+}
+
+impl ClaimedCall {
+    /// Returns `None` if a failover or a restore has lost the call. Its id can belong to another call then.
+    pub(super) fn own_row(
+        &self,
+        found: Result<CallRow, sqlx::Error>,
+    ) -> Result<Option<CallRow>, Error> {
+        let CallRow { name, key, .. } = &self.row;
+        match found {
+            Ok(row) if row.name == *name && row.message_id == self.row.message_id => Ok(Some(row)),
+            Ok(_) | Err(sqlx::Error::RowNotFound) => {
+                warn!(call = name, %key, "the database has lost a running external call; its result is not stored");
+                Ok(None)
+            }
+            Err(source) => Err(Error::database(STORING)(source)),
+        }
+    }
+
+    /// Whether nobody has claimed, answered or settled the call since.
+    pub(super) fn is_current(&self, row: &CallRow) -> bool {
+        row.attempts == self.row.attempts
+            && matches!(row.state, CallState::Running | CallState::Unknown)
+    }
+}
+
+impl FailedRequest {
+    pub(super) const fn not_sent(failure: Failure) -> Self {
+        Self {
+            failure,
+            may_be_sent: false,
+        }
+    }
+
+    fn new(error: RequestError, payload: &str) -> Self {
+        let (may_be_sent, error) = match error {
+            RequestError::NotCalled(error) => (false, error),
+            RequestError::Failed(error) => (
+                !matches!(error, CallError::NotSent(_)),
+                HandlerError::transient(error),
+            ),
+            RequestError::InvalidAnswer(error) => {
+                let cause = error_text::of_error(&*error);
+                let reason = format!(
+                    "the call happened, but its answer can't be stored: {cause}; settle the call"
+                );
+                (true, HandlerError::permanent(reason))
+            }
+        };
+        let mut failure = Failure::of_handler(&error);
+        failure.reason = error_text::cause(&failure.reason, Some(payload));
+        Self {
+            failure,
+            may_be_sent,
+        }
+    }
+}

@@ -1,0 +1,364 @@
+//! Makes the external call of a parked message. Each step is one commit:
+//!
+//! | step | after a crash here |
+//! |---|---|
+//! | 1. Park the message (`pipeline/dispatch.rs`). | The call was not sent. |
+//! | 2. [`claim_call`](ExternalCalls::claim_call) stores the key and a lease. | The result is unknown: `on_unknown` applies. |
+//! | 3. [`request`](PendingCall::request) runs without a connection. Its result is stored. | The handler runs. |
+//! | 4. Run the handler, as a retry of the parked message (`lane.rs`). | The message is a duplicate. |
+//!
+//! During the lease, the message is not due. So any instance continues after a crash, as with other retries.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use tokio::time::{Instant, sleep};
+use tracing::{error, warn};
+
+use super::call_request::{CLAIMING, ClaimedCall, FailedRequest, PendingCall, STORING};
+use crate::error::error_text;
+use crate::handler::{CallRegistration, HandlerError, Lookup, OnUnknown};
+use crate::inbox::attempt::{CrashWatch, RunGuard, check_republished, crashed};
+use crate::inbox::context::Context;
+use crate::inbox::failure::Failure;
+use crate::inbox::handlers::Handler;
+use crate::inbox::incidents::ReplayCheck;
+use crate::inbox::keys::{KeyedMessage, key_of_parked};
+use crate::inbox::limits::Limits;
+use crate::inbox::parking::Parking;
+use crate::store::{
+    Backend, CallRow, CallState, DueLane, Error, Signal, TakenMessage, first_call_key,
+    next_call_key,
+};
+use crate::unit_of_work::WriteTransaction;
+
+const WITHOUT_CALL: &str = "another release has started an external call for this message, but the handler of this \
+                            release has no `after`; deploy a release with the call, or discard the message";
+
+/// Claims external calls, and stores their results.
+pub(super) struct ExternalCalls<DB: Backend> {
+    context: Arc<Context<DB>>,
+    limits: Arc<Limits<DB>>,
+    crashes: Arc<CrashWatch<DB>>,
+    parking: Arc<Parking<DB>>,
+    replays: Arc<ReplayCheck<DB>>,
+}
+
+/// The result of [`ExternalCalls::make`].
+pub(super) enum CallOutcome {
+    /// The provider has responded, so the message can continue immediately.
+    Responded,
+    /// The request has failed, which is a failed attempt of the message.
+    Failed,
+    /// No request is needed or allowed now.
+    NotMade,
+}
+
+impl<DB: Backend> ExternalCalls<DB> {
+    pub(super) fn new(
+        context: &Arc<Context<DB>>,
+        limits: &Arc<Limits<DB>>,
+        crashes: &Arc<CrashWatch<DB>>,
+        parking: &Arc<Parking<DB>>,
+        replays: &Arc<ReplayCheck<DB>>,
+    ) -> Self {
+        Self {
+            context: Arc::clone(context),
+            limits: Arc::clone(limits),
+            crashes: Arc::clone(crashes),
+            parking: Arc::clone(parking),
+            replays: Arc::clone(replays),
+        }
+    }
+
+    /// Returns the call that must be made before the handler can run, if any.
+    pub(super) async fn pending<'a>(
+        &self,
+        transaction: &mut WriteTransaction<DB>,
+        handler: Handler<DB>,
+        taken: &'a TakenMessage,
+    ) -> Result<Option<PendingCall<'a, DB>>, Failure> {
+        let call = match handler.registration.after {
+            Some(call) if taken.answer.is_none() => call,
+            // This handler may make the same request in its transaction.
+            None if taken.call_id.is_some() => {
+                return Err(Failure::of_handler(&HandlerError::undecodable(
+                    WITHOUT_CALL,
+                )));
+            }
+            _ => return Ok(None),
+        };
+        let (context, queries) = (&self.context, self.context.queries());
+        let idempotency_key = key_of_parked(context, transaction, handler, taken).await?;
+        let keyed = KeyedMessage::new(handler, &taken.message, &idempotency_key);
+        let claim = keyed.claim(None);
+        let (is_handled, _) = DB::is_handled(transaction.connection(), queries, claim).await?;
+        if is_handled
+            || keyed.was_handled_without_id(context, transaction).await?
+            || self.replays.is_dropped(transaction, keyed).await?
+        {
+            return Ok(None);
+        }
+        check_republished(context, transaction, keyed).await?;
+        Ok(Some(PendingCall {
+            call,
+            handler,
+            taken,
+            idempotency_key,
+        }))
+    }
+
+    /// Makes one request and stores its result.
+    pub(super) async fn make(
+        &self,
+        lane: &DueLane,
+        pending: PendingCall<'_, DB>,
+    ) -> Result<CallOutcome, Error> {
+        let (context, outbox, name) = (&self.context, &self.context.outbox, pending.call.name);
+        let slot = async { self.limits.calls.get(name)?.acquire().await };
+        let Some(mut slot) = context.stop.run_until_cancelled(slot).await.flatten() else {
+            return Ok(CallOutcome::NotMade);
+        };
+        // With a stricter isolation level, two instances can conflict.
+        let claim = outbox.retry(|| self.claim_call(lane, &pending));
+        let Some(claimed) = outbox.unless_lost(CLAIMING, claim).await? else {
+            return Ok(CallOutcome::NotMade);
+        };
+        // The guard of a request that crashes the process must last until its dead letter is stored.
+        let mut crashing = None;
+        let result = match self.begin_request(&pending, &claimed).await {
+            Ok(guard) if guard.is_crashing => {
+                crashing = Some(guard);
+                Err(FailedRequest::not_sent(crashed()))
+            }
+            Ok(guard) => {
+                let result = pending.request(context, &mut slot, &claimed).await;
+                self.crashes.end(guard).await;
+                result
+            }
+            Err(error) => Err(FailedRequest::not_sent(error.into())),
+        };
+        // Only this task knows the result, so it tries until the shutdown deadline.
+        let mut failures = 0_u32;
+        loop {
+            let store = async {
+                match &result {
+                    Ok(lookup) => self.store_answer(&claimed, lookup).await,
+                    Err(failed) => self.store_failure(lane, &pending, &claimed, failed).await,
+                }
+            };
+            let Err(error) = outbox.unless_lost(STORING, store).await else {
+                break;
+            };
+            failures = failures.saturating_add(1);
+            let reason = error_text::of_error(&error);
+            warn!(call = name, reason, failures, "{STORING} failed; retrying");
+            sleep(context.options.database_backoff(failures)).await;
+        }
+        if let Some(guard) = crashing {
+            self.crashes.end(guard).await;
+        }
+        Ok(match result {
+            Ok(_) => CallOutcome::Responded,
+            Err(_) => CallOutcome::Failed,
+        })
+    }
+
+    /// Waits until a request may run.
+    async fn begin_request(
+        &self,
+        pending: &PendingCall<'_, DB>,
+        claimed: &ClaimedCall,
+    ) -> Result<RunGuard<'_>, Error> {
+        let (name, id) = (pending.call.name, pending.taken.message.metadata.message_id);
+        // A repetition comes after the call's lease, when other signs of a crash are gone.
+        let function = match (claimed.row.attempts, pending.call.on_unknown) {
+            (..=1, _) => return Ok(self.crashes.begin_unwatched().await),
+            (_, OnUnknown::Ask(_)) if claimed.was_unknown => format!("@ask {name}"),
+            _ => format!("@call {name}"),
+        };
+        self.crashes.begin_exclusive((function, id)).await
+    }
+
+    /// Links the message to its call, and claims the call. Returns `None` if no request is needed or allowed now.
+    async fn claim_call(
+        &self,
+        lane: &DueLane,
+        pending: &PendingCall<'_, DB>,
+    ) -> Result<Option<ClaimedCall>, Error> {
+        let PendingCall { call, taken, .. } = *pending;
+        let mut transaction = self.context.outbox.begin_own().await?;
+        let (connection, queries) = (transaction.connection(), self.context.queries());
+        let claimed_at = Instant::now();
+        let row = self.lock_call_of(connection, pending).await;
+        let mut row = row.map_err(Error::database(CLAIMING))?;
+        let was_unknown = row.state == CallState::Unknown;
+        let is_due = (was_unknown || row.state == CallState::NotSent) && row.lease.is_zero();
+        let refusal = needs_operator(call, &row).filter(|_| is_due);
+        let is_claimed = is_due && refusal.is_none();
+        if is_claimed {
+            (row.state, row.lease) = (CallState::Running, call.lease());
+            row.attempts = row.attempts.saturating_add(1);
+            DB::update_call(connection, queries, &row, None)
+                .await
+                .map_err(Error::database(CLAIMING))?;
+        }
+        let is_linked = DB::wait_for_call(connection, queries, taken, &row).await;
+        if !is_linked.map_err(Error::database(CLAIMING))? {
+            // Another instance or an operator was faster.
+            transaction.rollback().await?;
+            return Ok(None);
+        }
+        if let Some(failure) = refusal {
+            warn!(
+                reason = failure.reason,
+                "an external call needs an operator"
+            );
+            let failed = self.parking.failed_retry(lane, taken, &failure).await;
+            self.parking
+                .commit_failure(transaction, lane, taken, &failed)
+                .await?;
+            return Ok(None);
+        }
+        transaction.commit().await?;
+        Ok(is_claimed.then_some(ClaimedCall {
+            row,
+            was_unknown,
+            claimed_at,
+        }))
+    }
+
+    /// Finds or adds the call of a message. A message keeps its call, even if a release changes names or keys.
+    async fn lock_call_of(
+        &self,
+        connection: &mut DB::Connection,
+        pending: &PendingCall<'_, DB>,
+    ) -> Result<CallRow, sqlx::Error> {
+        let (taken, queries) = (pending.taken, self.context.queries());
+        let keyed = KeyedMessage::new(pending.handler, &taken.message, &pending.idempotency_key);
+        let claim = keyed.claim(None);
+        let message_id = taken.message.metadata.message_id.as_uuid();
+        let key = first_call_key(&self.context.handlers.group, pending.call.name, message_id);
+        let id = match taken.call_id {
+            Some(id) => id,
+            None => DB::add_call(connection, queries, pending.call.name, claim, key).await?,
+        };
+        DB::lock_call(connection, queries, id).await
+    }
+
+    /// Stores what the provider has answered, and makes the messages that wait for it due.
+    async fn store_answer(
+        &self,
+        claimed: &ClaimedCall,
+        lookup: &Lookup<String>,
+    ) -> Result<(), Error> {
+        let mut transaction = self.context.outbox.begin_write().await?;
+        let (connection, queries) = (transaction.connection(), self.context.queries());
+        let row = DB::lock_call(connection, queries, claimed.row.id).await;
+        let Some(mut row) = claimed.own_row(row)? else {
+            return transaction.rollback().await;
+        };
+        let answer = match lookup {
+            Lookup::Found(answer) => Some(answer.as_str()),
+            Lookup::NotFound | Lookup::Failed => None,
+        };
+        // An answer is true even after the lease has ended.
+        let is_wanted = match row.state {
+            _ if answer.is_none() => claimed.is_current(&row),
+            CallState::NotSent => true,
+            _ if row.key != claimed.row.key => {
+                error!(
+                    call = row.name, id = row.id, old_key = %claimed.row.key, new_key = %row.key,
+                    "an external call was answered after it was sent with a new key; check at the provider whether it \
+                     happened twice"
+                );
+                false
+            }
+            CallState::Running | CallState::Unknown => true,
+            CallState::Answered | CallState::Settled => false,
+        };
+        if !is_wanted {
+            return transaction.rollback().await;
+        }
+        row.lease = Duration::ZERO;
+        (row.state, row.key) = match lookup {
+            Lookup::Found(_) => (CallState::Answered, claimed.row.key),
+            Lookup::NotFound => (CallState::NotSent, claimed.row.key),
+            Lookup::Failed => (CallState::NotSent, next_call_key(claimed.row.key)),
+        };
+        DB::update_call(connection, queries, &row, answer)
+            .await
+            .map_err(Error::database(STORING))?;
+        let woken = DB::wake_messages(connection, queries, row.id, answer.is_some())
+            .await
+            .map_err(Error::database(STORING))?;
+        transaction.commit().await?;
+        if woken > 1 {
+            self.context.outbox.signal(Signal::Parked);
+        } else if woken == 0 && answer.is_some() {
+            error!(call = row.name, key = %row.key, "an external call happened, but its message is no longer parked; no handler receives the answer");
+        }
+        Ok(())
+    }
+
+    /// Stores a failed request, as a failed attempt of its message.
+    async fn store_failure(
+        &self,
+        lane: &DueLane,
+        pending: &PendingCall<'_, DB>,
+        claimed: &ClaimedCall,
+        request: &FailedRequest,
+    ) -> Result<(), Error> {
+        let failed = self
+            .parking
+            .failed_retry(lane, pending.taken, &request.failure)
+            .await;
+        let mut transaction = self.context.outbox.begin_write().await?;
+        let (connection, queries) = (transaction.connection(), self.context.queries());
+        let row = DB::lock_call(connection, queries, claimed.row.id).await;
+        let Some(mut row) = claimed.own_row(row)? else {
+            return transaction.rollback().await;
+        };
+        if !claimed.is_current(&row) {
+            return transaction.rollback().await;
+        }
+        row.state = match claimed.was_unknown || request.may_be_sent {
+            true => CallState::Unknown,
+            false => CallState::NotSent,
+        };
+        // The provider may still work on the request. A lookup or an operator would not find its result yet.
+        let is_looked_up = matches!(
+            pending.call.on_unknown,
+            OnUnknown::Ask(_) | OnUnknown::Operator
+        );
+        let keeps_lease = is_looked_up && request.may_be_sent && !claimed.was_unknown;
+        if !keeps_lease {
+            row.lease = Duration::ZERO;
+        }
+        row.last_cause = Some(request.failure.reason.clone());
+        DB::update_call(connection, queries, &row, None)
+            .await
+            .map_err(Error::database(STORING))?;
+        self.parking
+            .commit_failure(transaction, lane, pending.taken, &failed)
+            .await
+            .map(drop)
+    }
+}
+
+/// Returns a permanent failure if a further request could repeat the effect of a call.
+fn needs_operator(call: &CallRegistration, row: &CallRow) -> Option<Failure> {
+    let why = match call.on_unknown {
+        _ if row.state != CallState::Unknown => return None,
+        OnUnknown::Ask(_) | OnUnknown::Repeat => return None,
+        // The request must end while the provider still knows the key.
+        OnUnknown::Retry(within) if row.age.saturating_add(call.lease()) < within => return None,
+        OnUnknown::Retry(_) => ", and the provider may have forgotten its key",
+        OnUnknown::Operator => "",
+    };
+    let CallRow { id, name, key, .. } = row;
+    Some(Failure::refused(format!(
+        "the result of external call {id} ({name}) is unknown{why}; search for the key {key} at the provider, and \
+         settle the call"
+    )))
+}

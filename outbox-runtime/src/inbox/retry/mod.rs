@@ -1,0 +1,16 @@
+//! Retries parked messages.
+//!
+//! `task.rs` finds the lanes that are due, and starts a task for each of them. That task retries the messages of its
+//! lane one after another (`lane.rs`). If a handler needs an external call, the retry makes it first
+//! (`external_call.rs`).
+
+mod call_health;
+mod call_request;
+mod external_call;
+mod lane;
+mod parked_health;
+mod running_lanes;
+mod task;
+
+pub(crate) use self::lane::LaneRetries;
+pub(crate) use self::task::RetryTask;

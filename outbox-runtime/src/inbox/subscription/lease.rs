@@ -1,0 +1,216 @@
+//! The lease of an instance's consumers.
+//!
+//! An instance reads only until its lease expires. It measures this with its monotonic clock, from before it sent the
+//! last renewal. On SQLite, a renewal waits for the handlers that hold the write lock, so there is more time for it.
+//! With the lease, it reports the list of consumers that it uses (`registration.rs`), and its lag
+//! (`lag.rs`).
+
+use std::time::Duration;
+
+use tokio::sync::{Notify, mpsc};
+use tokio::time::{Instant, sleep_until, timeout};
+use tracing::warn;
+
+use super::lag::SubscriptionLag;
+use super::partitions::{OwnedPartition, Partitions, RENEWING};
+use super::reader::report_subscribed;
+use super::registration::Registration;
+use crate::error::error_text;
+use crate::inbox::context::Context;
+use crate::lease::{Lease, fair_share};
+use crate::store::{Backend, Error, Role, Signal};
+
+/// The health key of the lease.
+const LEASE: &str = "the consumer's lease";
+/// The least time for ending the lease at a shutdown.
+const MIN_END_TIMEOUT: Duration = Duration::from_secs(1);
+/// The factor for the duration of a lease without partitions on SQLite. Nothing waits for its end but new handlers.
+const SINGLE_WRITER_FACTOR: u32 = 4;
+
+/// Renews the lease, and starts and stops the reading with it.
+pub(crate) struct InstanceLease<'a, DB: Backend> {
+    context: &'a Context<DB>,
+    lag: &'a SubscriptionLag,
+    registration: Registration<'a, DB>,
+    lease: Lease<DB>,
+    duration: Duration,
+    /// The number of the list of consumers that the other instances know to be used by this one.
+    reported_list: Option<i64>,
+    partitions: Partitions<'a, DB>,
+    /// When the lease expires, by this machine's monotonic clock.
+    lease_until: Instant,
+    next_renewal: Instant,
+    failures: u32,
+}
+
+impl<'a, DB: Backend> InstanceLease<'a, DB> {
+    /// `all` is the number of partitions to share, or 0 if the broker assigns them.
+    pub(crate) fn new(
+        context: &'a Context<DB>,
+        lag: &'a SubscriptionLag,
+        registration: Registration<'a, DB>,
+        all: u16,
+    ) -> Self {
+        let (outbox, now) = (context.outbox.clone(), Instant::now());
+        let mut duration = context.options.lease_duration();
+        if DB::SINGLE_WRITER && all == 0 {
+            duration *= SINGLE_WRITER_FACTOR;
+        }
+        let mut lease = Lease::new(outbox, Role::Consumer, duration);
+        // Instances with partitions to share don't count this one.
+        lease.report.max_shards = (all == 0).then_some(0);
+        lag.set_owner(lease.owner());
+        Self {
+            context,
+            lag,
+            registration,
+            lease,
+            duration,
+            reported_list: None,
+            partitions: Partitions::new(context, lag, all),
+            lease_until: now,
+            next_renewal: now,
+            failures: 0,
+        }
+    }
+
+    /// Renews the lease until the consumer stops, and sends claimed partitions to `begin`. `finished` signals that the
+    /// last message of a partition is finished.
+    pub(crate) async fn run(&mut self, begin: &mpsc::Sender<OwnedPartition>, finished: &Notify) {
+        let stop = &self.context.stop;
+        let signals = &self.context.outbox.inner.signals;
+        let mut freed = signals.subscribe(Signal::Released);
+        let mut consumers = signals.subscribe(Signal::Consumers);
+        loop {
+            let update = self.update(begin);
+            if stop.run_until_cancelled(update).await.is_none() {
+                return;
+            }
+            let mut next = self.next_renewal;
+            if self.partitions.must_poll() {
+                next = next.min(self.partitions.next_poll);
+            }
+            if self.registration.is_reading() {
+                next = next.min(self.lease_until.max(Instant::now()));
+            }
+            tokio::select! {
+                biased;
+                () = stop.cancelled() => return,
+                () = finished.notified() => {}
+                Ok(()) = freed.changed(), if self.partitions.all > 0 => self.next_renewal = Instant::now(),
+                Ok(()) = consumers.changed() => self.next_renewal = Instant::now(),
+                () = self.registration.switched() => {
+                    self.registration.settle();
+                    self.next_renewal = Instant::now();
+                }
+                () = sleep_until(next) => {}
+            }
+        }
+    }
+
+    /// When the lease expires, by this machine's monotonic clock.
+    pub(crate) const fn expires_at(&self) -> Instant {
+        self.lease_until
+    }
+
+    /// Ends the lease at a shutdown.
+    pub(crate) async fn end(&mut self) {
+        // An app keeps a third of the handlers' time for this.
+        let limit = MIN_END_TIMEOUT.max(self.context.options.shutdown_deadline / 3);
+        let limit = limit.min(self.duration / 3);
+        let ended = timeout(limit, self.lease.end());
+        if !matches!(ended.await, Ok(Ok(()))) {
+            warn!("the consumer could not end its lease; other instances wait until it expires");
+        }
+    }
+
+    async fn update(&mut self, begin: &mpsc::Sender<OwnedPartition>) {
+        if Instant::now() >= self.lease_until && self.registration.is_reading() {
+            warn!(
+                partitions = self.partitions.len(),
+                "the lease expired before it was renewed; reading stops until then"
+            );
+            self.registration.stop_reading();
+            self.partitions.stop_reading(|_| true);
+            self.next_renewal = Instant::now();
+        }
+        // A slow database must not delay the end of reading.
+        let limit = match self.registration.is_reading() {
+            true => self.lease_until.saturating_duration_since(Instant::now()),
+            false => Duration::MAX,
+        };
+        let outbox = &self.context.outbox;
+        let updated = Box::pin(async {
+            self.partitions.free_finished(&self.lease).await?;
+            if self.partitions.poll(&self.lease).await? {
+                self.next_renewal = Instant::now();
+            }
+            self.renew(begin).await
+        });
+        let result = outbox.in_time(limit, RENEWING, updated).await;
+        let (health, options) = (&self.context.health, &self.context.options);
+        match result {
+            Ok(()) => {
+                self.failures = 0;
+                health.recover(LEASE);
+            }
+            Err(error) => {
+                self.failures = self.failures.saturating_add(1);
+                let reason = error_text::of_error(&error);
+                warn!(reason, failures = self.failures, "can't renew the lease");
+                health.degrade(LEASE, format!("can't renew the consumer's lease: {reason}"));
+                // The lease must not expire during a long backoff.
+                let wait = options.backoff.delay(self.failures);
+                self.next_renewal = Instant::now() + wait.min(options.lease / 6);
+                self.partitions.next_poll = self.next_renewal;
+            }
+        }
+    }
+
+    /// Renews the lease if it is due, adopts the current list of consumers, and claims or stops partitions, so that all
+    /// instances own about the same number.
+    async fn renew(&mut self, begin: &mpsc::Sender<OwnedPartition>) -> Result<(), Error> {
+        if self.next_renewal > Instant::now() {
+            return Ok(());
+        }
+        let used = self.registration.used().clone();
+        let list = used.number;
+        self.lease.used_list = Some(used);
+        self.lease.report.published = Some(self.lag.get());
+        let renew = self.lease.renew(&self.context.health);
+        let renewed = self.lease.in_time(RENEWING, renew).await;
+        let (renewed_at, mut renewal) = renewed?;
+        if self.reported_list.replace(list) != Some(list) {
+            // Instances that are starting wait for it.
+            self.context.outbox.signal(Signal::Consumers);
+        }
+        let follow = self.registration.follow(renewal.consumer_list);
+        self.lease.in_time(RENEWING, follow).await?;
+        let share = fair_share(self.partitions.all, &renewal);
+        let mut owned = std::mem::take(&mut renewal.partitions);
+        if let wanted @ 1.. = share.saturating_sub(owned.len()) {
+            let claim = self.partitions.claim(&self.lease, wanted);
+            owned.extend(self.lease.in_time(RENEWING, claim).await?);
+        }
+        self.lease_until = renewed_at + self.duration;
+        if self.lease_until <= Instant::now() {
+            // The steps after the renewal took too long. It is still due.
+            return Ok(());
+        }
+        let latest = renewed_at + self.context.options.lease / 3;
+        let next_end = renewal.next_end.map(|end| Instant::now() + end);
+        self.next_renewal = next_end.map_or(latest, |end| end.min(latest));
+        self.registration.start_reading();
+        if self.registration.used().number != list {
+            self.next_renewal = Instant::now();
+        }
+        self.partitions
+            .stop_reading(|partition| !owned.contains(&partition));
+        if self.partitions.all > 0 && owned.is_empty() {
+            // Other instances have all partitions. This one can still handle requests.
+            report_subscribed(&self.context.health);
+        }
+        self.partitions.start_reading(owned, share, begin).await;
+        Ok(())
+    }
+}

@@ -1,0 +1,22 @@
+//! Receives the messages of this instance.
+//!
+//! 1. `registration.rs` registers the handlers in the database, and waits until all instances know them. So programs
+//!    with different handlers run side by side.
+//! 2. `lease.rs` renews the lease of the instance. If the broker does not assign partitions, it also claims some
+//!    (`partitions.rs`).
+//! 3. While the lease is valid, `event_filter.rs` has the event types to subscribe to.
+//! 4. Only then does `reader.rs` receive messages, within the prefetch limit, and pass them to the pipeline.
+
+mod event_filter;
+mod lag;
+mod lease;
+mod partitions;
+mod reader;
+mod registration;
+
+pub(crate) use self::event_filter::FilterObserver;
+pub(crate) use self::lag::SubscriptionLag;
+pub(crate) use self::lease::InstanceLease;
+pub(crate) use self::partitions::OwnedPartition;
+pub(crate) use self::reader::{SUBSCRIPTION, Subscriptions, report_subscribed};
+pub(crate) use self::registration::{Registration, announce, read_consumer_list, register_program};

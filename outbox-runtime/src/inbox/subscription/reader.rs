@@ -1,0 +1,405 @@
+use std::collections::BTreeSet;
+use std::convert::Infallible;
+use std::pin::pin;
+use std::sync::Arc;
+use std::time::Duration;
+
+use tokio::time::{Instant, Interval, MissedTickBehavior, interval, sleep, timeout};
+use tokio_util::sync::CancellationToken;
+use tokio_util::task::TaskTracker;
+use tokio_util::task::task_tracker::TaskTrackerToken;
+use tracing::warn;
+
+use super::event_filter::{EventFilter, FilterObserver};
+use super::lag::{ReaderLag, SubscriptionLag};
+use crate::broker::{BrokerError, Deliveries, Delivery, Subscriber, Subscription};
+use crate::error::error_text;
+use crate::health::{HealthHandle, Milestone};
+use crate::inbox::context::Context;
+use crate::inbox::incidents::{LostMessages, ReplayTracker};
+use crate::inbox::limits::PrefetchLimit;
+use crate::inbox::pipeline::Pipeline;
+use crate::store::Backend;
+
+/// The health and readiness key of the subscription.
+pub(crate) const SUBSCRIPTION: &str = "subscription";
+/// Interval at which problems and gaps of the subscription are reported.
+const HEALTH_INTERVAL: Duration = Duration::from_secs(1);
+/// A subscription that lasted for this time resets the backoff, even if it received no message.
+const STABLE_AFTER: Duration = Duration::from_secs(5);
+/// Maximum delay before the next subscription, so that handling continues soon after an outage.
+const MAX_BACKOFF: Duration = Duration::from_secs(10);
+/// How long a subscription with former event types stays open for acknowledgements.
+const ACK_TIMEOUT: Duration = Duration::from_secs(5);
+/// The time without a message after which the reader checks whether the broker holds messages back.
+const SILENCE_CHECK: Duration = Duration::from_millis(250);
+/// How long a broker can hold messages back. Its count can include those of other instances and other event types.
+const MAX_HELD_BACK: Duration = Duration::from_secs(30);
+
+/// What the readers of an instance share. There is one reader, or one for each leased partition.
+pub(crate) struct Subscriptions<DB: Backend> {
+    context: Arc<Context<DB>>,
+    pub(crate) subscriber: Arc<dyn Subscriber>,
+    pub(crate) filter: EventFilter,
+    pub(crate) lag: SubscriptionLag,
+    prefetch: PrefetchLimit,
+    replays: Arc<ReplayTracker>,
+    lost: LostMessages,
+    pipeline: Arc<Pipeline<DB>>,
+}
+
+impl<DB: Backend> Subscriptions<DB> {
+    pub(crate) fn new(
+        context: &Arc<Context<DB>>,
+        subscriber: &Arc<dyn Subscriber>,
+        pipeline: &Arc<Pipeline<DB>>,
+        replays: &Arc<ReplayTracker>,
+        lag: &SubscriptionLag,
+    ) -> Self {
+        let options = &context.options;
+        Self {
+            context: Arc::clone(context),
+            subscriber: Arc::clone(subscriber),
+            filter: EventFilter::new(),
+            lag: lag.clone(),
+            prefetch: PrefetchLimit::new(options.prefetch, options.prefetch_bytes),
+            replays: Arc::clone(replays),
+            lost: LostMessages::new(context.health.clone(), context.outbox.metrics().clone()),
+            pipeline: Arc::clone(pipeline),
+        }
+    }
+
+    pub(crate) fn reader(
+        &self,
+        partition: Option<u16>,
+        stop: CancellationToken,
+        lag: Arc<ReaderLag>,
+    ) -> SubscriptionReader<'_, DB> {
+        SubscriptionReader {
+            context: &self.context,
+            shared: self,
+            partition,
+            stop,
+            in_progress: TaskTracker::new(),
+            lag,
+        }
+    }
+}
+
+/// Receives the messages of a subscription. Subscribes again when it fails, and when the event types change.
+pub(crate) struct SubscriptionReader<'a, DB: Backend> {
+    context: &'a Context<DB>,
+    shared: &'a Subscriptions<DB>,
+    /// The partition to read; `None` if the broker assigns partitions.
+    partition: Option<u16>,
+    /// Stops the reader.
+    stop: CancellationToken,
+    /// Has a token for each message that is neither acknowledged nor redelivered.
+    in_progress: TaskTracker,
+    lag: Arc<ReaderLag>,
+}
+
+/// A subscription that is still open for acknowledgements.
+pub(crate) struct OpenSubscription {
+    /// Dropped first.
+    _deliveries: Box<dyn Deliveries>,
+    /// Shows that its event types are in use.
+    _event_types: TaskTrackerToken,
+    filter: FilterObserver,
+}
+
+/// Why a subscription is no longer read.
+enum Ended {
+    Stopped,
+    EventTypesChanged,
+    Failed(String),
+}
+
+impl<DB: Backend> SubscriptionReader<'_, DB> {
+    /// Receives messages until the reader is stopped.
+    ///
+    /// The returned subscription must stay open until the messages in progress are acknowledged.
+    pub(crate) async fn run(&self) -> Option<OpenSubscription> {
+        let (context, partition) = (self.context, self.partition);
+        let part = match partition {
+            Some(partition) => format!("{SUBSCRIPTION} to partition {partition}"),
+            None => SUBSCRIPTION.to_owned(),
+        };
+        let mut failures = 0;
+        let mut filter = self.shared.filter.observe();
+        // Until the next subscription is open, the broker can lose events of new types. So the former event types count
+        // as in use.
+        let mut former = Vec::new();
+        while let Some((event_types, token)) = self.stop.run_until_cancelled(filter.next()).await {
+            let read = self.read(event_types, &mut filter, &part, &mut failures, &mut former);
+            let (ended, deliveries) = read.await;
+            let has_changed = matches!(ended, Ended::EventTypesChanged);
+            match ended {
+                Ended::Stopped => {
+                    context.health.recover(&part);
+                    return deliveries.map(|deliveries| OpenSubscription {
+                        _deliveries: deliveries,
+                        _event_types: token,
+                        filter,
+                    });
+                }
+                Ended::EventTypesChanged => {
+                    // Without event types, the lease has expired, and the subscription must end now.
+                    if deliveries.is_some() && self.shared.filter.is_set() {
+                        self.finish_in_progress().await;
+                    }
+                }
+                Ended::Failed(reason) => {
+                    failures += 1;
+                    warn!(
+                        reason,
+                        failures, "the subscription failed; subscribing again"
+                    );
+                    let reason = hide_partition(reason, partition);
+                    context.health.degrade(&part, reason);
+                    // The service can handle requests without its broker.
+                    context.health.make_ready(SUBSCRIPTION);
+                    tokio::select! {
+                        () = self.stop.cancelled() => {}
+                        () = filter.changed() => {}
+                        () = sleep(context.options.backoff.delay(failures).min(MAX_BACKOFF)) => {}
+                    }
+                }
+            }
+            // Until now, messages in progress could be acknowledged.
+            drop(deliveries);
+            if has_changed {
+                former.push(token);
+            }
+        }
+        context.health.recover(&part);
+        None
+    }
+
+    /// Waits until all messages in progress are finished.
+    ///
+    /// If the event types change, the subscription ends before. The messages are then redelivered, which has no effect.
+    pub(crate) async fn finish(&self, subscription: Option<OpenSubscription>) {
+        self.in_progress.close();
+        if let Some(mut open) = subscription {
+            tokio::select! {
+                () = self.in_progress.wait() => {}
+                () = open.filter.changed() => {}
+            }
+        }
+        self.in_progress.wait().await;
+    }
+
+    /// Lets the messages in progress be acknowledged, so that the next subscription does not receive them again.
+    async fn finish_in_progress(&self) {
+        self.in_progress.close();
+        let finished = timeout(ACK_TIMEOUT, self.in_progress.wait());
+        let _ = self.stop.run_until_cancelled(finished).await;
+        self.in_progress.reopen();
+    }
+
+    /// Subscribes to the event types, clears `former`, and receives messages. Also returns the subscription, if it was
+    /// opened.
+    async fn read(
+        &self,
+        event_types: BTreeSet<String>,
+        filter: &mut FilterObserver,
+        part: &str,
+        failures: &mut u32,
+        former: &mut Vec<TaskTrackerToken>,
+    ) -> (Ended, Option<Box<dyn Deliveries>>) {
+        let mut interrupted = pin!(async {
+            tokio::select! {
+                biased;
+                () = self.stop.cancelled() => Ended::Stopped,
+                () = filter.changed() => Ended::EventTypesChanged,
+            }
+        });
+        let subscription = Subscription {
+            group: self.context.handlers.group.clone(),
+            event_types,
+            partition: self.partition,
+        };
+        let subscribed = tokio::select! {
+            biased;
+            ended = &mut interrupted => return (ended, None),
+            subscribed = self.subscribe(subscription.clone()) => subscribed,
+        };
+        former.clear();
+        let mut deliveries = match subscribed {
+            Ok(deliveries) => deliveries,
+            Err(reason) => return (Ended::Failed(reason), None),
+        };
+        self.lag.reset();
+        let ended = tokio::select! {
+            biased;
+            ended = &mut interrupted => ended,
+            reason = self.receive(deliveries.as_mut(), part, failures) => Ended::Failed(reason),
+            never = self.confirm_silence(&subscription) => match never {},
+        };
+        self.lag.reset();
+        self.shared.lost.report(deliveries.take_gaps());
+        (ended, Some(deliveries))
+    }
+
+    async fn subscribe(&self, subscription: Subscription) -> Result<Box<dyn Deliveries>, String> {
+        let limit = self.context.options.broker_timeout;
+        let subscribing = self.shared.subscriber.subscribe(subscription);
+        match timeout(limit, subscribing).await {
+            Ok(subscribed) => subscribed.map_err(|error| error_text::of_error(&error)),
+            Err(_) => Err(format!(
+                "the broker did not answer the subscription within {limit:?}"
+            )),
+        }
+    }
+
+    /// Receives messages until the subscription fails. Returns the reason. If it is dropped, the message that it has
+    /// just received is redelivered.
+    async fn receive(
+        &self,
+        deliveries: &mut dyn Deliveries,
+        part: &str,
+        failures: &mut u32,
+    ) -> String {
+        let prefetch = &self.shared.prefetch;
+        let since = Instant::now();
+        let mut ticks = interval(HEALTH_INTERVAL);
+        ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        report_subscribed(&self.context.health);
+        loop {
+            let slot = match self.partition {
+                None => prefetch.acquire().await,
+                // A partition without messages must not occupy a slot that others need.
+                Some(_) => None,
+            };
+            self.lag.wait();
+            let next = self.next(deliveries, part, &mut ticks).await;
+            if since.elapsed() >= STABLE_AFTER {
+                *failures = 0;
+            }
+            let delivery = match next {
+                Ok(Some(delivery)) => delivery,
+                Ok(None) => return "the broker ended the subscription".to_owned(),
+                Err(error) => return error_text::of_error(&error),
+            };
+            *failures = 0;
+            let delivery = self.shared.replays.track(delivery, self.partition).await;
+            let event_type = &delivery.message.metadata.event_type;
+            let is_for_saga = self.context.consumers().is_for_saga(event_type);
+            let delivery = self.lag.receive(delivery, is_for_saga);
+            let slot = async {
+                let slot = match slot {
+                    Some(slot) => slot,
+                    None => prefetch.acquire().await?,
+                };
+                prefetch.reserve_size(slot, &delivery.message).await
+            };
+            let Some(slot) = slot.await else {
+                return "the consumer receives no more messages".to_owned();
+            };
+            self.shared
+                .pipeline
+                .receive(delivery, slot, self.in_progress.token());
+        }
+    }
+
+    /// Confirms that no message arrives because the broker has none. Only the timeouts of sagas need it.
+    async fn confirm_silence(&self, subscription: &Subscription) -> Infallible {
+        loop {
+            sleep(SILENCE_CHECK).await;
+            let silence = self
+                .lag
+                .silence()
+                .filter(|silence| silence.duration >= SILENCE_CHECK);
+            let Some(silence) = silence.filter(|_| self.context.consumers().has_sagas()) else {
+                continue;
+            };
+            let unfinished = self.in_progress.len() as u64;
+            if (silence.is_behind || unfinished > 0) && silence.duration < MAX_HELD_BACK {
+                let unread = self.shared.subscriber.unread(subscription);
+                let is_drained = match timeout(MAX_HELD_BACK - silence.duration, unread).await {
+                    // Some brokers count the unacknowledged messages.
+                    Ok(Ok(unread)) => unread.is_none_or(|count| count == 0 || count == unfinished),
+                    _ => false,
+                };
+                if !is_drained {
+                    sleep(silence.duration.min(HEALTH_INTERVAL)).await;
+                    continue;
+                }
+            }
+            self.lag.confirm(silence);
+        }
+    }
+
+    /// Waits for the next delivery, and reports the problems of the subscription to the health.
+    async fn next(
+        &self,
+        deliveries: &mut dyn Deliveries,
+        part: &str,
+        ticks: &mut Interval,
+    ) -> Result<Option<Delivery>, BrokerError> {
+        loop {
+            tokio::select! {
+                biased;
+                _ = ticks.tick() => {
+                    self.shared.lost.report(deliveries.take_gaps());
+                    let problem = deliveries.problem();
+                    self.lag.set_problem(problem.is_some());
+                    match problem {
+                        Some(problem) => {
+                            let problem = hide_partition(problem, self.partition);
+                            self.context.health.degrade(part, problem);
+                        }
+                        None => self.context.health.recover(part),
+                    }
+                }
+                next = deliveries.next() => return next,
+            }
+        }
+    }
+}
+
+/// Reports that the broker knows the consumer group, so that no message is missed from now on.
+pub(crate) fn report_subscribed(health: &HealthHandle) {
+    health.reach(Milestone::Subscribed);
+    health.make_ready(SUBSCRIPTION);
+}
+
+/// Replaces the partition in names by `*`: "no queue orders.7" becomes "no queue orders.*". So the health shows a
+/// problem of all partitions once.
+fn hide_partition(reason: String, partition: Option<u16>) -> String {
+    let Some(partition) = partition else {
+        return reason;
+    };
+    let number = format!(".{partition}");
+    let mut parts = reason.split(&number).peekable();
+    let mut text = String::with_capacity(reason.len());
+    while let Some(part) = parts.next() {
+        text.push_str(part);
+        let Some(next) = parts.peek() else { break };
+        // In an IP address, there is a digit before the dot. After `.1`, a digit can follow, as in `.10`.
+        let is_name = part.ends_with(char::is_alphabetic)
+            && !next.starts_with(|next: char| next.is_ascii_digit());
+        text.push_str(if is_name { ".*" } else { &number });
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_same_problem_of_all_partitions_has_the_same_text() {
+        for partition in [1, 10] {
+            let text = format!("10.0.0.1: no queue `a.b.{partition}` for a.b.{partition}");
+            assert_eq!(
+                hide_partition(text, Some(partition)),
+                "10.0.0.1: no queue `a.b.*` for a.b.*"
+            );
+        }
+        let hide = |text: &str, partition| hide_partition(text.to_owned(), partition);
+        assert_eq!(hide("stream {a.10}", Some(1)), "stream {a.10}");
+        assert_eq!(hide("stream a.1", None), "stream a.1");
+    }
+}

@@ -1,0 +1,339 @@
+//! The list of consumers, with which programs and releases of a service run side by side.
+//!
+//! The database has the handlers of all programs (`inbox_consumer`). Each instance has the list in memory, subscribes
+//! to the event types of all handlers, and parks the messages for handlers that it lacks.
+//!
+//! # No message is missed
+//!
+//! An instance becomes ready only when all others use a list with its handlers. So a message that is published later is
+//! parked for a new handler, whichever instance receives it. For that, each instance has the number of its list in its
+//! lease:
+//!
+//! - It begins the lease before it reads messages, and then compares its list with the current one. So either it knows
+//!   a new handler, or the handler's instance sees the lease and waits for it.
+//! - When the list changes, it first parks by the new one, then replaces all subscriptions with former event types, and
+//!   only then stores the new number.
+//! - When the lease expires, it stops reading. Other instances no longer wait for it.
+
+use std::collections::BTreeSet;
+use std::future::pending;
+use std::time::Duration;
+
+use tokio::time::{Instant, timeout};
+use tokio_util::task::TaskTracker;
+use tracing::{info, warn};
+
+use super::event_filter::EventFilter;
+use crate::inbox::context::Context;
+use crate::inbox::handlers::{
+    Handlers, KnownConsumers, MissingHandlers, check_renamed, missing_consumers,
+};
+use crate::store::{Backend, ConsumerList, Error, HandlerKey, RegisteredHandler, Signal, UsedList};
+use crate::unit_of_work::Outbox;
+
+/// Interval at which instances record that their handlers exist.
+const SEEN_INTERVAL: Duration = Duration::from_secs(60 * 60);
+/// The time after which a handler that no instance has gets no more messages.
+const MAX_UNSEEN: Duration = Duration::from_secs(7 * 24 * 60 * 60);
+/// An instance ends the handlers of others only after this time, so that after a long downtime all programs can start.
+const MIN_UPTIME: Duration = Duration::from_secs(60 * 60);
+/// The interval at which the list is checked for missing handlers, in durations of the lease.
+const CHECK_LEASES: u32 = 2;
+/// Interval of checks whether the other instances know a new handler, if there is no signal.
+const POLL: Duration = Duration::from_millis(400);
+
+const READING: &str = "reading the list of consumers";
+
+/// The handlers of this program in the list of consumers, and the list that this instance uses.
+pub(crate) struct Registration<'a, DB: Backend> {
+    context: &'a Context<DB>,
+    filter: &'a EventFilter,
+    own: Vec<HandlerKey>,
+    /// The event types of all handlers in the list.
+    event_types: BTreeSet<String>,
+    /// The list by which messages are parked.
+    latest: UsedList,
+    /// The list whose event types all subscriptions have.
+    used: UsedList,
+    /// The subscriptions with former event types.
+    former: Vec<TaskTracker>,
+    missing: MissingHandlers,
+    started_at: Instant,
+    next_check: Instant,
+}
+
+impl<'a, DB: Backend> Registration<'a, DB> {
+    /// Starts with the list from [`announce`]. Nothing is read before [`start_reading`](Self::start_reading).
+    pub(crate) fn new(
+        context: &'a Context<DB>,
+        filter: &'a EventFilter,
+        list: &ConsumerList,
+    ) -> Self {
+        let now = Instant::now();
+        let mut registration = Self {
+            context,
+            filter,
+            own: context.handlers.keys(),
+            event_types: BTreeSet::new(),
+            latest: UsedList::default(),
+            used: UsedList::default(),
+            former: Vec::new(),
+            missing: MissingHandlers::new(context.health.clone()),
+            started_at: now,
+            next_check: now + context.options.lease * CHECK_LEASES,
+        };
+        registration.adopt(list);
+        registration
+    }
+
+    /// The list that other instances can rely on. It is older than the latest one while subscriptions have former event
+    /// types.
+    pub(super) const fn used(&self) -> &UsedList {
+        &self.used
+    }
+
+    /// Updates [`used`](Self::used).
+    pub(super) fn settle(&mut self) {
+        self.former.retain(|former| !former.is_empty());
+        if self.former.is_empty() {
+            self.used.clone_from(&self.latest);
+        }
+    }
+
+    /// Waits until the last subscription with former event types has ended. Then [`settle`](Self::settle) must be
+    /// called.
+    pub(super) async fn switched(&self) {
+        if self.former.is_empty() {
+            pending::<()>().await;
+        }
+        for subscriptions in &self.former {
+            subscriptions.wait().await;
+        }
+    }
+
+    pub(super) fn is_reading(&self) -> bool {
+        self.filter.is_set()
+    }
+
+    /// Lets the readers subscribe to the event types of the list.
+    pub(super) fn start_reading(&mut self) {
+        let former = self.filter.set(Some(&self.event_types));
+        self.former.extend(former);
+        self.settle();
+    }
+
+    /// Ends all subscriptions.
+    pub(super) fn stop_reading(&mut self) {
+        self.former.extend(self.filter.set(None));
+    }
+
+    /// Adopts the current list, whose number is given, and checks it at intervals.
+    pub(super) async fn follow(&mut self, number: i64) -> Result<(), Error> {
+        let is_due = self.next_check <= Instant::now();
+        if number == self.latest.number && !is_due {
+            return Ok(());
+        }
+        let (outbox, group) = (&self.context.outbox, &self.context.handlers.group);
+        let list = read_consumer_list(outbox, group).await?;
+        let list = register_handlers(outbox, group, &self.own, list).await?;
+        if list.number != self.latest.number {
+            let list = read_from_primary(outbox, group).await?;
+            self.adopt(&list);
+        }
+        if is_due {
+            self.missing.update(&list);
+            self.end_unseen(&list).await?;
+            self.next_check = Instant::now() + self.context.options.lease * CHECK_LEASES;
+        }
+        Ok(())
+    }
+
+    fn adopt(&mut self, list: &ConsumerList) {
+        let known = KnownConsumers::new(list, &self.own);
+        self.event_types = known.event_types();
+        self.context.use_consumers(known);
+        let own = list
+            .current()
+            .filter(|handler| self.own.contains(&handler.key));
+        self.latest = UsedList {
+            number: list.number,
+            handlers: own.map(|handler| handler.id).collect(),
+        };
+        if self.is_reading() {
+            self.start_reading();
+        }
+        self.settle();
+    }
+
+    /// Ends the handlers that no instance has had for a long time.
+    async fn end_unseen(&self, list: &ConsumerList) -> Result<(), Error> {
+        let is_unseen =
+            |handler: &&RegisteredHandler| !handler.is_running && handler.unseen_for >= MAX_UNSEEN;
+        let unseen = list.current().filter(is_unseen);
+        let unseen: BTreeSet<_> = unseen.map(|one| one.key.consumer.as_str()).collect();
+        if self.started_at.elapsed() < MIN_UPTIME || unseen.is_empty() {
+            return Ok(());
+        }
+        let mut writing = self.context.outbox.write_connection().await?;
+        let (connection, queries) = (writing.connection(), self.context.queries());
+        let ended = DB::end_handlers(connection, queries, None, MAX_UNSEEN)
+            .await
+            .map_err(Error::database("ending unused handlers"))?;
+        writing.finish().await?;
+        if ended {
+            warn!(
+                consumers = join(&unseen),
+                "no instance has had handlers of these consumers for 7 days; they get no more messages"
+            );
+            self.context.outbox.signal(Signal::Consumers);
+        }
+        Ok(())
+    }
+}
+
+/// Registers the handlers of this program, and waits until all running instances know them.
+pub(crate) async fn announce<DB: Backend>(
+    outbox: &Outbox<DB>,
+    handlers: &Handlers<DB>,
+) -> Result<(Handlers<DB>, ConsumerList), Error> {
+    let mut changes = outbox.inner.signals.subscribe(Signal::Consumers);
+    let handlers = register_program(outbox, handlers).await?;
+    let (group, own) = (handlers.group.as_str(), handlers.keys());
+    let mut list = read_from_primary(outbox, group).await?;
+    let missing = missing_consumers(&list).into_iter();
+    let is_own = |name: &str| own.iter().any(|key| key.consumer == name);
+    let missing: BTreeSet<_> = missing.filter(|&name| !is_own(name)).collect();
+    if !missing.is_empty() {
+        warn!(
+            consumers = join(&missing),
+            "no running instance has these registered consumers; their messages wait"
+        );
+    }
+    let number = list.number;
+    let is_behind = |list: &ConsumerList| list.oldest_used.is_some_and(|used| used < number);
+    if is_behind(&list) {
+        info!("waiting until all running instances know the consumers of this one");
+    }
+    while is_behind(&list) {
+        // Without a signal from the other process, the timeout ends the wait.
+        let _ = timeout(POLL, changes.changed()).await;
+        list = read_from_primary(outbox, group).await?;
+    }
+    Ok((handlers, list))
+}
+
+/// Registers the handlers and the new names of this program. Returns the handlers with their stored names.
+///
+/// # Errors
+/// The errors of [`read_consumer_list`], [`Handlers::with_stored_names`] and [`check_renamed`]. Nothing is registered
+/// then.
+pub(crate) async fn register_program<DB: Backend>(
+    outbox: &Outbox<DB>,
+    handlers: &Handlers<DB>,
+) -> Result<Handlers<DB>, Error> {
+    let list = read_consumer_list(outbox, &handlers.group).await?;
+    let handlers = handlers.with_stored_names(&list)?;
+    let own = handlers.keys();
+    check_renamed(&list, &own, &handlers.names)?;
+    let list = register_handlers(outbox, &handlers.group, &own, list).await?;
+    for (stored, name) in handlers.renamed() {
+        if list.names.shown(stored) != name {
+            let mut writing = outbox.write_connection().await?;
+            DB::record_name(writing.connection(), &outbox.inner.queries, stored, name)
+                .await
+                .map_err(Error::database("renaming a consumer"))?;
+            writing.finish().await?;
+            info!(consumer = name, stored, "renamed a consumer");
+            outbox.signal(Signal::Consumers);
+        }
+    }
+    Ok(handlers)
+}
+
+/// Adds the handlers of this program to the list if they are missing, and records at intervals that they exist. The
+/// first program registers the consumer group, too.
+async fn register_handlers<DB: Backend>(
+    outbox: &Outbox<DB>,
+    group: &str,
+    own: &[HandlerKey],
+    list: ConsumerList,
+) -> Result<ConsumerList, Error> {
+    let is_recent = |handler: &RegisteredHandler| handler.unseen_for < SEEN_INTERVAL;
+    // A handler without an instance can be ended now. Then, the other instances must learn that it is back.
+    let is_known = |key: &HandlerKey| {
+        let mut current = list.current().filter(|handler| handler.key == *key);
+        current.any(|handler| handler.is_running || is_recent(handler))
+    };
+    let new = own.iter().filter(|key| !is_known(key));
+    let new: BTreeSet<_> = new.map(|key| key.consumer.as_str()).collect();
+    let is_refreshed =
+        |handler: &RegisteredHandler| is_recent(handler) || !own.contains(&handler.key);
+    if new.is_empty() && list.current().all(is_refreshed) {
+        return Ok(list);
+    }
+    let mut writing = outbox.write_connection().await?;
+    let (connection, queries) = (writing.connection(), &outbox.inner.queries);
+    DB::register_handlers(connection, queries, group, own, !new.is_empty())
+        .await
+        .map_err(Error::database("registering the handlers"))?;
+    writing.finish().await?;
+    // Fails if another service has registered its consumers at the same time.
+    let list = read_consumer_list(outbox, group).await?;
+    if !new.is_empty() {
+        info!(
+            consumers = join(&new),
+            "registered new handlers of these consumers"
+        );
+        outbox.signal(Signal::Consumers);
+    }
+    Ok(list)
+}
+
+/// Reads the list.
+///
+/// Only one consumer group can use the tables. Otherwise, two services would retry each other's parked messages and
+/// lease each other's partitions. Consumers with the same name would treat each other's messages as duplicates.
+///
+/// # Errors
+/// [`Error::OtherService`] if the list belongs to another group, [`Error::Database`] if it can't be read.
+pub(crate) async fn read_consumer_list<DB: Backend>(
+    outbox: &Outbox<DB>,
+    group: &str,
+) -> Result<ConsumerList, Error> {
+    read_on(&mut *outbox.connection().await?, outbox, group).await
+}
+
+/// Like [`read_consumer_list`], for a list by which messages are handled. That of a standby can lack a consumer.
+async fn read_from_primary<DB: Backend>(
+    outbox: &Outbox<DB>,
+    group: &str,
+) -> Result<ConsumerList, Error> {
+    let mut connection = outbox.connection().await?;
+    let server = DB::server_state(&mut connection).await;
+    if server.map_err(Error::database(READING))?.is_read_only {
+        return Err(Error::ReadOnly);
+    }
+    read_on(&mut *connection, outbox, group).await
+}
+
+async fn read_on<DB: Backend>(
+    connection: &mut DB::Connection,
+    outbox: &Outbox<DB>,
+    group: &str,
+) -> Result<ConsumerList, Error> {
+    let list = DB::consumer_list(connection, &outbox.inner.queries)
+        .await
+        .map_err(Error::database(READING))?;
+    match list.group {
+        Some(registered) if registered != group => Err(Error::OtherService {
+            service: group.to_owned(),
+            registered,
+        }),
+        _ => Ok(list),
+    }
+}
+
+fn join(names: &BTreeSet<&str>) -> String {
+    let names: Vec<_> = names.iter().copied().collect();
+    names.join(", ")
+}

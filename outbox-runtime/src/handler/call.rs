@@ -3,7 +3,8 @@ use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 
-use super::{HandlerError, StateRequirement, States};
+use super::failure::HandlerError;
+use super::state::{StateRequirement, States};
 use crate::domain::{InvalidValue, Message, Metadata};
 
 type BoxError = Box<dyn StdError + Send + Sync>;

@@ -1,6 +1,6 @@
 //! Lets a unit of work find out whether this program must be able to read an event.
 
-use super::HandlerRegistration;
+use super::registration::HandlerRegistration;
 use crate::store::storable::IsHandled;
 
 fn is_handled(event_type: &str, schema_version: u32) -> bool {

@@ -14,6 +14,6 @@ pub(crate) use failure::Refusal;
 pub use failure::{Classify, FailureKind, HandlerError};
 pub use registration::{
     AggregateRegistration, EventRegistration, HandlerCall, HandlerEntry, HandlerRegistration,
-    KeyTemplate, StateRequirement,
+    KeyTemplate,
 };
-pub use state::{State, States};
+pub use state::{State, StateRequirement, States};

@@ -1,9 +1,11 @@
-use std::any::{Any, TypeId, type_name};
+use std::any::Any;
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 
-use super::{CallRegistration, HandlerError, States};
+use super::call::CallRegistration;
+use super::failure::HandlerError;
+use super::state::{StateRequirement, States};
 use crate::domain::{Message, has_no_values};
 use crate::store::{Backend, TableMapping};
 use crate::unit_of_work::UnitOfWork;
@@ -114,25 +116,6 @@ pub struct HandlerCall<'a, DB: Backend> {
     pub unit_of_work: &'a mut UnitOfWork<'static, DB>,
     /// The application's states.
     pub states: &'a States,
-}
-
-/// A state that a handler needs.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct StateRequirement {
-    /// The type.
-    pub type_id: TypeId,
-    /// The type's name for error messages.
-    pub type_name: &'static str,
-}
-
-impl StateRequirement {
-    /// Requires a state of type `T`.
-    pub fn of<T: 'static>() -> Self {
-        Self {
-            type_id: TypeId::of::<T>(),
-            type_name: type_name::<T>(),
-        }
-    }
 }
 
 /// An event type in the program. `#[domain_event]` registers it.

@@ -2,7 +2,7 @@ use std::any::{Any, TypeId, type_name};
 use std::collections::HashMap;
 use std::ops::Deref;
 
-use super::HandlerError;
+use super::failure::HandlerError;
 
 /// Gives a handler a clone of an application state.
 ///
@@ -72,5 +72,24 @@ impl States {
                     type_name::<T>()
                 ))
             })
+    }
+}
+
+/// A state that a handler needs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct StateRequirement {
+    /// The type.
+    pub type_id: TypeId,
+    /// The type's name for error messages.
+    pub type_name: &'static str,
+}
+
+impl StateRequirement {
+    /// Requires a state of type `T`.
+    pub fn of<T: 'static>() -> Self {
+        Self {
+            type_id: TypeId::of::<T>(),
+            type_name: type_name::<T>(),
+        }
     }
 }

@@ -42,7 +42,8 @@ use std::process::ExitCode;
 
 use self::commands::Command;
 pub use self::database::AnyOutbox;
-use self::session::{GlobalArgs, Session, Severity};
+use self::output::Severity;
+use self::session::{GlobalArgs, Session};
 
 const EXAMPLES: &str = "\
 Examples:

@@ -12,7 +12,25 @@ use outbox_runtime::inspect::Finding;
 use serde::Serialize;
 use time::{OffsetDateTime, UtcOffset};
 
-use crate::session::Severity;
+/// How a command ends. The number is the exit code.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Severity {
+    #[default]
+    Ok = 0,
+    Warning = 1,
+    Critical = 2,
+}
+
+impl Severity {
+    pub(crate) fn of(findings: &[Finding]) -> Self {
+        match findings.iter().map(|finding| finding.is_critical).max() {
+            None => Self::Ok,
+            Some(false) => Self::Warning,
+            Some(true) => Self::Critical,
+        }
+    }
+}
 
 /// A result of a command. Its `Serialize` is the JSON for scripts.
 pub(crate) trait Report: Serialize {

@@ -8,8 +8,8 @@ use outbox_runtime::inspect::{Services, UnreachableService};
 
 use crate::database::{Database, with_outbox};
 use crate::errors::explain;
-use crate::output::Text;
-use crate::session::{Session, Severity};
+use crate::output::{Severity, Text};
+use crate::session::Session;
 
 pub(crate) const MAY_BE_DUPLICATE: &str = "It can also be a skipped duplicate: only the service's own program can check the handler's key.";
 

@@ -5,13 +5,12 @@ use std::io;
 use anyhow::{Context, Result, bail, ensure};
 use futures_util::future::join_all;
 use outbox_runtime::dead_letters::Note;
-use outbox_runtime::inspect::Finding;
 use serde::Serialize;
 
 use crate::args::ChangeArgs;
 use crate::database::{AnyOutbox, Database};
 use crate::errors::explain;
-use crate::output::{Report, Text, print_json};
+use crate::output::{Report, Severity, Text, print_json};
 
 #[derive(clap::Args)]
 pub(crate) struct GlobalArgs {
@@ -40,26 +39,6 @@ pub(crate) struct GlobalArgs {
     /// Print JSON for scripts
     #[arg(long, global = true, help_heading = "Global options")]
     json: bool,
-}
-
-/// How a command ends. The number is the exit code.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum Severity {
-    #[default]
-    Ok = 0,
-    Warning = 1,
-    Critical = 2,
-}
-
-impl Severity {
-    pub(crate) fn of(findings: &[Finding]) -> Self {
-        match findings.iter().map(|finding| finding.is_critical).max() {
-            None => Self::Ok,
-            Some(false) => Self::Warning,
-            Some(true) => Self::Critical,
-        }
-    }
 }
 
 pub(crate) struct Session {

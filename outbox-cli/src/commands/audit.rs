@@ -5,8 +5,8 @@ use time::OffsetDateTime;
 
 use crate::args::parse_time;
 use crate::database::{Database, with_outbox};
-use crate::output::{Report, Text, count, time};
-use crate::session::{Session, Severity};
+use crate::output::{Report, Severity, Text, count, time};
+use crate::session::Session;
 
 #[derive(clap::Args)]
 pub(crate) struct Args {

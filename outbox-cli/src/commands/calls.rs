@@ -8,8 +8,8 @@ use serde_json::value::RawValue;
 
 use crate::args::ChangeArgs;
 use crate::database::{Database, with_outbox};
-use crate::output::{Report, Text, duration, or_dash};
-use crate::session::{Session, Severity};
+use crate::output::{Report, Severity, Text, duration, or_dash};
+use crate::session::Session;
 
 #[derive(clap::Subcommand)]
 pub(crate) enum Command {

@@ -10,8 +10,8 @@ use serde::Serialize;
 use crate::args::BrokerArgs;
 use crate::database::{Database, with_outbox};
 use crate::errors::{broker_failed, in_time};
-use crate::output::{Report, Text, duration, or_dash};
-use crate::session::{PerDatabase, Session, Severity};
+use crate::output::{Report, Severity, Text, duration, or_dash};
+use crate::session::{PerDatabase, Session};
 
 const SHOWN_TABLES: usize = 5;
 

@@ -5,8 +5,8 @@ use serde::Serialize;
 
 use crate::args::ChangeArgs;
 use crate::database::{Database, with_outbox};
-use crate::output::{Report, Text, count, duration};
-use crate::session::{Session, Severity};
+use crate::output::{Report, Severity, Text, count, duration};
+use crate::session::Session;
 
 #[derive(clap::Subcommand)]
 pub(crate) enum Command {

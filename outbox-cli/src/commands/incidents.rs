@@ -6,8 +6,8 @@ use serde::Serialize;
 
 use crate::args::ChangeArgs;
 use crate::database::with_outbox;
-use crate::output::{Report, Text};
-use crate::session::{Session, Severity};
+use crate::output::{Report, Severity, Text};
+use crate::session::Session;
 
 #[derive(clap::Subcommand)]
 pub(crate) enum Command {

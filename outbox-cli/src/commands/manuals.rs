@@ -5,8 +5,8 @@ use anyhow::{Context, Result};
 use clap::CommandFactory;
 use clap_complete::Shell;
 
-use crate::session::Severity;
-use crate::{Cli, output};
+use crate::Cli;
+use crate::output::{self, Severity};
 
 pub(super) fn print_completions(shell: Shell) -> Result<Severity> {
     let mut script = Vec::new();

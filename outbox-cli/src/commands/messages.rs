@@ -11,8 +11,8 @@ use serde::Serialize;
 
 use self::filter::FilterArgs;
 use crate::database::{Database, with_outbox};
-use crate::output::{self, Report, Text, or_dash};
-use crate::session::{Session, Severity};
+use crate::output::{self, Report, Severity, Text, or_dash};
+use crate::session::Session;
 
 #[derive(clap::Subcommand)]
 pub(crate) enum Command {

@@ -5,8 +5,8 @@ use outbox_runtime::{Backend, Outbox};
 use serde::Serialize;
 
 use crate::database::{Database, with_outbox};
-use crate::output::{Report, Text};
-use crate::session::{Session, Severity, ask};
+use crate::output::{Report, Severity, Text};
+use crate::session::{Session, ask};
 
 #[derive(clap::Args)]
 #[command(after_help = "On a terminal, it asks before it changes existing tables.")]

@@ -18,7 +18,8 @@ use std::path::PathBuf;
 
 use anyhow::Result;
 
-use crate::session::{Session, Severity};
+use crate::output::Severity;
+use crate::session::Session;
 
 #[derive(clap::Subcommand)]
 pub(crate) enum Command {

@@ -8,8 +8,8 @@ use serde::Serialize;
 
 use crate::args::ChangeArgs;
 use crate::database::with_outbox;
-use crate::output::{Report, Text, count, duration, progress};
-use crate::session::{Session, Severity};
+use crate::output::{Report, Severity, Text, count, duration, progress};
+use crate::session::Session;
 
 #[derive(clap::Args)]
 #[command(after_help = "Unpublished events, dead letters and running sagas always stay.")]

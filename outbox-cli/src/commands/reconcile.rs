@@ -3,11 +3,11 @@ use outbox_runtime::inspect::{ConsumerTotals, EventTotals, MissingEvent, Reconci
 use time::OffsetDateTime;
 
 use crate::args::parse_time;
-use crate::output::{Report, Text, or_dash, progress, time};
+use crate::output::{Report, Severity, Text, or_dash, progress, time};
 use crate::services::{
     MAY_BE_DUPLICATE, ServicesArgs, quote, republish_command, severity, write_unreachable,
 };
-use crate::session::{Session, Severity};
+use crate::session::Session;
 
 #[derive(clap::Args)]
 pub(crate) struct Args {

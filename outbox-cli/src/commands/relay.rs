@@ -15,7 +15,8 @@ use tracing_subscriber::EnvFilter;
 use crate::args::BrokerArgs;
 use crate::database::with_outbox;
 use crate::errors::explain;
-use crate::session::{Session, Severity};
+use crate::output::Severity;
+use crate::session::Session;
 
 const MIN_POLL: Duration = Duration::from_millis(10);
 const NO_BROKER: &str = "the relay needs a broker; pass `--broker URL`";

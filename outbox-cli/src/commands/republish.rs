@@ -7,8 +7,8 @@ use time::OffsetDateTime;
 
 use crate::args::{ChangeArgs, parse_time};
 use crate::database::{Database, with_outbox};
-use crate::output::{Report, Text, or_dash, progress};
-use crate::session::{Session, Severity};
+use crate::output::{Report, Severity, Text, or_dash, progress};
+use crate::session::Session;
 
 /// The number of log ids that the dry run searches.
 const MAX_SEARCHED: u64 = 10_000;

@@ -13,8 +13,8 @@ use super::messages::{consumer, shorten};
 use crate::args::ChangeArgs;
 use crate::database::{Database, with_outbox};
 use crate::errors::explain;
-use crate::output::{Report, Text, or_dash, time};
-use crate::session::{Session, Severity};
+use crate::output::{Report, Severity, Text, or_dash, time};
+use crate::session::Session;
 
 const PAGE: u32 = 1_000;
 

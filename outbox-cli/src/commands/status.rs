@@ -10,8 +10,8 @@ use serde::Serialize;
 use crate::args::BrokerArgs;
 use crate::database::{Database, with_outbox};
 use crate::errors::{broker_failed, in_time};
-use crate::output::{self, Report, Text, duration, or_dash, redraw, time};
-use crate::session::{Session, Severity};
+use crate::output::{self, Report, Severity, Text, duration, or_dash, redraw, time};
+use crate::session::Session;
 
 #[derive(clap::Args)]
 #[command(after_help = "Exit codes:

@@ -8,11 +8,11 @@ use outbox_runtime::inspect::{
 
 use super::messages::shorten;
 use super::sagas::{status, timeouts};
-use crate::output::{Report, Text, duration, or_dash, time};
+use crate::output::{Report, Severity, Text, duration, or_dash, time};
 use crate::services::{
     MAY_BE_DUPLICATE, ServicesArgs, quote, republish_command, severity, write_unreachable,
 };
-use crate::session::{Session, Severity};
+use crate::session::Session;
 
 const MAX_INDENT: usize = 12;
 const MAX_PROBLEMS: usize = 10;

@@ -3,7 +3,8 @@ use std::time::Duration;
 use crate::domain::DomainEvent;
 use crate::handler::{HandlerEntry, HandlerRegistration};
 use crate::saga::definition::{On, Saga};
-use crate::saga::handlers::{TIMEOUT_EVENT, event_key, handle_event, handle_timeout, timeout_key};
+use crate::saga::handlers::{handle_event, handle_timeout};
+use crate::saga::messages::{TIMEOUT_EVENT, event_key, timeout_key};
 
 /// The methods have no I/O, but the statements of a step can wait for locks.
 const STEP_TIMEOUT: Duration = Duration::from_secs(300);

@@ -4,8 +4,8 @@ use serde::Serialize;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::error::DeadLetterError;
-use super::operations::{MAX_COUNT, check_range};
+use super::error::{DeadLetterError, check_range};
+use super::operations::MAX_COUNT;
 use crate::store::{Backend, Error};
 use crate::unit_of_work::Outbox;
 

@@ -3,8 +3,8 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use super::error::DeadLetterError;
-use super::operations::{DeadLetters, MAX_COUNT, READING, check_range};
+use super::error::{DeadLetterError, READING, check_range};
+use super::operations::{DeadLetters, MAX_COUNT};
 use crate::store::{Backend, CauseId, Error, ParkedId, RELAY};
 
 /// The result of [`DeadLetters::causes`].

@@ -1,6 +1,8 @@
 use super::note::NoteError;
 use crate::store::Error;
 
+pub(super) const READING: &str = "reading parked messages";
+
 /// An error when reading, requeuing or discarding parked messages.
 ///
 /// [`DeadLetters`](super::DeadLetters) has an example.
@@ -42,4 +44,20 @@ pub enum DeadLetterError {
     /// The database failed. Earlier chunks stay committed.
     #[error(transparent)]
     Store(#[from] Error),
+}
+
+pub(super) fn check_range(
+    parameter: &'static str,
+    value: u32,
+    max: u32,
+) -> Result<(), DeadLetterError> {
+    if (1..=max).contains(&value) {
+        Ok(())
+    } else {
+        Err(DeadLetterError::Range {
+            parameter,
+            value,
+            max,
+        })
+    }
 }

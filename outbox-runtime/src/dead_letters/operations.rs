@@ -1,6 +1,6 @@
 use serde::Serialize;
 
-use super::error::DeadLetterError;
+use super::error::{DeadLetterError, check_range};
 use super::filter::ParkedFilter;
 use super::note::Note;
 use super::run::{Run, Selection};
@@ -17,7 +17,6 @@ const MAX_PAGE: u32 = 1_000;
 const MAX_SHOWN: i64 = 100;
 /// Causes, previews and the audit count up to this number of messages.
 pub const MAX_COUNT: u32 = 10_000;
-pub(super) const READING: &str = "reading parked messages";
 
 /// The parked messages of an outbox, for operators and their tools.
 ///
@@ -253,22 +252,6 @@ impl<DB: Backend> DeadLetters<DB> {
             message,
             content,
         }))
-    }
-}
-
-pub(super) fn check_range(
-    parameter: &'static str,
-    value: u32,
-    max: u32,
-) -> Result<(), DeadLetterError> {
-    if (1..=max).contains(&value) {
-        Ok(())
-    } else {
-        Err(DeadLetterError::Range {
-            parameter,
-            value,
-            max,
-        })
     }
 }
 

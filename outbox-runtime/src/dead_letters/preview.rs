@@ -1,7 +1,7 @@
 use serde::Serialize;
 
-use super::error::DeadLetterError;
-use super::operations::{DeadLetters, MAX_COUNT, READING};
+use super::error::{DeadLetterError, READING};
+use super::operations::{DeadLetters, MAX_COUNT};
 use super::report::Outcome;
 use super::run::Selection;
 use super::search::Search;

@@ -2,10 +2,9 @@ use std::collections::{BTreeSet, HashMap};
 
 use uuid::Uuid;
 
-use super::error::DeadLetterError;
+use super::error::{DeadLetterError, check_range};
 use super::filter::ParkedFilter;
 use super::note::Note;
-use super::operations::check_range;
 use super::report::{ChunkReport, Outcome, Refusal, Target, Totals, find_refusal};
 use super::search::{Search, use_stored_name};
 use crate::store::{

@@ -1,9 +1,8 @@
 //! Finds the messages of a filter in steps. Each step uses the most selective condition to find candidates, and checks
 //! the whole filter only for them. See `docs/decisions/parked-search.md`.
 
-use super::error::DeadLetterError;
+use super::error::{DeadLetterError, READING};
 use super::filter::ParkedFilter;
-use super::operations::READING;
 use crate::store::{Backend, ConsumerNames, Criteria, Error, ParkedMessage, ParkedRequest};
 use crate::unit_of_work::Outbox;
 

@@ -8,7 +8,7 @@ use super::consumers::{ConsumerStatus, HandlerState, ParkedCounts, consumers, pa
 use crate::broker::Subscription;
 use crate::incidents::Incident;
 use crate::saga::SagaCount;
-use crate::saga::handlers::TIMEOUT_EVENT;
+use crate::saga::messages::TIMEOUT_EVENT;
 use crate::store::{Backend, CallState, Error, InstanceRow, from_millis};
 use crate::unit_of_work::Outbox;
 

@@ -14,68 +14,22 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use serde::{Deserialize, Serialize};
 
-use super::definition::{Method, On, Saga, SagaRegistration, read_state};
+use super::definition::{Method, On, Saga, SagaRegistration};
 use super::locked::{LockedSaga, lane_of};
+use super::messages::{DueTimeout, inbox_key};
 use super::step::{Step, on_event, on_timeout};
-use crate::domain::{DomainEvent, Envelope, Message, MessageContext, MessageId};
+use crate::domain::{DomainEvent, Envelope, MessageContext};
 use crate::error::error_text;
 use crate::handler::{HandlerCall, HandlerError, Refusal};
 use crate::store::{Backend, Error, ParkedFailure, SagaRow, SagaStatus, millis_of_time, own_lane};
 use crate::telemetry::spans;
 use crate::unit_of_work::Outbox;
 
-/// The event type of the messages for timeouts. No event can have it, and it never reaches a broker.
-pub(crate) const TIMEOUT_EVENT: &str = "@timeout";
-
 /// The time after which an early message is retried without the start. With the default policy, it is then dead.
 const MAX_EARLY: Duration = Duration::from_secs(24 * 60 * 60);
 
 type Handling<'a> = BoxFuture<'a, Result<(), HandlerError>>;
-
-/// The payload of the message for a timeout.
-#[derive(Serialize, Deserialize)]
-pub(super) struct DueTimeout {
-    /// The key of the saga.
-    pub(super) saga: String,
-    pub(super) timeout: String,
-}
-
-impl DueTimeout {
-    /// The name is for the saga's history.
-    pub(super) fn inbox_key(&self, message: MessageId) -> String {
-        format!("{}:{}", inbox_key(&self.saga, message), self.timeout)
-    }
-
-    fn decode(message: &Message) -> Result<Self, HandlerError> {
-        read_state(&message.payload).map_err(HandlerError::undecodable)
-    }
-}
-
-fn inbox_key(saga_key: &str, message: MessageId) -> String {
-    format!("{saga_key}:{message}")
-}
-
-/// The inbox key of a message in the lane of a saga.
-pub(super) fn parked_key(saga_key: &str, message: &Message) -> String {
-    let is_timeout = message.metadata.event_type == TIMEOUT_EVENT;
-    let key = is_timeout.then(|| timeout_key(message).ok()).flatten();
-    key.unwrap_or_else(|| inbox_key(saga_key, message.metadata.message_id))
-}
-
-pub(crate) fn event_key<S: On<E>, E: DomainEvent>(
-    message: &Message,
-) -> Result<String, HandlerError> {
-    let event = E::decode(message.metadata.schema_version, &message.payload);
-    let id = S::correlate(&event.map_err(HandlerError::undecodable)?);
-    let key = SagaRow::key_of(S::REGISTRATION.name, &id).map_err(HandlerError::permanent)?;
-    Ok(inbox_key(&key, message.metadata.message_id))
-}
-
-pub(crate) fn timeout_key(message: &Message) -> Result<String, HandlerError> {
-    Ok(DueTimeout::decode(message)?.inbox_key(message.metadata.message_id))
-}
 
 pub(crate) fn handle_event<S: On<E>, E: DomainEvent, DB: Backend>(
     call: HandlerCall<'_, DB>,

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use super::handlers::TIMEOUT_EVENT;
+use super::messages::TIMEOUT_EVENT;
 use crate::domain::Message;
 use crate::store::millis_of_time;
 

@@ -3,8 +3,8 @@ use std::collections::BTreeMap;
 use serde_json::json;
 use tracing::{error, warn};
 
-use super::handlers::{DueTimeout, TIMEOUT_EVENT, parked_key};
 use super::lane_order::split_at_deadline;
+use super::messages::{DueTimeout, TIMEOUT_EVENT, parked_key};
 use super::raised::{cancel_scheduled, find_unhandled, remove_duplicates};
 use super::step::{Step, is_stored};
 use crate::domain::{AggregateRef, Message, MessageId, Metadata};

@@ -4,7 +4,8 @@
 //
 // - `definition.rs` has the traits that the macro implements.
 // - `step.rs` calls a method and changes the saga's row in memory. It has no I/O, so `SagaTest` runs the same code.
-// - `handlers.rs` makes the methods handlers of the inbox. `locked.rs` has their statements.
+// - `handlers.rs` makes the methods handlers of the inbox. `locked.rs` has their statements, and `messages.rs`
+//   their inbox keys.
 // - `lane_order.rs` puts a timeout behind the events from before its deadline, and `raised.rs` checks raised events.
 // - `operations.rs` and `report.rs` are for operators, and `startup.rs` warns about sagas that can't continue.
 
@@ -13,6 +14,7 @@ pub(crate) mod definition;
 pub(crate) mod handlers;
 mod lane_order;
 mod locked;
+pub(crate) mod messages;
 mod operations;
 mod raised;
 mod report;

@@ -5,7 +5,7 @@ use std::fmt;
 use serde::Serialize;
 use time::OffsetDateTime;
 
-use super::handlers::TIMEOUT_EVENT;
+use super::messages::TIMEOUT_EVENT;
 use crate::domain::MessageId;
 use crate::store::{HistoryRow, ParkedMessage, SagaRow, SagaStatus, StoredTimeout, time_of_millis};
 

@@ -9,8 +9,8 @@ use super::filter::FilterArgs;
 use super::{OfService, consumer, count, shorten};
 use crate::args::ChangeArgs;
 use crate::database::with_outbox;
-use crate::output::{Report, Text, or_dash, progress};
-use crate::session::{Session, Severity};
+use crate::output::{Report, Severity, Text, or_dash, progress};
+use crate::session::Session;
 
 const CHUNK: u32 = 500;
 

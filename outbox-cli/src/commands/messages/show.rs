@@ -6,8 +6,8 @@ use serde_json::Value;
 
 use super::{consumer, count};
 use crate::database::with_outbox;
-use crate::output::{Report, Text, or_dash, time};
-use crate::session::{Session, Severity};
+use crate::output::{Report, Severity, Text, or_dash, time};
+use crate::session::Session;
 
 #[derive(clap::Args)]
 pub(crate) struct Args {

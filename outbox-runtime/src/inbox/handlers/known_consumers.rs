@@ -1,6 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::saga::handlers::TIMEOUT_EVENT;
+use crate::saga::messages::TIMEOUT_EVENT;
 use crate::store::{ConsumerList, ConsumerNames, HandlerKey};
 
 /// The consumers of all programs of the service, as this instance knows them.

@@ -20,7 +20,7 @@ use crate::error::problem::Problem;
 use crate::handler::{
     CallRegistration, HandlerEntry, HandlerRegistration, StateRequirement, States,
 };
-use crate::saga::handlers::TIMEOUT_EVENT;
+use crate::saga::messages::TIMEOUT_EVENT;
 use crate::store::{Backend, ConsumerList, ConsumerNames, Error, HandlerKey};
 
 /// Whether to run this handler.

@@ -9,7 +9,7 @@ use super::delivery::{DeliveryState, EventDelivery, Inbox, PublishState, TracedC
 use super::{Database, ServiceError, Services, UnreachableService};
 use crate::domain::MessageId;
 use crate::error::error_text;
-use crate::saga::handlers::TIMEOUT_EVENT;
+use crate::saga::messages::TIMEOUT_EVENT;
 use crate::saga::{SagaInput, SagaSummary};
 use crate::store::{FlowEvent, ParkedMessage, ParkedState, SagaRow};
 

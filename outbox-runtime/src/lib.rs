@@ -41,7 +41,7 @@ pub mod __private;
 pub mod app;
 pub mod broker;
 mod clock;
-pub mod dead_letters;
+mod coordination;
 mod deprecated;
 // `domain`, `handler` and `store` are public for programs of the first release. For rustdoc they are private, because
 // its JSON leaves out the items of a hidden module, even if they are exported elsewhere.
@@ -51,7 +51,6 @@ pub mod domain;
 #[cfg(doc)]
 mod domain;
 mod error;
-pub mod external_calls;
 #[cfg(feature = "fault-points")]
 pub mod fault;
 #[cfg(not(feature = "fault-points"))]
@@ -64,14 +63,11 @@ pub mod handler;
 mod handler;
 pub mod health;
 pub mod inbox;
-pub mod incidents;
-pub mod inspect;
-mod lease;
 mod lock;
+mod operator;
 mod policy;
 pub mod prelude;
 pub mod relay;
-pub mod republish;
 pub mod retention;
 pub mod saga;
 #[cfg(not(doc))]
@@ -92,6 +88,7 @@ pub use domain::{
 };
 pub use error::{options_error::OptionsError, problem::Problem};
 pub use handler::{Answer, Call, CallError, Classify, FailureKind, HandlerError, Lookup, State};
+pub use operator::{dead_letters, external_calls, incidents, inspect, republish};
 pub use outbox_macros::{
     aggregate, domain_event, external_call, idempotent_handler, saga, value_object,
 };

@@ -7,7 +7,7 @@ use std::str::FromStr;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::side::Side;
-use crate::dead_letters::{
+use crate::operator::dead_letters::{
     DeadLetters, OperatorAction, Outcome, ParkedContent, ParkedDetails, ParkedFilter, ParkedId,
     ParkedMessage, ParkedState, Refusal, Selection,
 };

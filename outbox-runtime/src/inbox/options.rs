@@ -2,9 +2,9 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
+use crate::coordination::lease::LEASE_DURATIONS;
 use crate::error::options_error::{OptionsError, check_min, check_range, clamp};
 use crate::fault::Timers;
-use crate::lease::LEASE_DURATIONS;
 use crate::policy::backoff::Backoff;
 use crate::policy::retry::RetryPolicy;
 use crate::store::ConsumerNames;

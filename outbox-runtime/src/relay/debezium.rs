@@ -8,8 +8,8 @@ use tokio::time::Instant;
 use super::context::Context;
 use super::periodic_task::PeriodicTask;
 use crate::broker::{PublishError, Publisher};
+use crate::coordination::incidents::IncidentKind;
 use crate::domain::{Message, Shard};
-use crate::incidents::IncidentKind;
 use crate::store::{Backend, Error, Replication};
 
 /// The pause between two queries of the slot.

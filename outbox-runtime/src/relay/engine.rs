@@ -21,8 +21,8 @@ use super::scheduling::Scheduling;
 use super::shards::Shards;
 use super::source::Source;
 use crate::broker::Publisher;
+use crate::coordination::lease::Lease;
 use crate::health::Milestone;
-use crate::lease::Lease;
 use crate::store::{Backend, Error, LogContent, LogRow, ShardSet};
 use crate::telemetry::metrics::{LEASE_CHANGES, LEASED_SHARDS};
 

@@ -2,7 +2,7 @@ use tokio::time::Instant;
 
 use super::context::Context;
 use super::periodic_task::PeriodicTask;
-use crate::incidents::{IncidentKind, LogCheck, RELAY_STOPPED};
+use crate::coordination::incidents::{IncidentKind, LogCheck, RELAY_STOPPED};
 use crate::store::{Anchor, Backend, Error};
 
 /// The health key of unsafe settings.

@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use super::backlog_ceiling::Ceiling;
 use super::rate::Rate;
+use crate::coordination::lease::LEASE_DURATIONS;
 use crate::error::options_error::{OptionsError, check_min, check_range};
 use crate::fault::Timers;
-use crate::lease::LEASE_DURATIONS;
 use crate::policy::backoff::Backoff;
 use crate::policy::retry::RetryPolicy;
 

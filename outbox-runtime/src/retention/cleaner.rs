@@ -5,9 +5,9 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep};
 
 use super::options::{CHUNK, Removed, Retention};
+use crate::coordination::lease::Lease;
 use crate::error::options_error::OptionsError;
 use crate::health::HealthHandle;
-use crate::lease::Lease;
 use crate::store::{Backend, Error, RemovalRequest, RemovalResult, RetentionTable, Role};
 use crate::telemetry::metrics::REMOVED;
 use crate::unit_of_work::Outbox;
@@ -44,8 +44,8 @@ const PROBLEM: &str = "retention failed";
 /// ```
 #[derive(Debug)]
 pub struct Cleaner<DB: Backend> {
-    pub(super) outbox: Outbox<DB>,
-    pub(super) retention: Retention,
+    pub(crate) outbox: Outbox<DB>,
+    pub(crate) retention: Retention,
     health: HealthHandle,
     lease: Lease<DB>,
 }
@@ -135,7 +135,7 @@ impl<DB: Backend> Cleaner<DB> {
     }
 
     /// Deletes all finished rows. Returns `None` if an older instance is responsible.
-    pub(super) async fn clean(
+    pub(crate) async fn clean(
         &self,
         leased: bool,
         mut progress: impl FnMut(u64) + Send,

@@ -8,10 +8,11 @@
 //! A business key can be used again after its event was deleted. A message that is redelivered after its inbox key was
 //! deleted is handled again. So keep inbox keys longer than your broker keeps messages, and events as long as their
 //! business keys must be unique.
+//
+// `operator/purge.rs` has the methods of `Cleaner` for operators.
 
 mod cleaner;
 mod options;
-mod purge;
 
 pub use cleaner::Cleaner;
 pub use options::{Keep, Removed, Retention};

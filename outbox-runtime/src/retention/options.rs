@@ -22,7 +22,7 @@ const MAX_AGE: Duration = Duration::from_secs(1_000 * 366 * 24 * 3_600);
 /// ```
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Keep {
-    pub(super) age: Duration,
+    pub(crate) age: Duration,
     pub(super) floor: u32,
 }
 
@@ -171,7 +171,7 @@ impl Retention {
         OptionsError::from_checks("retention", [check_range("chunk", self.pass.chunk, CHUNK)])
     }
 
-    pub(super) fn tables(&self) -> impl Iterator<Item = (RetentionTable, Keep)> {
+    pub(crate) fn tables(&self) -> impl Iterator<Item = (RetentionTable, Keep)> {
         [
             self.outbox.map(|keep| (RetentionTable::Outbox, keep)),
             self.journal.map(|keep| (RetentionTable::Journal, keep)),
@@ -241,7 +241,7 @@ pub struct Removed {
 }
 
 impl Removed {
-    pub(super) fn add(&mut self, table: RetentionTable, rows: u64) {
+    pub(crate) fn add(&mut self, table: RetentionTable, rows: u64) {
         let count = match table {
             RetentionTable::Outbox => &mut self.outbox,
             RetentionTable::Journal => &mut self.journal,

@@ -25,9 +25,9 @@ const HOLD: i64 = 60_000;
 const MAX_REORDERED: i64 = 1_000;
 
 /// A saga whose row is locked in the transaction of a unit of work.
-pub(super) struct LockedSaga<'a, DB: Backend> {
+pub(crate) struct LockedSaga<'a, DB: Backend> {
     unit_of_work: &'a mut UnitOfWork<'static, DB>,
-    pub(super) row: SagaRow,
+    pub(crate) row: SagaRow,
     was_running: bool,
     was_due_at: Option<i64>,
     effects: SagaEffects,
@@ -39,7 +39,7 @@ pub(super) fn lane_of(row: &SagaRow) -> String {
 }
 
 impl<'a, DB: Backend> LockedSaga<'a, DB> {
-    pub(super) fn new(unit_of_work: &'a mut UnitOfWork<'static, DB>, row: SagaRow) -> Self {
+    pub(crate) fn new(unit_of_work: &'a mut UnitOfWork<'static, DB>, row: SagaRow) -> Self {
         Self {
             unit_of_work,
             was_running: row.status == SagaStatus::Running,
@@ -100,7 +100,7 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
     }
 
     /// Makes the saga's parked messages due.
-    pub(super) async fn wake(&mut self) -> Result<(), Error> {
+    pub(crate) async fn wake(&mut self) -> Result<(), Error> {
         if self.row.progress.has_parked {
             let (connection, queries) = self.unit_of_work.store().await?;
             DB::wake_lane(connection, queries, &self.row.saga, &lane_of(&self.row))
@@ -112,7 +112,7 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
     }
 
     /// Lets the timeouts run whose deadline is not after `until`. Returns whether there was one.
-    pub(super) async fn fire_timeouts(&mut self, until: i64) -> Result<bool, Error> {
+    pub(crate) async fn fire_timeouts(&mut self, until: i64) -> Result<bool, Error> {
         let has_released = self.row.release_timeouts(until);
         if has_released {
             self.hold_lane(0).await?;
@@ -229,7 +229,7 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
     }
 
     /// Stages the row and the events for the commit.
-    pub(super) fn save(mut self, events: Vec<EncodedEvent>) -> Result<(), Error> {
+    pub(crate) fn save(mut self, events: Vec<EncodedEvent>) -> Result<(), Error> {
         let (row, due_at) = (&self.row, self.row.due_at());
         self.effects.has_work |=
             due_at != self.was_due_at && due_at.is_some_and(|at| at < row.now + SOON);

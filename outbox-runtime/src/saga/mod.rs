@@ -7,24 +7,25 @@
 // - `handlers.rs` makes the methods handlers of the inbox. `locked.rs` has their statements, and `messages.rs`
 //   their inbox keys.
 // - `lane_order.rs` puts a timeout behind the events from before its deadline, and `raised.rs` checks raised events.
-// - `operations.rs` and `report.rs` are for operators, and `startup.rs` warns about sagas that can't continue.
+// - `counts.rs` counts the running sagas, and `startup.rs` warns about those that can't continue.
+// - `operator/sagas/` has the items for operators.
 
 mod context;
+pub(crate) mod counts;
 pub(crate) mod definition;
 pub(crate) mod handlers;
 mod lane_order;
-mod locked;
+pub(crate) mod locked;
 pub(crate) mod messages;
-mod operations;
-mod raised;
-mod report;
+pub(crate) mod raised;
 pub(crate) mod startup;
 pub(crate) mod step;
 
+pub use crate::operator::sagas::{
+    HistoryEntry, SagaAction, SagaDetails, SagaInput, SagaReport, SagaSummary, Sagas, SagasError,
+    ScheduledTimeout,
+};
 pub use crate::store::{SagaFilter, SagaStatus};
 pub use context::SagaContext;
+pub use counts::SagaCount;
 pub use definition::{Next, Saga, SagaState, Timeout};
-pub use operations::{SagaAction, Sagas, SagasError};
-pub use report::{
-    HistoryEntry, SagaCount, SagaDetails, SagaInput, SagaReport, SagaSummary, ScheduledTimeout,
-};

@@ -10,7 +10,7 @@ const CHECKING: &str = "checking the events of a saga";
 /// Removes the events whose business key exists, also in an earlier one of them. Returns their types.
 ///
 /// The key says that the event was raised. A failed commit would block the other events for ever.
-pub(super) async fn remove_duplicates<DB: Backend>(
+pub(crate) async fn remove_duplicates<DB: Backend>(
     connection: &mut DB::Connection,
     queries: &DB::Queries,
     events: &mut Vec<EncodedEvent>,
@@ -34,7 +34,7 @@ pub(super) async fn remove_duplicates<DB: Backend>(
 }
 
 /// Cancels the scheduled events with the business keys of these events, which are raised now.
-pub(super) async fn cancel_scheduled<DB: Backend>(
+pub(crate) async fn cancel_scheduled<DB: Backend>(
     connection: &mut DB::Connection,
     queries: &DB::Queries,
     events: &[EncodedEvent],
@@ -50,7 +50,7 @@ pub(super) async fn cancel_scheduled<DB: Backend>(
 }
 
 /// Returns the types of the events whose handlers in this service have all ended, as after a rename.
-pub(super) async fn find_unhandled<DB: Backend>(
+pub(crate) async fn find_unhandled<DB: Backend>(
     connection: &mut DB::Connection,
     queries: &DB::Queries,
     events: &[EncodedEvent],

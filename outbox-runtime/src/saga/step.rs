@@ -220,12 +220,12 @@ fn refuse(row: &SagaRow, refusal: Refusal, reason: &str) -> HandlerError {
 /// The changes that need no code of the saga, so that operators can make them, too.
 impl SagaRow {
     /// Removes the compensations, and returns them in the order in which to raise them.
-    pub(super) fn compensate(&mut self) -> Vec<EncodedEvent> {
+    pub(crate) fn compensate(&mut self) -> Vec<EncodedEvent> {
         self.progress.is_compensated = true;
         self.progress.undos.drain(..).rev().collect()
     }
 
-    pub(super) fn end(&mut self) {
+    pub(crate) fn end(&mut self) {
         self.status = match self.progress.is_compensated {
             true => SagaStatus::Compensated,
             false => SagaStatus::Completed,

@@ -3,8 +3,8 @@ use std::fmt::Write;
 
 use super::broker::EventId;
 use super::error::TestError;
-use crate::dead_letters::{ParkedFilter, ParkedId, ParkedMessage, ParkedState};
 use crate::handler::HandlerRegistration;
+use crate::operator::dead_letters::{ParkedFilter, ParkedId, ParkedMessage, ParkedState};
 use crate::saga::definition::SagaRegistration;
 use crate::store::{Backend, Error, PendingEvent};
 use crate::unit_of_work::Outbox;

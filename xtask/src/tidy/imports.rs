@@ -22,33 +22,23 @@ const LAYERS: &[(&str, &str)] = &[
     ("broker", "domain error clock lock"),
     ("unit_of_work", "domain telemetry clock lock fault store"),
     ("handler", "domain error store unit_of_work"),
-    ("lease", "store health unit_of_work"),
-    ("dead_letters", "domain clock store unit_of_work"),
-    ("incidents", "store health unit_of_work dead_letters"),
+    ("coordination", "store health unit_of_work"),
     (
         "retention",
-        "domain error telemetry clock store health unit_of_work lease dead_letters",
+        "domain error telemetry clock store health unit_of_work coordination",
     ),
-    (
-        "external_calls",
-        "domain store unit_of_work handler dead_letters",
-    ),
-    (
-        "saga",
-        "domain error telemetry store unit_of_work handler dead_letters",
-    ),
-    ("republish", "domain store unit_of_work dead_letters"),
+    ("saga", "domain error telemetry store unit_of_work handler"),
     (
         "relay",
-        "domain error telemetry clock lock policy fault store broker health unit_of_work lease incidents",
+        "domain error telemetry clock lock policy fault store broker health unit_of_work coordination",
     ),
     (
         "inbox",
-        "domain error telemetry clock lock policy fault store broker health unit_of_work lease incidents handler saga",
+        "domain error telemetry clock lock policy fault store broker health unit_of_work coordination handler saga",
     ),
     (
-        "inspect",
-        "domain error store broker unit_of_work saga handler dead_letters incidents",
+        "operator",
+        "domain error store broker unit_of_work handler coordination retention saga",
     ),
     // The backends: each knows only its port.
     ("store/*", "domain error lock store"),
@@ -58,8 +48,9 @@ const LAYERS: &[(&str, &str)] = &[
 /// Modules that may import everything, and that no other module may import.
 const TOP: [&str; 5] = ["app", "testing", "prelude", "__private", "lib"];
 
-/// The only import that points upwards: `Backend` has the supertrait `Compiled`.
-const UPWARDS: (&str, &str) = ("store/backend.rs", "compiled");
+/// The only imports that point upwards: `Backend` has the supertrait `Compiled`, and the public module `saga` exports
+/// the items for operators.
+const UPWARDS: [(&str, &str); 2] = [("store/backend.rs", "compiled"), ("saga/mod.rs", "sagas")];
 
 /// It may import everything, and all modules may export its items under their old paths.
 const DEPRECATED: &str = "deprecated";
@@ -97,7 +88,7 @@ pub(super) fn check_layers(source: &Source) -> Vec<Finding> {
         let to = Layer::new(path.segment(0), path.segment(1));
         let is_known = to.allowed().is_some() || TOP.contains(&to.module);
         let is_allowed = from == to
-            || (file, path.segment(1)) == UPWARDS
+            || UPWARDS.contains(&(file, path.segment(1)))
             || ["", DEPRECATED].contains(&to.module)
             || (to.backend.is_none() && allowed.split(' ').any(|layer| layer == to.module))
             || (!is_known && path.is_macro);
@@ -281,6 +272,12 @@ mod tests {
                 "use crate::broker::X;",
                 "handler",
                 "broker",
+            ),
+            (
+                "inbox/mod.rs",
+                "use crate::operator::X;",
+                "inbox",
+                "operator",
             ),
             ("inbox/mod.rs", "super::app::App::new()", "inbox", "app"),
             (

@@ -4,6 +4,7 @@ use time::OffsetDateTime;
 use tokio::time::Instant;
 use tracing::{Span, debug, warn};
 
+use crate::coordination::incidents::Replay;
 use crate::domain::Message;
 use crate::error::error_text;
 use crate::inbox::context::Context;
@@ -11,7 +12,6 @@ use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::incidents::RecentCommits;
 use crate::inbox::limits::HandlerSlot;
-use crate::incidents::Replay;
 use crate::store::Backend;
 use crate::telemetry::metrics::HANDLE_DELAY;
 use crate::telemetry::spans;

@@ -10,11 +10,11 @@ use std::time::Duration;
 use tokio::time::{Instant, timeout};
 use tracing::debug;
 
+use crate::coordination::incidents::IncidentKind;
 use crate::domain::Message;
 use crate::error::error_text;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
-use crate::incidents::IncidentKind;
 use crate::lock::lock;
 use crate::store::{Backend, Error, RecentCommit, Signal};
 

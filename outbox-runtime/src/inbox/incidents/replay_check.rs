@@ -11,10 +11,10 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use super::replay_tracker::replay_of;
+use crate::coordination::incidents::Resolution;
 use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::keys::KeyedMessage;
-use crate::incidents::Resolution;
 use crate::lock::lock;
 use crate::store::{Backend, Error};
 use crate::unit_of_work::WriteTransaction;

@@ -7,9 +7,9 @@ use uuid::Uuid;
 
 use super::replay_check::ReplayCheck;
 use super::replay_tracker::ReplayTracker;
+use crate::coordination::incidents::Replay;
 use crate::error::error_text;
 use crate::inbox::context::Context;
-use crate::incidents::Replay;
 use crate::store::{Backend, Error, IncidentRow};
 
 /// The shortest interval at which the progress is stored.

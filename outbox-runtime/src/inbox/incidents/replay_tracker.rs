@@ -15,8 +15,8 @@ use tokio_util::sync::CancellationToken;
 use super::stream_progress::{Mark, StoredProgress, StreamProgress};
 use crate::broker::{Acknowledge, BrokerError, Delivery, StreamOffset};
 use crate::clock::Clock;
+use crate::coordination::incidents::Replay;
 use crate::domain::Metadata;
-use crate::incidents::Replay;
 use crate::lock::lock;
 use crate::store::IncidentRow;
 

@@ -5,10 +5,10 @@
 
 use std::time::Duration;
 
+use crate::coordination::incidents::Replay;
 use crate::domain::Metadata;
 use crate::handler::FailureKind;
 use crate::inbox::failure::Failure;
-use crate::incidents::Replay;
 use crate::policy::backoff::Backoff;
 use crate::policy::retry::RetryPolicy;
 use crate::store::{ParkedFailure, TakenMessage, own_lane};

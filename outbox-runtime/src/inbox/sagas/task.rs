@@ -144,7 +144,7 @@ impl<DB: Backend> SagaTask<DB> {
 
     async fn report_sagas(&self) -> Result<(), Error> {
         let (counts, metrics) = (
-            self.context.outbox.sagas().counts().await?,
+            self.context.outbox.saga_counts().await?,
             self.context.outbox.metrics(),
         );
         for saga in self.context.handlers.sagas() {

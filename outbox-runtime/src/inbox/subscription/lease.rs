@@ -15,9 +15,9 @@ use super::lag::SubscriptionLag;
 use super::partitions::{OwnedPartition, Partitions, RENEWING};
 use super::reader::report_subscribed;
 use super::registration::Registration;
+use crate::coordination::lease::{Lease, fair_share};
 use crate::error::error_text;
 use crate::inbox::context::Context;
-use crate::lease::{Lease, fair_share};
 use crate::store::{Backend, Error, Role, Signal};
 
 /// The health key of the lease.

@@ -19,8 +19,8 @@ use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
 use super::lag::{ReaderLag, SubscriptionLag};
+use crate::coordination::lease::Lease;
 use crate::inbox::context::Context;
-use crate::lease::Lease;
 use crate::store::{Backend, Error, Signal};
 
 /// Interval of queries for free partitions if other processes can't notify this one.

@@ -11,7 +11,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use super::Engine;
-use crate::incidents::LogCheck;
+use crate::coordination::incidents::LogCheck;
 use crate::store::{Backend, Error, ShardLease};
 
 /// The pause before the relay starts again.

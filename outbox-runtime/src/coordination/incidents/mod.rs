@@ -1,0 +1,196 @@
+//! Detects and stores incidents. `operator/incidents/` lists and resolves them.
+//!
+//! `log_check.rs` detects reused ids, and `replay.rs` marks the messages of a replay.
+
+pub(crate) mod log_check;
+pub(crate) mod replay;
+
+use std::fmt;
+
+use serde::Serialize;
+
+pub(crate) use log_check::LogCheck;
+pub(crate) use replay::Replay;
+
+use crate::health::HealthHandle;
+use crate::store::{Backend, Error, IncidentRow};
+use crate::unit_of_work::Outbox;
+
+/// Begins the health's reason while an unsafe setting stops the relay.
+pub(crate) const RELAY_STOPPED: &str = "the relay has stopped: ";
+
+pub(crate) const READING: &str = "reading the incidents";
+const STORING: &str = "storing an incident";
+
+/// What has happened.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum IncidentKind {
+    /// New events have got ids that count as published, while old events are still in the outbox. The relay and the
+    /// retention of events have stopped.
+    ReusedIds,
+    /// Debezium's replication slot may have missed events. Positions and the retention of events have stopped.
+    ReplacedSlot,
+    /// The database has lost commits of handlers, whose messages were acknowledged. Nothing has stopped.
+    LostCommits,
+    /// The broker delivers acknowledged messages again, and retention may have removed their inbox keys. They are dead
+    /// letters, and later messages of their aggregates wait behind them.
+    Replay,
+}
+
+impl IncidentKind {
+    pub(crate) const ALL: [Self; 4] = [
+        Self::ReusedIds,
+        Self::ReplacedSlot,
+        Self::LostCommits,
+        Self::Replay,
+    ];
+
+    /// The name in tables and commands, such as `reused_ids`.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::ReusedIds => "reused_ids",
+            Self::ReplacedSlot => "replaced_slot",
+            Self::LostCommits => "lost_commits",
+            Self::Replay => "replay",
+        }
+    }
+
+    /// The commands that resolve it in this service.
+    pub(crate) fn remedy(self, service: &str) -> String {
+        let command = |action| format!("`outbox incidents {action} {self} --service {service}`");
+        let (backfill, accept) = (command("backfill"), command("accept"));
+        match self {
+            Self::ReusedIds | Self::ReplacedSlot => {
+                format!(
+                    "publish the doubtful events with {backfill}, or go on without them with {accept}"
+                )
+            }
+            Self::LostCommits => format!(
+                "run `outbox reconcile --since 1d`, or since the backup, and the `outbox republish` commands that it \
+                 prints; then confirm with {accept}"
+            ),
+            Self::Replay => format!(
+                "skip all of them with {}, or handle them with {}",
+                command("drop"),
+                command("handle")
+            ),
+        }
+    }
+}
+
+impl fmt::Display for IncidentKind {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.as_str())
+    }
+}
+
+/// How to end an incident. [`Incidents`](crate::incidents::Incidents) has an example.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Resolution {
+    /// Publishes all doubtful events. Consumers recognise those that they have handled while they have their keys.
+    Backfill,
+    /// The same for the events above this log id.
+    BackfillAfter(i64),
+    /// Publishes nothing again, because the events are delivered or not needed.
+    Accept,
+    /// Handles the messages of a [replay](IncidentKind::Replay), including those that arrive later. Those that were
+    /// handled before **have a second effect**.
+    Handle,
+    /// Skips the messages of a replay as duplicates, including those that arrive later.
+    Drop,
+}
+
+impl Resolution {
+    /// The action in notes and commands.
+    pub(crate) const fn as_str(self) -> &'static str {
+        match self {
+            Self::Backfill | Self::BackfillAfter(_) => "backfill",
+            Self::Accept => "accept",
+            Self::Handle => "handle",
+            Self::Drop => "drop",
+        }
+    }
+}
+
+impl<DB: Backend> Outbox<DB> {
+    /// Whether the tables are older than migration 9, which stores incidents. Operators can still work on them.
+    pub(crate) async fn predates_incidents(&self) -> bool {
+        let checked = self.check_migrations().await;
+        matches!(checked, Err(Error::NotMigrated { found: 1 | 8, .. }))
+    }
+
+    pub(crate) async fn read_incident(
+        &self,
+        connection: &mut DB::Connection,
+        kind: IncidentKind,
+    ) -> Result<IncidentRow, Error> {
+        let rows = DB::read_incidents(connection, &self.inner.queries).await;
+        let mut rows = rows.map_err(Error::database(READING))?.into_iter();
+        Ok(rows
+            .find(|row| row.kind == kind.as_str())
+            .unwrap_or_default())
+    }
+
+    pub(crate) async fn open_incident(
+        &self,
+        kind: IncidentKind,
+        detail: &str,
+    ) -> Result<(), Error> {
+        let mut writing = self.write_connection().await?;
+        self.open_incident_on(writing.connection(), kind, detail)
+            .await?;
+        writing.finish().await
+    }
+
+    async fn open_incident_on(
+        &self,
+        connection: &mut DB::Connection,
+        kind: IncidentKind,
+        detail: &str,
+    ) -> Result<(), Error> {
+        let opened =
+            DB::open_incident(connection, &self.inner.queries, kind.as_str(), detail).await;
+        opened.map_err(Error::database(STORING))?;
+        tracing::error!(target: "outbox_runtime::incidents", "{}", self.describe_incident(kind, detail));
+        Ok(())
+    }
+
+    pub(crate) async fn store_last_seen(
+        &self,
+        kind: IncidentKind,
+        seen: &str,
+    ) -> Result<(), Error> {
+        let mut writing = self.write_connection().await?;
+        DB::store_last_seen(
+            writing.connection(),
+            &self.inner.queries,
+            kind.as_str(),
+            seen,
+        )
+        .await
+        .map_err(Error::database(STORING))?;
+        writing.finish().await
+    }
+
+    pub(crate) fn describe_incident(&self, kind: IncidentKind, detail: &str) -> String {
+        format!("{detail}; {}", kind.remedy(self.service()))
+    }
+
+    /// Degrades the health while the incident is open.
+    pub(crate) fn report_incident(
+        &self,
+        health: &HealthHandle,
+        kind: IncidentKind,
+        detail: Option<&str>,
+    ) {
+        match detail {
+            Some(detail) => {
+                health.degrade_from_tables(kind.as_str(), self.describe_incident(kind, detail))
+            }
+            None => health.recover(kind.as_str()),
+        }
+    }
+}

@@ -1,0 +1,74 @@
+//! Replayed messages that wait for an operator, and the decision about them.
+//!
+//! The incident has no row: it is open while such dead letters exist. So it can't be lost between two commits. The
+//! decision is a row for each replay, because it also applies to messages that arrive later.
+
+use super::{IncidentKind, Resolution};
+use crate::store::{Backend, CauseId};
+use crate::unit_of_work::Outbox;
+
+pub(crate) const DETAIL: &str = "the consumer group's position at the broker was lost or rewound, and messages from before the \
+                      oldest inbox key wait, because they may have been handled";
+
+/// A pass of a broker over messages that the group has acknowledged before, by its id of 32 hexadecimal digits.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Replay<'a>(pub(crate) &'a str);
+
+impl Replay<'_> {
+    /// Why its messages are dead letters. They are found by the fingerprint of this text, so its words must not change.
+    /// `replay_held.sql` reads the id from it.
+    pub(crate) fn cause(self, service: &str) -> String {
+        let remedy = IncidentKind::Replay.remedy(service);
+        format!("replay {}: {DETAIL}; {remedy}", self.0)
+    }
+
+    /// Whether this is the [`cause`](Self::cause) of any replay.
+    pub(crate) fn is_cause(cause: &str) -> bool {
+        cause.contains(DETAIL)
+    }
+
+    /// The `kind` of the row in `outbox_incident` that has the decision.
+    pub(crate) fn row(self) -> String {
+        format!("replay {}", self.0)
+    }
+
+    /// Makes its dead letters due, so that the consumers apply the decision. Returns their number.
+    pub(crate) async fn release<DB: Backend>(
+        self,
+        outbox: &Outbox<DB>,
+        connection: &mut DB::Connection,
+    ) -> Result<u64, sqlx::Error> {
+        DB::release_replay(connection, &outbox.inner.queries, cause_id(), self.0).await
+    }
+
+    /// Stores the decision, and releases the dead letters.
+    pub(crate) async fn decide<DB: Backend>(
+        self,
+        outbox: &Outbox<DB>,
+        connection: &mut DB::Connection,
+        decision: Resolution,
+    ) -> Result<(), sqlx::Error> {
+        let queries = &outbox.inner.queries;
+        DB::store_last_seen(connection, queries, &self.row(), decision.as_str()).await?;
+        self.release(outbox, connection).await.map(drop)
+    }
+}
+
+/// The fingerprint leaves out the replay and the service.
+pub(crate) fn cause_id() -> CauseId {
+    CauseId::of(&Replay("0").cause(""))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_cause_has_the_same_fingerprint_in_all_services_and_releases() {
+        let id = "0193b5c2aaaa7bbbccccddddeeeeffff";
+        let cause = Replay(id).cause("shop");
+        assert_eq!(CauseId::of(&cause), cause_id());
+        assert_eq!(cause.get(7..39), Some(id));
+        assert_eq!(cause_id().to_string(), "7f090d14bf53");
+    }
+}

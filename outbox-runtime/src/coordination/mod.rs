@@ -1,0 +1,7 @@
+//! What the relays, consumers and cleaners of all instances agree on through the database.
+//!
+//! `lease.rs` decides which instance owns a part of the work. `incidents/` detects and stores the problems that need an
+//! operator.
+
+pub(crate) mod incidents;
+pub(crate) mod lease;

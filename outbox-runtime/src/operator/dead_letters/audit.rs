@@ -1,0 +1,88 @@
+use std::collections::BTreeSet;
+
+use serde::Serialize;
+use time::OffsetDateTime;
+use uuid::Uuid;
+
+use super::error::{DeadLetterError, check_range};
+use super::messages::MAX_COUNT;
+use crate::store::{Backend, Error};
+use crate::unit_of_work::Outbox;
+
+const READING: &str = "reading the notes of operators";
+
+/// One run of an operator, see [`Outbox::audit`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct AuditEntry {
+    /// The column `run` of its notes.
+    pub run: Uuid,
+    /// The time of its last note, by the database's clock.
+    #[serde(with = "time::serde::rfc3339")]
+    pub at: OffsetDateTime,
+    /// The column `action` of its notes, such as `requeue`.
+    pub action: String,
+    /// The operator's name.
+    pub operator: String,
+    /// The reason.
+    pub reason: String,
+    /// The number of messages, up to [`MAX_COUNT`]. 0 if the action is not about messages.
+    pub messages: u64,
+    /// The consumers of the counted messages, or the name of the saga. The relay is `@relay`.
+    pub consumers: BTreeSet<String>,
+    /// The event types of the counted messages.
+    pub event_types: BTreeSet<String>,
+    /// The id of the saga.
+    pub saga_id: Option<String>,
+}
+
+impl<DB: Backend> Outbox<DB> {
+    /// Lists what all operators or one have done, newest first. `limit` is the maximum number of runs, 1 to 10,000.
+    ///
+    /// # Errors
+    /// [`DeadLetterError`] if an argument is invalid or the database fails.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it changes nothing.
+    pub async fn audit(
+        &self,
+        since: OffsetDateTime,
+        operator: Option<&str>,
+        limit: u32,
+    ) -> Result<Vec<AuditEntry>, DeadLetterError> {
+        check_range("limit", limit, MAX_COUNT)?;
+        let (mut connection, queries) = (self.connection().await?, &self.inner.queries);
+        let runs = DB::audit_runs(&mut connection, queries, since, operator, limit)
+            .await
+            .map_err(Error::database(READING))?;
+        let mut entries = Vec::new();
+        for (run, at, action, operator, reason, saga_id) in runs {
+            let subjects = DB::audit_subjects(&mut connection, queries, run, MAX_COUNT)
+                .await
+                .map_err(Error::database(READING))?;
+            let (mut messages, mut consumers, mut event_types) =
+                (0, BTreeSet::new(), BTreeSet::new());
+            for (consumer, event_type, notes) in subjects {
+                if !consumer.is_empty() {
+                    consumers.insert(consumer);
+                }
+                if !event_type.is_empty() {
+                    event_types.insert(event_type);
+                    messages += notes.unsigned_abs();
+                }
+            }
+            entries.push(AuditEntry {
+                run,
+                at,
+                action,
+                operator,
+                reason,
+                messages,
+                consumers,
+                event_types,
+                saga_id,
+            });
+        }
+        Ok(entries)
+    }
+}

@@ -1,0 +1,96 @@
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+
+use super::error::{DeadLetterError, READING, check_range};
+use super::messages::{DeadLetters, MAX_COUNT};
+use crate::store::{Backend, CauseId, Error, ParkedId, RELAY};
+
+/// The result of [`DeadLetters::causes`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Causes {
+    /// The causes, the most frequent first.
+    pub causes: Vec<Cause>,
+    /// Whether the limit left out causes. They can be more frequent than the listed ones.
+    pub has_more: bool,
+}
+
+/// The failed messages of one consumer with the same kind of error.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Cause {
+    /// The fingerprint, for [`ParkedFilter::cause_id`](super::ParkedFilter::cause_id).
+    pub id: CauseId,
+    /// The consumer. Empty for events without a handler; `None` for the relay.
+    pub consumer: Option<String>,
+    /// The number of dead messages, up to [`MAX_COUNT`].
+    pub dead: u64,
+    /// The number of retrying messages, up to [`MAX_COUNT`].
+    pub retrying: u64,
+    /// One of the messages.
+    pub example_id: ParkedId,
+    /// Its last error.
+    pub example: String,
+}
+
+impl Cause {
+    /// Whether its messages were no valid events when they arrived. They can only be discarded.
+    pub fn is_of_invalid_messages(&self) -> bool {
+        crate::store::is_cause_of_invalid(self.consumer.as_deref(), &self.example)
+    }
+}
+
+impl<DB: Backend> DeadLetters<DB> {
+    /// Groups dead and retrying messages by cause and consumer. `limit` is the maximum number of groups, 1 to 10,000.
+    ///
+    /// # Errors
+    /// [`DeadLetterError`] if an argument is invalid or the database fails.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it changes nothing.
+    pub async fn causes(&self, limit: u32) -> Result<Causes, DeadLetterError> {
+        check_range("limit", limit, MAX_COUNT)?;
+        let (mut connection, queries) =
+            (self.outbox.connection().await?, &self.outbox.inner.queries);
+        let mut causes = BTreeMap::new();
+        let mut after = (i64::MIN, String::new(), String::new());
+        let has_more = loop {
+            let next = DB::next_cause(&mut connection, queries, &after, MAX_COUNT)
+                .await
+                .map_err(Error::database(READING))?;
+            let Some((id, consumer, waits_for, count, example_id, example)) = next else {
+                break false;
+            };
+            after = (id, consumer.clone(), waits_for.clone());
+            if waits_for == "program" {
+                continue;
+            }
+            let key = (id, consumer.clone());
+            if causes.len() == limit as usize && !causes.contains_key(&key) {
+                break true;
+            }
+            let cause = causes.entry(key).or_insert(Cause {
+                id: CauseId(id),
+                consumer: (consumer != RELAY).then_some(consumer),
+                dead: 0,
+                retrying: 0,
+                example_id: ParkedId::new(example_id),
+                example: example.unwrap_or_default(),
+            });
+            match waits_for.as_str() {
+                "retry" => cause.retrying = count.unsigned_abs(),
+                _ => cause.dead = (cause.dead + count.unsigned_abs()).min(MAX_COUNT.into()),
+            }
+        };
+        let mut causes: Vec<_> = causes.into_values().collect();
+        let list = DB::consumer_list(&mut connection, queries).await;
+        let names = list.map_err(Error::database(READING))?.names;
+        for cause in &mut causes {
+            names.show(&mut cause.consumer);
+        }
+        causes.sort_by_key(|cause| Reverse(cause.dead + cause.retrying));
+        Ok(Causes { causes, has_more })
+    }
+}

@@ -1,0 +1,264 @@
+use serde::Serialize;
+
+use super::error::{DeadLetterError, check_range};
+use super::filter::ParkedFilter;
+use super::run::{Run, Selection};
+use super::search::Search;
+use crate::operator::note::Note;
+use crate::store::{
+    Backend, Error, OperatorAction, ParkedDetails, ParkedId, ParkedMessage, ParkedRequest,
+    ParkedState,
+};
+use crate::unit_of_work::Outbox;
+
+/// Maximum number of messages in a page.
+const MAX_PAGE: u32 = 1_000;
+/// Maximum number of notes and of waiting messages that `show` returns.
+const MAX_SHOWN: i64 = 100;
+/// Causes, previews and the audit count up to this number of messages.
+pub const MAX_COUNT: u32 = 10_000;
+
+/// The parked messages of an outbox, for operators and their tools.
+///
+/// ```
+/// # use outbox_runtime::prelude::*;
+/// use outbox_runtime::dead_letters::{DeadLetterError, ParkedFilter, Note};
+///
+/// # #[cfg(feature = "sqlite")]
+/// async fn retry_payments(outbox: &Outbox<sqlx::Sqlite>) -> Result<(), DeadLetterError> {
+///     let dead_letters = outbox.dead_letters();
+///     let payments = ParkedFilter::new().consumer("payments.charge");
+///     for message in dead_letters.list(&payments, None, 20).await?.messages {
+///         println!("{} {}: {:?}", message.id, message.event_type, message.last_cause);
+///     }
+///     let note = Note::new("ada", "the card service is back")?;
+///     let totals = dead_letters.requeue(payments, note).finish().await?;
+///     println!("{totals}");
+///     Ok(())
+/// }
+/// # #[cfg(feature = "sqlite")]
+/// # #[tokio::main(flavor = "current_thread")]
+/// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+/// #     let options = sqlx::sqlite::SqlitePoolOptions::new().max_connections(1);
+/// #     let outbox = Outbox::new("shop", options.connect("sqlite::memory:").await?);
+/// #     outbox.migrate().await?;
+/// #     retry_payments(&outbox).await?;
+/// #     Ok(())
+/// # }
+/// # #[cfg(not(feature = "sqlite"))]
+/// # fn main() {}
+/// ```
+#[derive(Debug)]
+pub struct DeadLetters<DB: Backend> {
+    pub(super) outbox: Outbox<DB>,
+}
+
+/// A page of parked messages.
+///
+/// ```
+/// # use outbox_runtime::prelude::*;
+/// use outbox_runtime::dead_letters::{DeadLetterError, ParkedFilter};
+///
+/// # #[cfg(feature = "sqlite")]
+/// async fn print_all(outbox: &Outbox<sqlx::Sqlite>) -> Result<(), DeadLetterError> {
+///     let (dead_letters, filter) = (outbox.dead_letters(), ParkedFilter::new());
+///     let mut after = None;
+///     loop {
+///         let page = dead_letters.list(&filter, after, 100).await?;
+///         for message in &page.messages {
+///             println!("{} {}: {:?}", message.id, message.event_type, message.last_cause);
+///         }
+///         after = page.next;
+///         if after.is_none() {
+///             return Ok(());
+///         }
+///     }
+/// }
+/// ```
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Page {
+    /// The messages, ordered by id.
+    pub messages: Vec<ParkedMessage>,
+    /// Pass it to [`DeadLetters::list`] to get the next page. `None` on the last page.
+    pub next: Option<ParkedId>,
+    #[doc(hidden)]
+    #[deprecated = "use `messages`"]
+    #[serde(skip)]
+    pub letters: Vec<ParkedMessage>,
+}
+
+impl<DB: Backend> Outbox<DB> {
+    /// The parked and discarded messages of this outbox.
+    pub fn dead_letters(&self) -> DeadLetters<DB> {
+        DeadLetters {
+            outbox: self.clone(),
+        }
+    }
+}
+
+impl<DB: Backend> DeadLetters<DB> {
+    /// Lists messages by id, starting after `after`. `limit` is the maximum number of messages, 1 to 1,000.
+    ///
+    /// Messages that are parked or removed between two calls don't shift the pages.
+    ///
+    /// # Errors
+    /// [`DeadLetterError::Range`] or [`DeadLetterError::Nul`] if an argument is invalid, and
+    /// [`DeadLetterError::Store`] if the database fails.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it only reads.
+    pub async fn list(
+        &self,
+        filter: &ParkedFilter,
+        after: Option<ParkedId>,
+        limit: u32,
+    ) -> Result<Page, DeadLetterError> {
+        check_range("limit", limit, MAX_PAGE)?;
+        let after = after.map_or(i64::MIN, ParkedId::number);
+        // One more message shows whether there is a next page.
+        let mut messages = Search::new(&self.outbox, filter, after)?
+            .list(limit + 1)
+            .await?;
+        let wanted = usize::try_from(limit).unwrap_or(usize::MAX);
+        let has_more = messages.len() > wanted;
+        messages.truncate(wanted);
+        let next = messages
+            .last()
+            .filter(|_| has_more)
+            .map(|message| message.id);
+        #[allow(deprecated)]
+        Ok(Page {
+            letters: messages.clone(),
+            messages,
+            next,
+        })
+    }
+
+    /// Counts messages, for example for a progress bar.
+    ///
+    /// # Errors
+    /// [`DeadLetterError::Nul`] if the filter is invalid, and [`DeadLetterError::Store`] if the database fails.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it only reads.
+    pub async fn count(&self, filter: &ParkedFilter) -> Result<u64, DeadLetterError> {
+        let search = Search::new(&self.outbox, filter, i64::MIN)?;
+        Ok(search.count(i64::MAX).await?)
+    }
+
+    /// Returns everything that is stored about a message, including its payload. `None` if there is no parked or
+    /// discarded message with this id.
+    ///
+    /// # Errors
+    /// [`DeadLetterError::Store`] if the database fails.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it only reads.
+    pub async fn show(
+        &self,
+        id: impl Into<ParkedId>,
+    ) -> Result<Option<ParkedDetails>, DeadLetterError> {
+        let id = id.into().resolve(&self.outbox).await?;
+        let mut connection = self.outbox.connection().await?;
+        self.read_details(&mut connection, id)
+            .await
+            .map_err(|error| Error::database("reading a parked message")(error).into())
+    }
+
+    /// Retries messages now. Their attempts are counted from zero again.
+    ///
+    /// Use it for dead messages. A retrying message is retried now instead of at its next attempt. One that waits
+    /// behind others is refused, because it is tried after them. The order within a lane stays the same. One that waits
+    /// for a program that reads it continues to wait if there is none.
+    ///
+    /// Relays and consumers in this process start immediately, others at their next poll. Messages
+    /// of a consumer that is not running stay parked.
+    ///
+    /// A filter never selects discarded messages. If you pass the id of one, it is refused.
+    ///
+    /// Call [`Run::finish`] or [`Run::next_chunk`] to start it.
+    #[must_use = "a `Run` does nothing until you call `finish` or `next_chunk`"]
+    pub fn requeue(&self, messages: impl Into<Selection>, note: Note) -> Run<DB> {
+        Run::new(
+            &self.outbox,
+            OperatorAction::Requeue,
+            messages.into(),
+            Some(note),
+        )
+    }
+
+    /// Discards messages, so that they are not retried. They stay in the database, with their failed attempts, until
+    /// retention deletes them.
+    ///
+    /// Retrying and waiting messages can be discarded, too. The messages behind them continue. An event is refused
+    /// until the position of its shard has passed it.
+    ///
+    /// Call [`Run::finish`] or [`Run::next_chunk`] to start it.
+    #[must_use = "a `Run` does nothing until you call `finish` or `next_chunk`"]
+    pub fn discard(&self, messages: impl Into<Selection>, note: Note) -> Run<DB> {
+        Run::new(
+            &self.outbox,
+            OperatorAction::Discard,
+            messages.into(),
+            Some(note),
+        )
+    }
+
+    /// Reports what [`requeue`](Self::requeue) or [`discard`](Self::discard) would do, without doing it.
+    ///
+    /// It takes the same locks and makes the same checks, and rolls back each chunk.
+    #[must_use = "a `Run` does nothing until you call `finish` or `next_chunk`"]
+    pub fn dry_run(&self, action: OperatorAction, messages: impl Into<Selection>) -> Run<DB> {
+        Run::new(&self.outbox, action, messages.into(), None)
+    }
+
+    async fn read_details(
+        &self,
+        connection: &mut DB::Connection,
+        id: ParkedId,
+    ) -> Result<Option<ParkedDetails>, sqlx::Error> {
+        let queries = &self.outbox.inner.queries;
+        let number = id.number();
+        let any = ParkedFilter::new().states(ParkedState::ALL);
+        let request = ParkedRequest {
+            limit: 1,
+            ids: &[number],
+            criteria: &any.criteria,
+        };
+        let Some(mut message) = DB::list_parked(connection, queries, &request).await?.pop() else {
+            return Ok(None);
+        };
+        // The message may have been published or handled in the meantime.
+        let Some(content) = DB::parked_content(connection, queries, id).await? else {
+            return Ok(None);
+        };
+        let behind = match message.behind {
+            0 => Vec::new(),
+            _ => DB::parked_behind(connection, queries, &[number], MAX_SHOWN).await?,
+        };
+        let notes = DB::parked_notes(connection, queries, &message, MAX_SHOWN).await?;
+        let list = DB::consumer_list(connection, queries).await?;
+        list.names.show(&mut message.consumer);
+        #[allow(deprecated)]
+        Ok(Some(ParkedDetails {
+            failed_attempts: DB::parked_attempts(connection, queries, id).await?,
+            notes,
+            first_behind: behind
+                .into_iter()
+                .map(|(_, id)| ParkedId::new(id))
+                .collect(),
+            letter: message.clone(),
+            message,
+            content,
+        }))
+    }
+}
+
+impl<DB: Backend> Clone for DeadLetters<DB> {
+    fn clone(&self) -> Self {
+        Self {
+            outbox: self.outbox.clone(),
+        }
+    }
+}

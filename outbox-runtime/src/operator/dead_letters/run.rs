@@ -1,0 +1,287 @@
+use std::collections::{BTreeSet, HashMap};
+
+use uuid::Uuid;
+
+use super::error::{DeadLetterError, check_range};
+use super::filter::ParkedFilter;
+use super::report::{ChunkReport, Outcome, Refusal, Target, Totals, find_refusal};
+use super::search::{Search, use_stored_name};
+use crate::operator::note::Note;
+use crate::store::{
+    Backend, Error, NoteRow, OperatorAction, ParkedId, ParkedMessage, ParkedRequest, ParkedState,
+    Signal,
+};
+use crate::unit_of_work::{Outbox, WriteTransaction};
+
+/// Maximum number of messages in a chunk.
+const MAX_CHUNK: u32 = 1_000;
+const DEFAULT_CHUNK: u32 = 100;
+/// Maximum number of waiting messages that a report lists.
+const MAX_BEHIND: i64 = 20;
+
+/// The messages to requeue or discard: one id, many ids, or a filter.
+///
+/// ```
+/// use outbox_runtime::dead_letters::{ParkedFilter, ParkedId, Selection};
+///
+/// let one = Selection::from(ParkedId::new(17));
+/// let two: Selection = [17, 18].map(ParkedId::new).into_iter().collect();
+/// let all_dead = Selection::from(ParkedFilter::new());
+/// ```
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Selection {
+    /// `None` if the messages are chosen by filter.
+    pub(super) ids: Option<BTreeSet<ParkedId>>,
+    pub(super) filter: ParkedFilter,
+}
+
+impl From<ParkedId> for Selection {
+    fn from(id: ParkedId) -> Self {
+        Self::from_iter([id])
+    }
+}
+
+impl FromIterator<ParkedId> for Selection {
+    fn from_iter<T: IntoIterator<Item = ParkedId>>(ids: T) -> Self {
+        Self {
+            ids: Some(ids.into_iter().collect()),
+            filter: ParkedFilter::new().states(ParkedState::ALL),
+        }
+    }
+}
+
+/// Leaves discarded messages out.
+impl From<ParkedFilter> for Selection {
+    fn from(mut filter: ParkedFilter) -> Self {
+        let states = &mut filter.criteria.states;
+        states.retain(|&state| state != ParkedState::Discarded);
+        Self { ids: None, filter }
+    }
+}
+
+/// Requeues or discards messages in chunks, or reports what that would do (a dry run).
+///
+/// Each chunk is one transaction. If you chose messages by id, the report contains all of them. If you chose them by
+/// filter, messages that no longer match are left out.
+///
+/// ```
+/// # use outbox_runtime::prelude::*;
+/// use outbox_runtime::dead_letters::{DeadLetterError, OperatorAction, ParkedFilter};
+///
+/// # #[cfg(feature = "sqlite")]
+/// async fn plan(outbox: &Outbox<sqlx::Sqlite>) -> Result<(), DeadLetterError> {
+///     let dead_letters = outbox.dead_letters();
+///     let all_dead = ParkedFilter::new();
+///     let mut run = dead_letters.dry_run(OperatorAction::Discard, all_dead).chunk_size(50);
+///     while let Some(chunk) = run.next_chunk().await? {
+///         for outcome in &chunk.outcomes {
+///             match &outcome.refusal {
+///                 None => println!("{} would be discarded", outcome.id),
+///                 Some(refusal) => println!("{}: {refusal}", outcome.id),
+///             }
+///         }
+///         println!("{} so far", chunk.so_far.done);
+///     }
+///     Ok(())
+/// }
+/// ```
+#[derive(Debug)]
+#[must_use = "a `Run` does nothing until you call `finish` or `next_chunk`"]
+pub struct Run<DB: Backend> {
+    outbox: Outbox<DB>,
+    action: OperatorAction,
+    selection: Selection,
+    /// `None` in a dry run.
+    note: Option<Note>,
+    id: Uuid,
+    chunk: u32,
+    /// The last id that was processed.
+    position: i64,
+    totals: Totals,
+}
+
+impl<DB: Backend> Run<DB> {
+    pub(super) fn new(
+        outbox: &Outbox<DB>,
+        action: OperatorAction,
+        selection: Selection,
+        note: Option<Note>,
+    ) -> Self {
+        Self {
+            id: outbox.inner.clock.new_id(),
+            outbox: outbox.clone(),
+            action,
+            selection,
+            note,
+            chunk: DEFAULT_CHUNK,
+            position: i64::MIN,
+            totals: Totals::default(),
+        }
+    }
+
+    /// Maximum number of messages in one chunk. Default: 100. Range: 1 to 1,000.
+    pub fn chunk_size(mut self, messages: u32) -> Self {
+        self.chunk = messages;
+        self
+    }
+
+    /// The id of this run, which its notes contain.
+    pub fn id(&self) -> Uuid {
+        self.id
+    }
+
+    /// Processes the next chunk. Returns `None` when no messages are left.
+    ///
+    /// # Errors
+    /// [`DeadLetterError`]. The failed chunk was rolled back, and the next call retries it. If the connection was lost
+    /// during the commit, the chunk may be committed; the next call then reports the current state of its messages.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: a chunk is committed as a whole or not at all, and the next call processes it again.
+    pub async fn next_chunk(&mut self) -> Result<Option<ChunkReport>, DeadLetterError> {
+        check_range("chunk_size", self.chunk, MAX_CHUNK)?;
+        self.selection.filter.check()?;
+        if let (Some(ids), i64::MIN) = (&mut self.selection.ids, self.position) {
+            *ids = ParkedId::resolve_all(ids, &self.outbox).await?;
+        }
+        let numbers = self.candidates().await?;
+        let Some(&last) = numbers.last() else {
+            return Ok(None);
+        };
+        // It can conflict with another transaction.
+        let outcomes = self.outbox.retry(|| self.do_chunk(&numbers)).await?;
+        self.position = last;
+        self.totals.add(&outcomes);
+        #[allow(deprecated)]
+        Ok(Some(ChunkReport {
+            action: self.action,
+            act: self.action,
+            side: crate::deprecated::Side::of_first(&outcomes),
+            dry_run: self.note.is_none(),
+            outcomes,
+            so_far: self.totals.clone(),
+        }))
+    }
+
+    /// Processes all remaining chunks.
+    ///
+    /// # Errors
+    /// The errors of [`next_chunk`](Self::next_chunk). Earlier chunks stay committed.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: each chunk is committed as a whole or not at all. A new run over the same messages does the rest.
+    pub async fn finish(mut self) -> Result<Totals, DeadLetterError> {
+        while self.next_chunk().await?.is_some() {}
+        Ok(self.totals)
+    }
+
+    /// The ids of the next chunk.
+    async fn candidates(&self) -> Result<Vec<i64>, DeadLetterError> {
+        if let Some(ids) = &self.selection.ids {
+            let most = usize::try_from(self.chunk).unwrap_or(usize::MAX);
+            let ids = ids.iter().map(|id| id.number());
+            return Ok(ids.filter(|&id| id > self.position).take(most).collect());
+        }
+        let filter = &self.selection.filter;
+        let found = Search::new(&self.outbox, filter, self.position)?
+            .list(self.chunk)
+            .await?;
+        Ok(found.iter().map(|message| message.id.number()).collect())
+    }
+
+    /// Processes a chunk in one transaction.
+    async fn do_chunk(&self, numbers: &[i64]) -> Result<Vec<Outcome>, DeadLetterError> {
+        let mut transaction = self.outbox.begin_write().await?;
+        let outcomes = self
+            .lock_and_check(&mut transaction, numbers)
+            .await
+            .map_err(Error::database("checking parked messages"))?;
+        let done = outcomes.iter().filter(|outcome| outcome.is_done());
+        let done: Vec<i64> = done.map(|outcome| outcome.id.number()).collect();
+        let Some(note) = self.note.as_ref().filter(|_| !done.is_empty()) else {
+            transaction.rollback().await?;
+            return Ok(outcomes);
+        };
+        let note = NoteRow {
+            run: self.id,
+            operator: note.operator(),
+            reason: note.reason(),
+        };
+        let queries = &self.outbox.inner.queries;
+        let found = DB::change_parked(transaction.connection(), queries, self.action, &done, note)
+            .await
+            .map_err(Error::database("changing parked messages"))?;
+        if usize::try_from(found).ok() != Some(done.len()) {
+            transaction.rollback().await?;
+            return Err(DeadLetterError::Changed {
+                action: self.action.as_str(),
+                expected: done.len(),
+                found,
+            });
+        }
+        transaction.commit().await?;
+        tracing::info!(
+            target: "outbox_runtime::dead_letters::run",
+            run = %self.id,
+            operator = note.operator,
+            action = self.action.as_str(),
+            messages = done.len(),
+            "an operator changed parked messages"
+        );
+        self.outbox.signal_now(Signal::Parked).await;
+        Ok(outcomes)
+    }
+
+    /// Locks the messages and checks what can be done to each.
+    async fn lock_and_check(
+        &self,
+        transaction: &mut WriteTransaction<DB>,
+        numbers: &[i64],
+    ) -> Result<Vec<Outcome>, sqlx::Error> {
+        let queries = &self.outbox.inner.queries;
+        let connection = transaction.connection();
+        let locked = DB::lock_parked(connection, queries, numbers).await?;
+        let mut criteria = self.selection.filter.criteria.clone();
+        let names = use_stored_name(&self.outbox, connection, &mut criteria).await?;
+        let request = ParkedRequest {
+            limit: i64::MAX,
+            ids: numbers,
+            criteria: &criteria,
+        };
+        let mut messages = DB::list_parked(connection, queries, &request).await?;
+        for message in &mut messages {
+            names.show(&mut message.consumer);
+        }
+        let first: Vec<i64> = messages
+            .iter()
+            .filter(|message| message.state != ParkedState::Waiting && message.behind > 0)
+            .map(|message| message.id.number())
+            .collect();
+        let mut behind: HashMap<i64, Vec<ParkedId>> = HashMap::new();
+        for (number, later) in DB::parked_behind(connection, queries, &first, MAX_BEHIND).await? {
+            behind.entry(number).or_default().push(ParkedId::new(later));
+        }
+        let mut messages: HashMap<i64, ParkedMessage> = messages
+            .into_iter()
+            .map(|message| (message.id.number(), message))
+            .collect();
+        let by_id = self.selection.ids.is_some();
+        let outcomes = numbers.iter().filter_map(|&number| {
+            let id = ParkedId::new(number);
+            match messages.remove(&number) {
+                Some(message) => {
+                    let refusal = find_refusal(self.action, &message, locked.contains(&number));
+                    let behind = behind.remove(&number).unwrap_or_default();
+                    Some(Outcome::new(
+                        id,
+                        Some(Target::new(message, behind)),
+                        refusal,
+                    ))
+                }
+                // It matched the filter before the locks, but no longer.
+                None => by_id.then(|| Outcome::new(id, None, Some(Refusal::NotFound))),
+            }
+        });
+        Ok(outcomes.collect())
+    }
+}

@@ -1,0 +1,326 @@
+//! External calls for operators: list the unsettled ones, and settle them. Start with [`ExternalCalls`].
+//!
+//! A call is unsettled while it may have been sent and has no answer. If its
+//! [`on_unknown`](macro@crate::external_call) allows no further request, its message becomes a dead letter. An operator
+//! then finds out at the provider what happened, and settles the call. That also requeues the message.
+
+use std::fmt;
+use std::time::Duration;
+
+use serde::Serialize;
+use uuid::Uuid;
+
+use super::note::Note;
+use crate::domain::{InvalidValue, MessageId};
+use crate::handler::HandlerRegistration;
+use crate::store::storable;
+use crate::store::{Backend, CallRow, CallState, Error, NoteRow, Signal, next_call_key};
+use crate::unit_of_work::Outbox;
+
+const MAX_LIMIT: u32 = 1_000;
+const SETTLING: &str = "settling an external call";
+
+impl<DB: Backend> Outbox<DB> {
+    /// Lists and settles external calls whose result is unknown.
+    pub fn external_calls(&self) -> ExternalCalls<DB> {
+        ExternalCalls {
+            outbox: self.clone(),
+        }
+    }
+}
+
+/// Lists and settles external calls, from [`Outbox::external_calls`].
+///
+/// ```
+/// use outbox_runtime::dead_letters::Note;
+/// use outbox_runtime::external_calls::Settlement;
+/// use outbox_runtime::prelude::*;
+///
+/// async fn repair<DB: Backend>(outbox: &Outbox<DB>) -> Result<(), Box<dyn std::error::Error>> {
+///     let calls = outbox.external_calls();
+///     for call in calls.list(None, 100).await? {
+///         println!("{} {}: search for the key {}", call.id, call.name, call.key);
+///     }
+///     let happened = Settlement::happened(&"receipt-4711")?;
+///     println!("{} message(s) would continue", calls.dry_run(17, &happened).await?.messages);
+///     calls.settle(17, &happened, Note::new("ada", "found in the provider's dashboard")?).await?;
+///     Ok(())
+/// }
+/// ```
+#[derive(Debug)]
+pub struct ExternalCalls<DB: Backend> {
+    outbox: Outbox<DB>,
+}
+
+/// A call that may have been sent and has no answer. [`ExternalCalls`] has an example.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct UnsettledCall {
+    /// The id for [`ExternalCalls::settle`].
+    pub id: i64,
+    /// The name in `#[external_call]`.
+    pub name: String,
+    /// The idempotency key that the provider has received.
+    pub key: Uuid,
+    /// The first message that needed the call.
+    pub message_id: MessageId,
+    /// The consumer of that message.
+    pub consumer: String,
+    /// The handler's key for that message, such as `order-17:charge`.
+    pub idempotency_key: String,
+    /// Whether an instance is making a request. Otherwise, the result is unknown.
+    pub is_running: bool,
+    /// The number of requests, including those of an `ask` function.
+    pub attempts: u64,
+    /// The time since the first request that may have had an effect.
+    pub age: Duration,
+    /// The error of the last failed request; `None` if there was none, as after a crash.
+    pub last_cause: Option<String>,
+}
+
+/// What an operator has found out about a call. [`ExternalCalls`] has an example.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Settlement {
+    answer: Option<String>,
+    /// The key and the number of requests that had no effect.
+    checked: Option<(Uuid, u64)>,
+}
+
+impl Settlement {
+    /// The call happened. Its handler receives `answer`: a value of the call's type, or a `serde_json::Value`.
+    ///
+    /// # Errors
+    /// The error of `answer`'s `Serialize` implementation, or an error if a number is NaN or infinite.
+    pub fn happened(answer: &impl Serialize) -> serde_json::Result<Self> {
+        let json = serde_json::to_string(answer)?;
+        storable::check_numbers("the answer", answer, &json)
+            .map_err(<serde_json::Error as serde::ser::Error>::custom)?;
+        Ok(Self {
+            answer: Some(json),
+            checked: None,
+        })
+    }
+
+    /// The call had no effect. It is sent again with a new key.
+    ///
+    /// List the `call` before you check it at the provider. If there was a request since, the settlement is refused.
+    pub const fn did_not_happen(call: &UnsettledCall) -> Self {
+        Self {
+            answer: None,
+            checked: Some((call.key, call.attempts)),
+        }
+    }
+
+    const fn action(&self) -> &'static str {
+        match self.answer {
+            Some(_) => "happened",
+            None => "did_not_happen",
+        }
+    }
+}
+
+/// Leaves out the answer.
+impl fmt::Debug for Settlement {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.action())
+    }
+}
+
+/// What settling a call did or would do. [`ExternalCalls`] has an example.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct SettlementReport {
+    /// The call before the change.
+    pub call: UnsettledCall,
+    /// The number of parked messages that continue; 0 if the message was discarded.
+    pub messages: u64,
+}
+
+/// An error when listing or settling external calls.
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum ExternalCallsError {
+    /// The limit is out of range.
+    #[error("`limit` must be between 1 and {MAX_LIMIT}, got {0}")]
+    Limit(u32),
+    /// No call has this id.
+    #[error("unknown external call {0}; use an id from the list of unsettled calls")]
+    NotFound(i64),
+    /// The call has an answer, or was certainly not sent.
+    #[error("the result of external call {0} is already known; there is nothing to settle")]
+    AlreadyKnown(i64),
+    /// There was a further request since the call was listed.
+    #[error(
+        "external call {0} has changed since it was listed; list it again, and check it at the provider"
+    )]
+    Changed(i64),
+    /// A request may still be in progress.
+    #[error("a request of external call {id} may be in progress; check again in {wait:?}")]
+    InProgress {
+        /// The id of the call.
+        id: i64,
+        /// The time until its lease ends.
+        wait: Duration,
+    },
+    /// The call's handler could not decode the answer.
+    #[error("invalid answer; use the type that the external call returns")]
+    InvalidAnswer(#[source] InvalidValue),
+    /// The database failed.
+    #[error(transparent)]
+    Store(#[from] Error),
+}
+
+impl<DB: Backend> ExternalCalls<DB> {
+    /// Lists up to `limit` unsettled calls in the order of their ids. For the next page, pass the last id as `after`.
+    ///
+    /// # Errors
+    /// [`ExternalCallsError`] if `limit` is not between 1 and 1,000, or if the database fails.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it only reads.
+    pub async fn list(
+        &self,
+        after: Option<i64>,
+        limit: u32,
+    ) -> Result<Vec<UnsettledCall>, ExternalCallsError> {
+        if !(1..=MAX_LIMIT).contains(&limit) {
+            return Err(ExternalCallsError::Limit(limit));
+        }
+        let (mut connection, queries) =
+            (self.outbox.connection().await?, &self.outbox.inner.queries);
+        let rows = DB::unsettled_calls(&mut connection, queries, after.unwrap_or(0), limit.into())
+            .await
+            .map_err(Error::database("listing external calls"))?;
+        Ok(rows.into_iter().map(describe).collect())
+    }
+
+    /// Reports what [`settle`](Self::settle) would do. It runs the same checks and statements, and rolls back.
+    ///
+    /// # Errors
+    /// The errors of [`settle`](Self::settle).
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it changes nothing.
+    pub async fn dry_run(
+        &self,
+        id: i64,
+        settlement: &Settlement,
+    ) -> Result<SettlementReport, ExternalCallsError> {
+        self.change(id, settlement, None).await
+    }
+
+    /// Settles a call whose result is unknown, requeues its messages, and stores the note.
+    ///
+    /// The type of an answer is checked if this program has the call's handler. An operator's answer can be replaced
+    /// until its message is handled.
+    ///
+    /// # Errors
+    /// [`ExternalCallsError`] if the call can't be settled now, if the answer is invalid, or if the database fails.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it is one transaction.
+    pub async fn settle(
+        &self,
+        id: i64,
+        settlement: &Settlement,
+        note: Note,
+    ) -> Result<SettlementReport, ExternalCallsError> {
+        self.change(id, settlement, Some(&note)).await
+    }
+
+    /// Without a note, it is a dry run.
+    async fn change(
+        &self,
+        id: i64,
+        settlement: &Settlement,
+        note: Option<&Note>,
+    ) -> Result<SettlementReport, ExternalCallsError> {
+        let (answer, action) = (settlement.answer.as_deref(), settlement.action());
+        let mut transaction = self.outbox.begin_write().await?;
+        let (connection, queries) = (transaction.connection(), &self.outbox.inner.queries);
+        let mut row = match DB::lock_call(connection, queries, id).await {
+            Err(sqlx::Error::RowNotFound) => return Err(ExternalCallsError::NotFound(id)),
+            row => row.map_err(Error::database(SETTLING))?,
+        };
+        check(&row, settlement)?;
+        let mut messages = DB::wake_messages(connection, queries, id, true)
+            .await
+            .map_err(Error::database(SETTLING))?;
+        if row.state == CallState::Settled {
+            // The statement may have waited for a handler with the former answer. The next one sees its commit.
+            messages = DB::wake_messages(connection, queries, id, true)
+                .await
+                .map_err(Error::database(SETTLING))?;
+            if messages == 0 {
+                return Err(ExternalCallsError::AlreadyKnown(id));
+            }
+        }
+        let call = describe(row.clone());
+        (row.state, row.key) = match answer {
+            Some(_) => (CallState::Settled, row.key),
+            None => (CallState::NotSent, next_call_key(row.key)),
+        };
+        DB::update_call(connection, queries, &row, answer)
+            .await
+            .map_err(Error::database(SETTLING))?;
+        let Some(note) = note else {
+            transaction.rollback().await?;
+            return Ok(SettlementReport { call, messages });
+        };
+        let (operator, reason) = (note.operator(), note.reason());
+        let note = NoteRow {
+            run: self.outbox.inner.clock.new_id(),
+            operator,
+            reason,
+        };
+        DB::note_call(connection, queries, id, action, note)
+            .await
+            .map_err(Error::database(SETTLING))?;
+        transaction.commit().await?;
+        tracing::info!(
+            target: "outbox_runtime::external_calls",
+            id,
+            operator,
+            action,
+            "an operator settled an external call"
+        );
+        self.outbox.signal_now(Signal::Parked).await;
+        Ok(SettlementReport { call, messages })
+    }
+}
+
+fn check(row: &CallRow, settlement: &Settlement) -> Result<(), ExternalCallsError> {
+    let (id, wait, answer) = (row.id, row.lease, settlement.answer.as_deref());
+    match row.state {
+        _ if !wait.is_zero() => return Err(ExternalCallsError::InProgress { id, wait }),
+        CallState::Unknown => {}
+        CallState::Settled if answer.is_some() => {}
+        _ => return Err(ExternalCallsError::AlreadyKnown(id)),
+    }
+    let current = (row.key, row.attempts.unsigned_abs());
+    if settlement.checked.is_some_and(|checked| checked != current) {
+        return Err(ExternalCallsError::Changed(id));
+    }
+    let mut calls = HandlerRegistration::all().filter_map(|handler| handler.after);
+    match calls.find(|call| call.name == row.name).zip(answer) {
+        Some((call, answer)) => {
+            (call.check_answer)(answer).map_err(ExternalCallsError::InvalidAnswer)
+        }
+        None => Ok(()),
+    }
+}
+
+fn describe(row: CallRow) -> UnsettledCall {
+    UnsettledCall {
+        id: row.id,
+        name: row.name,
+        key: row.key,
+        message_id: MessageId::from_uuid(row.message_id),
+        consumer: row.consumer,
+        idempotency_key: row.idempotency_key,
+        is_running: row.state == CallState::Running,
+        attempts: row.attempts.unsigned_abs(),
+        age: row.age,
+        last_cause: row.last_cause,
+    }
+}

@@ -1,0 +1,47 @@
+use std::time::Duration;
+
+use super::note::Note;
+use crate::store::{Backend, Error, NoteRow, Signal};
+use crate::unit_of_work::Outbox;
+
+impl<DB: Backend> Outbox<DB> {
+    /// Ends a consumer that was removed: it gets no more messages, and those that wait for it become dead
+    /// letters.
+    ///
+    /// Without this call, a consumer ends when no instance has had it for 7 days. Handlers that a running instance has
+    /// are kept. So you can also end the handler of one event type that was removed from a consumer. A later release
+    /// can have the consumer again.
+    ///
+    /// Returns `false` if there was nothing to end. Otherwise, the note is stored with the change.
+    ///
+    /// # Errors
+    /// [`Error::Database`] if the database fails.
+    ///
+    /// # Cancel safety
+    /// A cancelled call has its whole effect or none, and can be repeated.
+    pub async fn forget_consumer(&self, consumer: &str, note: Note) -> Result<bool, Error> {
+        let mut writing = self.begin_write().await?;
+        let (connection, queries) = (writing.connection(), &self.inner.queries);
+        let list = DB::consumer_list(connection, queries).await;
+        let names = list.map_err(Error::database("ending a consumer"))?.names;
+        let stored = names.stored(consumer);
+        let ended = DB::end_handlers(connection, queries, Some(stored), Duration::ZERO)
+            .await
+            .map_err(Error::database("ending a consumer"))?;
+        if ended {
+            let note = NoteRow {
+                run: self.inner.clock.new_id(),
+                operator: note.operator(),
+                reason: note.reason(),
+            };
+            DB::add_note(connection, queries, "forget_consumer", consumer, note)
+                .await
+                .map_err(Error::database("writing an operator's note"))?;
+        }
+        writing.commit().await?;
+        if ended {
+            self.signal_now(Signal::Consumers).await;
+        }
+        Ok(ended)
+    }
+}

@@ -1,0 +1,89 @@
+//! Reads the open incidents.
+
+use serde::Serialize;
+use time::OffsetDateTime;
+
+use crate::coordination::incidents::{IncidentKind, log_check, replay};
+use crate::store::{Backend, from_millis};
+use crate::unit_of_work::Outbox;
+
+/// An open incident. [`Incidents`](super::Incidents) has an example.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Incident {
+    /// The kind.
+    pub kind: IncidentKind,
+    /// When it was detected, by the database's clock. `None` if no instance has run since it happened.
+    #[serde(with = "time::serde::rfc3339::option")]
+    pub detected_at: Option<OffsetDateTime>,
+    /// What has happened, as a sentence.
+    pub detail: String,
+}
+
+impl Incident {
+    /// What an operator of this service must do.
+    pub(crate) fn remedy(&self, service: &str) -> String {
+        match log_check::Verdict::Replaced.detail() == Some(&self.detail) {
+            true => "start a relay".to_owned(),
+            false => self.kind.remedy(service),
+        }
+    }
+}
+
+/// The replays whose messages wait.
+pub(super) struct HeldReplays {
+    pub(super) incident: Incident,
+    pub(super) ids: Vec<String>,
+    pub(super) messages: u64,
+}
+
+impl<DB: Backend> Outbox<DB> {
+    /// The open incidents, including reused ids that no relay has seen yet.
+    pub(crate) async fn open_incidents(
+        &self,
+        connection: &mut DB::Connection,
+    ) -> Result<Vec<Incident>, sqlx::Error> {
+        let rows = DB::read_incidents(connection, &self.inner.queries).await?;
+        let open = rows.into_iter().filter_map(|row| {
+            Some(Incident {
+                kind: row.kind.parse().ok()?,
+                detected_at: Some(row.detected_at?),
+                detail: row.detail,
+            })
+        });
+        let mut open: Vec<_> = open.collect();
+        let state = DB::log_state(connection, &self.inner.queries, None).await?;
+        if state.incident.is_none()
+            && let Some(detail) = log_check::verdict(&state).detail()
+        {
+            open.push(Incident {
+                kind: IncidentKind::ReusedIds,
+                detected_at: None,
+                detail: detail.to_owned(),
+            });
+        }
+        let replays = self.held_replays(connection, 1).await?;
+        open.extend(replays.map(|held| held.incident));
+        Ok(open)
+    }
+
+    /// Reads up to `lanes` dead letters. Returns `None` if no replay has one.
+    pub(super) async fn held_replays(
+        &self,
+        connection: &mut DB::Connection,
+        lanes: i64,
+    ) -> Result<Option<HeldReplays>, sqlx::Error> {
+        let held =
+            DB::held_replays(connection, &self.inner.queries, replay::cause_id(), lanes).await?;
+        let since = held.iter().filter_map(|row| row.2).min();
+        Ok((!held.is_empty()).then(|| HeldReplays {
+            incident: Incident {
+                kind: IncidentKind::Replay,
+                detected_at: since.map(|millis| OffsetDateTime::UNIX_EPOCH + from_millis(millis)),
+                detail: replay::DETAIL.to_owned(),
+            },
+            messages: held.iter().map(|row| row.1.unsigned_abs()).sum(),
+            ids: held.into_iter().map(|row| row.0).collect(),
+        }))
+    }
+}

@@ -1,0 +1,257 @@
+//! What operators do about incidents.
+
+use serde::Serialize;
+
+use super::error::IncidentError;
+use super::open::Incident;
+use crate::coordination::incidents::{IncidentKind, READING, Replay, Resolution};
+use crate::operator::note::Note;
+use crate::store::{Backend, Error, NoteRow, Signal};
+use crate::unit_of_work::Outbox;
+
+const RESOLVING: &str = "resolving an incident";
+
+impl<DB: Backend> Outbox<DB> {
+    /// Lists and resolves incidents, such as a restore that has lost commits of handlers.
+    pub fn incidents(&self) -> Incidents<DB> {
+        Incidents {
+            outbox: self.clone(),
+        }
+    }
+}
+
+/// Lists and resolves incidents, from [`Outbox::incidents`].
+///
+/// ```
+/// use outbox_runtime::dead_letters::Note;
+/// use outbox_runtime::incidents::{IncidentKind, Resolution};
+/// use outbox_runtime::prelude::*;
+///
+/// async fn repair<DB: Backend>(outbox: &Outbox<DB>) -> Result<(), Box<dyn std::error::Error>> {
+///     let incidents = outbox.incidents();
+///     for incident in incidents.list().await? {
+///         println!("{}: {}", incident.kind, incident.detail);
+///     }
+///     let note = Note::new("ada", "the slot was lost in a failover")?;
+///     incidents.resolve(IncidentKind::ReplacedSlot, Resolution::Backfill, note).await?;
+///     Ok(())
+/// }
+/// ```
+#[derive(Debug)]
+pub struct Incidents<DB: Backend> {
+    outbox: Outbox<DB>,
+}
+
+/// What resolving an incident did or would do. [`Incidents`] has an example.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Resolved {
+    /// The incident.
+    pub incident: Incident,
+    /// The number of doubtful events. A backfill publishes them. For a replay: its messages that are parked so far.
+    pub events: u64,
+    /// For reused ids: the events up to this log id occurred before the last position was stored. They are published,
+    /// unless they were scheduled, republished or inserted with an earlier time.
+    pub old_up_to: Option<i64>,
+}
+
+impl<DB: Backend> Incidents<DB> {
+    /// Lists the open incidents.
+    ///
+    /// # Errors
+    /// [`Error::Database`] if the database fails.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it only reads.
+    pub async fn list(&self) -> Result<Vec<Incident>, Error> {
+        let mut connection = self.outbox.connection().await?;
+        let open = self.outbox.open_incidents(&mut connection).await;
+        open.map_err(Error::database(READING))
+    }
+
+    /// Reports what [`resolve`](Self::resolve) would do.
+    ///
+    /// # Errors
+    /// The errors of [`resolve`](Self::resolve).
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it only reads.
+    pub async fn dry_run(
+        &self,
+        kind: IncidentKind,
+        resolution: Resolution,
+    ) -> Result<Resolved, IncidentError> {
+        let mut connection = self.outbox.connection().await?;
+        Ok(self.plan(&mut connection, kind, resolution).await?.report)
+    }
+
+    /// Ends an incident, and stores the note.
+    ///
+    /// After reused ids, a backfill publishes the outbox from its start, in the order of its ids. After a replaced
+    /// slot, it copies the unconfirmed events to the end of the outbox, so they arrive after newer ones. After a
+    /// replay, the consumers apply the decision to its messages, in their order.
+    ///
+    /// # Errors
+    /// [`IncidentError`] if no such incident is open, if its cause is still there, or if the database fails.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it is one transaction.
+    pub async fn resolve(
+        &self,
+        kind: IncidentKind,
+        resolution: Resolution,
+        note: Note,
+    ) -> Result<Resolved, IncidentError> {
+        let failed = |source| Error::database(RESOLVING)(source);
+        let mut transaction = self.outbox.begin_with(DB::BEGIN_WITH_LOCK_TIMEOUT).await?;
+        let (connection, queries) = (transaction.connection(), &self.outbox.inner.queries);
+        if kind != IncidentKind::Replay {
+            DB::lock_log(connection, queries).await.map_err(failed)?;
+        }
+        let plan = self.plan(connection, kind, resolution).await?;
+        let is_accepted = resolution == Resolution::Accept;
+        match (kind, is_accepted) {
+            (IncidentKind::ReusedIds, true) => DB::rewind(connection, queries, plan.last_id).await,
+            (IncidentKind::ReusedIds, false) => DB::rewind(connection, queries, plan.after).await,
+            (IncidentKind::ReplacedSlot, false) => {
+                DB::backfill(connection, queries, plan.after).await
+            }
+            _ => Ok(()),
+        }
+        .map_err(failed)?;
+        for id in &plan.replays {
+            let decided = Replay(id)
+                .decide(&self.outbox, connection, resolution)
+                .await;
+            decided.map_err(failed)?;
+        }
+        DB::close_incident(connection, queries, kind.as_str())
+            .await
+            .map_err(failed)?;
+        let action = resolution.as_str();
+        let reason = format!("{} ({kind}, {} events)", note.reason(), plan.report.events);
+        let row = NoteRow {
+            run: self.outbox.inner.clock.new_id(),
+            operator: note.operator(),
+            reason: &reason,
+        };
+        DB::add_note(connection, queries, action, "", row)
+            .await
+            .map_err(failed)?;
+        transaction.commit().await?;
+        tracing::info!(
+            target: "outbox_runtime::incidents::resolve",
+            %kind,
+            operator = note.operator(),
+            action,
+            "an operator resolved an incident"
+        );
+        self.outbox.signal_now(Signal::Released).await;
+        self.outbox.signal_now(Signal::Consumers).await;
+        self.outbox.signal_now(Signal::Parked).await;
+        Ok(plan.report)
+    }
+
+    async fn plan(
+        &self,
+        connection: &mut DB::Connection,
+        kind: IncidentKind,
+        resolution: Resolution,
+    ) -> Result<Plan, IncidentError> {
+        let (failed, queries) = (
+            |source| Error::database(RESOLVING)(source),
+            &self.outbox.inner.queries,
+        );
+        let is_decision = matches!(resolution, Resolution::Handle | Resolution::Drop);
+        if is_decision != (kind == IncidentKind::Replay) {
+            let remedy = kind.remedy(self.outbox.service());
+            return Err(IncidentError::WrongResolution { kind, remedy });
+        }
+        if is_decision {
+            let held = self.outbox.held_replays(connection, i64::MAX).await;
+            let held = held.map_err(failed)?.ok_or(IncidentError::NotOpen(kind))?;
+            return Ok(Plan {
+                report: Resolved {
+                    incident: held.incident,
+                    events: held.messages,
+                    old_up_to: None,
+                },
+                after: 0,
+                last_id: 0,
+                replays: held.ids,
+            });
+        }
+        let open = self
+            .outbox
+            .open_incidents(connection)
+            .await
+            .map_err(failed)?;
+        let incident = open.into_iter().find(|incident| incident.kind == kind);
+        let incident = incident.ok_or(IncidentError::NotOpen(kind))?;
+        let row = self.outbox.read_incident(connection, kind).await?;
+        let after = match (kind, resolution) {
+            (IncidentKind::LostCommits, Resolution::Accept) => i64::MAX,
+            (IncidentKind::LostCommits | IncidentKind::Replay, _) => {
+                return Err(IncidentError::NoBackfill);
+            }
+            (_, Resolution::BackfillAfter(id)) => id.max(0),
+            (IncidentKind::ReusedIds, _) => 0,
+            (IncidentKind::ReplacedSlot, _) => row.position,
+        };
+        self.require_repair(connection, kind, &row.last_seen)
+            .await?;
+        let doubtful =
+            DB::doubtful_events(connection, queries, after, kind == IncidentKind::ReusedIds).await;
+        let (events, last_id, old_up_to) = doubtful.map_err(failed)?;
+        let report = Resolved {
+            incident,
+            events: events.unsigned_abs(),
+            old_up_to: old_up_to.filter(|&id| id > after),
+        };
+        Ok(Plan {
+            report,
+            after,
+            last_id,
+            replays: Vec::new(),
+        })
+    }
+
+    /// Fails while the same would happen again.
+    async fn require_repair(
+        &self,
+        connection: &mut DB::Connection,
+        kind: IncidentKind,
+        last_seen: &str,
+    ) -> Result<(), IncidentError> {
+        let found = match kind {
+            IncidentKind::LostCommits | IncidentKind::Replay => None,
+            IncidentKind::ReusedIds => {
+                let settings = DB::unsafe_settings(connection, &self.outbox.inner.queries).await;
+                let mut settings = settings.map_err(Error::database(RESOLVING))?.into_iter();
+                let critical = settings.find(|setting| setting.0);
+                critical.map(|(_, _, problem, remedy)| (problem, remedy))
+            }
+            IncidentKind::ReplacedSlot => {
+                let slot = last_seen.split(' ').next().unwrap_or_default();
+                let state = DB::replication(connection, self.outbox.names(), slot).await?;
+                let is_missing =
+                    !slot.is_empty() && state.is_some_and(|state| state.confirmed.is_none());
+                let problem = format!("the replication slot `{slot}` is missing or invalid");
+                is_missing.then(|| (problem, "start Debezium, which creates it".to_owned()))
+            }
+        };
+        found.map_or(Ok(()), |(problem, remedy)| {
+            Err(IncidentError::NotRepaired { problem, remedy })
+        })
+    }
+}
+
+struct Plan {
+    report: Resolved,
+    /// The events above this id are doubtful.
+    after: i64,
+    /// The highest id of the outbox.
+    last_id: i64,
+    /// The ids of the replays to decide about.
+    replays: Vec<String>,
+}

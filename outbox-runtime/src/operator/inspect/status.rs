@@ -1,0 +1,208 @@
+use std::time::Duration;
+
+use serde::Serialize;
+use time::OffsetDateTime;
+use uuid::Uuid;
+
+use super::consumers::{ConsumerStatus, HandlerState, ParkedCounts, consumers, parked_of, rate_of};
+use crate::broker::Subscription;
+use crate::operator::incidents::Incident;
+use crate::saga::counts::SagaCount;
+use crate::saga::messages::TIMEOUT_EVENT;
+use crate::store::{Backend, CallState, Error, InstanceRow, from_millis};
+use crate::unit_of_work::Outbox;
+
+/// Maximum number of outbox rows to read.
+const MAX_BACKLOG: u32 = 10_000;
+/// The number of failed attempts from which a message counts as failing.
+const FAILING: u32 = 3;
+
+/// The state of a service, from [`Outbox::status`].
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Status {
+    #[serde(skip)]
+    pub(super) service: String,
+    /// When it was read, by the database's clock.
+    #[serde(with = "time::serde::rfc3339")]
+    pub read_at: OffsetDateTime,
+    /// The backlog and the work of all relays.
+    pub relay: RelayStatus,
+    /// The leases of relays and consumers.
+    pub instances: Vec<InstanceStatus>,
+    /// The shards of the outbox.
+    pub shards: Vec<ShardStatus>,
+    /// The consumer group. `None` if no consumer has ever started.
+    pub group: Option<String>,
+    /// The consumers, ordered by name.
+    pub consumers: Vec<ConsumerStatus>,
+    /// The unsettled external calls.
+    pub calls: CallCounts,
+    /// The running sagas, by name.
+    pub sagas: Vec<SagaCount>,
+    /// The open incidents.
+    pub incidents: Vec<Incident>,
+}
+
+/// The backlog and the work of all relays. [`Backlog`](crate::relay::Backlog) explains which events are pending.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct RelayStatus {
+    /// The pending events among the first 10,000 rows above the lowest position.
+    pub pending: u64,
+    /// An upper limit for the pending events. It equals `pending` if that is exact.
+    pub max_pending: u64,
+    /// The age of the oldest pending event.
+    pub oldest_age: Option<Duration>,
+    /// Published events per second, over the last minute at most.
+    pub per_second: f64,
+    /// The events that could not be published.
+    pub parked: ParkedCounts,
+}
+
+/// The relay or the consumers of one process.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct InstanceStatus {
+    /// The id of its lease.
+    pub owner: Uuid,
+    /// `relay` or `consumer`.
+    pub role: String,
+    /// The host name and the process id.
+    pub process: String,
+    /// The time since its lease expired. `None` while it is valid.
+    pub expired_for: Option<Duration>,
+    /// The number of its partitions. 0 if the broker assigns them.
+    pub partitions: u64,
+    /// The problems that only the process knows, such as open circuit breakers, at the last renewal of the lease.
+    pub health: Vec<String>,
+}
+
+/// A shard of the outbox.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct ShardStatus {
+    /// Its number.
+    pub shard: i16,
+    /// The id up to which its events are published or parked.
+    pub position: i64,
+    /// The [`InstanceStatus::owner`] of its relay.
+    pub owner: Option<Uuid>,
+}
+
+/// The oldest unsettled external calls, up to [`Status::MAX_COUNTED`].
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct CallCounts {
+    /// Calls that an instance is making.
+    pub running: u64,
+    /// Calls that may have had their effect.
+    pub unknown: u64,
+}
+
+impl Status {
+    /// The ceiling of the counts of parked messages, calls and sagas.
+    pub const MAX_COUNTED: u64 = 1_000;
+
+    /// The service's subscription, for [`Subscriber::unread`](crate::broker::Subscriber::unread). `None` without
+    /// consumers.
+    pub fn subscription(&self) -> Option<Subscription> {
+        let handlers = self.consumers.iter().flat_map(|one| &one.handlers);
+        let event_types = handlers
+            .filter(|one| one.state != HandlerState::Ended && one.event_type != TIMEOUT_EVENT)
+            .map(|one| &one.event_type);
+        let subscription = Subscription::new(self.group.as_ref()?, event_types);
+        (!subscription.event_types.is_empty()).then_some(subscription)
+    }
+}
+
+impl<DB: Backend> Outbox<DB> {
+    /// Reads the state of the service from its tables. All counts have a ceiling, so large tables don't slow it down.
+    ///
+    /// ```
+    /// # use outbox_runtime::prelude::*;
+    /// # use std::time::Duration;
+    /// # async fn example<DB: Backend>(outbox: Outbox<DB>) -> Result<()> {
+    /// for finding in outbox.status().await?.findings(Duration::from_secs(300)) {
+    ///     println!("{}: {}", finding.problem, finding.remedy);
+    /// }
+    /// # Ok(())
+    /// # }
+    /// ```
+    ///
+    /// # Errors
+    /// [`Error::Database`] if the database fails.
+    ///
+    /// # Cancel safety
+    /// Cancel safe. Its only write is one transaction, which stores an [incident](crate::incidents) of reused ids.
+    pub async fn status(&self) -> Result<Status, Error> {
+        const READING: &str = "reading the status";
+        let mut connection = self.connection().await?;
+        let status = self.read_status(&mut connection).await;
+        let mut status = status.map_err(Error::database(READING))?;
+        let incidents = self.open_incidents(&mut connection).await;
+        drop(connection);
+        match incidents {
+            Err(_) if self.predates_incidents().await => {}
+            incidents => status.incidents = incidents.map_err(Error::database(READING))?,
+        }
+        if status.incidents.iter().any(|one| one.detected_at.is_none()) {
+            self.try_to_store_reused_ids().await;
+        }
+        Ok(status)
+    }
+
+    async fn read_status(&self, connection: &mut DB::Connection) -> Result<Status, sqlx::Error> {
+        let (queries, most) = (&self.inner.queries, Status::MAX_COUNTED.cast_signed());
+        let read_at = DB::current_time(connection, queries).await?;
+        let backlog = DB::backlog(connection, queries, MAX_BACKLOG).await?;
+        let rates = DB::rates(connection, queries).await?;
+        let instances = DB::list_instances(connection, queries).await?;
+        let shards = DB::list_shards(connection, queries).await?;
+        let list = DB::consumer_list(connection, queries).await?;
+        let parked = DB::parked_summary(connection, queries, FAILING).await?;
+        let calls = DB::unsettled_calls(connection, queries, 0, most).await?;
+        let sagas = DB::count_sagas(connection, queries, most).await?;
+        let calls = |state| calls.iter().filter(|call| call.state == state).count() as u64;
+        let shard = |(shard, position, owner)| ShardStatus {
+            shard,
+            position,
+            owner,
+        };
+        Ok(Status {
+            service: self.service().to_owned(),
+            read_at,
+            relay: RelayStatus {
+                pending: backlog.pending,
+                max_pending: match backlog.is_more {
+                    true => backlog.watermark_lag,
+                    false => backlog.pending,
+                },
+                oldest_age: backlog.oldest.map(|oldest| oldest.age),
+                per_second: rate_of(None, &rates),
+                parked: parked_of(None, &parked),
+            },
+            instances: instances.into_iter().map(instance).collect(),
+            shards: shards.into_iter().map(shard).collect(),
+            consumers: consumers(&list, &parked, &rates),
+            group: list.group,
+            calls: CallCounts {
+                running: calls(CallState::Running),
+                unknown: calls(CallState::Unknown),
+            },
+            sagas: sagas.into_iter().map(SagaCount::new).collect(),
+            incidents: Vec::new(),
+        })
+    }
+}
+
+fn instance((owner, role, process, health, ends_in, partitions): InstanceRow) -> InstanceStatus {
+    InstanceStatus {
+        owner,
+        role,
+        process,
+        expired_for: (ends_in <= 0).then(|| from_millis(ends_in.saturating_neg())),
+        partitions: partitions.unsigned_abs(),
+        health: health.lines().map(str::to_owned).collect(),
+    }
+}

@@ -1,0 +1,147 @@
+//! The rules that decide what in a [`Status`] needs attention.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use super::{Finding, HandlerState, ParkedCounts, Status};
+use crate::coordination::incidents::RELAY_STOPPED;
+use crate::store::Role;
+
+impl Status {
+    /// The problems, critical ones first. A backlog is critical without a relay, or if it is older than `max_age`.
+    pub fn findings(&self, max_age: Duration) -> Vec<Finding> {
+        let incidents = self.incidents.iter().map(|one| {
+            Finding::critical(one.kind.as_str(), &one.detail, one.remedy(&self.service))
+        });
+        let mut findings = Vec::from_iter(incidents);
+        findings.extend(self.backlog_finding(max_age));
+        findings.extend(self.instance_findings());
+        findings.extend(self.missing_consumers());
+        findings.extend(self.parked_finding("the relay", &self.relay.parked));
+        for consumer in &self.consumers {
+            let whose = match consumer.name.as_str() {
+                "" => "events without a handler",
+                name => name,
+            };
+            findings.extend(self.parked_finding(whose, &consumer.parked));
+        }
+        if self.calls.unknown > 0 {
+            let calls = count(self.calls.unknown);
+            let problem = format!("{calls} external call(s) with an unknown result");
+            findings.push(Finding::warning(
+                "unknown_calls",
+                problem,
+                self.command("calls list"),
+            ));
+        }
+        for saga in self.sagas.iter().filter(|saga| saga.overdue > 0) {
+            let problem = format!("{}: {} overdue saga(s)", saga.saga, count(saga.overdue));
+            let remedy = self.command("sagas list --overdue");
+            findings.push(Finding::warning("overdue_sagas", problem, remedy));
+        }
+        findings.sort_by_key(|finding| !finding.is_critical);
+        findings
+    }
+
+    fn backlog_finding(&self, max_age: Duration) -> Option<Finding> {
+        let has_relay = self
+            .instances
+            .iter()
+            .any(|one| one.role == Role::Relay.as_str() && one.expired_for.is_none());
+        if self.relay.pending > 0 && !has_relay {
+            let remedy = format!(
+                "start the service, or `{}`",
+                self.command("relay --broker URL")
+            );
+            return Some(Finding::critical(
+                "no_relay",
+                "events are pending, and no relay runs",
+                remedy,
+            ));
+        }
+        (self.relay.oldest_age? > max_age).then(|| {
+            Finding::critical(
+                "old_backlog",
+                format!("the oldest pending event is older than {max_age:?}"),
+                self.command("check --broker URL"),
+            )
+        })
+    }
+
+    /// A problem that several processes have is listed once.
+    fn instance_findings(&self) -> Vec<Finding> {
+        let mut expired = BTreeSet::new();
+        let mut reasons = BTreeMap::<_, BTreeSet<_>>::new();
+        for instance in &self.instances {
+            let process = instance.process.as_str();
+            if instance.expired_for.is_some() {
+                expired.insert(process);
+                continue;
+            }
+            for reason in &instance.health {
+                reasons.entry(reason).or_default().insert(process);
+            }
+        }
+        let expired = expired.into_iter().map(|process| Finding::warning(
+            "expired_lease",
+            format!("{process} no longer renews its lease: it crashed, hangs, or can't write to the database"),
+            "read its log; `outbox check` shows whether the database accepts writes",
+        ));
+        let degraded = reasons.into_iter().map(|(reason, processes)| {
+            let remedy = format!("read the log of {}", Vec::from_iter(processes).join(", "));
+            match reason.contains(RELAY_STOPPED) {
+                true => Finding::critical("relay_stopped", reason, remedy),
+                false => Finding::warning("degraded", reason, remedy),
+            }
+        });
+        expired.chain(degraded).collect()
+    }
+
+    fn missing_consumers(&self) -> Option<Finding> {
+        let missing: Vec<_> = self
+            .consumers
+            .iter()
+            .filter(|one| one.state() == Some(HandlerState::Missing))
+            .map(|one| one.name.as_str())
+            .collect();
+        (!missing.is_empty()).then(|| {
+            Finding::warning(
+                "missing_consumer",
+                format!(
+                    "handlers of {} run nowhere, so their messages wait",
+                    missing.join(", ")
+                ),
+                self.command("consumers list"),
+            )
+        })
+    }
+
+    /// Reports only the most urgent kind of parked messages.
+    fn parked_finding(&self, whose: &str, parked: &ParkedCounts) -> Option<Finding> {
+        let (code, messages, what) = match parked {
+            ParkedCounts { dead: 1.., .. } => ("dead_letters", parked.dead, "are dead"),
+            ParkedCounts { failing: 1.., .. } => ("failing", parked.failing, "fail repeatedly"),
+            ParkedCounts { stalled: 1.., .. } => {
+                ("stalled", parked.stalled, "wait for an instance")
+            }
+            _ => return None,
+        };
+        let command = match code {
+            "stalled" => "messages list --state waiting,retrying",
+            _ => "messages causes",
+        };
+        let problem = format!("{whose}: {} message(s) {what}", count(messages));
+        Some(Finding::warning(code, problem, self.command(command)))
+    }
+
+    fn command(&self, command: &str) -> String {
+        format!("outbox {command} --service {}", self.service)
+    }
+}
+
+fn count(number: u64) -> String {
+    match number {
+        Status::MAX_COUNTED.. => format!("{number}+"),
+        _ => number.to_string(),
+    }
+}

@@ -1,0 +1,99 @@
+//! Retention that an operator starts.
+
+use std::error::Error as StdError;
+use std::iter::successors;
+
+use uuid::Uuid;
+
+use super::dead_letters::MAX_COUNT;
+use super::note::Note;
+use crate::retention::{Cleaner, Removed};
+use crate::store::{Backend, Error, NoteRow};
+
+impl<DB: Backend> Cleaner<DB> {
+    /// Estimates what [`purge`](Self::purge) would remove, from the oldest [`MAX_COUNT`] finished rows of each table.
+    ///
+    /// It also counts old rows that stay because others need them, or because of [`at_least`](crate::retention::Keep::at_least).
+    ///
+    /// # Errors
+    /// [`Error::Database`] if the database fails.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it only reads.
+    pub async fn preview(&self) -> Result<Removed, Error> {
+        let (mut connection, queries) =
+            (self.outbox.connection().await?, &self.outbox.inner.queries);
+        let mut removed = Removed::default();
+        for (table, keep) in self.retention.tables() {
+            let rows = DB::count_finished(&mut connection, queries, table, keep.age, MAX_COUNT)
+                .await
+                .map_err(Error::database("counting finished rows"))?;
+            removed.add(table, rows.unsigned_abs());
+        }
+        Ok(removed)
+    }
+
+    /// Like [`clean_once`](Self::clean_once), with a note for the audit. `progress` gets the rows of each step.
+    ///
+    /// The note is written first. If the disk is too full for it, it is written last.
+    ///
+    /// # Errors
+    /// [`Error::Database`] or [`Error::Busy`]. Earlier steps stay committed. [`Error::DoubtfulPositions`] if an
+    /// [incident](crate::incidents) protects the outbox.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: each step is one transaction.
+    pub async fn purge(
+        &self,
+        note: Note,
+        progress: impl FnMut(u64) + Send,
+    ) -> Result<Removed, Error> {
+        let run = self.outbox.inner.clock.new_id();
+        let is_noted = match self.write_note(run, &note).await {
+            Err(error) if is_disk_full::<DB>(&error) => false,
+            result => result.map(|()| true)?,
+        };
+        let removed = self.clean(false, progress).await?.unwrap_or_default();
+        // With a short age, the purge can remove its own note.
+        if !is_noted || removed.notes > 0 {
+            self.write_note(run, &note).await?;
+        }
+        Ok(removed)
+    }
+
+    async fn write_note(&self, run: Uuid, note: &Note) -> Result<(), Error> {
+        let tables: Vec<_> = self
+            .retention
+            .tables()
+            .map(|(table, keep)| format!("{} > {keep}", table.name()))
+            .collect();
+        let reason = format!("{} ({})", note.reason(), tables.join(", "));
+        let note = NoteRow {
+            run,
+            operator: note.operator(),
+            reason: &reason,
+        };
+        let mut writing = self.outbox.write_connection().await?;
+        DB::add_note(
+            writing.connection(),
+            &self.outbox.inner.queries,
+            "purge",
+            "",
+            note,
+        )
+        .await
+        .map_err(Error::database("writing the note of a purge"))?;
+        writing.finish().await
+    }
+}
+
+fn is_disk_full<DB: Backend>(error: &(dyn StdError + 'static)) -> bool {
+    successors(Some(error), |&error| error.source())
+        .filter_map(|error| {
+            error
+                .downcast_ref::<sqlx::Error>()?
+                .as_database_error()?
+                .code()
+        })
+        .any(|code| code == DB::DISK_FULL)
+}

@@ -1,0 +1,170 @@
+use super::error::{SagasError, not_found};
+use super::read::Sagas;
+use super::report::{SagaReport, SagaSummary};
+use crate::domain::MessageContext;
+use crate::operator::note::Note;
+use crate::saga::locked::LockedSaga;
+use crate::saga::raised::{cancel_scheduled, find_unhandled, remove_duplicates};
+use crate::store::{Backend, EncodedEvent, Error, NoteRow, SagaRow, SagaStatus, Signal};
+
+const CHANGING: &str = "changing a saga";
+
+/// What an operator does with a running saga.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum SagaAction {
+    /// Ends it without an event.
+    Complete,
+    /// Raises its stored compensations, the last one first, and ends it. No method of the saga is called. It is
+    /// refused after the [pivot](crate::saga::SagaContext::pivot).
+    Compensate,
+    /// Makes the scheduled timeout with this name due. A running instance then calls its method.
+    FireTimeout(String),
+}
+
+impl<DB: Backend> Sagas<DB> {
+    /// Reports what [`apply`](Self::apply) would do now. It only reads.
+    ///
+    /// # Errors
+    /// The errors of [`apply`](Self::apply).
+    pub async fn dry_run(
+        &self,
+        saga: &str,
+        id: &str,
+        action: &SagaAction,
+    ) -> Result<SagaReport, SagasError> {
+        let mut row = self.find(saga, id).await?;
+        let (mut connection, queries) =
+            (self.outbox.connection().await?, &self.outbox.inner.queries);
+        let (report, _) = action
+            .change::<DB>(&mut connection, queries, &mut row)
+            .await?;
+        Ok(report)
+    }
+
+    /// Changes a running saga, requeues the messages that wait for it, and stores the note.
+    ///
+    /// # Errors
+    /// [`SagasError`] if the saga is not running, if it has not scheduled the timeout, if a compensation would follow
+    /// its pivot, or if the database fails.
+    pub async fn apply(
+        &self,
+        saga: &str,
+        id: &str,
+        action: &SagaAction,
+        note: Note,
+    ) -> Result<SagaReport, SagasError> {
+        let mut transaction = self.outbox.begin_write().await?;
+        let (connection, queries) = (transaction.connection(), &self.outbox.inner.queries);
+        let row = DB::lock_saga(connection, queries, &SagaRow::key_of(saga, id)?)
+            .await
+            .map_err(Error::database(CHANGING))?;
+        let row = row.ok_or_else(|| not_found(saga, id))?;
+        let (run, operator, reason) = (
+            self.outbox.inner.clock.new_id(),
+            note.operator(),
+            note.reason(),
+        );
+        DB::note_saga(
+            connection,
+            queries,
+            &row,
+            action.name(),
+            NoteRow {
+                run,
+                operator,
+                reason,
+            },
+        )
+        .await
+        .map_err(Error::database(CHANGING))?;
+
+        let context = MessageContext::new()
+            .correlation_id(&row.progress.correlation_id)
+            .causation_id(run.to_string());
+        let mut changed = row.clone();
+        let (report, events) = action
+            .change::<DB>(connection, queries, &mut changed)
+            .await?;
+        cancel_scheduled::<DB>(connection, queries, &events).await?;
+        let mut unit_of_work = self.outbox.begin_within(transaction, context);
+        let mut locked = LockedSaga::new(&mut unit_of_work, row);
+        locked.row = changed;
+        // A dead letter may be obsolete now, and must not block the later messages.
+        locked.wake().await?;
+        locked.fire_timeouts(locked.row.now).await?;
+        locked.save(events)?;
+        unit_of_work.commit().await?;
+        // The commit signals in the background, and this process may end before.
+        self.outbox.signal_now(Signal::Events).await;
+        self.outbox.signal_now(Signal::Parked).await;
+        tracing::info!(
+            target: "outbox_runtime::saga::operations",
+            saga,
+            id,
+            operator,
+            action = action.name(),
+            "an operator changed a saga"
+        );
+        Ok(report)
+    }
+}
+
+impl SagaAction {
+    const fn name(&self) -> &'static str {
+        match self {
+            Self::Complete => "complete",
+            Self::Compensate => "compensate",
+            Self::FireTimeout(_) => "fire_timeout",
+        }
+    }
+
+    async fn change<DB: Backend>(
+        &self,
+        connection: &mut DB::Connection,
+        queries: &DB::Queries,
+        row: &mut SagaRow,
+    ) -> Result<(SagaReport, Vec<EncodedEvent>), SagasError> {
+        if row.status != SagaStatus::Running {
+            return Err(SagasError::NotRunning(row.status));
+        }
+        let mut events = Vec::new();
+        match self {
+            Self::Complete => row.end(),
+            Self::Compensate if row.progress.is_past_pivot => return Err(SagasError::PastPivot),
+            Self::Compensate => {
+                events = row.compensate();
+                row.end();
+            }
+            Self::FireTimeout(name) => make_due(row, name)?,
+        }
+        let skipped = remove_duplicates::<DB>(connection, queries, &mut events).await?;
+        let unhandled = find_unhandled::<DB>(connection, queries, &events).await?;
+        let raised = events.iter().map(|event| event.event_type.to_string());
+        let report = SagaReport {
+            saga: SagaSummary::new(row),
+            raised: raised.collect(),
+            skipped,
+            unhandled,
+        };
+        Ok((report, events))
+    }
+}
+
+fn make_due(row: &mut SagaRow, name: &str) -> Result<(), SagasError> {
+    let (age, timeouts) = (row.age(), &mut row.progress.timeouts);
+    let Some(timeout) = timeouts.iter_mut().find(|timeout| timeout.name == name) else {
+        return Err(SagasError::UnknownTimeout {
+            name: name.to_owned(),
+            scheduled: timeouts
+                .iter()
+                .map(|timeout| timeout.name.clone())
+                .collect(),
+        });
+    };
+    // An earlier message of the timeout may have been discarded. If not, it has no effect any more. A held message keeps
+    // its place ahead of the late events.
+    timeout.message = timeout.message.filter(|_| timeout.is_held);
+    timeout.after = timeout.after.min(age);
+    Ok(())
+}

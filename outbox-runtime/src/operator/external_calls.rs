@@ -10,11 +10,12 @@ use std::time::Duration;
 use serde::Serialize;
 use uuid::Uuid;
 
+use super::mode::Mode;
 use super::note::Note;
 use crate::domain::{InvalidValue, MessageId};
 use crate::handler::HandlerRegistration;
 use crate::store::storable;
-use crate::store::{Backend, CallRow, CallState, Error, NoteRow, Signal, next_call_key};
+use crate::store::{Backend, CallRow, CallState, Error, Signal, next_call_key};
 use crate::unit_of_work::Outbox;
 
 const MAX_LIMIT: u32 = 1_000;
@@ -206,7 +207,7 @@ impl<DB: Backend> ExternalCalls<DB> {
         id: i64,
         settlement: &Settlement,
     ) -> Result<SettlementReport, ExternalCallsError> {
-        self.change(id, settlement, None).await
+        self.change(id, settlement, Mode::DryRun).await
     }
 
     /// Settles a call whose result is unknown, requeues its messages, and stores the note.
@@ -225,19 +226,49 @@ impl<DB: Backend> ExternalCalls<DB> {
         settlement: &Settlement,
         note: Note,
     ) -> Result<SettlementReport, ExternalCallsError> {
-        self.change(id, settlement, Some(&note)).await
+        self.change(id, settlement, Mode::Apply(note)).await
     }
 
-    /// Without a note, it is a dry run.
-    async fn change(
+    pub(super) async fn change(
         &self,
         id: i64,
         settlement: &Settlement,
-        note: Option<&Note>,
+        mode: Mode,
     ) -> Result<SettlementReport, ExternalCallsError> {
-        let (answer, action) = (settlement.answer.as_deref(), settlement.action());
         let mut transaction = self.outbox.begin_write().await?;
         let (connection, queries) = (transaction.connection(), &self.outbox.inner.queries);
+        let report = self.plan(connection, id, settlement).await?;
+        let Mode::Apply(note) = mode else {
+            transaction.rollback().await?;
+            return Ok(report);
+        };
+        let (note, action) = (
+            note.row(self.outbox.inner.clock.new_id()),
+            settlement.action(),
+        );
+        DB::note_call(connection, queries, id, action, note)
+            .await
+            .map_err(Error::database(SETTLING))?;
+        transaction.commit().await?;
+        tracing::info!(
+            target: "outbox_runtime::external_calls",
+            id,
+            operator = note.operator,
+            action,
+            "an operator settled an external call"
+        );
+        self.outbox.signal_now(Signal::Parked).await;
+        Ok(report)
+    }
+
+    /// Checks the call, and settles it without a commit. Only these statements show which messages continue.
+    async fn plan(
+        &self,
+        connection: &mut DB::Connection,
+        id: i64,
+        settlement: &Settlement,
+    ) -> Result<SettlementReport, ExternalCallsError> {
+        let (answer, queries) = (settlement.answer.as_deref(), &self.outbox.inner.queries);
         let mut row = match DB::lock_call(connection, queries, id).await {
             Err(sqlx::Error::RowNotFound) => return Err(ExternalCallsError::NotFound(id)),
             row => row.map_err(Error::database(SETTLING))?,
@@ -263,28 +294,6 @@ impl<DB: Backend> ExternalCalls<DB> {
         DB::update_call(connection, queries, &row, answer)
             .await
             .map_err(Error::database(SETTLING))?;
-        let Some(note) = note else {
-            transaction.rollback().await?;
-            return Ok(SettlementReport { call, messages });
-        };
-        let (operator, reason) = (note.operator(), note.reason());
-        let note = NoteRow {
-            run: self.outbox.inner.clock.new_id(),
-            operator,
-            reason,
-        };
-        DB::note_call(connection, queries, id, action, note)
-            .await
-            .map_err(Error::database(SETTLING))?;
-        transaction.commit().await?;
-        tracing::info!(
-            target: "outbox_runtime::external_calls",
-            id,
-            operator,
-            action,
-            "an operator settled an external call"
-        );
-        self.outbox.signal_now(Signal::Parked).await;
         Ok(SettlementReport { call, messages })
     }
 }

@@ -1,7 +1,7 @@
 use std::time::Duration;
 
 use super::note::Note;
-use crate::store::{Backend, Error, NoteRow, Signal};
+use crate::store::{Backend, Error, Signal};
 use crate::unit_of_work::Outbox;
 
 impl<DB: Backend> Outbox<DB> {
@@ -29,11 +29,7 @@ impl<DB: Backend> Outbox<DB> {
             .await
             .map_err(Error::database("ending a consumer"))?;
         if ended {
-            let note = NoteRow {
-                run: self.inner.clock.new_id(),
-                operator: note.operator(),
-                reason: note.reason(),
-            };
+            let note = note.row(self.inner.clock.new_id());
             DB::add_note(connection, queries, "forget_consumer", consumer, note)
                 .await
                 .map_err(Error::database("writing an operator's note"))?;

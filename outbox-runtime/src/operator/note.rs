@@ -1,11 +1,15 @@
+use uuid::Uuid;
+
+use crate::store::NoteRow;
+
 /// Maximum length of the operator's name, in bytes.
 const OPERATOR_BYTES: usize = 200;
 /// Maximum length of the reason, in bytes.
 const REASON_BYTES: usize = 2_000;
 
-/// The operator and the reason of a requeue or discard.
+/// The operator and the reason of a change.
 ///
-/// It is stored in `outbox_operator_note` for each message, in the same transaction.
+/// It is stored in `outbox_operator_note` with the change, for example for each requeued message.
 ///
 /// ```
 /// use outbox_runtime::dead_letters::Note;
@@ -70,6 +74,15 @@ impl Note {
     /// The reason.
     pub fn reason(&self) -> &str {
         &self.reason
+    }
+
+    /// The note as it is stored for a run.
+    pub(super) fn row(&self, run: Uuid) -> NoteRow<'_> {
+        NoteRow {
+            run,
+            operator: &self.operator,
+            reason: &self.reason,
+        }
     }
 }
 

@@ -6,6 +6,7 @@ use std::iter::successors;
 use uuid::Uuid;
 
 use super::dead_letters::MAX_COUNT;
+use super::mode::Mode;
 use super::note::Note;
 use crate::retention::{Cleaner, Removed};
 use crate::store::{Backend, Error, NoteRow};
@@ -21,16 +22,7 @@ impl<DB: Backend> Cleaner<DB> {
     /// # Cancel safety
     /// Cancel safe: it only reads.
     pub async fn preview(&self) -> Result<Removed, Error> {
-        let (mut connection, queries) =
-            (self.outbox.connection().await?, &self.outbox.inner.queries);
-        let mut removed = Removed::default();
-        for (table, keep) in self.retention.tables() {
-            let rows = DB::count_finished(&mut connection, queries, table, keep.age, MAX_COUNT)
-                .await
-                .map_err(Error::database("counting finished rows"))?;
-            removed.add(table, rows.unsigned_abs());
-        }
-        Ok(removed)
+        self.change(Mode::DryRun, |_| ()).await
     }
 
     /// Like [`clean_once`](Self::clean_once), with a note for the audit. `progress` gets the rows of each step.
@@ -48,6 +40,17 @@ impl<DB: Backend> Cleaner<DB> {
         note: Note,
         progress: impl FnMut(u64) + Send,
     ) -> Result<Removed, Error> {
+        self.change(Mode::Apply(note), progress).await
+    }
+
+    pub(super) async fn change(
+        &self,
+        mode: Mode,
+        progress: impl FnMut(u64) + Send,
+    ) -> Result<Removed, Error> {
+        let Mode::Apply(note) = mode else {
+            return self.plan().await;
+        };
         let run = self.outbox.inner.clock.new_id();
         let is_noted = match self.write_note(run, &note).await {
             Err(error) if is_disk_full::<DB>(&error) => false,
@@ -61,6 +64,20 @@ impl<DB: Backend> Cleaner<DB> {
         Ok(removed)
     }
 
+    /// Only estimates, because a purge can remove millions of rows.
+    async fn plan(&self) -> Result<Removed, Error> {
+        let (mut connection, queries) =
+            (self.outbox.connection().await?, &self.outbox.inner.queries);
+        let mut removed = Removed::default();
+        for (table, keep) in self.retention.tables() {
+            let rows = DB::count_finished(&mut connection, queries, table, keep.age, MAX_COUNT)
+                .await
+                .map_err(Error::database("counting finished rows"))?;
+            removed.add(table, rows.unsigned_abs());
+        }
+        Ok(removed)
+    }
+
     async fn write_note(&self, run: Uuid, note: &Note) -> Result<(), Error> {
         let tables: Vec<_> = self
             .retention
@@ -69,9 +86,8 @@ impl<DB: Backend> Cleaner<DB> {
             .collect();
         let reason = format!("{} ({})", note.reason(), tables.join(", "));
         let note = NoteRow {
-            run,
-            operator: note.operator(),
             reason: &reason,
+            ..note.row(run)
         };
         let mut writing = self.outbox.write_connection().await?;
         DB::add_note(

@@ -4,6 +4,7 @@ use super::error::{DeadLetterError, check_range};
 use super::filter::ParkedFilter;
 use super::run::{Run, Selection};
 use super::search::Search;
+use crate::operator::mode::Mode;
 use crate::operator::note::Note;
 use crate::store::{
     Backend, Error, OperatorAction, ParkedDetails, ParkedId, ParkedMessage, ParkedRequest,
@@ -184,7 +185,7 @@ impl<DB: Backend> DeadLetters<DB> {
             &self.outbox,
             OperatorAction::Requeue,
             messages.into(),
-            Some(note),
+            Mode::Apply(note),
         )
     }
 
@@ -201,7 +202,7 @@ impl<DB: Backend> DeadLetters<DB> {
             &self.outbox,
             OperatorAction::Discard,
             messages.into(),
-            Some(note),
+            Mode::Apply(note),
         )
     }
 
@@ -210,7 +211,7 @@ impl<DB: Backend> DeadLetters<DB> {
     /// It takes the same locks and makes the same checks, and rolls back each chunk.
     #[must_use = "a `Run` does nothing until you call `finish` or `next_chunk`"]
     pub fn dry_run(&self, action: OperatorAction, messages: impl Into<Selection>) -> Run<DB> {
-        Run::new(&self.outbox, action, messages.into(), None)
+        Run::new(&self.outbox, action, messages.into(), Mode::DryRun)
     }
 
     async fn read_details(

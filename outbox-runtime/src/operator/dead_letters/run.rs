@@ -6,10 +6,9 @@ use super::error::{DeadLetterError, check_range};
 use super::filter::ParkedFilter;
 use super::report::{ChunkReport, Outcome, Refusal, Target, Totals, find_refusal};
 use super::search::{Search, use_stored_name};
-use crate::operator::note::Note;
+use crate::operator::mode::Mode;
 use crate::store::{
-    Backend, Error, NoteRow, OperatorAction, ParkedId, ParkedMessage, ParkedRequest, ParkedState,
-    Signal,
+    Backend, Error, OperatorAction, ParkedId, ParkedMessage, ParkedRequest, ParkedState, Signal,
 };
 use crate::unit_of_work::{Outbox, WriteTransaction};
 
@@ -91,8 +90,7 @@ pub struct Run<DB: Backend> {
     outbox: Outbox<DB>,
     action: OperatorAction,
     selection: Selection,
-    /// `None` in a dry run.
-    note: Option<Note>,
+    mode: Mode,
     id: Uuid,
     chunk: u32,
     /// The last id that was processed.
@@ -101,18 +99,18 @@ pub struct Run<DB: Backend> {
 }
 
 impl<DB: Backend> Run<DB> {
-    pub(super) fn new(
+    pub(crate) fn new(
         outbox: &Outbox<DB>,
         action: OperatorAction,
         selection: Selection,
-        note: Option<Note>,
+        mode: Mode,
     ) -> Self {
         Self {
             id: outbox.inner.clock.new_id(),
             outbox: outbox.clone(),
             action,
             selection,
-            note,
+            mode,
             chunk: DEFAULT_CHUNK,
             position: i64::MIN,
             totals: Totals::default(),
@@ -149,7 +147,7 @@ impl<DB: Backend> Run<DB> {
             return Ok(None);
         };
         // It can conflict with another transaction.
-        let outcomes = self.outbox.retry(|| self.do_chunk(&numbers)).await?;
+        let outcomes = self.outbox.retry(|| self.change(&numbers)).await?;
         self.position = last;
         self.totals.add(&outcomes);
         #[allow(deprecated)]
@@ -157,7 +155,7 @@ impl<DB: Backend> Run<DB> {
             action: self.action,
             act: self.action,
             side: crate::deprecated::Side::of_first(&outcomes),
-            dry_run: self.note.is_none(),
+            dry_run: self.mode == Mode::DryRun,
             outcomes,
             so_far: self.totals.clone(),
         }))
@@ -190,22 +188,20 @@ impl<DB: Backend> Run<DB> {
     }
 
     /// Processes a chunk in one transaction.
-    async fn do_chunk(&self, numbers: &[i64]) -> Result<Vec<Outcome>, DeadLetterError> {
+    async fn change(&self, numbers: &[i64]) -> Result<Vec<Outcome>, DeadLetterError> {
         let mut transaction = self.outbox.begin_write().await?;
         let outcomes = self
-            .lock_and_check(&mut transaction, numbers)
+            .plan(&mut transaction, numbers)
             .await
             .map_err(Error::database("checking parked messages"))?;
         let done = outcomes.iter().filter(|outcome| outcome.is_done());
         let done: Vec<i64> = done.map(|outcome| outcome.id.number()).collect();
-        let Some(note) = self.note.as_ref().filter(|_| !done.is_empty()) else {
-            transaction.rollback().await?;
-            return Ok(outcomes);
-        };
-        let note = NoteRow {
-            run: self.id,
-            operator: note.operator(),
-            reason: note.reason(),
+        let note = match &self.mode {
+            Mode::Apply(note) if !done.is_empty() => note.row(self.id),
+            _ => {
+                transaction.rollback().await?;
+                return Ok(outcomes);
+            }
         };
         let queries = &self.outbox.inner.queries;
         let found = DB::change_parked(transaction.connection(), queries, self.action, &done, note)
@@ -233,7 +229,7 @@ impl<DB: Backend> Run<DB> {
     }
 
     /// Locks the messages and checks what can be done to each.
-    async fn lock_and_check(
+    async fn plan(
         &self,
         transaction: &mut WriteTransaction<DB>,
         numbers: &[i64],

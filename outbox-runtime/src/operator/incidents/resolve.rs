@@ -5,6 +5,7 @@ use serde::Serialize;
 use super::error::IncidentError;
 use super::open::Incident;
 use crate::coordination::incidents::{IncidentKind, READING, Replay, Resolution};
+use crate::operator::mode::Mode;
 use crate::operator::note::Note;
 use crate::store::{Backend, Error, NoteRow, Signal};
 use crate::unit_of_work::Outbox;
@@ -81,8 +82,7 @@ impl<DB: Backend> Incidents<DB> {
         kind: IncidentKind,
         resolution: Resolution,
     ) -> Result<Resolved, IncidentError> {
-        let mut connection = self.outbox.connection().await?;
-        Ok(self.plan(&mut connection, kind, resolution).await?.report)
+        self.change(kind, resolution, Mode::DryRun).await
     }
 
     /// Ends an incident, and stores the note.
@@ -102,6 +102,19 @@ impl<DB: Backend> Incidents<DB> {
         resolution: Resolution,
         note: Note,
     ) -> Result<Resolved, IncidentError> {
+        self.change(kind, resolution, Mode::Apply(note)).await
+    }
+
+    pub(crate) async fn change(
+        &self,
+        kind: IncidentKind,
+        resolution: Resolution,
+        mode: Mode,
+    ) -> Result<Resolved, IncidentError> {
+        let Mode::Apply(note) = mode else {
+            let mut connection = self.outbox.connection().await?;
+            return Ok(self.plan(&mut connection, kind, resolution).await?.report);
+        };
         let failed = |source| Error::database(RESOLVING)(source);
         let mut transaction = self.outbox.begin_with(DB::BEGIN_WITH_LOCK_TIMEOUT).await?;
         let (connection, queries) = (transaction.connection(), &self.outbox.inner.queries);
@@ -131,9 +144,8 @@ impl<DB: Backend> Incidents<DB> {
         let action = resolution.as_str();
         let reason = format!("{} ({kind}, {} events)", note.reason(), plan.report.events);
         let row = NoteRow {
-            run: self.outbox.inner.clock.new_id(),
-            operator: note.operator(),
             reason: &reason,
+            ..note.row(self.outbox.inner.clock.new_id())
         };
         DB::add_note(connection, queries, action, "", row)
             .await

@@ -24,9 +24,9 @@
 
 mod error;
 mod inbox;
+mod plan;
 mod report;
 mod run;
-mod survey;
 
 pub use error::RepublishError;
 pub use report::Republished;

@@ -10,9 +10,7 @@ use super::inbox::Inbox;
 use super::report::Republished;
 use crate::domain::{REPEATED_EFFECTS, REPUBLISH_RUN, REPUBLISHED_FOR, REPUBLISHED_GROUP};
 use crate::operator::note::Note;
-use crate::store::{
-    Backend, Error, EventCriteria, EventRequest, EventsToCopy, FoundEvent, NoteRow, Signal,
-};
+use crate::store::{Backend, Error, EventCriteria, EventRequest, EventsToCopy, FoundEvent, Signal};
 use crate::unit_of_work::Outbox;
 
 /// The number of events in a transaction.
@@ -204,15 +202,15 @@ impl<DB: Backend> Republish<DB> {
     pub async fn dry_run_newest(&self, positions: u64) -> Result<Republished, RepublishError> {
         let (start, last) = self.existing_events().await?;
         let after = start.max(last.saturating_sub_unsigned(positions));
-        let survey = self.survey(after, last).await?;
-        let passed = survey.passed.len() as u64;
+        let plan = self.plan(after, last).await?;
+        let passed = plan.passed.len() as u64;
         let skipped = if self.skips_passed { passed } else { 0 };
         Ok(Republished {
-            events: survey.events - skipped,
-            refused: survey.refused,
+            events: plan.events - skipped,
+            refused: plan.refused,
             passed: passed - skipped,
             skipped,
-            inbox_unknown: survey.inbox_unknown,
+            inbox_unknown: plan.inbox_unknown,
             position: None,
             unsearched: after.abs_diff(start),
         })
@@ -297,8 +295,8 @@ impl<DB: Backend> Republish<DB> {
         // The run must end although new events arrive.
         (self.after, self.up_to) = self.existing_events().await?;
         if self.passed.is_none() {
-            let survey = self.survey(self.after, self.up_to).await?;
-            (self.passed, self.so_far.inbox_unknown) = (Some(survey.passed), survey.inbox_unknown);
+            let plan = self.plan(self.after, self.up_to).await?;
+            (self.passed, self.so_far.inbox_unknown) = (Some(plan.passed), plan.inbox_unknown);
         }
         let criteria = self.handled_events().await?;
         while self.after < self.up_to {
@@ -413,11 +411,7 @@ impl<DB: Backend> Republish<DB> {
             ids,
             consumer: self.stored_name(),
             headers: &headers,
-            note: NoteRow {
-                run: self.run,
-                operator: note.operator(),
-                reason: note.reason(),
-            },
+            note: note.row(self.run),
         };
         let copied = DB::copy_events(connection, queries, &events)
             .await

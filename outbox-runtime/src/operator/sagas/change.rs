@@ -2,10 +2,11 @@ use super::error::{SagasError, not_found};
 use super::read::Sagas;
 use super::report::{SagaReport, SagaSummary};
 use crate::domain::MessageContext;
+use crate::operator::mode::Mode;
 use crate::operator::note::Note;
 use crate::saga::locked::LockedSaga;
 use crate::saga::raised::{cancel_scheduled, find_unhandled, remove_duplicates};
-use crate::store::{Backend, EncodedEvent, Error, NoteRow, SagaRow, SagaStatus, Signal};
+use crate::store::{Backend, EncodedEvent, Error, SagaRow, SagaStatus, Signal};
 
 const CHANGING: &str = "changing a saga";
 
@@ -33,13 +34,7 @@ impl<DB: Backend> Sagas<DB> {
         id: &str,
         action: &SagaAction,
     ) -> Result<SagaReport, SagasError> {
-        let mut row = self.find(saga, id).await?;
-        let (mut connection, queries) =
-            (self.outbox.connection().await?, &self.outbox.inner.queries);
-        let (report, _) = action
-            .change::<DB>(&mut connection, queries, &mut row)
-            .await?;
-        Ok(report)
+        self.change(saga, id, action, Mode::DryRun).await
     }
 
     /// Changes a running saga, requeues the messages that wait for it, and stores the note.
@@ -54,38 +49,41 @@ impl<DB: Backend> Sagas<DB> {
         action: &SagaAction,
         note: Note,
     ) -> Result<SagaReport, SagasError> {
+        self.change(saga, id, action, Mode::Apply(note)).await
+    }
+
+    pub(crate) async fn change(
+        &self,
+        saga: &str,
+        id: &str,
+        action: &SagaAction,
+        mode: Mode,
+    ) -> Result<SagaReport, SagasError> {
+        let queries = &self.outbox.inner.queries;
+        let Mode::Apply(note) = mode else {
+            let mut row = self.find(saga, id).await?;
+            let mut connection = self.outbox.connection().await?;
+            let (report, _) = action
+                .plan::<DB>(&mut connection, queries, &mut row)
+                .await?;
+            return Ok(report);
+        };
         let mut transaction = self.outbox.begin_write().await?;
-        let (connection, queries) = (transaction.connection(), &self.outbox.inner.queries);
+        let connection = transaction.connection();
         let row = DB::lock_saga(connection, queries, &SagaRow::key_of(saga, id)?)
             .await
             .map_err(Error::database(CHANGING))?;
         let row = row.ok_or_else(|| not_found(saga, id))?;
-        let (run, operator, reason) = (
-            self.outbox.inner.clock.new_id(),
-            note.operator(),
-            note.reason(),
-        );
-        DB::note_saga(
-            connection,
-            queries,
-            &row,
-            action.name(),
-            NoteRow {
-                run,
-                operator,
-                reason,
-            },
-        )
-        .await
-        .map_err(Error::database(CHANGING))?;
+        let run = self.outbox.inner.clock.new_id();
+        DB::note_saga(connection, queries, &row, action.name(), note.row(run))
+            .await
+            .map_err(Error::database(CHANGING))?;
 
         let context = MessageContext::new()
             .correlation_id(&row.progress.correlation_id)
             .causation_id(run.to_string());
         let mut changed = row.clone();
-        let (report, events) = action
-            .change::<DB>(connection, queries, &mut changed)
-            .await?;
+        let (report, events) = action.plan::<DB>(connection, queries, &mut changed).await?;
         cancel_scheduled::<DB>(connection, queries, &events).await?;
         let mut unit_of_work = self.outbox.begin_within(transaction, context);
         let mut locked = LockedSaga::new(&mut unit_of_work, row);
@@ -102,7 +100,7 @@ impl<DB: Backend> Sagas<DB> {
             target: "outbox_runtime::saga::operations",
             saga,
             id,
-            operator,
+            operator = note.operator(),
             action = action.name(),
             "an operator changed a saga"
         );
@@ -119,7 +117,8 @@ impl SagaAction {
         }
     }
 
-    async fn change<DB: Backend>(
+    /// Changes the row in memory. Returns the report, and the events to raise.
+    async fn plan<DB: Backend>(
         &self,
         connection: &mut DB::Connection,
         queries: &DB::Queries,

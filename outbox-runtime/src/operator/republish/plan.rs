@@ -19,7 +19,7 @@ const MAX_AGGREGATES: usize = 10_000;
 
 /// What a run would do.
 #[derive(Debug, Default)]
-pub(super) struct Survey {
+pub(super) struct Plan {
     /// The number of events that are not refused.
     pub(super) events: u64,
     pub(super) refused: u64,
@@ -32,18 +32,18 @@ pub(super) struct Survey {
 type Lacking = HashMap<(String, String), Vec<i64>>;
 
 impl<DB: Backend> Republish<DB> {
-    /// Surveys the selected events with log ids above `after`, up to `last`.
-    pub(super) async fn survey(&self, mut after: i64, last: i64) -> Result<Survey, RepublishError> {
+    /// Plans the run for the selected events with log ids above `after`, up to `last`.
+    pub(super) async fn plan(&self, mut after: i64, last: i64) -> Result<Plan, RepublishError> {
         let criteria = self.handled_events().await?;
         let inbox = self.consumer_inbox().await?;
-        let (mut survey, mut lacking) = (Survey::default(), Lacking::new());
-        survey.inbox_unknown = inbox.is_none();
+        let (mut plan, mut lacking) = (Plan::default(), Lacking::new());
+        plan.inbox_unknown = inbox.is_none();
         while after < last {
             let mut page = self.next_page(&criteria, &mut after, last, PAGE).await?;
             let found = page.len();
             page.retain(|event| !self.refuses(event));
-            survey.events += page.len() as u64;
-            survey.refused += (found - page.len()) as u64;
+            plan.events += page.len() as u64;
+            plan.refused += (found - page.len()) as u64;
             page.retain(|event| event.aggregate.is_some());
             let received = self.received(inbox, &page).await?.unwrap_or_default();
             page.retain(|event| !received.contains(&event.message_id));
@@ -53,8 +53,8 @@ impl<DB: Backend> Republish<DB> {
                 }
             }
         }
-        survey.passed = self.find_passed(inbox, lacking).await?;
-        Ok(survey)
+        plan.passed = self.find_passed(inbox, lacking).await?;
+        Ok(plan)
     }
 
     async fn find_passed(

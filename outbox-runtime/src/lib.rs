@@ -19,6 +19,7 @@
 //! | requeue or discard dead letters | [`dead_letters`] |
 //! | republish lost events | [`republish`] |
 //! | repair a service after a restore or a failover | [`incidents`] |
+//! | write a tool for operators that works on any database | [`operations`] |
 //! | delete old rows | [`retention`] |
 //! | collect metrics | [`telemetry::metrics`] |
 //! | test a service | `testing`, with the feature of that name |
@@ -88,7 +89,7 @@ pub use domain::{
 };
 pub use error::{options_error::OptionsError, problem::Problem};
 pub use handler::{Answer, Call, CallError, Classify, FailureKind, HandlerError, Lookup, State};
-pub use operator::{dead_letters, external_calls, incidents, inspect, republish};
+pub use operator::{dead_letters, external_calls, incidents, inspect, operations, republish};
 pub use outbox_macros::{
     aggregate, domain_event, external_call, idempotent_handler, saga, value_object,
 };

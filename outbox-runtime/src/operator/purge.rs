@@ -8,13 +8,27 @@ use uuid::Uuid;
 use super::dead_letters::MAX_COUNT;
 use super::mode::Mode;
 use super::note::Note;
+use crate::error::options_error::OptionsError;
 use crate::retention::{Cleaner, Removed};
 use crate::store::{Backend, Error, NoteRow};
+
+/// An error of [`Operations::purge`](crate::operations::Operations::purge).
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum PurgeError {
+    /// An option of the retention is out of range.
+    #[error(transparent)]
+    Options(#[from] OptionsError),
+    /// The database failed, or an incident protects the outbox. Earlier steps stay committed.
+    #[error(transparent)]
+    Store(#[from] Error),
+}
 
 impl<DB: Backend> Cleaner<DB> {
     /// Estimates what [`purge`](Self::purge) would remove, from the oldest [`MAX_COUNT`] finished rows of each table.
     ///
-    /// It also counts old rows that stay because others need them, or because of [`at_least`](crate::retention::Keep::at_least).
+    /// It also counts old rows that stay because others need them, or because of
+    /// [`at_least`](crate::retention::Keep::at_least).
     ///
     /// # Errors
     /// [`Error::Database`] if the database fails.

@@ -38,7 +38,7 @@ const LAYERS: &[(&str, &str)] = &[
     ),
     (
         "operator",
-        "domain error store broker unit_of_work handler coordination retention saga",
+        "domain error store broker health unit_of_work handler coordination retention saga relay",
     ),
     // The backends: each knows only its port.
     ("store/*", "domain error lock store"),

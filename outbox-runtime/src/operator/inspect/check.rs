@@ -135,10 +135,7 @@ impl<DB: Backend> Outbox<DB> {
                 "the database has no outbox tables".to_owned(),
                 format!("check `outbox_schema` and `outbox_prefix` in the URL, or run `{migrate}`"),
             ),
-            Err(Error::NotMigrated {
-                found: found @ (1 | 8 | 9 | 11),
-                needed,
-            }) => {
+            Err(Error::NotMigrated { found, needed }) if supports_operators(found) => {
                 let problem = format!(
                     "the tables are at migration {found}; an app of this release needs {needed}"
                 );
@@ -177,6 +174,11 @@ impl<DB: Backend> Outbox<DB> {
             format!("insert their numbers into {table}; their stored events are then published again"),
         )))
     }
+}
+
+/// Whether operators can work on tables at this older migration. Only apps, relays and incidents need the later ones.
+pub(crate) const fn supports_operators(migration: i64) -> bool {
+    matches!(migration, 1 | 8 | 9 | 11)
 }
 
 fn finding((is_critical, code, problem, remedy): FindingRow) -> Finding {

@@ -10,6 +10,7 @@ mod services;
 mod status;
 mod status_findings;
 
+pub(super) use check::supports_operators;
 pub use check::{DatabaseCheck, TableSize};
 pub use consumers::{ConsumerStatus, HandlerState, HandlerStatus, ParkedCounts};
 pub use finding::Finding;

@@ -1,7 +1,7 @@
 //! Follows events through the databases of several services.
 //!
-//! `database.rs` hides the kind of each database. `delivery.rs` decides what became of an event at each consumer.
-//! `trace.rs` uses that for one business process, and `reconcile.rs` for a time range.
+//! `delivery.rs` decides what became of an event at each consumer. `trace.rs` uses that for one business process, and
+//! `reconcile.rs` for a time range.
 
 mod database;
 mod delivery;
@@ -9,16 +9,18 @@ mod reconcile;
 mod repairs;
 mod trace;
 
-use std::error::Error;
+use std::sync::Arc;
 use std::time::Duration;
 
 use serde::Serialize;
 
-use self::database::{Database, NamedOutbox};
+use self::database::Database;
+pub use self::database::ServiceError;
 pub use self::delivery::{DeliveryState, EventDelivery, PublishState, TracedCall};
 pub use self::reconcile::{ConsumerTotals, EventTotals, MissingEvent, Reconciliation};
 pub use self::repairs::Repair;
 pub use self::trace::{Trace, TraceStep, TracedSaga};
+use crate::operator::reader::Reader;
 use crate::store::Backend;
 use crate::unit_of_work::Outbox;
 
@@ -42,7 +44,7 @@ use crate::unit_of_work::Outbox;
 /// All methods are cancel safe: they only read.
 #[derive(Debug)]
 pub struct Services {
-    databases: Vec<Box<dyn Database>>,
+    databases: Vec<Database>,
     unreachable: Vec<UnreachableService>,
     grace: Duration,
 }
@@ -55,16 +57,6 @@ pub struct UnreachableService {
     pub service: String,
     /// The reason.
     pub error: String,
-}
-
-/// The database of a service failed.
-#[derive(Debug, thiserror::Error)]
-#[error("can't read the database of `{service}`")]
-#[non_exhaustive]
-pub struct ServiceError {
-    /// The service's name.
-    pub service: String,
-    source: Box<dyn Error + Send + Sync>,
 }
 
 impl Services {
@@ -86,9 +78,12 @@ impl Services {
 
     /// Adds a service, or replaces the one with this name.
     pub fn add<DB: Backend>(&mut self, name: impl Into<String>, outbox: Outbox<DB>) {
-        let name = name.into();
-        self.databases.retain(|other| other.name() != name);
-        self.databases.push(Box::new(NamedOutbox { name, outbox }));
+        self.add_reader(name.into(), outbox.operations());
+    }
+
+    pub(crate) fn add_reader(&mut self, name: String, reader: Arc<dyn Reader>) {
+        self.databases.retain(|other| other.name != name);
+        self.databases.push(Database { name, reader });
     }
 
     /// Adds a service without a connection, so that the results name it.

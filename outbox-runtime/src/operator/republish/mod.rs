@@ -23,11 +23,12 @@
 //! out.
 
 mod error;
-mod inbox;
 mod plan;
 mod report;
+mod request;
 mod run;
 
 pub use error::RepublishError;
 pub use report::Republished;
+pub use request::RepublishRequest;
 pub use run::Republish;

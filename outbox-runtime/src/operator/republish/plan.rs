@@ -8,8 +8,8 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use uuid::Uuid;
 
 use super::error::RepublishError;
-use super::inbox::Inbox;
 use super::run::{READING, Republish};
+use crate::operator::reader::Reader;
 use crate::store::{Backend, Error, EventCriteria, FoundEvent};
 
 /// The number of events that one statement returns.
@@ -59,7 +59,7 @@ impl<DB: Backend> Republish<DB> {
 
     async fn find_passed(
         &self,
-        inbox: Option<&dyn Inbox>,
+        inbox: Option<&dyn Reader>,
         mut lacking: Lacking,
     ) -> Result<BTreeSet<i64>, Error> {
         let mut passed = BTreeSet::new();
@@ -121,12 +121,12 @@ impl<DB: Backend> Republish<DB> {
     }
 
     /// The inbox of the consumer's group, if it is known.
-    async fn consumer_inbox(&self) -> Result<Option<&dyn Inbox>, Error> {
-        if self.other_group.is_none() || self.outbox.group().await? == self.other_group {
+    async fn consumer_inbox(&self) -> Result<Option<&dyn Reader>, Error> {
+        if self.other_group.is_none() || self.outbox.consumer_group().await? == self.other_group {
             return Ok(Some(&self.outbox));
         }
         for inbox in &self.other_inboxes {
-            if inbox.group().await? == self.other_group {
+            if inbox.consumer_group().await? == self.other_group {
                 return Ok(Some(inbox.as_ref()));
             }
         }
@@ -136,7 +136,7 @@ impl<DB: Backend> Republish<DB> {
     /// Which events the consumer has handled or parked; `None` without its inbox.
     async fn received(
         &self,
-        inbox: Option<&dyn Inbox>,
+        inbox: Option<&dyn Reader>,
         events: &[FoundEvent],
     ) -> Result<Option<HashSet<Uuid>>, Error> {
         let Some(inbox) = inbox else { return Ok(None) };

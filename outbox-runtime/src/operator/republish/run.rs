@@ -1,15 +1,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Bound, RangeBounds};
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::error::RepublishError;
-use super::inbox::Inbox;
 use super::report::Republished;
 use crate::domain::{REPEATED_EFFECTS, REPUBLISH_RUN, REPUBLISHED_FOR, REPUBLISHED_GROUP};
 use crate::operator::note::Note;
+use crate::operator::reader::Reader;
 use crate::store::{Backend, Error, EventCriteria, EventRequest, EventsToCopy, FoundEvent, Signal};
 use crate::unit_of_work::Outbox;
 
@@ -53,7 +53,7 @@ pub struct Republish<DB: Backend> {
     /// The consumer group, if the consumer belongs to another service.
     pub(super) other_group: Option<String>,
     /// The databases in which to find the inbox of that group.
-    pub(super) other_inboxes: Vec<Box<dyn Inbox>>,
+    pub(super) other_inboxes: Vec<Arc<dyn Reader>>,
     allows_repeated_effects: bool,
     skips_passed: bool,
     /// The ids of the passed events. `None` before the first chunk.
@@ -62,7 +62,7 @@ pub struct Republish<DB: Backend> {
     /// The id of the last event that was processed.
     after: i64,
     /// The id of the last event to process.
-    up_to: i64,
+    pub(super) up_to: i64,
     /// The id of the run in the notes.
     run: Uuid,
     so_far: Republished,
@@ -170,7 +170,7 @@ impl<DB: Backend> Republish<DB> {
     /// Adds the database of another service. If it has the group of [`of_other_service`](Self::of_other_service), its
     /// inbox shows which events are [passed](Republished::passed). It is only read.
     pub fn with_inbox_of<Other: Backend>(mut self, service: &Outbox<Other>) -> Self {
-        self.other_inboxes.push(Box::new(service.clone()));
+        self.other_inboxes.push(service.operations());
         self
     }
 

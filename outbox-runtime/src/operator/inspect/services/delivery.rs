@@ -6,7 +6,7 @@ use serde::Serialize;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::{Database, ServiceError};
+use super::database::{Database, ServiceError};
 use crate::domain::{MessageId, Shard};
 use crate::handler::HandlerRegistration;
 use crate::store::{Claim, FlowEvent, ParkedMessage, Receipt, Subscription};
@@ -102,17 +102,14 @@ impl PublishState {
 
 /// What the consumers of one service know about some messages.
 pub(super) struct Inbox<'a> {
-    pub(super) database: &'a dyn Database,
+    pub(super) database: &'a Database,
     pub(super) subscriptions: Vec<Subscription>,
     pub(super) receipts: BTreeMap<MessageId, Vec<Receipt>>,
 }
 
 impl<'a> Inbox<'a> {
-    pub(super) async fn read(
-        database: &'a dyn Database,
-        ids: &[Uuid],
-    ) -> Result<Self, ServiceError> {
-        let mut rows = database.receipts(ids).await?;
+    pub(super) async fn read(database: &'a Database, ids: &[Uuid]) -> Result<Self, ServiceError> {
+        let mut rows = database.read(|reader| reader.receipts(ids)).await?;
         // A message that arrived twice can have several rows. Handled takes precedence, then parked.
         rows.sort_by_key(|row| (row.message_id, row.consumer.clone(), row.is_discarded));
         rows.dedup_by(|a, b| a.message_id == b.message_id && a.consumer == b.consumer);
@@ -122,7 +119,7 @@ impl<'a> Inbox<'a> {
         }
         Ok(Self {
             database,
-            subscriptions: database.subscriptions().await?,
+            subscriptions: database.read(|reader| reader.subscriptions()).await?,
             receipts,
         })
     }
@@ -146,7 +143,7 @@ impl<'a> Inbox<'a> {
     /// The consumers that handle the type of a published event, and have no row for it.
     pub(super) async fn not_received(
         &self,
-        producer: &dyn Database,
+        producer: &Database,
         event: &FlowEvent,
         grace: Duration,
     ) -> Result<Vec<EventDelivery>, ServiceError> {
@@ -184,7 +181,7 @@ impl<'a> Inbox<'a> {
     async fn has_key(
         &self,
         consumer: &str,
-        producer: &dyn Database,
+        producer: &Database,
         event: &FlowEvent,
     ) -> Result<Option<bool>, ServiceError> {
         let handlers: Vec<_> = HandlerRegistration::all()
@@ -194,7 +191,8 @@ impl<'a> Inbox<'a> {
         if handlers.is_empty() {
             return Ok(None);
         }
-        let Some(message) = producer.message(event.position).await? else {
+        let message = producer.read(|reader| reader.message(event.position));
+        let Some(message) = message.await? else {
             return Ok(None);
         };
         let metadata = &message.metadata;
@@ -215,7 +213,8 @@ impl<'a> Inbox<'a> {
             lane: None,
             metadata,
         };
-        self.database.is_handled(claim).await.map(Some)
+        let is_handled = self.database.read(|reader| reader.is_handled(claim));
+        is_handled.await.map(Some)
     }
 
     fn receipts_of(&self, id: MessageId) -> impl Iterator<Item = &Receipt> {
@@ -223,7 +222,7 @@ impl<'a> Inbox<'a> {
     }
 
     fn delivery(&self, consumer: &str, state: DeliveryState) -> EventDelivery {
-        let service = self.database.name();
+        let service = self.database.name.as_str();
         let group = self
             .subscriptions
             .first()

@@ -3,8 +3,9 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use time::OffsetDateTime;
 
+use super::database::{Database, ServiceError};
 use super::delivery::{DeliveryState, EventDelivery, Inbox, PublishState};
-use super::{Database, ServiceError, Services, UnreachableService};
+use super::{Services, UnreachableService};
 use crate::domain::{MessageId, Shard};
 use crate::store::FlowEvent;
 
@@ -103,19 +104,21 @@ impl Services {
     ) -> Result<Reconciliation, ServiceError> {
         let (mut ranges, mut searched, mut total) = (Vec::new(), 0, 0);
         for producer in &self.databases {
-            let (first, last) = producer.ids_in_range(since, before).await?;
+            let (first, last) = producer
+                .read(|reader| reader.ids_in_range(since, before))
+                .await?;
             let after = first.saturating_sub(1).max(0).min(last);
             total += last.abs_diff(after);
-            ranges.push((producer.as_ref(), after, last));
+            ranges.push((producer, after, last));
         }
         let mut events = Vec::new();
         for (producer, mut after, last) in ranges {
             let mut by_type = BTreeMap::new();
             while after < last {
                 let up_to = after.saturating_add(MAX_SEARCHED).min(last);
-                let positions = producer.published_positions().await?;
+                let positions = producer.read(|reader| reader.published_positions()).await?;
                 let mut chunk = producer
-                    .events_in_range((after, up_to), since, before)
+                    .read(|reader| reader.events_in_range((after, up_to), since, before))
                     .await?;
                 let end = chunk.last().map_or(up_to, |event| event.position);
                 chunk.retain(|event| event.republished_for.is_none());
@@ -137,7 +140,7 @@ impl Services {
 
     async fn count_chunk(
         &self,
-        producer: &dyn Database,
+        producer: &Database,
         positions: &[(Shard, i64)],
         chunk: &[FlowEvent],
         by_type: &mut BTreeMap<String, EventTotals>,
@@ -145,13 +148,13 @@ impl Services {
         let ids: Vec<_> = chunk.iter().map(|one| one.message_id.as_uuid()).collect();
         let mut inboxes = Vec::new();
         for database in &self.databases {
-            inboxes.push(Inbox::read(database.as_ref(), &ids).await?);
+            inboxes.push(Inbox::read(database, &ids).await?);
         }
         for event in chunk {
             let totals = by_type
                 .entry(event.event_type.clone())
                 .or_insert_with(|| EventTotals {
-                    service: producer.name().to_owned(),
+                    service: producer.name.clone(),
                     event_type: event.event_type.clone(),
                     ..EventTotals::default()
                 });

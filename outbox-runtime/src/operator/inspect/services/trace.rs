@@ -5,8 +5,9 @@ use serde::Serialize;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
+use super::database::{Database, ServiceError};
 use super::delivery::{DeliveryState, EventDelivery, Inbox, PublishState, TracedCall};
-use super::{Database, ServiceError, Services, UnreachableService};
+use super::{Services, UnreachableService};
 use crate::domain::MessageId;
 use crate::error::error_text;
 use crate::operator::sagas::{SagaInput, SagaSummary};
@@ -85,7 +86,7 @@ impl Services {
     ///
     /// A database that fails is left out, and named in [`Trace::unreachable`].
     pub async fn trace(&self, correlation_id: &str) -> Trace {
-        let mut databases: Vec<_> = self.databases.iter().map(AsRef::as_ref).collect();
+        let mut databases: Vec<_> = self.databases.iter().collect();
         let mut unreachable = self.unreachable.clone();
         loop {
             let tracer = Tracer {
@@ -101,7 +102,7 @@ impl Services {
                     };
                 }
                 Err(ServiceError { service, source }) => {
-                    databases.retain(|database| database.name() != service);
+                    databases.retain(|database| database.name != service);
                     let error = error_text::of_error(&*source);
                     unreachable.push(UnreachableService { service, error });
                 }
@@ -116,13 +117,13 @@ struct Tracer<'a> {
     correlation_id: &'a str,
     grace: Duration,
     steps: BTreeMap<MessageId, TraceStep>,
-    published: Vec<(&'a dyn Database, FlowEvent)>,
+    published: Vec<(&'a Database, FlowEvent)>,
     sagas: Vec<TracedSaga>,
     is_truncated: bool,
 }
 
 impl<'a> Tracer<'a> {
-    async fn run(mut self, databases: &[&'a dyn Database]) -> Result<Trace, ServiceError> {
+    async fn run(mut self, databases: &[&'a Database]) -> Result<Trace, ServiceError> {
         for &database in databases {
             self.add_events(database).await?;
         }
@@ -145,9 +146,11 @@ impl<'a> Tracer<'a> {
         })
     }
 
-    async fn add_events(&mut self, database: &'a dyn Database) -> Result<(), ServiceError> {
-        let positions = database.published_positions().await?;
-        let mut events = database.correlated_events(self.correlation_id).await?;
+    async fn add_events(&mut self, database: &'a Database) -> Result<(), ServiceError> {
+        let positions = database.read(|reader| reader.published_positions()).await?;
+        let mut events = database
+            .read(|reader| reader.correlated_events(self.correlation_id))
+            .await?;
         events.sort_by_key(|event| (event.occurred_at, event.position));
         self.is_truncated |= events.len() > MAX_EVENTS;
         for event in events.into_iter().take(MAX_EVENTS) {
@@ -159,7 +162,7 @@ impl<'a> Tracer<'a> {
                 continue;
             }
             let state = PublishState::of(&event, &positions);
-            step.service = Some(database.name().to_owned());
+            step.service = Some(database.name.clone());
             step.position = event.due_at.is_none().then_some(event.position);
             (step.state, step.due_at) = (Some(state), event.due_at);
             step.is_late =
@@ -173,15 +176,17 @@ impl<'a> Tracer<'a> {
 
     async fn add_parked(
         &mut self,
-        database: &dyn Database,
+        database: &Database,
     ) -> Result<Vec<ParkedMessage>, ServiceError> {
-        let page = database.parked(self.correlation_id, MAX_PARKED).await?;
+        let page = database
+            .read(|reader| reader.parked(self.correlation_id, MAX_PARKED))
+            .await?;
         self.is_truncated |= page.next.is_some();
         for message in &page.messages {
             let at = message.occurred_at.unwrap_or(message.parked_at);
             let step = self.event(message.message_id, &message.event_type, at);
             if message.consumer.is_none() {
-                step.service = Some(database.name().to_owned());
+                step.service = Some(database.name.clone());
                 step.parked = Some(message.clone());
             }
         }
@@ -198,10 +203,10 @@ impl<'a> Tracer<'a> {
     }
 
     async fn add_sagas(&mut self, inbox: &Inbox<'_>) -> Result<(), ServiceError> {
-        let (keys, service) = (self.saga_keys(inbox), inbox.database.name());
+        let (keys, service) = (self.saga_keys(inbox), inbox.database.name.as_str());
         self.is_truncated |= keys.len() > MAX_SAGAS;
         for key in keys.iter().take(MAX_SAGAS) {
-            let Some((saga, start)) = inbox.database.saga(key).await? else {
+            let Some((saga, start)) = inbox.database.read(|reader| reader.saga(key)).await? else {
                 continue;
             };
             let is_own = saga.summary.correlation_id == self.correlation_id;
@@ -245,13 +250,16 @@ impl<'a> Tracer<'a> {
         ids: &[Uuid],
         parked: &[ParkedMessage],
     ) -> Result<(), ServiceError> {
-        let calls = inbox.database.calls_of_messages(ids).await?;
+        let calls = inbox
+            .database
+            .read(|reader| reader.calls_of_messages(ids))
+            .await?;
         for receipt in inbox.receipts.values().flatten() {
             let step = self.event(receipt.message_id, &receipt.event_type, receipt.at);
             if receipt.event_type == TIMEOUT_EVENT {
                 let name = receipt.key.as_ref().and_then(|key| key.rsplit(':').next());
                 step.input = SagaInput::Timeout(name.unwrap_or_default().to_owned());
-                step.service = Some(inbox.database.name().to_owned());
+                step.service = Some(inbox.database.name.clone());
             }
         }
         for (&id, step) in &mut self.steps {
@@ -277,7 +285,7 @@ impl<'a> Tracer<'a> {
             }
         }
         for (producer, event) in &self.published {
-            let deliveries = inbox.not_received(*producer, event, self.grace).await?;
+            let deliveries = inbox.not_received(producer, event, self.grace).await?;
             if let Some(step) = self.steps.get_mut(&event.message_id) {
                 step.deliveries.extend(deliveries);
             }

@@ -1,0 +1,412 @@
+//! All operations of operators behind one trait, whatever the database. Start with [`Operations`].
+
+use std::fmt::Debug;
+use std::pin::Pin;
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use time::OffsetDateTime;
+
+use super::dead_letters::{
+    AuditEntry, Causes, DeadLetterError, OperatorAction, Page, ParkedDetails, ParkedFilter,
+    ParkedId, ParkedMessage, Preview, Run, Selection, Totals,
+};
+use super::external_calls::{ExternalCallsError, Settlement, SettlementReport, UnsettledCall};
+use super::incidents::{IncidentError, IncidentKind, Resolution, Resolved};
+use super::inspect::{DatabaseCheck, Services, Status, supports_operators};
+pub use super::mode::Mode;
+use super::note::Note;
+pub use super::purge::PurgeError;
+use super::reader::Reader;
+use super::republish::{RepublishError, RepublishRequest, Republished};
+use super::sagas::{SagaAction, SagaDetails, SagaReport, SagaSummary, SagasError};
+use crate::broker::{Publisher, Routing};
+use crate::error::options_error::OptionsError;
+use crate::health::HealthHandle;
+use crate::relay::{Relay, RelayOptions};
+use crate::retention::{Cleaner, Removed, Retention};
+use crate::store::{Backend, Error, Migration, SagaFilter};
+use crate::unit_of_work::Outbox;
+
+/// The number of messages that `change_messages` changes in one transaction.
+const CHUNK: u32 = 500;
+
+impl<DB: Backend> Outbox<DB> {
+    /// Returns a handle to this outbox whose type does not name the database, for tools such as the `outbox` command.
+    pub fn operations(&self) -> Arc<dyn Operations> {
+        DB::compiled_operations(self.clone())
+    }
+}
+
+impl Services {
+    /// Like [`add`](Self::add), with the result of [`Outbox::operations`].
+    pub fn add_operations(&mut self, name: impl Into<String>, operations: Arc<dyn Operations>) {
+        self.add_reader(name.into(), operations);
+    }
+}
+
+/// The outbox of a service on any database, from [`Outbox::operations`].
+///
+/// A tool can keep the services of different databases in one list, and needs no type parameters. Each method has the
+/// errors and the cancel safety of the item that it links to. A change with a [`Mode`] has a dry run.
+///
+/// The trait is sealed, and a release can add methods.
+///
+/// ```
+/// use outbox_runtime::dead_letters::Note;
+/// use outbox_runtime::operations::{Mode, Operations};
+/// use outbox_runtime::saga::{SagaAction, SagaFilter};
+///
+/// async fn compensate_overdue(outbox: &dyn Operations) -> Result<(), Box<dyn std::error::Error>> {
+///     let (action, note) = (SagaAction::Compensate, Note::new("ada", "the warehouse has closed")?);
+///     for saga in outbox.list_sagas(&SagaFilter::new().overdue(), None, 100).await? {
+///         let (name, id) = (&saga.saga, &saga.id);
+///         let report = outbox.change_saga(name, id, &action, Mode::DryRun).await?;
+///         if report.unhandled.is_empty() {
+///             outbox.change_saga(name, id, &action, Mode::Apply(note.clone())).await?;
+///         }
+///     }
+///     Ok(())
+/// }
+/// ```
+#[allow(private_bounds, reason = "`Reader` seals the trait")]
+#[async_trait]
+pub trait Operations: Reader + Debug + Send + Sync {
+    /// The service's name.
+    fn service(&self) -> &str;
+
+    /// See [`Outbox::status`].
+    async fn status(&self) -> Result<Status, Error>;
+
+    /// See [`Outbox::check_database`].
+    async fn check_database(&self) -> Result<DatabaseCheck, Error>;
+
+    /// See [`Outbox::audit`].
+    async fn audit(
+        &self,
+        since: OffsetDateTime,
+        operator: Option<&str>,
+        limit: u32,
+    ) -> Result<Vec<AuditEntry>, DeadLetterError>;
+
+    /// See [`DeadLetters::causes`](crate::dead_letters::DeadLetters::causes).
+    async fn message_causes(&self, limit: u32) -> Result<Causes, DeadLetterError>;
+
+    /// See [`DeadLetters::list`](crate::dead_letters::DeadLetters::list).
+    async fn list_messages(
+        &self,
+        filter: &ParkedFilter,
+        after: Option<ParkedId>,
+        limit: u32,
+    ) -> Result<Page, DeadLetterError>;
+
+    /// See [`DeadLetters::show`](crate::dead_letters::DeadLetters::show).
+    async fn show_message(&self, id: ParkedId) -> Result<Option<ParkedDetails>, DeadLetterError>;
+
+    /// See [`DeadLetters::preview`](crate::dead_letters::DeadLetters::preview).
+    async fn preview_messages(
+        &self,
+        action: OperatorAction,
+        selection: Selection,
+    ) -> Result<Preview, DeadLetterError>;
+
+    /// Requeues or discards messages, see [`Run`](crate::dead_letters::Run). `progress` receives the totals after each
+    /// chunk of up to 500 messages.
+    async fn change_messages(
+        &self,
+        action: OperatorAction,
+        selection: Selection,
+        mode: Mode,
+        progress: &mut (dyn FnMut(Totals) + Send),
+    ) -> Result<Totals, DeadLetterError>;
+
+    /// See [`ExternalCalls::list`](crate::external_calls::ExternalCalls::list).
+    async fn list_calls(
+        &self,
+        after: Option<i64>,
+        limit: u32,
+    ) -> Result<Vec<UnsettledCall>, ExternalCallsError>;
+
+    /// See [`ExternalCalls::settle`](crate::external_calls::ExternalCalls::settle).
+    async fn settle_call(
+        &self,
+        id: i64,
+        settlement: &Settlement,
+        mode: Mode,
+    ) -> Result<SettlementReport, ExternalCallsError>;
+
+    /// See [`Sagas::list`](crate::saga::Sagas::list).
+    async fn list_sagas(
+        &self,
+        filter: &SagaFilter,
+        after: Option<&SagaSummary>,
+        limit: u32,
+    ) -> Result<Vec<SagaSummary>, SagasError>;
+
+    /// See [`Sagas::show`](crate::saga::Sagas::show).
+    async fn show_saga(&self, saga: &str, id: &str) -> Result<SagaDetails, SagasError>;
+
+    /// See [`Sagas::parked_events`](crate::saga::Sagas::parked_events).
+    async fn parked_saga_events(
+        &self,
+        saga: &str,
+        id: &str,
+    ) -> Result<Vec<ParkedMessage>, SagasError>;
+
+    /// See [`Sagas::apply`](crate::saga::Sagas::apply).
+    async fn change_saga(
+        &self,
+        saga: &str,
+        id: &str,
+        action: &SagaAction,
+        mode: Mode,
+    ) -> Result<SagaReport, SagasError>;
+
+    /// See [`Incidents::resolve`](crate::incidents::Incidents::resolve).
+    async fn resolve_incident(
+        &self,
+        kind: IncidentKind,
+        resolution: Resolution,
+        mode: Mode,
+    ) -> Result<Resolved, IncidentError>;
+
+    /// See [`Outbox::forget_consumer`].
+    async fn forget_consumer(&self, consumer: &str, note: Note) -> Result<bool, Error>;
+
+    /// Publishes events again, see [`Outbox::republish`]. `progress` receives the totals after each chunk.
+    ///
+    /// `others` are the services among which to find the [inbox](crate::republish::Republish::with_inbox_of) of another
+    /// group. A dry run limits `request.positions` to the existing events, so that the real run leaves out later ones.
+    async fn republish(
+        &self,
+        request: &mut RepublishRequest,
+        others: &[Arc<dyn Operations>],
+        mode: Mode,
+        progress: &mut (dyn FnMut(Republished) + Send),
+    ) -> Result<Republished, RepublishError>;
+
+    /// See [`Cleaner::purge`]. A dry run is an [estimate](Cleaner::preview).
+    async fn purge(
+        &self,
+        retention: Retention,
+        mode: Mode,
+        progress: &mut (dyn FnMut(u64) + Send),
+    ) -> Result<Removed, PurgeError>;
+
+    /// Like [`check_migrations`](Self::check_migrations), but also accepts the tables of older releases on which
+    /// operators can work. Only incidents and the relay need all migrations.
+    async fn check_tables(&self) -> Result<(), Error>;
+
+    /// See [`Outbox::check_migrations`].
+    async fn check_migrations(&self) -> Result<(), Error>;
+
+    /// See [`Outbox::missing_migrations`].
+    async fn missing_migrations(&self) -> Result<Vec<Migration>, Error>;
+
+    /// See [`Outbox::migrate`].
+    async fn migrate(&self) -> Result<(), Error>;
+
+    /// See [`Outbox::stored_routing`].
+    async fn stored_routing(&self) -> Result<Option<Routing>, Error>;
+
+    /// See [`Outbox::store_relay_routing`].
+    async fn store_relay_routing(&self, routing: &Routing) -> Result<(), Error>;
+
+    /// Runs a relay until `shutdown` resolves, see [`Relay::run_until`].
+    async fn run_relay(
+        &self,
+        publisher: Arc<dyn Publisher>,
+        options: RelayOptions,
+        health: HealthHandle,
+        shutdown: Pin<Box<dyn Future<Output = ()> + Send>>,
+    ) -> Result<(), OptionsError>;
+}
+
+#[async_trait]
+impl<DB: Backend> Operations for Outbox<DB> {
+    fn service(&self) -> &str {
+        Outbox::service(self)
+    }
+
+    async fn status(&self) -> Result<Status, Error> {
+        Outbox::status(self).await
+    }
+
+    async fn check_database(&self) -> Result<DatabaseCheck, Error> {
+        Outbox::check_database(self).await
+    }
+
+    async fn audit(
+        &self,
+        since: OffsetDateTime,
+        operator: Option<&str>,
+        limit: u32,
+    ) -> Result<Vec<AuditEntry>, DeadLetterError> {
+        Outbox::audit(self, since, operator, limit).await
+    }
+
+    async fn message_causes(&self, limit: u32) -> Result<Causes, DeadLetterError> {
+        self.dead_letters().causes(limit).await
+    }
+
+    async fn list_messages(
+        &self,
+        filter: &ParkedFilter,
+        after: Option<ParkedId>,
+        limit: u32,
+    ) -> Result<Page, DeadLetterError> {
+        self.dead_letters().list(filter, after, limit).await
+    }
+
+    async fn show_message(&self, id: ParkedId) -> Result<Option<ParkedDetails>, DeadLetterError> {
+        self.dead_letters().show(id).await
+    }
+
+    async fn preview_messages(
+        &self,
+        action: OperatorAction,
+        selection: Selection,
+    ) -> Result<Preview, DeadLetterError> {
+        self.dead_letters().preview(action, selection).await
+    }
+
+    async fn change_messages(
+        &self,
+        action: OperatorAction,
+        selection: Selection,
+        mode: Mode,
+        progress: &mut (dyn FnMut(Totals) + Send),
+    ) -> Result<Totals, DeadLetterError> {
+        let mut run = Run::new(self, action, selection, mode).chunk_size(CHUNK);
+        let mut totals = Totals::default();
+        while let Some(chunk) = run.next_chunk().await? {
+            totals = chunk.so_far;
+            progress(totals.clone());
+        }
+        Ok(totals)
+    }
+
+    async fn list_calls(
+        &self,
+        after: Option<i64>,
+        limit: u32,
+    ) -> Result<Vec<UnsettledCall>, ExternalCallsError> {
+        self.external_calls().list(after, limit).await
+    }
+
+    async fn settle_call(
+        &self,
+        id: i64,
+        settlement: &Settlement,
+        mode: Mode,
+    ) -> Result<SettlementReport, ExternalCallsError> {
+        self.external_calls().change(id, settlement, mode).await
+    }
+
+    async fn list_sagas(
+        &self,
+        filter: &SagaFilter,
+        after: Option<&SagaSummary>,
+        limit: u32,
+    ) -> Result<Vec<SagaSummary>, SagasError> {
+        self.sagas().list(filter, after, limit).await
+    }
+
+    async fn show_saga(&self, saga: &str, id: &str) -> Result<SagaDetails, SagasError> {
+        self.sagas().show(saga, id).await
+    }
+
+    async fn parked_saga_events(
+        &self,
+        saga: &str,
+        id: &str,
+    ) -> Result<Vec<ParkedMessage>, SagasError> {
+        self.sagas().parked_events(saga, id).await
+    }
+
+    async fn change_saga(
+        &self,
+        saga: &str,
+        id: &str,
+        action: &SagaAction,
+        mode: Mode,
+    ) -> Result<SagaReport, SagasError> {
+        self.sagas().change(saga, id, action, mode).await
+    }
+
+    async fn resolve_incident(
+        &self,
+        kind: IncidentKind,
+        resolution: Resolution,
+        mode: Mode,
+    ) -> Result<Resolved, IncidentError> {
+        self.incidents().change(kind, resolution, mode).await
+    }
+
+    async fn forget_consumer(&self, consumer: &str, note: Note) -> Result<bool, Error> {
+        Outbox::forget_consumer(self, consumer, note).await
+    }
+
+    async fn republish(
+        &self,
+        request: &mut RepublishRequest,
+        others: &[Arc<dyn Operations>],
+        mode: Mode,
+        progress: &mut (dyn FnMut(Republished) + Send),
+    ) -> Result<Republished, RepublishError> {
+        let inboxes = others
+            .iter()
+            .map(|other| Arc::clone(other) as Arc<dyn Reader>)
+            .collect();
+        request.change(self, inboxes, mode, progress).await
+    }
+
+    async fn purge(
+        &self,
+        retention: Retention,
+        mode: Mode,
+        progress: &mut (dyn FnMut(u64) + Send),
+    ) -> Result<Removed, PurgeError> {
+        let cleaner = Cleaner::new(self.clone(), retention)?;
+        Ok(cleaner.change(mode, progress).await?)
+    }
+
+    async fn check_tables(&self) -> Result<(), Error> {
+        match Outbox::check_migrations(self).await {
+            Err(Error::NotMigrated { found, .. }) if supports_operators(found) => Ok(()),
+            checked => checked,
+        }
+    }
+
+    async fn check_migrations(&self) -> Result<(), Error> {
+        Outbox::check_migrations(self).await
+    }
+
+    async fn missing_migrations(&self) -> Result<Vec<Migration>, Error> {
+        Outbox::missing_migrations(self).await
+    }
+
+    async fn migrate(&self) -> Result<(), Error> {
+        Outbox::migrate(self).await
+    }
+
+    async fn stored_routing(&self) -> Result<Option<Routing>, Error> {
+        Outbox::stored_routing(self).await
+    }
+
+    async fn store_relay_routing(&self, routing: &Routing) -> Result<(), Error> {
+        Outbox::store_relay_routing(self, routing).await
+    }
+
+    async fn run_relay(
+        &self,
+        publisher: Arc<dyn Publisher>,
+        options: RelayOptions,
+        health: HealthHandle,
+        shutdown: Pin<Box<dyn Future<Output = ()> + Send>>,
+    ) -> Result<(), OptionsError> {
+        let relay = Relay::new(self.clone(), publisher).with_options(options)?;
+        relay.with_health(health).run_until(shutdown).await;
+        Ok(())
+    }
+}

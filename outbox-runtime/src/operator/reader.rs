@@ -1,0 +1,166 @@
+use std::collections::HashSet;
+use std::fmt::Debug;
+
+use async_trait::async_trait;
+use sqlx::error::BoxDynError;
+use time::OffsetDateTime;
+use uuid::Uuid;
+
+use super::dead_letters::{Page, ParkedFilter, ParkedState};
+use super::sagas::SagaDetails;
+use crate::domain::{Message, Shard};
+use crate::store::{
+    Backend, CallRow, Claim, Error, FlowEvent, LogContent, LogRequest, Receipt, ShardSet,
+    Subscription,
+};
+use crate::unit_of_work::Outbox;
+
+const READING_INBOX: &str = "reading the consumer's inbox";
+
+type Result<T, E = BoxDynError> = std::result::Result<T, E>;
+
+/// The private part of `Operations`: the reads with which trace, reconcile and republish compare several services.
+///
+/// Most methods are those of the store with the same name.
+#[async_trait]
+pub(crate) trait Reader: Debug + Send + Sync {
+    async fn correlated_events(&self, id: &str) -> Result<Vec<FlowEvent>>;
+    async fn events_in_range(
+        &self,
+        positions: (i64, i64),
+        since: OffsetDateTime,
+        before: Option<OffsetDateTime>,
+    ) -> Result<Vec<FlowEvent>>;
+    async fn ids_in_range(
+        &self,
+        since: OffsetDateTime,
+        before: Option<OffsetDateTime>,
+    ) -> Result<(i64, i64)>;
+    async fn published_positions(&self) -> Result<Vec<(Shard, i64)>>;
+    async fn subscriptions(&self) -> Result<Vec<Subscription>>;
+    async fn receipts(&self, ids: &[Uuid]) -> Result<Vec<Receipt>>;
+    async fn calls_of_messages(&self, ids: &[Uuid]) -> Result<Vec<CallRow>>;
+    async fn is_handled(&self, claim: Claim<'_>) -> Result<bool>;
+    async fn message(&self, position: i64) -> Result<Option<Box<Message>>>;
+    async fn parked(&self, correlation_id: &str, limit: u32) -> Result<Page>;
+    /// Returns a saga, and the id of the message that started it.
+    async fn saga(&self, key: &str) -> Result<Option<(SagaDetails, Uuid)>>;
+    /// The consumer group that uses the inbox.
+    async fn consumer_group(&self) -> Result<Option<String>, Error>;
+    /// Which of these messages the consumer has handled or parked.
+    async fn received(&self, consumer: &str, ids: &[Uuid]) -> Result<HashSet<Uuid>, Error>;
+}
+
+/// Calls a method of the store on a connection of the pool.
+macro_rules! read {
+    ($outbox:ident, $method:ident($($argument:expr),*)) => {{
+        let mut connection = $outbox.connection().await?;
+        let result = DB::$method(&mut connection, &$outbox.inner.queries, $($argument),*).await;
+        result.map_err(BoxDynError::from)
+    }};
+}
+
+#[async_trait]
+impl<DB: Backend> Reader for Outbox<DB> {
+    async fn correlated_events(&self, id: &str) -> Result<Vec<FlowEvent>> {
+        read!(self, correlated_events(id))
+    }
+
+    async fn events_in_range(
+        &self,
+        positions: (i64, i64),
+        since: OffsetDateTime,
+        before: Option<OffsetDateTime>,
+    ) -> Result<Vec<FlowEvent>> {
+        read!(self, events_in_range(positions, since, before))
+    }
+
+    async fn ids_in_range(
+        &self,
+        since: OffsetDateTime,
+        before: Option<OffsetDateTime>,
+    ) -> Result<(i64, i64)> {
+        read!(self, ids_in_range(since, before))
+    }
+
+    async fn published_positions(&self) -> Result<Vec<(Shard, i64)>> {
+        let shards = read!(self, list_shards())?.into_iter();
+        Ok(shards
+            .map(|(shard, position, _)| (shard, position))
+            .collect())
+    }
+
+    async fn subscriptions(&self) -> Result<Vec<Subscription>> {
+        read!(self, subscriptions())
+    }
+
+    async fn receipts(&self, ids: &[Uuid]) -> Result<Vec<Receipt>> {
+        read!(self, receipts(ids))
+    }
+
+    async fn calls_of_messages(&self, ids: &[Uuid]) -> Result<Vec<CallRow>> {
+        read!(self, calls_of_messages(ids))
+    }
+
+    async fn is_handled(&self, claim: Claim<'_>) -> Result<bool> {
+        Ok(read!(self, is_handled(claim))?.0)
+    }
+
+    async fn message(&self, position: i64) -> Result<Option<Box<Message>>> {
+        let request = LogRequest {
+            after: position.saturating_sub(1),
+            up_to: position,
+            gaps: &[],
+            limit: 1,
+            bytes: 1,
+            first_is_free: true,
+            shards: ShardSet::ALL,
+            with_snapshot: false,
+            measured: false,
+            max_row_bytes: usize::MAX,
+            anchor: None,
+        };
+        let row = read!(self, read_log(&request))?.rows.pop();
+        Ok(match row.map(|row| row.content) {
+            Some(LogContent::Message(message)) => Some(message),
+            _ => None,
+        })
+    }
+
+    async fn parked(&self, correlation_id: &str, limit: u32) -> Result<Page> {
+        let filter = ParkedFilter::new()
+            .states(ParkedState::ALL)
+            .correlation_id(correlation_id);
+        Ok(self.dead_letters().list(&filter, None, limit).await?)
+    }
+
+    async fn saga(&self, key: &str) -> Result<Option<(SagaDetails, Uuid)>> {
+        let Some(row) = read!(self, find_saga(key))? else {
+            return Ok(None);
+        };
+        let start = row.progress.run;
+        Ok(Some((self.sagas().details(row).await?, start)))
+    }
+
+    async fn consumer_group(&self) -> Result<Option<String>, Error> {
+        let mut connection = self.connection().await?;
+        let list = DB::consumer_list(&mut connection, &self.inner.queries).await;
+        Ok(list.map_err(Error::database(READING_INBOX))?.group)
+    }
+
+    async fn received(&self, consumer: &str, ids: &[Uuid]) -> Result<HashSet<Uuid>, Error> {
+        if ids.is_empty() {
+            return Ok(HashSet::new());
+        }
+        let mut connection = self.connection().await?;
+        let list = DB::consumer_list(&mut connection, &self.inner.queries).await;
+        let names = list.map_err(Error::database(READING_INBOX))?.names;
+        let consumer = names.stored(consumer);
+        let receipts = DB::receipts(&mut connection, &self.inner.queries, ids).await;
+        let receipts = receipts
+            .map_err(Error::database(READING_INBOX))?
+            .into_iter();
+        let own = receipts.filter(|one| one.consumer == consumer && one.is_discarded != Some(true));
+        Ok(own.map(|one| one.message_id.as_uuid()).collect())
+    }
+}

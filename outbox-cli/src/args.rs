@@ -11,7 +11,7 @@ use outbox_runtime::dead_letters::Note;
 use time::format_description::well_known::Rfc3339;
 use time::{OffsetDateTime, UtcOffset};
 
-use crate::database::{Database, with_outbox};
+use crate::database::Database;
 use crate::errors::in_time;
 
 #[derive(clap::Args)]
@@ -119,7 +119,7 @@ impl BrokerArgs {
         if self.broker.is_none() {
             return Ok(None);
         }
-        let stored = with_outbox!(database.connect().await?, outbox => in_time(outbox.stored_routing()).await)?;
+        let stored = in_time(database.connect().await?.stored_routing()).await?;
         self.open(BrokerOptions::new().declare(false), stored.as_ref())
     }
 

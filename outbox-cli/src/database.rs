@@ -1,8 +1,10 @@
 //! From `NAME=URL` to an outbox.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
+use outbox_runtime::operations::Operations;
 use outbox_runtime::{Backend, Outbox};
 use sqlx::pool::PoolOptions;
 use sqlx::{ConnectOptions, Connection};
@@ -12,52 +14,13 @@ use tokio::time::timeout;
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 const DEFAULT_NAME: &str = "default";
 
-/// An outbox on any supported database.
-#[derive(Debug, Clone)]
-#[non_exhaustive]
-pub enum AnyOutbox {
-    /// On SQLite.
-    #[cfg(feature = "sqlite")]
-    Sqlite(Outbox<sqlx::Sqlite>),
-    /// On PostgreSQL.
-    #[cfg(feature = "postgres")]
-    Postgres(Outbox<sqlx::Postgres>),
-}
-
-/// Evaluates an expression with the `Outbox<DB>` of an [`AnyOutbox`].
-macro_rules! with_outbox {
-    ($any:expr, $outbox:ident => $body:expr) => {
-        match $any {
-            #[cfg(feature = "sqlite")]
-            $crate::AnyOutbox::Sqlite($outbox) => $body,
-            #[cfg(feature = "postgres")]
-            $crate::AnyOutbox::Postgres($outbox) => $body,
-        }
-    };
-}
-pub(crate) use with_outbox;
-
-#[cfg(feature = "sqlite")]
-impl From<Outbox<sqlx::Sqlite>> for AnyOutbox {
-    fn from(outbox: Outbox<sqlx::Sqlite>) -> Self {
-        Self::Sqlite(outbox)
-    }
-}
-
-#[cfg(feature = "postgres")]
-impl From<Outbox<sqlx::Postgres>> for AnyOutbox {
-    fn from(outbox: Outbox<sqlx::Postgres>) -> Self {
-        Self::Postgres(outbox)
-    }
-}
-
 /// The database of one service. It is connected when it is first needed.
 pub(crate) struct Database {
     pub(crate) name: String,
     url: String,
     schema: Option<String>,
     prefix: Option<String>,
-    outbox: OnceCell<AnyOutbox>,
+    outbox: OnceCell<Arc<dyn Operations>>,
 }
 
 impl Database {
@@ -93,44 +56,38 @@ impl Database {
         }
     }
 
-    pub(crate) fn of_service(outbox: AnyOutbox) -> Self {
+    pub(crate) fn of_service(outbox: Arc<dyn Operations>) -> Self {
         Self {
-            name: with_outbox!(&outbox, outbox => outbox.service().to_owned()),
+            name: outbox.service().to_owned(),
             outbox: outbox.into(),
             ..Self::parse("")
         }
     }
 
-    /// Connects, and checks that this program knows the tables. Only the relay and incidents need later migrations.
-    pub(crate) async fn open(&self) -> Result<&AnyOutbox> {
-        let any = self.connect().await?;
-        match with_outbox!(any, outbox => outbox.check_migrations().await) {
-            Ok(())
-            | Err(outbox_runtime::Error::NotMigrated {
-                found: 1 | 8 | 9 | 11,
-                ..
-            }) => Ok(any),
-            Err(error) => Err(error.into()),
-        }
+    /// Connects, and checks that this program knows the tables.
+    pub(crate) async fn open(&self) -> Result<Arc<dyn Operations>> {
+        let outbox = self.connect().await?;
+        outbox.check_tables().await?;
+        Ok(outbox)
     }
 
     /// Connects, whatever the state of the tables.
-    pub(crate) async fn connect(&self) -> Result<&AnyOutbox> {
+    pub(crate) async fn connect(&self) -> Result<Arc<dyn Operations>> {
         let connect = async {
             match self.url.split(':').next() {
                 #[cfg(feature = "sqlite")]
-                Some("sqlite") => self.connect_to().await.map(AnyOutbox::Sqlite),
+                Some("sqlite") => self.connect_to::<sqlx::Sqlite>().await,
                 #[cfg(feature = "postgres")]
-                Some("postgres" | "postgresql") => self.connect_to().await.map(AnyOutbox::Postgres),
+                Some("postgres" | "postgresql") => self.connect_to::<sqlx::Postgres>().await,
                 _ => bail!(
                     "unsupported database URL; use postgres://USER@HOST/DATABASE or sqlite://FILE"
                 ),
             }
         };
-        self.outbox.get_or_try_init(|| connect).await
+        self.outbox.get_or_try_init(|| connect).await.cloned()
     }
 
-    async fn connect_to<DB: Backend>(&self) -> Result<Outbox<DB>> {
+    async fn connect_to<DB: Backend>(&self) -> Result<Arc<dyn Operations>> {
         // The error of the parser can contain a part of the password.
         let invalid = |_| {
             anyhow!(
@@ -146,11 +103,11 @@ impl Database {
         let pool = PoolOptions::new()
             .acquire_timeout(CONNECT_TIMEOUT)
             .connect_lazy_with(options);
-        let mut builder =
-            Outbox::builder(&self.name, pool).prefix(self.prefix.as_deref().unwrap_or_default());
+        let mut builder = Outbox::<DB>::builder(&self.name, pool)
+            .prefix(self.prefix.as_deref().unwrap_or_default());
         if let Some(schema) = &self.schema {
             builder = builder.schema(schema);
         }
-        Ok(builder.build()?)
+        Ok(builder.build()?.operations())
     }
 }

@@ -25,11 +25,13 @@
 //! }
 //! ```
 //
-// Each file of `commands/` has the arguments and the tables of one command. The operations are in `outbox-runtime`.
+// Each file of `commands/` has the arguments and the tables of one command. They call `Operations` of
+// `outbox-runtime`, so only `database.rs` and `any_outbox.rs` name a database.
 
 #[cfg(not(any(feature = "sqlite", feature = "postgres")))]
 compile_error!("outbox-cli needs a database; enable the feature `sqlite` or `postgres`");
 
+mod any_outbox;
 mod args;
 mod commands;
 mod database;
@@ -40,8 +42,8 @@ mod session;
 
 use std::process::ExitCode;
 
+pub use self::any_outbox::AnyOutbox;
 use self::commands::Command;
-pub use self::database::AnyOutbox;
 use self::output::Severity;
 use self::session::{GlobalArgs, Session};
 
@@ -81,7 +83,7 @@ impl Cli {
     }
 
     async fn execute(self, own: Option<AnyOutbox>) -> ExitCode {
-        let result = match Session::new(self.global, own) {
+        let result = match Session::new(self.global, own.map(AnyOutbox::into_operations)) {
             Ok(session) => Box::pin(self.command.run(&session)).await,
             Err(error) => Err(error),
         };

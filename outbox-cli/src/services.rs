@@ -6,7 +6,7 @@ use anyhow::Result;
 use futures_util::future::join_all;
 use outbox_runtime::inspect::{Services, UnreachableService};
 
-use crate::database::{Database, with_outbox};
+use crate::database::Database;
 use crate::errors::explain;
 use crate::output::{Severity, Text};
 use crate::session::Session;
@@ -26,7 +26,7 @@ impl ServicesArgs {
         let results = join_all(databases.iter().map(Database::open)).await;
         for (Database { name, .. }, result) in databases.iter().zip(results) {
             match result {
-                Ok(any) => with_outbox!(any, outbox => services.add(name, outbox.clone())),
+                Ok(outbox) => services.add_operations(name, outbox),
                 Err(error) => services.add_unreachable(name, explain(&error)),
             }
         }

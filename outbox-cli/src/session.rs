@@ -1,14 +1,16 @@
 //! What all commands share: the databases, the format of the output, and the confirmation of changes.
 
 use std::io;
+use std::sync::Arc;
 
 use anyhow::{Context, Result, bail, ensure};
 use futures_util::future::join_all;
 use outbox_runtime::dead_letters::Note;
+use outbox_runtime::operations::{Mode, Operations};
 use serde::Serialize;
 
 use crate::args::ChangeArgs;
-use crate::database::{AnyOutbox, Database};
+use crate::database::Database;
 use crate::errors::explain;
 use crate::output::{Report, Severity, Text, print_json};
 
@@ -63,7 +65,7 @@ struct Outcome<R> {
 }
 
 impl Session {
-    pub(crate) fn new(args: GlobalArgs, own: Option<AnyOutbox>) -> Result<Self> {
+    pub(crate) fn new(args: GlobalArgs, own: Option<Arc<dyn Operations>>) -> Result<Self> {
         let mut databases: Vec<_> = own.map(Database::of_service).into_iter().collect();
         for database in args
             .database
@@ -104,7 +106,7 @@ impl Session {
     }
 
     /// The outbox for a command that works on a single database.
-    pub(crate) async fn one(&self) -> Result<&AnyOutbox> {
+    pub(crate) async fn one(&self) -> Result<Arc<dyn Operations>> {
         match self.databases()? {
             [database] => database.open().await,
             _ => bail!(
@@ -143,6 +145,23 @@ impl Session {
             false => text_of(report).print()?,
         }
         Ok(report.severity())
+    }
+
+    /// Runs a change as a dry run. After the confirmation, it applies the change and prints the result.
+    pub(crate) async fn change<R, F>(
+        &self,
+        args: &ChangeArgs,
+        change: impl Fn(Mode) -> F,
+    ) -> Result<Severity>
+    where
+        R: Report,
+        F: Future<Output = Result<R>>,
+    {
+        let dry_run = change(Mode::DryRun).await?;
+        match self.confirm(args, &dry_run).await? {
+            Some(note) => self.print(&change(Mode::Apply(note)).await?),
+            None => Ok(dry_run.severity()),
+        }
     }
 
     /// Shows the dry run of a change, and asks for confirmation. Returns `None` if only the dry run was requested.

@@ -4,7 +4,7 @@ use serde::Serialize;
 use time::OffsetDateTime;
 
 use crate::args::parse_time;
-use crate::database::{Database, with_outbox};
+use crate::database::Database;
 use crate::output::{Report, Severity, Text, count, time};
 use crate::session::Session;
 
@@ -36,7 +36,7 @@ impl Args {
 
     async fn read(&self, database: &Database) -> Result<Audit> {
         let (since, by, limit) = (self.since, self.by.as_deref(), self.limit);
-        let mut runs = with_outbox!(database.open().await?, outbox => outbox.audit(since, by, limit + 1).await)?;
+        let mut runs = database.open().await?.audit(since, by, limit + 1).await?;
         let has_more = runs.len() > limit as usize;
         runs.truncate(limit as usize);
         Ok(Audit {

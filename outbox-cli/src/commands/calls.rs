@@ -2,12 +2,12 @@ use anyhow::{Context, Result};
 use outbox_runtime::external_calls::{
     ExternalCallsError, Settlement, SettlementReport, UnsettledCall,
 };
-use outbox_runtime::{Backend, Outbox};
+use outbox_runtime::operations::Mode;
 use serde::Serialize;
 use serde_json::value::RawValue;
 
 use crate::args::ChangeArgs;
-use crate::database::{Database, with_outbox};
+use crate::database::Database;
 use crate::output::{Report, Severity, Text, duration, or_dash};
 use crate::session::Session;
 
@@ -65,15 +65,13 @@ impl Command {
                     .each(|database| list(database, after, limit))
                     .await?,
             ),
-            Self::Settle(args) => {
-                with_outbox!(session.one().await?, outbox => args.settle(session, outbox).await)
-            }
+            Self::Settle(args) => args.settle(session).await,
         }
     }
 }
 
 async fn list(database: &Database, after: Option<i64>, limit: u32) -> Result<List> {
-    let calls = with_outbox!(database.open().await?, outbox => outbox.external_calls().list(after, limit).await)?;
+    let calls = database.open().await?.list_calls(after, limit).await?;
     let next = calls
         .last()
         .filter(|_| calls.len() == limit as usize)
@@ -82,13 +80,9 @@ async fn list(database: &Database, after: Option<i64>, limit: u32) -> Result<Lis
 }
 
 impl SettleArgs {
-    async fn settle<DB: Backend>(
-        &self,
-        session: &Session,
-        outbox: &Outbox<DB>,
-    ) -> Result<Severity> {
-        let (calls, id, happened) = (outbox.external_calls(), self.id, !self.did_not_happen);
-        let settlement = match &self.happened {
+    async fn settle(&self, session: &Session) -> Result<Severity> {
+        let (outbox, id) = (&session.one().await?, self.id);
+        let settlement = &match &self.happened {
             Some(answer) => {
                 let answer = RawValue::from_string(answer.clone()).ok();
                 Settlement::happened(
@@ -96,7 +90,10 @@ impl SettleArgs {
                 )?
             }
             None => {
-                let call = calls.list(Some(id.saturating_sub(1)), 1).await?.pop();
+                let call = outbox
+                    .list_calls(Some(id.saturating_sub(1)), 1)
+                    .await?
+                    .pop();
                 let mut call = call
                     .filter(|call| call.id == id)
                     .ok_or(ExternalCallsError::NotFound(id))?;
@@ -104,16 +101,14 @@ impl SettleArgs {
                 Settlement::did_not_happen(&call)
             }
         };
-        let settled = |dry_run, report| Settled {
-            dry_run,
-            happened,
-            report,
+        let settle = |mode: Mode| async move {
+            Ok(Settled {
+                dry_run: mode == Mode::DryRun,
+                happened: !self.did_not_happen,
+                report: outbox.settle_call(id, settlement, mode).await?,
+            })
         };
-        let dry_run = settled(true, calls.dry_run(id, &settlement).await?);
-        let Some(note) = session.confirm(&self.change, &dry_run).await? else {
-            return Ok(Severity::Ok);
-        };
-        session.print(&settled(false, calls.settle(id, &settlement, note).await?))
+        session.change(&self.change, settle).await
     }
 }
 

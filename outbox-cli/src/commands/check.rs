@@ -8,7 +8,7 @@ use outbox_runtime::inspect::{DatabaseCheck, Finding, TableSize};
 use serde::Serialize;
 
 use crate::args::BrokerArgs;
-use crate::database::{Database, with_outbox};
+use crate::database::Database;
 use crate::errors::{broker_failed, in_time};
 use crate::output::{Report, Severity, Text, duration, or_dash};
 use crate::session::{PerDatabase, Session};
@@ -78,7 +78,7 @@ impl Args {
 }
 
 async fn check_database(database: &Database) -> Result<DatabaseCheck> {
-    with_outbox!(database.connect().await?, outbox => in_time(outbox.check_database()).await)
+    in_time(database.connect().await?.check_database()).await
 }
 
 impl BrokerReport {

@@ -1,10 +1,9 @@
 use anyhow::{Context, Result, ensure};
 use outbox_runtime::inspect::{ConsumerStatus, HandlerState, HandlerStatus, Status};
-use outbox_runtime::{Backend, Outbox};
 use serde::Serialize;
 
 use crate::args::ChangeArgs;
-use crate::database::{Database, with_outbox};
+use crate::database::Database;
 use crate::output::{Report, Severity, Text, count, duration};
 use crate::session::Session;
 
@@ -46,15 +45,13 @@ impl Command {
     pub(super) async fn run(self, session: &Session) -> Result<Severity> {
         match self {
             Self::List => session.print(&session.each(list).await?),
-            Self::Forget(args) => {
-                with_outbox!(session.one().await?, outbox => args.forget(session, outbox).await)
-            }
+            Self::Forget(args) => args.forget(session).await,
         }
     }
 }
 
 async fn list(database: &Database) -> Result<List<'_>> {
-    let status = with_outbox!(database.open().await?, outbox => outbox.status().await)?;
+    let status = database.open().await?.status().await?;
     Ok(List {
         service: &database.name,
         group: status.group,
@@ -63,11 +60,8 @@ async fn list(database: &Database) -> Result<List<'_>> {
 }
 
 impl ForgetArgs {
-    async fn forget<DB: Backend>(
-        &self,
-        session: &Session,
-        outbox: &Outbox<DB>,
-    ) -> Result<Severity> {
+    async fn forget(&self, session: &Session) -> Result<Severity> {
+        let outbox = session.one().await?;
         let (consumer, service) = (&self.consumer, outbox.service());
         let list = format!("see `outbox consumers list --service {service}`");
         let nothing = format!("all handlers of `{consumer}` are running or already ended; {list}");

@@ -1,11 +1,10 @@
 use anyhow::Result;
 use indicatif::HumanCount;
 use outbox_runtime::incidents::{IncidentKind, Resolution, Resolved};
-use outbox_runtime::{Backend, Outbox};
+use outbox_runtime::operations::Mode;
 use serde::Serialize;
 
 use crate::args::ChangeArgs;
-use crate::database::with_outbox;
 use crate::output::{Report, Severity, Text};
 use crate::session::Session;
 
@@ -56,36 +55,26 @@ impl Command {
             Self::Handle(args) => (args, Resolution::Handle),
             Self::Drop(args) => (args, Resolution::Drop),
         };
-        with_outbox!(session.one().await?, outbox => args.resolve(session, outbox, resolution).await)
+        args.resolve(session, resolution).await
     }
 }
 
 impl Args {
-    async fn resolve<DB: Backend>(
-        &self,
-        session: &Session,
-        outbox: &Outbox<DB>,
-        resolution: Resolution,
-    ) -> Result<Severity> {
-        let outcome = |dry_run, resolved| Outcome {
-            dry_run,
-            backfill: matches!(
-                resolution,
-                Resolution::Backfill | Resolution::BackfillAfter(_)
-            ),
-            resolution,
-            resolved,
-        };
+    async fn resolve(&self, session: &Session, resolution: Resolution) -> Result<Severity> {
+        let outbox = &session.one().await?;
         outbox.check_migrations().await?;
-        let incidents = outbox.incidents();
-        let dry_run = outcome(true, incidents.dry_run(self.kind, resolution).await?);
-        let Some(note) = session.confirm(&self.change, &dry_run).await? else {
-            return Ok(Severity::Ok);
+        let resolve = |mode: Mode| async move {
+            Ok(Outcome {
+                dry_run: mode == Mode::DryRun,
+                backfill: matches!(
+                    resolution,
+                    Resolution::Backfill | Resolution::BackfillAfter(_)
+                ),
+                resolution,
+                resolved: outbox.resolve_incident(self.kind, resolution, mode).await?,
+            })
         };
-        session.print(&outcome(
-            false,
-            incidents.resolve(self.kind, resolution, note).await?,
-        ))
+        session.change(&self.change, resolve).await
     }
 }
 

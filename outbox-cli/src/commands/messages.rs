@@ -10,7 +10,7 @@ use outbox_runtime::dead_letters::{
 use serde::Serialize;
 
 use self::filter::FilterArgs;
-use crate::database::{Database, with_outbox};
+use crate::database::Database;
 use crate::output::{self, Report, Severity, Text, or_dash};
 use crate::session::Session;
 
@@ -73,8 +73,7 @@ impl Command {
 }
 
 async fn causes(database: &Database, limit: u32) -> Result<OfService<'_, Causes>> {
-    let result =
-        with_outbox!(database.open().await?, outbox => outbox.dead_letters().causes(limit).await)?;
+    let result = database.open().await?.message_causes(limit).await?;
     Ok(OfService {
         service: &database.name,
         result,
@@ -87,9 +86,8 @@ async fn list<'a>(
     after: Option<ParkedId>,
     limit: u32,
 ) -> Result<OfService<'a, Page>> {
-    let any = database.open().await?;
-    let result =
-        with_outbox!(any, outbox => outbox.dead_letters().list(filter, after, limit).await)?;
+    let outbox = database.open().await?;
+    let result = outbox.list_messages(filter, after, limit).await?;
     Ok(OfService {
         service: &database.name,
         result,

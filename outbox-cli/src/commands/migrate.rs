@@ -1,10 +1,9 @@
 use std::io::{self, IsTerminal};
 
 use anyhow::Result;
-use outbox_runtime::{Backend, Outbox};
 use serde::Serialize;
 
-use crate::database::{Database, with_outbox};
+use crate::database::Database;
 use crate::output::{Report, Severity, Text};
 use crate::session::{Session, ask};
 
@@ -64,10 +63,7 @@ async fn confirm(session: &Session) -> Result<()> {
 }
 
 async fn run_on(database: &Database, dry_run: bool) -> Result<Migrated> {
-    with_outbox!(database.connect().await?, outbox => migrate(outbox, dry_run).await)
-}
-
-async fn migrate<DB: Backend>(outbox: &Outbox<DB>, dry_run: bool) -> Result<Migrated> {
+    let outbox = database.connect().await?;
     let missing = outbox.missing_migrations().await?.into_iter();
     let migrations: Vec<_> = missing
         .map(|one| Migration {

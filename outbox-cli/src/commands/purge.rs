@@ -2,12 +2,11 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 use outbox_runtime::dead_letters::MAX_COUNT;
-use outbox_runtime::retention::{Cleaner, Keep, Removed, Retention};
-use outbox_runtime::{Backend, Outbox};
+use outbox_runtime::operations::Mode;
+use outbox_runtime::retention::{Keep, Removed, Retention};
 use serde::Serialize;
 
 use crate::args::ChangeArgs;
-use crate::database::with_outbox;
 use crate::output::{Report, Severity, Text, count, duration, progress};
 use crate::session::Session;
 
@@ -55,23 +54,24 @@ struct Purged<'a> {
 
 impl Args {
     pub(super) async fn run(self, session: &Session) -> Result<Severity> {
-        with_outbox!(session.one().await?, outbox => self.purge(session, outbox).await)
-    }
-
-    async fn purge<DB: Backend>(&self, session: &Session, outbox: &Outbox<DB>) -> Result<Severity> {
-        let cleaner = Cleaner::new(outbox.clone(), self.retention())?;
+        let outbox = session.one().await?;
         let purged = |dry_run, rows| Purged {
-            args: self,
+            args: &self,
             dry_run,
             rows,
         };
-        let dry_run = purged(true, cleaner.preview().await?);
-        let Some(note) = session.confirm(&self.change, &dry_run).await? else {
+        let rows = outbox
+            .purge(self.retention(), Mode::DryRun, &mut |_| ())
+            .await?;
+        let Some(note) = session.confirm(&self.change, &purged(true, rows)).await? else {
             return Ok(Severity::Ok);
         };
         let bar = progress("purge", None);
-        let rows = cleaner.purge(note, |rows| bar.inc(rows)).await;
-        let rows = rows
+        let rows = outbox
+            .purge(self.retention(), Mode::Apply(note), &mut |rows| {
+                bar.inc(rows)
+            })
+            .await
             .with_context(|| format!("{} row(s) were removed before the error", bar.position()))?;
         drop(bar);
         session.print(&purged(false, rows))

@@ -7,13 +7,13 @@ use futures_util::future::try_join_all;
 use outbox_runtime::app::shutdown_signal;
 use outbox_runtime::broker::cloud_events::ContentMode;
 use outbox_runtime::broker::{Broker, BrokerOptions};
-use outbox_runtime::relay::{Relay, RelayOptions};
-use outbox_runtime::{Backend, Outbox};
+use outbox_runtime::health::HealthHandle;
+use outbox_runtime::operations::Operations;
+use outbox_runtime::relay::RelayOptions;
 use tracing::Instrument;
 use tracing_subscriber::EnvFilter;
 
 use crate::args::BrokerArgs;
-use crate::database::with_outbox;
 use crate::errors::explain;
 use crate::output::Severity;
 use crate::session::Session;
@@ -52,11 +52,9 @@ impl Args {
         let mut opened = Vec::new();
         for database in session.databases()? {
             let open = async {
-                let any = database.open().await?;
-                anyhow::Ok((
-                    any,
-                    with_outbox!(any, outbox => self.open_broker(outbox).await)?,
-                ))
+                let outbox = database.open().await?;
+                let broker = self.open_broker(&*outbox).await?;
+                anyhow::Ok((outbox, broker))
             };
             opened.push(open.await.with_context(|| database.name.clone())?);
         }
@@ -68,15 +66,15 @@ impl Args {
             .with_ansi(false)
             .with_writer(io::stderr)
             .try_init();
-        let relays = opened.into_iter().map(
-            async |(any, broker)| with_outbox!(any, outbox => self.relay(outbox, broker).await),
-        );
+        let relays = opened
+            .into_iter()
+            .map(|(outbox, broker)| self.relay(outbox, broker));
         try_join_all(relays).await?;
         Ok(Severity::Ok)
     }
 
     /// Opens the broker with the routing of a service.
-    async fn open_broker<DB: Backend>(&self, outbox: &Outbox<DB>) -> Result<Arc<dyn Broker>> {
+    async fn open_broker(&self, outbox: &dyn Operations) -> Result<Arc<dyn Broker>> {
         outbox.check_migrations().await?;
         let mode = match self.structured {
             true => ContentMode::Structured,
@@ -100,24 +98,29 @@ impl Args {
         Ok(broker)
     }
 
-    async fn relay<DB: Backend>(&self, outbox: &Outbox<DB>, broker: Arc<dyn Broker>) -> Result<()> {
+    async fn relay(&self, outbox: Arc<dyn Operations>, broker: Arc<dyn Broker>) -> Result<()> {
         let mut options =
             RelayOptions::new().poll_interval(MIN_POLL.min(self.poll_interval), self.poll_interval);
         if let Some(rate) = self.rate_limit {
             options = options.rate_limit(rate, rate);
         }
-        let relay = Relay::new(outbox.clone(), Arc::clone(&broker)).with_options(options)?;
+        // Invalid options must not change the stored routing.
+        options.check()?;
         let span = tracing::info_span!("relay", service = outbox.service());
         if let Some(routing) = broker.routing() {
             outbox.store_relay_routing(&routing).await?;
             tracing::info!(parent: &span, "publishing to {routing}");
         }
-        let check = tokio::spawn(log_problems(broker).instrument(span.clone()));
-        Box::pin(relay.run_until(shutdown_signal()))
-            .instrument(span)
-            .await;
+        let check = tokio::spawn(log_problems(Arc::clone(&broker)).instrument(span.clone()));
+        let relay = outbox.run_relay(
+            broker,
+            options,
+            HealthHandle::new(),
+            Box::pin(shutdown_signal()),
+        );
+        let result = relay.instrument(span).await;
         check.abort();
-        Ok(())
+        Ok(result?)
     }
 }
 

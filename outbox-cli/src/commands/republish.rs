@@ -1,12 +1,12 @@
 use anyhow::{Context, Result, anyhow};
 use futures_util::future::join_all;
-use outbox_runtime::republish::{Republish, RepublishError, Republished};
-use outbox_runtime::{Backend, Outbox};
+use outbox_runtime::operations::Mode;
+use outbox_runtime::republish::{RepublishError, RepublishRequest, Republished};
 use serde::Serialize;
 use time::OffsetDateTime;
 
 use crate::args::{ChangeArgs, parse_time};
-use crate::database::{Database, with_outbox};
+use crate::database::Database;
 use crate::output::{Report, Severity, Text, or_dash, progress};
 use crate::session::Session;
 
@@ -66,30 +66,18 @@ struct Change<'a> {
 
 impl Args {
     pub(super) async fn run(self, session: &Session) -> Result<Severity> {
-        with_outbox!(session.one().await?, outbox => self.republish(session, outbox).await)
-    }
-
-    async fn republish<DB: Backend>(
-        &self,
-        session: &Session,
-        outbox: &Outbox<DB>,
-    ) -> Result<Severity> {
-        let mut run = self.select(outbox);
+        let (outbox, mut request) = (session.one().await?, self.request());
+        let mut others = Vec::new();
         if self.group.is_some() {
             // The report says if the consumer's database is not among the reachable ones.
-            let others = join_all(session.others.iter().map(Database::open)).await;
-            for other in others.into_iter().flatten() {
-                run = with_outbox!(other, other => run.with_inbox_of(other));
-            }
+            let opened = join_all(session.others.iter().map(Database::open)).await;
+            others.extend(opened.into_iter().flatten());
         }
-        let limit = if self.count_all {
-            u64::MAX
-        } else {
-            MAX_SEARCHED
-        };
-        run.exclude_later_events().await?;
         let bar = progress("Counting", None);
-        let planned = run.dry_run_newest(limit).await.map_err(with_remedy)?;
+        let planned = outbox
+            .republish(&mut request, &others, Mode::DryRun, &mut |_| ())
+            .await
+            .map_err(with_remedy)?;
         drop(bar);
         let dry_run = self.report(true, planned);
         let Some(note) = session.confirm(&self.change, &dry_run).await? else {
@@ -99,44 +87,32 @@ impl Args {
             "Republishing",
             (planned.unsearched == 0).then_some(planned.events),
         );
-        let mut totals = Republished::default();
-        while let Some(next) = run
-            .next_chunk(&note)
-            .await
-            .with_context(|| stopped(totals))?
-        {
-            totals = next;
+        let mut so_far = Republished::default();
+        let mut show = |totals: Republished| {
+            so_far = totals;
             bar.set_position(totals.events);
-        }
+        };
+        let totals = outbox
+            .republish(&mut request, &others, Mode::Apply(note), &mut show)
+            .await;
+        let totals = totals.with_context(|| stopped(so_far))?;
         drop(bar);
         session.print(&self.report(false, totals))
     }
 
-    fn select<DB: Backend>(&self, outbox: &Outbox<DB>) -> Republish<DB> {
-        let positions = self.from.unwrap_or(i64::MIN)..=self.to.unwrap_or(i64::MAX);
-        let mut run = outbox.republish(&self.consumer).positions(positions);
-        if let Some(group) = &self.group {
-            run = run.of_other_service(group);
+    fn request(&self) -> RepublishRequest {
+        let mut request = RepublishRequest::new(&self.consumer);
+        request.group = self.group.clone();
+        request.event_types = (!self.event_type.is_empty()).then(|| self.event_type.clone());
+        request.aggregate = self.aggregate_type.clone().zip(self.aggregate_id.clone());
+        (request.since, request.before) = (self.since, self.before);
+        request.positions = self.from.unwrap_or(i64::MIN)..=self.to.unwrap_or(i64::MAX);
+        request.allow_repeated_effects = self.allow_repeated_effects;
+        request.skip_passed = self.skip_passed;
+        if !self.count_all {
+            request.dry_run_limit = MAX_SEARCHED;
         }
-        if !self.event_type.is_empty() {
-            run = run.event_types(&self.event_type);
-        }
-        if let (Some(kind), Some(id)) = (&self.aggregate_type, &self.aggregate_id) {
-            run = run.aggregate(kind, id);
-        }
-        if let Some(since) = self.since {
-            run = run.since(since);
-        }
-        if let Some(before) = self.before {
-            run = run.before(before);
-        }
-        if self.allow_repeated_effects {
-            run = run.allow_repeated_effects();
-        }
-        if self.skip_passed {
-            run = run.skip_passed();
-        }
-        run
+        request
     }
 
     fn report(&self, dry_run: bool, totals: Republished) -> Change<'_> {

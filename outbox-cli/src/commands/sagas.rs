@@ -3,6 +3,7 @@ use std::time::Duration;
 use anyhow::{Result, anyhow, ensure};
 use futures_util::future::join_all;
 use outbox_runtime::dead_letters::{ParkedMessage, ParkedState};
+use outbox_runtime::operations::Mode;
 use outbox_runtime::saga::{
     HistoryEntry, SagaAction, SagaDetails, SagaFilter, SagaReport, SagaStatus, SagaSummary,
     SagasError,
@@ -11,7 +12,7 @@ use serde::Serialize;
 
 use super::messages::{consumer, shorten};
 use crate::args::ChangeArgs;
-use crate::database::{Database, with_outbox};
+use crate::database::Database;
 use crate::errors::explain;
 use crate::output::{Report, Severity, Text, or_dash, time};
 use crate::session::Session;
@@ -148,11 +149,11 @@ impl Command {
 
 impl ListArgs {
     async fn list(&self, database: &Database) -> Result<List> {
-        let (any, filter, mut sagas) = (database.open().await?, self.filter(), Vec::new());
+        let (outbox, filter, mut sagas) = (database.open().await?, self.filter(), Vec::new());
         // One more than the limit shows whether there are more.
         let size = u32::try_from(self.limit).unwrap_or(PAGE).min(PAGE - 1) + 1;
         while sagas.len() <= self.limit {
-            let page = with_outbox!(any, outbox => outbox.sagas().list(&filter, sagas.last(), size).await)?;
+            let page = outbox.list_sagas(&filter, sagas.last(), size).await?;
             let is_last = page.len() < size as usize;
             sagas.extend(page);
             if is_last {
@@ -229,16 +230,14 @@ impl SagaArgs {
 
     /// Returns the saga, if this database has it, and its events that are parked there.
     async fn find(&self, database: &Database) -> Result<(Option<SagaDetails>, Vec<ParkedMessage>)> {
-        let (any, Self { saga, id }) = (database.open().await?, self);
-        match with_outbox!(any, outbox => outbox.sagas().show(saga, id).await) {
+        let (outbox, Self { saga, id }) = (database.open().await?, self);
+        match outbox.show_saga(saga, id).await {
             Ok(mut details) => {
                 let parked = std::mem::take(&mut details.parked_events);
                 Ok((Some(details), parked))
             }
             Err(SagasError::NotFound { .. }) => {
-                let parked =
-                    with_outbox!(any, outbox => outbox.sagas().parked_events(saga, id).await)?;
-                Ok((None, parked))
+                Ok((None, outbox.parked_saga_events(saga, id).await?))
             }
             Err(error) => Err(error.into()),
         }
@@ -250,26 +249,14 @@ impl SagaArgs {
         action: &SagaAction,
         args: &ChangeArgs,
     ) -> Result<Severity> {
-        let (any, Self { saga, id }) = (session.one().await?, self);
-        let report = with_outbox!(any, outbox => outbox.sagas().dry_run(saga, id, action).await)?;
-        let Some(note) = session
-            .confirm(
-                args,
-                &Change {
-                    dry_run: true,
-                    report,
-                },
-            )
-            .await?
-        else {
-            return Ok(Severity::Ok);
+        let (outbox, Self { saga, id }) = (&session.one().await?, self);
+        let change = |mode: Mode| async move {
+            Ok(Change {
+                dry_run: mode == Mode::DryRun,
+                report: outbox.change_saga(saga, id, action, mode).await?,
+            })
         };
-        let report =
-            with_outbox!(any, outbox => outbox.sagas().apply(saga, id, action, note).await)?;
-        session.print(&Change {
-            dry_run: false,
-            report,
-        })
+        session.change(args, change).await
     }
 }
 

@@ -8,7 +8,7 @@ use outbox_runtime::inspect::{
 use serde::Serialize;
 
 use crate::args::BrokerArgs;
-use crate::database::{Database, with_outbox};
+use crate::database::Database;
 use crate::errors::{broker_failed, in_time};
 use crate::output::{self, Report, Severity, Text, duration, or_dash, redraw, time};
 use crate::session::Session;
@@ -63,7 +63,8 @@ impl Args {
     }
 
     async fn read(&self, database: &Database) -> Result<Overview> {
-        let status = with_outbox!(in_time(database.open()).await?, outbox => in_time(outbox.status()).await)?;
+        let outbox = in_time(database.open()).await?;
+        let status = in_time(outbox.status()).await?;
         let mut findings = status.findings(self.max_age);
         let mut unread = None;
         let broker = self.broker.open_for(database).await?;

@@ -63,4 +63,6 @@ async fn a_service_mounts_the_command_on_its_own_outbox() {
         ExitCode::SUCCESS
     );
     own.check_migrations().await.unwrap();
+    let audit = Cli::parse_from(["outbox", "audit", "--service", "shop"]);
+    assert_eq!(audit.run_with(own.operations()).await, ExitCode::SUCCESS);
 }

@@ -2,17 +2,14 @@ use anyhow::{Context, Result, ensure};
 use outbox_runtime::dead_letters::{
     MAX_COUNT, OperatorAction, Outcome, ParkedId, ParkedState, Preview, Selection, Totals,
 };
-use outbox_runtime::{Backend, Outbox};
+use outbox_runtime::operations::Mode;
 use serde::Serialize;
 
 use super::filter::FilterArgs;
 use super::{OfService, consumer, count, shorten};
 use crate::args::ChangeArgs;
-use crate::database::with_outbox;
 use crate::output::{Report, Severity, Text, or_dash, progress};
 use crate::session::Session;
-
-const CHUNK: u32 = 500;
 
 #[derive(clap::Args)]
 #[command(after_help = "Filters select dead messages, unless you pass --state.")]
@@ -55,21 +52,20 @@ impl Args {
         } else {
             self.ids.into_iter().collect()
         };
-        with_outbox!(session.one().await?, outbox => change(session, outbox, action, selection, &self.change).await)
+        change(session, action, selection, &self.change).await
     }
 }
 
-async fn change<DB: Backend>(
+async fn change(
     session: &Session,
-    outbox: &Outbox<DB>,
     action: OperatorAction,
     selection: Selection,
     args: &ChangeArgs,
 ) -> Result<Severity> {
-    let dead_letters = outbox.dead_letters();
+    let outbox = session.one().await?;
     let planned = Planned {
         dry_run: true,
-        preview: dead_letters.preview(action, selection).await?,
+        preview: outbox.preview_messages(action, selection).await?,
     };
     let Some(note) = session.confirm(args, &planned).await? else {
         return Ok(planned.severity());
@@ -79,24 +75,19 @@ async fn change<DB: Backend>(
         selection,
         ..
     } = planned.preview;
-    let mut run = match action {
-        OperatorAction::Requeue => dead_letters.requeue(selection, note),
-        OperatorAction::Discard => dead_letters.discard(selection, note),
-    }
-    .chunk_size(CHUNK);
     let bar = progress(
         action.as_str(),
         (selected < u64::from(MAX_COUNT)).then_some(selected),
     );
-    let mut totals = Totals::default();
-    while let Some(chunk) = run
-        .next_chunk()
-        .await
-        .with_context(|| format!("stopped after {} message(s)", totals.done))?
-    {
-        totals = chunk.so_far;
+    let mut done = 0;
+    let mut show = |totals: Totals| {
+        done = totals.done;
         bar.set_position(totals.done + totals.refused);
-    }
+    };
+    let totals = outbox
+        .change_messages(action, selection, Mode::Apply(note), &mut show)
+        .await;
+    let totals = totals.with_context(|| format!("stopped after {done} message(s)"))?;
     drop(bar);
     session.print(&OfService {
         service: outbox.service(),

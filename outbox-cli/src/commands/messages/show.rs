@@ -5,7 +5,6 @@ use serde::{Serialize, Serializer};
 use serde_json::Value;
 
 use super::{consumer, count};
-use crate::database::with_outbox;
 use crate::output::{Report, Severity, Text, or_dash, time};
 use crate::session::Session;
 
@@ -26,10 +25,10 @@ struct Shown<'a> {
 
 impl Args {
     pub(super) async fn run(self, session: &Session) -> Result<Severity> {
-        let any = session.one().await?;
-        let details = with_outbox!(any, outbox => outbox.dead_letters().show(self.id).await)?;
+        let outbox = session.one().await?;
+        let details = outbox.show_message(self.id).await?;
         session.print(&Shown {
-            service: with_outbox!(any, outbox => outbox.service()),
+            service: outbox.service(),
             details: details.context(Refusal::NotFound)?,
             show_payload: self.show_payload,
         })

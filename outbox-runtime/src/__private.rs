@@ -3,6 +3,7 @@
 mod call;
 mod column_types;
 mod columns;
+mod databases;
 mod decode;
 mod failure;
 mod key;
@@ -42,8 +43,9 @@ pub use crate::unit_of_work::UnitOfWork;
 pub use sqlx::error::BoxDynError;
 
 pub use self::call::{AnswerCodec, CallFor, Returns, StorableAnswer};
-pub use self::column_types::{MaybePostgres, MaybeSqlite, NotStorable, Storable, TypesOn};
+pub use self::column_types::{NotStorable, Storable, TypesOn};
 pub use self::columns::{ColumnValue, Columns, JsonValue, add_json, check_column};
+pub use self::databases::{MaybePostgres, MaybeSqlite};
 pub use self::decode::{RaisedBy, UpcastFrom, open, upcast};
 pub use self::failure::{HandlerFailure, KindKnown, KindOf, KindUnknown, failed};
 pub use self::key::{
@@ -55,6 +57,7 @@ pub use self::saga_checks::{
     AddFieldOrCorrelateAttribute, CorrelationField, DeclaredEvent, MethodsOf, NotAnEvent,
     WithoutMethods, upcast_state,
 };
+pub use crate::__handler_entries as handler_entries;
 
 /// Compares two strings at compile time.
 pub const fn str_eq(a: &str, b: &str) -> bool {
@@ -124,60 +127,3 @@ pub fn write_custom<'a, DB: Backend, A: CustomPersistence<DB>>(
         Change::Delete => aggregate.delete(expected_version, connection),
     }
 }
-
-/// The entries of a handler that is generic over its database, one for each enabled database.
-#[doc(hidden)]
-#[macro_export]
-#[cfg(all(feature = "sqlite", feature = "postgres"))]
-macro_rules! __handler_entries {
-    ($call:ident) => {
-        &[
-            &$crate::__private::HandlerEntry::<$crate::__private::sqlx::Sqlite> {
-                call: $call::<$crate::__private::sqlx::Sqlite>,
-            },
-            &$crate::__private::HandlerEntry::<$crate::__private::sqlx::Postgres> {
-                call: $call::<$crate::__private::sqlx::Postgres>,
-            },
-        ]
-    };
-}
-
-/// The entries of a handler that is generic over its database, one for each enabled database.
-#[doc(hidden)]
-#[macro_export]
-#[cfg(all(feature = "sqlite", not(feature = "postgres")))]
-macro_rules! __handler_entries {
-    ($call:ident) => {
-        &[
-            &$crate::__private::HandlerEntry::<$crate::__private::sqlx::Sqlite> {
-                call: $call::<$crate::__private::sqlx::Sqlite>,
-            },
-        ]
-    };
-}
-
-/// The entries of a handler that is generic over its database, one for each enabled database.
-#[doc(hidden)]
-#[macro_export]
-#[cfg(all(not(feature = "sqlite"), feature = "postgres"))]
-macro_rules! __handler_entries {
-    ($call:ident) => {
-        &[
-            &$crate::__private::HandlerEntry::<$crate::__private::sqlx::Postgres> {
-                call: $call::<$crate::__private::sqlx::Postgres>,
-            },
-        ]
-    };
-}
-
-/// Without an enabled database, a handler has no entries.
-#[doc(hidden)]
-#[macro_export]
-#[cfg(not(any(feature = "sqlite", feature = "postgres")))]
-macro_rules! __handler_entries {
-    ($call:ident) => {
-        &[]
-    };
-}
-
-pub use crate::__handler_entries as handler_entries;

@@ -3,20 +3,6 @@ use std::marker::PhantomData;
 
 use crate::store::{Backend, ColumnTypes, Persist};
 
-#[cfg(feature = "sqlite")]
-pub use sqlx::Sqlite as MaybeSqlite;
-
-#[cfg(feature = "postgres")]
-pub use sqlx::Postgres as MaybePostgres;
-
-/// Placeholder for a database whose feature is disabled.
-#[cfg(not(feature = "sqlite"))]
-pub struct MaybeSqlite;
-
-/// Placeholder for a database whose feature is disabled.
-#[cfg(not(feature = "postgres"))]
-pub struct MaybePostgres;
-
 /// Lets generated code find out whether a database can store an aggregate.
 ///
 /// It calls `(&TypesOn::<Order, DB>::NEW).fill_in(types)` with both traits in scope. Method lookup

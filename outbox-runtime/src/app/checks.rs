@@ -134,7 +134,11 @@ pub(super) async fn check_aggregate_tables<DB: Backend>(
 pub(super) async fn warn_about_unknown_events<DB: Backend>(
     outbox: &Outbox<DB>,
 ) -> Result<(), Error> {
-    let written = DB::recent_event_types(outbox.pool(), outbox.names(), outbox.service()).await?;
+    let written = outbox
+        .inner
+        .store
+        .recent_event_types(outbox.pool(), outbox.service())
+        .await?;
     let unknown: Vec<_> = written
         .into_iter()
         .filter(|name| EventRegistration::all().all(|event| event.name != name))

@@ -92,7 +92,7 @@ impl<DB: Backend> Outbox<DB> {
         let parse = |json: String| {
             serde_json::from_str(&json).map_err(|error| sqlx::Error::Decode(error.into()))
         };
-        let json = DB::routing(self.pool(), self.names()).await;
+        let json = self.inner.store.routing(self.pool()).await;
         json.and_then(|json| json.map(parse).transpose())
             .map_err(Error::database("reading the routing"))
     }
@@ -101,7 +101,9 @@ impl<DB: Backend> Outbox<DB> {
         let json = serde_json::to_string(routing)
             .map_err(|error| Error::database(STORING)(sqlx::Error::Encode(error.into())))?;
         let mut writing = self.write_connection().await?;
-        DB::store_routing(writing.connection(), self.names(), source, &json)
+        self.inner
+            .store
+            .store_routing(writing.connection(), source, &json)
             .await
             .map_err(Error::database(STORING))?;
         writing.finish().await

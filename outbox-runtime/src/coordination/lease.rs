@@ -63,7 +63,7 @@ impl<DB: Backend> Lease<DB> {
     /// Renews the lease and returns its shards and partitions. If it had expired, it begins again
     /// without any. Also returns the time from which the new duration counts. `health` is stored for operators.
     pub(crate) async fn renew(&self, health: &HealthHandle) -> Result<(Instant, Renewal), Error> {
-        let queries = &self.outbox.inner.queries;
+        let store = &self.outbox.inner.store;
         // On SQLite, this can wait longer than the lease lasts.
         let mut writing = self.outbox.write_connection().await?;
         // Measured before the statement is sent, so that the lease expires here before it expires in the database.
@@ -78,12 +78,14 @@ impl<DB: Backend> Lease<DB> {
         };
         let renew = async {
             let renewal =
-                DB::renew_lease(connection, queries, owner, duration, report, used, health).await?;
+                DB::renew_lease(connection, store, owner, duration, report, used, health).await?;
             if renewal.is_some() {
                 return Ok(renewal);
             }
-            DB::begin_lease(connection, queries, owner, self.role, duration, used).await?;
-            DB::renew_lease(connection, queries, owner, duration, report, used, health).await
+            store
+                .begin_lease(connection, owner, self.role, duration, used)
+                .await?;
+            DB::renew_lease(connection, store, owner, duration, report, used, health).await
         };
         let renewal = renew.await.map_err(Error::database("renewing a lease"))?;
         writing.finish().await?;
@@ -113,7 +115,10 @@ impl<DB: Backend> Lease<DB> {
     /// Ends the lease and releases its shards and partitions.
     pub(crate) async fn end(&self) -> Result<(), Error> {
         let mut writing = self.outbox.write_connection().await?;
-        DB::end_lease(writing.connection(), &self.outbox.inner.queries, self.owner)
+        self.outbox
+            .inner
+            .store
+            .end_lease(writing.connection(), self.owner)
             .await
             .map_err(Error::database("ending a lease"))?;
         writing.finish().await?;

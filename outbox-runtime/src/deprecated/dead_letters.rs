@@ -188,7 +188,11 @@ impl ParkedId {
             return Ok(self);
         };
         let mut connection = outbox.connection().await?;
-        let found = DB::parked_event(&mut connection, &outbox.inner.queries, log_id).await;
+        let found = outbox
+            .inner
+            .store
+            .parked_event(&mut connection, log_id)
+            .await;
         let found = found.map_err(Error::database("reading a parked message"))?;
         Ok(found.map_or(self, Self::new))
     }

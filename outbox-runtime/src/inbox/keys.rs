@@ -60,7 +60,9 @@ impl<'a, DB: Backend> KeyedMessage<'a, DB> {
         if !self.handler.registration.key_has_sequence || claim.metadata.aggregate.is_none() {
             return Ok(false);
         }
-        let found = DB::is_key_reused(transaction.connection(), context.queries(), claim);
+        let found = context
+            .store()
+            .is_key_reused(transaction.connection(), claim);
         Box::pin(found).await.map_err(Error::database(CHECKING))
     }
 
@@ -117,12 +119,9 @@ impl<'a, DB: Backend> KeyedMessage<'a, DB> {
         transaction: &mut WriteTransaction<DB>,
     ) -> Result<Option<(Uuid, String)>, Error> {
         let consumer = self.handler.registration.consumer;
-        let owner = DB::key_owner(
-            transaction.connection(),
-            context.queries(),
-            consumer,
-            self.key,
-        );
+        let owner = context
+            .store()
+            .key_owner(transaction.connection(), consumer, self.key);
         Box::pin(owner).await.map_err(Error::database(CHECKING))
     }
 }

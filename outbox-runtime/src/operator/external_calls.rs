@@ -187,9 +187,9 @@ impl<DB: Backend> ExternalCalls<DB> {
         if !(1..=MAX_LIMIT).contains(&limit) {
             return Err(ExternalCallsError::Limit(limit));
         }
-        let (mut connection, queries) =
-            (self.outbox.connection().await?, &self.outbox.inner.queries);
-        let rows = DB::unsettled_calls(&mut connection, queries, after.unwrap_or(0), limit.into())
+        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
+        let rows = store
+            .unsettled_calls(&mut connection, after.unwrap_or(0), limit.into())
             .await
             .map_err(Error::database("listing external calls"))?;
         Ok(rows.into_iter().map(describe).collect())
@@ -236,7 +236,7 @@ impl<DB: Backend> ExternalCalls<DB> {
         mode: Mode,
     ) -> Result<SettlementReport, ExternalCallsError> {
         let mut transaction = self.outbox.begin_write().await?;
-        let (connection, queries) = (transaction.connection(), &self.outbox.inner.queries);
+        let (connection, store) = (transaction.connection(), &self.outbox.inner.store);
         let report = self.plan(connection, id, settlement).await?;
         let Mode::Apply(note) = mode else {
             transaction.rollback().await?;
@@ -246,7 +246,8 @@ impl<DB: Backend> ExternalCalls<DB> {
             note.row(self.outbox.inner.clock.new_id()),
             settlement.action(),
         );
-        DB::note_call(connection, queries, id, action, note)
+        store
+            .note_call(connection, id, action, note)
             .await
             .map_err(Error::database(SETTLING))?;
         transaction.commit().await?;
@@ -268,18 +269,20 @@ impl<DB: Backend> ExternalCalls<DB> {
         id: i64,
         settlement: &Settlement,
     ) -> Result<SettlementReport, ExternalCallsError> {
-        let (answer, queries) = (settlement.answer.as_deref(), &self.outbox.inner.queries);
-        let mut row = match DB::lock_call(connection, queries, id).await {
+        let (answer, store) = (settlement.answer.as_deref(), &self.outbox.inner.store);
+        let mut row = match store.lock_call(connection, id).await {
             Err(sqlx::Error::RowNotFound) => return Err(ExternalCallsError::NotFound(id)),
             row => row.map_err(Error::database(SETTLING))?,
         };
         check(&row, settlement)?;
-        let mut messages = DB::wake_messages(connection, queries, id, true)
+        let mut messages = store
+            .wake_messages(connection, id, true)
             .await
             .map_err(Error::database(SETTLING))?;
         if row.state == CallState::Settled {
             // The statement may have waited for a handler with the former answer. The next one sees its commit.
-            messages = DB::wake_messages(connection, queries, id, true)
+            messages = store
+                .wake_messages(connection, id, true)
                 .await
                 .map_err(Error::database(SETTLING))?;
             if messages == 0 {
@@ -291,7 +294,8 @@ impl<DB: Backend> ExternalCalls<DB> {
             Some(_) => (CallState::Settled, row.key),
             None => (CallState::NotSent, next_call_key(row.key)),
         };
-        DB::update_call(connection, queries, &row, answer)
+        store
+            .update_call(connection, &row, answer)
             .await
             .map_err(Error::database(SETTLING))?;
         Ok(SettlementReport { call, messages })

@@ -21,16 +21,18 @@ impl<DB: Backend> Outbox<DB> {
     /// A cancelled call has its whole effect or none, and can be repeated.
     pub async fn forget_consumer(&self, consumer: &str, note: Note) -> Result<bool, Error> {
         let mut writing = self.begin_write().await?;
-        let (connection, queries) = (writing.connection(), &self.inner.queries);
-        let list = DB::consumer_list(connection, queries).await;
+        let (connection, store) = (writing.connection(), &self.inner.store);
+        let list = store.consumer_list(connection).await;
         let names = list.map_err(Error::database("ending a consumer"))?.names;
         let stored = names.stored(consumer);
-        let ended = DB::end_handlers(connection, queries, Some(stored), Duration::ZERO)
+        let ended = store
+            .end_handlers(connection, Some(stored), Duration::ZERO)
             .await
             .map_err(Error::database("ending a consumer"))?;
         if ended {
             let note = note.row(self.inner.clock.new_id());
-            DB::add_note(connection, queries, "forget_consumer", consumer, note)
+            store
+                .add_note(connection, "forget_consumer", consumer, note)
                 .await
                 .map_err(Error::database("writing an operator's note"))?;
         }

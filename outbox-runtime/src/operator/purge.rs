@@ -67,7 +67,7 @@ impl<DB: Backend> Cleaner<DB> {
         };
         let run = self.outbox.inner.clock.new_id();
         let is_noted = match self.write_note(run, &note).await {
-            Err(error) if is_disk_full::<DB>(&error) => false,
+            Err(error) if is_disk_full(&error) => false,
             result => result.map(|()| true)?,
         };
         let removed = self.clean(false, progress).await?.unwrap_or_default();
@@ -80,11 +80,11 @@ impl<DB: Backend> Cleaner<DB> {
 
     /// Only estimates, because a purge can remove millions of rows.
     async fn plan(&self) -> Result<Removed, Error> {
-        let (mut connection, queries) =
-            (self.outbox.connection().await?, &self.outbox.inner.queries);
+        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
         let mut removed = Removed::default();
         for (table, keep) in self.retention.tables() {
-            let rows = DB::count_finished(&mut connection, queries, table, keep.age, MAX_COUNT)
+            let rows = store
+                .count_finished(&mut connection, table, keep.age, MAX_COUNT)
                 .await
                 .map_err(Error::database("counting finished rows"))?;
             removed.add(table, rows.unsigned_abs());
@@ -104,26 +104,18 @@ impl<DB: Backend> Cleaner<DB> {
             ..note.row(run)
         };
         let mut writing = self.outbox.write_connection().await?;
-        DB::add_note(
-            writing.connection(),
-            &self.outbox.inner.queries,
-            "purge",
-            "",
-            note,
-        )
-        .await
-        .map_err(Error::database("writing the note of a purge"))?;
+        self.outbox
+            .inner
+            .store
+            .add_note(writing.connection(), "purge", "", note)
+            .await
+            .map_err(Error::database("writing the note of a purge"))?;
         writing.finish().await
     }
 }
 
-fn is_disk_full<DB: Backend>(error: &(dyn StdError + 'static)) -> bool {
+fn is_disk_full(error: &(dyn StdError + 'static)) -> bool {
     successors(Some(error), |&error| error.source())
-        .filter_map(|error| {
-            error
-                .downcast_ref::<sqlx::Error>()?
-                .as_database_error()?
-                .code()
-        })
-        .any(|code| code == DB::DISK_FULL)
+        .filter_map(|error| error.downcast_ref::<sqlx::Error>())
+        .any(|error| crate::store::classify(error).cause == crate::store::Cause::DiskFull)
 }

@@ -55,7 +55,7 @@ pub(crate) trait Reader: Debug + Send + Sync {
 macro_rules! read {
     ($outbox:ident, $method:ident($($argument:expr),*)) => {{
         let mut connection = $outbox.connection().await?;
-        let result = DB::$method(&mut connection, &$outbox.inner.queries, $($argument),*).await;
+        let result = $outbox.inner.store.$method(&mut connection, $($argument),*).await;
         result.map_err(BoxDynError::from)
     }};
 }
@@ -120,7 +120,9 @@ impl<DB: Backend> Reader for Outbox<DB> {
             max_row_bytes: usize::MAX,
             anchor: None,
         };
-        let row = read!(self, read_log(&request))?.rows.pop();
+        let mut connection = self.connection().await?;
+        let read = DB::read_log(&mut connection, &self.inner.store, &request).await;
+        let row = read?.rows.pop();
         Ok(match row.map(|row| row.content) {
             Some(LogContent::Message(message)) => Some(message),
             _ => None,
@@ -144,7 +146,7 @@ impl<DB: Backend> Reader for Outbox<DB> {
 
     async fn consumer_group(&self) -> Result<Option<String>, Error> {
         let mut connection = self.connection().await?;
-        let list = DB::consumer_list(&mut connection, &self.inner.queries).await;
+        let list = self.inner.store.consumer_list(&mut connection).await;
         Ok(list.map_err(Error::database(READING_INBOX))?.group)
     }
 
@@ -153,10 +155,10 @@ impl<DB: Backend> Reader for Outbox<DB> {
             return Ok(HashSet::new());
         }
         let mut connection = self.connection().await?;
-        let list = DB::consumer_list(&mut connection, &self.inner.queries).await;
+        let list = self.inner.store.consumer_list(&mut connection).await;
         let names = list.map_err(Error::database(READING_INBOX))?.names;
         let consumer = names.stored(consumer);
-        let receipts = DB::receipts(&mut connection, &self.inner.queries, ids).await;
+        let receipts = self.inner.store.receipts(&mut connection, ids).await;
         let receipts = receipts
             .map_err(Error::database(READING_INBOX))?
             .into_iter();

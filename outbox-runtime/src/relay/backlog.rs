@@ -21,13 +21,13 @@ pub(super) async fn measure<DB: Backend>(
     let ceiling = context.options.backlog_ceiling;
     let query = async {
         let mut connection = context.outbox.connection().await?;
-        DB::backlog(
-            &mut connection,
-            &context.outbox.inner.queries,
-            ceiling.rows_to_count(),
-        )
-        .await
-        .map_err(Error::database("querying the backlog"))
+        context
+            .outbox
+            .inner
+            .store
+            .backlog(&mut connection, ceiling.rows_to_count())
+            .await
+            .map_err(Error::database("querying the backlog"))
     };
     match context.in_time("querying the backlog", query).await {
         Ok(backlog) => {

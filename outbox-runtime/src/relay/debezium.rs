@@ -115,7 +115,7 @@ impl ReplicationSlot {
         }
         let is_changed = doubt.is_some();
         if is_changed && seen.is_some() && row.open_detail().is_none() {
-            let backlog = DB::backlog(&mut connection, &outbox.inner.queries, 1).await;
+            let backlog = outbox.inner.store.backlog(&mut connection, 1).await;
             // A slot can't have missed anything if all events are confirmed.
             doubt =
                 doubt.filter(|_| !matches!(&backlog, Ok(backlog) if backlog.watermark_lag == 0));

@@ -52,8 +52,7 @@ impl<DB: Backend> KeptConnection<DB> {
         let is_good =
             |kept: &Kept<DB>| kept.until > Instant::now() && !self.outbox.pool().is_closed();
         if let Some(mut kept) = kept.filter(is_good) {
-            let read =
-                DB::read_log(&mut kept.connection, &self.outbox.inner.queries, request).await;
+            let read = DB::read_log(&mut kept.connection, &self.outbox.inner.store, request).await;
             match read {
                 Ok(read) => {
                     self.keep(kept.connection, kept.since);
@@ -67,7 +66,7 @@ impl<DB: Backend> KeptConnection<DB> {
         }
         let since = Instant::now();
         let mut connection = self.outbox.connection().await?;
-        let read = DB::read_log(&mut connection, &self.outbox.inner.queries, request)
+        let read = DB::read_log(&mut connection, &self.outbox.inner.store, request)
             .await
             .map_err(Error::database(READING))?;
         self.keep(connection, since);

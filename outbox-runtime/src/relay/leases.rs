@@ -232,8 +232,9 @@ impl<DB: Backend> Leases<DB> {
 
     async fn claim(&self, context: &Context<DB>, most: usize) -> Result<Vec<ShardLease>, Error> {
         let mut writing = context.outbox.write_connection().await?;
-        let queries = &context.outbox.inner.queries;
-        let claimed = DB::claim_shards(writing.connection(), queries, context.instance, most)
+        let store = &context.outbox.inner.store;
+        let claimed = store
+            .claim_shards(writing.connection(), context.instance, most)
             .await
             .map_err(Error::database("claiming shards"))?;
         writing.finish().await?;
@@ -245,7 +246,11 @@ impl<DB: Backend> Leases<DB> {
         const LOOKING: &str = "looking for free shards";
         let look = async {
             let mut connection = context.outbox.connection().await?;
-            DB::any_shard_free(&mut connection, &context.outbox.inner.queries)
+            context
+                .outbox
+                .inner
+                .store
+                .any_shard_free(&mut connection)
                 .await
                 .map_err(Error::database(LOOKING))
         };
@@ -269,8 +274,9 @@ impl<DB: Backend> Leases<DB> {
         const RELEASING: &str = "releasing shards";
         let release = async {
             let mut writing = context.outbox.write_connection().await?;
-            let queries = &context.outbox.inner.queries;
-            DB::release_shards(writing.connection(), queries, context.instance, shards)
+            let store = &context.outbox.inner.store;
+            store
+                .release_shards(writing.connection(), context.instance, shards)
                 .await
                 .map_err(Error::database(RELEASING))?;
             writing.finish().await?;

@@ -364,7 +364,7 @@ impl<DB: Backend> LogReader<DB> {
         }
         let query = async {
             let mut connection = context.outbox.connection().await?;
-            DB::writers_in_flight(&mut connection, &context.outbox.inner.queries)
+            DB::writers_in_flight(&mut connection, &context.outbox.inner.store)
                 .await
                 .map_err(Error::database(QUERYING))
         };

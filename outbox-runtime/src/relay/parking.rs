@@ -77,7 +77,11 @@ impl Parking {
         }
         let read = async {
             let mut connection = context.outbox.connection().await?;
-            DB::parked_lanes(&mut connection, &context.outbox.inner.queries, shards)
+            context
+                .outbox
+                .inner
+                .store
+                .parked_lanes(&mut connection, shards)
                 .await
                 .map_err(Error::database(READING))
         };
@@ -167,7 +171,7 @@ impl Parking {
         chunk: &Chunk,
     ) -> Result<(Vec<(Shard, i64)>, HashSet<String>), Error> {
         let failed = || Error::database(PARKING);
-        let queries = &context.outbox.inner.queries;
+        let store = &context.outbox.inner.store;
         let events = self.to_park.get(..chunk.rows).unwrap_or_default();
         let results = chunk.lanes.iter();
         let results = results.filter_map(|key| Some((key, self.results.get(key)?)));
@@ -186,14 +190,14 @@ impl Parking {
         // The lock on the shards must last until all is written.
         let mut transaction = context.outbox.begin_own().await?;
         let connection = transaction.connection();
-        let locked = DB::lock_shards(connection, queries, context.instance, &shards, anchor)
+        let locked = DB::lock_shards(connection, store, context.instance, &shards, anchor)
             .await
             .map_err(failed())?;
         let owned: ShardSet = locked.iter().map(|&(shard, _)| shard).collect();
         let events = events.iter().filter(|event| owned.contains(event.shard));
         let events: Vec<_> = events.collect();
         if !events.is_empty() {
-            let parked = DB::park_events(connection, queries, &events).await;
+            let parked = store.park_events(connection, &events).await;
             parked.map_err(failed())?;
         }
         let mut published: Vec<i64> = Vec::new();
@@ -207,16 +211,16 @@ impl Parking {
             }
         }
         if !published.is_empty() {
-            let removed = DB::remove_published_events(connection, queries, &published).await;
+            let removed = store.remove_published_events(connection, &published).await;
             removed.map_err(failed())?;
         }
         if !failures.is_empty() {
-            let recorded = DB::record_failed_retries(connection, queries, &failures).await;
+            let recorded = DB::record_failed_retries(connection, store, &failures).await;
             recorded.map_err(failed())?;
         }
         let mut empty = Vec::new();
         if !lanes.is_empty() {
-            let removed = DB::remove_empty_lanes(connection, queries, RELAY, &lanes).await;
+            let removed = store.remove_empty_lanes(connection, RELAY, &lanes).await;
             empty = removed.map_err(failed())?;
         }
         transaction.commit().await?;
@@ -260,7 +264,7 @@ impl Parking {
         };
         let read = async {
             let mut connection = context.outbox.connection().await?;
-            DB::due_events(&mut connection, &context.outbox.inner.queries, request)
+            DB::due_events(&mut connection, &context.outbox.inner.store, request)
                 .await
                 .map_err(Error::database(READING))
         };

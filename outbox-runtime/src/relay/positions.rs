@@ -116,10 +116,10 @@ impl Positions {
             fault_point(Point::BeforeSettle, Error::database(STORING)).await?;
             let mut writing = outbox.write_connection().await?;
             let start = Instant::now();
-            let queries = &outbox.inner.queries;
+            let store = &outbox.inner.store;
             let moved = DB::advance(
                 writing.connection(),
-                queries,
+                store,
                 instance,
                 &stored,
                 journal,

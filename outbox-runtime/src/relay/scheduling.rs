@@ -68,10 +68,11 @@ async fn query_and_move<DB: Backend>(
 ) -> Result<(Option<i64>, MovedEvents), Error> {
     let doing = "moving scheduled events";
     let outbox = &context.outbox;
-    let queries = &outbox.inner.queries;
+    let store = &outbox.inner.store;
     let query_and_move = async {
         let mut connection = outbox.connection().await?;
-        let next_due = DB::next_due(&mut connection, queries)
+        let next_due = store
+            .next_due(&mut connection)
             .await
             .map_err(Error::database("querying scheduled events"))?;
         drop(connection);
@@ -79,7 +80,7 @@ async fn query_and_move<DB: Backend>(
             return Ok((next_due, MovedEvents::default()));
         }
         let mut writing = outbox.write_connection().await?;
-        let moved = DB::move_due(writing.connection(), queries, CHUNK)
+        let moved = DB::move_due(writing.connection(), store, CHUNK)
             .await
             .map_err(Error::database(doing))?;
         writing.finish().await?;

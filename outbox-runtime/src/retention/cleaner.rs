@@ -198,7 +198,7 @@ impl<DB: Backend> Cleaner<DB> {
     async fn remove_finished(&self, request: &RemovalRequest) -> Result<RemovalResult, Error> {
         let _task = self.health.track_task("a step of retention");
         let mut writing = self.outbox.write_connection().await?;
-        let result = DB::remove_finished(writing.connection(), &self.outbox.inner.queries, request)
+        let result = DB::remove_finished(writing.connection(), &self.outbox.inner.store, request)
             .await
             .map_err(Error::database("deleting finished rows"))?;
         writing.finish().await?;

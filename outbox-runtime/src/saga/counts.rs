@@ -31,7 +31,10 @@ impl<DB: Backend> Outbox<DB> {
     /// Counts the sagas of each name that has running ones.
     pub(crate) async fn saga_counts(&self) -> Result<Vec<SagaCount>, Error> {
         let mut connection = self.connection().await?;
-        let rows = DB::count_sagas(&mut connection, &self.inner.queries, MAX_COUNTED)
+        let rows = self
+            .inner
+            .store
+            .count_sagas(&mut connection, MAX_COUNTED)
             .await
             .map_err(Error::database("reading sagas"))?;
         Ok(rows.into_iter().map(SagaCount::new).collect())

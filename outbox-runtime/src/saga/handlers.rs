@@ -151,8 +151,8 @@ pub(crate) async fn fire_timeouts<DB: Backend>(
     until: i64,
 ) -> Result<bool, Error> {
     let mut unit_of_work = outbox.begin(MessageContext::new()).await?;
-    let (connection, queries) = unit_of_work.store().await?;
-    let row = DB::try_lock_saga(connection, queries, key).await;
+    let (connection, store) = unit_of_work.store().await?;
+    let row = store.try_lock_saga(connection, key).await;
     if let Some(row) = row.map_err(Error::database("firing a timeout of a saga"))? {
         let mut saga = LockedSaga::new(&mut unit_of_work, row);
         if saga.fire_timeouts(until).await? {

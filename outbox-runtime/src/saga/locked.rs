@@ -53,8 +53,9 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
         unit_of_work: &'a mut UnitOfWork<'static, DB>,
         key: &str,
     ) -> Result<Option<Self>, Error> {
-        let (connection, queries) = unit_of_work.store().await?;
-        let row = DB::lock_saga(connection, queries, key)
+        let (connection, store) = unit_of_work.store().await?;
+        let row = store
+            .lock_saga(connection, key)
             .await
             .map_err(Error::database(LOCKING))?;
         Ok(row.map(|row| Self::new(unit_of_work, row)))
@@ -67,19 +68,14 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
         id: &str,
     ) -> Result<Self, Error> {
         let key = SagaRow::key_of(saga, id)?;
-        let (connection, queries) = unit_of_work.store().await?;
-        let row = match DB::lock_saga(connection, queries, &key).await.transpose() {
+        let (connection, store) = unit_of_work.store().await?;
+        let row = match store.lock_saga(connection, &key).await.transpose() {
             Some(row) => row,
             // PostgreSQL's text types do not support NUL.
             None => {
-                DB::add_saga(
-                    connection,
-                    queries,
-                    &key,
-                    saga,
-                    &id.replace('\0', "\u{fffd}"),
-                )
-                .await
+                store
+                    .add_saga(connection, &key, saga, &id.replace('\0', "\u{fffd}"))
+                    .await
             }
         };
         Ok(Self::new(
@@ -91,9 +87,10 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
     /// Whether the saga's lane has messages.
     pub(super) async fn has_parked(&mut self) -> Result<bool, Error> {
         if self.row.progress.has_parked {
-            let (connection, queries) = self.unit_of_work.store().await?;
-            let found =
-                DB::has_parked(connection, queries, &self.row.saga, &lane_of(&self.row)).await;
+            let (connection, store) = self.unit_of_work.store().await?;
+            let found = store
+                .has_parked(connection, &self.row.saga, &lane_of(&self.row))
+                .await;
             self.row.progress.has_parked = found.map_err(Error::database(PARKING))?;
         }
         Ok(self.row.progress.has_parked)
@@ -102,8 +99,9 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
     /// Makes the saga's parked messages due.
     pub(crate) async fn wake(&mut self) -> Result<(), Error> {
         if self.row.progress.has_parked {
-            let (connection, queries) = self.unit_of_work.store().await?;
-            DB::wake_lane(connection, queries, &self.row.saga, &lane_of(&self.row))
+            let (connection, store) = self.unit_of_work.store().await?;
+            store
+                .wake_lane(connection, &self.row.saga, &lane_of(&self.row))
                 .await
                 .map_err(Error::database("continuing the parked messages of a saga"))?;
             self.effects.has_work = true;
@@ -139,22 +137,15 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
         let is_held = timeout.is_held;
         let deadline = self.row.started_at.saturating_add(timeout.after);
         let (saga, lane) = (&self.row.saga, lane_of(&self.row));
-        let (connection, queries) = self.unit_of_work.store().await?;
-        let counted = DB::count_lane(
-            connection,
-            queries,
-            saga,
-            &lane,
-            deadline,
-            MAX_REORDERED + 1,
-        );
+        let (connection, store) = self.unit_of_work.store().await?;
+        let counted = store.count_lane(connection, saga, &lane, deadline, MAX_REORDERED + 1);
         let (all, in_time) = counted.await.map_err(Error::database(PARKING))?;
         if all > MAX_REORDERED || (in_time == 0 && !is_held) {
             return Ok(false);
         }
         let mut behind = Vec::new();
         for _ in 0..all {
-            let taken = DB::take_message(connection, queries, saga, &lane).await;
+            let taken = DB::take_message(connection, store, saga, &lane).await;
             if let TakeResult::Message(taken) = taken.map_err(Error::database(PARKING))? {
                 behind.push(taken.message);
             }
@@ -183,18 +174,18 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
     pub(super) async fn save_step(mut self, step: Step, was_parked: bool) -> Result<(), Error> {
         let (row, mut events) = step;
         let (saga, id) = (&row.saga, &row.id);
-        let (connection, queries) = self.unit_of_work.store().await?;
+        let (connection, store) = self.unit_of_work.store().await?;
         if was_parked || row.progress.is_compensated {
-            for event_type in remove_duplicates::<DB>(connection, queries, &mut events).await? {
+            for event_type in remove_duplicates::<DB>(connection, store, &mut events).await? {
                 warn!(
                     saga,
                     id, event_type, "skipped an event of a saga, because its business key exists"
                 );
             }
-            cancel_scheduled::<DB>(connection, queries, &events).await?;
+            cancel_scheduled::<DB>(connection, store, &events).await?;
         }
         if events.iter().any(is_stored) {
-            for event_type in find_unhandled::<DB>(connection, queries, &events).await? {
+            for event_type in find_unhandled::<DB>(connection, store, &events).await? {
                 error!(
                     saga,
                     id,
@@ -222,8 +213,9 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
     }
 
     pub(super) async fn unclaim(&mut self, inbox_key: &str) -> Result<(), Error> {
-        let (connection, queries) = self.unit_of_work.store().await?;
-        DB::unclaim(connection, queries, &self.row.saga, inbox_key)
+        let (connection, store) = self.unit_of_work.store().await?;
+        store
+            .unclaim(connection, &self.row.saga, inbox_key)
             .await
             .map_err(Error::database(PARKING))
     }
@@ -257,16 +249,11 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
     }
 
     async fn hold_lane(&mut self, millis: i64) -> Result<(), Error> {
-        let (connection, queries) = self.unit_of_work.store().await?;
-        DB::hold_lane(
-            connection,
-            queries,
-            &self.row.saga,
-            &lane_of(&self.row),
-            millis,
-        )
-        .await
-        .map_err(Error::database(PARKING))
+        let (connection, store) = self.unit_of_work.store().await?;
+        store
+            .hold_lane(connection, &self.row.saga, &lane_of(&self.row), millis)
+            .await
+            .map_err(Error::database(PARKING))
     }
 
     async fn add_to_lane(
@@ -281,8 +268,8 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
             failure: wait,
             ..MessageToPark::untried(&self.row.saga, Some(inbox_key), message)
         };
-        let (connection, queries) = self.unit_of_work.store().await?;
-        DB::park_message(connection, queries, to_park)
+        let (connection, store) = self.unit_of_work.store().await?;
+        DB::park_message(connection, store, to_park)
             .await
             .map_err(Error::database(PARKING))?;
         self.row.progress.has_parked = true;

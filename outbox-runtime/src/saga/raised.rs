@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::slice;
 
-use crate::store::{Backend, ConsumerList, EncodedEvent, Error};
+use crate::store::{Backend, ConsumerList, EncodedEvent, Error, Store};
 
 const CHECKING: &str = "checking the events of a saga";
 
@@ -12,7 +12,7 @@ const CHECKING: &str = "checking the events of a saga";
 /// The key says that the event was raised. A failed commit would block the other events for ever.
 pub(crate) async fn remove_duplicates<DB: Backend>(
     connection: &mut DB::Connection,
-    queries: &DB::Queries,
+    store: &Store<DB>,
     events: &mut Vec<EncodedEvent>,
 ) -> Result<Vec<String>, Error> {
     let (mut keys, mut removed) = (HashSet::new(), Vec::new());
@@ -21,7 +21,8 @@ pub(crate) async fn remove_duplicates<DB: Backend>(
         // The compensation of a skipped request would undo the other request.
         if let Some(key) = event.business_key.as_ref().filter(|_| !event.has_undo) {
             is_duplicate = !keys.insert((event.event_type.clone(), key.clone()))
-                || DB::is_key_taken(connection, queries, &event.event_type, key)
+                || store
+                    .is_key_taken(connection, &event.event_type, key)
                     .await
                     .map_err(Error::database(CHECKING))?;
         }
@@ -36,12 +37,12 @@ pub(crate) async fn remove_duplicates<DB: Backend>(
 /// Cancels the scheduled events with the business keys of these events, which are raised now.
 pub(crate) async fn cancel_scheduled<DB: Backend>(
     connection: &mut DB::Connection,
-    queries: &DB::Queries,
+    store: &Store<DB>,
     events: &[EncodedEvent],
 ) -> Result<(), Error> {
     for event in events.iter().filter(|event| !event.has_undo) {
         if let Some(key) = &event.business_key {
-            DB::cancel_scheduled(connection, queries, &event.event_type, slice::from_ref(key))
+            DB::cancel_scheduled(connection, store, &event.event_type, slice::from_ref(key))
                 .await
                 .map_err(Error::database(CHECKING))?;
         }
@@ -52,10 +53,11 @@ pub(crate) async fn cancel_scheduled<DB: Backend>(
 /// Returns the types of the events whose handlers in this service have all ended, as after a rename.
 pub(crate) async fn find_unhandled<DB: Backend>(
     connection: &mut DB::Connection,
-    queries: &DB::Queries,
+    store: &Store<DB>,
     events: &[EncodedEvent],
 ) -> Result<Vec<String>, Error> {
-    let list = DB::consumer_list(connection, queries)
+    let list = store
+        .consumer_list(connection)
         .await
         .map_err(Error::database(CHECKING))?;
     let types = events.iter().map(|event| event.event_type.to_string());

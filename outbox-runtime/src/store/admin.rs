@@ -2,10 +2,13 @@ use std::future::Future;
 
 use sqlx::{Database, Pool};
 
-use super::{ColumnMismatch, ColumnType, Error, Names, TableMapping};
+use super::{ColumnMismatch, ColumnType, Dialect, Error, SqlResult, Store, TableMapping};
 
 /// Reads the state of the database, for the checks at startup.
 pub trait AdminStore: Database {
+    /// Whether column names that differ only in ASCII case are equal.
+    const IGNORES_CASE: bool;
+
     /// Whether a prepared statement stays on its connection, as sqlx expects. A connection pooler may prevent it.
     fn keeps_prepared_statements(
         pool: &Pool<Self>,
@@ -31,26 +34,42 @@ pub trait AdminStore: Database {
     ) -> impl Future<Output = Result<bool, Error>> + Send;
 
     /// Whether two column names are equal for the database.
-    fn is_same_column(a: &str, b: &str) -> bool;
+    fn is_same_column(a: &str, b: &str) -> bool {
+        a == b || (Self::IGNORES_CASE && a.eq_ignore_ascii_case(b))
+    }
+}
 
+impl<DB: Dialect> Store<DB> {
     /// The stored routing, as JSON.
-    fn routing(
-        pool: &Pool<Self>,
-        names: &Names,
-    ) -> impl Future<Output = Result<Option<String>, sqlx::Error>> + Send;
+    pub(crate) async fn routing(&self, pool: &Pool<DB>) -> SqlResult<Option<String>> {
+        let mut connection = pool.acquire().await?;
+        self.sql
+            .routing_read
+            .query()
+            .optional(&mut connection)
+            .await
+    }
 
     /// Replaces the routing of a source.
-    fn store_routing(
-        connection: &mut Self::Connection,
-        names: &Names,
+    pub(crate) async fn store_routing(
+        &self,
+        connection: &mut DB::Connection,
         source: &str,
         routing: &str,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> SqlResult<()> {
+        let query = self.sql.routing_store.query().bind(source).bind(routing);
+        query.run(connection).await
+    }
 
     /// The names of the latest events of a service.
-    fn recent_event_types(
-        pool: &Pool<Self>,
-        names: &Names,
+    pub(crate) async fn recent_event_types(
+        &self,
+        pool: &Pool<DB>,
         producer: &str,
-    ) -> impl Future<Output = Result<Vec<String>, Error>> + Send;
+    ) -> Result<Vec<String>, Error> {
+        let failed = |source| Error::database("reading the names of recent events")(source);
+        let mut connection = pool.acquire().await.map_err(failed)?;
+        let query = self.sql.recent_event_types.query().bind(producer);
+        query.all(&mut connection).await.map_err(failed)
+    }
 }

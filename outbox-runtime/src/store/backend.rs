@@ -1,13 +1,12 @@
 use futures_util::future::BoxFuture;
 use serde_json::value::RawValue;
 use sqlx::error::BoxDynError;
-use sqlx::{Database, Decode, Encode, Type};
+use sqlx::{Decode, Encode, Type};
 
 use super::{
-    AdminStore, CallStore, ColumnType, ConsumerStore, DeadLetterStore, FlowStore, HistoryStore,
-    InboxStore, LeaseStore, MigrationStore, Names, ParkingStore, RelayStore, ReplayStore,
-    RepublishStore, RetentionStore, RowLock, SagaStore, ScheduleStore, StatusStore, TableMapping,
-    TestingStore, TransactionStore, WriteStore,
+    AdminStore, ColumnType, DeadLetterStore, Dialect, HistoryStore, InboxStore, LeaseStore,
+    MigrationStore, ParkingStore, RelayStore, RetentionStore, RowLock, ScheduleStore, TableMapping,
+    TransactionStore, WriteStore,
 };
 use crate::app::compiled::Compiled;
 
@@ -32,39 +31,22 @@ pub trait Backend:
     + WriteStore
     + MigrationStore
     + InboxStore
-    + ConsumerStore
-    + CallStore
-    + SagaStore
     + LeaseStore
     + RelayStore
     + ParkingStore
     + ScheduleStore
     + RetentionStore
     + DeadLetterStore
-    + RepublishStore
     + HistoryStore
-    + ReplayStore
-    + FlowStore
     + AdminStore
-    + StatusStore
-    + TestingStore
     + Compiled
 {
-}
-
-/// A database with the SQL for the tables of an outbox.
-pub trait Dialect: Database {
-    /// The statements with the names of one outbox filled in.
-    type Queries: Send + Sync + 'static;
-
-    /// Fills in the names.
-    fn queries(names: &Names) -> Self::Queries;
 }
 
 /// Encodes and decodes the values of aggregates.
 ///
 /// Code that `#[aggregate]` generates calls it, so that the code needs no sqlx bounds for each database.
-pub trait Values: Database {
+pub trait Values: Dialect {
     /// The query for `ids` rows by their ids. It returns the id, the other columns in order, and the version.
     ///
     /// On a database without row locks, the write transaction is the lock.
@@ -95,7 +77,9 @@ pub trait Values: Database {
     ///
     /// # Errors
     /// The error of sqlx.
-    fn add_i64(arguments: &mut Self::Arguments, value: i64) -> Result<(), BoxDynError>;
+    fn add_i64(arguments: &mut Self::Arguments, value: i64) -> Result<(), BoxDynError> {
+        Self::add_value(arguments, &value.into())
+    }
 
     /// Adds JSON.
     ///

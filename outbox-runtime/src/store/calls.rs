@@ -1,11 +1,11 @@
-use std::future::Future;
 use std::time::Duration;
 
 use sha2::{Digest, Sha256};
 use uuid::{Builder, Uuid};
 
-use super::parking::{MAX_DELAY, from_millis};
-use super::{Claim, Dialect, NoteRow, TakenMessage};
+use super::millis::{delay_millis, from_millis};
+use super::row::{FromRow, RowReader};
+use super::{Claim, Dialect, NoteRow, SqlResult, Store, TakenMessage};
 use crate::error::error_text::Reason;
 
 /// What is known about an external call.
@@ -62,12 +62,6 @@ pub struct CallRow {
     pub last_cause: Option<String>,
 }
 
-impl CallRow {
-    pub(super) fn lease_millis(&self) -> i64 {
-        i64::try_from(self.lease.min(MAX_DELAY).as_millis()).unwrap_or(i64::MAX)
-    }
-}
-
 /// The provider's key of a call. It is derived, so that the call has the same key after the database has lost it.
 pub(crate) fn first_call_key(group: &str, call: &str, message_id: Uuid) -> Uuid {
     hashed(&[group.as_bytes(), call.as_bytes(), message_id.as_bytes()])
@@ -89,109 +83,164 @@ fn hashed(parts: &[&[u8]]) -> Uuid {
     Builder::from_custom_bytes(hash.first_chunk().copied().unwrap_or_default()).into_uuid()
 }
 
-/// Stores external calls. A transaction locks a call first, and the lanes of its messages afterwards.
-pub trait CallStore: Dialect {
+/// External calls. A transaction locks a call first, and the lanes of its messages afterwards.
+impl<DB: Dialect> Store<DB> {
     /// Adds a call, unless one of this name exists for the message or its idempotency key. Returns its id.
-    fn add_call(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn add_call(
+        &self,
+        connection: &mut DB::Connection,
         name: &str,
         claim: Claim<'_>,
         key: Uuid,
-    ) -> impl Future<Output = Result<i64, sqlx::Error>> + Send;
+    ) -> SqlResult<i64> {
+        let message_id = claim.metadata.message_id.as_uuid();
+        let add = self
+            .sql
+            .call_add
+            .query()
+            .bind(name)
+            .bind(claim.consumer)
+            .bind(claim.idempotency_key)
+            .bind(message_id)
+            .bind(&claim.metadata.event_type)
+            .bind(key);
+        if let Some(id) = add.optional(connection).await? {
+            return Ok(id);
+        }
+        let find = self
+            .sql
+            .call_find
+            .query()
+            .bind(name)
+            .bind(claim.idempotency_key)
+            .bind(message_id)
+            .bind(&claim.metadata.event_type);
+        find.one(connection).await
+    }
 
     /// Reads a call and locks it until the transaction ends. Fails with `RowNotFound` if it does not exist.
-    fn lock_call(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn lock_call(
+        &self,
+        connection: &mut DB::Connection,
         id: i64,
-    ) -> impl Future<Output = Result<CallRow, sqlx::Error>> + Send;
+    ) -> SqlResult<CallRow> {
+        let query = self.sql.call_lock.query().bind(id);
+        query.one(connection).await
+    }
 
     /// Writes state, key, attempts, lease, last cause and answer of a locked call.
-    fn update_call(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn update_call(
+        &self,
+        connection: &mut DB::Connection,
         call: &CallRow,
         answer: Option<&str>,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> SqlResult<()> {
+        let query = self
+            .sql
+            .call_update
+            .query()
+            .bind(call.id)
+            .bind(call.state.as_str())
+            .bind(call.key)
+            .bind(call.attempts)
+            .bind(delay_millis(call.lease))
+            .bind(&call.last_cause)
+            .bind(answer);
+        query.run(connection).await
+    }
 
     /// Links a parked message to its call, and delays it until the call's lease ends. Returns `false` if the message
     /// was changed or is no longer due. The caller must then roll back.
-    fn wait_for_call(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn wait_for_call(
+        &self,
+        connection: &mut DB::Connection,
         taken: &TakenMessage,
         call: &CallRow,
-    ) -> impl Future<Output = Result<bool, sqlx::Error>> + Send;
+    ) -> SqlResult<bool> {
+        let query = self
+            .sql
+            .call_wait
+            .query()
+            .bind(taken.id)
+            .bind(taken.attempts)
+            .bind(call.id)
+            .bind(delay_millis(call.lease));
+        Ok(!query.rows(connection).await?.is_empty())
+    }
 
     /// Makes the messages that are linked to a call due, also dead ones. Returns their number.
-    fn wake_messages(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn wake_messages(
+        &self,
+        connection: &mut DB::Connection,
         call: i64,
         resets_attempts: bool,
-    ) -> impl Future<Output = Result<u64, sqlx::Error>> + Send;
+    ) -> SqlResult<u64> {
+        let query = self.sql.call_wake.query().bind(call).bind(resets_attempts);
+        query.count_changes(connection).await
+    }
 
     /// Returns running and unknown calls in the order of their ids.
-    fn unsettled_calls(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn unsettled_calls(
+        &self,
+        connection: &mut DB::Connection,
         after: i64,
         most: i64,
-    ) -> impl Future<Output = Result<Vec<CallRow>, sqlx::Error>> + Send;
+    ) -> SqlResult<Vec<CallRow>> {
+        let query = self.sql.call_list.query().bind(after).bind(most);
+        query.all(connection).await
+    }
 
     /// Stores an operator's note about a call.
-    fn note_call(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn note_call(
+        &self,
+        connection: &mut DB::Connection,
         call: i64,
         action: &str,
         note: NoteRow<'_>,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> SqlResult<()> {
+        let query = self
+            .sql
+            .call_note
+            .query()
+            .bind(call)
+            .bind(note.run)
+            .bind(action)
+            .bind(note.operator)
+            .bind(note.reason);
+        query.run(connection).await
+    }
 }
 
-/// The columns of `call_lock.sql`, in the order of the fields of [`CallRow`].
-type CallColumns = (
-    i64,
-    String,
-    String,
-    String,
-    Uuid,
-    Uuid,
-    String,
-    i64,
-    i64,
-    i64,
-    Option<String>,
-);
-
-pub(super) fn read_call(columns: CallColumns) -> Result<CallRow, sqlx::Error> {
-    let (id, name, consumer, idempotency_key, message_id, key, state, attempts, age, lease, cause) =
-        columns;
-    let state = match state.as_str() {
-        "not_sent" => CallState::NotSent,
-        "running" if lease > 0 => CallState::Running,
-        "running" | "unknown" => CallState::Unknown,
-        "answered" => CallState::Answered,
-        "settled" => CallState::Settled,
-        _ => {
-            let reason = Reason(format!("invalid state `{state}` of external call {id}"));
-            return Err(sqlx::Error::Decode(reason.into()));
-        }
-    };
-    Ok(CallRow {
-        id,
-        name,
-        consumer,
-        idempotency_key,
-        message_id,
-        key,
-        state,
-        attempts,
-        age: from_millis(age),
-        lease: from_millis(lease),
-        last_cause: cause,
-    })
+/// A row of `call_lock.sql`.
+impl FromRow for CallRow {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let (id, name, consumer, idempotency_key, message_id, key) = row.read()?;
+        let (state, attempts, age, lease): (String, i64, i64, i64) = row.read()?;
+        let state = match state.as_str() {
+            "not_sent" => CallState::NotSent,
+            "running" if lease > 0 => CallState::Running,
+            "running" | "unknown" => CallState::Unknown,
+            "answered" => CallState::Answered,
+            "settled" => CallState::Settled,
+            _ => {
+                let reason = Reason(format!("invalid state `{state}` of external call {id}"));
+                return Err(sqlx::Error::Decode(reason.into()));
+            }
+        };
+        Ok(Self {
+            id,
+            name,
+            consumer,
+            idempotency_key,
+            message_id,
+            key,
+            state,
+            attempts,
+            age: from_millis(age),
+            lease: from_millis(lease),
+            last_cause: row.read()?,
+        })
+    }
 }
 
 #[cfg(test)]

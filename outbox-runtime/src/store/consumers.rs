@@ -1,13 +1,13 @@
 use std::cmp::Reverse;
-use std::future::Future;
 use std::time::Duration;
 
-use super::parking::from_millis;
-use super::{ConsumerNames, Dialect, NoteRow};
+use super::millis::from_millis;
+use super::row::{FromRow, RowReader};
+use super::{ConsumerNames, Dialect, SqlResult, Store, Value};
 
 /// A row of `inbox_consumer` whose event type starts with this text has a new name of its consumer. It is stored as an
 /// ended handler, which all releases ignore.
-pub(super) const NAME_ROW: &str = "@name:";
+const NAME_ROW: &str = "@name:";
 
 /// Identifies a handler in the list of consumers.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -65,81 +65,136 @@ impl ConsumerList {
     }
 }
 
-/// Stores the list of consumers.
-pub trait ConsumerStore: Dialect {
+/// The list of consumers.
+impl<DB: Dialect> Store<DB> {
     /// Reads the list.
-    fn consumer_list(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-    ) -> impl Future<Output = Result<ConsumerList, sqlx::Error>> + Send;
+    pub(crate) async fn consumer_list(
+        &self,
+        connection: &mut DB::Connection,
+    ) -> SqlResult<ConsumerList> {
+        let rows = self.sql.consumers_read.query().all(connection).await?;
+        Ok(into_list(rows))
+    }
 
     /// Adds the handlers of a program to the list, and records that an instance has them. `is_change` must be `true` if
     /// one of them is new or may have been ended. The first call registers the consumer group. Has no effect if the
     /// list belongs to another group.
-    fn register_handlers(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn register_handlers(
+        &self,
+        connection: &mut DB::Connection,
         group: &str,
         handlers: &[HandlerKey],
         is_change: bool,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> SqlResult<()> {
+        let all = || handlers.iter();
+        let handlers = Value::Rows(vec![
+            ("consumer", Value::texts(all().map(|one| &*one.consumer))),
+            (
+                "event_type",
+                Value::texts(all().map(|one| &*one.event_type)),
+            ),
+            (
+                "oldest",
+                Value::integers(all().map(|one| i64::from(one.versions.0))),
+            ),
+            (
+                "newest",
+                Value::integers(all().map(|one| i64::from(one.versions.1))),
+            ),
+        ]);
+        let query = self
+            .sql
+            .consumers_register
+            .query()
+            .bind(handlers)
+            .bind(is_change)
+            .bind(group);
+        query.run(connection).await
+    }
 
     /// Records that the consumer with a stored name is called `name`. Changes the number of the list.
-    fn record_name(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn record_name(
+        &self,
+        connection: &mut DB::Connection,
         stored: &str,
         name: &str,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> SqlResult<()> {
+        let event_type = format!("{NAME_ROW}{name}");
+        let query = self
+            .sql
+            .consumers_rename
+            .query()
+            .bind(stored)
+            .bind(&event_type);
+        query.run(connection).await
+    }
 
     /// Ends handlers that no running instance has and that were not seen for this time: those of one consumer, or all.
     /// Returns whether there were any.
-    fn end_handlers(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn end_handlers(
+        &self,
+        connection: &mut DB::Connection,
         consumer: Option<&str>,
         unseen_for: Duration,
-    ) -> impl Future<Output = Result<bool, sqlx::Error>> + Send;
-
-    /// Writes an operator's note that concerns no single message. `consumer` is empty if it concerns no consumer either.
-    fn add_note(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-        action: &str,
-        consumer: &str,
-        note: NoteRow<'_>,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> SqlResult<bool> {
+        let query = self
+            .sql
+            .consumers_end
+            .query()
+            .bind(consumer)
+            .bind(unseen_for);
+        query.one(connection).await
+    }
 }
 
-/// A row of `consumers_read.sql`: the group and two numbers of the list, then a handler, which is missing in an empty
-/// list, and whether there are leases.
-pub(super) type ListRow = (
-    String,
-    i64,
-    Option<i64>,
-    Option<i64>,
-    Option<String>,
-    Option<String>,
-    Option<i64>,
-    Option<i64>,
-    bool,
-    bool,
-    i64,
-    bool,
-);
+/// A row of `consumers_read.sql`.
+struct ListRow {
+    /// The list without its handlers and names. It is equal in all rows.
+    list: ConsumerList,
+    /// `None` in an empty list.
+    handler: Option<RegisteredHandler>,
+}
 
-pub(super) fn into_list(rows: Vec<ListRow>) -> ConsumerList {
-    let first = rows.first();
-    let mut list = ConsumerList {
-        group: first.map(|row| row.0.clone()),
-        number: first.map_or(0, |row| row.1),
-        oldest_used: first.and_then(|row| row.2),
-        has_leases: first.is_some_and(|row| row.11),
-        ..ConsumerList::default()
-    };
+impl FromRow for ListRow {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let (group, number, oldest_used) = row.read()?;
+        let (id, consumer, event_type): (Option<_>, Option<_>, Option<_>) = row.read()?;
+        let (oldest, newest): (Option<_>, Option<_>) = row.read()?;
+        let (is_ended, is_running, unseen, has_leases) = row.read()?;
+        let version = |number: i64| u32::try_from(number).unwrap_or(u32::MAX);
+        let handler = || {
+            Some(RegisteredHandler {
+                id: id?,
+                key: HandlerKey {
+                    consumer: consumer?,
+                    event_type: event_type?,
+                    versions: (version(oldest?), version(newest?)),
+                },
+                is_ended,
+                is_running,
+                unseen_for: from_millis(unseen),
+            })
+        };
+        Ok(Self {
+            list: ConsumerList {
+                group: Some(group),
+                number,
+                oldest_used,
+                has_leases,
+                ..ConsumerList::default()
+            },
+            handler: handler(),
+        })
+    }
+}
+
+fn into_list(rows: Vec<ListRow>) -> ConsumerList {
+    let mut list = rows.first().map(|row| row.list.clone()).unwrap_or_default();
     let is_name = |row: &RegisteredHandler| row.key.event_type.starts_with(NAME_ROW);
-    let (mut names, handlers): (Vec<_>, _) =
-        rows.into_iter().filter_map(read_handler).partition(is_name);
+    let (mut names, handlers): (Vec<_>, _) = rows
+        .into_iter()
+        .filter_map(|row| row.handler)
+        .partition(is_name);
     list.handlers = handlers;
     names.sort_by_key(|row| Reverse(row.unseen_for));
     for RegisteredHandler { key, .. } in &names {
@@ -147,20 +202,4 @@ pub(super) fn into_list(rows: Vec<ListRow>) -> ConsumerList {
         list.names.rename(&key.consumer, name);
     }
     list
-}
-
-fn read_handler(row: ListRow) -> Option<RegisteredHandler> {
-    let (_, _, _, id, consumer, event_type, oldest, newest, is_ended, is_running, unseen, _) = row;
-    let version = |number: i64| u32::try_from(number).unwrap_or(u32::MAX);
-    Some(RegisteredHandler {
-        id: id?,
-        key: HandlerKey {
-            consumer: consumer?,
-            event_type: event_type?,
-            versions: (version(oldest?), version(newest?)),
-        },
-        is_ended,
-        is_running,
-        unseen_for: from_millis(unseen),
-    })
 }

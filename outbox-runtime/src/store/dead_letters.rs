@@ -1,16 +1,15 @@
 use std::future::Future;
-use std::time::Duration;
 
 use serde::de::DeserializeOwned;
-use sqlx::{ColumnIndex, Decode, Row, Type};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::lossy_text::lossy_text;
 use super::parked_message::{
     FailedAttempt, OperatorAction, OperatorNote, ParkedContent, ParkedId, ParkedMessage,
 };
-use super::{CauseId, Dialect, ParkedLookup, ParkedState};
+use super::query::{Query, Statement};
+use super::row::{FromRow, RowReader};
+use super::{CauseId, Criteria, Dialect, NoteRow, ParkedLookup, RELAY, SqlResult, Store, Value};
 use crate::domain::MessageId;
 
 /// Selects parked messages to read.
@@ -24,282 +23,319 @@ pub struct ParkedRequest<'a> {
     pub criteria: &'a Criteria,
 }
 
-/// The criteria of a filter. `None` matches all messages.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Criteria {
-    /// The states.
-    pub states: Vec<ParkedState>,
-    /// The event type.
-    pub event_type: Option<String>,
-    /// The aggregate's type.
-    pub aggregate_type: Option<String>,
-    /// The aggregate's id.
-    pub aggregate_id: Option<String>,
-    /// The consumer's name, or `@relay`.
-    pub consumer: Option<String>,
-    /// The correlation id.
-    pub correlation_id: Option<String>,
-    /// The message's id.
-    pub message_id: Option<MessageId>,
-    /// The minimum age.
-    pub older_than: Option<Duration>,
-    /// The maximum age.
-    pub newer_than: Option<Duration>,
-    /// A part of the last error.
-    pub cause: Option<String>,
-    /// The fingerprint of the last error.
-    pub cause_id: Option<CauseId>,
-    /// Leaves out messages that were parked, or became dead, after this time of the database.
-    pub as_of: Option<OffsetDateTime>,
-    /// Whether the messages must be the relay's, or must not.
-    pub is_of_relay: Option<bool>,
-}
-
-/// The operator's note on a requeue or discard.
-#[derive(Debug, Clone, Copy)]
-pub struct NoteRow<'a> {
-    /// The id of the run.
-    pub run: Uuid,
-    /// The operator's name.
-    pub operator: &'a str,
-    /// The reason.
-    pub reason: &'a str,
-}
-
-/// Lists and changes parked messages for operators.
+/// Changes parked messages for operators.
 ///
-/// To change messages, call `lock_parked`, `list_parked` and `change_parked` in one transaction.
+/// Call `lock_parked`, [`Store::list_parked`] and `change_parked` in one transaction.
 pub trait DeadLetterStore: Dialect {
-    /// Reads the database's clock.
-    fn current_time(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-    ) -> impl Future<Output = Result<OffsetDateTime, sqlx::Error>> + Send;
-
-    /// Returns ascending positions above `after`, each with the id of its message. A lane can be empty.
-    fn parked_candidates(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-        lookup: ParkedLookup<'_>,
-        after: i64,
-        limit: i64,
-    ) -> impl Future<Output = Result<Vec<(i64, Option<i64>)>, sqlx::Error>> + Send;
-
-    /// Returns the next group of failed lanes. `after` has the first three columns of the previous one.
-    fn next_cause(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-        after: &(i64, String, String),
-        ceiling: u32,
-    ) -> impl Future<Output = Result<Option<CauseColumns>, sqlx::Error>> + Send;
-
-    /// Returns the last note of each run, newest first.
-    fn audit_runs(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-        since: OffsetDateTime,
-        operator: Option<&str>,
-        limit: u32,
-    ) -> impl Future<Output = Result<Vec<RunColumns>, sqlx::Error>> + Send;
-
-    /// Counts the first notes of a run by consumer and event type.
-    fn audit_subjects(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-        run: Uuid,
-        ceiling: u32,
-    ) -> impl Future<Output = Result<Vec<(String, String, i64)>, sqlx::Error>> + Send;
-
-    /// Returns parked and discarded messages, ordered by id.
-    fn list_parked(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-        request: &ParkedRequest<'_>,
-    ) -> impl Future<Output = Result<Vec<ParkedMessage>, sqlx::Error>> + Send;
-
-    /// Counts parked and discarded messages.
-    fn count_parked(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-        request: &ParkedRequest<'_>,
-    ) -> impl Future<Output = Result<i64, sqlx::Error>> + Send;
-
-    /// The id of the relay's message for an event of the outbox.
-    fn parked_event(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-        log_id: i64,
-    ) -> impl Future<Output = Result<Option<i64>, sqlx::Error>> + Send;
-
-    /// Returns the columns that [`list_parked`](Self::list_parked) leaves out.
-    fn parked_content(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-        id: ParkedId,
-    ) -> impl Future<Output = Result<Option<ParkedContent>, sqlx::Error>> + Send;
-
-    /// Returns the stored failed attempts, oldest first.
-    fn parked_attempts(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-        id: ParkedId,
-    ) -> impl Future<Output = Result<Vec<FailedAttempt>, sqlx::Error>> + Send;
-
-    /// Returns the newest notes about a message, newest first.
-    fn parked_notes(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-        message: &ParkedMessage,
-        most: i64,
-    ) -> impl Future<Output = Result<Vec<OperatorNote>, sqlx::Error>> + Send;
-
     /// Returns the first `most` messages behind each message, as pairs of ids.
     fn parked_behind(
         connection: &mut Self::Connection,
-        queries: &Self::Queries,
+        store: &Store<Self>,
         ids: &[i64],
         most: i64,
-    ) -> impl Future<Output = Result<Vec<(i64, i64)>, sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<Vec<(i64, i64)>>> + Send;
 
     /// Locks the lanes of these messages until the transaction ends, so that relays and consumers can't change them.
     /// Returns the ids of the messages whose lanes could be locked.
     fn lock_parked(
         connection: &mut Self::Connection,
-        queries: &Self::Queries,
+        store: &Store<Self>,
         ids: &[i64],
-    ) -> impl Future<Output = Result<Vec<i64>, sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<Vec<i64>>> + Send;
 
     /// Requeues or discards messages and writes the notes. Returns the number of changed messages.
     fn change_parked(
         connection: &mut Self::Connection,
-        queries: &Self::Queries,
+        store: &Store<Self>,
         action: OperatorAction,
         ids: &[i64],
         note: NoteRow<'_>,
-    ) -> impl Future<Output = Result<u64, sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<u64>> + Send;
 }
 
-/// Reads a row of `parked_list.sql`. `as_time` converts the database's representation of a time.
-pub(super) fn read_parked_message<'r, R, T>(
-    row: &'r R,
-    as_time: fn(T) -> Result<OffsetDateTime, sqlx::Error>,
-) -> Result<ParkedMessage, sqlx::Error>
-where
-    R: Row,
-    usize: ColumnIndex<R>,
-    bool: Decode<'r, R::Database> + Type<R::Database>,
-    i32: Decode<'r, R::Database> + Type<R::Database>,
-    i64: Decode<'r, R::Database> + Type<R::Database>,
-    String: Decode<'r, R::Database> + Type<R::Database>,
-    Vec<u8>: Decode<'r, R::Database>,
-    Uuid: Decode<'r, R::Database> + Type<R::Database>,
-    T: Decode<'r, R::Database> + Type<R::Database>,
-{
-    let time = move |column: usize| {
-        let stored: Option<T> = row.try_get(column)?;
-        stored.map(as_time).transpose()
-    };
-    let state: String = row.try_get(2)?;
-    let attempts: i32 = row.try_get(3)?;
-    let occurred_at: Option<T> = row.try_get(17)?;
-    let occurred_nanos: Option<i32> = row.try_get(18)?;
-    let payload_bytes: i32 = row.try_get(19)?;
-    let waits_behind: Option<i64> = row.try_get(20)?;
-    let behind: i64 = row.try_get(21)?;
-    let nanos = occurred_nanos.and_then(|nanos| u32::try_from(nanos).ok());
-    let exact = |time: OffsetDateTime| {
-        nanos
-            .and_then(|nanos| time.replace_nanosecond(nanos).ok())
-            .unwrap_or(time)
-    };
-    Ok(ParkedMessage {
-        id: ParkedId::new(row.try_get(0)?),
-        consumer: row.try_get(1)?,
-        state: read_name(state)?,
-        attempts: u32::try_from(attempts).unwrap_or_default(),
-        parked_at: as_time(row.try_get(4)?)?,
-        failing_since: time(5)?,
-        next_attempt_at: time(6)?,
-        discarded_at: time(7)?,
-        last_cause: row.try_get(8)?,
-        cause_id: row.try_get::<Option<i64>, _>(24)?.map(CauseId),
-        // A writer in another language can have stored an invalid id in SQLite.
-        message_id: MessageId::from_uuid(row.try_get(9).unwrap_or_default()),
-        event_type: lossy_text(row, 10)?.unwrap_or_default(),
-        schema_version: row.try_get(11)?,
-        aggregate_type: lossy_text(row, 12)?,
-        aggregate_id: lossy_text(row, 13)?,
-        sequence: row.try_get(14)?,
-        correlation_id: lossy_text(row, 15)?,
-        producer: lossy_text(row, 16)?,
-        occurred_at: occurred_at.and_then(|time| as_time(time).ok()).map(exact),
-        payload_bytes: payload_bytes.unsigned_abs().into(),
-        waits_behind: waits_behind.map(ParkedId::new),
-        behind: behind.unsigned_abs(),
-        is_settled: row.try_get(22)?,
-        waits_for_program: row.try_get(23)?,
-    })
+/// Parked messages for operators.
+impl<DB: Dialect> Store<DB> {
+    /// Reads the database's clock.
+    pub(crate) async fn current_time(
+        &self,
+        connection: &mut DB::Connection,
+    ) -> SqlResult<OffsetDateTime> {
+        self.sql.now.query().one(connection).await
+    }
+
+    /// Returns ascending positions above `after`, each with the id of its message. A lane can be empty.
+    pub(crate) async fn parked_candidates(
+        &self,
+        connection: &mut DB::Connection,
+        lookup: ParkedLookup<'_>,
+        after: i64,
+        limit: i64,
+    ) -> SqlResult<Vec<(i64, Option<i64>)>> {
+        let criteria = lookup.criteria;
+        let query = self
+            .sql
+            .parked_candidates
+            .query()
+            .bind(lookup.name)
+            .bind(after)
+            .bind(limit)
+            .bind(lookup.text)
+            .bind(criteria.message_id.as_ref().map(MessageId::as_uuid))
+            .bind(criteria.cause_id.map(CauseId::number))
+            .bind(criteria.older_than)
+            .bind(criteria.newer_than)
+            .bind(criteria.is_discarded());
+        query.all(connection).await
+    }
+
+    /// Returns the next group of failed lanes. `after` has the first three columns of the previous one.
+    pub(crate) async fn next_cause(
+        &self,
+        connection: &mut DB::Connection,
+        after: &(i64, String, String),
+        ceiling: u32,
+    ) -> SqlResult<Option<CauseColumns>> {
+        let (cause, consumer, waits_for) = after;
+        let query = self
+            .sql
+            .parked_next_cause
+            .query()
+            .bind(*cause)
+            .bind(consumer)
+            .bind(waits_for)
+            .bind(ceiling);
+        query.optional(connection).await
+    }
+
+    /// Returns the last note of each run, newest first.
+    pub(crate) async fn audit_runs(
+        &self,
+        connection: &mut DB::Connection,
+        since: OffsetDateTime,
+        operator: Option<&str>,
+        limit: u32,
+    ) -> SqlResult<Vec<RunColumns>> {
+        let query = self
+            .sql
+            .audit_runs
+            .query()
+            .bind(since)
+            .bind(operator)
+            .bind(limit);
+        query.all(connection).await
+    }
+
+    /// Counts the first notes of a run by consumer and event type.
+    pub(crate) async fn audit_subjects(
+        &self,
+        connection: &mut DB::Connection,
+        run: Uuid,
+        ceiling: u32,
+    ) -> SqlResult<Vec<(String, String, i64)>> {
+        let query = self.sql.audit_subjects.query().bind(run).bind(ceiling);
+        let subjects: Vec<Subject> = query.all(connection).await?;
+        Ok(subjects.into_iter().map(|subject| subject.0).collect())
+    }
+
+    /// Returns parked and discarded messages, ordered by id.
+    pub(crate) async fn list_parked(
+        &self,
+        connection: &mut DB::Connection,
+        request: &ParkedRequest<'_>,
+    ) -> SqlResult<Vec<ParkedMessage>> {
+        request.query(&self.sql.parked_list).all(connection).await
+    }
+
+    /// Counts parked and discarded messages.
+    pub(crate) async fn count_parked(
+        &self,
+        connection: &mut DB::Connection,
+        request: &ParkedRequest<'_>,
+    ) -> SqlResult<i64> {
+        let count = self.sql.count_rows.around(&self.sql.parked_list);
+        request.query(&count).one(connection).await
+    }
+
+    /// The id of the relay's message for an event of the outbox.
+    pub(crate) async fn parked_event(
+        &self,
+        connection: &mut DB::Connection,
+        log_id: i64,
+    ) -> SqlResult<Option<i64>> {
+        let query = self.sql.parked_of_event.query().bind(log_id);
+        query.optional(connection).await
+    }
+
+    /// Returns the columns that [`list_parked`](Self::list_parked) leaves out.
+    pub(crate) async fn parked_content(
+        &self,
+        connection: &mut DB::Connection,
+        id: ParkedId,
+    ) -> SqlResult<Option<ParkedContent>> {
+        let query = self.sql.parked_content.query().bind(id.number());
+        query.optional(connection).await
+    }
+
+    /// Returns the stored failed attempts, oldest first.
+    pub(crate) async fn parked_attempts(
+        &self,
+        connection: &mut DB::Connection,
+        id: ParkedId,
+    ) -> SqlResult<Vec<FailedAttempt>> {
+        let query = self.sql.parked_attempts.query().bind(id.number());
+        query.all(connection).await
+    }
+
+    /// Returns the newest notes about a message, newest first.
+    pub(crate) async fn parked_notes(
+        &self,
+        connection: &mut DB::Connection,
+        message: &ParkedMessage,
+        most: i64,
+    ) -> SqlResult<Vec<OperatorNote>> {
+        let query = self
+            .sql
+            .parked_notes
+            .query()
+            .bind(message.message_id.as_uuid())
+            .bind(message.consumer.as_deref().unwrap_or(RELAY))
+            .bind(most);
+        query.all(connection).await
+    }
 }
 
-/// Reads a row of `parked_content.sql`.
-pub(super) fn read_parked_content<'r, R: Row>(row: &'r R) -> Result<ParkedContent, sqlx::Error>
-where
-    usize: ColumnIndex<R>,
-    Vec<u8>: Decode<'r, R::Database>,
-{
-    Ok(ParkedContent {
-        causation_id: lossy_text(row, 0)?,
-        traceparent: lossy_text(row, 1)?,
-        tracestate: lossy_text(row, 2)?,
-        headers: lossy_text(row, 3)?,
-        business_key: lossy_text(row, 4)?,
-        idempotency_key: lossy_text(row, 5)?,
-        payload: lossy_text(row, 6)?.unwrap_or_default(),
-    })
+impl ParkedRequest<'_> {
+    /// Binds the arguments of `parked_list.sql`.
+    fn query<'a, DB: Dialect>(&'a self, statement: &'a Statement<DB>) -> Query<'a, DB> {
+        let criteria = self.criteria;
+        statement
+            .query()
+            .bind(self.ids)
+            .bind(criteria.as_of)
+            .bind(self.limit)
+            .bind(Value::texts(
+                criteria.states.iter().map(|state| state.as_str()),
+            ))
+            .bind(criteria.cause_id.map(CauseId::number))
+            .bind(&criteria.event_type)
+            .bind(&criteria.aggregate_type)
+            .bind(&criteria.aggregate_id)
+            .bind(&criteria.consumer)
+            .bind(&criteria.correlation_id)
+            .bind(criteria.message_id.as_ref().map(MessageId::as_uuid))
+            .bind(criteria.older_than)
+            .bind(criteria.newer_than)
+            .bind(&criteria.cause)
+            .bind(criteria.is_of_relay)
+    }
+}
+
+/// A row of `parked_list.sql`.
+impl FromRow for ParkedMessage {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            id: ParkedId::new(row.read()?),
+            consumer: row.read()?,
+            state: read_name(row)?,
+            attempts: u32::try_from(row.read::<i64>()?).unwrap_or_default(),
+            parked_at: row.read()?,
+            failing_since: row.read()?,
+            next_attempt_at: row.read()?,
+            discarded_at: row.read()?,
+            last_cause: row.read()?,
+            message_id: MessageId::from_uuid(row.read_if_valid().unwrap_or_default()),
+            event_type: row.read_lossy()?.unwrap_or_default(),
+            schema_version: row.read()?,
+            aggregate_type: row.read_lossy()?,
+            aggregate_id: row.read_lossy()?,
+            sequence: row.read()?,
+            correlation_id: row.read_lossy()?,
+            producer: row.read_lossy()?,
+            occurred_at: read_exact_time(row)?,
+            payload_bytes: row.read::<i64>()?.unsigned_abs(),
+            waits_behind: row.read::<Option<_>>()?.map(ParkedId::new),
+            behind: row.read::<i64>()?.unsigned_abs(),
+            is_settled: row.read()?,
+            waits_for_program: row.read()?,
+            cause_id: row.read::<Option<_>>()?.map(CauseId),
+        })
+    }
+}
+
+/// Reads a time that may be invalid, and the fraction of its second in nanoseconds.
+fn read_exact_time(row: &mut RowReader<'_>) -> SqlResult<Option<OffsetDateTime>> {
+    let time: Option<OffsetDateTime> = row.read_if_valid();
+    let nanos: Option<i64> = row.read()?;
+    let exact = || time?.replace_nanosecond(nanos?.try_into().ok()?).ok();
+    Ok(exact().or(time))
 }
 
 /// Reads a state or an action by its name.
-fn read_name<T: DeserializeOwned>(name: String) -> Result<T, sqlx::Error> {
+fn read_name<T: DeserializeOwned>(row: &mut RowReader<'_>) -> SqlResult<T> {
+    let name: String = row.read()?;
     serde_json::from_value(name.into()).map_err(|error| sqlx::Error::Decode(error.into()))
 }
 
-/// The columns of `parked_next_cause.sql`.
-pub(super) type CauseColumns = (i64, String, String, i64, i64, Option<String>);
-
-/// The columns of `audit_runs.sql`.
-pub(super) type RunColumns<T = OffsetDateTime> = (Uuid, T, String, String, String, Option<String>);
-
-/// The columns of `parked_attempts.sql`.
-pub(super) type AttemptColumns<T> = (i32, T, String);
-
-pub(super) fn into_attempt<T>(
-    (attempt, failed_at, cause): AttemptColumns<T>,
-    as_time: fn(T) -> Result<OffsetDateTime, sqlx::Error>,
-) -> Result<FailedAttempt, sqlx::Error> {
-    Ok(FailedAttempt {
-        attempt: u32::try_from(attempt).unwrap_or_default(),
-        failed_at: as_time(failed_at)?,
-        cause,
-    })
+/// A row of `parked_content.sql`.
+impl FromRow for ParkedContent {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            causation_id: row.read_lossy()?,
+            traceparent: row.read_lossy()?,
+            tracestate: row.read_lossy()?,
+            headers: row.read_lossy()?,
+            business_key: row.read_lossy()?,
+            idempotency_key: row.read_lossy()?,
+            payload: row.read_lossy()?.unwrap_or_default(),
+        })
+    }
 }
 
-/// The columns of `parked_notes.sql`.
-pub(super) type NoteColumns<T> = (Uuid, String, i64, String, String, T);
+/// The columns of `parked_next_cause.sql`.
+type CauseColumns = (i64, String, String, i64, i64, Option<String>);
 
-pub(super) fn into_note<T>(
-    (run, action, number, operator, reason, noted_at): NoteColumns<T>,
-    as_time: fn(T) -> Result<OffsetDateTime, sqlx::Error>,
-) -> Result<OperatorNote, sqlx::Error> {
-    let (action, parked_id) = (read_name(action)?, ParkedId::new(number));
-    #[allow(deprecated)]
-    Ok(OperatorNote {
-        run,
-        action,
-        parked_id,
-        act: action,
-        letter: parked_id,
-        operator,
-        reason,
-        noted_at: as_time(noted_at)?,
-    })
+/// The columns of `audit_runs.sql`.
+type RunColumns = (Uuid, OffsetDateTime, String, String, String, Option<String>);
+
+/// A row of `audit_subjects.sql`: consumer, event type and number of notes.
+struct Subject((String, String, i64));
+
+impl FromRow for Subject {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let (consumer, event_type) = (row.read()?, row.read_lossy()?);
+        Ok(Self((
+            consumer,
+            event_type.unwrap_or_default(),
+            row.read()?,
+        )))
+    }
+}
+
+/// A row of `parked_attempts.sql`.
+impl FromRow for FailedAttempt {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            attempt: u32::try_from(row.read::<i64>()?).unwrap_or_default(),
+            failed_at: row.read()?,
+            cause: row.read()?,
+        })
+    }
+}
+
+/// A row of `parked_notes.sql`.
+impl FromRow for OperatorNote {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let (run, action, parked_id) = (row.read()?, read_name(row)?, ParkedId::new(row.read()?));
+        #[allow(deprecated)]
+        Ok(Self {
+            run,
+            action,
+            parked_id,
+            act: action,
+            letter: parked_id,
+            operator: row.read()?,
+            reason: row.read()?,
+            noted_at: row.read()?,
+        })
+    }
 }

@@ -4,9 +4,12 @@ use crate::store::storable::UnstorableValue;
 
 mod codes;
 
-pub(crate) use codes::{
-    TRANSACTION_OVER, is_connection_lost, is_locked, is_serialization_failure, is_transient,
-};
+pub(super) use codes::Classifier;
+pub use codes::ErrorClass;
+pub(crate) use codes::TRANSACTION_OVER;
+#[cfg(feature = "postgres")]
+pub(super) use codes::of_sqlstate;
+pub(crate) use codes::{Cause, classify};
 
 /// The source of every [`Error::VersionConflict`].
 ///
@@ -393,7 +396,7 @@ impl Error {
 
     /// The error of a commit, or of a statement that commits on its own.
     pub(crate) fn committing(source: sqlx::Error) -> Self {
-        if is_connection_lost(&source) {
+        if classify(&source).cause == Cause::ConnectionLost {
             return Self::CommitOutcomeUnknown { source };
         }
         Self::Database {
@@ -414,27 +417,25 @@ impl Error {
         }
     }
 
-    fn has_code(&self, wanted: &str) -> bool {
-        let error = self.of_client().and_then(sqlx::Error::as_database_error);
-        error
-            .and_then(|error| error.code())
-            .is_some_and(|code| code == wanted)
+    fn has_cause(&self, cause: Cause) -> bool {
+        self.of_client()
+            .is_some_and(|error| classify(error).cause == cause)
     }
 
     /// Whether a statement took too long, or waited too long for a lock.
     pub(crate) fn is_timeout(&self) -> bool {
         matches!(self.of_client(), Some(sqlx::Error::Io(error)) if error.kind() == std::io::ErrorKind::TimedOut)
-            || self.has_code("55P03")
+            || self.has_cause(Cause::LockTimeout)
     }
 
     pub(crate) fn is_read_only(&self) -> bool {
-        matches!(self, Self::ReadOnly) || self.has_code("25006")
+        matches!(self, Self::ReadOnly) || self.has_cause(Cause::ReadOnly)
     }
 
     /// Whether a statement has found that the outbox does not match its [`Anchor`](super::Anchor).
     pub(crate) fn is_log_changed(&self) -> bool {
         matches!(self.of_client(), Some(sqlx::Error::InvalidArgument(text)) if text == LOG_CHANGED)
-            || self.has_code("OB001")
+            || self.has_cause(Cause::LogChanged)
     }
 
     /// Whether a retry of the unit of work can succeed.
@@ -444,7 +445,7 @@ impl Error {
             | Self::Busy { .. }
             | Self::DeferredTransaction { .. }
             | Self::ReadOnly => true,
-            Self::Database { source, .. } => is_transient(source),
+            Self::Database { source, .. } => classify(source).is_transient,
             _ => false,
         }
     }

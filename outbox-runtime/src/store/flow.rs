@@ -1,10 +1,11 @@
-use std::future::Future;
 use std::time::Duration;
 
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::{CallRow, Dialect, from_millis, time_of_millis};
+use super::millis::{from_millis, time_of_millis};
+use super::row::{FromRow, RowReader};
+use super::{CallRow, Dialect, SqlResult, Store};
 use crate::domain::{MessageId, Shard, shard_of};
 
 /// A row of `outbox_message` or `outbox_scheduled`, without the payload.
@@ -49,113 +50,127 @@ pub struct Subscription {
 }
 
 /// Follows events from the outbox to the inbox. It only reads.
-pub trait FlowStore: Dialect {
+impl<DB: Dialect> Store<DB> {
     /// Returns up to 501 events and 501 scheduled events with this correlation id.
-    fn correlated_events(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn correlated_events(
+        &self,
+        connection: &mut DB::Connection,
         correlation_id: &str,
-    ) -> impl Future<Output = Result<Vec<FlowEvent>, sqlx::Error>> + Send;
+    ) -> SqlResult<Vec<FlowEvent>> {
+        let query = self.sql.flow_correlated.query().bind(correlation_id);
+        query.all(connection).await
+    }
 
     /// Returns the lowest and the highest id of the events of a time range, or 0.
-    fn ids_in_range(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn ids_in_range(
+        &self,
+        connection: &mut DB::Connection,
         since: OffsetDateTime,
         before: Option<OffsetDateTime>,
-    ) -> impl Future<Output = Result<(i64, i64), sqlx::Error>> + Send;
+    ) -> SqlResult<(i64, i64)> {
+        let query = self.sql.flow_range.query().bind(since).bind(before);
+        // A generic plan could read the whole table.
+        query.uncached().one(connection).await
+    }
 
     /// Returns the first 1,000 events of a time range, with positions above the first and up to the second one.
-    fn events_in_range(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn events_in_range(
+        &self,
+        connection: &mut DB::Connection,
         positions: (i64, i64),
         since: OffsetDateTime,
         before: Option<OffsetDateTime>,
-    ) -> impl Future<Output = Result<Vec<FlowEvent>, sqlx::Error>> + Send;
+    ) -> SqlResult<Vec<FlowEvent>> {
+        let (after, up_to) = positions;
+        let query = self
+            .sql
+            .flow_events
+            .query()
+            .bind(after)
+            .bind(up_to)
+            .bind(since)
+            .bind(before);
+        query.all(connection).await
+    }
 
     /// Returns what the consumers have stored about these messages.
-    fn receipts(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn receipts(
+        &self,
+        connection: &mut DB::Connection,
         ids: &[Uuid],
-    ) -> impl Future<Output = Result<Vec<Receipt>, sqlx::Error>> + Send;
+    ) -> SqlResult<Vec<Receipt>> {
+        let query = self.sql.flow_receipts.query().bind(ids);
+        query.all(connection).await
+    }
 
     /// Returns the consumers with their event types, without ended ones.
-    fn subscriptions(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-    ) -> impl Future<Output = Result<Vec<Subscription>, sqlx::Error>> + Send;
+    pub(crate) async fn subscriptions(
+        &self,
+        connection: &mut DB::Connection,
+    ) -> SqlResult<Vec<Subscription>> {
+        self.sql.flow_subscriptions.query().all(connection).await
+    }
 
     /// Returns the external calls of these messages.
-    fn calls_of_messages(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn calls_of_messages(
+        &self,
+        connection: &mut DB::Connection,
         ids: &[Uuid],
-    ) -> impl Future<Output = Result<Vec<CallRow>, sqlx::Error>> + Send;
+    ) -> SqlResult<Vec<CallRow>> {
+        let query = self.sql.flow_calls.query().bind(ids);
+        query.all(connection).await
+    }
 }
 
 /// A row of `flow_events.sql`.
-type EventColumns = (
-    i64,
-    Option<Shard>,
-    Uuid,
-    String,
-    Option<String>,
-    Option<String>,
-    Option<String>,
-    Option<String>,
-    i64,
-    i64,
-    Option<i64>,
-    Option<String>,
-    Option<bool>,
-);
-
-pub(super) fn read_event(columns: EventColumns) -> FlowEvent {
-    let (position, shard, id, event_type, aggregate_type, aggregate_id, ..) = columns;
-    let (.., correlation_id, causation_id, at, now, due_at, republished_for, is_discarded) =
-        columns;
-    let message_id = MessageId::from_uuid(id);
-    let aggregate = aggregate_type.as_deref().zip(aggregate_id.as_deref());
-    FlowEvent {
-        position,
-        shard: shard.unwrap_or_else(|| shard_of(aggregate, message_id)),
-        message_id,
-        event_type,
-        correlation_id,
-        causation_id,
-        occurred_at: time_of_millis(at),
-        due_at: due_at.map(time_of_millis),
-        age: from_millis(now.saturating_sub(due_at.unwrap_or(at)).max(0)),
-        republished_for,
-        is_discarded,
+impl FromRow for FlowEvent {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let (position, shard) = (row.read()?, row.read_if_valid());
+        let message_id = MessageId::from_uuid(row.read_if_valid().unwrap_or_default());
+        let event_type = row.read_lossy()?.unwrap_or_default();
+        let (aggregate_type, aggregate_id) = (row.read_lossy()?, row.read_lossy()?);
+        let aggregate = aggregate_type.as_deref().zip(aggregate_id.as_deref());
+        let (correlation_id, causation_id) = (row.read_lossy()?, row.read_lossy()?);
+        let (at, now, due_at): (i64, i64, Option<i64>) = row.read()?;
+        Ok(Self {
+            position,
+            shard: shard.unwrap_or_else(|| shard_of(aggregate, message_id)),
+            message_id,
+            event_type,
+            correlation_id,
+            causation_id,
+            occurred_at: time_of_millis(at),
+            due_at: due_at.map(time_of_millis),
+            age: from_millis(now.saturating_sub(due_at.unwrap_or(at)).max(0)),
+            republished_for: row.read_lossy()?,
+            is_discarded: row.read()?,
+        })
     }
 }
 
-pub(super) fn read_receipt(
-    columns: (Uuid, String, String, Option<String>, i64, Option<bool>),
-) -> Receipt {
-    let (id, consumer, event_type, key, at, is_discarded) = columns;
-    Receipt {
-        message_id: MessageId::from_uuid(id),
-        consumer,
-        event_type,
-        key,
-        at: time_of_millis(at),
-        is_discarded,
+/// A row of `flow_receipts.sql`.
+impl FromRow for Receipt {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            message_id: MessageId::from_uuid(row.read()?),
+            consumer: row.read()?,
+            event_type: row.read()?,
+            key: row.read()?,
+            at: time_of_millis(row.read()?),
+            is_discarded: row.read()?,
+        })
     }
 }
 
-pub(super) fn read_subscription(
-    columns: (String, String, i64, Option<String>, Option<i64>),
-) -> Subscription {
-    let (consumer, event_type, registered_at, group, removed_until) = columns;
-    Subscription {
-        consumer,
-        event_type,
-        registered_at: time_of_millis(registered_at),
-        group,
-        keys_removed_until: removed_until.map(time_of_millis),
+/// A row of `flow_subscriptions.sql`.
+impl FromRow for Subscription {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            consumer: row.read()?,
+            event_type: row.read()?,
+            registered_at: time_of_millis(row.read()?),
+            group: row.read()?,
+            keys_removed_until: row.read::<Option<_>>()?.map(time_of_millis),
+        })
     }
 }

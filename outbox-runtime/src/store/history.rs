@@ -6,8 +6,10 @@ use time::OffsetDateTime;
 use tokio::time::Instant;
 use uuid::Uuid;
 
-use super::Dialect;
+use super::millis::from_millis;
+use super::row::{FromRow, RowReader};
 use super::status::FindingRow;
+use super::{Dialect, SqlResult, Store, Value};
 use crate::domain::Shard;
 
 /// The highest row of the outbox up to an id. If it changes, the ids that a relay has passed may belong to new events.
@@ -73,51 +75,41 @@ pub struct StoredAnchor {
     pub lowest_id: i64,
 }
 
-/// A row of `log_state.sql`: the fields of [`ShardState`], then the other ones of [`LogState`].
-pub(super) type StateRow = (
-    Shard,
-    i64,
-    i64,
-    Option<i64>,
-    Option<Uuid>,
-    Option<i64>,
-    Option<bool>,
-    i64,
-    Option<i64>,
-    Option<bool>,
-    Option<i64>,
-    bool,
-    Option<String>,
-);
-
-impl LogState {
-    pub(super) fn from_rows(rows: Vec<StateRow>) -> Self {
-        let mut state = Self {
-            has_anchor: true,
-            ..Self::default()
+/// The first columns of a row of `log_state.sql`.
+impl FromRow for ShardState {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let (shard, epoch) = row.read()?;
+        let anchor = Anchor {
+            up_to: row.read()?,
+            id: row.read::<Option<_>>()?.unwrap_or_default(),
+            message_id: row.read()?,
         };
-        for row in rows {
-            let (shard, epoch, up_to, id, message_id, stored_id, is_same, lowest_id, ..) = row;
-            let (.., first_id, is_first_new, last_assigned, has_anchor, incident) = row;
-            state.shards.push(ShardState {
-                shard,
-                epoch,
-                anchor: Anchor {
-                    up_to,
-                    id: id.unwrap_or_default(),
-                    message_id,
-                },
-                stored: stored_id.map(|id| StoredAnchor {
-                    id,
-                    is_same,
-                    lowest_id,
-                }),
-            });
-            (state.first_id, state.is_first_new) = (first_id, is_first_new.unwrap_or_default());
-            (state.last_assigned, state.has_anchor) = (last_assigned, has_anchor);
-            state.incident = incident;
-        }
-        state
+        let (id, is_same, lowest_id): (Option<_>, _, _) = row.read()?;
+        let stored = id.map(|id| StoredAnchor {
+            id,
+            is_same,
+            lowest_id,
+        });
+        Ok(Self {
+            shard,
+            epoch,
+            anchor,
+            stored,
+        })
+    }
+}
+
+/// Its other columns, which are equal in all rows.
+impl FromRow for LogState {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            shards: Vec::new(),
+            first_id: row.read()?,
+            is_first_new: row.read::<Option<_>>()?.unwrap_or_default(),
+            last_assigned: row.read()?,
+            has_anchor: row.read()?,
+            incident: row.read()?,
+        })
     }
 }
 
@@ -141,19 +133,19 @@ impl IncidentRow {
     pub(crate) fn open_detail(&self) -> Option<&str> {
         self.detected_at.map(|_| self.detail.as_str())
     }
+}
 
-    /// Takes a row of `incident_read.sql`, whose time is in Unix milliseconds.
-    pub(super) fn new(
-        (kind, millis, detail, position, last_seen): (String, Option<i64>, String, i64, String),
-    ) -> Self {
-        Self {
-            kind,
-            detected_at: millis
-                .map(|millis| OffsetDateTime::UNIX_EPOCH + super::from_millis(millis)),
-            detail,
-            position,
-            last_seen,
-        }
+/// A row of `incident_read.sql`.
+impl FromRow for IncidentRow {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let time = |millis| OffsetDateTime::UNIX_EPOCH + from_millis(millis);
+        Ok(Self {
+            kind: row.read()?,
+            detected_at: row.read::<Option<_>>()?.map(time),
+            detail: row.read()?,
+            position: row.read()?,
+            last_seen: row.read()?,
+        })
     }
 }
 
@@ -170,92 +162,149 @@ pub struct RecentCommit {
     pub at: Instant,
 }
 
-/// Checks the history of the database, and stores incidents.
-///
-/// Each method is one statement, or part of a transaction of the caller.
+/// Protects the log against settings, failovers and restores.
 pub trait HistoryStore: Dialect {
     /// Returns the settings under which events can be lost. Critical ones break the proof that the relay skips none.
     fn unsafe_settings(
         connection: &mut Self::Connection,
-        queries: &Self::Queries,
-    ) -> impl Future<Output = Result<Vec<FindingRow>, sqlx::Error>> + Send;
-
-    /// Compares the positions with the outbox. With an anchor, it fails on a standby.
-    fn log_state(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-        anchor: Option<Anchor>,
-    ) -> impl Future<Output = Result<LogState, sqlx::Error>> + Send;
+        store: &Store<Self>,
+    ) -> impl Future<Output = SqlResult<Vec<FindingRow>>> + Send;
 
     /// Locks all shards until the transaction ends.
     fn lock_log(
         connection: &mut Self::Connection,
-        queries: &Self::Queries,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
-
-    /// Raises [`StoredAnchor::lowest_id`] after events were removed.
-    fn store_lowest_id(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
-
-    /// Lowers the positions of locked shards to `after`, and makes their owners claim them again.
-    fn rewind(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-        after: i64,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
-
-    /// Returns the number of events above `after`, and the highest id. With `find_old`, also the id before the first event
-    /// that occurred after the last position was stored.
-    fn doubtful_events(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-        after: i64,
-        find_old: bool,
-    ) -> impl Future<Output = Result<(i64, i64, Option<i64>), sqlx::Error>> + Send;
+        store: &Store<Self>,
+    ) -> impl Future<Output = SqlResult<()>> + Send;
 
     /// Copies the events above `after` to the end of the log, for a reader of the write-ahead log.
     fn backfill(
         connection: &mut Self::Connection,
-        queries: &Self::Queries,
+        store: &Store<Self>,
         after: i64,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<()>> + Send;
+}
+
+/// The history of the database, and incidents.
+impl<DB: Dialect> Store<DB> {
+    /// Compares the positions with the outbox. With an anchor, it fails on a standby.
+    pub(crate) async fn log_state(
+        &self,
+        connection: &mut DB::Connection,
+        anchor: Option<Anchor>,
+    ) -> SqlResult<LogState> {
+        let query = self
+            .sql
+            .log_state
+            .query()
+            .bind(Value::Table(&self.names, "outbox_message"))
+            .bind(anchor.map(|anchor| anchor.up_to))
+            .bind(anchor.map(|anchor| anchor.id))
+            .bind(anchor.and_then(|anchor| anchor.message_id));
+        let rows: Vec<(ShardState, LogState)> = query.all(connection).await?;
+        let (shards, states): (_, Vec<_>) = rows.into_iter().unzip();
+        let without_shards = LogState {
+            has_anchor: true,
+            ..LogState::default()
+        };
+        Ok(LogState {
+            shards,
+            ..states.into_iter().next_back().unwrap_or(without_shards)
+        })
+    }
+
+    /// Raises [`StoredAnchor::lowest_id`] after events were removed.
+    pub(crate) async fn store_lowest_id(&self, connection: &mut DB::Connection) -> SqlResult<()> {
+        self.sql.log_trimmed.query().run(connection).await
+    }
+
+    /// Lowers the positions of locked shards to `after`, and makes their owners claim them again.
+    pub(crate) async fn rewind(
+        &self,
+        connection: &mut DB::Connection,
+        after: i64,
+    ) -> SqlResult<()> {
+        let query = self.sql.log_rewind.query().bind(after);
+        query.run(connection).await
+    }
+
+    /// Returns the number of events above `after`, and the highest id. With `find_old`, also the id before the first event
+    /// that occurred after the last position was stored.
+    pub(crate) async fn doubtful_events(
+        &self,
+        connection: &mut DB::Connection,
+        after: i64,
+        find_old: bool,
+    ) -> SqlResult<(i64, i64, Option<i64>)> {
+        let query = self.sql.log_doubtful.query().bind(after).bind(find_old);
+        query.one(connection).await
+    }
 
     /// Returns the rows of all kinds.
-    fn read_incidents(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-    ) -> impl Future<Output = Result<Vec<IncidentRow>, sqlx::Error>> + Send;
+    pub(crate) async fn read_incidents(
+        &self,
+        connection: &mut DB::Connection,
+    ) -> SqlResult<Vec<IncidentRow>> {
+        self.sql.incident_read.query().all(connection).await
+    }
 
     /// Opens an incident, unless one of its kind is open.
-    fn open_incident(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn open_incident(
+        &self,
+        connection: &mut DB::Connection,
         kind: &str,
         detail: &str,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> SqlResult<()> {
+        let query = self.sql.incident_open.query().bind(kind).bind(detail);
+        query.run(connection).await
+    }
 
     /// Removes the row of a kind.
-    fn close_incident(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn close_incident(
+        &self,
+        connection: &mut DB::Connection,
         kind: &str,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> SqlResult<()> {
+        let query = self.sql.incident_close.query().bind(kind);
+        query.run(connection).await
+    }
 
     /// Stores [`IncidentRow::last_seen`].
-    fn store_last_seen(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn store_last_seen(
+        &self,
+        connection: &mut DB::Connection,
         kind: &str,
         last_seen: &str,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> SqlResult<()> {
+        let query = self.sql.incident_see.query().bind(kind).bind(last_seen);
+        query.run(connection).await
+    }
 
     /// Returns how many of the commits the database lacks, and its identity, which a restore or a failover changes.
     /// Fails on a standby.
-    fn missing_commits(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn missing_commits(
+        &self,
+        connection: &mut DB::Connection,
         commits: &[RecentCommit],
-    ) -> impl Future<Output = Result<(i64, String), sqlx::Error>> + Send;
+    ) -> SqlResult<(i64, String)> {
+        let all = || commits.iter();
+        let commits = Value::Rows(vec![
+            ("consumer", Value::texts(all().map(|one| one.consumer))),
+            (
+                "message_id",
+                Value::Uuids(all().map(|one| one.message_id).collect()),
+            ),
+            (
+                "key",
+                Value::texts(all().map(|one| one.parked_key.as_deref())),
+            ),
+            ("age", Value::durations(all().map(|one| one.at.elapsed()))),
+        ]);
+        let query = self
+            .sql
+            .inbox_missing
+            .query()
+            .bind(commits)
+            .bind(Value::Table(&self.names, "inbox_message"));
+        query.one(connection).await
+    }
 }

@@ -3,8 +3,7 @@ use std::future::Future;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::Dialect;
-use super::Error;
+use super::{Dialect, Error, SqlResult, Store};
 use crate::domain::Metadata;
 
 /// The inbox row that a handler's transaction writes first.
@@ -55,7 +54,7 @@ pub trait InboxStore: Dialect {
     /// does not abort the transaction.
     fn claim(
         connection: &mut Self::Connection,
-        queries: &Self::Queries,
+        store: &Store<Self>,
         claim: Claim<'_>,
     ) -> impl Future<Output = Result<ClaimResult, Error>> + Send;
 
@@ -63,50 +62,114 @@ pub trait InboxStore: Dialect {
     /// needs one statement for all.
     fn claim_all(
         connection: &mut Self::Connection,
-        queries: &Self::Queries,
+        store: &Store<Self>,
         claims: &[Claim<'_>],
     ) -> impl Future<Output = Result<Vec<ClaimResult>, Error>> + Send;
+}
 
+/// The inbox.
+impl<DB: Dialect> Store<DB> {
     /// Returns whether a committed transaction has handled the message, and whether the next
     /// statement of this transaction will see newer commits. Does not write or wait.
-    fn is_handled(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn is_handled(
+        &self,
+        connection: &mut DB::Connection,
         claim: Claim<'_>,
-    ) -> impl Future<Output = Result<(bool, bool), Error>> + Send;
+    ) -> Result<(bool, bool), Error> {
+        let query = self
+            .sql
+            .inbox_done
+            .query()
+            .bind(claim.consumer)
+            .bind(claim.idempotency_key);
+        query
+            .one(connection)
+            .await
+            .map_err(Error::database(CLAIMING))
+    }
 
     /// Whether another message was handled under the key of a claim, and this one was not handled.
-    fn is_key_reused(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn is_key_reused(
+        &self,
+        connection: &mut DB::Connection,
         claim: Claim<'_>,
-    ) -> impl Future<Output = Result<bool, sqlx::Error>> + Send;
+    ) -> SqlResult<bool> {
+        let query = self
+            .sql
+            .inbox_key_use
+            .query()
+            .bind(claim.consumer)
+            .bind(claim.idempotency_key)
+            .bind(claim.metadata.message_id.as_uuid());
+        query.one(connection).await
+    }
 
     /// Returns the id and the event type of the message that was handled under a key.
-    fn key_owner(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn key_owner(
+        &self,
+        connection: &mut DB::Connection,
         consumer: &str,
         idempotency_key: &str,
-    ) -> impl Future<Output = Result<Option<(Uuid, String)>, sqlx::Error>> + Send;
+    ) -> SqlResult<Option<(Uuid, String)>> {
+        let query = self
+            .sql
+            .inbox_key_owner
+            .query()
+            .bind(consumer)
+            .bind(idempotency_key);
+        query.optional(connection).await
+    }
 
     /// Records a step of an attempt.
-    fn record_attempt(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn record_attempt(
+        &self,
+        connection: &mut DB::Connection,
         step: AttemptStep,
         consumer: &str,
         message_id: Uuid,
-    ) -> impl Future<Output = Result<Option<i32>, sqlx::Error>> + Send;
+    ) -> SqlResult<Option<i32>> {
+        let statement = match step {
+            AttemptStep::Begin => &self.sql.attempt_begin,
+            AttemptStep::BeginAlone => &self.sql.attempt_alone,
+            AttemptStep::End => &self.sql.attempt_end,
+        };
+        let query = statement.query().bind(consumer).bind(message_id);
+        let runs: Option<i64> = query.optional(connection).await?;
+        Ok(runs.map(|runs| i32::try_from(runs).unwrap_or(i32::MAX)))
+    }
 
     /// Returns what the inbox knows about a message without a key: until when retention has removed keys, and whether an
     /// operator has discarded the message.
-    fn traces(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn traces(
+        &self,
+        connection: &mut DB::Connection,
         consumer: &str,
         message_id: Uuid,
-    ) -> impl Future<Output = Result<(Option<OffsetDateTime>, bool), sqlx::Error>> + Send;
+    ) -> SqlResult<(Option<OffsetDateTime>, bool)> {
+        let query = self
+            .sql
+            .inbox_traces
+            .query()
+            .bind(consumer)
+            .bind(message_id);
+        query.one(connection).await
+    }
+
+    /// Removes an inbox row that this transaction has inserted.
+    pub(crate) async fn unclaim(
+        &self,
+        connection: &mut DB::Connection,
+        consumer: &str,
+        idempotency_key: &str,
+    ) -> SqlResult<()> {
+        let query = self
+            .sql
+            .inbox_unclaim
+            .query()
+            .bind(consumer)
+            .bind(idempotency_key);
+        query.run(connection).await
+    }
 }
 
 /// The operation in database errors.

@@ -3,7 +3,7 @@ use std::time::Duration;
 
 use uuid::Uuid;
 
-use super::{Dialect, ShardLease};
+use super::{Dialect, ShardLease, SqlResult, Store, Value};
 use crate::domain::Shard;
 
 /// The part of an instance that has a lease.
@@ -80,88 +80,142 @@ pub struct Renewal {
     pub has_expired: bool,
 }
 
-/// Leases of running instances, with their shards and partitions.
-///
-/// Each method is one statement, or part of a transaction that the caller has begun. A call that is cancelled or
-/// fails has its whole effect or none, and can be repeated.
+/// Renews leases.
 pub trait LeaseStore: Dialect {
-    /// Begins a lease. Has no effect if the owner has one.
-    fn begin_lease(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-        owner: Uuid,
-        role: Role,
-        lease: Duration,
-        used: Option<&UsedList>,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
-
     /// Renews a lease, and deletes the expired leases of others. Returns `None` if the owner no longer has a lease.
     fn renew_lease(
         connection: &mut Self::Connection,
-        queries: &Self::Queries,
+        store: &Store<Self>,
         owner: Uuid,
         lease: Duration,
         report: RelayReport,
         used: Option<&UsedList>,
         health: HealthReport<'_>,
-    ) -> impl Future<Output = Result<Option<Renewal>, sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<Option<Renewal>>> + Send;
+}
+
+/// Leases of running instances, with their shards and partitions.
+impl<DB: Dialect> Store<DB> {
+    /// Begins a lease. Has no effect if the owner has one.
+    pub async fn begin_lease(
+        &self,
+        connection: &mut DB::Connection,
+        owner: Uuid,
+        role: Role,
+        lease: Duration,
+        used: Option<&UsedList>,
+    ) -> SqlResult<()> {
+        let query = self
+            .sql
+            .lease_begin
+            .query()
+            .bind(owner)
+            .bind(role.as_str())
+            .bind(lease)
+            .bind(used.map(|used| used.number))
+            .bind(used.map(|used| used.handlers.as_slice()));
+        query.run(connection).await
+    }
 
     /// Ends a lease and releases the shards and partitions of its owner.
-    fn end_lease(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn end_lease(
+        &self,
+        connection: &mut DB::Connection,
         owner: Uuid,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> SqlResult<()> {
+        let query = self.sql.lease_end.query().bind(owner);
+        query.run(connection).await
+    }
 
     /// Whether there is a shard without an owner.
-    fn any_shard_free(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-    ) -> impl Future<Output = Result<bool, sqlx::Error>> + Send;
+    pub(crate) async fn any_shard_free(&self, connection: &mut DB::Connection) -> SqlResult<bool> {
+        self.sql.relay_vacant.query().one(connection).await
+    }
 
     /// Claims up to `most` shards without an owner.
-    fn claim_shards(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub async fn claim_shards(
+        &self,
+        connection: &mut DB::Connection,
         owner: Uuid,
         most: usize,
-    ) -> impl Future<Output = Result<Vec<ShardLease>, sqlx::Error>> + Send;
+    ) -> SqlResult<Vec<ShardLease>> {
+        let query = self.sql.relay_claim.query().bind(owner).bind(most);
+        query.all(connection).await
+    }
 
     /// Releases shards that the owner still has in the given epochs.
-    fn release_shards(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn release_shards(
+        &self,
+        connection: &mut DB::Connection,
         owner: Uuid,
         shards: &[(Shard, i64)],
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> SqlResult<()> {
+        let shards = Value::Rows(vec![
+            (
+                "shard",
+                Value::integers(shards.iter().map(|one| i64::from(one.0))),
+            ),
+            ("epoch", Value::integers(shards.iter().map(|one| one.1))),
+        ]);
+        let query = self.sql.relay_release.query().bind(owner).bind(shards);
+        query.run(connection).await
+    }
 
     /// Whether one of the broker's partitions has no owner.
-    fn any_partition_free(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn any_partition_free(
+        &self,
+        connection: &mut DB::Connection,
         partitions: u16,
-    ) -> impl Future<Output = Result<bool, sqlx::Error>> + Send;
+    ) -> SqlResult<bool> {
+        let query = self
+            .sql
+            .partition_vacant
+            .query()
+            .bind(i64::from(partitions));
+        query.one(connection).await
+    }
 
     /// Claims up to `most` of the broker's partitions that have no owner.
-    fn claim_partitions(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub async fn claim_partitions(
+        &self,
+        connection: &mut DB::Connection,
         owner: Uuid,
         partitions: u16,
         most: usize,
-    ) -> impl Future<Output = Result<Vec<u16>, sqlx::Error>> + Send;
+    ) -> SqlResult<Vec<u16>> {
+        let partitions = i64::from(partitions);
+        let add = self.sql.partition_add.query().bind(partitions);
+        add.run(connection).await?;
+        let claim = self
+            .sql
+            .partition_claim
+            .query()
+            .bind(owner)
+            .bind(partitions)
+            .bind(most);
+        Ok(partition_numbers::<i64>(claim.all(connection).await?))
+    }
 
     /// Releases partitions, if the owner still has them.
-    fn release_partitions(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn release_partitions(
+        &self,
+        connection: &mut DB::Connection,
         owner: Uuid,
         partitions: &[u16],
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> SqlResult<()> {
+        let partitions = Value::integers(partitions.iter().copied().map(i64::from));
+        let query = self
+            .sql
+            .partition_release
+            .query()
+            .bind(owner)
+            .bind(partitions);
+        query.run(connection).await
+    }
 }
 
 /// Converts partition numbers from the database. Invalid ones are left out.
-pub(crate) fn partition_numbers(numbers: Vec<i32>) -> Vec<u16> {
+pub(super) fn partition_numbers<T: TryInto<u16>>(numbers: Vec<T>) -> Vec<u16> {
     numbers
         .into_iter()
         .filter_map(|number| number.try_into().ok())

@@ -1,6 +1,6 @@
 use sqlx::error::BoxDynError;
 
-use super::{ColumnTypes, Values};
+use super::{ColumnTypes, Dialect, Values};
 
 /// The table and columns of an aggregate. `#[aggregate]` generates it.
 ///
@@ -69,23 +69,18 @@ impl TableMapping {
     }
 
     /// The loaded columns as SQL.
-    pub(crate) fn loaded(&self) -> String {
-        let columns: Vec<_> = self.loaded_names().map(quote).collect();
+    pub(crate) fn loaded<DB: Dialect>(&self) -> String {
+        let columns: Vec<_> = self.loaded_names().map(DB::quote_name).collect();
         columns.join(", ")
     }
 
     /// The table as SQL, quoted and with its schema.
-    pub(crate) fn quoted_table(&self) -> String {
+    pub(crate) fn quoted_table<DB: Dialect>(&self) -> String {
         match &self.schema {
-            Some(schema) => format!("{}.{}", quote(schema), quote(&self.table)),
-            None => quote(&self.table),
+            Some(schema) => format!("{}.{}", DB::quote_name(schema), DB::quote_name(&self.table)),
+            None => DB::quote_name(&self.table),
         }
     }
-}
-
-/// Quotes an SQL identifier.
-pub(crate) fn quote(identifier: &str) -> String {
-    format!("\"{}\"", identifier.replace('"', "\"\""))
 }
 
 /// A value object that is stored in columns of its aggregate's table.

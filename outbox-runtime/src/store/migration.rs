@@ -3,7 +3,7 @@ use std::future::Future;
 
 use sqlx::Pool;
 
-use super::{CauseId, Error, Names, TransactionStore};
+use super::{CauseId, Dialect, Error, Names, SqlResult, Store, TransactionStore, Value};
 
 /// The migration that converts tables of format 1, which has used the numbers 1 to 7. It changes no other tables.
 const UPGRADE: i64 = 8;
@@ -47,29 +47,8 @@ pub struct Applied {
     pub(crate) was_format_1: bool,
 }
 
-impl Applied {
-    /// `newest` is the newest migration in tables of format 1.
-    pub(super) fn format_1(newest: i64) -> Self {
-        Self {
-            newest,
-            is_format_1: true,
-            ..Self::default()
-        }
-    }
-
-    /// Takes the row of `migrations_applied.sql`.
-    pub(super) fn from_row((newest, needed, was_format_1): (i64, i64, bool)) -> Self {
-        Self {
-            newest,
-            needed,
-            is_format_1: false,
-            was_format_1,
-        }
-    }
-}
-
 /// Applies migrations and checks versions.
-pub trait MigrationStore: TransactionStore {
+pub trait MigrationStore: Dialect + TransactionStore {
     /// Whether the database supports schemas.
     const HAS_SCHEMAS: bool;
 
@@ -84,33 +63,7 @@ pub trait MigrationStore: TransactionStore {
     fn begin_migration(
         connection: &mut Self::Connection,
         names: &Names,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
-
-    /// Reads which migrations are applied. `known` is the newest one of this program.
-    fn applied(
-        connection: &mut Self::Connection,
-        names: &Names,
-        known: i64,
-    ) -> impl Future<Output = Result<Applied, sqlx::Error>> + Send;
-
-    /// Counts the leases in tables of format 1.
-    fn format_1_leases(
-        connection: &mut Self::Connection,
-        names: &Names,
-    ) -> impl Future<Output = Result<i64, sqlx::Error>> + Send;
-
-    /// Returns some failed messages of an upgraded database that have no cause id, each with its last error.
-    fn missing_cause_ids(
-        pool: &Pool<Self>,
-        names: &Names,
-    ) -> impl Future<Output = Result<Vec<(i64, Option<String>)>, sqlx::Error>> + Send;
-
-    /// Stores the cause ids of such messages. Returns the number of changed lanes.
-    fn set_cause_ids(
-        pool: &Pool<Self>,
-        names: &Names,
-        causes: &[(i64, i64)],
-    ) -> impl Future<Output = Result<u64, sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<()>> + Send;
 
     /// Fails with [`Error::DatabaseTooOld`] if the version of the database is not supported.
     fn check_version(pool: &Pool<Self>) -> impl Future<Output = Result<(), Error>> + Send;
@@ -127,107 +80,135 @@ pub(crate) fn missing_migrations<DB: MigrationStore>(
             UPGRADE if applied.is_format_1 => DB::UPGRADE_OF_FORMAT_1,
             _ => sql,
         };
-        let sql = names.render(sql).into();
+        let sql = names.render_quoted(DB::QUOTE, sql).into();
         Migration { version, name, sql }
     });
     missing.collect()
 }
 
-/// Applies the missing migrations in one transaction. Several processes can do it at the same time.
-pub(crate) async fn migrate<DB: MigrationStore>(
-    pool: &Pool<DB>,
-    names: &Names,
-) -> Result<(), Error> {
-    let failed = |source| Error::database("migrating the outbox tables")(source);
-    let mut transaction = pool.begin_with(DB::BEGIN).await.map_err(failed)?;
-    let begun = DB::begin_migration(&mut transaction, names).await;
-    begun.map_err(failed)?;
-    let applied = DB::applied(&mut transaction, names, 0).await;
-    let applied = applied.map_err(failed)?;
-    // The SQL checks it too, but only after it has locked the tables of the running instances.
-    if applied.is_format_1 && applied.newest == UPGRADE - 1 {
-        let leases = DB::format_1_leases(&mut transaction, names).await;
-        if let leases @ 1.. = leases.map_err(failed)?.unsigned_abs() {
-            return Err(Error::OldInstances { leases });
+/// Migrations.
+impl<DB: MigrationStore> Store<DB> {
+    /// Applies the missing migrations in one transaction. Several processes can do it at the same time.
+    pub(crate) async fn migrate(&self, pool: &Pool<DB>) -> Result<(), Error> {
+        let failed = |source| Error::database("migrating the outbox tables")(source);
+        let mut transaction = pool.begin_with(DB::BEGIN).await.map_err(failed)?;
+        let begun = DB::begin_migration(&mut transaction, &self.names).await;
+        begun.map_err(failed)?;
+        let applied = self.applied(&mut transaction, 0).await.map_err(failed)?;
+        // The SQL checks it too, but only after it has locked the tables of the running instances.
+        if applied.is_format_1 && applied.newest == UPGRADE - 1 {
+            let leases = self
+                .sql
+                .format_1_leases
+                .query()
+                .one::<i64>(&mut transaction)
+                .await;
+            if let leases @ 1.. = leases.map_err(failed)?.unsigned_abs() {
+                return Err(Error::OldInstances { leases });
+            }
         }
-    }
-    for migration in missing_migrations::<DB>(names, applied) {
-        let done = DB::run(&mut transaction, migration.sql.into_owned()).await;
-        done.map_err(failed)?;
-    }
-    transaction.commit().await.map_err(failed)
-}
-
-/// Computes the cause ids that the SQL of an upgrade leaves out.
-pub(crate) async fn complete_upgrade<DB: MigrationStore>(
-    pool: &Pool<DB>,
-    names: &Names,
-) -> Result<(), Error> {
-    let failed = |source| Error::database("grouping the causes of parked messages")(source);
-    loop {
-        let missing = DB::missing_cause_ids(pool, names).await.map_err(failed)?;
-        let causes = missing.into_iter().map(|(id, cause)| {
-            // 0 marks a missing id.
-            (id, CauseId::of(&cause.unwrap_or_default()).number().max(1))
-        });
-        let causes: Vec<_> = causes.collect();
-        if causes.is_empty()
-            || DB::set_cause_ids(pool, names, &causes)
-                .await
-                .map_err(failed)?
-                == 0
-        {
-            return Ok(());
+        for migration in missing_migrations::<DB>(&self.names, applied) {
+            let done = DB::run(&mut transaction, migration.sql.into_owned()).await;
+            done.map_err(failed)?;
         }
+        transaction.commit().await.map_err(failed)
     }
-}
 
-/// Reads which migrations are applied.
-///
-/// A program also works with newer tables if each unknown migration allows it. So a release can be rolled back without
-/// its migrations.
-///
-/// # Errors
-/// [`Error::DatabaseTooOld`] or [`Error::MigrationsTooNew`].
-pub(crate) async fn read_applied<DB: MigrationStore>(
-    pool: &Pool<DB>,
-    names: &Names,
-) -> Result<Applied, Error> {
-    DB::check_version(pool).await?;
-    let operation = "reading which migrations are applied";
-    let known = known::<DB>();
-    let mut connection = pool.acquire().await.map_err(Error::database(operation))?;
-    let applied = DB::applied(&mut connection, names, known)
-        .await
-        .map_err(Error::database(operation))?;
-    if applied.needed > known {
-        return Err(Error::MigrationsTooNew {
-            found: applied.newest,
-            needed: applied.needed,
-            known,
-        });
+    /// Computes the cause ids that the SQL of an upgrade leaves out.
+    pub(crate) async fn complete_upgrade(&self, pool: &Pool<DB>) -> Result<(), Error> {
+        let failed = |source| Error::database("grouping the causes of parked messages")(source);
+        let mut connection = pool.acquire().await.map_err(failed)?;
+        while self.add_cause_ids(&mut connection).await.map_err(failed)? > 0 {}
+        Ok(())
     }
-    Ok(applied)
-}
 
-/// Checks that this program works with the applied migrations.
-///
-/// # Errors
-/// [`Error::NotMigrated`], and those of [`read_applied`].
-pub(crate) async fn check_migrations<DB: MigrationStore>(
-    pool: &Pool<DB>,
-    names: &Names,
-) -> Result<Applied, Error> {
-    let applied = read_applied(pool, names).await?;
-    let is_needed =
-        |version| version > applied.newest && (version != UPGRADE || applied.is_format_1);
-    if DB::MIGRATIONS.iter().any(|one| is_needed(one.0)) {
-        return Err(Error::NotMigrated {
-            found: applied.newest,
-            needed: known::<DB>(),
-        });
+    /// Stores the cause ids of some failed messages that have none. Returns the number of changed lanes.
+    async fn add_cause_ids(&self, connection: &mut DB::Connection) -> SqlResult<u64> {
+        let missing: Vec<(i64, Option<String>)> =
+            self.sql.format_1_causes.query().all(connection).await?;
+        if missing.is_empty() {
+            return Ok(0);
+        }
+        // 0 marks a missing id.
+        let id_of = |cause: Option<&str>| CauseId::of(cause.unwrap_or_default()).number().max(1);
+        let causes = Value::Rows(vec![
+            ("id", Value::integers(missing.iter().map(|one| one.0))),
+            (
+                "cause_id",
+                Value::integers(missing.iter().map(|one| id_of(one.1.as_deref()))),
+            ),
+        ]);
+        let query = self.sql.format_1_set_causes.query().bind(causes);
+        query.count_changes(connection).await
     }
-    Ok(applied)
+
+    /// Reads which migrations are applied.
+    ///
+    /// A program also works with newer tables if each unknown migration allows it. So a release can be rolled back
+    /// without its migrations.
+    ///
+    /// # Errors
+    /// [`Error::DatabaseTooOld`] or [`Error::MigrationsTooNew`].
+    pub(crate) async fn read_applied(&self, pool: &Pool<DB>) -> Result<Applied, Error> {
+        DB::check_version(pool).await?;
+        let failed = |source| Error::database("reading which migrations are applied")(source);
+        let known = known::<DB>();
+        let mut connection = pool.acquire().await.map_err(failed)?;
+        let applied = self.applied(&mut connection, known).await.map_err(failed)?;
+        if applied.needed > known {
+            return Err(Error::MigrationsTooNew {
+                found: applied.newest,
+                needed: applied.needed,
+                known,
+            });
+        }
+        Ok(applied)
+    }
+
+    /// Checks that this program works with the applied migrations.
+    ///
+    /// # Errors
+    /// [`Error::NotMigrated`], and those of [`read_applied`](Self::read_applied).
+    pub(crate) async fn check_migrations(&self, pool: &Pool<DB>) -> Result<Applied, Error> {
+        let applied = self.read_applied(pool).await?;
+        let is_needed =
+            |version| version > applied.newest && (version != UPGRADE || applied.is_format_1);
+        if DB::MIGRATIONS.iter().any(|one| is_needed(one.0)) {
+            return Err(Error::NotMigrated {
+                found: applied.newest,
+                needed: known::<DB>(),
+            });
+        }
+        Ok(applied)
+    }
+
+    /// `known` is the newest migration of this program.
+    async fn applied(&self, connection: &mut DB::Connection, known: i64) -> SqlResult<Applied> {
+        let query = self
+            .sql
+            .migration_columns
+            .query()
+            .bind(Value::Table(&self.names, "outbox_migration"));
+        let columns: Vec<String> = query.all(connection).await?;
+        if columns.is_empty() {
+            return Ok(Applied::default());
+        }
+        if !columns.iter().any(|column| column == "compatible_from") {
+            return Ok(Applied {
+                newest: self.sql.format_1_migration.query().one(connection).await?,
+                is_format_1: true,
+                ..Applied::default()
+            });
+        }
+        let query = self.sql.migrations_applied.query().bind(known);
+        let (newest, needed, was_format_1) = query.one(connection).await?;
+        Ok(Applied {
+            newest,
+            needed,
+            is_format_1: false,
+            was_format_1,
+        })
+    }
 }
 
 /// The SQL of the migrations that create the tables of a new database.

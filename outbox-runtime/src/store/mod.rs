@@ -1,26 +1,23 @@
-//! The database port: traits that each supported database implements, and their types.
+//! The database port.
 //!
-//! [`Backend`] combines them. Each is in the file of its name:
+//! # Operations
+//!
+//! An operation is written once, as a method of [`Store`] in the file of its subject, such as `calls.rs`. It names a
+//! statement (`statement.rs`), binds typed values (`value.rs`), runs it (`query.rs`) and decodes the rows (`row.rs`). A
+//! database has the statement as a file in `<database>/sql/`, whose first lines describe its arguments and its result.
+//! Its [`Dialect`] converts the values and classifies its errors.
+//!
+//! An operation is a method of a trait only if the databases take different steps. [`Backend`] combines these traits,
+//! and `<database>/` implements each in the file of the same subject:
 //!
 //! | trait | for |
 //! |---|---|
-//! | `TransactionStore`, `WriteStore` | units of work |
-//! | `RelayStore`, `ScheduleStore` | the relay |
-//! | `InboxStore`, `ConsumerStore`, `CallStore`, `SagaStore` | the inbox, the list of consumers, external calls, sagas |
-//! | `LeaseStore`, `ParkingStore` | relay and inbox |
-//! | `DeadLetterStore`, `RepublishStore`, `RetentionStore` | operators and retention |
-//! | `HistoryStore` | restores, failovers and reused ids |
-//! | `ReplayStore` | messages that a broker delivers again after its position was lost |
-//! | `FlowStore` | tracing and reconciling events |
+//! | `TransactionStore`, `WriteStore` | transactions and commits |
+//! | `RelayStore`, `HistoryStore`, `ScheduleStore` | reading and protecting the log, and moving due events to it |
+//! | `InboxStore` | claiming messages |
+//! | `ParkingStore`, `DeadLetterStore` | changing parked messages |
+//! | `LeaseStore`, `RetentionStore` | renewing leases, and removing finished rows |
 //! | `MigrationStore`, `AdminStore` | migrations, and checks at startup |
-//! | `StatusStore` | the status of a service, and the check of its database |
-//! | `TestingStore` | the test kit |
-//!
-//! # Statements
-//!
-//! Each statement is a file in `<database>/sql/`. Its first lines describe its arguments and its result. The list in
-//! `<database>/backend.rs` declares the statements by the names of their files. [`Dialect::queries`] fills in the
-//! schema and the prefix of an outbox.
 //!
 //! # Tables of aggregates
 //!
@@ -36,25 +33,30 @@ mod column_types;
 mod consumer_names;
 mod consumers;
 mod dead_letters;
+mod dialect;
 mod error;
 mod flow;
 mod history;
 mod inbox;
 mod lease;
-mod lossy_text;
 mod mapping;
 mod migration;
+mod millis;
+mod note;
 mod parked_lookup;
 mod parked_message;
 mod parked_summary;
 mod parking;
 mod persist;
+mod query;
 mod relay;
 mod render;
 mod replays;
 mod republish;
 mod retention;
+mod row;
 mod saga_backlog;
+mod saga_row;
 mod sagas;
 mod schedule;
 mod signal;
@@ -66,6 +68,7 @@ mod stored_message;
 mod testing;
 mod transaction;
 mod typed_id;
+mod value;
 mod write;
 mod writers;
 
@@ -75,42 +78,41 @@ pub(crate) mod postgres;
 pub(crate) mod sqlite;
 
 pub use admin::AdminStore;
-pub use backend::{Backend, Dialect, Values};
-pub use calls::{CallRow, CallState, CallStore};
+pub use backend::{Backend, Values};
+pub use calls::{CallRow, CallState};
 pub(crate) use calls::{first_call_key, next_call_key};
 pub use cause_id::CauseId;
 pub use column_types::{ColumnMismatch, ColumnType, ColumnTypes};
 pub use consumer_names::ConsumerNames;
-pub use consumers::{ConsumerList, ConsumerStore, HandlerKey, RegisteredHandler};
-pub use dead_letters::{Criteria, DeadLetterStore, NoteRow, ParkedRequest};
-pub use error::{ConflictMark, Error};
-pub(crate) use error::{
-    TRANSACTION_OVER, is_connection_lost, is_locked, is_serialization_failure, is_transient,
-};
-pub use flow::{FlowEvent, FlowStore, Receipt, Subscription};
+pub use consumers::{ConsumerList, HandlerKey, RegisteredHandler};
+pub use dead_letters::{DeadLetterStore, ParkedRequest};
+pub use dialect::{Dialect, Request, Response, Store};
+pub(crate) use error::{Cause, TRANSACTION_OVER, classify};
+pub use error::{ConflictMark, Error, ErrorClass};
+pub use flow::{FlowEvent, Receipt, Subscription};
 pub use history::{
     Anchor, HistoryStore, IncidentRow, LogState, RecentCommit, ShardState, StoredAnchor,
 };
 pub use inbox::{AttemptStep, Claim, ClaimResult, InboxStore};
 pub use lease::{HealthReport, LeaseStore, RelayReport, Renewal, Role, UsedList};
-pub(crate) use mapping::quote;
 pub use mapping::{TableMapping, ValueObject, ValueObjectRow};
+pub(crate) use migration::missing_migrations;
 pub use migration::{Applied, Migration, MigrationStore};
-pub(crate) use migration::{
-    check_migrations, complete_upgrade, migrate, missing_migrations, read_applied,
-};
-pub use parked_lookup::ParkedLookup;
+pub(crate) use millis::{delay_millis, from_millis, millis_of_time, time_of_millis};
+pub use note::NoteRow;
+pub use parked_lookup::{Criteria, ParkedLookup};
 pub use parked_message::{
     FailedAttempt, OperatorAction, OperatorNote, ParkedContent, ParkedDetails, ParkedId,
     ParkedMessage, ParkedState,
 };
 pub(crate) use parked_message::{UNDECODABLE, is_cause_of_invalid};
 pub use parked_summary::{ParkedExample, ParkedSummary};
-pub use parking::{
+pub use parking::ParkingStore;
+pub use parking::requests::{
     DueEvent, DueLane, DueRequest, EventToPark, FailedRetry, LaneRequest, MessageToPark,
-    ParkResult, ParkedEvent, ParkedFailure, ParkingStore, TakeResult, TakenMessage,
+    ParkResult, ParkedEvent, ParkedFailure, TakeResult, TakenMessage,
 };
-pub(crate) use parking::{RELAY, from_millis, own_lane};
+pub(crate) use parking::requests::{RELAY, own_lane};
 pub use persist::{Change, CustomPersistence, Persist, RowLock, Stores};
 pub(crate) use relay::RowCollector;
 pub use relay::{
@@ -118,27 +120,24 @@ pub use relay::{
     Replication, ShardLease, ShardSet,
 };
 pub use render::{Names, NamesError};
-pub use replays::ReplayStore;
-pub use republish::{EventCriteria, EventRequest, EventsToCopy, FoundEvent, RepublishStore};
+pub use republish::{EventCriteria, EventRequest, EventsToCopy, FoundEvent};
 pub use retention::{RemovalRequest, RemovalResult, RetentionStore, RetentionTable};
-pub use saga_backlog::{InstanceLag, ReadyRequest, ReadyTimeout, SagaBacklogStore};
-pub(crate) use sagas::{
-    EncodedEvent, PIVOT, SagaProgress, StoredTimeout, delay_millis, millis_of_time, saga_table,
-    time_of_millis,
-};
-pub use sagas::{HistoryRow, SagaFilter, SagaKind, SagaRow, SagaStatus, SagaStore};
-pub(crate) use schedule::REPEATED_KEY;
-pub use schedule::{Due, MovedEvents, ScheduleStore, ScheduledRow};
+pub use row::Row;
+pub use saga_backlog::{InstanceLag, ReadyRequest, ReadyTimeout};
+pub(crate) use saga_row::{EncodedEvent, PIVOT, SagaProgress, StoredTimeout, saga_table};
+pub use saga_row::{SagaRow, SagaStatus};
+pub use sagas::{HistoryRow, SagaFilter, SagaKind};
+pub use schedule::{MovedEvents, ScheduleStore};
 pub use signal::{ListeningGuard, Signal, Signals};
-pub use statement::Statement;
-pub use status::StatusStore;
 pub(crate) use status::{FindingRow, InstanceRow, RateRow, created_objects};
 pub use stored_message::{LogContent, Unreadable};
 #[cfg(feature = "testing")]
-pub use testing::{PendingEvent, TestingStore};
+pub use testing::PendingEvent;
 pub use transaction::{ServerState, TransactionStore};
+pub use value::Value;
+pub(crate) use write::REPEATED_KEY;
 pub(crate) use write::key_taken;
-pub use write::{EventRow, RowWrite, SharedColumns, WriteBatch, WriteStore};
+pub use write::{Due, EventRow, RowWrite, ScheduledRow, SharedColumns, WriteBatch, WriteStore};
 pub use writers::{Snapshot, Writers, Xid};
 
 #[allow(deprecated)]
@@ -146,9 +145,13 @@ pub use crate::deprecated::{
     Act, Letter, LetterContent, LetterDetails, LetterId, LetterIdError, LetterState, Side,
 };
 
-/// Without the cargo feature `testing`, there are no statements of the test kit.
-#[cfg(not(feature = "testing"))]
-pub trait TestingStore {}
+/// The result of an operation. The caller adds what it was doing to an error.
+pub type SqlResult<T> = Result<T, sqlx::Error>;
 
-#[cfg(not(feature = "testing"))]
-impl<DB> TestingStore for DB {}
+/// Classifies the errors of each enabled database.
+const CLASSIFIERS: &[error::Classifier] = &[
+    #[cfg(feature = "postgres")]
+    sqlx::Postgres::classify_error,
+    #[cfg(feature = "sqlite")]
+    sqlx::Sqlite::classify_error,
+];

@@ -1,4 +1,40 @@
-use super::{Criteria, ParkedState};
+use std::time::Duration;
+
+use time::OffsetDateTime;
+
+use super::{CauseId, ParkedState};
+use crate::domain::MessageId;
+
+/// The criteria of a filter. `None` matches all messages.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Criteria {
+    /// The states.
+    pub states: Vec<ParkedState>,
+    /// The event type.
+    pub event_type: Option<String>,
+    /// The aggregate's type.
+    pub aggregate_type: Option<String>,
+    /// The aggregate's id.
+    pub aggregate_id: Option<String>,
+    /// The consumer's name, or `@relay`.
+    pub consumer: Option<String>,
+    /// The correlation id.
+    pub correlation_id: Option<String>,
+    /// The message's id.
+    pub message_id: Option<MessageId>,
+    /// The minimum age.
+    pub older_than: Option<Duration>,
+    /// The maximum age.
+    pub newer_than: Option<Duration>,
+    /// A part of the last error.
+    pub cause: Option<String>,
+    /// The fingerprint of the last error.
+    pub cause_id: Option<CauseId>,
+    /// Leaves out messages that were parked, or became dead, after this time of the database.
+    pub as_of: Option<OffsetDateTime>,
+    /// Whether the messages must be the relay's, or must not.
+    pub is_of_relay: Option<bool>,
+}
 
 /// One branch of `parked_candidates.sql`. It finds all messages that match the criteria, and possibly others.
 #[derive(Debug, Clone, Copy)]

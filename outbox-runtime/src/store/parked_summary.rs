@@ -1,6 +1,5 @@
-use sqlx::{ColumnIndex, Decode, Row, Type};
-use uuid::Uuid;
-
+use super::SqlResult;
+use super::row::{FromRow, RowReader};
 use crate::domain::MessageId;
 
 /// The maximum of each count in a summary.
@@ -40,34 +39,30 @@ pub struct ParkedExample {
     pub cause: Option<String>,
 }
 
-/// Reads a row of `parked_summary.sql`.
-pub(super) fn read_summary<'r, R: Row>(row: &'r R) -> Result<ParkedSummary, sqlx::Error>
-where
-    usize: ColumnIndex<R>,
-    i64: Decode<'r, R::Database> + Type<R::Database>,
-    String: Decode<'r, R::Database> + Type<R::Database>,
-    Uuid: Decode<'r, R::Database> + Type<R::Database>,
-{
-    let count = move |column: usize| row.try_get(column).map(i64::unsigned_abs);
-    // A writer in another language can have stored invalid values in SQLite.
-    let message_id: Option<Uuid> = row.try_get(6).ok().flatten();
-    let event_type: Option<String> = row.try_get(7).ok().flatten();
-    let schema_version: Option<i64> = row.try_get(8).ok().flatten();
-    let cause = row.try_get(9)?;
-    let message = message_id.zip(event_type);
-    Ok(ParkedSummary {
-        consumer: row.try_get(0)?,
-        parked: count(1)?,
-        dead: count(2)?,
-        retrying: count(3)?,
-        failing: count(4)?,
-        overdue: count(5)?,
-        unread: count(10)?,
-        example: message.map(|(message_id, event_type)| ParkedExample {
-            message_id: MessageId::from_uuid(message_id),
-            event_type,
-            schema_version: schema_version.unwrap_or_default(),
-            cause,
-        }),
-    })
+/// A row of `parked_summary.sql`.
+impl FromRow for ParkedSummary {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let count = |row: &mut RowReader<'_>| row.read().map(i64::unsigned_abs);
+        Ok(Self {
+            consumer: row.read()?,
+            parked: count(row)?,
+            dead: count(row)?,
+            retrying: count(row)?,
+            failing: count(row)?,
+            overdue: count(row)?,
+            example: read_example(row)?,
+            unread: count(row)?,
+        })
+    }
+}
+
+fn read_example(row: &mut RowReader<'_>) -> SqlResult<Option<ParkedExample>> {
+    let message = row.read_if_valid().zip(row.read_if_valid());
+    let (schema_version, cause) = (row.read_if_valid(), row.read()?);
+    Ok(message.map(|(message_id, event_type)| ParkedExample {
+        message_id: MessageId::from_uuid(message_id),
+        event_type,
+        schema_version: schema_version.unwrap_or_default(),
+        cause,
+    }))
 }

@@ -4,9 +4,10 @@ use std::time::Duration;
 use sqlx::Pool;
 use uuid::Uuid;
 
+use super::row::{FromRow, RowReader};
 use super::stored_message::LogContent;
 use super::writers::{Snapshot, Writers};
-use super::{Anchor, Dialect, Error, Names, Signals};
+use super::{Anchor, Dialect, Error, Names, Signals, SqlResult, Store};
 use crate::domain::{SHARDS, Shard};
 
 /// A set of shards.
@@ -305,6 +306,13 @@ impl From<(i16, i64, i64)> for ShardLease {
     }
 }
 
+/// The shard, its epoch and its position.
+impl FromRow for ShardLease {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        row.read::<(i16, i64, i64)>().map(Self::from)
+    }
+}
+
 /// An entry of the journal: the events that were published since the last one.
 #[derive(Debug, Clone, Copy)]
 pub struct JournalEntry {
@@ -348,20 +356,20 @@ pub struct OldestPending {
     pub age: Duration,
 }
 
-impl Backlog {
-    /// Creates it from the columns of `backlog.sql`. The age is in milliseconds.
-    pub(super) fn new(
-        (pending, is_more, oldest, age, lag): (i64, bool, Option<i64>, Option<i64>, Option<i64>),
-    ) -> Self {
-        Self {
+/// The row of `backlog.sql`.
+impl FromRow for Backlog {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let (pending, is_more): (i64, bool) = row.read()?;
+        let (oldest, age_millis, lag): (Option<i64>, Option<i64>, Option<i64>) = row.read()?;
+        Ok(Self {
             pending: pending.unsigned_abs(),
             is_more,
             oldest: oldest.map(|id| OldestPending {
                 id,
-                age: Duration::from_millis(age.unwrap_or_default().unsigned_abs()),
+                age: Duration::from_millis(age_millis.unwrap_or_default().unsigned_abs()),
             }),
             watermark_lag: lag.unwrap_or_default().unsigned_abs(),
-        }
+        })
     }
 }
 
@@ -383,9 +391,6 @@ pub struct Replication {
 }
 
 /// Reads the outbox, stores positions, and monitors both.
-///
-/// Each method is one statement, or part of a transaction of the caller. A call that fails or is cancelled has its
-/// whole effect or none, and can be repeated.
 pub trait RelayStore: Dialect {
     /// Whether transactions commit in the order of their ids, so that a missing id never appears later.
     const COMMITS_IN_ID_ORDER: bool;
@@ -393,33 +398,26 @@ pub trait RelayStore: Dialect {
     /// Reads events in the order of their ids, in one snapshot.
     fn read_log(
         connection: &mut Self::Connection,
-        queries: &Self::Queries,
+        store: &Store<Self>,
         request: &LogRequest<'_>,
-    ) -> impl Future<Output = Result<LogRead, sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<LogRead>> + Send;
 
     /// Returns the open transactions that write to the outbox.
     fn writers_in_flight(
         connection: &mut Self::Connection,
-        queries: &Self::Queries,
-    ) -> impl Future<Output = Result<Writers, sqlx::Error>> + Send;
+        store: &Store<Self>,
+    ) -> impl Future<Output = SqlResult<Writers>> + Send;
 
     /// Stores new positions of the shards that the instance still owns in the given epochs, and returns these shards.
     /// Also writes the journal entry. Fails unless the outbox matches the anchor.
     fn advance(
         connection: &mut Self::Connection,
-        queries: &Self::Queries,
+        store: &Store<Self>,
         instance: Uuid,
         shards: &[ShardLease],
         journal: Option<JournalEntry>,
         anchor: Anchor,
-    ) -> impl Future<Output = Result<ShardSet, sqlx::Error>> + Send;
-
-    /// Counts up to `most` events above the lowest position, without locks.
-    fn backlog(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-        most: u32,
-    ) -> impl Future<Output = Result<Backlog, sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<ShardSet>> + Send;
 
     /// Returns the state of a replication slot, through which a program such as Debezium reads the outbox. `None` if
     /// the database has no logical replication.
@@ -437,7 +435,7 @@ pub trait RelayStore: Dialect {
         connection: &mut Self::Connection,
         names: &Names,
         signals: &str,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<()>> + Send;
 
     /// Forwards the notifications of other processes to `signals` until the connection is lost. Never returns if the
     /// database has no notifications.
@@ -446,4 +444,12 @@ pub trait RelayStore: Dialect {
         names: &Names,
         signals: &Signals,
     ) -> impl Future<Output = sqlx::Error> + Send;
+}
+
+impl<DB: Dialect> Store<DB> {
+    /// Counts up to `most` events above the lowest position, without locks.
+    pub async fn backlog(&self, connection: &mut DB::Connection, most: u32) -> SqlResult<Backlog> {
+        let query = self.sql.backlog.query().bind(most);
+        query.one(connection).await
+    }
 }

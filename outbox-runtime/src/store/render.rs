@@ -141,15 +141,20 @@ impl Names {
     ///
     /// Quoted strings, quoted identifiers and comments are not changed.
     pub fn render(&self, sql: &str) -> String {
+        self.render_quoted('"', sql)
+    }
+
+    /// Like [`render`](Self::render), with the quotes of a dialect.
+    pub(super) fn render_quoted(&self, quote: char, sql: &str) -> String {
         if *self == Self::default() {
             return sql.to_owned();
         }
         let mut rendered = String::with_capacity(sql.len() + 256);
         for token in tokens(sql) {
             if OBJECTS.contains(&token) {
-                rendered.push_str(&self.qualified(token));
+                rendered.push_str(&self.qualified_quoted(quote, token));
             } else if INDEXES.contains(&token) {
-                rendered.push_str(&format!("\"{}{token}\"", self.prefix));
+                rendered.push_str(&format!("{quote}{}{token}{quote}", self.prefix));
             } else {
                 rendered.push_str(token);
             }
@@ -159,9 +164,14 @@ impl Names {
 
     /// The quoted name of an object with its schema, for `to_regclass`.
     pub fn qualified(&self, object: &str) -> String {
+        self.qualified_quoted('"', object)
+    }
+
+    fn qualified_quoted(&self, quote: char, object: &str) -> String {
+        let name = format!("{quote}{}{object}{quote}", self.prefix);
         match &self.schema {
-            Some(schema) => format!("\"{schema}\".\"{}{object}\"", self.prefix),
-            None => format!("\"{}{object}\"", self.prefix),
+            Some(schema) => format!("{quote}{schema}{quote}.{name}"),
+            None => name,
         }
     }
 }

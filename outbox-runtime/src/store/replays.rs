@@ -1,43 +1,71 @@
-use std::future::Future;
-
-use super::{CauseId, Dialect};
+use super::{CauseId, Dialect, SqlResult, Store, Value};
 
 /// A replay whose messages wait: its id, their number, and since when, in Unix milliseconds.
 pub(crate) type HeldReplay = (String, i64, Option<i64>);
 
-/// Stores what consumers know about replays, in which a broker delivers acknowledged messages again.
-///
-/// Each method is one statement.
-pub trait ReplayStore: Dialect {
+/// What consumers know about replays, in which a broker delivers acknowledged messages again.
+impl<DB: Dialect> Store<DB> {
     /// Stores [`last_seen`](super::IncidentRow::last_seen) of several kinds. Each pair is a kind and its value.
-    fn store_all_seen(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn store_all_seen(
+        &self,
+        connection: &mut DB::Connection,
         seen: &[(String, String)],
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> SqlResult<()> {
+        let seen = Value::Rows(vec![
+            ("kind", Value::texts(seen.iter().map(|one| &*one.0))),
+            ("last_seen", Value::texts(seen.iter().map(|one| &*one.1))),
+        ]);
+        let query = self.sql.incident_see_all.query().bind(seen);
+        query.run(connection).await
+    }
 
     /// Returns until when retention may have removed keys of a handler, in Unix milliseconds, and `last_seen` of `kind`.
-    fn replay_state(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn replay_state(
+        &self,
+        connection: &mut DB::Connection,
         consumer: &str,
         event_type: &str,
         kind: &str,
-    ) -> impl Future<Output = Result<(Option<i64>, Option<String>), sqlx::Error>> + Send;
+    ) -> SqlResult<(Option<i64>, Option<String>)> {
+        let query = self
+            .sql
+            .replay_state
+            .query()
+            .bind(consumer)
+            .bind(event_type)
+            .bind(kind);
+        query.one(connection).await
+    }
 
     /// Returns the replays of up to `lanes` dead letters with this cause.
-    fn held_replays(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn held_replays(
+        &self,
+        connection: &mut DB::Connection,
         cause: CauseId,
         lanes: i64,
-    ) -> impl Future<Output = Result<Vec<HeldReplay>, sqlx::Error>> + Send;
+    ) -> SqlResult<Vec<HeldReplay>> {
+        let query = self
+            .sql
+            .replay_held
+            .query()
+            .bind(cause.number())
+            .bind(lanes);
+        query.all(connection).await
+    }
 
     /// Makes the dead letters of a replay due. Returns their number.
-    fn release_replay(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn release_replay(
+        &self,
+        connection: &mut DB::Connection,
         cause: CauseId,
         replay: &str,
-    ) -> impl Future<Output = Result<u64, sqlx::Error>> + Send;
+    ) -> SqlResult<u64> {
+        let query = self
+            .sql
+            .replay_release
+            .query()
+            .bind(cause.number())
+            .bind(replay);
+        query.count_changes(connection).await
+    }
 }

@@ -1,12 +1,11 @@
 use std::collections::BTreeMap;
-use std::future::Future;
 
-use sqlx::{ColumnIndex, Decode, Row, Type};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::lossy_text::lossy_text;
-use super::{Dialect, NoteRow};
+use super::row::{FromRow, RowReader};
+use super::write::headers_json;
+use super::{Dialect, NoteRow, SqlResult, Store};
 
 /// Selects events of the outbox. `None` matches all.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -52,22 +51,16 @@ pub struct FoundEvent {
     pub(crate) aggregate: Option<(String, String)>,
 }
 
-/// Reads a row of `republish_find.sql`.
-pub(super) fn read_found<'r, R: Row>(row: &'r R) -> Result<FoundEvent, sqlx::Error>
-where
-    usize: ColumnIndex<R>,
-    bool: Decode<'r, R::Database> + Type<R::Database>,
-    i64: Decode<'r, R::Database> + Type<R::Database>,
-    Uuid: Decode<'r, R::Database> + Type<R::Database>,
-    Vec<u8>: Decode<'r, R::Database>,
-{
-    Ok(FoundEvent {
-        id: row.try_get(0)?,
-        may_repeat: row.try_get(1)?,
-        // A writer in another language can have stored an invalid id in SQLite.
-        message_id: row.try_get(2).unwrap_or_default(),
-        aggregate: lossy_text(row, 3)?.zip(lossy_text(row, 4)?),
-    })
+/// A row of `republish_find.sql`.
+impl FromRow for FoundEvent {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            id: row.read()?,
+            may_repeat: row.read()?,
+            message_id: row.read_if_valid().unwrap_or_default(),
+            aggregate: row.read_lossy()?.zip(row.read_lossy()?),
+        })
+    }
 }
 
 /// Events to republish.
@@ -84,25 +77,56 @@ pub struct EventsToCopy<'a> {
 }
 
 /// Adds events to the outbox again.
-pub trait RepublishStore: Dialect {
+impl<DB: Dialect> Store<DB> {
     /// Returns the ids of the oldest and the newest event, or 0.
-    fn event_range(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-    ) -> impl Future<Output = Result<(i64, i64), sqlx::Error>> + Send;
+    pub(crate) async fn event_range(
+        &self,
+        connection: &mut DB::Connection,
+    ) -> SqlResult<(i64, i64)> {
+        self.sql.republish_range.query().one(connection).await
+    }
 
     /// Returns events in their order. Republished copies are left out.
-    fn find_events(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn find_events(
+        &self,
+        connection: &mut DB::Connection,
         request: &EventRequest<'_>,
-    ) -> impl Future<Output = Result<Vec<FoundEvent>, sqlx::Error>> + Send;
+    ) -> SqlResult<Vec<FoundEvent>> {
+        let criteria = request.criteria;
+        let query = self
+            .sql
+            .republish_find
+            .query()
+            .bind(request.after)
+            .bind(request.up_to)
+            .bind(request.limit)
+            .bind(request.consumer)
+            .bind(criteria.event_types.as_deref())
+            .bind(&criteria.aggregate_type)
+            .bind(&criteria.aggregate_id)
+            .bind(criteria.since)
+            .bind(criteria.before)
+            .bind(criteria.aggregate_ids.as_deref());
+        query.all(connection).await
+    }
 
-    /// Adds copies of events to the end of the log, in the same order, and writes the notes. It is one statement, or
-    /// part of a transaction of the caller. Returns the number of copies.
-    fn copy_events(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    /// Adds copies of events to the end of the log, in the same order, and writes the notes. Returns their number.
+    pub(crate) async fn copy_events(
+        &self,
+        connection: &mut DB::Connection,
         events: &EventsToCopy<'_>,
-    ) -> impl Future<Output = Result<u64, sqlx::Error>> + Send;
+    ) -> SqlResult<u64> {
+        let headers = headers_json(events.headers);
+        let query = self
+            .sql
+            .republish_copy
+            .query()
+            .bind(events.ids)
+            .bind(&headers)
+            .bind(events.note.run)
+            .bind(events.consumer)
+            .bind(events.note.operator)
+            .bind(events.note.reason);
+        query.count_changes(connection).await
+    }
 }

@@ -1,7 +1,8 @@
 use std::future::Future;
 use std::time::Duration;
 
-use super::Dialect;
+use super::query::Statement;
+use super::{Dialect, SqlResult, Store};
 
 /// A table, or a part of one, from which retention deletes finished rows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -67,23 +68,45 @@ pub struct RemovalResult {
 
 /// Deletes or archives finished rows.
 pub trait RetentionStore: Dialect {
-    /// The database's error code for a full disk.
-    const DISK_FULL: &str;
-
-    /// Counts the rows that are older than `age` among the first `ceiling` finished rows.
-    fn count_finished(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-        table: RetentionTable,
-        age: Duration,
-        ceiling: u32,
-    ) -> impl Future<Output = Result<i64, sqlx::Error>> + Send;
-
     /// Deletes some rows, the oldest first. It is one statement, or part of a transaction of the caller. Several
     /// instances can do it at the same time.
     fn remove_finished(
         connection: &mut Self::Connection,
-        queries: &Self::Queries,
+        store: &Store<Self>,
         request: &RemovalRequest,
-    ) -> impl Future<Output = Result<RemovalResult, sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<RemovalResult>> + Send;
+}
+
+/// Finished rows.
+impl<DB: Dialect> Store<DB> {
+    /// Counts the rows that are older than `age` among the first `ceiling` finished rows.
+    pub(crate) async fn count_finished(
+        &self,
+        connection: &mut DB::Connection,
+        table: RetentionTable,
+        age: Duration,
+        ceiling: u32,
+    ) -> SqlResult<i64> {
+        let query = self
+            .sql
+            .retention_count
+            .query()
+            .bind(table.name())
+            .bind(age)
+            .bind(ceiling);
+        query.one(connection).await
+    }
+
+    /// The statement that deletes finished rows of a table. Its arguments depend on the database.
+    pub(super) const fn removal(&self, table: RetentionTable) -> &Statement<DB> {
+        match table {
+            RetentionTable::Outbox => &self.sql.retention_outbox,
+            RetentionTable::Journal => &self.sql.retention_journal,
+            RetentionTable::Inbox => &self.sql.retention_inbox,
+            RetentionTable::Calls => &self.sql.retention_calls,
+            RetentionTable::Sagas => &self.sql.retention_sagas,
+            RetentionTable::Discarded => &self.sql.retention_discarded,
+            RetentionTable::Notes => &self.sql.retention_notes,
+        }
+    }
 }

@@ -1,10 +1,8 @@
 //! The backlog for which the timeouts of sagas wait. Times are Unix milliseconds by the database's clock.
 
-use std::future::Future;
-
 use uuid::Uuid;
 
-use super::Dialect;
+use super::{Dialect, SqlResult, Store, own_lane};
 
 /// A row of `saga_instances.sql`: owner, end of the lease, number of partitions, and lag in milliseconds. A release that
 /// does not wait for the backlog reports no lag.
@@ -27,45 +25,86 @@ pub struct ReadyRequest<'a> {
 }
 
 /// Finds the messages that must precede a timeout.
-pub trait SagaBacklogStore: Dialect {
+impl<DB: Dialect> Store<DB> {
     /// Returns the current time, and the time before which all events of these types are published. It checks up to
     /// `most` rows.
-    fn published_until(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn published_until(
+        &self,
+        connection: &mut DB::Connection,
         event_types: &[&str],
         most: i64,
-    ) -> impl Future<Output = Result<(i64, i64), sqlx::Error>> + Send;
+    ) -> SqlResult<(i64, i64)> {
+        let query = self
+            .sql
+            .saga_unpublished
+            .query()
+            .bind(event_types)
+            .bind(most);
+        query.one(connection).await
+    }
 
     /// Returns the instances that run consumers, ordered by owner.
-    fn instance_lags(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-    ) -> impl Future<Output = Result<Vec<InstanceLag>, sqlx::Error>> + Send;
+    pub(crate) async fn instance_lags(
+        &self,
+        connection: &mut DB::Connection,
+    ) -> SqlResult<Vec<InstanceLag>> {
+        self.sql.saga_instances.query().all(connection).await
+    }
 
     /// Returns the sagas whose next timeout can fire, the earliest first.
-    fn ready_timeouts(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn ready_timeouts(
+        &self,
+        connection: &mut DB::Connection,
         request: ReadyRequest<'_>,
-    ) -> impl Future<Output = Result<Vec<ReadyTimeout>, sqlx::Error>> + Send;
+    ) -> SqlResult<Vec<ReadyTimeout>> {
+        let lane_prefix = own_lane("");
+        let query = self
+            .sql
+            .saga_ready
+            .query()
+            .bind(request.saga)
+            .bind(request.until)
+            .bind(request.expired_until)
+            .bind(&lane_prefix)
+            .bind(request.most);
+        query.all(connection).await
+    }
 
     /// Counts up to `most` messages of a lane, and the events among them that occurred before `deadline`.
-    fn count_lane(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn count_lane(
+        &self,
+        connection: &mut DB::Connection,
         consumer: &str,
         lane: &str,
         deadline: i64,
         most: i64,
-    ) -> impl Future<Output = Result<(i64, i64), sqlx::Error>> + Send;
+    ) -> SqlResult<(i64, i64)> {
+        let query = self
+            .sql
+            .saga_lane
+            .query()
+            .bind(consumer)
+            .bind(lane)
+            .bind(deadline)
+            .bind(most);
+        query.one(connection).await
+    }
 
     /// Makes a lane due after `millis`, unless its first message has failed.
-    fn hold_lane(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn hold_lane(
+        &self,
+        connection: &mut DB::Connection,
         consumer: &str,
         lane: &str,
         millis: i64,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> SqlResult<()> {
+        let query = self
+            .sql
+            .saga_hold
+            .query()
+            .bind(consumer)
+            .bind(lane)
+            .bind(millis);
+        query.run(connection).await
+    }
 }

@@ -1,34 +1,6 @@
 use std::future::Future;
-use std::time::Duration;
 
-use time::OffsetDateTime;
-
-use super::Dialect;
-use super::EventRow;
-
-/// The end of the key of a rescheduled event whose business key is already in the outbox. A template can't contain a
-/// tab. `scheduled_move.sql` moves such an event without its key.
-pub(crate) const REPEATED_KEY: &str = "\tagain";
-
-/// A scheduled event.
-#[derive(Debug)]
-pub struct ScheduledRow {
-    /// The event.
-    pub event: EventRow,
-    /// When it is due.
-    pub due: Due,
-    /// Whether its unit of work has cancelled its key. It is then stored even if the outbox has the key.
-    pub(crate) is_rescheduled: bool,
-}
-
-/// When a scheduled event is due.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Due {
-    /// At this time.
-    At(OffsetDateTime),
-    /// This long after the insert, by the database's clock.
-    After(Duration),
-}
+use super::{Dialect, SqlResult, Store};
 
 /// The result of moving due events.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -48,31 +20,41 @@ pub trait ScheduleStore: Dialect {
     /// If a relay is moving the event to the outbox, or another transaction is replacing it, the call waits for it.
     fn cancel_scheduled(
         connection: &mut Self::Connection,
-        queries: &Self::Queries,
+        store: &Store<Self>,
         event_type: &str,
         keys: &[String],
-    ) -> impl Future<Output = Result<bool, sqlx::Error>> + Send;
-
-    /// Whether an event with one of these keys is scheduled.
-    fn is_scheduled(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-        event_type: &str,
-        keys: &[String],
-    ) -> impl Future<Output = Result<bool, sqlx::Error>> + Send;
-
-    /// Returns the milliseconds until the next event is due, by the database's clock. Negative if it is overdue, `None`
-    /// if no event is scheduled.
-    fn next_due(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-    ) -> impl Future<Output = Result<Option<i64>, sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<bool>> + Send;
 
     /// Moves up to `most` due events to the outbox, the oldest first. It is one statement, or part of a transaction of
     /// the caller.
     fn move_due(
         connection: &mut Self::Connection,
-        queries: &Self::Queries,
+        store: &Store<Self>,
         most: i64,
-    ) -> impl Future<Output = Result<MovedEvents, sqlx::Error>> + Send;
+    ) -> impl Future<Output = SqlResult<MovedEvents>> + Send;
+}
+
+/// Scheduled events.
+impl<DB: Dialect> Store<DB> {
+    /// Whether an event with one of these keys is scheduled.
+    pub(crate) async fn is_scheduled(
+        &self,
+        connection: &mut DB::Connection,
+        event_type: &str,
+        keys: &[String],
+    ) -> SqlResult<bool> {
+        let query = self
+            .sql
+            .scheduled_exists
+            .query()
+            .bind(event_type)
+            .bind(keys);
+        query.one(connection).await
+    }
+
+    /// Returns the milliseconds until the next event is due, by the database's clock. Negative if it is overdue, `None`
+    /// if no event is scheduled.
+    pub(crate) async fn next_due(&self, connection: &mut DB::Connection) -> SqlResult<Option<i64>> {
+        self.sql.scheduled_next.query().one(connection).await
+    }
 }

@@ -1,49 +1,49 @@
-use std::sync::Arc;
+//! The statements that each database has. Each is the file of its name in `<database>/sql/`.
 
-use sqlx::AssertSqlSafe;
+use super::query::Statement;
 
-use super::Names;
-
-/// An SQL statement with the schema and the prefix of an outbox.
-#[derive(Debug, Clone)]
-pub struct Statement(Arc<str>);
-
-impl Statement {
-    pub(crate) fn new(names: &Names, sql: &str) -> Self {
-        Self(names.render(sql).into())
-    }
-
-    /// The statement for sqlx. It contains no user input.
-    pub(crate) fn sql(&self) -> AssertSqlSafe<Arc<str>> {
-        AssertSqlSafe(Arc::clone(&self.0))
-    }
-
-    pub(crate) fn as_str(&self) -> &str {
-        &self.0
-    }
-}
-
-/// Declares a type with the statements of a database, each by the name of its file in `sql/`.
-#[cfg(any(feature = "postgres", feature = "sqlite"))]
+/// Declares a struct with a [`Statement`] for each name, and a macro that creates it from the files in the folder `sql/`
+/// beside its caller. So a missing file is a compile error.
 macro_rules! statements {
-    ($visibility:vis struct $type:ident; $($name:ident)*) => {
-        /// The statements in `sql/`, each under the name of its file.
-        #[derive(Debug)]
-        $visibility struct $type {
-            $(pub(super) $name: Statement,)*
+    ($(#[$attribute:meta])* $visibility:vis struct $type:ident, $include:ident; $($name:ident)*) => {
+        $(#[$attribute])*
+        $visibility struct $type<DB> {
+            $(pub(super) $name: Statement<DB>,)*
         }
 
-        impl $type {
-            pub(super) fn new(names: &Names) -> Self {
-                Self {
-                    $($name: Statement::new(
-                        names,
-                        include_str!(concat!("sql/", stringify!($name), ".sql")),
-                    ),)*
+        #[allow(unused_macros, reason = "a build can have no database")]
+        macro_rules! $include {
+            ($names:expr) => {
+                $type {
+                    $($name: Statement::new($names, include_str!(concat!("sql/", stringify!($name), ".sql"))),)*
                 }
-            }
+            };
         }
     };
 }
-#[cfg(any(feature = "postgres", feature = "sqlite"))]
-pub(crate) use statements;
+
+statements! {
+    /// The statements of the operations of [`Store`](super::Store). They take the same values and return the same
+    /// columns on each database.
+    #[cfg_attr(not(feature = "testing"), allow(dead_code, reason = "some are for the test kit"))]
+    pub(super) struct Statements, include_statements;
+    attempt_alone attempt_begin attempt_end audit_runs audit_subjects backlog call_add call_find call_list
+    call_lock call_note call_update call_wait call_wake check_objects check_server consumers_end consumers_read
+    consumers_register consumers_rename count_rows flow_calls flow_correlated flow_events flow_range
+    flow_receipts flow_subscriptions format_1_causes format_1_leases format_1_migration format_1_set_causes
+    inbox_done inbox_key_owner inbox_key_use inbox_missing inbox_traces inbox_unclaim incident_close
+    incident_open incident_read incident_see incident_see_all lease_begin lease_end log_doubtful log_rewind
+    log_state log_trimmed migration_columns migrations_applied note_add now park_events parked_attempts
+    parked_candidates parked_content parked_gone_lanes parked_lanes parked_list parked_next_cause parked_notes
+    parked_of_event parked_published parked_remove_lanes parked_summary parked_wait partition_add
+    partition_claim partition_release partition_vacant recent_event_types relay_claim relay_release relay_vacant
+    replay_held replay_release replay_state republish_copy republish_find republish_range retention_calls
+    retention_count retention_discarded retention_inbox retention_journal retention_notes retention_outbox
+    retention_sagas routing_read routing_store saga_add saga_count saga_due saga_find saga_history saga_hold
+    saga_instances saga_key_taken saga_kinds saga_lane saga_list saga_lock saga_note saga_parked saga_ready
+    saga_try_lock saga_undos saga_unpublished saga_wake scheduled_exists scheduled_next server_info
+    status_instances status_rates status_shards testing_advance_calls testing_advance_retries
+    testing_advance_sagas testing_advance_scheduled testing_calls_due testing_pending_events testing_retries_due
+}
+
+pub(super) use {include_statements, statements};

@@ -1,9 +1,7 @@
-use std::future::Future;
-
 use uuid::Uuid;
 
 use super::migration::creating_sql;
-use super::{Dialect, MigrationStore, Names};
+use super::{Dialect, MigrationStore, Names, SqlResult, Store};
 
 /// A lease: owner, role, process, health, milliseconds until it ends, and the number of its partitions.
 pub(crate) type InstanceRow = (Uuid, String, String, String, i64, i64);
@@ -16,45 +14,66 @@ pub(crate) type FindingRow = (bool, String, String, String);
 /// A table, view or index: its name, and for a table its estimated rows and bytes if they are known.
 pub(crate) type ObjectRow = (String, Option<i64>, Option<i64>);
 
-/// Reads the state of a service and of its database for operators. No method writes or locks rows.
-pub trait StatusStore: Dialect {
+/// The state of a service and of its database, for operators. No method writes or locks rows.
+impl<DB: Dialect> Store<DB> {
     /// The database's version, and its time in milliseconds since 1970.
-    fn server_info(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-    ) -> impl Future<Output = Result<(String, i64), sqlx::Error>> + Send;
+    pub(crate) async fn server_info(
+        &self,
+        connection: &mut DB::Connection,
+    ) -> SqlResult<(String, i64)> {
+        self.sql.server_info.query().one(connection).await
+    }
 
     /// The leases of relays and consumers.
-    fn list_instances(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-    ) -> impl Future<Output = Result<Vec<InstanceRow>, sqlx::Error>> + Send;
+    pub(crate) async fn list_instances(
+        &self,
+        connection: &mut DB::Connection,
+    ) -> SqlResult<Vec<InstanceRow>> {
+        self.sql.status_instances.query().all(connection).await
+    }
 
     /// All shards.
-    fn list_shards(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-    ) -> impl Future<Output = Result<Vec<ShardRow>, sqlx::Error>> + Send;
+    pub(crate) async fn list_shards(
+        &self,
+        connection: &mut DB::Connection,
+    ) -> SqlResult<Vec<ShardRow>> {
+        self.sql.status_shards.query().all(connection).await
+    }
 
     /// The messages that were recently published and handled.
-    fn rates(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
-    ) -> impl Future<Output = Result<Vec<RateRow>, sqlx::Error>> + Send;
+    pub(crate) async fn rates(&self, connection: &mut DB::Connection) -> SqlResult<Vec<RateRow>> {
+        self.sql.status_rates.query().all(connection).await
+    }
 
     /// Checks the server's settings, and the privileges on those `objects` that exist.
-    fn check_server(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn check_server(
+        &self,
+        connection: &mut DB::Connection,
         objects: &[String],
-    ) -> impl Future<Output = Result<Vec<FindingRow>, sqlx::Error>> + Send;
+    ) -> SqlResult<Vec<FindingRow>> {
+        let query = self
+            .sql
+            .check_server
+            .query()
+            .bind(objects)
+            .bind(self.names.schema());
+        query.all(connection).await
+    }
 
     /// Returns those `objects` that exist.
-    fn find_objects(
-        connection: &mut Self::Connection,
-        queries: &Self::Queries,
+    pub(crate) async fn find_objects(
+        &self,
+        connection: &mut DB::Connection,
         objects: &[String],
-    ) -> impl Future<Output = Result<Vec<ObjectRow>, sqlx::Error>> + Send;
+    ) -> SqlResult<Vec<ObjectRow>> {
+        let query = self
+            .sql
+            .check_objects
+            .query()
+            .bind(objects)
+            .bind(self.names.schema());
+        query.all(connection).await
+    }
 }
 
 /// The names of the tables, views and indexes that the migrations create, with the prefix.

@@ -1,34 +1,50 @@
-use std::future::Future;
 use std::time::Duration;
 
-use sqlx::Database;
 use uuid::Uuid;
 
-use super::Names;
+use super::millis::MAX_DELAY;
+use super::{Dialect, SqlResult, Store};
 
 /// An event that is not published according to the position of its shard: the message id, the run that republished it,
 /// the event type, and the aggregate's type and id.
 pub type PendingEvent = (Uuid, Option<String>, String, Option<String>);
 
-/// Statements of the test kit.
-pub trait TestingStore: Database {
+/// The operations of the test kit.
+impl<DB: Dialect> Store<DB> {
     /// Returns up to `most` events that are not published according to the positions of their shards.
-    fn pending_events(
-        connection: &mut Self::Connection,
-        names: &Names,
+    pub(crate) async fn pending_events(
+        &self,
+        connection: &mut DB::Connection,
         most: i64,
-    ) -> impl Future<Output = Result<Vec<PendingEvent>, sqlx::Error>> + Send;
+    ) -> SqlResult<Vec<PendingEvent>> {
+        let query = self.sql.testing_pending_events.query().bind(most);
+        query.all(connection).await
+    }
 
     /// Moves the times of scheduled events, external calls and retries back, as if `time` had passed.
-    fn pass_time(
-        connection: &mut Self::Connection,
-        names: &Names,
+    pub(crate) async fn pass_time(
+        &self,
+        connection: &mut DB::Connection,
         time: Duration,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    ) -> SqlResult<()> {
+        for statement in [
+            &self.sql.testing_advance_scheduled,
+            &self.sql.testing_advance_calls,
+            &self.sql.testing_advance_sagas,
+            &self.sql.testing_advance_retries,
+        ] {
+            statement
+                .query()
+                .bind(time.min(MAX_DELAY))
+                .run(connection)
+                .await?;
+        }
+        Ok(())
+    }
 
     /// Makes all retries due.
-    fn make_retries_due(
-        connection: &mut Self::Connection,
-        names: &Names,
-    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+    pub(crate) async fn make_retries_due(&self, connection: &mut DB::Connection) -> SqlResult<()> {
+        self.sql.testing_calls_due.query().run(connection).await?;
+        self.sql.testing_retries_due.query().run(connection).await
+    }
 }

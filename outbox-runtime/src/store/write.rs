@@ -1,11 +1,13 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, HashSet};
 use std::future::Future;
+use std::time::Duration;
 
 use sqlx::Database;
+use time::OffsetDateTime;
 
 use super::persist::Change;
-use super::{ConflictMark, Dialect, Error, ScheduledRow, TableMapping};
+use super::{ConflictMark, Dialect, Error, Store, TableMapping};
 use crate::domain::{CHAIN_HEADER, MessageId, Shard};
 
 /// A change of one row of an aggregate's table.
@@ -48,6 +50,30 @@ pub struct EventRow {
     pub business_key: Option<String>,
     /// The event as JSON text.
     pub payload: String,
+}
+
+/// The end of the key of a rescheduled event whose business key is already in the outbox. A template can't contain a
+/// tab. `scheduled_move.sql` moves such an event without its key.
+pub(crate) const REPEATED_KEY: &str = "\tagain";
+
+/// A scheduled event.
+#[derive(Debug)]
+pub struct ScheduledRow {
+    /// The event.
+    pub event: EventRow,
+    /// When it is due.
+    pub due: Due,
+    /// Whether its unit of work has cancelled its key. It is then stored even if the outbox has the key.
+    pub(crate) is_rescheduled: bool,
+}
+
+/// When a scheduled event is due.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Due {
+    /// At this time.
+    At(OffsetDateTime),
+    /// This long after the insert, by the database's clock.
+    After(Duration),
 }
 
 /// The columns that are equal for all events of a commit.
@@ -114,7 +140,7 @@ pub trait WriteStore: Dialect {
     /// error. Rows are written in the order of table and id, so that two commits can't deadlock. Events follow.
     fn write(
         connection: &mut Self::Connection,
-        queries: &Self::Queries,
+        store: &Store<Self>,
         batch: WriteBatch<Self>,
     ) -> impl Future<Output = Result<(), Error>> + Send;
 }

@@ -240,7 +240,10 @@ impl<DB: Backend> TestApp<DB> {
             sleep(PAUSE).await;
         }
         let mut writing = self.outbox.write_connection().await?;
-        DB::pass_time(writing.connection(), self.outbox.names(), time)
+        self.outbox
+            .inner
+            .store
+            .pass_time(writing.connection(), time)
             .await
             .map_err(Error::database("advancing the time"))?;
         writing.finish().await?;
@@ -251,7 +254,10 @@ impl<DB: Backend> TestApp<DB> {
 
     async fn make_retries_due(&self) -> Result<(), Error> {
         let mut writing = self.outbox.write_connection().await?;
-        DB::make_retries_due(writing.connection(), self.outbox.names())
+        self.outbox
+            .inner
+            .store
+            .make_retries_due(writing.connection())
             .await
             .map_err(Error::database("making retries due"))?;
         writing.finish().await?;

@@ -126,7 +126,10 @@ pub(super) async fn has_saga_backlog<DB: Backend>(
 
 async fn next_timeout<DB: Backend>(outbox: &Outbox<DB>, saga: &str) -> Result<Option<i64>, Error> {
     let mut connection = outbox.connection().await?;
-    let next = DB::next_timeouts(&mut connection, &outbox.inner.queries, saga, 1)
+    let next = outbox
+        .inner
+        .store
+        .next_timeouts(&mut connection, saga, 1)
         .await
         .map_err(Error::database("querying the timeouts of sagas"))?;
     Ok(next.first().map(|&(_, wait)| wait))
@@ -148,10 +151,16 @@ async fn query_events<DB: Backend>(
     outbox: &Outbox<DB>,
 ) -> Result<(Option<i64>, Vec<PendingEvent>), Error> {
     let mut connection = outbox.connection().await?;
-    let next_due = DB::next_due(&mut connection, &outbox.inner.queries)
+    let next_due = outbox
+        .inner
+        .store
+        .next_due(&mut connection)
         .await
         .map_err(Error::database("querying scheduled events"))?;
-    let events = DB::pending_events(&mut connection, outbox.names(), MAX_QUERIED.into())
+    let events = outbox
+        .inner
+        .store
+        .pending_events(&mut connection, MAX_QUERIED.into())
         .await
         .map_err(Error::database("querying unpublished events"))?;
     Ok((next_due, events))

@@ -141,7 +141,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
                 // This statement is also the commit.
                 fault_point(Point::BeforeCommit, Error::committing).await?;
                 let connection = self.session.reader(&self.outbox).await?;
-                DB::write(connection, &self.outbox.inner.queries, batch)
+                DB::write(connection, &self.outbox.inner.store, batch)
                     .await
                     .map_err(mark_unknown_outcome)?;
             } else {
@@ -210,7 +210,9 @@ impl<DB: Backend> Outbox<DB> {
 /// unknown.
 fn mark_unknown_outcome(error: Error) -> Error {
     match error {
-        Error::Database { source, .. } if store::is_connection_lost(&source) => {
+        Error::Database { source, .. }
+            if store::classify(&source).cause == store::Cause::ConnectionLost =>
+        {
             Error::CommitOutcomeUnknown { source }
         }
         error => error,

@@ -11,7 +11,7 @@ use super::limits::{EventLimits, LimitCheck};
 use super::notifier::Notifier;
 use super::pool_state::PoolState;
 use crate::clock::Clock;
-use crate::store::{self, Backend, Error, Migration, Names, Signals};
+use crate::store::{self, Backend, Error, Migration, Names, Signals, Store};
 use crate::telemetry::metrics::Metrics;
 
 /// Timeout for SQLite's write lock.
@@ -45,7 +45,7 @@ pub(crate) struct Inner<DB: Backend> {
     pub(crate) pool_state: Arc<PoolState>,
     pub(super) limits: LimitCheck,
     pub(crate) names: Names,
-    pub(crate) queries: DB::Queries,
+    pub(crate) store: Store<DB>,
     pub(super) saga_table: &'static store::TableMapping,
     pub(crate) clock: Clock,
     pub(crate) metrics: Metrics,
@@ -139,17 +139,17 @@ impl<DB: Backend> Outbox<DB> {
 
     pub(crate) async fn apply_migrations(&self) -> Result<(), Error> {
         DB::check_version(&self.inner.pool).await?;
-        store::migrate(&self.inner.pool, &self.inner.names).await?;
+        self.inner.store.migrate(&self.inner.pool).await?;
         self.complete_upgrade().await.map(drop)
     }
 
     /// Checks the migrations, and does the part of an upgrade from format 1 that SQL can't do. Returns whether the
     /// tables had that format.
     pub(crate) async fn complete_upgrade(&self) -> Result<bool, Error> {
-        let Inner { pool, names, .. } = &*self.inner;
-        let was_format_1 = store::check_migrations(pool, names).await?.was_format_1;
+        let Inner { pool, store, .. } = &*self.inner;
+        let was_format_1 = store.check_migrations(pool).await?.was_format_1;
         if was_format_1 {
-            store::complete_upgrade(pool, names).await?;
+            store.complete_upgrade(pool).await?;
         }
         Ok(was_format_1)
     }
@@ -169,7 +169,7 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// Cancelling it has no effect.
     pub async fn missing_migrations(&self) -> Result<Vec<Migration>, Error> {
-        let applied = store::read_applied(&self.inner.pool, &self.inner.names).await?;
+        let applied = self.inner.store.read_applied(&self.inner.pool).await?;
         Ok(store::missing_migrations::<DB>(&self.inner.names, applied))
     }
 
@@ -185,7 +185,7 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// Cancelling it has no effect.
     pub async fn check_migrations(&self) -> Result<(), Error> {
-        let applied = store::check_migrations(&self.inner.pool, &self.inner.names);
+        let applied = self.inner.store.check_migrations(&self.inner.pool);
         applied.await.map(drop)
     }
 
@@ -280,7 +280,7 @@ impl<DB: Backend> OutboxBuilder<DB> {
             inner: Arc::new(Inner {
                 metrics: Metrics::new(&self.service, &self.clock),
                 service: self.service,
-                queries: DB::queries(&names),
+                store: DB::new_store(&names),
                 saga_table: store::saga_table(&names),
                 clock: self.clock,
                 pool: self.pool,

@@ -81,7 +81,7 @@ pub(crate) fn is_database_failure(error: &(dyn StdError + 'static)) -> bool {
         let of_runtime = error.downcast_ref::<store::Error>();
         let of_sqlx = error.downcast_ref::<sqlx::Error>();
         of_runtime.is_some_and(store::Error::is_transient)
-            || of_sqlx.is_some_and(store::is_transient)
+            || of_sqlx.is_some_and(|error| store::classify(error).is_transient)
     };
     is_version_conflict(error) || chain(error).any(is_transient)
 }
@@ -91,7 +91,7 @@ pub(crate) fn is_database_failure(error: &(dyn StdError + 'static)) -> bool {
 fn is_serialization_failure(error: &(dyn StdError + 'static)) -> bool {
     chain(error)
         .filter_map(|error| error.downcast_ref::<sqlx::Error>())
-        .any(store::is_serialization_failure)
+        .any(|error| store::classify(error).cause == store::Cause::SerializationFailure)
 }
 
 /// The error and its chain of sources.

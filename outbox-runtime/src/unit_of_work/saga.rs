@@ -1,15 +1,15 @@
 use super::outbox::Outbox;
 use super::saga_effects::SagaEffects;
 use super::work::UnitOfWork;
-use crate::store::{Backend, EncodedEvent, Error, SagaRow};
+use crate::store::{Backend, EncodedEvent, Error, SagaRow, Store};
 
 impl<DB: Backend> UnitOfWork<'_, DB> {
     /// The connection of the transaction for the runtime's own statements, which need no check afterwards.
-    pub(crate) async fn store(&mut self) -> Result<(&mut DB::Connection, &DB::Queries), Error> {
+    pub(crate) async fn store(&mut self) -> Result<(&mut DB::Connection, &Store<DB>), Error> {
         self.step.begin()?;
         let connection = self.session.writer(&self.outbox).await?;
         self.step.finish();
-        Ok((connection, &self.outbox.inner.queries))
+        Ok((connection, &self.outbox.inner.store))
     }
 
     pub(crate) const fn outbox(&self) -> &Outbox<DB> {

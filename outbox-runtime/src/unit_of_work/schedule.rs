@@ -172,20 +172,20 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         self.flush().await?;
         self.step.begin()?;
         let connection = self.session.writer(&self.outbox).await?;
-        let queries = &self.outbox.inner.queries;
+        let store = &self.outbox.inner.store;
         let KeyLookup {
             certain: mut keys,
             ambiguous,
         } = lookup;
         let is_cancelled =
-            DB::cancel_scheduled(connection, queries, event_type, &with_repeated(&keys))
+            DB::cancel_scheduled(connection, store, event_type, &with_repeated(&keys))
                 .await
                 .map_err(Error::database(CANCELLING))?;
         if !is_cancelled && !ambiguous.is_empty() {
-            let is_missed =
-                DB::is_scheduled(connection, queries, event_type, &with_repeated(&ambiguous))
-                    .await
-                    .map_err(Error::database(CANCELLING))?;
+            let is_missed = store
+                .is_scheduled(connection, event_type, &with_repeated(&ambiguous))
+                .await
+                .map_err(Error::database(CANCELLING))?;
             if is_missed {
                 return Err(Error::AmbiguousKey { event_type });
             }

@@ -208,10 +208,11 @@ impl<DB: Backend> Stage<DB> {
             self.batch.events.push(event);
         }
         let (aggregate_type, mut arguments) = ("saga", DB::Arguments::default());
-        DB::bind_saga(&mut arguments, &row).map_err(|source| Error::Column {
-            aggregate_type,
-            source,
-        })?;
+        row.bind::<DB>(&mut arguments)
+            .map_err(|source| Error::Column {
+                aggregate_type,
+                source,
+            })?;
         self.batch.arguments.push(arguments);
         self.batch.rows.push(RowWrite {
             change: Change::Update,

@@ -208,7 +208,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
         let connection = self.session.writer(&self.outbox).await?;
         let written = tokio::select! {
             biased;
-            written = DB::write(connection, &self.outbox.inner.queries, batch) => written,
+            written = DB::write(connection, &self.outbox.inner.store, batch) => written,
             () = lost => Err(Error::database("writing a unit of work")(dead_connection())),
         };
         written
@@ -219,7 +219,9 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     /// Replaces SQLite's lock error in a joined transaction by an error with the solution.
     pub(super) fn explain_lock_error(&self, error: Error) -> Error {
         match error {
-            Error::Database { source, .. } if self.is_joined && store::is_locked(&source) => {
+            Error::Database { source, .. }
+                if self.is_joined && store::classify(&source).cause == store::Cause::WriteLock =>
+            {
                 Error::DeferredTransaction { source }
             }
             error => error,

@@ -32,7 +32,9 @@ impl<DB: Backend> Outbox<DB> {
     /// Counts the parked messages of each consumer. A message counts as failing after `failing` attempts.
     pub(crate) async fn parked_summary(&self, failing: u32) -> Result<Vec<ParkedSummary>, Error> {
         let mut connection = self.connection().await?;
-        DB::parked_summary(&mut connection, &self.inner.queries, failing)
+        self.inner
+            .store
+            .parked_summary(&mut connection, failing)
             .await
             .map_err(Error::database("counting parked messages"))
     }

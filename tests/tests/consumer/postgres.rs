@@ -63,7 +63,7 @@ async fn a_version_conflict_is_retried_immediately() {
 async fn a_duplicate_does_not_abort_the_transaction() {
     let fixture = postgres().await;
     let message = message(&paid("a", 100), "order-1", 1);
-    let queries = Postgres::queries(&Names::default());
+    let store = Postgres::new_store(&Names::default());
     let claim = Claim {
         consumer: "c",
         idempotency_key: "k",
@@ -73,7 +73,7 @@ async fn a_duplicate_does_not_abort_the_transaction() {
     let mut connection = fixture.pool.acquire().await.unwrap();
     let mut transaction = connection.begin().await.unwrap();
     for is_first in [true, false] {
-        let claimed = Postgres::claim(&mut transaction, &queries, claim)
+        let claimed = Postgres::claim(&mut transaction, &store, claim)
             .await
             .unwrap();
         assert_eq!(matches!(claimed, ClaimResult::First { .. }), is_first);
@@ -170,7 +170,7 @@ async fn a_lane_that_becomes_free_midway_makes_no_duplicate() {
             }
         }
     });
-    let queries = Postgres::queries(&Names::default());
+    let store = Postgres::new_store(&Names::default());
     let mut connection = fixture.pool.acquire().await.unwrap();
     let (mut first, mut held) = (0, 0);
     for n in 0..3_000 {
@@ -181,7 +181,7 @@ async fn a_lane_that_becomes_free_midway_makes_no_duplicate() {
             lane: Some("lane"),
             metadata: &message.metadata,
         };
-        match Postgres::claim(&mut connection, &queries, claim)
+        match Postgres::claim(&mut connection, &store, claim)
             .await
             .unwrap()
         {

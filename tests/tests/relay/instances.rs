@@ -317,20 +317,20 @@ mod without_a_lease {
     on_both_databases!(nothing_is_claimed);
 
     async fn nothing_is_claimed<DB: TestDatabase>(fixture: Fixture<DB>) {
-        let queries = DB::queries(fixture.outbox.names());
+        let store = DB::new_store(fixture.outbox.names());
         let connection = &mut *fixture.pool.acquire().await.unwrap();
         let (owner, lease) = (uuid::Uuid::now_v7(), Duration::from_secs(60));
         // PostgreSQL reports the foreign key.
-        let shards = DB::claim_shards(connection, &queries, owner, 64).await;
+        let shards = store.claim_shards(connection, owner, 64).await;
         assert!(shards.unwrap_or_default().is_empty());
-        let partitions = DB::claim_partitions(connection, &queries, owner, 4, 4).await;
+        let partitions = store.claim_partitions(connection, owner, 4, 4).await;
         assert!(partitions.unwrap_or_default().is_empty());
 
-        let begin = DB::begin_lease(connection, &queries, owner, Role::Relay, lease, None);
+        let begin = store.begin_lease(connection, owner, Role::Relay, lease, None);
         begin.await.unwrap();
-        let shards = DB::claim_shards(connection, &queries, owner, 64).await;
+        let shards = store.claim_shards(connection, owner, 64).await;
         assert_eq!(shards.unwrap().len(), 64);
-        let partitions = DB::claim_partitions(connection, &queries, owner, 4, 4).await;
+        let partitions = store.claim_partitions(connection, owner, 4, 4).await;
         assert_eq!(partitions.unwrap().len(), 4);
     }
 }

@@ -587,22 +587,24 @@ async fn a_relay_that_stops_on_a_slow_disk_parks_what_it_holds<DB: TestDatabase>
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn a_transaction_that_locks_shards_may_not_stay_idle() {
-    use outbox_runtime::store::{Dialect, LeaseStore, ParkingStore, Role};
+    use outbox_runtime::store::{Dialect, ParkingStore, Role};
     use sqlx::Postgres;
 
     let fixture = outbox_tests::postgres().await;
-    let queries = Postgres::queries(fixture.outbox.names());
+    let store = Postgres::new_store(fixture.outbox.names());
     let relay = uuid::Uuid::from_u128(1);
     let mut transaction = fixture.pool.begin().await.unwrap();
     let lease = Duration::from_secs(60);
-    Postgres::begin_lease(&mut transaction, &queries, relay, Role::Relay, lease, None)
+    store
+        .begin_lease(&mut transaction, relay, Role::Relay, lease, None)
         .await
         .unwrap();
-    let claimed = Postgres::claim_shards(&mut transaction, &queries, relay, 1)
+    let claimed = store
+        .claim_shards(&mut transaction, relay, 1)
         .await
         .unwrap();
     let anchor = Default::default();
-    let locked = Postgres::lock_shards(&mut transaction, &queries, relay, &claimed, anchor)
+    let locked = Postgres::lock_shards(&mut transaction, &store, relay, &claimed, anchor)
         .await
         .unwrap();
     assert_eq!(locked.len(), 1);

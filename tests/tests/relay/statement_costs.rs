@@ -10,8 +10,9 @@ const FOLDER: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
     "/../outbox-runtime/src/store/postgres/sql"
 );
-/// The beginnings of statements that the runtime completes for each commit.
-const INCOMPLETE: [&str; 5] = [
+/// Parts of statements that the runtime completes.
+const INCOMPLETE: [&str; 6] = [
+    "count_rows",
     "insert_rescheduled",
     "insert_rescheduled_conflict",
     "insert_events",

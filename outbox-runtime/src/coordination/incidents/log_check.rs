@@ -91,7 +91,7 @@ impl<DB: Backend> Outbox<DB> {
     /// Returns the settings under which events can be lost.
     pub(crate) async fn unsafe_settings(&self) -> Result<Vec<FindingRow>, Error> {
         let mut connection = self.connection().await?;
-        let settings = DB::unsafe_settings(&mut connection, &self.inner.queries).await;
+        let settings = DB::unsafe_settings(&mut connection, &self.inner.store).await;
         settings.map_err(Error::database("checking the settings of the outbox"))
     }
 
@@ -110,8 +110,8 @@ impl<DB: Backend> Outbox<DB> {
 
     async fn repair_log(&self, anchor: Anchor, sees_all: bool) -> Result<LogState, Error> {
         let mut transaction = self.begin_own().await?;
-        let (connection, queries) = (transaction.connection(), &self.inner.queries);
-        let locked = DB::lock_log(connection, queries).await;
+        let (connection, store) = (transaction.connection(), &self.inner.store);
+        let locked = DB::lock_log(connection, store).await;
         locked.map_err(Error::database(CHECKING))?;
         // Another instance may have been faster.
         let state = self.log_state(connection, anchor).await?;
@@ -119,7 +119,7 @@ impl<DB: Backend> Outbox<DB> {
             Verdict::Intact => return Ok(state),
             _ if state.incident.is_some() => return Ok(state),
             Verdict::Replaced if sees_all => {
-                let rewound = DB::rewind(connection, queries, 0).await;
+                let rewound = store.rewind(connection, 0).await;
                 rewound.map_err(Error::database(CHECKING))?;
                 tracing::warn!(
                     target: "outbox_runtime::incidents::log_check",
@@ -143,7 +143,7 @@ impl<DB: Backend> Outbox<DB> {
         connection: &mut DB::Connection,
         anchor: Anchor,
     ) -> Result<LogState, Error> {
-        let state = DB::log_state(connection, &self.inner.queries, Some(anchor)).await;
+        let state = self.inner.store.log_state(connection, Some(anchor)).await;
         state.map_err(Error::database(CHECKING))
     }
 
@@ -165,7 +165,7 @@ impl<DB: Backend> Outbox<DB> {
 
     pub(crate) async fn store_lowest_id(&self) -> Result<(), Error> {
         let mut writing = self.write_connection().await?;
-        let stored = DB::store_lowest_id(writing.connection(), &self.inner.queries).await;
+        let stored = self.inner.store.store_lowest_id(writing.connection()).await;
         stored.map_err(Error::database(CHECKING))?;
         writing.finish().await
     }

@@ -127,7 +127,7 @@ impl<DB: Backend> Outbox<DB> {
         connection: &mut DB::Connection,
         kind: IncidentKind,
     ) -> Result<IncidentRow, Error> {
-        let rows = DB::read_incidents(connection, &self.inner.queries).await;
+        let rows = self.inner.store.read_incidents(connection).await;
         let mut rows = rows.map_err(Error::database(READING))?.into_iter();
         Ok(rows
             .find(|row| row.kind == kind.as_str())
@@ -151,8 +151,11 @@ impl<DB: Backend> Outbox<DB> {
         kind: IncidentKind,
         detail: &str,
     ) -> Result<(), Error> {
-        let opened =
-            DB::open_incident(connection, &self.inner.queries, kind.as_str(), detail).await;
+        let opened = self
+            .inner
+            .store
+            .open_incident(connection, kind.as_str(), detail)
+            .await;
         opened.map_err(Error::database(STORING))?;
         tracing::error!(target: "outbox_runtime::incidents", "{}", self.describe_incident(kind, detail));
         Ok(())
@@ -164,14 +167,11 @@ impl<DB: Backend> Outbox<DB> {
         seen: &str,
     ) -> Result<(), Error> {
         let mut writing = self.write_connection().await?;
-        DB::store_last_seen(
-            writing.connection(),
-            &self.inner.queries,
-            kind.as_str(),
-            seen,
-        )
-        .await
-        .map_err(Error::database(STORING))?;
+        self.inner
+            .store
+            .store_last_seen(writing.connection(), kind.as_str(), seen)
+            .await
+            .map_err(Error::database(STORING))?;
         writing.finish().await
     }
 

@@ -38,7 +38,11 @@ impl Replay<'_> {
         outbox: &Outbox<DB>,
         connection: &mut DB::Connection,
     ) -> Result<u64, sqlx::Error> {
-        DB::release_replay(connection, &outbox.inner.queries, cause_id(), self.0).await
+        outbox
+            .inner
+            .store
+            .release_replay(connection, cause_id(), self.0)
+            .await
     }
 
     /// Stores the decision, and releases the dead letters.
@@ -48,8 +52,10 @@ impl Replay<'_> {
         connection: &mut DB::Connection,
         decision: Resolution,
     ) -> Result<(), sqlx::Error> {
-        let queries = &outbox.inner.queries;
-        DB::store_last_seen(connection, queries, &self.row(), decision.as_str()).await?;
+        let store = &outbox.inner.store;
+        store
+            .store_last_seen(connection, &self.row(), decision.as_str())
+            .await?;
         self.release(outbox, connection).await.map(drop)
     }
 }

@@ -116,7 +116,7 @@ impl<DB: Backend> Claims<DB> {
         };
         let key = key_of_parked(&self.context, &mut transaction, handler, taken).await?;
         let claim = KeyedMessage::new(handler, message, &key).claim(None);
-        let result = DB::claim(transaction.connection(), self.context.queries(), claim).await?;
+        let result = DB::claim(transaction.connection(), self.context.store(), claim).await?;
         let answer = taken.answer.as_deref();
         Ok(Claimed::Open(OpenClaim {
             transaction,
@@ -174,15 +174,15 @@ impl<DB: Backend> Claims<DB> {
         transaction: &mut WriteTransaction<DB>,
         claim: Claim<'_>,
     ) -> Result<InboxRow, Error> {
-        let (connection, queries) = (transaction.connection(), self.context.queries());
+        let (connection, store) = (transaction.connection(), self.context.store());
         // Reading an inbox row is cheaper than a failed insert.
         if self.expects_duplicates() {
-            let (is_handled, sees_commits) = DB::is_handled(connection, queries, claim).await?;
+            let (is_handled, sees_commits) = store.is_handled(connection, claim).await?;
             if is_handled {
                 return Ok(InboxRow::Exists { sees_commits });
             }
         }
-        let result = DB::claim(connection, queries, claim).await;
+        let result = DB::claim(connection, store, claim).await;
         match result.inspect_err(|error| self.context.outbox.notice(error))? {
             ClaimResult::Duplicate => Ok(InboxRow::Exists {
                 sees_commits: false,
@@ -197,10 +197,10 @@ impl<DB: Backend> Claims<DB> {
         &self,
         claims: &[Claim<'_>],
     ) -> Result<(OpenTransaction<DB>, Vec<ClaimResult>), Error> {
-        let (connections, queries) = (&self.limits.connections, self.context.queries());
+        let (connections, store) = (&self.limits.connections, self.context.store());
         let mut open = connections.begin().await?;
         let results = loop {
-            match DB::claim_all(open.transaction.connection(), queries, claims).await {
+            match DB::claim_all(open.transaction.connection(), store, claims).await {
                 // The kept connection may be broken. Nothing was written yet.
                 Err(_) if open.is_reused => open = connections.replace(open).await?,
                 results => break results.inspect_err(|error| self.context.outbox.notice(error))?,

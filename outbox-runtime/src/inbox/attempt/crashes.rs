@@ -196,8 +196,8 @@ impl<DB: Backend> CrashWatch<DB> {
         }
         let read = async {
             let mut open = self.limits.connections.begin().await?;
-            let (connection, queries) = (open.transaction.connection(), self.context.queries());
-            let receipts = DB::receipts(connection, queries, &[id.as_uuid()]).await;
+            let (connection, store) = (open.transaction.connection(), self.context.store());
+            let receipts = store.receipts(connection, &[id.as_uuid()]).await;
             let receipts = receipts.map_err(Error::database(RECORDING))?;
             return_to_pool(open.transaction).await;
             Ok(receipts)
@@ -249,8 +249,10 @@ impl<DB: Backend> CrashWatch<DB> {
     ) -> Result<Option<i32>, Error> {
         let store = async {
             let mut transaction = self.limits.connections.begin_checked().await?;
-            let (connection, queries) = (transaction.connection(), self.context.queries());
-            let runs = DB::record_attempt(connection, queries, step, consumer, id.as_uuid()).await;
+            let (connection, store) = (transaction.connection(), self.context.store());
+            let runs = store
+                .record_attempt(connection, step, consumer, id.as_uuid())
+                .await;
             let runs = runs.map_err(Error::database(RECORDING))?;
             transaction.commit().await.map(|()| runs)
         };

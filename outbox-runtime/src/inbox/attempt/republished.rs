@@ -23,9 +23,10 @@ pub(crate) async fn check_republished<DB: Backend>(
     if metadata.republished_for().is_none() || metadata.allows_repeated_effects() {
         return Ok(());
     }
-    let (connection, queries) = (transaction.connection(), context.queries());
+    let (connection, store) = (transaction.connection(), context.store());
     let message_id = metadata.message_id.as_uuid();
-    let (removed_until, is_discarded) = DB::traces(connection, queries, consumer, message_id)
+    let (removed_until, is_discarded) = store
+        .traces(connection, consumer, message_id)
         .await
         .map_err(Error::database("checking a republished event"))?;
     if is_discarded {

@@ -131,13 +131,13 @@ impl<DB: Backend> CommitCheckTask<DB> {
             self.idle_rounds -= 1;
             return Ok(());
         }
-        let (mut connection, queries) = (outbox.connection().await?, self.context.queries());
+        let (mut connection, store) = (outbox.connection().await?, self.context.store());
         let row = outbox.read_incident(&mut connection, KIND).await?;
-        let found = DB::missing_commits(&mut connection, queries, &self.commits).await;
+        let found = store.missing_commits(&mut connection, &self.commits).await;
         let (mut missing, identity) = found.map_err(Error::database(CHECKING))?;
         if self.parked.is_some() && self.identity.as_ref() != Some(&identity) {
             let parked = self.parked.as_slice();
-            let found = DB::missing_commits(&mut connection, queries, parked).await;
+            let found = store.missing_commits(&mut connection, parked).await;
             missing += found.map_err(Error::database(CHECKING))?.0;
         }
         drop(connection);

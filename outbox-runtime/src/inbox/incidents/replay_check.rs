@@ -50,8 +50,8 @@ impl<DB: Backend> ReplayCheck<DB> {
         if !self.is_dropped(transaction, keyed).await? {
             return Ok(false);
         }
-        let (consumer, queries) = (keyed.handler.registration.consumer, self.context.queries());
-        let unclaimed = DB::unclaim(transaction.connection(), queries, consumer, keyed.key);
+        let (consumer, store) = (keyed.handler.registration.consumer, self.context.store());
+        let unclaimed = store.unclaim(transaction.connection(), consumer, keyed.key);
         let unclaimed = Box::pin(unclaimed).await;
         unclaimed.map_err(Error::database(CHECKING))?;
         Ok(true)
@@ -67,9 +67,9 @@ impl<DB: Backend> ReplayCheck<DB> {
         let Some((replay, published_at)) = replay_of(metadata) else {
             return Ok(false);
         };
-        let (connection, queries) = (transaction.connection(), self.context.queries());
+        let (connection, store) = (transaction.connection(), self.context.store());
         let row = replay.row();
-        let state = DB::replay_state(connection, queries, consumer, &metadata.event_type, &row);
+        let state = store.replay_state(connection, consumer, &metadata.event_type, &row);
         let (removed_until, decision) = Box::pin(state).await.map_err(Error::database(CHECKING))?;
         if removed_until.is_none_or(|until| until.saturating_add(CLOCK_SKEW) < published_at) {
             return Ok(false);

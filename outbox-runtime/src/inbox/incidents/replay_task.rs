@@ -97,7 +97,9 @@ impl<DB: Backend> ReplayTask<DB> {
         });
         let rows: Vec<_> = rows.collect();
         let mut writing = self.context.outbox.write_connection().await?;
-        DB::store_all_seen(writing.connection(), self.context.queries(), &rows)
+        self.context
+            .store()
+            .store_all_seen(writing.connection(), &rows)
             .await
             .map_err(Error::database(TRACKING))?;
         writing.finish().await?;
@@ -112,7 +114,7 @@ impl<DB: Backend> ReplayTask<DB> {
             return Ok(());
         }
         let mut connection = self.context.outbox.connection().await?;
-        let rows = DB::read_incidents(&mut connection, self.context.queries()).await;
+        let rows = self.context.store().read_incidents(&mut connection).await;
         drop(connection);
         let rows = rows.map_err(Error::database(TRACKING))?;
         self.tracker.load(&rows);
@@ -151,7 +153,11 @@ impl<DB: Backend> ReplayTask<DB> {
             return Ok(false);
         };
         let mut connection = self.context.outbox.connection().await?;
-        let traces = DB::traces(&mut connection, self.context.queries(), "", Uuid::nil()).await;
+        let traces = self
+            .context
+            .store()
+            .traces(&mut connection, "", Uuid::nil())
+            .await;
         let (removed_until, _) = traces.map_err(Error::database(TRACKING))?;
         let is_old = Some(oldest) <= removed_until;
         if is_old {

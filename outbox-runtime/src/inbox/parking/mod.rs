@@ -121,8 +121,8 @@ impl<DB: Backend> Parking<DB> {
             lane: lane.as_deref(),
             ..to_park
         };
-        let queries = context.queries();
-        let parked = DB::park_message(transaction.connection(), queries, to_park).await;
+        let store = context.store();
+        let parked = DB::park_message(transaction.connection(), store, to_park).await;
         let parked = parked.map_err(Error::database(PARKING))?;
         if parked != ParkResult::AlreadyHandled {
             return Ok(parked);
@@ -139,7 +139,7 @@ impl<DB: Backend> Parking<DB> {
             idempotency_key: Some(&key),
             ..to_park
         };
-        let parked = DB::park_message(transaction.connection(), queries, to_park).await;
+        let parked = DB::park_message(transaction.connection(), store, to_park).await;
         parked.map_err(Error::database(PARKING))
     }
 
@@ -213,8 +213,8 @@ impl<DB: Backend> Parking<DB> {
         taken: &TakenMessage,
         failed: &FailedRetry,
     ) -> Result<StoredFailure, Error> {
-        let queries = self.context.queries();
-        let recorded = DB::record_failed_retries(transaction.connection(), queries, &[failed])
+        let store = self.context.store();
+        let recorded = DB::record_failed_retries(transaction.connection(), store, &[failed])
             .await
             .map_err(Error::database("recording a failed attempt"))?;
         transaction.commit().await?;

@@ -19,7 +19,9 @@ pub(super) async fn report_calls<DB: Backend>(
         return Ok(());
     }
     let mut connection = context.outbox.connection().await?;
-    let all = DB::unsettled_calls(&mut connection, context.queries(), 0, MAX_COUNTED)
+    let all = context
+        .store()
+        .unsettled_calls(&mut connection, 0, MAX_COUNTED)
         .await
         .map_err(Error::database("counting external calls"))?;
     let metrics = context.outbox.metrics();

@@ -88,11 +88,11 @@ impl<DB: Backend> ExternalCalls<DB> {
             }
             _ => return Ok(None),
         };
-        let (context, queries) = (&self.context, self.context.queries());
+        let (context, store) = (&self.context, self.context.store());
         let idempotency_key = key_of_parked(context, transaction, handler, taken).await?;
         let keyed = KeyedMessage::new(handler, &taken.message, &idempotency_key);
         let claim = keyed.claim(None);
-        let (is_handled, _) = DB::is_handled(transaction.connection(), queries, claim).await?;
+        let (is_handled, _) = store.is_handled(transaction.connection(), claim).await?;
         if is_handled
             || keyed.was_handled_without_id(context, transaction).await?
             || self.replays.is_dropped(transaction, keyed).await?
@@ -188,7 +188,7 @@ impl<DB: Backend> ExternalCalls<DB> {
     ) -> Result<Option<ClaimedCall>, Error> {
         let PendingCall { call, taken, .. } = *pending;
         let mut transaction = self.context.outbox.begin_own().await?;
-        let (connection, queries) = (transaction.connection(), self.context.queries());
+        let (connection, store) = (transaction.connection(), self.context.store());
         let claimed_at = Instant::now();
         let row = self.lock_call_of(connection, pending).await;
         let mut row = row.map_err(Error::database(CLAIMING))?;
@@ -199,11 +199,12 @@ impl<DB: Backend> ExternalCalls<DB> {
         if is_claimed {
             (row.state, row.lease) = (CallState::Running, call.lease());
             row.attempts = row.attempts.saturating_add(1);
-            DB::update_call(connection, queries, &row, None)
+            store
+                .update_call(connection, &row, None)
                 .await
                 .map_err(Error::database(CLAIMING))?;
         }
-        let is_linked = DB::wait_for_call(connection, queries, taken, &row).await;
+        let is_linked = store.wait_for_call(connection, taken, &row).await;
         if !is_linked.map_err(Error::database(CLAIMING))? {
             // Another instance or an operator was faster.
             transaction.rollback().await?;
@@ -234,16 +235,20 @@ impl<DB: Backend> ExternalCalls<DB> {
         connection: &mut DB::Connection,
         pending: &PendingCall<'_, DB>,
     ) -> Result<CallRow, sqlx::Error> {
-        let (taken, queries) = (pending.taken, self.context.queries());
+        let (taken, store) = (pending.taken, self.context.store());
         let keyed = KeyedMessage::new(pending.handler, &taken.message, &pending.idempotency_key);
         let claim = keyed.claim(None);
         let message_id = taken.message.metadata.message_id.as_uuid();
         let key = first_call_key(&self.context.handlers.group, pending.call.name, message_id);
         let id = match taken.call_id {
             Some(id) => id,
-            None => DB::add_call(connection, queries, pending.call.name, claim, key).await?,
+            None => {
+                store
+                    .add_call(connection, pending.call.name, claim, key)
+                    .await?
+            }
         };
-        DB::lock_call(connection, queries, id).await
+        store.lock_call(connection, id).await
     }
 
     /// Stores what the provider has answered, and makes the messages that wait for it due.
@@ -253,8 +258,8 @@ impl<DB: Backend> ExternalCalls<DB> {
         lookup: &Lookup<String>,
     ) -> Result<(), Error> {
         let mut transaction = self.context.outbox.begin_write().await?;
-        let (connection, queries) = (transaction.connection(), self.context.queries());
-        let row = DB::lock_call(connection, queries, claimed.row.id).await;
+        let (connection, store) = (transaction.connection(), self.context.store());
+        let row = store.lock_call(connection, claimed.row.id).await;
         let Some(mut row) = claimed.own_row(row)? else {
             return transaction.rollback().await;
         };
@@ -286,10 +291,12 @@ impl<DB: Backend> ExternalCalls<DB> {
             Lookup::NotFound => (CallState::NotSent, claimed.row.key),
             Lookup::Failed => (CallState::NotSent, next_call_key(claimed.row.key)),
         };
-        DB::update_call(connection, queries, &row, answer)
+        store
+            .update_call(connection, &row, answer)
             .await
             .map_err(Error::database(STORING))?;
-        let woken = DB::wake_messages(connection, queries, row.id, answer.is_some())
+        let woken = store
+            .wake_messages(connection, row.id, answer.is_some())
             .await
             .map_err(Error::database(STORING))?;
         transaction.commit().await?;
@@ -314,8 +321,8 @@ impl<DB: Backend> ExternalCalls<DB> {
             .failed_retry(lane, pending.taken, &request.failure)
             .await;
         let mut transaction = self.context.outbox.begin_write().await?;
-        let (connection, queries) = (transaction.connection(), self.context.queries());
-        let row = DB::lock_call(connection, queries, claimed.row.id).await;
+        let (connection, store) = (transaction.connection(), self.context.store());
+        let row = store.lock_call(connection, claimed.row.id).await;
         let Some(mut row) = claimed.own_row(row)? else {
             return transaction.rollback().await;
         };
@@ -336,7 +343,8 @@ impl<DB: Backend> ExternalCalls<DB> {
             row.lease = Duration::ZERO;
         }
         row.last_cause = Some(request.failure.reason.clone());
-        DB::update_call(connection, queries, &row, None)
+        store
+            .update_call(connection, &row, None)
             .await
             .map_err(Error::database(STORING))?;
         self.parking

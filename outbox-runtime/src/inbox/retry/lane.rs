@@ -262,8 +262,8 @@ impl<DB: Backend> LaneRetries<DB> {
 
     async fn take(&self, lane: &DueLane) -> Result<(WriteTransaction<DB>, TakeResult), Error> {
         let mut transaction = self.limits.connections.begin_checked().await?;
-        let (connection, queries) = (transaction.connection(), self.context.queries());
-        let taken = DB::take_message(connection, queries, &lane.consumer, &lane.lane)
+        let (connection, store) = (transaction.connection(), self.context.store());
+        let taken = DB::take_message(connection, store, &lane.consumer, &lane.lane)
             .await
             .map_err(Error::database("taking a parked message"))?;
         Ok((transaction, taken))
@@ -281,13 +281,15 @@ impl<DB: Backend> LaneRetries<DB> {
     /// Lets the lane wait for a program that can read its first message. Returns `false` if there is none any more.
     async fn wait_for_program(&self, lane: &DueLane, metadata: &Metadata) -> Result<bool, Error> {
         let mut transaction = self.limits.connections.begin_checked().await?;
-        let (connection, queries) = (transaction.connection(), self.context.queries());
-        let list = DB::consumer_list(connection, queries)
+        let (connection, store) = (transaction.connection(), self.context.store());
+        let list = store
+            .consumer_list(connection)
             .await
             .map_err(Error::database("reading the list of consumers"))?;
         let has_program = list.has(&lane.consumer, &metadata.event_type);
         if has_program {
-            DB::wait_for_program(connection, queries, &lane.consumer, &lane.lane)
+            store
+                .wait_for_program(connection, &lane.consumer, &lane.lane)
                 .await
                 .map_err(Error::database("parking a message for another program"))?;
         }
@@ -314,8 +316,9 @@ impl<DB: Backend> LaneRetries<DB> {
         mut transaction: WriteTransaction<DB>,
         lane: &DueLane,
     ) -> Result<bool, Error> {
-        let (connection, queries) = (transaction.connection(), self.context.queries());
-        let gone = DB::remove_empty_lanes(connection, queries, &lane.consumer, &[&*lane.lane])
+        let (connection, store) = (transaction.connection(), self.context.store());
+        let gone = store
+            .remove_empty_lanes(connection, &lane.consumer, &[&*lane.lane])
             .await
             .map_err(Error::database("removing a lane of parked messages"))?;
         transaction.commit().await?;

@@ -178,7 +178,7 @@ impl<DB: Backend> RetryTask<DB> {
 
     async fn due_lanes(&self, request: LaneRequest<'_>) -> Result<Vec<DueLane>, Error> {
         let mut connection = self.context.outbox.connection().await?;
-        DB::due_lanes(&mut connection, self.context.queries(), request)
+        DB::due_lanes(&mut connection, self.context.store(), request)
             .await
             .map_err(Error::database(QUERYING))
     }

@@ -102,18 +102,20 @@ impl SagaBacklog {
         event_types: &[&str],
         due_for: i64,
     ) -> Result<Vec<Ready>, Error> {
-        let (mut connection, queries) = (outbox.connection().await?, &outbox.inner.queries);
+        let (mut connection, store) = (outbox.connection().await?, &outbox.inner.store);
         let mut wait = self.waits.remove(saga).unwrap_or_default();
         // While a checkpoint is open, only the time is needed.
         let most = wait.checkpoint.as_ref().map_or(MAX_CHECKED, |_| 1);
-        let (now, until) = DB::published_until(&mut connection, queries, event_types, most)
+        let (now, until) = store
+            .published_until(&mut connection, event_types, most)
             .await
             .map_err(Error::database(QUERYING))?;
         if self.options.has_test_broker {
             wait.finished_until = until;
         } else if wait.checkpoint.is_some() || until >= now.saturating_sub(due_for) {
             let queried_at = Instant::now();
-            let leases = DB::instance_lags(&mut connection, queries)
+            let leases = store
+                .instance_lags(&mut connection)
                 .await
                 .map_err(Error::database(QUERYING))?;
             let instances: Vec<_> = leases.iter().map(|lease| (lease.0, lease.2)).collect();
@@ -142,7 +144,8 @@ impl SagaBacklog {
             expired_until,
             most: MAX_DUE,
         };
-        let ready = DB::ready_timeouts(&mut connection, queries, request)
+        let ready = store
+            .ready_timeouts(&mut connection, request)
             .await
             .map_err(Error::database(QUERYING))?;
         let ready = ready.into_iter().map(|(key, deadline, has_parked)| Ready {

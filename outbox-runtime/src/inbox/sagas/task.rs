@@ -136,7 +136,9 @@ impl<DB: Backend> SagaTask<DB> {
     /// The milliseconds until the next timeout is due.
     async fn next_timeout(&self, saga: &str) -> Result<Option<i64>, Error> {
         let mut connection = self.context.outbox.connection().await?;
-        DB::next_timeouts(&mut connection, self.context.queries(), saga, 1)
+        self.context
+            .store()
+            .next_timeouts(&mut connection, saga, 1)
             .await
             .map(|next| next.first().map(|&(_, wait)| wait))
             .map_err(Error::database("querying the timeouts of sagas"))

@@ -80,14 +80,12 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
         let outbox = &self.context.outbox;
         let free = async {
             let mut writing = outbox.write_connection().await?;
-            DB::release_partitions(
-                writing.connection(),
-                &outbox.inner.queries,
-                lease.owner(),
-                &finished,
-            )
-            .await
-            .map_err(Error::database("releasing partitions"))?;
+            outbox
+                .inner
+                .store
+                .release_partitions(writing.connection(), lease.owner(), &finished)
+                .await
+                .map_err(Error::database("releasing partitions"))?;
             writing.finish().await?;
             outbox.signal_now(Signal::Released).await;
             Ok(())
@@ -112,7 +110,10 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
         let outbox = &self.context.outbox;
         let any_free = async {
             let mut connection = outbox.connection().await?;
-            DB::any_partition_free(&mut connection, &outbox.inner.queries, self.all)
+            outbox
+                .inner
+                .store
+                .any_partition_free(&mut connection, self.all)
                 .await
                 .map_err(Error::database("looking for free partitions"))
         };
@@ -124,15 +125,12 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
     pub(super) async fn claim(&self, lease: &Lease<DB>, most: usize) -> Result<Vec<u16>, Error> {
         let outbox = &self.context.outbox;
         let mut writing = outbox.write_connection().await?;
-        let claimed = DB::claim_partitions(
-            writing.connection(),
-            &outbox.inner.queries,
-            lease.owner(),
-            self.all,
-            most,
-        )
-        .await
-        .map_err(Error::database("claiming partitions"))?;
+        let claimed = outbox
+            .inner
+            .store
+            .claim_partitions(writing.connection(), lease.owner(), self.all, most)
+            .await
+            .map_err(Error::database("claiming partitions"))?;
         writing.finish().await?;
         Ok(claimed)
     }

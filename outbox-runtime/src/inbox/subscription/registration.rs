@@ -175,8 +175,9 @@ impl<'a, DB: Backend> Registration<'a, DB> {
             return Ok(());
         }
         let mut writing = self.context.outbox.write_connection().await?;
-        let (connection, queries) = (writing.connection(), self.context.queries());
-        let ended = DB::end_handlers(connection, queries, None, MAX_UNSEEN)
+        let (connection, store) = (writing.connection(), self.context.store());
+        let ended = store
+            .end_handlers(connection, None, MAX_UNSEEN)
             .await
             .map_err(Error::database("ending unused handlers"))?;
         writing.finish().await?;
@@ -239,7 +240,10 @@ pub(crate) async fn register_program<DB: Backend>(
     for (stored, name) in handlers.renamed() {
         if list.names.shown(stored) != name {
             let mut writing = outbox.write_connection().await?;
-            DB::record_name(writing.connection(), &outbox.inner.queries, stored, name)
+            outbox
+                .inner
+                .store
+                .record_name(writing.connection(), stored, name)
                 .await
                 .map_err(Error::database("renaming a consumer"))?;
             writing.finish().await?;
@@ -272,8 +276,9 @@ async fn register_handlers<DB: Backend>(
         return Ok(list);
     }
     let mut writing = outbox.write_connection().await?;
-    let (connection, queries) = (writing.connection(), &outbox.inner.queries);
-    DB::register_handlers(connection, queries, group, own, !new.is_empty())
+    let (connection, store) = (writing.connection(), &outbox.inner.store);
+    store
+        .register_handlers(connection, group, own, !new.is_empty())
         .await
         .map_err(Error::database("registering the handlers"))?;
     writing.finish().await?;
@@ -321,7 +326,10 @@ async fn read_on<DB: Backend>(
     outbox: &Outbox<DB>,
     group: &str,
 ) -> Result<ConsumerList, Error> {
-    let list = DB::consumer_list(connection, &outbox.inner.queries)
+    let list = outbox
+        .inner
+        .store
+        .consumer_list(connection)
         .await
         .map_err(Error::database(READING))?;
     match list.group {

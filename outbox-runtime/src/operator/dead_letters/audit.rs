@@ -51,13 +51,15 @@ impl<DB: Backend> Outbox<DB> {
         limit: u32,
     ) -> Result<Vec<AuditEntry>, DeadLetterError> {
         check_range("limit", limit, MAX_COUNT)?;
-        let (mut connection, queries) = (self.connection().await?, &self.inner.queries);
-        let runs = DB::audit_runs(&mut connection, queries, since, operator, limit)
+        let (mut connection, store) = (self.connection().await?, &self.inner.store);
+        let runs = store
+            .audit_runs(&mut connection, since, operator, limit)
             .await
             .map_err(Error::database(READING))?;
         let mut entries = Vec::new();
         for (run, at, action, operator, reason, saga_id) in runs {
-            let subjects = DB::audit_subjects(&mut connection, queries, run, MAX_COUNT)
+            let subjects = store
+                .audit_subjects(&mut connection, run, MAX_COUNT)
                 .await
                 .map_err(Error::database(READING))?;
             let (mut messages, mut consumers, mut event_types) =

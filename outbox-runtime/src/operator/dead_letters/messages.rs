@@ -219,7 +219,7 @@ impl<DB: Backend> DeadLetters<DB> {
         connection: &mut DB::Connection,
         id: ParkedId,
     ) -> Result<Option<ParkedDetails>, sqlx::Error> {
-        let queries = &self.outbox.inner.queries;
+        let store = &self.outbox.inner.store;
         let number = id.number();
         let any = ParkedFilter::new().states(ParkedState::ALL);
         let request = ParkedRequest {
@@ -227,23 +227,23 @@ impl<DB: Backend> DeadLetters<DB> {
             ids: &[number],
             criteria: &any.criteria,
         };
-        let Some(mut message) = DB::list_parked(connection, queries, &request).await?.pop() else {
+        let Some(mut message) = store.list_parked(connection, &request).await?.pop() else {
             return Ok(None);
         };
         // The message may have been published or handled in the meantime.
-        let Some(content) = DB::parked_content(connection, queries, id).await? else {
+        let Some(content) = store.parked_content(connection, id).await? else {
             return Ok(None);
         };
         let behind = match message.behind {
             0 => Vec::new(),
-            _ => DB::parked_behind(connection, queries, &[number], MAX_SHOWN).await?,
+            _ => DB::parked_behind(connection, store, &[number], MAX_SHOWN).await?,
         };
-        let notes = DB::parked_notes(connection, queries, &message, MAX_SHOWN).await?;
-        let list = DB::consumer_list(connection, queries).await?;
+        let notes = store.parked_notes(connection, &message, MAX_SHOWN).await?;
+        let list = store.consumer_list(connection).await?;
         list.names.show(&mut message.consumer);
         #[allow(deprecated)]
         Ok(Some(ParkedDetails {
-            failed_attempts: DB::parked_attempts(connection, queries, id).await?,
+            failed_attempts: store.parked_attempts(connection, id).await?,
             notes,
             first_behind: behind
                 .into_iter()

@@ -40,8 +40,9 @@ impl<DB: Backend> DeadLetters<DB> {
         let selected = if let Some(ids) = &selection.ids {
             ids.len() as u64
         } else {
-            let queries = &self.outbox.inner.queries;
-            let now = DB::current_time(&mut *self.outbox.connection().await?, queries)
+            let store = &self.outbox.inner.store;
+            let now = store
+                .current_time(&mut *self.outbox.connection().await?)
                 .await
                 .map_err(Error::database(READING))?;
             selection.filter.criteria.as_of = Some(now);

@@ -203,8 +203,8 @@ impl<DB: Backend> Run<DB> {
                 return Ok(outcomes);
             }
         };
-        let queries = &self.outbox.inner.queries;
-        let found = DB::change_parked(transaction.connection(), queries, self.action, &done, note)
+        let store = &self.outbox.inner.store;
+        let found = DB::change_parked(transaction.connection(), store, self.action, &done, note)
             .await
             .map_err(Error::database("changing parked messages"))?;
         if usize::try_from(found).ok() != Some(done.len()) {
@@ -234,9 +234,9 @@ impl<DB: Backend> Run<DB> {
         transaction: &mut WriteTransaction<DB>,
         numbers: &[i64],
     ) -> Result<Vec<Outcome>, sqlx::Error> {
-        let queries = &self.outbox.inner.queries;
+        let store = &self.outbox.inner.store;
         let connection = transaction.connection();
-        let locked = DB::lock_parked(connection, queries, numbers).await?;
+        let locked = DB::lock_parked(connection, store, numbers).await?;
         let mut criteria = self.selection.filter.criteria.clone();
         let names = use_stored_name(&self.outbox, connection, &mut criteria).await?;
         let request = ParkedRequest {
@@ -244,7 +244,7 @@ impl<DB: Backend> Run<DB> {
             ids: numbers,
             criteria: &criteria,
         };
-        let mut messages = DB::list_parked(connection, queries, &request).await?;
+        let mut messages = store.list_parked(connection, &request).await?;
         for message in &mut messages {
             names.show(&mut message.consumer);
         }
@@ -254,7 +254,7 @@ impl<DB: Backend> Run<DB> {
             .map(|message| message.id.number())
             .collect();
         let mut behind: HashMap<i64, Vec<ParkedId>> = HashMap::new();
-        for (number, later) in DB::parked_behind(connection, queries, &first, MAX_BEHIND).await? {
+        for (number, later) in DB::parked_behind(connection, store, &first, MAX_BEHIND).await? {
             behind.entry(number).or_default().push(ParkedId::new(later));
         }
         let mut messages: HashMap<i64, ParkedMessage> = messages

@@ -34,8 +34,7 @@ impl<'a, DB: Backend> Search<'a, DB> {
     }
 
     pub(super) async fn list(mut self, limit: u32) -> Result<Vec<ParkedMessage>, Error> {
-        let (mut connection, queries) =
-            (self.outbox.connection().await?, &self.outbox.inner.queries);
+        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
         let names = use_stored_name(self.outbox, &mut connection, &mut self.criteria).await;
         let names = names.map_err(Error::database(READING))?;
         self.step = limit.min(MAX_STEP);
@@ -48,7 +47,8 @@ impl<'a, DB: Backend> Search<'a, DB> {
                 ids: &ids,
                 criteria: &self.criteria,
             };
-            let found = DB::list_parked(&mut connection, queries, &request)
+            let found = store
+                .list_parked(&mut connection, &request)
                 .await
                 .map_err(Error::database(READING))?;
             limit -= i64::try_from(found.len()).unwrap_or(limit);
@@ -61,8 +61,7 @@ impl<'a, DB: Backend> Search<'a, DB> {
     }
 
     pub(super) async fn count(mut self, ceiling: i64) -> Result<u64, Error> {
-        let (mut connection, queries) =
-            (self.outbox.connection().await?, &self.outbox.inner.queries);
+        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
         let names = use_stored_name(self.outbox, &mut connection, &mut self.criteria).await;
         names.map_err(Error::database(READING))?;
         let mut count = 0;
@@ -74,7 +73,8 @@ impl<'a, DB: Backend> Search<'a, DB> {
                 ids: &ids,
                 criteria: &self.criteria,
             };
-            count += DB::count_parked(&mut connection, queries, &request)
+            count += store
+                .count_parked(&mut connection, &request)
                 .await
                 .map_err(Error::database(READING))?;
         }
@@ -89,10 +89,11 @@ impl<'a, DB: Backend> Search<'a, DB> {
         let Some(after) = self.after else {
             return Ok(None);
         };
-        let queries = &self.outbox.inner.queries;
+        let store = &self.outbox.inner.store;
         let mut best = Vec::new();
         for lookup in self.criteria.lookups() {
-            let found = DB::parked_candidates(connection, queries, lookup, after, self.step.into())
+            let found = store
+                .parked_candidates(connection, lookup, after, self.step.into())
                 .await
                 .map_err(Error::database(READING))?;
             if found.len() < self.step as usize {
@@ -116,7 +117,7 @@ pub(super) async fn use_stored_name<DB: Backend>(
     connection: &mut DB::Connection,
     criteria: &mut Criteria,
 ) -> Result<ConsumerNames, sqlx::Error> {
-    let list = DB::consumer_list(connection, &outbox.inner.queries).await?;
+    let list = outbox.inner.store.consumer_list(connection).await?;
     if let Some(consumer) = &mut criteria.consumer {
         *consumer = list.names.stored(consumer).to_owned();
     }

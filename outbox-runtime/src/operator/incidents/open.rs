@@ -43,7 +43,7 @@ impl<DB: Backend> Outbox<DB> {
         &self,
         connection: &mut DB::Connection,
     ) -> Result<Vec<Incident>, sqlx::Error> {
-        let rows = DB::read_incidents(connection, &self.inner.queries).await?;
+        let rows = self.inner.store.read_incidents(connection).await?;
         let open = rows.into_iter().filter_map(|row| {
             Some(Incident {
                 kind: row.kind.parse().ok()?,
@@ -52,7 +52,7 @@ impl<DB: Backend> Outbox<DB> {
             })
         });
         let mut open: Vec<_> = open.collect();
-        let state = DB::log_state(connection, &self.inner.queries, None).await?;
+        let state = self.inner.store.log_state(connection, None).await?;
         if state.incident.is_none()
             && let Some(detail) = log_check::verdict(&state).detail()
         {
@@ -73,8 +73,11 @@ impl<DB: Backend> Outbox<DB> {
         connection: &mut DB::Connection,
         lanes: i64,
     ) -> Result<Option<HeldReplays>, sqlx::Error> {
-        let held =
-            DB::held_replays(connection, &self.inner.queries, replay::cause_id(), lanes).await?;
+        let held = self
+            .inner
+            .store
+            .held_replays(connection, replay::cause_id(), lanes)
+            .await?;
         let since = held.iter().filter_map(|row| row.2).min();
         Ok((!held.is_empty()).then(|| HeldReplays {
             incident: Incident {

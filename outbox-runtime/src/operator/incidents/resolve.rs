@@ -117,17 +117,17 @@ impl<DB: Backend> Incidents<DB> {
         };
         let failed = |source| Error::database(RESOLVING)(source);
         let mut transaction = self.outbox.begin_with(DB::BEGIN_WITH_LOCK_TIMEOUT).await?;
-        let (connection, queries) = (transaction.connection(), &self.outbox.inner.queries);
+        let (connection, store) = (transaction.connection(), &self.outbox.inner.store);
         if kind != IncidentKind::Replay {
-            DB::lock_log(connection, queries).await.map_err(failed)?;
+            DB::lock_log(connection, store).await.map_err(failed)?;
         }
         let plan = self.plan(connection, kind, resolution).await?;
         let is_accepted = resolution == Resolution::Accept;
         match (kind, is_accepted) {
-            (IncidentKind::ReusedIds, true) => DB::rewind(connection, queries, plan.last_id).await,
-            (IncidentKind::ReusedIds, false) => DB::rewind(connection, queries, plan.after).await,
+            (IncidentKind::ReusedIds, true) => store.rewind(connection, plan.last_id).await,
+            (IncidentKind::ReusedIds, false) => store.rewind(connection, plan.after).await,
             (IncidentKind::ReplacedSlot, false) => {
-                DB::backfill(connection, queries, plan.after).await
+                DB::backfill(connection, store, plan.after).await
             }
             _ => Ok(()),
         }
@@ -138,7 +138,8 @@ impl<DB: Backend> Incidents<DB> {
                 .await;
             decided.map_err(failed)?;
         }
-        DB::close_incident(connection, queries, kind.as_str())
+        store
+            .close_incident(connection, kind.as_str())
             .await
             .map_err(failed)?;
         let action = resolution.as_str();
@@ -147,7 +148,8 @@ impl<DB: Backend> Incidents<DB> {
             reason: &reason,
             ..note.row(self.outbox.inner.clock.new_id())
         };
-        DB::add_note(connection, queries, action, "", row)
+        store
+            .add_note(connection, action, "", row)
             .await
             .map_err(failed)?;
         transaction.commit().await?;
@@ -170,9 +172,9 @@ impl<DB: Backend> Incidents<DB> {
         kind: IncidentKind,
         resolution: Resolution,
     ) -> Result<Plan, IncidentError> {
-        let (failed, queries) = (
+        let (failed, store) = (
             |source| Error::database(RESOLVING)(source),
-            &self.outbox.inner.queries,
+            &self.outbox.inner.store,
         );
         let is_decision = matches!(resolution, Resolution::Handle | Resolution::Drop);
         if is_decision != (kind == IncidentKind::Replay) {
@@ -212,8 +214,9 @@ impl<DB: Backend> Incidents<DB> {
         };
         self.require_repair(connection, kind, &row.last_seen)
             .await?;
-        let doubtful =
-            DB::doubtful_events(connection, queries, after, kind == IncidentKind::ReusedIds).await;
+        let doubtful = store
+            .doubtful_events(connection, after, kind == IncidentKind::ReusedIds)
+            .await;
         let (events, last_id, old_up_to) = doubtful.map_err(failed)?;
         let report = Resolved {
             incident,
@@ -238,7 +241,7 @@ impl<DB: Backend> Incidents<DB> {
         let found = match kind {
             IncidentKind::LostCommits | IncidentKind::Replay => None,
             IncidentKind::ReusedIds => {
-                let settings = DB::unsafe_settings(connection, &self.outbox.inner.queries).await;
+                let settings = DB::unsafe_settings(connection, &self.outbox.inner.store).await;
                 let mut settings = settings.map_err(Error::database(RESOLVING))?.into_iter();
                 let critical = settings.find(|setting| setting.0);
                 critical.map(|(_, _, problem, remedy)| (problem, remedy))

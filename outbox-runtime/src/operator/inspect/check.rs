@@ -79,7 +79,7 @@ impl<DB: Backend> Outbox<DB> {
     async fn check_clock(&self, check: &mut DatabaseCheck) -> Result<(), Error> {
         let mut connection = self.connection().await?;
         let before = self.inner.clock.now();
-        let info = DB::server_info(&mut connection, &self.inner.queries).await;
+        let info = self.inner.store.server_info(&mut connection).await;
         let (version, millis) = info.map_err(Error::database(CHECKING))?;
         let time = SystemTime::UNIX_EPOCH + from_millis(millis);
         // The duration of the query does not count.
@@ -99,16 +99,16 @@ impl<DB: Backend> Outbox<DB> {
 
     /// Checks what needs no privileges. Returns the missing tables, views and indexes.
     async fn check_catalogs(&self, check: &mut DatabaseCheck) -> Result<Vec<String>, Error> {
-        let (mut connection, queries) = (self.connection().await?, &self.inner.queries);
+        let (mut connection, store) = (self.connection().await?, &self.inner.store);
         let mut objects = created_objects::<DB>(self.names());
-        let findings = DB::check_server(&mut connection, queries, &objects).await;
+        let findings = store.check_server(&mut connection, &objects).await;
         check.findings.extend(
             findings
                 .map_err(Error::database(CHECKING))?
                 .into_iter()
                 .map(finding),
         );
-        let found = DB::find_objects(&mut connection, queries, &objects).await;
+        let found = store.find_objects(&mut connection, &objects).await;
         for (name, rows, bytes) in found.map_err(Error::database(CHECKING))? {
             objects.retain(|object| *object != name);
             check.tables.extend(bytes.map(|bytes| TableSize {
@@ -163,7 +163,7 @@ impl<DB: Backend> Outbox<DB> {
 
     async fn check_shards(&self) -> Result<Option<Finding>, Error> {
         let mut connection = self.connection().await?;
-        let shards = DB::list_shards(&mut connection, &self.inner.queries).await;
+        let shards = self.inner.store.list_shards(&mut connection).await;
         let shards = shards.map_err(Error::database(CHECKING))?;
         let is_missing = |number: &i16| shards.iter().all(|(shard, ..)| shard != number);
         let missing: Vec<_> = (0..SHARDS.cast_signed()).filter(is_missing).collect();

@@ -153,16 +153,16 @@ impl<DB: Backend> Outbox<DB> {
     }
 
     async fn read_status(&self, connection: &mut DB::Connection) -> Result<Status, sqlx::Error> {
-        let (queries, most) = (&self.inner.queries, Status::MAX_COUNTED.cast_signed());
-        let read_at = DB::current_time(connection, queries).await?;
-        let backlog = DB::backlog(connection, queries, MAX_BACKLOG).await?;
-        let rates = DB::rates(connection, queries).await?;
-        let instances = DB::list_instances(connection, queries).await?;
-        let shards = DB::list_shards(connection, queries).await?;
-        let list = DB::consumer_list(connection, queries).await?;
-        let parked = DB::parked_summary(connection, queries, FAILING).await?;
-        let calls = DB::unsettled_calls(connection, queries, 0, most).await?;
-        let sagas = DB::count_sagas(connection, queries, most).await?;
+        let (store, most) = (&self.inner.store, Status::MAX_COUNTED.cast_signed());
+        let read_at = store.current_time(connection).await?;
+        let backlog = store.backlog(connection, MAX_BACKLOG).await?;
+        let rates = store.rates(connection).await?;
+        let instances = store.list_instances(connection).await?;
+        let shards = store.list_shards(connection).await?;
+        let list = store.consumer_list(connection).await?;
+        let parked = store.parked_summary(connection, FAILING).await?;
+        let calls = store.unsettled_calls(connection, 0, most).await?;
+        let sagas = store.count_sagas(connection, most).await?;
         let calls = |state| calls.iter().filter(|call| call.state == state).count() as u64;
         let shard = |(shard, position, owner)| ShardStatus {
             shard,

@@ -110,7 +110,12 @@ impl<DB: Backend> Republish<DB> {
     ) -> Result<Vec<FoundEvent>, Error> {
         let request = self.request(criteria, *after, last, limit);
         let mut connection = self.outbox.connection().await?;
-        let page = DB::find_events(&mut connection, &self.outbox.inner.queries, &request).await;
+        let page = self
+            .outbox
+            .inner
+            .store
+            .find_events(&mut connection, &request)
+            .await;
         let page = page.map_err(Error::database(READING))?;
         let is_full = i64::try_from(page.len()) == Ok(limit);
         *after = page

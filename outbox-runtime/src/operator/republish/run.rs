@@ -319,7 +319,7 @@ impl<DB: Backend> Republish<DB> {
     /// The ids of the oldest and the newest event.
     pub(super) async fn outbox_range(&self) -> Result<(i64, i64), Error> {
         let mut connection = self.outbox.connection().await?;
-        let range = DB::event_range(&mut connection, &self.outbox.inner.queries).await;
+        let range = self.outbox.inner.store.event_range(&mut connection).await;
         range.map_err(Error::database(READING))
     }
 
@@ -362,7 +362,11 @@ impl<DB: Backend> Republish<DB> {
             return Ok(criteria);
         }
         let mut connection = self.outbox.connection().await?;
-        let list = DB::consumer_list(&mut connection, &self.outbox.inner.queries)
+        let list = self
+            .outbox
+            .inner
+            .store
+            .consumer_list(&mut connection)
             .await
             .map_err(Error::database(READING))?;
         let handlers = || list.current().map(|handler| &handler.key);
@@ -388,13 +392,13 @@ impl<DB: Backend> Republish<DB> {
 
     /// Adds events to the end of the outbox, in one transaction with the notes.
     async fn copy_events(&self, ids: &[i64], note: &Note) -> Result<u64, Error> {
-        let queries = &self.outbox.inner.queries;
+        let store = &self.outbox.inner.store;
         let mut transaction = self.outbox.begin_write().await?;
         let connection = transaction.connection();
         let group = match &self.other_group {
             Some(group) => Some(group.clone()),
             None => {
-                let list = DB::consumer_list(connection, queries).await;
+                let list = store.consumer_list(connection).await;
                 list.map_err(Error::database(READING))?.group
             }
         };
@@ -413,7 +417,8 @@ impl<DB: Backend> Republish<DB> {
             headers: &headers,
             note: note.row(self.run),
         };
-        let copied = DB::copy_events(connection, queries, &events)
+        let copied = store
+            .copy_events(connection, &events)
             .await
             .map_err(Error::database("republishing events"))?;
         transaction.commit().await?;

@@ -6,7 +6,7 @@ use crate::operator::mode::Mode;
 use crate::operator::note::Note;
 use crate::saga::locked::LockedSaga;
 use crate::saga::raised::{cancel_scheduled, find_unhandled, remove_duplicates};
-use crate::store::{Backend, EncodedEvent, Error, SagaRow, SagaStatus, Signal};
+use crate::store::{Backend, EncodedEvent, Error, SagaRow, SagaStatus, Signal, Store};
 
 const CHANGING: &str = "changing a saga";
 
@@ -59,23 +59,23 @@ impl<DB: Backend> Sagas<DB> {
         action: &SagaAction,
         mode: Mode,
     ) -> Result<SagaReport, SagasError> {
-        let queries = &self.outbox.inner.queries;
+        let store = &self.outbox.inner.store;
         let Mode::Apply(note) = mode else {
             let mut row = self.find(saga, id).await?;
             let mut connection = self.outbox.connection().await?;
-            let (report, _) = action
-                .plan::<DB>(&mut connection, queries, &mut row)
-                .await?;
+            let (report, _) = action.plan::<DB>(&mut connection, store, &mut row).await?;
             return Ok(report);
         };
         let mut transaction = self.outbox.begin_write().await?;
         let connection = transaction.connection();
-        let row = DB::lock_saga(connection, queries, &SagaRow::key_of(saga, id)?)
+        let row = store
+            .lock_saga(connection, &SagaRow::key_of(saga, id)?)
             .await
             .map_err(Error::database(CHANGING))?;
         let row = row.ok_or_else(|| not_found(saga, id))?;
         let run = self.outbox.inner.clock.new_id();
-        DB::note_saga(connection, queries, &row, action.name(), note.row(run))
+        store
+            .note_saga(connection, &row, action.name(), note.row(run))
             .await
             .map_err(Error::database(CHANGING))?;
 
@@ -83,8 +83,8 @@ impl<DB: Backend> Sagas<DB> {
             .correlation_id(&row.progress.correlation_id)
             .causation_id(run.to_string());
         let mut changed = row.clone();
-        let (report, events) = action.plan::<DB>(connection, queries, &mut changed).await?;
-        cancel_scheduled::<DB>(connection, queries, &events).await?;
+        let (report, events) = action.plan::<DB>(connection, store, &mut changed).await?;
+        cancel_scheduled::<DB>(connection, store, &events).await?;
         let mut unit_of_work = self.outbox.begin_within(transaction, context);
         let mut locked = LockedSaga::new(&mut unit_of_work, row);
         locked.row = changed;
@@ -121,7 +121,7 @@ impl SagaAction {
     async fn plan<DB: Backend>(
         &self,
         connection: &mut DB::Connection,
-        queries: &DB::Queries,
+        store: &Store<DB>,
         row: &mut SagaRow,
     ) -> Result<(SagaReport, Vec<EncodedEvent>), SagasError> {
         if row.status != SagaStatus::Running {
@@ -137,8 +137,8 @@ impl SagaAction {
             }
             Self::FireTimeout(name) => make_due(row, name)?,
         }
-        let skipped = remove_duplicates::<DB>(connection, queries, &mut events).await?;
-        let unhandled = find_unhandled::<DB>(connection, queries, &events).await?;
+        let skipped = remove_duplicates::<DB>(connection, store, &mut events).await?;
+        let unhandled = find_unhandled::<DB>(connection, store, &events).await?;
         let raised = events.iter().map(|event| event.event_type.to_string());
         let report = SagaReport {
             saga: SagaSummary::new(row),

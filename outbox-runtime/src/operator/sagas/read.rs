@@ -66,9 +66,9 @@ impl<DB: Backend> Sagas<DB> {
         }
         let after = after.map(|last| SagaRow::key_of(&last.saga, &last.id));
         let after = after.transpose()?.unwrap_or_default();
-        let (mut connection, queries) =
-            (self.outbox.connection().await?, &self.outbox.inner.queries);
-        let rows = DB::list_sagas(&mut connection, queries, filter, &after, limit.into())
+        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
+        let rows = store
+            .list_sagas(&mut connection, filter, &after, limit.into())
             .await
             .map_err(Error::database(READING))?;
         Ok(rows.iter().map(SagaSummary::new).collect())
@@ -114,9 +114,9 @@ impl<DB: Backend> Sagas<DB> {
 
     /// The details without the parked events.
     pub(crate) async fn details(&self, row: SagaRow) -> Result<SagaDetails, Error> {
-        let (mut connection, queries) =
-            (self.outbox.connection().await?, &self.outbox.inner.queries);
-        let history = DB::saga_history(&mut connection, queries, &row, MAX_LIMIT.into())
+        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
+        let history = store
+            .saga_history(&mut connection, &row, MAX_LIMIT.into())
             .await
             .map_err(Error::database(READING))?;
         Ok(SagaDetails {
@@ -128,9 +128,9 @@ impl<DB: Backend> Sagas<DB> {
     }
 
     pub(super) async fn find(&self, saga: &str, id: &str) -> Result<SagaRow, SagasError> {
-        let (mut connection, queries) =
-            (self.outbox.connection().await?, &self.outbox.inner.queries);
-        let row = DB::find_saga(&mut connection, queries, &SagaRow::key_of(saga, id)?)
+        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
+        let row = store
+            .find_saga(&mut connection, &SagaRow::key_of(saga, id)?)
             .await
             .map_err(Error::database(READING))?;
         row.ok_or_else(|| not_found(saga, id))

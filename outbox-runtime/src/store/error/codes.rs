@@ -1,59 +1,119 @@
-//! Classifies the errors of sqlx and the error codes of the databases.
+//! Classifies the errors of sqlx. Each dialect classifies those of its database.
+
+use sqlx::error::DatabaseError;
+
+use crate::store::CLASSIFIERS;
+
+const SQLSTATE_LENGTH: usize = 5;
 
 /// The beginning of error messages about a transaction that ended before its commit.
 pub(crate) const TRANSACTION_OVER: &str = "the transaction has ended";
 
-/// Whether the connection was lost. The last statement may have succeeded.
-pub(crate) fn is_connection_lost(error: &sqlx::Error) -> bool {
-    match error {
-        sqlx::Error::Io(_) | sqlx::Error::Tls(_) | sqlx::Error::WorkerCrashed => true,
-        sqlx::Error::Protocol(message) => !message.starts_with(TRANSACTION_OVER),
-        // SQLSTATE class 08 (connection), and a server that is shutting down or has crashed.
-        sqlx::Error::Database(error) => error.code().is_some_and(|code| {
-            code.starts_with("08") || matches!(&*code, "57P01" | "57P02" | "57P03")
-        }),
-        _ => false,
+/// What an error of a database means for the runtime.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ErrorClass {
+    pub(crate) cause: Cause,
+    /// Whether a retry can succeed.
+    pub(crate) is_transient: bool,
+}
+
+/// The causes that the runtime treats in their own way.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[cfg_attr(
+    not(all(feature = "postgres", feature = "sqlite")),
+    allow(dead_code, reason = "a database has only some")
+)]
+pub(crate) enum Cause {
+    /// The last statement may have succeeded.
+    ConnectionLost,
+    /// The database has rolled the transaction back because of a serialization failure or a deadlock.
+    SerializationFailure,
+    /// A statement has waited too long for a lock.
+    LockTimeout,
+    /// Another connection holds the write lock of the whole database.
+    WriteLock,
+    /// The server is a standby, or the transaction is read-only.
+    ReadOnly,
+    /// The outbox does not match an [`Anchor`](crate::store::Anchor).
+    LogChanged,
+    DiskFull,
+    Other,
+}
+
+/// Classifies a code of the SQL standard.
+pub(in crate::store) fn of_sqlstate(code: &str) -> ErrorClass {
+    let class = code.get(..2).unwrap_or_default();
+    let cause = match (class, code) {
+        ("08", _) => Cause::ConnectionLost,
+        (_, "40001" | "40P01") => Cause::SerializationFailure,
+        (_, "25006") => Cause::ReadOnly,
+        _ => Cause::Other,
+    };
+    // Connection, transaction state (a new transaction can succeed), rollback, resources, object state, and operator
+    // intervention.
+    let is_transient = ["08", "25", "40", "53", "55", "57"].contains(&class);
+    ErrorClass {
+        cause,
+        is_transient,
     }
 }
 
-/// Whether another connection holds SQLite's write lock.
-pub(crate) fn is_locked(error: &sqlx::Error) -> bool {
-    let code = error.as_database_error().and_then(|error| error.code());
-    code.is_some_and(|code| is_sqlite_lock(&code))
-}
+/// [`Dialect::classify_error`](crate::store::Dialect::classify_error) of one database.
+pub(in crate::store) type Classifier = fn(&(dyn DatabaseError + 'static)) -> Option<ErrorClass>;
 
-/// Whether the code is SQLite's BUSY or LOCKED, or an extended code of them.
-fn is_sqlite_lock(code: &str) -> bool {
-    code.len() < 5
-        && code
-            .parse::<u32>()
-            .is_ok_and(|code| matches!(code & 0xff, 5 | 6))
-}
-
-/// Whether the database rolled the transaction back because of a serialization failure or a deadlock.
-pub(crate) fn is_serialization_failure(error: &sqlx::Error) -> bool {
-    let code = error.as_database_error().and_then(|error| error.code());
-    matches!(code.as_deref(), Some("40001" | "40P01"))
-}
-
-/// Whether a retry can succeed.
-pub(crate) fn is_transient(error: &sqlx::Error) -> bool {
-    match error {
-        sqlx::Error::Database(error) => match error.code() {
-            // SQLSTATE classes 08 (connection), 25 (transaction state; a new transaction can succeed),
-            // 40 (rollback), 53 (resources), 55 (object state), 57 (operator intervention).
-            Some(code) if code.len() == 5 => ["08", "25", "40", "53", "55", "57"]
-                .iter()
-                .any(|class| code.starts_with(class)),
-            Some(code) => is_sqlite_lock(&code),
-            None => false,
-        },
+pub(crate) fn classify(error: &sqlx::Error) -> ErrorClass {
+    let (cause, is_transient) = match error {
+        sqlx::Error::Database(error) => {
+            // A handler can also return the error of a driver that it uses itself.
+            let of_other_driver = || {
+                Some(of_sqlstate(
+                    &error.code().filter(|code| code.len() == SQLSTATE_LENGTH)?,
+                ))
+            };
+            let of_dialect = CLASSIFIERS.iter().find_map(|classify| classify(&**error));
+            match of_dialect.or_else(of_other_driver) {
+                Some(class) => return class,
+                None => (Cause::Other, false),
+            }
+        }
+        sqlx::Error::Protocol(message) if message.starts_with(TRANSACTION_OVER) => {
+            (Cause::Other, true)
+        }
         sqlx::Error::Io(_)
         | sqlx::Error::Tls(_)
         | sqlx::Error::Protocol(_)
-        | sqlx::Error::PoolTimedOut
-        | sqlx::Error::PoolClosed
-        | sqlx::Error::WorkerCrashed => true,
-        _ => false,
+        | sqlx::Error::WorkerCrashed => (Cause::ConnectionLost, true),
+        sqlx::Error::PoolTimedOut | sqlx::Error::PoolClosed => (Cause::Other, true),
+        _ => (Cause::Other, false),
+    };
+    ErrorClass {
+        cause,
+        is_transient,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_standard_code_is_classified_by_its_first_two_characters() {
+        for (code, cause, is_transient) in [
+            ("08006", Cause::ConnectionLost, true),
+            ("40P01", Cause::SerializationFailure, true),
+            ("25006", Cause::ReadOnly, true),
+            ("53300", Cause::Other, true),
+            ("23505", Cause::Other, false),
+            ("", Cause::Other, false),
+        ] {
+            assert_eq!(
+                of_sqlstate(code),
+                ErrorClass {
+                    cause,
+                    is_transient
+                },
+                "{code}"
+            );
+        }
     }
 }

@@ -4,9 +4,11 @@ use sqlx::{
 };
 
 use crate::error::error_text::is_statement_lost;
-use crate::store::{AdminStore, ColumnMismatch, ColumnType, Error, Names, TableMapping};
+use crate::store::{AdminStore, ColumnMismatch, ColumnType, Error, TableMapping};
 
 impl AdminStore for Postgres {
+    const IGNORES_CASE: bool = false;
+
     /// Two new connections give their first statement the same name. A pooler in transaction mode can send both to one
     /// server connection, which refuses the second.
     async fn keeps_prepared_statements(pool: &Pool<Self>) -> Result<bool, Error> {
@@ -36,7 +38,7 @@ impl AdminStore for Postgres {
 
     async fn columns(pool: &Pool<Self>, table: &TableMapping) -> Result<Vec<String>, Error> {
         sqlx::query_scalar(include_str!("sql/table_columns.sql"))
-            .bind(table.quoted_table())
+            .bind(table.quoted_table::<Postgres>())
             .fetch_all(pool)
             .await
             .map_err(Error::database(
@@ -51,7 +53,11 @@ impl AdminStore for Postgres {
         types: &[ColumnType<Self>],
     ) -> Result<Vec<ColumnMismatch>, Error> {
         let operation = "reading the column types of an aggregate's table";
-        let sql = format!("SELECT {} FROM {}", table.loaded(), table.quoted_table());
+        let sql = format!(
+            "SELECT {} FROM {}",
+            table.loaded::<Postgres>(),
+            table.quoted_table::<Postgres>()
+        );
         let mut connection = pool.acquire().await.map_err(Error::database(operation))?;
         let statement = connection
             .prepare(AssertSqlSafe(sql).into_sql_str())
@@ -73,47 +79,12 @@ impl AdminStore for Postgres {
 
     async fn lacks_unique_id(pool: &Pool<Self>, table: &TableMapping) -> Result<bool, Error> {
         sqlx::query_scalar(include_str!("sql/table_lacks_unique_id.sql"))
-            .bind(table.quoted_table())
+            .bind(table.quoted_table::<Postgres>())
             .bind(&table.id)
             .fetch_one(pool)
             .await
             .map_err(Error::database(
                 "reading the indexes of an aggregate's table",
             ))
-    }
-
-    fn is_same_column(a: &str, b: &str) -> bool {
-        a == b
-    }
-
-    async fn routing(pool: &Pool<Self>, names: &Names) -> Result<Option<String>, sqlx::Error> {
-        let sql = names.render(include_str!("sql/routing_read.sql"));
-        sqlx::query_scalar(AssertSqlSafe(sql))
-            .fetch_optional(pool)
-            .await
-    }
-
-    async fn store_routing(
-        connection: &mut Self::Connection,
-        names: &Names,
-        source: &str,
-        routing: &str,
-    ) -> Result<(), sqlx::Error> {
-        let sql = names.render(include_str!("sql/routing_store.sql"));
-        let query = sqlx::query(AssertSqlSafe(sql)).bind(source).bind(routing);
-        query.execute(connection).await.map(drop)
-    }
-
-    async fn recent_event_types(
-        pool: &Pool<Self>,
-        names: &Names,
-        producer: &str,
-    ) -> Result<Vec<String>, Error> {
-        let sql = names.render(include_str!("sql/recent_event_types.sql"));
-        sqlx::query_scalar(AssertSqlSafe(sql))
-            .bind(producer)
-            .fetch_all(pool)
-            .await
-            .map_err(Error::database("reading the names of recent events"))
     }
 }

@@ -6,9 +6,8 @@ use sqlx::error::BoxDynError;
 use sqlx::postgres::{PgArguments, PgHasArrayType, Postgres};
 use sqlx::{Arguments, Encode, Type};
 
-use super::Queries;
 use crate::store::write::headers_json;
-use crate::store::{Due, EventRow, ScheduledRow, SharedColumns};
+use crate::store::{Due, EventRow, ScheduledRow, SharedColumns, Store};
 
 /// An `INSERT ... SELECT` without its `FROM`.
 pub(super) struct Insert {
@@ -130,12 +129,12 @@ pub(super) fn bind_scheduled(
 
 impl InsertShape {
     /// Creates the SQL of the insert.
-    pub(super) fn insert(self, queries: &Queries) -> Insert {
+    pub(super) fn insert(self, store: &Store<Postgres>) -> Insert {
         let template = match self.of {
-            InsertOf::Events => queries.sql.insert_events.as_str(),
-            InsertOf::KeyedEvents => queries.sql.insert_keyed_events.as_str(),
-            InsertOf::Scheduled => queries.sql.insert_scheduled.as_str(),
-            InsertOf::Rescheduled => queries.sql.insert_rescheduled.as_str(),
+            InsertOf::Events => store.own.sql.insert_events.as_str(),
+            InsertOf::KeyedEvents => store.own.sql.insert_keyed_events.as_str(),
+            InsertOf::Scheduled => store.own.sql.insert_scheduled.as_str(),
+            InsertOf::Rescheduled => store.own.sql.insert_rescheduled.as_str(),
         };
         let source = |column: &str| {
             let n = COLUMNS.iter().position(|(name, _)| *name == column)?;
@@ -165,9 +164,9 @@ impl InsertShape {
     }
 
     /// The SQL that follows the `SELECT` of the insert.
-    pub(super) fn on_conflict(self, queries: &Queries) -> &str {
+    pub(super) fn on_conflict(self, store: &Store<Postgres>) -> &str {
         match self.of {
-            InsertOf::Rescheduled => queries.sql.insert_rescheduled_conflict.as_str(),
+            InsertOf::Rescheduled => store.own.sql.insert_rescheduled_conflict.as_str(),
             _ => "",
         }
     }
@@ -178,10 +177,10 @@ impl InsertShape {
 
     /// The SQL for the argument of a column.
     fn source(self, column: usize) -> String {
-        let place = self.first + column + 1;
+        let number = self.first + column + 1;
         let sql_type = COLUMNS.get(column).map_or("text", |(_, sql_type)| sql_type);
         let array = if self.is_array(column) { "[]" } else { "" };
-        format!("${place}::{sql_type}{array}")
+        format!("${number}::{sql_type}{array}")
     }
 }
 

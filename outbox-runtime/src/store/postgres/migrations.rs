@@ -1,6 +1,6 @@
 use sqlx::{AssertSqlSafe, Database, Executor, PgConnection, Pool, Postgres};
 
-use crate::store::{Applied, Error, MigrationStore, Names};
+use crate::store::{Error, MigrationStore, Names};
 
 /// The oldest supported version of PostgreSQL. It added `pg_column_compression`, which the relay needs.
 const OLDEST: u32 = 14;
@@ -40,57 +40,6 @@ impl MigrationStore for Postgres {
             }
         }
         Ok(())
-    }
-
-    async fn applied(
-        connection: &mut PgConnection,
-        names: &Names,
-        known: i64,
-    ) -> Result<Applied, sqlx::Error> {
-        let columns: Vec<String> = sqlx::query_scalar(include_str!("sql/table_columns.sql"))
-            .bind(names.qualified("outbox_migration"))
-            .fetch_all(&mut *connection)
-            .await?;
-        if columns.is_empty() {
-            return Ok(Applied::default());
-        }
-        if !columns.iter().any(|column| column == "compatible_from") {
-            let sql = names.render(include_str!("sql/format_1_migration.sql"));
-            let query = sqlx::query_scalar(AssertSqlSafe(sql));
-            return query.fetch_one(connection).await.map(Applied::format_1);
-        }
-        let sql = names.render(include_str!("sql/migrations_applied.sql"));
-        let query = sqlx::query_as(AssertSqlSafe(sql)).bind(known);
-        query.fetch_one(connection).await.map(Applied::from_row)
-    }
-
-    async fn format_1_leases(
-        connection: &mut PgConnection,
-        names: &Names,
-    ) -> Result<i64, sqlx::Error> {
-        let sql = names.render(include_str!("sql/format_1_leases.sql"));
-        sqlx::query_scalar(AssertSqlSafe(sql))
-            .fetch_one(connection)
-            .await
-    }
-
-    async fn missing_cause_ids(
-        pool: &Pool<Self>,
-        names: &Names,
-    ) -> Result<Vec<(i64, Option<String>)>, sqlx::Error> {
-        let sql = names.render(include_str!("sql/format_1_causes.sql"));
-        sqlx::query_as(AssertSqlSafe(sql)).fetch_all(pool).await
-    }
-
-    async fn set_cause_ids(
-        pool: &Pool<Self>,
-        names: &Names,
-        causes: &[(i64, i64)],
-    ) -> Result<u64, sqlx::Error> {
-        let sql = names.render(include_str!("sql/format_1_set_causes.sql"));
-        let (ids, causes): (Vec<_>, Vec<_>) = causes.iter().copied().unzip();
-        let query = sqlx::query(AssertSqlSafe(sql)).bind(ids).bind(causes);
-        Ok(query.execute(pool).await?.rows_affected())
     }
 
     async fn check_version(pool: &Pool<Self>) -> Result<(), Error> {

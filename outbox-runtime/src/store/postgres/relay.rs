@@ -5,14 +5,14 @@ use sqlx::postgres::{PgConnection, PgListener, PgPoolOptions, PgRow, Postgres};
 use sqlx::{Pool, Row};
 use uuid::Uuid;
 
-use super::Queries;
 use super::history::{LOG, require};
 use crate::error::error_text::Reason;
 use crate::store::stored_message::StoredMessage;
+use crate::store::value::as_i64;
 use crate::store::{
-    Anchor, Backlog, Error, JournalEntry, LogContent, LogRead, LogRequest, LogRow, Names,
-    PassedIds, RelayStore, Replication, RowCollector, ShardLease, ShardSet, Signals, Snapshot,
-    Writers,
+    Anchor, Error, JournalEntry, LogContent, LogRead, LogRequest, LogRow, Names, PassedIds,
+    RelayStore, Replication, RowCollector, ShardLease, ShardSet, Signals, Snapshot, SqlResult,
+    Store, Writers,
 };
 
 const OUT_OF_RANGE: &str = "`occurred_at` must be between the years 1 and 9999";
@@ -28,17 +28,17 @@ impl RelayStore for Postgres {
 
     async fn read_log(
         connection: &mut PgConnection,
-        queries: &Queries,
+        store: &Store<Self>,
         request: &LogRequest<'_>,
-    ) -> Result<LogRead, sqlx::Error> {
+    ) -> SqlResult<LogRead> {
         if request.gaps.is_empty() && !request.measured && !request.with_snapshot {
             return match request.shards == ShardSet::ALL {
-                true => read_on(connection, queries, request).await,
-                false => read_shards(connection, queries, request).await,
+                true => read_on(connection, store, request).await,
+                false => read_shards(connection, store, request).await,
             };
         }
         let (first, last): (Vec<i64>, Vec<i64>) = request.gaps.iter().copied().unzip();
-        let query = sqlx::query(queries.sql.relay_read.sql())
+        let query = sqlx::query(store.own.sql.relay_read.sql())
             .bind(request.after)
             .bind(request.up_to)
             .bind(first)
@@ -49,7 +49,7 @@ impl RelayStore for Postgres {
             .bind(as_i64(request.bytes))
             .bind(request.first_is_free)
             .bind(as_i64(request.max_row_bytes));
-        let rows = require(query, queries, request.anchor)
+        let rows = require(query, store, request.anchor)
             .fetch_all(connection)
             .await?;
         let snapshot: Option<String> = match rows.first() {
@@ -67,10 +67,10 @@ impl RelayStore for Postgres {
 
     async fn writers_in_flight(
         connection: &mut PgConnection,
-        queries: &Queries,
-    ) -> Result<Writers, sqlx::Error> {
-        let writers: Vec<(String, Vec<i64>)> = sqlx::query_as(queries.sql.relay_writers.sql())
-            .bind(queries.names.qualified(LOG))
+        store: &Store<Self>,
+    ) -> SqlResult<Writers> {
+        let writers: Vec<(String, Vec<i64>)> = sqlx::query_as(store.own.sql.relay_writers.sql())
+            .bind(store.names.qualified(LOG))
             .fetch_all(connection)
             .await?;
         let numbers = |xids: Vec<i64>| xids.into_iter().filter_map(|xid| xid.try_into().ok());
@@ -84,14 +84,14 @@ impl RelayStore for Postgres {
 
     async fn advance(
         connection: &mut PgConnection,
-        queries: &Queries,
+        store: &Store<Self>,
         instance: Uuid,
         shards: &[ShardLease],
         journal: Option<JournalEntry>,
         anchor: Anchor,
-    ) -> Result<ShardSet, sqlx::Error> {
+    ) -> SqlResult<ShardSet> {
         let all = || shards.iter();
-        let query = sqlx::query(queries.sql.relay_advance.sql())
+        let query = sqlx::query(store.own.sql.relay_advance.sql())
             .bind(instance)
             .bind(Vec::from_iter(all().map(|lease| lease.shard)))
             .bind(Vec::from_iter(all().map(|lease| lease.epoch)))
@@ -100,22 +100,10 @@ impl RelayStore for Postgres {
             .bind(journal.map(|entry| entry.from))
             .bind(journal.map(|entry| entry.to))
             .bind(journal.map(|entry| i32::try_from(entry.messages).unwrap_or(i32::MAX)));
-        let moved = require(query, queries, Some(anchor))
+        let moved = require(query, store, Some(anchor))
             .fetch_all(connection)
             .await?;
         moved.iter().map(|row| row.try_get::<i16, _>(0)).collect()
-    }
-
-    async fn backlog(
-        connection: &mut PgConnection,
-        queries: &Queries,
-        most: u32,
-    ) -> Result<Backlog, sqlx::Error> {
-        let columns = sqlx::query_as(queries.sql.backlog.sql())
-            .bind(i64::from(most))
-            .fetch_one(connection)
-            .await?;
-        Ok(Backlog::new(columns))
     }
 
     async fn replication(
@@ -140,11 +128,7 @@ impl RelayStore for Postgres {
         }))
     }
 
-    async fn notify(
-        connection: &mut PgConnection,
-        names: &Names,
-        signals: &str,
-    ) -> Result<(), sqlx::Error> {
+    async fn notify(connection: &mut PgConnection, names: &Names, signals: &str) -> SqlResult<()> {
         sqlx::query(NOTIFY)
             .bind(names.qualified(LOG))
             .bind(signals)
@@ -195,14 +179,14 @@ async fn listen_on(own: &Pool<Postgres>, names: &Names, signals: &Signals) -> sq
 /// Reads the events of all shards, without gaps.
 async fn read_on(
     connection: &mut PgConnection,
-    queries: &Queries,
+    store: &Store<Postgres>,
     request: &LogRequest<'_>,
-) -> Result<LogRead, sqlx::Error> {
-    let query = sqlx::query(queries.sql.relay_read_on.sql())
+) -> SqlResult<LogRead> {
+    let query = sqlx::query(store.own.sql.relay_read_on.sql())
         .bind(request.after)
         .bind(request.up_to)
         .bind(as_i64(request.limit));
-    let mut rows = require(query, queries, request.anchor).fetch(connection);
+    let mut rows = require(query, store, request.anchor).fetch(connection);
     let mut collector = RowCollector::new(request);
     let mut checked = 0;
     while let Some(row) = rows.try_next().await? {
@@ -217,15 +201,15 @@ async fn read_on(
 /// Reads the events of some shards, and the ids that have no row.
 async fn read_shards(
     connection: &mut PgConnection,
-    queries: &Queries,
+    store: &Store<Postgres>,
     request: &LogRequest<'_>,
-) -> Result<LogRead, sqlx::Error> {
-    let query = sqlx::query(queries.sql.relay_read_shards.sql())
+) -> SqlResult<LogRead> {
+    let query = sqlx::query(store.own.sql.relay_read_shards.sql())
         .bind(request.after)
         .bind(request.up_to)
         .bind(as_i64(request.limit))
         .bind(request.shards.bits());
-    let mut rows = require(query, queries, request.anchor).fetch(connection);
+    let mut rows = require(query, store, request.anchor).fetch(connection);
     let mut collector = RowCollector::new(request);
     let mut checked = 0;
     let mut passed = None;
@@ -241,7 +225,7 @@ async fn read_shards(
 }
 
 /// Reads the ids that were passed. `None` if there were no rows.
-fn read_passed(row: &PgRow) -> Result<Option<PassedIds>, sqlx::Error> {
+fn read_passed(row: &PgRow) -> SqlResult<Option<PassedIds>> {
     let Some(last) = row.try_get(0)? else {
         return Ok(None);
     };
@@ -259,12 +243,12 @@ fn read_passed(row: &PgRow) -> Result<Option<PassedIds>, sqlx::Error> {
 
 // `try_get_unchecked` skips the type check of each value, which takes time. The SQL defines the types.
 
-fn read_wanted_row(row: &PgRow) -> Result<LogRow, sqlx::Error> {
+fn read_wanted_row(row: &PgRow) -> SqlResult<LogRow> {
     let (id, shard) = (row.try_get_unchecked(0)?, row.try_get_unchecked(1)?);
     Ok(LogRow::new(id, shard, read_message(row, 2)))
 }
 
-fn read_row(row: &PgRow) -> Result<LogRow, sqlx::Error> {
+fn read_row(row: &PgRow) -> SqlResult<LogRow> {
     let id = row.try_get_unchecked(0)?;
     let shard: Option<i16> = row.try_get_unchecked(1)?;
     if let (Some(shard), false) = (shard, row.try_get_unchecked(2)?) {
@@ -289,7 +273,7 @@ pub(super) fn read_message(row: &PgRow, first: usize) -> LogContent {
     }
 }
 
-pub(super) fn read_columns(row: &PgRow, first: usize) -> Result<StoredMessage, sqlx::Error> {
+pub(super) fn read_columns(row: &PgRow, first: usize) -> SqlResult<StoredMessage> {
     Ok(StoredMessage {
         message_id: row.try_get_unchecked(first)?,
         event_type: row.try_get_unchecked(first + 1)?,
@@ -308,8 +292,4 @@ pub(super) fn read_columns(row: &PgRow, first: usize) -> Result<StoredMessage, s
         headers: row.try_get_unchecked(first + 12)?,
         payload: row.try_get_unchecked(first + 13)?,
     })
-}
-
-pub(super) fn as_i64(number: usize) -> i64 {
-    i64::try_from(number).unwrap_or(i64::MAX)
 }

@@ -7,11 +7,10 @@ use sqlx::AssertSqlSafe;
 use sqlx::error::BoxDynError;
 use sqlx::postgres::{PgArguments, PgConnection, Postgres};
 
-use super::Queries;
 use super::events::{InsertShape, bind_events, bind_scheduled};
 use crate::lock::lock;
 use crate::store::write::SEVERAL_ROWS;
-use crate::store::{Change, Error, RowWrite, WriteBatch, WriteStore, key_taken, quote};
+use crate::store::{Change, Dialect, Error, RowWrite, Store, WriteBatch, WriteStore, key_taken};
 
 /// Marks the error that the statement raises on purpose if a row has another version or already exists.
 const CONFLICT: &str = "outbox-conflict:";
@@ -29,30 +28,29 @@ impl WriteStore for Postgres {
     /// An update or a delete that hits several rows always raises an error.
     async fn write(
         connection: &mut PgConnection,
-        queries: &Queries,
+        store: &Store<Self>,
         mut batch: WriteBatch<Self>,
     ) -> Result<(), Error> {
         batch.check_keys()?;
         batch.rows.sort_by(|a, b| key(a).cmp(&key(b)));
-        let (sql, arguments) =
-            statement(queries, &mut batch).map_err(|source| Error::Database {
-                operation: "binding the events of a commit",
-                source: sqlx::Error::Encode(source),
-            })?;
+        let (sql, arguments) = statement(store, &mut batch).map_err(|source| Error::Database {
+            operation: "binding the events of a commit",
+            source: sqlx::Error::Encode(source),
+        })?;
         let result = sqlx::query_with(AssertSqlSafe(sql), arguments)
             .execute(connection)
             .await;
         match (result, batch.rows.as_slice()) {
             (Ok(done), [row]) if done.rows_affected() == 0 => Err(row.refused()),
             (Ok(_), _) => Ok(()),
-            (Err(error), _) => Err(explain(error, queries, &batch)),
+            (Err(error), _) => Err(explain(error, store, &batch)),
         }
     }
 }
 
 /// Returns the statement for a batch, and its arguments.
 fn statement(
-    queries: &Queries,
+    store: &Store<Postgres>,
     batch: &mut WriteBatch<Postgres>,
 ) -> Result<(Arc<str>, PgArguments), BoxDynError> {
     let mut arguments = batch.arguments.pop().unwrap_or_default();
@@ -78,9 +76,10 @@ fn statement(
         rows: batch.rows.iter().map(row).collect(),
         inserts,
     };
-    let text = queries
+    let text = store
+        .own
         .commits
-        .get_or_create(shape, |shape| text(queries, &batch.rows, &shape.inserts));
+        .get_or_create(shape, |shape| text(store, &batch.rows, &shape.inserts));
     Ok((text, arguments))
 }
 
@@ -119,13 +118,13 @@ impl CommitStatements {
     }
 }
 
-fn text(queries: &Queries, rows: &[RowWrite], inserts: &[Option<InsertShape>; 3]) -> String {
+fn text(store: &Store<Postgres>, rows: &[RowWrite], inserts: &[Option<InsertShape>; 3]) -> String {
     let inserts = inserts.iter().flatten();
     let inserts = inserts.enumerate().map(|(n, insert)| {
-        let select = insert.insert(queries).after(rows.len());
+        let select = insert.insert(store).after(rows.len());
         (
             format!("events{n}"),
-            format!("{select}\n{}", insert.on_conflict(queries)),
+            format!("{select}\n{}", insert.on_conflict(store)),
         )
     });
     let inserts: Vec<_> = inserts.collect();
@@ -183,31 +182,36 @@ fn key(row: &RowWrite) -> (Option<&str>, &str, &str) {
 
 /// The SQL that writes a row, without `RETURNING`.
 fn write_row(row: &RowWrite, n: usize) -> String {
-    let table = row.table.quoted_table();
-    let id = quote(&row.table.id);
-    let version = quote(&row.table.version);
-    let mut place = row.first_argument;
+    let table = row.table.quoted_table::<Postgres>();
+    let id = Postgres::quote_name(&row.table.id);
+    let version = Postgres::quote_name(&row.table.version);
+    let mut number = row.first_argument;
     let mut next = || {
-        place += 1;
-        format!("${place}")
+        number += 1;
+        format!("${number}")
     };
     match row.change {
         Change::Insert => {
             let mut columns = vec![id.clone()];
-            columns.extend(row.table.others.iter().map(|column| quote(column)));
+            columns.extend(
+                row.table
+                    .others
+                    .iter()
+                    .map(|column| Postgres::quote_name(column)),
+            );
             columns.push(version);
-            let places: Vec<_> = columns.iter().map(|_| next()).collect();
+            let placeholders: Vec<_> = columns.iter().map(|_| next()).collect();
             format!(
                 "INSERT INTO {table} ({}) SELECT {}{} ON CONFLICT ({id}) DO NOTHING",
                 columns.join(", "),
-                places.join(", "),
+                placeholders.join(", "),
                 after(" WHERE", n),
             )
         }
         Change::Update => {
             let mut sets = String::new();
             for column in &row.table.others {
-                let _ = write!(sets, "{} = {}, ", quote(column), next());
+                let _ = write!(sets, "{} = {}, ", Postgres::quote_name(column), next());
             }
             format!(
                 "UPDATE {table} SET {sets}{version} = {} WHERE {id} = {} AND {version} = {}{}",
@@ -249,7 +253,7 @@ fn check(rows: usize) -> String {
     )
 }
 
-fn explain(error: sqlx::Error, queries: &Queries, batch: &WriteBatch<Postgres>) -> Error {
+fn explain(error: sqlx::Error, store: &Store<Postgres>, batch: &WriteBatch<Postgres>) -> Error {
     if let Some(database) = error.as_database_error() {
         let row_after = |mark: &str| {
             let (_, rest) = database.message().split_once(mark)?;
@@ -269,7 +273,7 @@ fn explain(error: sqlx::Error, queries: &Queries, batch: &WriteBatch<Postgres>) 
             "outbox_message_business_key",
             "outbox_scheduled_business_key",
         ]
-        .map(|index| format!("{}{index}", queries.names.prefix()));
+        .map(|index| format!("{}{index}", store.names.prefix()));
         if database
             .constraint()
             .is_some_and(|name| taken.iter().any(|index| index == name))

@@ -1,9 +1,11 @@
 use sqlx::sqlite::SqliteTypeInfo;
 use sqlx::{AssertSqlSafe, Pool, Sqlite, Type, TypeInfo};
 
-use crate::store::{AdminStore, ColumnMismatch, ColumnType, Error, Names, TableMapping, quote};
+use crate::store::{AdminStore, ColumnMismatch, ColumnType, Dialect, Error, TableMapping};
 
 impl AdminStore for Sqlite {
+    const IGNORES_CASE: bool = true;
+
     async fn keeps_prepared_statements(_: &Pool<Self>) -> Result<bool, Error> {
         Ok(true)
     }
@@ -60,41 +62,6 @@ impl AdminStore for Sqlite {
                 "reading the indexes of an aggregate's table",
             ))
     }
-
-    fn is_same_column(a: &str, b: &str) -> bool {
-        a.eq_ignore_ascii_case(b)
-    }
-
-    async fn routing(pool: &Pool<Self>, names: &Names) -> Result<Option<String>, sqlx::Error> {
-        let sql = names.render(include_str!("sql/routing_read.sql"));
-        sqlx::query_scalar(AssertSqlSafe(sql))
-            .fetch_optional(pool)
-            .await
-    }
-
-    async fn store_routing(
-        connection: &mut Self::Connection,
-        names: &Names,
-        source: &str,
-        routing: &str,
-    ) -> Result<(), sqlx::Error> {
-        let sql = names.render(include_str!("sql/routing_store.sql"));
-        let query = sqlx::query(AssertSqlSafe(sql)).bind(source).bind(routing);
-        query.execute(connection).await.map(drop)
-    }
-
-    async fn recent_event_types(
-        pool: &Pool<Self>,
-        names: &Names,
-        producer: &str,
-    ) -> Result<Vec<String>, Error> {
-        let sql = names.render(include_str!("sql/recent_event_types.sql"));
-        sqlx::query_scalar(AssertSqlSafe(sql))
-            .bind(producer)
-            .fetch_all(pool)
-            .await
-            .map_err(Error::database("reading the names of recent events"))
-    }
 }
 
 /// Finds ids that are stored as texts but written as blobs, or the other way round, such as UUIDs. A text never equals
@@ -104,7 +71,10 @@ async fn id_mismatch(
     table: &TableMapping,
     id: &ColumnType<Sqlite>,
 ) -> Result<Option<ColumnMismatch>, Error> {
-    let (column, table_name) = (quote(&table.id), table.quoted_table());
+    let (column, table_name) = (
+        Sqlite::quote_name(&table.id),
+        table.quoted_table::<Sqlite>(),
+    );
     let sql = format!("SELECT upper(typeof({column})) FROM {table_name} LIMIT 1");
     let stored: Option<String> = sqlx::query_scalar(AssertSqlSafe(sql))
         .fetch_optional(pool)

@@ -1,6 +1,6 @@
-use sqlx::{AssertSqlSafe, Database, Pool, Sqlite, SqliteConnection};
+use sqlx::{Database, Pool, Sqlite, SqliteConnection};
 
-use crate::store::{Applied, Error, MigrationStore, Names};
+use crate::store::{Error, MigrationStore, Names};
 
 /// The oldest supported version of SQLite. It added `octet_length`. sqlx contains a newer one, but a program can use
 /// the library of the system.
@@ -22,57 +22,6 @@ impl MigrationStore for Sqlite {
     /// The transaction already has the write lock.
     async fn begin_migration(_: &mut SqliteConnection, _: &Names) -> Result<(), sqlx::Error> {
         Ok(())
-    }
-
-    async fn applied(
-        connection: &mut SqliteConnection,
-        names: &Names,
-        known: i64,
-    ) -> Result<Applied, sqlx::Error> {
-        let columns: Vec<String> = sqlx::query_scalar(include_str!("sql/table_columns.sql"))
-            .bind(format!("{}outbox_migration", names.prefix()))
-            .bind("main")
-            .fetch_all(&mut *connection)
-            .await?;
-        if columns.is_empty() {
-            return Ok(Applied::default());
-        }
-        if !columns.iter().any(|column| column == "compatible_from") {
-            let sql = names.render(include_str!("sql/format_1_migration.sql"));
-            let query = sqlx::query_scalar(AssertSqlSafe(sql));
-            return query.fetch_one(connection).await.map(Applied::format_1);
-        }
-        let sql = names.render(include_str!("sql/migrations_applied.sql"));
-        let query = sqlx::query_as(AssertSqlSafe(sql)).bind(known);
-        query.fetch_one(connection).await.map(Applied::from_row)
-    }
-
-    async fn format_1_leases(
-        connection: &mut SqliteConnection,
-        names: &Names,
-    ) -> Result<i64, sqlx::Error> {
-        let sql = names.render(include_str!("sql/format_1_leases.sql"));
-        sqlx::query_scalar(AssertSqlSafe(sql))
-            .fetch_one(connection)
-            .await
-    }
-
-    async fn missing_cause_ids(
-        pool: &Pool<Self>,
-        names: &Names,
-    ) -> Result<Vec<(i64, Option<String>)>, sqlx::Error> {
-        let sql = names.render(include_str!("sql/format_1_causes.sql"));
-        sqlx::query_as(AssertSqlSafe(sql)).fetch_all(pool).await
-    }
-
-    async fn set_cause_ids(
-        pool: &Pool<Self>,
-        names: &Names,
-        causes: &[(i64, i64)],
-    ) -> Result<u64, sqlx::Error> {
-        let sql = names.render(include_str!("sql/format_1_set_causes.sql"));
-        let query = sqlx::query(AssertSqlSafe(sql)).bind(sqlx::types::Json(causes));
-        Ok(query.execute(pool).await?.rows_affected())
     }
 
     async fn check_version(pool: &Pool<Self>) -> Result<(), Error> {

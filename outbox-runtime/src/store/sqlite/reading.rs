@@ -1,13 +1,13 @@
 use futures_util::TryStreamExt;
 use serde::Deserialize;
 use sqlx::Row;
-use sqlx::sqlite::{SqliteConnection, SqliteRow};
+use sqlx::sqlite::{Sqlite, SqliteConnection, SqliteRow};
 use uuid::Uuid;
 
-use super::Queries;
-use super::relay::{as_i64, as_time, read_message};
+use super::dialect::as_time;
 use crate::store::stored_message::StoredMessage;
-use crate::store::{LogRead, LogRequest, LogRow, RowCollector};
+use crate::store::value::as_i64;
+use crate::store::{LogContent, LogRead, LogRequest, LogRow, RowCollector, SqlResult, Store};
 
 /// Maximum size of the rows that are read as one JSON array, in bytes. While it is parsed, it is in memory several
 /// times.
@@ -19,22 +19,22 @@ const MAX_ARRAY_BYTES: usize = 4 << 20;
 /// all rows as one JSON array. If the array would be too large, or contains invalid rows, the rows are read one by one.
 pub(super) async fn read_on(
     connection: &mut SqliteConnection,
-    queries: &Queries,
+    store: &Store<Sqlite>,
     request: &LogRequest<'_>,
-) -> Result<LogRead, sqlx::Error> {
-    match read_together(connection, queries, request).await {
+) -> SqlResult<LogRead> {
+    match read_together(connection, store, request).await {
         Some(read) => Ok(read),
-        None => read_one_by_one(connection, queries, request).await,
+        None => read_one_by_one(connection, store, request).await,
     }
 }
 
 /// Returns `None` after an error. Reading the rows one by one then reports the cause.
 async fn read_together(
     connection: &mut SqliteConnection,
-    queries: &Queries,
+    store: &Store<Sqlite>,
     request: &LogRequest<'_>,
 ) -> Option<LogRead> {
-    let found = sqlx::query(queries.relay_read_together.sql())
+    let found = sqlx::query(store.own.relay_read_together.sql())
         .bind(request.after)
         .bind(request.up_to)
         .bind(as_i64(request.limit))
@@ -57,10 +57,10 @@ async fn read_together(
 
 async fn read_one_by_one(
     connection: &mut SqliteConnection,
-    queries: &Queries,
+    store: &Store<Sqlite>,
     request: &LogRequest<'_>,
-) -> Result<LogRead, sqlx::Error> {
-    let mut rows = sqlx::query(queries.relay_read_on.sql())
+) -> SqlResult<LogRead> {
+    let mut rows = sqlx::query(store.own.relay_read_on.sql())
         .bind(request.after)
         .bind(request.up_to)
         .bind(as_i64(request.limit))
@@ -76,9 +76,73 @@ async fn read_one_by_one(
     Ok(collector.finish(checked, None))
 }
 
-fn read_alone(row: &SqliteRow) -> Result<LogRow, sqlx::Error> {
+fn read_alone(row: &SqliteRow) -> SqlResult<LogRow> {
     let (id, shard) = (row.try_get(0)?, row.try_get(1)?);
     Ok(LogRow::new(id, shard, read_message(row, 2)))
+}
+
+pub(super) async fn read_measured(
+    connection: &mut SqliteConnection,
+    store: &Store<Sqlite>,
+    request: &LogRequest<'_>,
+) -> SqlResult<LogRead> {
+    let rows = sqlx::query(store.own.relay_read.sql())
+        .bind(request.after)
+        .bind(request.up_to)
+        .bind(as_i64(request.limit))
+        .bind(request.shards.bits())
+        .bind(as_i64(request.bytes))
+        .bind(request.first_is_free)
+        .fetch_all(connection)
+        .await?;
+    let sizes = |row: &SqliteRow| Ok::<_, sqlx::Error>((row.try_get(17)?, row.try_get(18)?));
+    let last = rows.last().map(sizes).transpose()?;
+    let rows: Result<_, _> = rows.iter().map(read_row).collect();
+    Ok(request.result(rows?, last))
+}
+
+fn read_row(row: &SqliteRow) -> SqlResult<LogRow> {
+    let id = row.try_get(0)?;
+    let shard: Option<i16> = row.try_get(1)?;
+    let wanted: i64 = row.try_get(2)?;
+    if let (Some(shard), 0) = (shard, wanted) {
+        return Ok(LogRow {
+            id,
+            shard,
+            message_id: row.try_get(3).ok(),
+            content: LogContent::NotRead,
+        });
+    }
+    Ok(LogRow::new(id, shard, read_message(row, 3)))
+}
+
+/// Reads a message whose columns begin at index `first`. SQLite does not enforce the types of columns, so a writer in
+/// another language can store invalid values. Such a row is unreadable.
+pub(super) fn read_message(row: &SqliteRow, first: usize) -> LogContent {
+    let text = |offset: usize| row.try_get(first + offset).ok().flatten();
+    match read_columns(row, first) {
+        Ok(stored) => stored.into_content(),
+        Err(error) => LogContent::unreadable(&error, text(1), text(3).zip(text(4))),
+    }
+}
+
+pub(super) fn read_columns(row: &SqliteRow, first: usize) -> SqlResult<StoredMessage> {
+    Ok(StoredMessage {
+        message_id: row.try_get(first)?,
+        event_type: row.try_get(first + 1)?,
+        schema_version: row.try_get(first + 2)?,
+        aggregate_type: row.try_get(first + 3)?,
+        aggregate_id: row.try_get(first + 4)?,
+        sequence: row.try_get(first + 5)?,
+        correlation_id: row.try_get(first + 6)?,
+        causation_id: row.try_get(first + 7)?,
+        producer: row.try_get(first + 8)?,
+        occurred_at: as_time(row.try_get(first + 9)?)?,
+        traceparent: row.try_get(first + 10)?,
+        tracestate: row.try_get(first + 11)?,
+        headers: row.try_get(first + 12)?,
+        payload: row.try_get(first + 13)?,
+    })
 }
 
 /// A row of the array, with the columns of `relay_read_together.sql`.

@@ -4,11 +4,11 @@ use sqlx::sqlite::{Sqlite, SqliteArguments, SqliteConnection};
 use sqlx::types::Json;
 use sqlx::{Arguments, AssertSqlSafe};
 
-use super::Queries;
+use crate::store::query::Statement;
 use crate::store::write::{SEVERAL_ROWS, headers_json};
 use crate::store::{
-    Change, Due, Error, EventRow, REPEATED_KEY, RowWrite, ScheduledRow, SharedColumns, Statement,
-    WriteBatch, WriteStore, key_taken, quote,
+    Change, Dialect, Due, Error, EventRow, REPEATED_KEY, RowWrite, ScheduledRow, SharedColumns,
+    Store, WriteBatch, WriteStore, key_taken,
 };
 
 /// The number of columns of an event.
@@ -23,7 +23,7 @@ impl WriteStore for Sqlite {
     /// fast.
     async fn write(
         connection: &mut SqliteConnection,
-        queries: &Queries,
+        store: &Store<Self>,
         mut batch: WriteBatch<Self>,
     ) -> Result<(), Error> {
         let arguments = std::mem::take(&mut batch.arguments);
@@ -39,16 +39,22 @@ impl WriteStore for Sqlite {
         batch.check_keys()?;
         check_free(
             connection,
-            &queries.keys_scheduled,
+            &store.own.keys_scheduled,
             &batch,
             batch.events.iter(),
         )
         .await?;
         let later = batch.scheduled.iter().filter(|row| !row.is_rescheduled);
         let later: Vec<_> = later.map(|row| &row.event).collect();
-        check_free(connection, &queries.keys_stored, &batch, later.into_iter()).await?;
+        check_free(
+            connection,
+            &store.own.keys_stored,
+            &batch,
+            later.into_iter(),
+        )
+        .await?;
         for row in batch.scheduled.iter_mut().filter(|row| row.is_rescheduled) {
-            if is_taken(connection, &queries.keys_stored, [&row.event].into_iter()).await?
+            if is_taken(connection, &store.own.keys_stored, [&row.event].into_iter()).await?
                 && let Some(key) = &mut row.event.business_key
             {
                 key.push_str(REPEATED_KEY);
@@ -57,8 +63,8 @@ impl WriteStore for Sqlite {
         let events = batch.events.chunks(EVENTS_PER_INSERT);
         let scheduled = batch.scheduled.chunks(EVENTS_PER_INSERT);
         let inserts = events
-            .map(|events| insert(queries, events, &batch.shared))
-            .chain(scheduled.map(|rows| insert_scheduled(queries, rows, &batch.shared)));
+            .map(|events| insert(store, events, &batch.shared))
+            .chain(scheduled.map(|rows| insert_scheduled(store, rows, &batch.shared)));
         for insert in inserts {
             let (sql, arguments) = insert.map_err(|source| Error::Database {
                 operation: "binding the events of a commit",
@@ -79,7 +85,7 @@ impl WriteStore for Sqlite {
 /// at the same time.
 async fn check_free<'e>(
     connection: &mut SqliteConnection,
-    count: &Statement,
+    count: &Statement<Sqlite>,
     batch: &WriteBatch<Sqlite>,
     events: impl Iterator<Item = &'e EventRow>,
 ) -> Result<(), Error> {
@@ -92,7 +98,7 @@ async fn check_free<'e>(
 /// Whether the statement `count` finds the business key of one of the events.
 async fn is_taken<'e>(
     connection: &mut SqliteConnection,
-    count: &Statement,
+    count: &Statement<Sqlite>,
     events: impl Iterator<Item = &'e EventRow>,
 ) -> Result<bool, Error> {
     let keys: Vec<_> = events.filter_map(EventRow::key).collect();
@@ -108,13 +114,18 @@ async fn is_taken<'e>(
 }
 
 fn row_sql(row: &RowWrite) -> String {
-    let table = row.table.quoted_table();
-    let id = quote(&row.table.id);
-    let version = quote(&row.table.version);
+    let table = row.table.quoted_table::<Sqlite>();
+    let id = Sqlite::quote_name(&row.table.id);
+    let version = Sqlite::quote_name(&row.table.version);
     match row.change {
         Change::Insert => {
             let mut columns = vec![id.clone()];
-            columns.extend(row.table.others.iter().map(|column| quote(column)));
+            columns.extend(
+                row.table
+                    .others
+                    .iter()
+                    .map(|column| Sqlite::quote_name(column)),
+            );
             columns.push(version);
             format!(
                 "INSERT INTO {table} ({}) VALUES ({}) ON CONFLICT ({id}) DO NOTHING",
@@ -125,7 +136,7 @@ fn row_sql(row: &RowWrite) -> String {
         Change::Update => {
             let mut sets = String::new();
             for column in &row.table.others {
-                let _ = write!(sets, "{} = ?, ", quote(column));
+                let _ = write!(sets, "{} = ?, ", Sqlite::quote_name(column));
             }
             let only_row = only_row(row, row.table.others.len() + 2);
             format!("UPDATE {table} SET {sets}{version} = ? WHERE {only_row}")
@@ -139,12 +150,15 @@ fn row_sql(row: &RowWrite) -> String {
 /// If several rows match, an invalid JSON path fails the statement on purpose. The number of affected rows would come
 /// too late for a joined transaction, which its owner can still commit.
 fn only_row(row: &RowWrite, first: usize) -> String {
-    let (id, version) = (quote(&row.table.id), quote(&row.table.version));
+    let (id, version) = (
+        Sqlite::quote_name(&row.table.id),
+        Sqlite::quote_name(&row.table.version),
+    );
     let matches = format!("{id} = ?{first} AND {version} = ?{}", first + 1);
     format!(
         "{matches} AND (SELECT CASE WHEN count(*) > 1 THEN json_extract('0', '{SEVERAL_ROWS}' || count(*)) \
          ELSE 1 END FROM {} WHERE {matches})",
-        row.table.quoted_table()
+        row.table.quoted_table::<Sqlite>()
     )
 }
 
@@ -156,15 +170,15 @@ fn explain_row(error: sqlx::Error, row: &RowWrite) -> Error {
 }
 
 fn insert(
-    queries: &Queries,
+    store: &Store<Sqlite>,
     events: &[EventRow],
     shared: &SharedColumns,
 ) -> Result<(String, SqliteArguments), sqlx::error::BoxDynError> {
-    let places = format!("({})", vec!["?"; EVENT_COLUMNS].join(", "));
+    let placeholders = format!("({})", vec!["?"; EVENT_COLUMNS].join(", "));
     let sql = format!(
         "{}{}",
-        queries.insert_events.as_str(),
-        vec![places; events.len()].join(", ")
+        store.own.insert_events.as_str(),
+        vec![placeholders; events.len()].join(", ")
     );
     let mut arguments = SqliteArguments::default();
     let headers = headers_json(&shared.headers);
@@ -175,19 +189,23 @@ fn insert(
 }
 
 fn insert_scheduled(
-    queries: &Queries,
+    store: &Store<Sqlite>,
     rows: &[ScheduledRow],
     shared: &SharedColumns,
 ) -> Result<(String, SqliteArguments), sqlx::error::BoxDynError> {
-    let place = |row: &ScheduledRow| {
+    let values = |row: &ScheduledRow| {
         let due = match row.due {
             Due::At(_) => "?",
             Due::After(_) => "CAST(unixepoch('subsec') * 1000 AS INTEGER) + ?",
         };
         format!("({due}, {})", vec!["?"; EVENT_COLUMNS].join(", "))
     };
-    let places: Vec<_> = rows.iter().map(place).collect();
-    let sql = format!("{}{}", queries.insert_scheduled.as_str(), places.join(", "));
+    let placeholders: Vec<_> = rows.iter().map(values).collect();
+    let sql = format!(
+        "{}{}",
+        store.own.insert_scheduled.as_str(),
+        placeholders.join(", ")
+    );
     let mut arguments = SqliteArguments::default();
     let headers = shared.scheduled_headers();
     for row in rows {

@@ -38,7 +38,7 @@ async fn a_parked_message_is_loaded_byte_for_byte<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
-    let queries = DB::queries(fixture.outbox.names());
+    let store = DB::new_store(fixture.outbox.names());
     let mut connection = fixture.pool.acquire().await.unwrap();
     let mut first = message(&paid("a", 1), "Größe\u{1f600}", i64::MAX);
     first.payload = "{ \"z\":1.0e2,\n\"a\" : \"\\u0000 é\" , \"z\":2}".to_owned();
@@ -64,7 +64,7 @@ where
     for message in [first, second, third] {
         for expected in [ParkResult::First, ParkResult::AlreadyParked] {
             let to_park = to_park(&message, &failure);
-            let parked = DB::park_message(&mut connection, &queries, to_park).await;
+            let parked = DB::park_message(&mut connection, &store, to_park).await;
             assert_eq!(parked.unwrap(), expected);
         }
         let request = LaneRequest {
@@ -72,17 +72,19 @@ where
             most: 10,
             ..LaneRequest::default()
         };
-        let due = DB::due_lanes(&mut connection, &queries, request)
+        let due = DB::due_lanes(&mut connection, &store, request)
             .await
             .unwrap();
         let lane = &*due[0].lane;
-        let taken = DB::take_message(&mut connection, &queries, "c", lane).await;
+        let taken = DB::take_message(&mut connection, &store, "c", lane).await;
         let TakeResult::Message(taken) = taken.unwrap() else {
             panic!("the lane gave no message");
         };
         assert_eq!(taken.message, message);
         assert_eq!(taken.attempts, 1);
-        let removed = DB::remove_empty_lanes(&mut connection, &queries, "c", &[lane]).await;
+        let removed = store
+            .remove_empty_lanes(&mut connection, "c", &[lane])
+            .await;
         assert_eq!(removed.unwrap(), [lane]);
     }
 }
@@ -91,11 +93,11 @@ async fn the_newest_fifty_attempts_are_kept<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Account>,
 {
-    let queries = DB::queries(fixture.outbox.names());
+    let store = DB::new_store(fixture.outbox.names());
     let mut connection = fixture.pool.acquire().await.unwrap();
     let message = message(&paid("a", 1), "order-1", 1);
     let failed = failure(Duration::ZERO);
-    DB::park_message(&mut connection, &queries, to_park(&message, &failed))
+    DB::park_message(&mut connection, &store, to_park(&message, &failed))
         .await
         .unwrap();
     let id = fixture.number("SELECT id FROM outbox_parked").await;
@@ -108,7 +110,7 @@ where
             own_lane: None,
         };
         let mut transaction = connection.begin().await.unwrap();
-        let recorded = DB::record_failed_retries(&mut transaction, &queries, &[&failed]).await;
+        let recorded = DB::record_failed_retries(&mut transaction, &store, &[&failed]).await;
         assert_eq!(recorded.unwrap(), 1);
         transaction.commit().await.unwrap();
     }
@@ -133,7 +135,7 @@ async fn park_lanes<DB: TestDatabase>(fixture: &Fixture<DB>) {
         failed_release: Some("1".to_owned()),
         ..failed.clone()
     };
-    let queries = DB::queries(fixture.outbox.names());
+    let store = DB::new_store(fixture.outbox.names());
     let mut connection = fixture.pool.acquire().await.unwrap();
     for to_park in [
         MessageToPark::failed("c", None, &event("failed", 1), &failed),
@@ -142,16 +144,16 @@ async fn park_lanes<DB: TestDatabase>(fixture: &Fixture<DB>) {
         MessageToPark::for_other_program("c", &event("v3", 3)),
         MessageToPark::failed("c", None, &event("undecodable", 1), &undecodable),
     ] {
-        let parked = DB::park_message(&mut connection, &queries, to_park).await;
+        let parked = DB::park_message(&mut connection, &store, to_park).await;
         assert_eq!(parked.unwrap(), ParkResult::First);
     }
 }
 
 /// The aggregates of the lanes that the database returns.
 async fn found<DB: TestDatabase>(fixture: &Fixture<DB>, request: LaneRequest<'_>) -> Vec<String> {
-    let queries = DB::queries(fixture.outbox.names());
+    let store = DB::new_store(fixture.outbox.names());
     let mut connection = fixture.pool.acquire().await.unwrap();
-    let due = DB::due_lanes(&mut connection, &queries, request).await;
+    let due = DB::due_lanes(&mut connection, &store, request).await;
     let lanes = due.unwrap().into_iter().map(|due| due.lane);
     let mut ids: Vec<_> = lanes
         .filter_map(|lane| Some(lane.split_once('\u{1f}')?.1.to_owned()))

@@ -95,7 +95,7 @@ async fn read<DB: TestDatabase>(
     bytes: usize,
     first_is_free: bool,
 ) -> (Vec<usize>, LogRead) {
-    let queries = DB::queries(&Default::default());
+    let store = DB::new_store(&Default::default());
     let mut connection = fixture.pool.acquire().await.unwrap();
     let mut reads = Vec::new();
     for (measured, shards) in [(true, 64), (true, 63), (false, 64), (false, 63)] {
@@ -113,7 +113,7 @@ async fn read<DB: TestDatabase>(
             max_row_bytes: usize::MAX,
             anchor: None,
         };
-        let read = <DB as RelayStore>::read_log(&mut connection, &queries, &request)
+        let read = <DB as RelayStore>::read_log(&mut connection, &store, &request)
             .await
             .unwrap();
         let sizes = read.rows.iter().map(|row| match &row.content {

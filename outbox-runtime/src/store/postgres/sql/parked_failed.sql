@@ -1,10 +1,10 @@
 -- Records failed retries: $1 ids, $2 numbers of earlier failed attempts, $3 seconds until the next retry, or NULL for
--- dead messages, $4 causes, $5 lanes to which messages move, or NULL, $6 number of attempts to keep, $7 releases that
--- could not decode the messages, or NULL, $8 cause ids. Returns the recorded ids. Messages that are no longer the first
+-- dead messages, $4 causes, $5 lanes to which messages move, or NULL, $6 releases that could not decode the messages,
+-- or NULL, $7 cause ids, $8 number of attempts to keep. Returns the recorded ids. Messages that are no longer the first
 -- of their lane, or were requeued, are left out.
 WITH given AS MATERIALIZED (
     SELECT given.*
-    FROM unnest($1::bigint[], $2::integer[], $3::float8[], $4::text[], $5::text[], $7::text[], $8::bigint[])
+    FROM unnest($1::bigint[], $2::integer[], $3::float8[], $4::text[], $5::text[], $6::text[], $7::bigint[])
         AS given (id, attempts, delay, cause, own_lane, failed_release, cause_id)
 ),
 lane_of AS MATERIALIZED (
@@ -98,7 +98,7 @@ forgotten AS (
         FROM outbox_parked_attempt AS old
         WHERE old.parked_id = failed.id
         ORDER BY old.id DESC
-        OFFSET $6::bigint - 1
+        OFFSET $8::bigint - 1
     ) AS old
     WHERE attempt.id = old.id
 )

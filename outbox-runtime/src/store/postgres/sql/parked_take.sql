@@ -39,7 +39,7 @@ SELECT
     taken.occurred_nanos,
     CASE WHEN lane.waits_for = 'other_release' THEN lane.failed_release END,
     taken.call_id, (SELECT made.answer FROM inbox_call AS made WHERE made.id = taken.call_id),
-    -- Whether it was requeued after the failure of `reused_keys.rs`.
+    -- Whether it was requeued after the failure of `inbox/keys.rs`.
     EXISTS (
         SELECT 1
         FROM outbox_parked_attempt AS attempt

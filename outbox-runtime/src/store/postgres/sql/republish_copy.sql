@@ -1,5 +1,5 @@
 -- Adds events to the end of the log again, in their order. $1 ids, $2 headers to add, $3 run, $4 consumer, $5 operator,
--- $6 reason. A copy has no business key, because keys are unique. Returns the number of events.
+-- $6 reason. A copy has no business key, because keys are unique. Each event gets a note.
 WITH copied AS (
     INSERT INTO outbox_message (
         shard, message_id, event_type, schema_version, aggregate_type, aggregate_id, sequence, correlation_id,
@@ -20,10 +20,7 @@ WITH copied AS (
     WHERE event.id = ANY ($1::bigint[])
     ORDER BY event.id
     RETURNING message_id, event_type
-),
-noted AS (
-    INSERT INTO outbox_operator_note (run, action, consumer, message_id, event_type, operator, reason)
-    SELECT $3, 'republish', $4, copied.message_id, copied.event_type, $5, $6
-    FROM copied
 )
-SELECT count(*) FROM copied
+INSERT INTO outbox_operator_note (run, action, consumer, message_id, event_type, operator, reason)
+SELECT $3, 'republish', $4, copied.message_id, copied.event_type, $5, $6
+FROM copied

@@ -48,11 +48,11 @@ fn request(bytes: usize) -> LogRequest<'static> {
 
 /// Reads the rows as one array, if possible, and one by one.
 async fn read_both(pool: &SqlitePool, bytes: usize) -> (Option<LogRead>, LogRead) {
-    let queries = sqlx::Sqlite::queries(&Default::default());
+    let store = Sqlite::new_store(&Default::default());
     let mut connection = pool.acquire().await.unwrap();
     let request = request(bytes);
-    let together = read_together(&mut connection, &queries, &request).await;
-    let alone = read_one_by_one(&mut connection, &queries, &request).await;
+    let together = read_together(&mut connection, &store, &request).await;
+    let alone = read_one_by_one(&mut connection, &store, &request).await;
     (together, alone.unwrap())
 }
 

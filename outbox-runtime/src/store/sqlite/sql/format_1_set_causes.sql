@@ -1,5 +1,7 @@
--- ?1 pairs of the id of a failed message and its cause id, as JSON.
-WITH given AS MATERIALIZED (SELECT CAST(value ->> 0 AS INTEGER) AS id, value ->> 1 AS cause_id FROM json_each(?1))
+-- ?1 failed messages as [{"id", "cause_id"}, ...].
+WITH given AS MATERIALIZED (
+    SELECT CAST(value ->> 'id' AS INTEGER) AS id, value ->> 'cause_id' AS cause_id FROM json_each(?1)
+)
 UPDATE outbox_parked_lane AS lane
 SET cause_id = given.cause_id
 FROM given

@@ -1,8 +1,10 @@
--- ?1 commits as [[consumer, message id, key of a parked message, age in milliseconds], ...]. Returns the number of
--- commits that have left no row. A restored file has no other identity, so that is empty.
+-- ?1 commits as [{"consumer", "message_id", "key" of a parked message, "age" in milliseconds}, ...]. Returns the number
+-- of commits that have left no row. A restored file has no other identity, so that is empty.
 SELECT count(*), ''
 FROM (
-    SELECT value ->> 0 AS consumer, unhex(value ->> 1) AS message_id, value ->> 2 AS key, value ->> 3 AS age
+    SELECT
+        value ->> 'consumer' AS consumer, unhex(value ->> 'message_id', '-') AS message_id, value ->> 'key' AS key,
+        value ->> 'age' AS age
     FROM json_each(?1)
 ) AS recent
 WHERE NOT EXISTS (

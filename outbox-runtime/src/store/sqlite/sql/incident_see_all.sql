@@ -1,4 +1,4 @@
--- ?1 pairs of a kind and what was seen, as JSON.
+-- ?1 [{"kind", "last_seen"}, ...].
 INSERT INTO outbox_incident (kind, last_seen)
-SELECT seen.value ->> 0, seen.value ->> 1 FROM json_each(?1) AS seen WHERE true
+SELECT seen.value ->> 'kind', seen.value ->> 'last_seen' FROM json_each(?1) AS seen WHERE true
 ON CONFLICT (kind) DO UPDATE SET last_seen = excluded.last_seen

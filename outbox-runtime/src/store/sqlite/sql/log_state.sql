@@ -1,4 +1,4 @@
--- ?1 to ?3 an anchor, ?4 the prefix of the tables.
+-- ?1 the outbox table, ?2 to ?4 an anchor, or NULL.
 -- Returns a row for each shard: its number, epoch and position; the id and the message id of the highest row up to the
 -- position; the id of the stored anchor unless it is outdated, whether its row has the same message, and the stored
 -- lowest id. Then, equal in all rows: the lowest id, whether its event is newer than all positions, the last id that
@@ -22,13 +22,13 @@ SELECT
         FROM outbox_message ORDER BY id LIMIT 1
     ),
     max(
-        coalesce((SELECT max(seq) FROM sqlite_sequence WHERE name = ?4 || 'outbox_message' COLLATE NOCASE), 0),
+        coalesce((SELECT max(seq) FROM sqlite_sequence WHERE name = ?1 COLLATE NOCASE), 0),
         coalesce((SELECT max(id) FROM outbox_message), 0)
     ),
     coalesce((
-        SELECT id = ?2 AND coalesce(CAST(message_id AS BLOB) = ?3, true)
-        FROM outbox_message WHERE id <= ?1 ORDER BY id DESC LIMIT 1
-    ), ?2 = 0),
+        SELECT id = ?3 AND coalesce(CAST(message_id AS BLOB) = ?4, true)
+        FROM outbox_message WHERE id <= ?2 ORDER BY id DESC LIMIT 1
+    ), ?3 = 0, true),
     (SELECT detail FROM outbox_incident WHERE kind = 'reused_ids' AND detected_at IS NOT NULL)
 FROM outbox_shard AS own
 LEFT JOIN outbox_message AS top ON top.id = (SELECT max(id) FROM outbox_message WHERE id <= own.position)

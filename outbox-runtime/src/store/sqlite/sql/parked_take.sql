@@ -4,7 +4,7 @@ SELECT
     parked.id, lane.attempts, coalesce(CAST(unixepoch('subsec') * 1000 AS INTEGER) - lane.failing_since, 0),
     parked.occurred_nanos, CASE WHEN lane.waits_for = 'other_release' THEN lane.failed_release END,
     parked.call_id, (SELECT made.answer FROM inbox_call AS made WHERE made.id = parked.call_id),
-    -- Whether it was requeued after the failure of `reused_keys.rs`.
+    -- Whether it was requeued after the failure of `inbox/keys.rs`.
     EXISTS (
         SELECT 1
         FROM outbox_parked_attempt AS attempt

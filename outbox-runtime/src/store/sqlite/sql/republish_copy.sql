@@ -1,5 +1,11 @@
--- Adds events to the end of the log again, in their order. ?1 ids as JSON, ?2 headers to add. A copy has no business
--- key, because keys are unique.
+-- Adds events to the end of the log again, in their order. ?1 ids as JSON, ?2 headers to add, ?3 run, ?4 consumer,
+-- ?5 operator, ?6 reason. A copy has no business key, because keys are unique.
+INSERT INTO outbox_operator_note (run, action, consumer, message_id, event_type, operator, reason)
+SELECT ?3, 'republish', ?4, event.message_id, event.event_type, ?5, ?6
+FROM outbox_message AS event
+WHERE event.id IN (SELECT value FROM json_each(?1))
+ORDER BY event.id;
+
 INSERT INTO outbox_message (
     shard, message_id, event_type, schema_version, aggregate_type, aggregate_id, sequence, correlation_id,
     causation_id, producer, occurred_at, traceparent, tracestate, headers, payload

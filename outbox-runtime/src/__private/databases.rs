@@ -1,0 +1,73 @@
+//! The databases for generated code, which can't see the features of this crate.
+//!
+//! Each has a type, and a macro that replaces a handler's entry with `()` if the database's feature is disabled.
+
+/// The entries of a handler that is generic over its database, one for each database.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __handler_entries {
+    ($call:ident) => {
+        &[
+            $crate::__with_sqlite!(&$crate::__private::HandlerEntry::<
+                $crate::__private::MaybeSqlite,
+            > {
+                call: $call::<$crate::__private::MaybeSqlite>,
+            }),
+            $crate::__with_postgres!(&$crate::__private::HandlerEntry::<
+                $crate::__private::MaybePostgres,
+            > {
+                call: $call::<$crate::__private::MaybePostgres>,
+            }),
+        ]
+    };
+}
+
+#[cfg(feature = "sqlite")]
+pub use sqlx::Sqlite as MaybeSqlite;
+
+/// The placeholder without the feature `sqlite`.
+#[cfg(not(feature = "sqlite"))]
+pub struct MaybeSqlite;
+
+#[cfg(feature = "sqlite")]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __with_sqlite {
+    ($entry:expr) => {
+        $entry
+    };
+}
+
+#[cfg(not(feature = "sqlite"))]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __with_sqlite {
+    ($entry:expr) => {
+        &()
+    };
+}
+
+#[cfg(feature = "postgres")]
+pub use sqlx::Postgres as MaybePostgres;
+
+/// The placeholder without the feature `postgres`.
+#[cfg(not(feature = "postgres"))]
+pub struct MaybePostgres;
+
+#[cfg(feature = "postgres")]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __with_postgres {
+    ($entry:expr) => {
+        $entry
+    };
+}
+
+#[cfg(not(feature = "postgres"))]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __with_postgres {
+    ($entry:expr) => {
+        &()
+    };
+}

@@ -1,0 +1,36 @@
+use uuid::Uuid;
+
+use super::{Dialect, SqlResult, Store};
+
+/// The operator's note on an action.
+#[derive(Debug, Clone, Copy)]
+pub struct NoteRow<'a> {
+    /// The id of the run.
+    pub run: Uuid,
+    /// The operator's name.
+    pub operator: &'a str,
+    /// The reason.
+    pub reason: &'a str,
+}
+
+impl<DB: Dialect> Store<DB> {
+    /// Writes an operator's note that concerns no single message. `consumer` is empty if it concerns no consumer either.
+    pub(crate) async fn add_note(
+        &self,
+        connection: &mut DB::Connection,
+        action: &str,
+        consumer: &str,
+        note: NoteRow<'_>,
+    ) -> SqlResult<()> {
+        let query = self
+            .sql
+            .note_add
+            .query()
+            .bind(note.run)
+            .bind(action)
+            .bind(consumer)
+            .bind(note.operator)
+            .bind(note.reason);
+        query.run(connection).await
+    }
+}

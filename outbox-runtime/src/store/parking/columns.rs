@@ -1,0 +1,123 @@
+//! The columns of parked messages that each database converts in the same way.
+
+use time::OffsetDateTime;
+
+use super::requests::{DueEvent, MessageToPark, ParkedEvent, TakeResult, TakenMessage, own_lane};
+use crate::domain::Shard;
+use crate::error::error_text::Reason;
+use crate::store::millis::from_millis;
+use crate::store::stored_message::{LogContent, StoredMessage};
+use crate::store::write::headers_json;
+
+/// The columns of a parked message that are converted.
+pub(in crate::store) struct ParkedColumns<'a> {
+    pub(in crate::store) lane: String,
+    /// What the lane waits for if this message is the first.
+    pub(in crate::store) waits_for: &'static str,
+    /// Empty for a message that waits for another program.
+    pub(in crate::store) failed_release: Option<&'a str>,
+    /// Truncated to microseconds, because PostgreSQL would round it.
+    pub(in crate::store) occurred_at: OffsetDateTime,
+    pub(in crate::store) occurred_nanos: i64,
+    pub(in crate::store) headers: Option<String>,
+}
+
+impl<'a> ParkedColumns<'a> {
+    pub(in crate::store) fn of(to_park: &MessageToPark<'a>) -> Self {
+        let metadata = &to_park.message.metadata;
+        let nanos = metadata.occurred_at.nanosecond();
+        let (waits_for, failed_release) = match to_park.failure {
+            Some(failure) => (failure.waits_for(), failure.failed_release.as_deref()),
+            None if to_park.waits_for_program => ("program", Some("")),
+            None => ("retry", None),
+        };
+        Self {
+            waits_for,
+            failed_release,
+            lane: match to_park.lane {
+                Some(lane) => lane.to_owned(),
+                // Perhaps no program reads its version any more. Newer events of the aggregate must not wait for it.
+                None if to_park.waits_for_program && metadata.republished_for().is_some() => {
+                    own_lane(metadata.lane())
+                }
+                None => metadata.lane(),
+            },
+            occurred_at: metadata
+                .occurred_at
+                .replace_nanosecond(nanos / 1_000 * 1_000)
+                .unwrap_or(metadata.occurred_at),
+            occurred_nanos: nanos.into(),
+            headers: headers_json(&metadata.headers),
+        }
+    }
+}
+
+/// The first columns of a row of `parked_due_events.sql`. Those of the event follow.
+pub(in crate::store) type DueColumns = (Option<i64>, Shard, String, Option<i64>, i64, Option<i64>);
+
+/// Creates a due event.
+pub(in crate::store) fn into_due(
+    (log_id, shard, lane, parked_id, attempts, failing_for): DueColumns,
+    read_content: impl FnOnce() -> LogContent,
+) -> DueEvent {
+    let ids = log_id.zip(parked_id);
+    DueEvent {
+        shard,
+        lane,
+        attempts: u32::try_from(attempts).unwrap_or_default(),
+        failing_for: failing_for.map(from_millis).unwrap_or_default(),
+        event: ids.map(|(id, parked_id)| ParkedEvent {
+            id,
+            parked_id,
+            content: read_content(),
+        }),
+    }
+}
+
+/// The first columns of a row of `parked_take.sql`: id, attempts, how long the message has been failing, the fraction
+/// of the second at which it occurred, the release that could not decode it, the id and the answer of its external
+/// call, and whether it may reuse a key. Those of the message follow.
+pub(in crate::store) type TakenColumns = (
+    Option<i64>,
+    i64,
+    i64,
+    Option<i64>,
+    Option<String>,
+    Option<i64>,
+    Option<String>,
+    bool,
+);
+
+/// Creates the result for a row of `parked_take.sql`.
+pub(in crate::store) fn into_take_result(
+    columns: TakenColumns,
+    read_message: impl FnOnce() -> Result<StoredMessage, sqlx::Error>,
+) -> Result<TakeResult, sqlx::Error> {
+    let (id, attempts, failing_for, occurred_nanos, failed_release, call_id, answer, may_reuse_key) =
+        columns;
+    let Some(id) = id else {
+        return Ok(TakeResult::Empty);
+    };
+    let mut stored = read_message()?;
+    let nanos = occurred_nanos.and_then(|nanos| u32::try_from(nanos).ok());
+    stored.occurred_at = stored
+        .occurred_at
+        .replace_nanosecond(nanos.unwrap_or_default())
+        .map_err(|error| sqlx::Error::Decode(error.into()))?;
+    let invalid = |reason: String| sqlx::Error::Decode(Reason(reason).into());
+    let message = match stored.into_content() {
+        LogContent::Message(message) => *message,
+        LogContent::Unreadable(unreadable) => return Err(invalid(unreadable.reason)),
+        LogContent::NotRead => return Err(invalid("the row was not read".to_owned())),
+    };
+    Ok(TakeResult::Message(Box::new(TakenMessage {
+        id,
+        attempts: u32::try_from(attempts).unwrap_or_default(),
+        failing_for: from_millis(failing_for),
+        failed_release,
+        call_id,
+        answer,
+        may_reuse_key,
+        message,
+    })))
+}

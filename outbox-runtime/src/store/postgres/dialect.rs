@@ -1,0 +1,128 @@
+use std::time::Duration;
+
+use sqlx::error::{BoxDynError, DatabaseError};
+use sqlx::postgres::{PgArguments, PgConnection, PgDatabaseError, PgQueryResult, PgRow, Postgres};
+use sqlx::{Arguments, Executor, Row as _, Type, ValueRef};
+use time::OffsetDateTime;
+use uuid::Uuid;
+
+use super::write::CommitStatements;
+use crate::store::error::{Cause, of_sqlstate};
+use crate::store::query::Statement;
+use crate::store::statement::{Statements, include_statements, statements};
+use crate::store::{Dialect, ErrorClass, Names, Request, Response, Row, SqlResult, Store, Value};
+
+statements! {
+    /// The statements that only the code in this folder runs.
+    pub(super) struct OwnStatements, include_own;
+    inbox_claim inbox_claim_all inbox_unclaimed insert_events insert_keyed_events insert_rescheduled
+    insert_rescheduled_conflict insert_scheduled lease_renew log_backfill log_lock log_settings park_message
+    parked_behind parked_discard parked_due_events parked_due_lanes parked_failed parked_lock parked_lock_lanes
+    parked_lock_shards parked_requeue parked_take relay_advance relay_lock relay_read relay_read_on
+    relay_read_shards relay_writers scheduled_cancel scheduled_move
+}
+
+/// What a store on PostgreSQL has in addition.
+pub struct Own {
+    pub(super) sql: OwnStatements<Postgres>,
+    pub(super) commits: CommitStatements,
+}
+
+impl Dialect for Postgres {
+    type Own = Own;
+
+    const QUOTE: char = '"';
+
+    fn new_store(names: &Names) -> Store<Self> {
+        Store {
+            names: names.clone(),
+            sql: include_statements!(names),
+            own: Own {
+                sql: include_own!(names),
+                commits: CommitStatements::default(),
+            },
+        }
+    }
+
+    fn add_value(arguments: &mut PgArguments, value: &Value<'_>) -> Result<(), BoxDynError> {
+        let seconds = |duration: &Option<Duration>| duration.map(|duration| duration.as_secs_f64());
+        match value {
+            Value::Boolean(value) => arguments.add(value),
+            Value::Integer(value) => arguments.add(value),
+            Value::Text(value) => arguments.add(value),
+            Value::Uuid(value) => arguments.add(value),
+            Value::Time(value) => arguments.add(value),
+            Value::Duration(value) => arguments.add(seconds(value)),
+            Value::Table(names, table) => arguments.add(names.qualified(table)),
+            Value::Booleans(list) => arguments.add(list),
+            Value::Integers(list) => arguments.add(list),
+            Value::Texts(list) => arguments.add(list),
+            Value::Uuids(list) => arguments.add(list),
+            Value::Durations(list) => arguments.add(Vec::from_iter(list.iter().map(seconds))),
+            Value::Rows(columns) => columns
+                .iter()
+                .try_for_each(|(_, list)| Self::add_value(arguments, list)),
+        }
+    }
+
+    async fn run_query(
+        connection: &mut PgConnection,
+        request: Request<'_>,
+    ) -> SqlResult<Response<Self>> {
+        let results = connection.fetch_many(request.numbered::<Self>()?);
+        Response::collect(results, PgQueryResult::rows_affected).await
+    }
+
+    fn classify_error(error: &(dyn DatabaseError + 'static)) -> Option<ErrorClass> {
+        let code = error.try_downcast_ref::<PgDatabaseError>()?.code();
+        let class = of_sqlstate(code);
+        let cause = match code {
+            // The server is shutting down or has crashed.
+            "57P01" | "57P02" | "57P03" => Cause::ConnectionLost,
+            "55P03" => Cause::LockTimeout,
+            "53100" => Cause::DiskFull,
+            // `outbox_require_log` raises it.
+            "OB001" => Cause::LogChanged,
+            _ => class.cause,
+        };
+        Some(ErrorClass { cause, ..class })
+    }
+}
+
+impl Row for PgRow {
+    fn is_null(&self, column: usize) -> SqlResult<bool> {
+        Ok(self.try_get_raw(column)?.is_null())
+    }
+
+    fn boolean(&self, column: usize) -> SqlResult<bool> {
+        self.try_get(column)
+    }
+
+    /// sqlx decodes a shorter integer as an `i64`, but its check of the type refuses it.
+    fn integer(&self, column: usize) -> SqlResult<i64> {
+        let value = self.try_get_raw(column)?;
+        let found = value.type_info();
+        match <i16 as Type<Postgres>>::compatible(&found)
+            || <i32 as Type<Postgres>>::compatible(&found)
+        {
+            true => self.try_get_unchecked(column),
+            false => self.try_get(column),
+        }
+    }
+
+    fn text(&self, column: usize) -> SqlResult<String> {
+        self.try_get(column)
+    }
+
+    fn bytes(&self, column: usize) -> SqlResult<Vec<u8>> {
+        self.try_get_unchecked(column)
+    }
+
+    fn uuid(&self, column: usize) -> SqlResult<Uuid> {
+        self.try_get(column)
+    }
+
+    fn time(&self, column: usize) -> SqlResult<OffsetDateTime> {
+        self.try_get(column)
+    }
+}

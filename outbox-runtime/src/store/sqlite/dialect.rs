@@ -1,0 +1,149 @@
+use std::time::Duration;
+
+use serde_json::json;
+use sqlx::error::{BoxDynError, DatabaseError};
+use sqlx::sqlite::{
+    Sqlite, SqliteArguments, SqliteConnection, SqliteError, SqliteQueryResult, SqliteRow,
+};
+use sqlx::{Arguments, Executor, Row as _, ValueRef};
+use time::OffsetDateTime;
+use uuid::Uuid;
+
+use crate::store::error::Cause;
+use crate::store::millis::millis_of_time;
+use crate::store::query::Statement;
+use crate::store::statement::{Statements, include_statements, statements};
+use crate::store::{Dialect, ErrorClass, Names, Request, Response, Row, SqlResult, Store, Value};
+
+statements! {
+    /// The statements that only the code in this folder runs.
+    pub struct OwnStatements, include_own;
+    inbox_claim inbox_lane insert_events insert_scheduled keys_scheduled keys_stored lease_others
+    lease_remove_ended lease_renew log_require park_check park_lane park_message parked_attempt parked_behind
+    parked_behind_event parked_cause parked_delete parked_discard parked_due_events parked_due_lanes
+    parked_failed parked_forget parked_lock parked_note parked_own_lane parked_probe parked_requeue parked_take
+    partition_owned relay_advance relay_journal relay_lock relay_owned relay_read relay_read_on
+    relay_read_together retention_see_discarded retention_see_inbox retention_see_journal retention_see_notes
+    retention_see_outbox scheduled_cancel scheduled_move scheduled_moved
+}
+
+/// Result codes of SQLite. The higher bytes of an extended code add details.
+const BUSY: u32 = 5;
+const LOCKED: u32 = 6;
+const FULL: u32 = 13;
+
+impl Dialect for Sqlite {
+    type Own = OwnStatements<Self>;
+
+    const QUOTE: char = '"';
+
+    fn new_store(names: &Names) -> Store<Self> {
+        Store {
+            names: names.clone(),
+            sql: include_statements!(names),
+            own: include_own!(names),
+        }
+    }
+
+    fn add_value(arguments: &mut SqliteArguments, value: &Value<'_>) -> Result<(), BoxDynError> {
+        match value {
+            Value::Boolean(value) => arguments.add(value),
+            Value::Integer(value) => arguments.add(value),
+            Value::Text(value) => arguments.add(*value),
+            Value::Uuid(value) => arguments.add(value),
+            Value::Time(value) => arguments.add(value.map(millis_of_time)),
+            Value::Duration(value) => arguments.add(value.map(as_millis)),
+            Value::Table(names, table) => arguments.add(format!("{}{table}", names.prefix())),
+            list => arguments.add(as_json(list).map(|list| json!(list).to_string())),
+        }
+    }
+
+    async fn run_query(
+        connection: &mut SqliteConnection,
+        request: Request<'_>,
+    ) -> SqlResult<Response<Self>> {
+        let results = connection.fetch_many(request.numbered::<Self>()?);
+        Response::collect(results, SqliteQueryResult::rows_affected).await
+    }
+
+    fn classify_error(error: &(dyn DatabaseError + 'static)) -> Option<ErrorClass> {
+        let code = error.try_downcast_ref::<SqliteError>()?.code();
+        let code: u32 = code.and_then(|code| code.parse().ok()).unwrap_or_default();
+        let cause = match code & 0xff {
+            BUSY | LOCKED => Cause::WriteLock,
+            FULL => Cause::DiskFull,
+            _ => Cause::Other,
+        };
+        let is_transient = cause == Cause::WriteLock;
+        Some(ErrorClass {
+            cause,
+            is_transient,
+        })
+    }
+}
+
+/// The elements of a list, or its rows as objects. `None` for NULL.
+fn as_json(list: &Value<'_>) -> Option<Vec<serde_json::Value>> {
+    fn all<T: serde::Serialize>(list: impl IntoIterator<Item = T>) -> Vec<serde_json::Value> {
+        list.into_iter().map(|element| json!(element)).collect()
+    }
+    match list {
+        Value::Booleans(list) => Some(all(list)),
+        Value::Integers(list) => list.as_ref().map(all),
+        Value::Texts(list) => list.as_ref().map(all),
+        Value::Uuids(list) => Some(all(list)),
+        Value::Durations(list) => Some(all(list.iter().map(|one| one.map(as_millis)))),
+        Value::Rows(columns) => {
+            let mut rows = Vec::new();
+            for (name, list) in columns {
+                let list = as_json(list)?;
+                rows.resize_with(list.len(), serde_json::Map::new);
+                for (row, element) in rows.iter_mut().zip(list) {
+                    row.insert((*name).to_owned(), element);
+                }
+            }
+            Some(rows.into_iter().map(Into::into).collect())
+        }
+        _ => None,
+    }
+}
+
+impl Row for SqliteRow {
+    fn is_null(&self, column: usize) -> SqlResult<bool> {
+        Ok(self.try_get_raw(column)?.is_null())
+    }
+
+    fn boolean(&self, column: usize) -> SqlResult<bool> {
+        self.try_get(column)
+    }
+
+    fn integer(&self, column: usize) -> SqlResult<i64> {
+        self.try_get(column)
+    }
+
+    fn text(&self, column: usize) -> SqlResult<String> {
+        self.try_get(column)
+    }
+
+    fn bytes(&self, column: usize) -> SqlResult<Vec<u8>> {
+        self.try_get_unchecked(column)
+    }
+
+    fn uuid(&self, column: usize) -> SqlResult<Uuid> {
+        self.try_get(column)
+    }
+
+    fn time(&self, column: usize) -> SqlResult<OffsetDateTime> {
+        as_time(self.try_get(column)?)
+    }
+}
+
+pub(super) fn as_millis(duration: Duration) -> i64 {
+    i64::try_from(duration.as_millis()).unwrap_or(i64::MAX)
+}
+
+/// Converts Unix milliseconds.
+pub(super) fn as_time(millis: i64) -> SqlResult<OffsetDateTime> {
+    OffsetDateTime::from_unix_timestamp_nanos(i128::from(millis) * 1_000_000)
+        .map_err(|error| sqlx::Error::Decode(error.into()))
+}

@@ -334,3 +334,52 @@ mod without_a_lease {
         assert_eq!(partitions.unwrap().len(), 4);
     }
 }
+
+/// Operators and relays lock shards in ascending order. A lease that ends must not hold a higher shard while it waits
+/// for a lower one.
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_lease_that_ends_locks_its_shards_in_ascending_order() {
+    // The server finds the newest version of a row last.
+    const LOWEST_LAST: &str = "UPDATE outbox_shard SET position = position WHERE shard = 0";
+    const EXPIRED: &str = "INSERT INTO outbox_lease (owner, role, ends_at)
+                           VALUES (gen_random_uuid(), 'relay', '2000-01-01');
+                           UPDATE outbox_shard SET owner = (SELECT owner FROM outbox_lease)";
+    const WAITING: &str = "SELECT count(*) FROM pg_stat_activity \
+                           WHERE datname = current_database() AND wait_event_type = 'Lock'";
+    const OWNED: &str = "SELECT count(owner) FROM outbox_shard";
+    const LOCK_LOWEST: &str = "SELECT FROM outbox_shard WHERE shard = 0 FOR UPDATE";
+    const LOCK_ALL: &str = "SELECT FROM outbox_shard FOR UPDATE NOWAIT";
+    let fixture = outbox_tests::postgres().await;
+    let publisher = RecordingPublisher::new();
+
+    fixture.run_sql(EXPIRED).await;
+    fixture.run_sql(LOWEST_LAST).await;
+    let mut operator = fixture.pool.begin().await.unwrap();
+    sqlx::query(LOCK_LOWEST)
+        .execute(&mut *operator)
+        .await
+        .unwrap();
+    let relay = RunningRelay::start(&fixture.outbox, &publisher);
+    fixture.wait_for(WAITING, 1).await;
+    let locked = sqlx::query(LOCK_ALL).execute(&mut *operator).await;
+    assert_eq!(locked.expect("while a lease expires").rows_affected(), 64);
+    operator.rollback().await.unwrap();
+
+    fixture
+        .wait_for("SELECT sum(epoch)::bigint FROM outbox_shard", 64)
+        .await;
+    fixture.run_sql(LOWEST_LAST).await;
+    let mut operator = fixture.pool.begin().await.unwrap();
+    sqlx::query(LOCK_LOWEST)
+        .execute(&mut *operator)
+        .await
+        .unwrap();
+    let stopped = tokio::spawn(relay.stop());
+    fixture.wait_for(WAITING, 1).await;
+    let locked = sqlx::query(LOCK_ALL).execute(&mut *operator).await;
+    assert_eq!(locked.expect("while a relay stops").rows_affected(), 64);
+    operator.rollback().await.unwrap();
+    stopped.await.unwrap();
+    fixture.wait_for(OWNED, 0).await;
+}

@@ -17,21 +17,26 @@ WITH renewed AS (
     WHERE lease.owner = $1
     RETURNING lease.role
 ),
+ended AS MATERIALIZED (
+    SELECT other.owner
+    FROM outbox_lease AS other
+    WHERE other.ends_at < clock_timestamp() AND other.owner <> $1
+        AND EXISTS (
+            SELECT FROM renewed
+            WHERE other.role <> 'consumer'
+                OR renewed.role = 'consumer'
+                OR other.ends_at < clock_timestamp() - interval '1 day'
+        )
+    FOR UPDATE SKIP LOCKED
+),
+-- The foreign key would lock the shards in any order, and could deadlock with an operator or a relay.
+locked AS MATERIALIZED (
+    SELECT own.shard FROM outbox_shard AS own WHERE own.owner IN (SELECT owner FROM ended) ORDER BY own.shard FOR UPDATE
+),
 removed AS (
     DELETE FROM outbox_lease AS lease
-    USING (
-        SELECT other.owner
-        FROM outbox_lease AS other
-        WHERE other.ends_at < clock_timestamp() AND other.owner <> $1
-            AND EXISTS (
-                SELECT FROM renewed
-                WHERE other.role <> 'consumer'
-                    OR renewed.role = 'consumer'
-                    OR other.ends_at < clock_timestamp() - interval '1 day'
-            )
-        FOR UPDATE SKIP LOCKED
-    ) AS ended
-    WHERE lease.owner = ended.owner
+    USING ended
+    WHERE lease.owner = ended.owner AND (SELECT count(*) FROM locked) >= 0
     RETURNING lease.owner
 )
 SELECT

@@ -59,6 +59,19 @@ impl RunningRelay {
         }
     }
 
+    /// Crashes relays whose leases expire, and starts one with [`quick`]. On a slow machine, they would lose their leases
+    /// again and again, and never finish.
+    pub async fn replace_all<DB: Backend>(
+        relays: Vec<Self>,
+        outbox: &Outbox<DB>,
+        publisher: &RecordingPublisher,
+    ) -> Self {
+        for relay in relays {
+            relay.crash().await;
+        }
+        Self::start(outbox, publisher)
+    }
+
     /// Waits for a backlog report for which `wanted` returns true.
     pub async fn backlog(&self, wanted: impl Fn(&Backlog) -> bool) -> Backlog {
         let mut latest;

@@ -224,12 +224,11 @@ async fn writers_that_race_and_relays_that_crash_lose_and_reorder_nothing() {
     slow.commit().await.unwrap();
     let events = usize::try_from(fixture.events().await).unwrap();
     assert!(events > 2000);
+    let relay = RunningRelay::replace_all(relays, &fixture.outbox, &publisher).await;
     publisher.wait_for(events).await;
     let last = fixture.number("SELECT max(id) FROM outbox_message").await;
     position_reaches(&fixture, last).await;
-    for relay in relays {
-        relay.stop().await;
-    }
+    relay.stop().await;
     assert_eq!(publisher.distinct(), events);
     for (aggregate, sequences) in publisher.sequences() {
         let complete: Vec<i64> = (1..=i64::try_from(sequences.len()).unwrap()).collect();

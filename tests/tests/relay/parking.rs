@@ -188,8 +188,8 @@ async fn a_crash_at_any_moment_loses_nothing<DB: TestDatabase>(fixture: Fixture<
         }
         Ok(())
     });
-    let options = || {
-        expiring(Duration::from_millis(300))
+    let with_retries = |options: RelayOptions| {
+        options
             .batch_size(20)
             .max_in_flight(3)
             .retry(fast_retries().permanent_attempts(1_000))
@@ -199,7 +199,8 @@ async fn a_crash_at_any_moment_loses_nothing<DB: TestDatabase>(fixture: Fixture<
         fixture.run_sql(&insert).await;
     }
     for crash in 0..14_u64 {
-        let relay = RunningRelay::start_with(&fixture.outbox, &publisher, options());
+        let options = with_retries(expiring(Duration::from_millis(300)));
+        let relay = RunningRelay::start_with(&fixture.outbox, &publisher, options);
         tokio::time::sleep(Duration::from_millis(310 + (crash * 37) % 60)).await;
         relay.crash().await;
         if crash % 3 == 2 {
@@ -216,7 +217,7 @@ async fn a_crash_at_any_moment_loses_nothing<DB: TestDatabase>(fixture: Fixture<
             }
         }
     }
-    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, options());
+    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, with_retries(quick()));
     publisher.wait_for(740).await;
     fixture.wait_for(PARKED, 0).await;
     fixture.wait_for(POSITION, 740).await;

@@ -220,15 +220,14 @@ async fn publish_of_each(broker: &Arc<dyn Broker>, event_type: &str, sequence: i
 async fn assert_exact(fixture: &Fixture<Sqlite>, expected: i64) {
     // What is on its way again must not have a second effect.
     tokio::time::sleep(Duration::from_secs(1)).await;
+    // A program that lacks a handler parks such a duplicate, until the other one drops it.
+    let parked = "SELECT count(*) FROM outbox_parked";
+    fixture.wait_for(parked, 0).await;
     assert_eq!(effects(fixture).await, expected);
     let out_of_order = "SELECT count(*) FROM effect AS earlier JOIN effect AS later \
         ON later.aggregate = earlier.aggregate AND later.id > earlier.id \
         WHERE later.sequence <= earlier.sequence";
     assert_eq!(fixture.number(out_of_order).await, 0);
-    assert_eq!(
-        fixture.number("SELECT count(*) FROM outbox_parked").await,
-        0
-    );
 }
 
 fn start(

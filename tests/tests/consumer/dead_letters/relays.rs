@@ -278,6 +278,7 @@ async fn operators_at_random_beside_relays_that_crash_lose_and_revive_nothing<DB
     while let Some(operator) = operators.join_next().await {
         operator.unwrap();
     }
+    let relay = RunningRelay::replace_all(relays, &fixture.outbox, &publisher).await;
     let dead_letters = fixture.outbox.dead_letters();
     let all = i64::try_from(AGGREGATES).unwrap() * rounds * EACH;
     let settled = async {
@@ -295,9 +296,7 @@ async fn operators_at_random_beside_relays_that_crash_lose_and_revive_nothing<DB
     tokio::time::timeout(Duration::from_secs(90), settled)
         .await
         .expect("all is settled");
-    for relay in relays {
-        relay.stop().await;
-    }
+    relay.stop().await;
     assert_eq!(
         revived.load(Ordering::SeqCst),
         0,

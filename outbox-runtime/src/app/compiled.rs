@@ -1,18 +1,15 @@
-//! Compiles the app, the relay, the consumers, the retention, the migrations and the operators' code in this crate, once
-//! for each database.
+//! Compiles the app, the relay, the consumers, the retention and the migrations in this crate, once for each database.
 //!
 //! Their code is generic, so each program would compile it again. Their public methods call the functions here, which
 //! have no type parameters. These return boxed futures, because the body of an `async fn` is compiled where it is polled.
 
 use std::pin::Pin;
-use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
 use tokio_util::sync::CancellationToken;
 
 use crate::app::{App, AppError, RunningApp};
 use crate::inbox::{Consumer, ConsumerError};
-use crate::operator::operations::Operations;
 use crate::relay::Relay;
 use crate::retention::Cleaner;
 use crate::store::{Backend, Error};
@@ -50,11 +47,6 @@ pub trait Compiled: Sized {
 
     /// The body of [`Outbox::migrate`].
     fn run_compiled_migrations(outbox: &Outbox<Self>) -> BoxFuture<'_, Result<(), Error>>
-    where
-        Self: Backend;
-
-    /// The body of [`Outbox::operations`]. All methods of the trait are compiled where the `dyn` is created.
-    fn compiled_operations(outbox: Outbox<Self>) -> Arc<dyn Operations>
     where
         Self: Backend;
 }
@@ -98,11 +90,6 @@ macro_rules! compile_for {
             #[inline(never)]
             fn run_compiled_migrations(outbox: &Outbox<Self>) -> BoxFuture<'_, Result<(), Error>> {
                 Box::pin(outbox.apply_migrations())
-            }
-
-            #[inline(never)]
-            fn compiled_operations(outbox: Outbox<Self>) -> Arc<dyn Operations> {
-                Arc::new(outbox)
             }
         }
     };

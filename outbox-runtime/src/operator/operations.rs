@@ -34,7 +34,8 @@ const CHUNK: u32 = 500;
 impl<DB: Backend> Outbox<DB> {
     /// Returns a handle to this outbox whose type does not name the database, for tools such as the `outbox` command.
     pub fn operations(&self) -> Arc<dyn Operations> {
-        DB::compiled_operations(self.clone())
+        // Not in `app/compiled.rs`, so that only the programs that call it compile the operations.
+        Arc::new(self.clone())
     }
 }
 

@@ -527,11 +527,11 @@ async fn a_consumer_without_an_instance_ends_after_a_week<DB: TestDatabase>(fixt
     let old = service.start("1", &["prices", "audit"]).await;
     old.stop().await.unwrap();
     let new = service.start("2", &["prices"]).await;
-    let queries = DB::queries(service.fixture.outbox.names());
+    let store = DB::new_store(service.fixture.outbox.names());
     let end_unseen = async || {
         let week = Duration::from_secs(7 * 24 * 3600);
         let mut connection = service.fixture.pool.acquire().await.unwrap();
-        let ended = DB::end_handlers(&mut connection, &queries, None, week).await;
+        let ended = store.end_handlers(&mut connection, None, week).await;
         ended.unwrap()
     };
     assert!(!end_unseen().await);

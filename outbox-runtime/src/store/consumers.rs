@@ -131,7 +131,7 @@ impl<DB: Dialect> Store<DB> {
 
     /// Ends handlers that no running instance has and that were not seen for this time: those of one consumer, or all.
     /// Returns whether there were any.
-    pub(crate) async fn end_handlers(
+    pub async fn end_handlers(
         &self,
         connection: &mut DB::Connection,
         consumer: Option<&str>,

@@ -22,7 +22,7 @@ impl<DB: Dialect> Store<DB> {
     }
 
     /// Moves the times of scheduled events, external calls and retries back, as if `time` had passed.
-    pub(crate) async fn pass_time(
+    pub async fn pass_time(
         &self,
         connection: &mut DB::Connection,
         time: Duration,

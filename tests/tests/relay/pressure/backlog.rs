@@ -7,7 +7,6 @@ use outbox_runtime::dead_letters::Note;
 use outbox_runtime::health::HealthHandle;
 use outbox_runtime::relay::Backlog;
 use outbox_runtime::relay::RelayOptions;
-use outbox_runtime::store::RelayStore;
 use outbox_test_support::eventually;
 use outbox_tests::{
     Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_both_databases,

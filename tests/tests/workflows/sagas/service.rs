@@ -104,16 +104,16 @@ pub async fn causes<DB: TestDatabase>(fixture: &Fixture<DB>) -> String {
 
 /// Lets time pass without a signal.
 pub async fn advance<DB: TestDatabase>(fixture: &Fixture<DB>, time: Duration) {
-    let names = fixture.outbox.names();
+    let store = DB::new_store(fixture.outbox.names());
     if DB::NAME == "SQLite" {
         // One transaction. Otherwise, the last statement competes with all due timeouts for the write lock.
         let mut transaction = fixture.pool.begin_with("BEGIN IMMEDIATE").await.unwrap();
-        DB::pass_time(&mut transaction, names, time).await.unwrap();
+        store.pass_time(&mut transaction, time).await.unwrap();
         transaction.commit().await.unwrap();
     } else {
         // A transaction could deadlock with a retry, which locks its lane before its saga.
         let mut connection = fixture.pool.acquire().await.unwrap();
-        DB::pass_time(&mut connection, names, time).await.unwrap();
+        store.pass_time(&mut connection, time).await.unwrap();
     }
 }
 

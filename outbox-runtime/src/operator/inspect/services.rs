@@ -78,7 +78,7 @@ impl Services {
 
     /// Adds a service, or replaces the one with this name.
     pub fn add<DB: Backend>(&mut self, name: impl Into<String>, outbox: Outbox<DB>) {
-        self.add_reader(name.into(), outbox.operations());
+        self.add_reader(name.into(), Arc::new(outbox));
     }
 
     pub(crate) fn add_reader(&mut self, name: String, reader: Arc<dyn Reader>) {

@@ -170,7 +170,7 @@ impl<DB: Backend> Republish<DB> {
     /// Adds the database of another service. If it has the group of [`of_other_service`](Self::of_other_service), its
     /// inbox shows which events are [passed](Republished::passed). It is only read.
     pub fn with_inbox_of<Other: Backend>(mut self, service: &Outbox<Other>) -> Self {
-        self.other_inboxes.push(service.operations());
+        self.other_inboxes.push(Arc::new(service.clone()));
         self
     }
 

@@ -1,4 +1,4 @@
-//! Idempotency keys that two different messages have.
+//! A message with its idempotency key, and the checks for a key that two different messages have.
 //!
 //! - **Reused keys** are built from an aggregate's sequence. After its database was restored, a producer uses sequences
 //!   again for new events. But another system may also send the same event again with a new message id. Only an

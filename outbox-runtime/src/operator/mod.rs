@@ -3,8 +3,8 @@
 //! Each subject has a folder or a file. `inspect/` only reports; the others also make changes. That code is generic
 //! over the database. `operations.rs` puts it behind one trait, for the `outbox` command and other tools.
 //!
-//! A change with a dry run takes a `Mode`. Its function `plan` makes the checks and the report. A dry run ends there.
-//! `Mode::Apply` continues, and stores the operator's `Note` with the change.
+//! A change with a dry run is a function `change` that takes a `Mode`. `Mode::DryRun` returns the report of `plan`.
+//! `Mode::Apply` makes the change, and stores the operator's `Note`. `sagas/change.rs` is an example.
 
 pub mod dead_letters;
 pub mod external_calls;

@@ -4,11 +4,11 @@
 //!
 //! An operation is written once, as a method of [`Store`] in the file of its subject, such as `calls.rs`. It names a
 //! statement (`statement.rs`), binds typed values (`value.rs`), runs it (`query.rs`) and decodes the rows (`row.rs`). A
-//! database has the statement as a file in `<database>/sql/`, whose first lines describe its arguments and its result.
-//! Its [`Dialect`] converts the values and classifies its errors.
+//! database has the statement as a file in `<database>/sql/`, whose first lines describe its arguments. Arguments and
+//! columns are matched by position. Its [`Dialect`] converts the values and classifies its errors.
 //!
 //! An operation is a method of a trait only if the databases take different steps. [`Backend`] combines these traits,
-//! and `<database>/` implements each in the file of the same subject:
+//! and `<database>/` implements each in the file of the same subject (`TransactionStore` in `backend.rs`):
 //!
 //! | trait | for |
 //! |---|---|

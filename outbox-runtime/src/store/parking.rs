@@ -1,5 +1,5 @@
-//! Parked messages: those that failed, those that wait behind one that failed, and those that were not tried because
-//! their consumer is busy or paused, or because only another program can read them.
+//! Parked messages: those that failed, wait behind one that failed, or need an external call, a saga or another
+//! program, and those whose consumer is busy or paused.
 //!
 //! Relay and inbox share the tables and most statements. A lane is the messages of one ordering key for one
 //! consumer. Its row holds the retry state of its first message, and while the row exists, new messages of

@@ -111,7 +111,7 @@ impl<DB: Dialect> Store<DB> {
         query.one(connection).await
     }
 
-    /// Makes a lane due, even if its first message is dead.
+    /// Makes a waiting lane due and resets its attempts, even if its first message is dead.
     pub(crate) async fn wake_lane(
         &self,
         connection: &mut DB::Connection,

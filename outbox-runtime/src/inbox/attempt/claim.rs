@@ -65,8 +65,8 @@ pub(super) struct OpenClaim<'a, DB: Backend> {
 enum InboxRow {
     /// It exists. `sees_commits` is whether the next statement of the transaction would see newer commits.
     Exists { sees_commits: bool },
-    /// It did not exist, and this is the result of the claim.
-    Missing(ClaimResult),
+    /// The key was not in the inbox. The claim has inserted it, unless the lane is parked.
+    New(ClaimResult),
 }
 
 impl<DB: Backend> Source<'_, DB> {
@@ -149,7 +149,7 @@ impl<DB: Backend> Claims<DB> {
         self.expects_duplicates
             .store(is_duplicate, Ordering::Relaxed);
         match row {
-            InboxRow::Missing(result) => Ok(Claimed::Open(OpenClaim {
+            InboxRow::New(result) => Ok(Claimed::Open(OpenClaim {
                 origin: Origin::Delivered {
                     connected_at: open.connected_at,
                 },
@@ -187,7 +187,7 @@ impl<DB: Backend> Claims<DB> {
             ClaimResult::Duplicate => Ok(InboxRow::Exists {
                 sees_commits: false,
             }),
-            result => Ok(InboxRow::Missing(result)),
+            result => Ok(InboxRow::New(result)),
         }
     }
 

@@ -1,4 +1,5 @@
-//! The way of a message from its delivery to its acknowledgement. [`process`](Pipeline::process) shows all of it.
+//! Takes a message from its delivery ([`receive`](Pipeline::receive)) to its acknowledgement
+//! ([`process`](Pipeline::process)). `inbox/limits/mod.rs` explains slots and permits.
 //!
 //! 1. The message waits in the lane of its ordering key (`lanes.rs`).
 //! 2. `routing.rs` decides who receives it, and `recipients.rs` applies that.

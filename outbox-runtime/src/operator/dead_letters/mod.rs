@@ -10,7 +10,7 @@
 //! - [`list`](DeadLetters::list), [`count`](DeadLetters::count) and [`show`](DeadLetters::show) read.
 //! - [`requeue`](DeadLetters::requeue) and [`discard`](DeadLetters::discard) change messages, chosen by id or by
 //!   filter. Both need a [`Note`] with the operator and the reason. [`dry_run`](DeadLetters::dry_run) reports what
-//!   they would do: it runs the same statements and checks, and rolls back.
+//!   they would do: it takes the same locks, makes the same checks, and changes nothing.
 //!   [`preview`](DeadLetters::preview) does that for the first messages only.
 //! - [`Outbox::audit`](crate::Outbox::audit) lists what operators have done.
 //!

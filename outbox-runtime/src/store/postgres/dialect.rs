@@ -75,6 +75,7 @@ impl Dialect for Postgres {
 
     fn classify_error(error: &(dyn DatabaseError + 'static)) -> Option<ErrorClass> {
         let code = error.try_downcast_ref::<PgDatabaseError>()?.code();
+        // The class of the code decides whether it is transient.
         let class = of_sqlstate(code);
         let cause = match code {
             // The server is shutting down or has crashed.

@@ -15,8 +15,7 @@ use super::{ErrorClass, Names, Row, SqlResult, Value};
 
 /// The tables of one outbox. Its methods are the operations that are the same on each database.
 ///
-/// Each is one statement, or part of a transaction of the caller. A call that fails or is cancelled has its whole effect
-/// or none, and can be repeated.
+/// An operation can run several statements. The caller provides a transaction if they must be atomic.
 pub struct Store<DB: Dialect> {
     pub(super) names: Names,
     pub(super) sql: Statements<DB>,

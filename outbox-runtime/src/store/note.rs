@@ -14,7 +14,7 @@ pub struct NoteRow<'a> {
 }
 
 impl<DB: Dialect> Store<DB> {
-    /// Writes an operator's note that concerns no single message. `consumer` is empty if it concerns no consumer either.
+    /// Writes an operator's note that is not about a single message. `consumer` can be empty.
     pub(crate) async fn add_note(
         &self,
         connection: &mut DB::Connection,

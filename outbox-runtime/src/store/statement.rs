@@ -2,8 +2,8 @@
 
 use super::query::Statement;
 
-/// Declares a struct with a [`Statement`] for each name, and a macro that creates it from the files in the folder `sql/`
-/// beside its caller. So a missing file is a compile error.
+/// Declares a struct with a [`Statement`] for each name, and a macro that creates it from the files in the folder
+/// `sql/` beside its caller. So a missing file is a compile error.
 macro_rules! statements {
     ($(#[$attribute:meta])* $visibility:vis struct $type:ident, $include:ident; $($name:ident)*) => {
         $(#[$attribute])*

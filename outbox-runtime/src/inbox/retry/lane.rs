@@ -278,7 +278,8 @@ impl<DB: Backend> LaneRetries<DB> {
         handler.is_some_and(|one| one.registration.after.is_none() || parked.answer.is_some())
     }
 
-    /// Lets the lane wait for a program that can read its first message. Returns `false` if there is none any more.
+    /// Lets the lane wait for a program that can read its first message.
+    /// Returns `false` if all such handlers have ended.
     async fn wait_for_program(&self, lane: &DueLane, metadata: &Metadata) -> Result<bool, Error> {
         let mut transaction = self.limits.connections.begin_checked().await?;
         let (connection, store) = (transaction.connection(), self.context.store());

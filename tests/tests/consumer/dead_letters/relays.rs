@@ -12,7 +12,7 @@ use outbox_runtime::retry::RetryPolicy;
 use outbox_test_support::{eventually, next_rng};
 use outbox_tests::{
     Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_both_databases,
-    quick, short_lease,
+    quick,
 };
 
 use crate::dead_letters::stock::{DISCARDED, PARKED, deadlocks, note};
@@ -197,15 +197,57 @@ async fn a_relay_of_the_same_process_is_woken<DB: TestDatabase>(fixture: Fixture
     publisher.assert_complete(1, 3);
 }
 
+/// Crashes the relays, expires their leases, and starts a relay for each outbox.
+async fn crash_and_replace<DB: TestDatabase>(
+    fixture: &Fixture<DB>,
+    relays: Vec<RunningRelay>,
+    outboxes: &[&Outbox<DB>],
+    publisher: &RecordingPublisher,
+) -> Vec<RunningRelay> {
+    for relay in relays {
+        relay.crash().await;
+    }
+    eventually!(publisher.calls_in_flight() == 0);
+    let (owner, long_ago) = match DB::NAME {
+        "SQLite" => ("hex(owner)", "0"),
+        _ => ("CAST(owner AS text)", "'2000-01-01'"),
+    };
+    let owners = format!("SELECT {owner} FROM outbox_lease");
+    let owners = fixture.texts(&owners).await.join("', '");
+    let crashed = format!("{owner} IN ('{owners}')");
+    // The new relays delete the leases. `end_leases` locks shards in any order, and could deadlock with an operator.
+    let expire = format!(
+        "UPDATE outbox_lease SET ends_at = {long_ago} WHERE {crashed} AND ends_at > {long_ago}"
+    );
+    fixture.run_sql(&expire).await;
+    let relays = outboxes
+        .iter()
+        .map(|&outbox| RunningRelay::start(outbox, publisher))
+        .collect();
+    let left = format!("SELECT count(*) FROM outbox_lease WHERE {crashed}");
+    eventually!(
+        {
+            // The server can finish a renewal after the crash.
+            fixture.run_sql(&expire).await;
+            fixture.number(&left).await == 0
+        },
+        "the leases of the crashed relays remain"
+    );
+    relays
+}
+
 async fn operators_at_random_beside_relays_that_crash_lose_and_revive_nothing<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
     const AGGREGATES: usize = 12;
-    const ROUNDS: i64 = 15;
+    const CRASHES: i64 = 5;
+    /// Three rounds of events come before each crash.
+    const ROUNDS: i64 = 3 * CRASHES;
     const EACH: i64 = 4;
-    /// Minimum number of discarded messages for a meaningful test.
-    const ENOUGH: usize = 5;
-    const MOST_ROUNDS: i64 = 300;
+    /// An event type that the broker always refuses and no operator requeues. So it must be discarded.
+    const POISON: &str = "Poison";
+    const BOTH_HAVE_HALF: &str = "SELECT count(*) FROM (SELECT owner FROM outbox_shard
+        WHERE owner IS NOT NULL GROUP BY owner HAVING count(*) = 32) AS shares";
     let publisher = RecordingPublisher::new();
     let discarded: Arc<Mutex<HashSet<MessageId>>> = Arc::default();
     let (is_over, revived) = (
@@ -223,7 +265,8 @@ async fn operators_at_random_beside_relays_that_crash_lose_and_revive_nothing<DB
             {
                 revived.fetch_add(1, Ordering::SeqCst);
             }
-            if !is_over.load(Ordering::SeqCst) && next_rng().u8(0..8) == 0 {
+            let is_unlucky = !is_over.load(Ordering::SeqCst) && next_rng().u8(0..8) == 0;
+            if is_unlucky || message.metadata.event_type == POISON {
                 return Err(PublishError::permanent("not today"));
             }
             Ok(())
@@ -247,6 +290,7 @@ async fn operators_at_random_beside_relays_that_crash_lose_and_revive_nothing<DB
                         }
                     }
                 } else {
+                    let filter = filter.event_type("Happened");
                     let run = dead_letters.requeue(filter, note()).chunk_size(3);
                     run.finish().await.unwrap();
                 }
@@ -255,32 +299,37 @@ async fn operators_at_random_beside_relays_that_crash_lose_and_revive_nothing<DB
         });
     }
     let other = Outbox::new("test", fixture.pool.clone());
+    let outboxes = [&fixture.outbox, &other];
     let mut relays = Vec::new();
-    let mut rounds = 0;
-    while rounds < ROUNDS || (discarded.lock().unwrap().len() < ENOUGH && rounds < MOST_ROUNDS) {
-        for aggregate in 0..AGGREGATES {
-            let first = rounds * EACH + 1;
-            let insert = insert_events(&format!("a{aggregate}"), first..first + EACH);
-            fixture.run_sql(&insert).await;
-        }
-        if rounds % 5 == 0 {
-            for relay in relays.drain(..) {
-                RunningRelay::crash(relay).await;
-            }
-            for outbox in [&fixture.outbox, &other] {
-                relays.push(RunningRelay::start_with(outbox, &publisher, short_lease()));
-            }
-        }
-        rounds += 1;
-        tokio::time::sleep(Duration::from_millis(100)).await;
+    let insert_round = |round: i64| {
+        let first = round * EACH + 1;
+        let inserts: Vec<String> = (0..AGGREGATES)
+            .map(|aggregate| insert_events(&format!("a{aggregate}"), first..first + EACH))
+            .collect();
+        inserts.join(";")
+    };
+    let discarded_poison = format!("{DISCARDED} AND event_type = '{POISON}'");
+    for crash in 0..CRASHES {
+        relays = crash_and_replace(&fixture, relays, &outboxes, &publisher).await;
+        let with_poison = insert_round(3 * crash).replacen("Happened", POISON, 1);
+        fixture.run_sql(&with_poison).await;
+        fixture.wait_for(BOTH_HAVE_HALF, 2).await;
+        fixture.run_sql(&insert_round(3 * crash + 1)).await;
+        fixture.wait_for(&discarded_poison, crash + 1).await;
+        // The crash comes at a random moment after the relays have begun to publish more.
+        let calls = publisher.calls();
+        fixture.run_sql(&insert_round(3 * crash + 2)).await;
+        eventually!(publisher.calls() > calls);
+        let moment = Duration::from_millis(next_rng().u64(0..50));
+        tokio::time::sleep(moment).await;
     }
+    let relays = crash_and_replace(&fixture, relays, &[&fixture.outbox], &publisher).await;
     is_over.store(true, Ordering::SeqCst);
     while let Some(operator) = operators.join_next().await {
         operator.unwrap();
     }
-    let relay = RunningRelay::replace_all(relays, &fixture.outbox, &publisher).await;
     let dead_letters = fixture.outbox.dead_letters();
-    let all = i64::try_from(AGGREGATES).unwrap() * rounds * EACH;
+    let all = i64::try_from(AGGREGATES).unwrap() * ROUNDS * EACH;
     let settled = async {
         // The position is read first, because messages can be parked until it has passed them.
         let position = "SELECT min(position) FROM outbox_shard";
@@ -296,7 +345,9 @@ async fn operators_at_random_beside_relays_that_crash_lose_and_revive_nothing<DB
     tokio::time::timeout(Duration::from_secs(90), settled)
         .await
         .expect("all is settled");
-    relay.stop().await;
+    for relay in relays {
+        relay.stop().await;
+    }
     assert_eq!(
         revived.load(Ordering::SeqCst),
         0,
@@ -304,8 +355,8 @@ async fn operators_at_random_beside_relays_that_crash_lose_and_revive_nothing<DB
     );
     assert_eq!(deadlocks(&fixture).await, 0);
     let discarded = discarded.lock().unwrap().len();
-    assert!(discarded >= ENOUGH, "{discarded} in {rounds} rounds");
     let kept = fixture.number(DISCARDED).await;
+    assert!(kept >= CRASHES, "{kept} were discarded");
     assert_eq!(usize::try_from(kept).unwrap(), discarded);
     for (aggregate, sequences) in publisher.sequences() {
         assert!(sequences.is_sorted(), "{aggregate}: {sequences:?}");
@@ -324,7 +375,7 @@ async fn operators_at_random_beside_relays_that_crash_lose_and_revive_nothing<DB
         found.dedup();
         assert_eq!(
             found,
-            (1..=rounds * EACH).collect::<Vec<_>>(),
+            (1..=ROUNDS * EACH).collect::<Vec<_>>(),
             "a{aggregate}"
         );
     }

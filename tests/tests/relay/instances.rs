@@ -117,7 +117,7 @@ async fn a_handover_does_not_wait_for_the_next_lease_renewal<DB: TestDatabase>(
 async fn take_over_from_one_that_crashed<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::with_delay(Duration::from_millis(2));
     let first = RunningRelay::start_with(&fixture.outbox, &publisher, expiring_lease());
-    let second = RunningRelay::start_with(&fixture.outbox, &publisher, expiring_lease());
+    let second = RunningRelay::start_with(&fixture.outbox, &publisher, long_lease());
     shared_among(&fixture, 2).await;
     write(&fixture, 50, 1..=20).await;
     publisher.wait_for(200).await;
@@ -149,10 +149,9 @@ async fn keep_order_while_instances_join_and_leave<DB: TestDatabase>(fixture: Fi
             }
         }
     }
+    let relay = RunningRelay::replace_all(relays, &fixture.outbox, &publisher).await;
     publisher.wait_for(2400).await;
-    for relay in relays {
-        relay.stop().await;
-    }
+    relay.stop().await;
     publisher.assert_complete(40, 60);
 }
 

@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use outbox_runtime::broker::Broker;
+use outbox_runtime::fault::Timers;
 use outbox_runtime::inbox::{Consumer, ConsumerOptions};
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
@@ -67,6 +68,7 @@ async fn start(
 ) -> JoinHandle<()> {
     let options = ConsumerOptions::new()
         .lease(Duration::from_millis(1500))
+        .timers(Timers::STOPPED)
         .poll_interval(Duration::from_millis(50));
     let consumer = Consumer::new(fixture.outbox.clone(), Arc::clone(broker))
         .with_options(options)

@@ -184,7 +184,7 @@ async fn many_are_moved_once_by_relays_that_crash<DB: BankDb>(fixture: Fixture<D
     uow.commit().await.unwrap();
 
     let publisher = RecordingPublisher::new();
-    let steady = RunningRelay::start_with(&fixture.outbox, &publisher, short_lease());
+    let steady = RunningRelay::start(&fixture.outbox, &publisher);
     for pause in 0..10 {
         let relay = RunningRelay::start_with(&fixture.outbox, &publisher, short_lease());
         tokio::time::sleep(Duration::from_millis(10 * pause)).await;

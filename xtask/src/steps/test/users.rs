@@ -170,6 +170,7 @@ impl User<'_> {
     }
 
     fn package(&self) -> Result<Outcome> {
+        forget_unpacked_packages()?;
         let mut cargo = self.cargo(&self.folder("repository"));
         succeed(
             cargo
@@ -247,4 +248,23 @@ fn succeed(command: &mut Command) -> Result<Outcome> {
     let program = command.get_program().display();
     ensure!(status.success(), "{program} {}", process::describe(status));
     Ok(Outcome::Passed(String::new()))
+}
+
+/// `cargo package` verifies with a local registry, and reuses what an earlier run has unpacked from it, because the
+/// version is the same. The folder of a local registry has no host before its `-`.
+fn forget_unpacked_packages() -> Result<()> {
+    let default = || Some(std::env::home_dir()?.join(".cargo"));
+    let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
+    let home = home.or_else(default).unwrap_or_default();
+    let registries = fs::read_dir(home.join("registry/src"));
+    for registry in registries.into_iter().flatten().flatten() {
+        let is_local = registry.file_name().to_string_lossy().starts_with('-');
+        for name in PACKAGES {
+            let unpacked = registry.path().join(format!("{name}-{VERSION}"));
+            if is_local && unpacked.is_dir() {
+                fs::remove_dir_all(unpacked)?;
+            }
+        }
+    }
+    Ok(())
 }

@@ -1,9 +1,9 @@
 use std::time::Duration;
 
 use outbox_runtime::__private::{
-    AggregateRegistration, BoxDynError, BoxFuture, ColumnTypes, ColumnValue, Columns, EventRegistration,
+    AggregateRegistration, AggregateRows, BoxDynError, BoxFuture, ColumnTypes, ColumnValue, Columns, EventRegistration,
     HandlerCall, HandlerEntry, HandlerRegistration, KeyError, KeyWriter, LazyLock, Message,
-    Persist, RaisedBy, RowLock, StateRequirement, TableMapping, add_json, failed, inventory,
+    Output, Persist, RaisedBy, RowLock, StateRequirement, TableMapping, add_json, failed, inventory,
     load_mapped, open,
 };
 use outbox_runtime::Error;
@@ -221,28 +221,23 @@ where
         ids: &'a [ParcelNNId],
         lock: RowLock,
     ) -> BoxFuture<'a, Result<Vec<Self>, sqlx::Error>> {
-        load_mapped::<DB, Self>(
-            connection,
-            Self::table(),
-            ids,
-            lock,
-            |id, arguments| DB::add(arguments, id),
-            |row| {
-                let mut columns = Columns::<DB>::starting_at(row, 0);
-                Ok(Self {
-                    id: columns.value()?,
-                    customer_id: columns.value()?,
-                    carrier_id: columns.value()?,
-                    status: columns.value()?,
-                    weight_grams: columns.value()?,
-                    price_cents: columns.value()?,
-                    note: columns.value()?,
-                    express: columns.value()?,
-                    destination: columns.json()?,
-                    root: AggregateRoot::at_version(columns.version()?),
-                })
-            },
-        )
+        load_mapped::<DB, Self>(connection, ids, lock)
+    }
+
+    fn read(rows: &AggregateRows<'_, DB>) -> Result<Self, sqlx::Error> {
+        let mut columns = Columns::<DB>::starting_at(rows.root(), 0);
+        Ok(Self {
+            id: columns.value()?,
+            customer_id: columns.value()?,
+            carrier_id: columns.value()?,
+            status: columns.value()?,
+            weight_grams: columns.value()?,
+            price_cents: columns.value()?,
+            note: columns.value()?,
+            express: columns.value()?,
+            destination: columns.json()?,
+            root: AggregateRoot::at_version(columns.version()?),
+        })
     }
 
     fn table() -> Option<&'static TableMapping> {
@@ -262,8 +257,8 @@ where
         types.version();
     }
 
-    fn bind_id(&self, arguments: &mut <DB as Database>::Arguments) -> Result<(), BoxDynError> {
-        DB::add(arguments, &self.id)
+    fn write_id(id: &ParcelNNId, output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
+        output.add(id)
     }
 
     fn bind_others(&self, arguments: &mut <DB as Database>::Arguments) -> Result<(), BoxDynError> {
@@ -274,7 +269,7 @@ where
         DB::add(arguments, &self.price_cents)?;
         DB::add(arguments, &self.note)?;
         DB::add(arguments, &self.express)?;
-        add_json::<DB, _>(arguments, &self.destination, "destination")
+        add_json::<DB, _>(&mut Output::Arguments(arguments), &self.destination, "destination")
     }
 }
 

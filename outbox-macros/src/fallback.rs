@@ -144,6 +144,11 @@ pub(crate) fn value_object(item: &Item, runtime: &RuntimePath) -> TokenStream {
     }
 }
 
+/// `Child` and `ChildRow` for a struct, through those of a value object.
+pub(crate) fn entity(item: &Item, runtime: &RuntimePath) -> TokenStream {
+    value_object(item, runtime)
+}
+
 /// The type of the field that is probably the id, so that code that uses the id still compiles.
 fn id_type(fields: Option<&Fields>, runtime: &RuntimePath) -> TokenStream {
     let fields: Vec<&Field> = fields.into_iter().flatten().collect();

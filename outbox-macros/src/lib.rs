@@ -10,6 +10,7 @@ mod aggregate;
 mod attribute;
 mod diagnostics;
 mod domain_event;
+mod entity;
 mod external_call;
 mod fallback;
 mod idempotent_handler;
@@ -132,6 +133,8 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `table = "orders"` | The table, optionally with a schema: `"shop.orders"`. | the type's name in snake case |
 /// | `type_name = "Order"` | The aggregate's type in envelopes. | the type's name |
 /// | `events(A, B)` | The events that the aggregate can raise. Raising another event is a compile error. | none |
+/// | `unique(email)` | A unique key. It generates `by_email` for `UnitOfWork::find_by`. A key can have several fields, also those of a composite id: `unique(id.tenant, number)`. Repeat it for more keys. | none |
+/// | `archive = "deleted_at"` | `remove` sets this column to the current time, instead of deleting the row. Loads skip such rows. | rows are deleted |
 /// | `persistence = custom` | You implement `CustomPersistence`. | generated |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if you renamed the dependency. | `::outbox_runtime` |
 ///
@@ -142,9 +145,21 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `id` | The aggregate's id. Default: the field named `id`. |
 /// | `root` | The `AggregateRoot`: the version and the raised events. Default: the field of this type. Its column is `version`. |
 /// | `json` | Stores the field as JSON, in one column. |
-/// | `embed` | Stores a `#[value_object]` in one column for each of its fields. `prefix = "price_"` sets the prefix of their names. Default: the field's name and `_`. |
+/// | `embed` | Stores a `#[value_object]`, or an `Option` of one, in one column for each of its fields. `prefix = "price_"` sets the prefix of their names. Default: the field's name and `_`. On the id, it maps a composite key, by default without a prefix. |
+/// | `children = "order_lines"` | Stores a `Vec` or an `Option` of an [`entity`](macro@entity) or a value object in its own table. |
+/// | `read_only` | Loads the column, and never writes it. |
+/// | `generated`, `sequence = "order_ids"` | On the id: `UnitOfWork::next_id` takes it from the identity or serial column, or from this sequence. |
 /// | `skip` | Does not store the field. A loaded aggregate has its `Default`. |
 /// | `column = "total"` | Renames the column. |
+///
+/// With `children`:
+///
+/// | key | meaning | default |
+/// |---|---|---|
+/// | `parent = "order_id"` | The column of the foreign key, or an array of columns for a composite id. | the type's name in snake case and `_id` |
+/// | `references = "number"` | The columns of the aggregate's table to which `parent` refers. | the id |
+/// | `position = "line"` | The column for the index in the `Vec`. It starts at 0, or with `first_position = 1` at 1. | none |
+/// | `order_by = "created_at"` | The column by which loaded children are sorted. | an entity's id |
 ///
 /// Every other field is stored in one column, and needs sqlx's `Type`, `Encode` and `Decode`.
 /// The attribute adds a private method `raise` to the struct.
@@ -153,7 +168,41 @@ pub fn aggregate(arguments: TokenStream, item: TokenStream) -> TokenStream {
     aggregate::aggregate(arguments.into(), item.into()).into()
 }
 
-/// Defines a value object that an aggregate can store in its own table.
+/// Defines an entity: a child of an aggregate that has an id and a row in its own table.
+///
+/// A save writes only the entities that have changed, under the version of the aggregate.
+///
+/// ```
+/// use outbox_runtime::entity;
+/// use outbox_runtime::prelude::*;
+///
+/// /// A row of `order_lines`, which also has the columns `order_id` and `position`.
+/// #[entity]
+/// pub struct Line {
+///     #[entity(id)]
+///     sku: String,
+///     quantity: i32,
+/// }
+///
+/// /// An order.
+/// #[aggregate(table = "orders")]
+/// pub struct Order {
+///     id: i64,
+///     #[aggregate(children = "order_lines", position = "position")]
+///     lines: Vec<Line>,
+///     root: AggregateRoot,
+/// }
+/// ```
+///
+/// Its fields support `id`, `column`, `json`, `embed`, `prefix`, `skip`, `read_only`, `generated` and `sequence`, like
+/// those of an [`aggregate`](macro@aggregate). The id must be unique within the aggregate, and implement `Clone`. On the
+/// struct, `#[entity(crate = "...")]` sets the path of the runtime.
+#[proc_macro_attribute]
+pub fn entity(arguments: TokenStream, item: TokenStream) -> TokenStream {
+    entity::entity(arguments.into(), item.into()).into()
+}
+
+/// Defines a value object that an aggregate can store in its own table, or in a table of children.
 ///
 /// ```
 /// use outbox_runtime::prelude::*;
@@ -175,9 +224,10 @@ pub fn aggregate(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// }
 /// ```
 ///
-/// On a field, `#[value_object(json)]` stores it as JSON, and `#[value_object(column = "...")]`
-/// renames its column. On the struct, `#[value_object(crate = "...")]` sets the path of the runtime, if
-/// you renamed the dependency.
+/// Its fields support `column`, `json`, `embed` and `prefix`, like those of an [`aggregate`](macro@aggregate).
+///
+/// On the struct, `#[value_object(id)]` makes it a composite id. That implements `Display`: the percent-encoded fields
+/// with `/` between them. `#[value_object(crate = "...")]` sets the path of the runtime.
 #[proc_macro_attribute]
 pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
     value_object::value_object(arguments.into(), item.into()).into()

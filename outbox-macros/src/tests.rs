@@ -5,6 +5,7 @@ use quote::quote;
 
 use crate::aggregate::aggregate;
 use crate::domain_event::domain_event;
+use crate::entity::entity;
 use crate::idempotent_handler::idempotent_handler;
 use crate::saga::saga;
 use crate::value_object::value_object;
@@ -64,6 +65,36 @@ fn expansions() -> Vec<TokenStream> {
             quote!(
                 pub struct Money {
                     cents: i64,
+                }
+            ),
+        ),
+        aggregate(
+            quote!(unique(id.tenant, number), archive = "deleted_at", #path),
+            quote!(
+                pub struct Invoice {
+                    #[aggregate(id, embed)]
+                    id: Key,
+                    number: Option<String>,
+                    #[aggregate(children = "lines", parent = ["a", "b"], position = "n")]
+                    lines: Vec<Line>,
+                    root: AggregateRoot,
+                }
+            ),
+        ),
+        entity(
+            quote!(#path),
+            quote!(
+                pub struct Line {
+                    #[entity(generated)]
+                    id: i64,
+                }
+            ),
+        ),
+        value_object(
+            quote!(id, #path),
+            quote!(
+                pub struct Key {
+                    tenant: i64,
                 }
             ),
         ),

@@ -10,6 +10,7 @@ mod key;
 mod saga;
 mod saga_checks;
 
+pub use std::borrow::ToOwned;
 pub use std::boxed::Box;
 pub use std::string::String;
 pub use std::sync::LazyLock;
@@ -23,7 +24,7 @@ pub use sqlx;
 pub use crate::app::unused::{DeclaredCall, DeclaredSaga};
 pub use crate::domain::{
     Aggregate, AggregateRoot, DecodeError, DomainEvent, Envelope, InvalidValue, KeyError,
-    KeyWriter, Message, Metadata, Raises, shard_of,
+    KeyWriter, Message, Metadata, Raises, shard_of, write_composite_id,
 };
 pub use crate::handler::{
     AggregateRegistration, Call, CallError, CallRegistration, EventRegistration, HandlerCall,
@@ -36,15 +37,19 @@ pub use crate::saga::definition::{
     Timeout, TimeoutMethod, read_state,
 };
 pub use crate::store::{
-    Backend, Change, ColumnTypes, CustomPersistence, Persist, RowLock, TableMapping, ValueObject,
-    ValueObjectRow, Values,
+    AggregateRows, Backend, Change, Child, ChildList, ChildRow, ChildTable, Children, ColumnNames,
+    ColumnRole, ColumnTypes, CompositeId, CustomPersistence, GeneratedId, IdPart, IdSource, Output,
+    Persist, RowLock, Table, TableMapping, UniqueKey, ValueObject, ValueObjectRow, Values,
+    load_mapped,
 };
 pub use crate::unit_of_work::UnitOfWork;
 pub use sqlx::error::BoxDynError;
 
 pub use self::call::{AnswerCodec, CallFor, Returns, StorableAnswer};
-pub use self::column_types::{NotStorable, Storable, TypesOn};
-pub use self::columns::{ColumnValue, Columns, JsonValue, add_json, check_column};
+pub use self::column_types::{NotOption, NotStorable, Probe, Storable, TypesOn};
+pub use self::columns::{
+    ColumnValue, Columns, JsonValue, add_embedded, add_json, add_value, key_values,
+};
 pub use self::databases::{MaybePostgres, MaybeSqlite};
 pub use self::decode::{RaisedBy, UpcastFrom, open, upcast};
 pub use self::failure::{HandlerFailure, KindKnown, KindOf, KindUnknown, failed};
@@ -74,29 +79,6 @@ pub const fn str_eq(a: &str, b: &str) -> bool {
         n += 1;
     }
     true
-}
-
-/// Loads aggregates from their table. `bind_id` binds an id. `read` creates an aggregate from a row with
-/// the columns id, others, version.
-pub fn load_mapped<'a, DB: Backend, A: Aggregate>(
-    connection: &'a mut DB::Connection,
-    table: &'static TableMapping,
-    ids: &'a [A::Id],
-    lock: RowLock,
-    bind_id: fn(&A::Id, &mut DB::Arguments) -> Result<(), BoxDynError>,
-    read: fn(&DB::Row) -> Result<A, sqlx::Error>,
-) -> BoxFuture<'a, Result<Vec<A>, sqlx::Error>> {
-    Box::pin(async move {
-        if ids.is_empty() {
-            return Ok(Vec::new());
-        }
-        let mut arguments = DB::Arguments::default();
-        for id in ids {
-            bind_id(id, &mut arguments).map_err(sqlx::Error::Encode)?;
-        }
-        let rows = DB::fetch_all(connection, DB::select(table, ids.len(), lock), arguments).await?;
-        rows.iter().map(read).collect()
-    })
 }
 
 /// Loads aggregates with [`CustomPersistence`], one after another.

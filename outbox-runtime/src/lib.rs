@@ -9,6 +9,7 @@
 //! | to | use |
 //! |---|---|
 //! | publish events | [`macro@aggregate`], [`macro@domain_event`], [`Outbox`] and [`UnitOfWork`] |
+//! | store children and value objects | [`macro@entity`] and [`macro@value_object`] |
 //! | handle events | [`macro@idempotent_handler`], [`Envelope`] and [`State`] |
 //! | call a payment provider or another system | [`macro@external_call`], and [`external_calls`] for operators |
 //! | coordinate several steps, with timeouts and compensations | [`macro@saga`], and [`mod@saga`] for operators |
@@ -91,16 +92,16 @@ pub use error::{options_error::OptionsError, problem::Problem};
 pub use handler::{Answer, Call, CallError, Classify, FailureKind, HandlerError, Lookup, State};
 pub use operator::{dead_letters, external_calls, incidents, inspect, operations, republish};
 pub use outbox_macros::{
-    aggregate, domain_event, external_call, idempotent_handler, saga, value_object,
+    aggregate, domain_event, entity, external_call, idempotent_handler, saga, value_object,
 };
 pub use policy::{backoff, retry};
 pub use store::storable::UnstorableValue;
 pub use store::{
-    Backend, CustomPersistence, Error, Migration, Names, NamesError, Persist, RowLock, Stores,
-    ValueObject,
+    Backend, CustomPersistence, Error, GeneratedId, Generates, MappingProblem, Migration, Names,
+    NamesError, Persist, RowLock, Stores, UniqueKey, ValueObject,
 };
 pub use unit_of_work::{
-    EventLimits, Outbox, OutboxBuilder, Savepoint, UnitOfWork, is_version_conflict,
+    ChangeResult, EventLimits, Outbox, OutboxBuilder, Savepoint, UnitOfWork, is_version_conflict,
 };
 
 /// A result whose error is [`Error`] by default.

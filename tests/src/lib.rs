@@ -10,6 +10,7 @@
 pub mod bank;
 #[cfg(feature = "brokers")]
 pub mod brokers;
+mod cancel;
 mod database;
 #[cfg(all(feature = "sqlite", feature = "postgres"))]
 pub mod faults;
@@ -29,6 +30,7 @@ mod running_relay;
 #[cfg(feature = "sqlite")]
 mod sqlite;
 
+pub use cancel::cancel_after;
 pub use database::{Fixture, TestDatabase};
 pub use foreign_writer::insert_events;
 pub use log::Log;

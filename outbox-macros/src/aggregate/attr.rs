@@ -2,10 +2,11 @@
 //! fields.
 
 use proc_macro2::TokenStream;
-use syn::{LitStr, Type};
+use syn::{Ident, LitStr, Type};
 
 use crate::attribute::{Arguments, Syntax};
 use crate::diagnostics::Diagnostics;
+use crate::item::reject_keys;
 use crate::runtime_path::RuntimePath;
 
 const SYNTAX: Syntax = Syntax {
@@ -14,6 +15,8 @@ const SYNTAX: Syntax = Syntax {
         "table = \"orders\"",
         "type_name = \"Order\"",
         "events(OrderPlaced, OrderPaid)",
+        "unique(email)",
+        "archive = \"deleted_at\"",
         "persistence = custom",
         "crate = \"::outbox_runtime\"",
     ],
@@ -21,6 +24,16 @@ const SYNTAX: Syntax = Syntax {
         ("id", "write `#[aggregate(id)]` on the field"),
         ("root", "write `#[aggregate(root)]` on the field"),
         ("json", "write `#[aggregate(json)]` on the field"),
+        (
+            "children",
+            "write `#[aggregate(children = \"...\")]` on the field",
+        ),
+        ("read_only", "write `#[aggregate(read_only)]` on the field"),
+        ("generated", "write `#[aggregate(generated)]` on the id"),
+        (
+            "sequence",
+            "write `#[aggregate(sequence = \"...\")]` on the id",
+        ),
         ("skip", "write `#[aggregate(skip)]` on the field"),
         ("embed", "write `#[aggregate(embed)]` on the field"),
         (
@@ -52,11 +65,20 @@ pub(super) const FIELD_SYNTAX: Syntax = Syntax {
         "skip",
         "column = \"total_cents\"",
         "prefix = \"price_\"",
+        "read_only",
+        "generated",
+        "sequence = \"order_ids\"",
+        "children = \"order_lines\"",
+        "parent = \"order_id\"",
+        "references = \"id\"",
+        "position = \"position\"",
+        "first_position = 1",
+        "order_by = \"created_at\"",
     ],
     misplaced: &[
         (
             "table",
-            "write `#[aggregate(table = \"...\")]` on the struct",
+            "write `#[aggregate(table = \"...\")]` on the struct, or `children = \"...\"` for a table of children",
         ),
         (
             "type_name",
@@ -71,6 +93,14 @@ pub(super) const FIELD_SYNTAX: Syntax = Syntax {
             "crate",
             "write `#[aggregate(crate = \"...\")]` on the struct",
         ),
+        (
+            "unique",
+            "write `#[aggregate(unique(this_field))]` on the struct",
+        ),
+        (
+            "archive",
+            "write `#[aggregate(archive = \"...\")]` on the struct, and remove this field",
+        ),
         ("rename", "write `column = \"...\"` to rename the column"),
     ],
 };
@@ -80,6 +110,9 @@ pub(super) struct AggregateAttribute {
     pub(super) table: Option<LitStr>,
     pub(super) type_name: Option<LitStr>,
     pub(super) events: Vec<Type>,
+    pub(super) archive: Option<LitStr>,
+    /// The fields of each `unique(...)`.
+    pub(super) unique: Vec<Vec<Vec<Ident>>>,
     pub(super) custom: bool,
     pub(super) runtime: RuntimePath,
 }
@@ -98,8 +131,17 @@ impl AggregateAttribute {
                 "`table` has no effect with `persistence = custom`; remove it",
             );
         }
+        if custom {
+            let reason = "has no effect with `persistence = custom`; remove it";
+            reject_keys(&arguments, &["archive", "unique"], reason, diagnostics);
+        }
+        let unique = arguments.all("unique");
         Self {
             table,
+            archive: string("archive"),
+            unique: unique
+                .filter_map(|argument| argument.fields(diagnostics))
+                .collect(),
             type_name: string("type_name"),
             events: arguments
                 .get("events")

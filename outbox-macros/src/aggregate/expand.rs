@@ -8,8 +8,8 @@ use crate::item::{error_span, unraw};
 use crate::output::register;
 use crate::runtime_path::RuntimePath;
 
-use super::model::{Aggregate, Persistence};
-use super::persist::{persist, table};
+use super::model::Aggregate;
+use super::persist::{functions, items, persist};
 
 pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStream {
     let Aggregate {
@@ -27,9 +27,11 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
             impl #runtime::Raises<#event> for #ident {}
         }
     });
-    let table = table(aggregate, runtime);
+    let mapping = aggregate.mapping.as_ref();
+    let functions = mapping.map(|mapping| functions(aggregate, mapping, runtime));
+    let items = mapping.map(|mapping| items(aggregate, mapping, runtime));
     let persist = persist(aggregate, runtime);
-    let registration = registration(aggregate, runtime);
+    let registration = mapping.map(|_| registration(aggregate, runtime));
     quote! {
         #[automatically_derived]
         impl #runtime::Aggregate for #ident {
@@ -59,10 +61,11 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
                 #runtime::AggregateRoot::record(&mut self.#root, event);
             }
 
-            #table
+            #functions
         }
 
         #(#raises)*
+        #items
         #persist
         #registration
     }
@@ -71,14 +74,8 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
 /// Registers the table, so that `App` can compare it with the database at startup.
 fn registration(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStream {
     let Aggregate {
-        ident,
-        type_name,
-        persistence,
-        ..
+        ident, type_name, ..
     } = aggregate;
-    if matches!(persistence, Persistence::Custom) {
-        return TokenStream::new();
-    }
     let rust_name = unraw(ident);
     register(
         runtime,

@@ -1,9 +1,11 @@
 //! `#[aggregate]`.
 
 mod attr;
+mod children;
 mod expand;
 mod model;
 mod persist;
+mod unique;
 mod validate;
 
 use proc_macro2::TokenStream;

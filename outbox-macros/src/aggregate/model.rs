@@ -1,8 +1,11 @@
 //! The data from which the code of an aggregate is generated.
 
-use syn::{Ident, Type};
+use syn::{Ident, Type, Visibility};
 
-use crate::item::Column;
+use crate::item::{Column, IdSource};
+
+use super::children::ChildField;
+use super::unique::UniqueKey;
 
 /// A valid aggregate.
 pub(super) struct Aggregate {
@@ -11,20 +14,22 @@ pub(super) struct Aggregate {
     pub(super) events: Vec<Type>,
     pub(super) id: Column,
     pub(super) root: Ident,
-    pub(super) persistence: Persistence,
+    /// `None` if the user's `CustomPersistence` stores it.
+    pub(super) mapping: Option<Mapping>,
 }
 
-/// How the aggregate is stored.
-pub(super) enum Persistence {
-    /// By the user's `CustomPersistence`.
-    Custom,
-    /// In one table.
-    Mapped {
-        table: String,
-        version_column: String,
-        /// All columns except id and version, in the order of the fields.
-        others: Vec<Column>,
-        /// Fields that are not stored.
-        skipped: Vec<(Ident, Type)>,
-    },
+/// How the aggregate is stored in its tables.
+pub(super) struct Mapping {
+    pub(super) table: String,
+    pub(super) version_column: String,
+    pub(super) id_source: IdSource,
+    pub(super) archive: Option<String>,
+    pub(super) keys: Vec<UniqueKey>,
+    /// That of the struct, for the functions of the keys.
+    pub(super) visibility: Visibility,
+    /// All columns except id and version: the written ones, and then the read-only ones.
+    pub(super) others: Vec<Column>,
+    pub(super) children: Vec<ChildField>,
+    /// Fields that are not stored.
+    pub(super) skipped: Vec<(Ident, Type)>,
 }

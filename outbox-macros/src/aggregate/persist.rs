@@ -4,22 +4,32 @@ use proc_macro2::TokenStream;
 use quote::{quote, quote_spanned};
 use syn::spanned::Spanned;
 
-use crate::item::{Column, ColumnKind, bounds, error_span};
+use crate::item::{Role, add_names, bounds, check_columns, default_fields, error_span};
 use crate::runtime_path::RuntimePath;
 
-use super::model::{Aggregate, Persistence};
+use super::model::{Aggregate, Mapping};
 
 /// The implementation of `Persist` for every database that can store the columns.
 pub(super) fn persist(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStream {
     let ident = &aggregate.ident;
-    let (bounds, body) = match &aggregate.persistence {
-        Persistence::Custom => (
+    let (bounds, body) = match &aggregate.mapping {
+        None => (
             quote!(#ident: #runtime::CustomPersistence<__DB>),
             custom(runtime),
         ),
-        Persistence::Mapped { others, .. } => {
-            let columns = std::iter::once(&aggregate.id).chain(others);
-            (bounds(columns, runtime), mapped(aggregate, runtime))
+        Some(mapping) => {
+            let of_keys: Vec<_> = mapping
+                .keys
+                .iter()
+                .flat_map(|key| key.columns(runtime))
+                .collect();
+            let columns = [&aggregate.id]
+                .into_iter()
+                .chain(&mapping.others)
+                .chain(&of_keys);
+            let mut bounds = bounds(columns, runtime);
+            bounds.extend(mapping.children.iter().map(|child| child.bound(runtime)));
+            (bounds, mapped(aggregate, mapping, runtime))
         }
     };
     quote! {
@@ -64,26 +74,31 @@ fn custom(runtime: &RuntimePath) -> TokenStream {
     }
 }
 
-fn mapped(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStream {
-    let Persistence::Mapped {
-        others, skipped, ..
-    } = &aggregate.persistence
-    else {
-        return TokenStream::new();
-    };
-    let id = &aggregate.id.field;
-    let root = &aggregate.root;
-    let binds = others.iter().map(|column| column.bind(runtime));
-    let reads = others.iter().map(|column| column.read_from_row(runtime));
-    let read_id = aggregate.id.read_from_row(runtime);
-    let types = std::iter::once(&aggregate.id)
-        .chain(others)
-        .map(|column| column.column_type(runtime));
-    let defaults = skipped.iter().map(|(field, ty)| {
+fn mapped(aggregate: &Aggregate, mapping: &Mapping, runtime: &RuntimePath) -> TokenStream {
+    let (id, root) = (&aggregate.id, &aggregate.root);
+    let columns = || [id].into_iter().chain(&mapping.others);
+    let write_id = id.write_value(&quote!(id), runtime);
+    let written = mapping
+        .others
+        .iter()
+        .filter(|column| column.role == Role::Written);
+    let writes = written.map(|column| column.write(runtime));
+    let reads = columns().map(|column| column.read_from_row(runtime));
+    let types = columns().map(|column| column.column_type(runtime));
+    let child_types = mapping.children.iter().map(|child| {
+        let ty = &child.ty;
         let span = error_span(ty.span());
-        let default = quote_spanned!(span=> <#ty as ::core::default::Default>::default());
-        quote!(#field: #default)
+        let runtime = &runtime.at(span);
+        quote_spanned!(span=> #runtime::ColumnTypes::children::<#ty>(types);)
     });
+    let child_reads = mapping.children.iter().enumerate().map(|(index, child)| {
+        let (field, ty) = (&child.field, &child.ty);
+        let read = quote_spanned!(error_span(ty.span())=> rows.children::<#ty>(#index)?);
+        quote!(#field: #read,)
+    });
+    let defaults = default_fields(&mapping.skipped);
+    let child_list = child_list(mapping, runtime);
+    let write_key = write_key(mapping, runtime);
     quote! {
         fn load<'a>(
             connection: &'a mut <__DB as #runtime::sqlx::Database>::Connection,
@@ -93,22 +108,19 @@ fn mapped(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStream {
             'a,
             ::core::result::Result<#runtime::Vec<Self>, #runtime::sqlx::Error>,
         > {
-            #runtime::load_mapped::<__DB, Self>(
-                connection,
-                Self::__outbox_table(),
-                ids,
-                lock,
-                |id, arguments| <__DB as #runtime::Values>::add(arguments, id),
-                |row| {
-                    let columns = &mut #runtime::Columns::<__DB>::starting_at(row, 0);
-                    ::core::result::Result::Ok(Self {
-                        #read_id,
-                        #(#reads,)*
-                        #root: #runtime::AggregateRoot::at_version(columns.version()?),
-                        #(#defaults,)*
-                    })
-                },
-            )
+            #runtime::load_mapped::<__DB, Self>(connection, ids, lock)
+        }
+
+        fn read(
+            rows: &#runtime::AggregateRows<'_, __DB>,
+        ) -> ::core::result::Result<Self, #runtime::sqlx::Error> {
+            let columns = &mut #runtime::Columns::<__DB>::starting_at(rows.root(), 0);
+            ::core::result::Result::Ok(Self {
+                #(#reads,)*
+                #root: #runtime::AggregateRoot::at_version(columns.version()?),
+                #(#child_reads)*
+                #defaults
+            })
         }
 
         fn table() -> ::core::option::Option<&'static #runtime::TableMapping> {
@@ -118,45 +130,105 @@ fn mapped(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStream {
         fn column_types(types: &mut #runtime::ColumnTypes<__DB>) {
             #(#types)*
             #runtime::ColumnTypes::version(types);
+            #(#child_types)*
         }
 
-        fn bind_id(
-            &self,
-            arguments: &mut <__DB as #runtime::sqlx::Database>::Arguments,
+        fn write_id(
+            id: &Self::Id,
+            output: &mut #runtime::Output<'_, __DB>,
         ) -> ::core::result::Result<(), #runtime::BoxDynError> {
-            <__DB as #runtime::Values>::add(arguments, &self.#id)
+            #write_id
+            ::core::result::Result::Ok(())
         }
 
         fn bind_others(
             &self,
             arguments: &mut <__DB as #runtime::sqlx::Database>::Arguments,
         ) -> ::core::result::Result<(), #runtime::BoxDynError> {
-            #(#binds)*
+            let output = &mut #runtime::Output::<__DB>::Arguments(arguments);
+            #(#writes)*
             ::core::result::Result::Ok(())
         }
+
+        #child_list
+        #write_key
     }
 }
 
-/// The functions that the registration refers to. They do not depend on the database.
-pub(super) fn table(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStream {
-    let Persistence::Mapped {
+fn child_list(mapping: &Mapping, runtime: &RuntimePath) -> Option<TokenStream> {
+    mapping.children.first()?;
+    let arms = mapping.children.iter().enumerate().map(|(index, child)| {
+        let field = &child.field;
+        let list = quote_spanned!(error_span(child.ty.span())=> &self.#field);
+        quote!(#index => ::core::option::Option::Some(#list),)
+    });
+    Some(quote! {
+        fn child_list(
+            &self,
+            index: ::core::primitive::usize,
+        ) -> ::core::option::Option<&dyn #runtime::ChildList<__DB>> {
+            match index {
+                #(#arms)*
+                _ => ::core::option::Option::None,
+            }
+        }
+    })
+}
+
+fn write_key(mapping: &Mapping, runtime: &RuntimePath) -> Option<TokenStream> {
+    mapping.keys.first()?;
+    let arms = mapping.keys.iter().enumerate().map(|(index, key)| {
+        let write = key.write(runtime);
+        quote!(#index => { #write })
+    });
+    Some(quote! {
+        fn write_key(
+            index: ::core::primitive::usize,
+            values: &dyn ::core::any::Any,
+            output: &mut #runtime::Output<'_, __DB>,
+        ) -> ::core::result::Result<(), #runtime::BoxDynError> {
+            match index {
+                #(#arms)*
+                _ => {}
+            }
+            ::core::result::Result::Ok(())
+        }
+    })
+}
+
+/// The functions of the aggregate that do not depend on the database: those of its unique keys, and those to which the
+/// registration refers.
+pub(super) fn functions(
+    aggregate: &Aggregate,
+    mapping: &Mapping,
+    runtime: &RuntimePath,
+) -> TokenStream {
+    let Mapping {
         table,
         version_column,
-        others,
         ..
-    } = &aggregate.persistence
-    else {
-        return TokenStream::new();
-    };
-    let id_column = &aggregate.id.name;
-    let mapping = others.iter().map(mapping);
+    } = mapping;
+    let ident = &aggregate.ident;
+    let names = add_names([&aggregate.id].into_iter().chain(&mapping.others), runtime);
+    let id_source = mapping.id_source.value(runtime);
+    let archive = mapping.archive.iter();
+    let keys = mapping.keys.iter().map(|key| key.mapping(runtime));
+    let children = mapping.children.iter().map(|child| child.mapping(runtime));
+    let key_functions = mapping.keys.iter().enumerate();
+    let key_functions =
+        key_functions.map(|(index, key)| key.function(index, &mapping.visibility, runtime));
     quote! {
+        #(#key_functions)*
+
         #[doc(hidden)]
         fn __outbox_table() -> &'static #runtime::TableMapping {
             static TABLE: #runtime::LazyLock<#runtime::TableMapping> =
                 #runtime::LazyLock::new(|| {
-                    #runtime::TableMapping::new(#table, #id_column, #version_column)
-                        #(#mapping)*
+                    let root = #runtime::Table::new::<#ident>(#table, #names, #id_source);
+                    #runtime::TableMapping::of(root, #version_column)
+                        #(.archive(#archive))*
+                        #(#keys)*
+                        #(#children)*
                 });
             &TABLE
         }
@@ -171,13 +243,25 @@ pub(super) fn table(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStream
     }
 }
 
-fn mapping(column: &Column) -> TokenStream {
-    let (name, ty) = (&column.name, &column.ty);
-    match column.kind {
-        ColumnKind::Embedded => {
-            let span = error_span(ty.span());
-            quote_spanned!(span=> .embedded::<#ty>(#name))
-        }
-        ColumnKind::Plain | ColumnKind::Json => quote!(.column(#name)),
-    }
+/// The checks of the mapping that need types, and `GeneratedId`.
+pub(super) fn items(
+    aggregate: &Aggregate,
+    mapping: &Mapping,
+    runtime: &RuntimePath,
+) -> TokenStream {
+    let Aggregate {
+        ident,
+        type_name,
+        id,
+        ..
+    } = aggregate;
+    let mut items = check_columns([id].into_iter().chain(&mapping.others), runtime);
+    items.extend(
+        mapping
+            .children
+            .iter()
+            .filter_map(|child| child.check_parent(id, runtime)),
+    );
+    items.extend(mapping.id_source.implement(ident, type_name, id, runtime));
+    items
 }

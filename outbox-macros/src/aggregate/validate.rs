@@ -1,17 +1,20 @@
 //! Checks an aggregate and reports errors.
 
 use quote::ToTokens;
-use syn::{Field, Ident, Item, ItemStruct, LitStr, Type};
+use syn::{Item, ItemStruct, LitStr, Type};
 
-use crate::attribute::Arguments;
 use crate::diagnostics::Diagnostics;
 use crate::item::{
-    Column, check_distinct, check_identifier, check_name, field_arguments, named_struct,
-    reject_conditional, reject_generics, snake_case, unraw,
+    AnnotatedField, COLUMN_KEYS, Column, IdSource, check_distinct, check_identifier, check_name,
+    check_qualified, find_id, named_struct, reject_generics, reject_keys, snake_case, unraw,
 };
 
 use super::attr::{AggregateAttribute, FIELD_SYNTAX};
-use super::model::{Aggregate, Persistence};
+use super::children::{CHILD_KEYS, ChildField};
+use super::model::{Aggregate, Mapping};
+use super::unique::UniqueKey;
+
+const ID_KEYS: [&str; 2] = ["sequence", "generated"];
 
 pub(super) fn validate(
     item: &Item,
@@ -22,173 +25,164 @@ pub(super) fn validate(
         check_name(type_name, "aggregate type", diagnostics);
     }
     if let Some(table) = &attribute.table {
-        check_table(table, diagnostics);
+        check_qualified(table, "table", diagnostics);
     }
     let item = named_struct(item, "aggregate", diagnostics)?;
     reject_generics(&item.generics, "aggregate", diagnostics);
-    let fields: Vec<AnnotatedField<'_>> = item
-        .fields
-        .iter()
-        .filter_map(|field| AnnotatedField::read(field, diagnostics))
-        .collect();
-    let id = find_id(item, &fields, diagnostics);
+    let fields = AnnotatedField::read_all(item, &FIELD_SYNTAX, diagnostics);
+    let id = find_id(item, &fields, "aggregate", diagnostics);
     let root = find_root(item, &fields, diagnostics);
     for field in &fields {
-        field.check_arguments(attribute.custom, diagnostics);
+        let is = |other: Option<&AnnotatedField<'_>>| {
+            other.is_some_and(|other| other.ident == field.ident)
+        };
+        check_arguments(field, is(id), is(root), attribute.custom, diagnostics);
     }
-    let (id, root) = (id?.ident, root?.ident);
-    let columns: Vec<Column> = fields
-        .iter()
-        .filter(|field| field.skip.is_none())
-        .map(|field| field.column(field.ident == root, diagnostics))
-        .collect();
-    if !attribute.custom {
-        check_distinct(&columns, diagnostics);
-    }
-    let mut id_column = None;
-    let mut version_column = String::new();
-    let mut others = Vec::new();
-    for column in columns {
-        if column.field == *id {
-            id_column = Some(column);
-        } else if column.field == *root {
-            version_column = column.name;
-        } else {
-            others.push(column);
-        }
-    }
-    let name = unraw(&item.ident);
-    let persistence = if attribute.custom {
-        Persistence::Custom
-    } else {
-        Persistence::Mapped {
-            table: attribute
-                .table
-                .as_ref()
-                .map_or_else(|| snake_case(&name), LitStr::value),
-            version_column,
-            others,
-            skipped: fields
-                .iter()
-                .filter(|field| field.skip.is_some())
-                .map(|field| (field.ident.clone(), field.field.ty.clone()))
-                .collect(),
-        }
-    };
+    let (id, root) = (id?, root?);
+    let id_column = id.column(true, diagnostics);
+    let mapping = (!attribute.custom).then(|| {
+        let special = Special {
+            id,
+            id_column: &id_column,
+            root,
+        };
+        mapping(item, attribute, &fields, &special, diagnostics)
+    });
     Some(Aggregate {
         ident: item.ident.clone(),
-        type_name: attribute.type_name.as_ref().map_or(name, LitStr::value),
+        type_name: attribute
+            .type_name
+            .as_ref()
+            .map_or_else(|| unraw(&item.ident), LitStr::value),
         events: attribute.events.clone(),
-        id: id_column?,
-        root: root.clone(),
-        persistence,
+        id: id_column,
+        root: root.ident.clone(),
+        mapping,
     })
 }
 
-/// A field with the arguments of its `#[aggregate(...)]`.
-struct AnnotatedField<'a> {
-    field: &'a Field,
-    ident: &'a Ident,
-    arguments: Arguments,
-    id: Option<Ident>,
-    root: Option<Ident>,
-    skip: Option<Ident>,
+/// The two fields that each aggregate has.
+struct Special<'a> {
+    id: &'a AnnotatedField<'a>,
+    id_column: &'a Column,
+    root: &'a AnnotatedField<'a>,
 }
 
-impl<'a> AnnotatedField<'a> {
-    fn read(field: &'a Field, diagnostics: &Diagnostics) -> Option<Self> {
-        reject_conditional(field, diagnostics);
-        let arguments = field_arguments(field, &FIELD_SYNTAX, diagnostics);
-        let flag = |name: &str| arguments.flag(name, diagnostics).cloned();
-        Some(Self {
-            field,
-            ident: field.ident.as_ref()?,
-            id: flag("id"),
-            root: flag("root"),
-            skip: flag("skip"),
-            arguments,
-        })
-    }
-
-    fn column(&self, is_root: bool, diagnostics: &Diagnostics) -> Column {
-        let mut column = Column::read(
-            self.ident.clone(),
-            self.field.ty.clone(),
-            &self.arguments,
-            diagnostics,
-        );
-        if is_root && self.arguments.get("column").is_none() {
-            column.name = "version".to_owned();
-        }
-        column
-    }
-
-    /// Reports arguments that can't be combined or have no effect.
-    fn check_arguments(&self, custom: bool, diagnostics: &Diagnostics) {
-        if let (Some(_), Some(root)) = (&self.id, &self.root) {
-            diagnostics.error(
-                root,
-                "a field can't be both `id` and `root`; remove one of them",
-            );
-        }
-        let special = [(&self.id, "id"), (&self.root, "root")]
-            .into_iter()
-            .find_map(|(key, name)| key.as_ref().map(|_| name));
-        for key in ["json", "embed", "skip", "column", "prefix"] {
-            let Some(argument) = self.arguments.get(key) else {
-                continue;
-            };
-            let problem = if custom {
-                format!("`{key}` has no effect with `persistence = custom`; remove it")
-            } else if let Some(special) = special.filter(|_| key != "column") {
-                format!("`{key}` is not supported on the `{special}` field; remove it")
-            } else if self.skip.is_some() && key != "skip" {
-                format!("`{key}` has no effect with `skip`; remove one of them")
-            } else {
-                continue;
-            };
-            diagnostics.error(&argument.key, problem);
-        }
-    }
-}
-
-/// The field with `#[aggregate(id)]`, or else the field named `id`.
-fn find_id<'f, 'a>(
+fn mapping(
     item: &ItemStruct,
-    fields: &'f [AnnotatedField<'a>],
+    attribute: &AggregateAttribute,
+    fields: &[AnnotatedField<'_>],
+    special: &Special<'_>,
     diagnostics: &Diagnostics,
-) -> Option<&'f AnnotatedField<'a>> {
-    let annotated: Vec<_> = fields
-        .iter()
-        .filter_map(|field| field.id.as_ref().map(|key| (field, key)))
-        .collect();
-    if let Some(((first, _), others)) = annotated.split_first() {
-        for (_, key) in others {
-            diagnostics.error(
-                key,
-                format!(
-                    "`{}` is already the id; for a composite id, write one type with both values",
-                    first.ident
-                ),
-            );
+) -> Mapping {
+    let Special {
+        id,
+        id_column,
+        root,
+    } = *special;
+    let name = snake_case(&unraw(&item.ident));
+    let (mut others, mut children, mut skipped) = (Vec::new(), Vec::new(), Vec::new());
+    for field in fields.iter().filter(|field| field.ident != id.ident) {
+        if field.skip.is_some() {
+            skipped.push((field.ident.clone(), field.field.ty.clone()));
+        } else if field.arguments.get("children").is_some() {
+            children.extend(ChildField::read(field, &name, id_column, diagnostics));
+        } else {
+            let mut column = field.column(false, diagnostics);
+            if field.ident == root.ident && field.arguments.get("column").is_none() {
+                column.name = "version".to_owned();
+            }
+            others.push(column);
         }
-        return Some(first);
     }
-    let named = fields.iter().find(|field| field.ident == "id");
-    match named {
-        Some(field) if field.skip.is_some() => {
-            diagnostics.error(
-                &field.skip,
-                "the `id` field can't be skipped; remove `skip`, or write `#[aggregate(id)]` on another field",
-            );
-        }
-        Some(_) => {}
-        None => diagnostics.error(
-            &item.ident,
-            "missing id; name a field `id`, or write `#[aggregate(id)]` on it",
-        ),
+    let columns = || [id_column].into_iter().chain(&others);
+    check_distinct(columns(), diagnostics);
+    ChildField::check_distinct(&children, diagnostics);
+    if let Some(archive) = &attribute.archive {
+        check_archive(archive, columns(), diagnostics);
     }
-    named
+    let version = others.iter().position(|column| column.field == *root.ident);
+    let version_column = version.map(|index| others.remove(index).name);
+    others.sort_by_key(|column| column.role);
+    let columns: Vec<_> = [id_column].into_iter().chain(&others).collect();
+    Mapping {
+        table: attribute.table.as_ref().map_or(name, LitStr::value),
+        version_column: version_column.unwrap_or_default(),
+        id_source: IdSource::read(&id.arguments, diagnostics),
+        archive: attribute.archive.as_ref().map(LitStr::value),
+        keys: UniqueKey::read_all(&attribute.unique, &columns, diagnostics),
+        visibility: item.vis.clone(),
+        others,
+        children,
+        skipped,
+    }
+}
+
+/// Reports arguments that can't be combined or have no effect.
+fn check_arguments(
+    field: &AnnotatedField<'_>,
+    is_id: bool,
+    is_root: bool,
+    custom: bool,
+    diagnostics: &Diagnostics,
+) {
+    let arguments = &field.arguments;
+    let reject = |keys: &[&str], reason: &str| reject_keys(arguments, keys, reason, diagnostics);
+    if let (Some(_), Some(root)) = (&field.id, arguments.get("root")) {
+        diagnostics.error(
+            &root.key,
+            "a field can't be both `id` and `root`; remove one of them",
+        );
+    } else if custom {
+        let keys = [
+            &COLUMN_KEYS[..],
+            &ID_KEYS,
+            &CHILD_KEYS,
+            &["skip", "children"],
+        ]
+        .concat();
+        reject(
+            &keys,
+            "has no effect with `persistence = custom`; remove it",
+        );
+    } else if is_root {
+        let keys = [
+            &["json", "embed", "skip", "prefix", "read_only", "children"][..],
+            &ID_KEYS,
+        ]
+        .concat();
+        reject(&keys, "is not supported on the `root` field; remove it");
+    } else if arguments.is_missing("children") {
+        let _ = reject(
+            &CHILD_KEYS,
+            "works only with `children = \"...\"`; add the name of the children's table",
+        );
+        field.check_arguments(is_id, diagnostics);
+    } else if is_id || field.skip.is_some() {
+        field.check_arguments(is_id, diagnostics);
+    } else {
+        let keys = [&COLUMN_KEYS[..], &ID_KEYS].concat();
+        reject(
+            &keys,
+            "has no effect with `children`; remove it, or write it on a field of the child",
+        );
+    }
+}
+
+fn check_archive<'a>(
+    archive: &LitStr,
+    mut columns: impl Iterator<Item = &'a Column>,
+    diagnostics: &Diagnostics,
+) {
+    let name = archive.value();
+    if let Err(message) = check_identifier(&name, "column name") {
+        diagnostics.error(archive, message);
+    } else if let Some(column) = columns.find(|column| column.name.eq_ignore_ascii_case(&name)) {
+        diagnostics.error(
+            &column.name_tokens,
+            format!("`archive` writes the column `{name}`, which is NULL in each loaded aggregate; remove this field"),
+        );
+    }
 }
 
 /// The field with `#[aggregate(root)]`, or else the field of type `AggregateRoot`.
@@ -197,7 +191,9 @@ fn find_root<'f, 'a>(
     fields: &'f [AnnotatedField<'a>],
     diagnostics: &Diagnostics,
 ) -> Option<&'f AnnotatedField<'a>> {
-    let annotated: Vec<_> = fields.iter().filter(|field| field.root.is_some()).collect();
+    let is_annotated =
+        |field: &&AnnotatedField<'_>| field.arguments.flag("root", diagnostics).is_some();
+    let annotated: Vec<_> = fields.iter().filter(is_annotated).collect();
     let by_type: Vec<_> = fields
         .iter()
         .filter(|field| is_root_type(&field.field.ty))
@@ -214,8 +210,8 @@ fn find_root<'f, 'a>(
         return None;
     };
     for other in others {
-        let tokens = match &other.root {
-            Some(key) => key.to_token_stream(),
+        let tokens = match other.arguments.get("root") {
+            Some(argument) => argument.key.to_token_stream(),
             None => other.field.ty.to_token_stream(),
         };
         diagnostics.error(
@@ -234,23 +230,5 @@ fn is_root_type(ty: &Type) -> bool {
             .last()
             .is_some_and(|last| last.ident == "AggregateRoot"),
         _ => false,
-    }
-}
-
-/// Checks a table name, with or without a schema.
-fn check_table(table: &LitStr, diagnostics: &Diagnostics) {
-    let text = table.value();
-    let parts: Vec<&str> = text.split('.').collect();
-    if parts.len() > 2 {
-        diagnostics.error(
-            table,
-            format!("invalid table name `{text}`; write `orders`, or `shop.orders` with a schema"),
-        );
-        return;
-    }
-    for part in parts {
-        if let Err(message) = check_identifier(part, "table name") {
-            diagnostics.error(table, message);
-        }
     }
 }

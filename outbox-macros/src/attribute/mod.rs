@@ -16,6 +16,9 @@ pub(crate) use self::value::paths;
 
 use self::suggestion::closest;
 
+/// The only key that an attribute can have several times.
+const REPEATABLE: &str = "unique";
+
 /// The name of an attribute and the keys that it supports.
 pub(crate) struct Syntax {
     pub(crate) attribute: &'static str,
@@ -82,7 +85,7 @@ impl Arguments {
                 .extend(syntax.report_unknown(&key, diagnostics));
             return;
         };
-        if self.get(name_of(example)).is_some() {
+        if self.get(name_of(example)).is_some() && key != REPEATABLE {
             diagnostics.error(&key, format!("duplicate key `{key}`; remove one of them"));
             return;
         }
@@ -112,6 +115,12 @@ impl Arguments {
     /// The argument with this key.
     pub(crate) fn get(&self, name: &str) -> Option<&Argument> {
         self.arguments.iter().find(|argument| argument.key == name)
+    }
+
+    /// All arguments with this key.
+    pub(crate) fn all<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a Argument> {
+        let arguments = self.arguments.iter();
+        arguments.filter(move |argument| argument.key == name)
     }
 
     /// Whether a required key is missing. A misspelled key does not count as missing, so that one

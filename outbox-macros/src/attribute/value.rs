@@ -7,7 +7,7 @@ use proc_macro2::TokenStream;
 use quote::ToTokens;
 use syn::parse::{Parse, ParseStream, Parser};
 use syn::punctuated::Punctuated;
-use syn::{Expr, ExprLit, Lit, LitInt, LitStr, RangeLimits, Token, Type, TypePath};
+use syn::{Expr, ExprLit, Ident, Lit, LitInt, LitStr, RangeLimits, Token, Type, TypePath};
 
 use crate::diagnostics::Diagnostics;
 
@@ -123,6 +123,32 @@ text,
                 parsed.ok().map(Type::Path)
             })
             .collect()
+    }
+
+    /// The fields in `key(a, b.c)`, each with the names between its dots.
+    pub(crate) fn fields(&self, diagnostics: &Diagnostics) -> Option<Vec<Vec<Ident>>> {
+        let field = |input: ParseStream<'_>| {
+            let names = Punctuated::<Ident, Token![.]>::parse_separated_nonempty(input)?;
+            Ok(names.into_iter().collect())
+        };
+        let parsed = match &self.value {
+            Value::List(group) => split_at_commas(group.stream())
+                .into_iter()
+                .map(|tokens| field.parse2(tokens).ok())
+                .collect(),
+            _ => None,
+        };
+        let parsed = parsed.filter(|fields: &Vec<_>| !fields.is_empty());
+        if parsed.is_none() {
+            diagnostics.error(
+                self,
+                format!(
+                    "`{}` takes names of fields; write `{}`",
+                    self.key, self.example
+                ),
+            );
+        }
+        parsed
     }
 
     /// The declared events, without duplicates.

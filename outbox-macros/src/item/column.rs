@@ -10,6 +10,7 @@ use crate::diagnostics::Diagnostics;
 use super::{check_identifier, unraw};
 
 /// A field that is stored in one column or several.
+#[derive(Clone)]
 pub(crate) struct Column {
     pub(crate) field: Ident,
     pub(crate) ty: Type,
@@ -18,6 +19,15 @@ pub(crate) struct Column {
     /// The tokens that set the name, to report errors on: a literal or the field.
     pub(crate) name_tokens: TokenStream,
     pub(crate) kind: ColumnKind,
+    pub(crate) role: Role,
+}
+
+/// What a field is for. Columns are loaded in this order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Role {
+    Id,
+    Written,
+    ReadOnly,
 }
 
 /// How a field is stored.
@@ -32,10 +42,11 @@ pub(crate) enum ColumnKind {
 }
 
 impl Column {
-    /// Reads `json`, `embed`, `column = "..."` and `prefix = "..."`.
+    /// Reads `json`, `embed`, `read_only`, `column = "..."` and `prefix = "..."`.
     pub(crate) fn read(
         field: Ident,
         ty: Type,
+        is_id: bool,
         arguments: &Arguments,
         diagnostics: &Diagnostics,
     ) -> Self {
@@ -61,7 +72,8 @@ impl Column {
                     "an embedded value object has several columns; replace `column` by `prefix = \"price_\"`",
                 );
             }
-            (prefix, format!("{}_", unraw(&field)))
+            let default = (!is_id).then(|| format!("{}_", unraw(&field)));
+            (prefix, default.unwrap_or_default())
         } else {
             if let Some(prefix) = prefix {
                 diagnostics.error(
@@ -92,26 +104,46 @@ impl Column {
             name,
             name_tokens,
             kind,
+            role: match arguments.flag("read_only", diagnostics) {
+                _ if is_id => Role::Id,
+                Some(_) => Role::ReadOnly,
+                None => Role::Written,
+            },
         }
     }
 }
 
-/// Reports fields with the same column. The columns of embedded value objects are not known here;
-/// the runtime checks them at startup.
+/// Reports the first of these keys that a field has. `reason` is the rest of the message, after the key.
+pub(crate) fn reject_keys(
+    arguments: &Arguments,
+    keys: &[&str],
+    reason: &str,
+    diagnostics: &Diagnostics,
+) -> bool {
+    let found = keys.iter().find_map(|key| arguments.get(key));
+    if let Some(argument) = found {
+        diagnostics.error(&argument.key, format!("`{}` {reason}", argument.key));
+    }
+    found.is_some()
+}
+
+/// Reports fields with the same column. The columns of embedded value objects are not known here, except that equal
+/// types have equal ones; the runtime checks the others.
 pub(crate) fn check_distinct<'a>(
     columns: impl IntoIterator<Item = &'a Column>,
     diagnostics: &Diagnostics,
 ) {
-    let mut seen: Vec<(String, bool, &Ident)> = Vec::new();
+    let mut seen: Vec<(String, Option<String>, &Ident)> = Vec::new();
     for column in columns {
         let (name, field) = (&column.name, &column.field);
         let is_embedded = column.kind == ColumnKind::Embedded;
+        let embedded = is_embedded.then(|| column.ty.to_token_stream().to_string());
         let key = name.to_ascii_lowercase();
         let duplicate = seen
             .iter()
-            .find(|(other, embedded, _)| *other == key && *embedded == is_embedded);
+            .find(|(other, ty, _)| *other == key && *ty == embedded);
         let Some((_, _, other)) = duplicate else {
-            seen.push((key, is_embedded, field));
+            seen.push((key, embedded, field));
             continue;
         };
         let (what, argument) = match is_embedded {

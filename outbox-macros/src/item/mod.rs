@@ -3,7 +3,9 @@
 mod column;
 mod column_code;
 mod derives;
+mod field;
 pub(crate) mod function;
+mod id_source;
 mod names;
 
 use proc_macro2::{Span, TokenStream};
@@ -12,10 +14,14 @@ use syn::{Attribute, Field, Generics, Item, ItemStruct, Meta, Type};
 use crate::attribute::{Arguments, Syntax};
 use crate::diagnostics::Diagnostics;
 
-pub(crate) use column::{Column, ColumnKind, check_distinct};
-pub(crate) use column_code::bounds;
+pub(crate) use column::{Column, ColumnKind, Role, check_distinct, reject_keys};
+pub(crate) use column_code::{add_names, bounds, check_columns, default_fields, is_option};
 pub(crate) use derives::{SerdeDerives, lists};
-pub(crate) use names::{check_consumer, check_identifier, check_name, snake_case, unraw};
+pub(crate) use field::{AnnotatedField, COLUMN_KEYS, find_id};
+pub(crate) use id_source::IdSource;
+pub(crate) use names::{
+    check_consumer, check_identifier, check_name, check_qualified, name_hash, snake_case, unraw,
+};
 
 /// The item's kind for error messages, such as "an enum".
 pub(crate) fn kind(item: &Item) -> &'static str {

@@ -85,6 +85,30 @@ pub(crate) fn check_identifier(text: &str, what: &str) -> Result<(), String> {
     Ok(())
 }
 
+/// Reports an invalid name of a table or a sequence, with or without a schema. `what` is "table" or "sequence".
+pub(crate) fn check_qualified(name: &LitStr, what: &str, diagnostics: &Diagnostics) {
+    let text = name.value();
+    let parts: Vec<&str> = text.split('.').collect();
+    if parts.len() > 2 {
+        diagnostics.error(
+            name,
+            format!("invalid {what} name `{text}`; write `orders`, or `shop.orders` with a schema"),
+        );
+        return;
+    }
+    for part in parts {
+        if let Err(message) = check_identifier(part, &format!("{what} name")) {
+            diagnostics.error(name, message);
+        }
+    }
+}
+
+/// A number for the name of a field (FNV-1a), because a string can't be the argument of a trait.
+pub(crate) fn name_hash(field: &Ident) -> u64 {
+    let step = |hash: u64, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
+    unraw(field).bytes().fold(0xcbf2_9ce4_8422_2325, step)
+}
+
 fn empty(what: &str) -> String {
     format!("the {what} is empty; write a name, or remove the key to use the default")
 }

@@ -1,4 +1,4 @@
-//! `#[value_object]` on the struct, and `#[value_object(json)]` and `column` on its fields.
+//! `#[value_object]` on the struct, and `#[value_object(json)]` and others on its fields.
 
 use proc_macro2::TokenStream;
 
@@ -8,7 +8,7 @@ use crate::runtime_path::RuntimePath;
 
 const SYNTAX: Syntax = Syntax {
     attribute: "value_object",
-    keys: &["crate = \"::outbox_runtime\""],
+    keys: &["id", "crate = \"::outbox_runtime\""],
     misplaced: &[
         (
             "prefix",
@@ -16,7 +16,7 @@ const SYNTAX: Syntax = Syntax {
         ),
         (
             "table",
-            "a value object is stored in the table of its aggregate",
+            "a value object is stored in the table of its aggregate, or in the one of `#[aggregate(children = \"...\")]`",
         ),
         ("json", "write `#[value_object(json)]` on a field"),
         (
@@ -28,23 +28,33 @@ const SYNTAX: Syntax = Syntax {
 
 pub(super) const FIELD_SYNTAX: Syntax = Syntax {
     attribute: "value_object",
-    keys: &["json", "column = \"currency\""],
+    keys: &[
+        "json",
+        "embed",
+        "column = \"currency\"",
+        "prefix = \"price_\"",
+    ],
     misplaced: &[
-        (
-            "embed",
-            "write `#[value_object(json)]` to store a nested value object as JSON",
-        ),
-        (
-            "prefix",
-            "write `#[aggregate(embed, prefix = \"...\")]` on the aggregate's field",
-        ),
         ("skip", "all fields of a value object are stored"),
-        ("id", "a value object has no id"),
+        (
+            "id",
+            "a value object has no id; write `#[entity]` on the struct",
+        ),
+        (
+            "read_only",
+            "all fields of a value object are written; write it on the field of an aggregate or an entity",
+        ),
+        (
+            "children",
+            "only an aggregate can have children; write `json` to store a list in one column",
+        ),
+        ("rename", "write `column = \"...\"` to rename the column"),
     ],
 };
 
 /// The arguments of the attribute on the struct.
 pub(super) struct ValueObjectAttribute {
+    pub(super) is_id: bool,
     pub(super) runtime: RuntimePath,
 }
 
@@ -55,6 +65,7 @@ impl ValueObjectAttribute {
             .get("crate")
             .and_then(|argument| argument.string(diagnostics));
         Self {
+            is_id: arguments.flag("id", diagnostics).is_some(),
             runtime: RuntimePath::resolve(path.as_ref(), diagnostics),
         }
     }

@@ -22,7 +22,7 @@ pub(crate) fn value_object(arguments: TokenStream, tokens: TokenStream) -> Token
     };
     let diagnostics = Diagnostics::new();
     let attribute = ValueObjectAttribute::read(arguments, &diagnostics);
-    let model = validate::validate(&item, &diagnostics);
+    let model = validate::validate(&item, attribute.is_id, &diagnostics);
     let mut bare = item.clone();
     strip_fields(&mut bare, "value_object");
     output::assemble(

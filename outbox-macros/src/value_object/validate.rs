@@ -5,12 +5,13 @@ use syn::Item;
 use crate::diagnostics::Diagnostics;
 use crate::item::{
     Column, check_distinct, field_arguments, named_struct, reject_conditional, reject_generics,
+    reject_keys,
 };
 
 use super::attr::FIELD_SYNTAX;
 use super::model::ValueObject;
 
-pub(super) fn validate(item: &Item, diagnostics: &Diagnostics) -> Option<ValueObject> {
+pub(super) fn validate(item: &Item, is_id: bool, diagnostics: &Diagnostics) -> Option<ValueObject> {
     let item = named_struct(item, "value_object", diagnostics)?;
     reject_generics(&item.generics, "value_object", diagnostics);
     let columns: Vec<Column> = item
@@ -19,10 +20,16 @@ pub(super) fn validate(item: &Item, diagnostics: &Diagnostics) -> Option<ValueOb
         .filter_map(|field| {
             reject_conditional(field, diagnostics);
             let arguments = field_arguments(field, &FIELD_SYNTAX, diagnostics);
+            if is_id {
+                let reason =
+                    "is not supported in a composite id; each part must be one plain column";
+                reject_keys(&arguments, &["json", "embed"], reason, diagnostics);
+            }
             let ident = field.ident.clone()?;
             Some(Column::read(
                 ident,
                 field.ty.clone(),
+                false,
                 &arguments,
                 diagnostics,
             ))
@@ -37,6 +44,7 @@ pub(super) fn validate(item: &Item, diagnostics: &Diagnostics) -> Option<ValueOb
     check_distinct(&columns, diagnostics);
     Some(ValueObject {
         ident: item.ident.clone(),
+        is_id,
         columns,
     })
 }

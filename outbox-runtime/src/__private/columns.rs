@@ -8,7 +8,7 @@ use sqlx::{Column, Database, Decode, Encode, Row, Type, TypeInfo};
 
 use crate::domain::InvalidValue;
 use crate::store::storable::{self, UnstorableValue};
-use crate::store::{ValueObjectRow, Values};
+use crate::store::{Output, Row as _, ValueObjectRow, Values};
 
 /// A type that sqlx can store in a column.
 #[diagnostic::on_unimplemented(
@@ -40,6 +40,12 @@ pub trait JsonValue: Sized {
     /// The error of serde, or [`UnstorableValue`].
     fn to_json(&self, field: &'static str) -> Result<Box<RawValue>, BoxDynError>;
 
+    /// Writes the value as JSON without checking it, to compare it.
+    ///
+    /// # Errors
+    /// The error of serde.
+    fn to_unchecked_json(&self) -> serde_json::Result<String>;
+
     /// Reads a value from JSON.
     ///
     /// # Errors
@@ -55,6 +61,10 @@ impl<T: Serialize + DeserializeOwned> JsonValue for T {
         Ok(json)
     }
 
+    fn to_unchecked_json(&self) -> serde_json::Result<String> {
+        serde_json::to_string(self)
+    }
+
     fn from_json(json: &RawValue) -> Result<Self, InvalidValue> {
         InvalidValue::read_json(json.get())
     }
@@ -65,18 +75,51 @@ impl<T: Serialize + DeserializeOwned> JsonValue for T {
 /// # Errors
 /// The error of serde or sqlx, or [`UnstorableValue`].
 pub fn add_json<DB: Values, T: JsonValue>(
-    arguments: &mut DB::Arguments,
+    output: &mut Output<'_, DB>,
     value: &T,
     field: &'static str,
 ) -> Result<(), BoxDynError> {
-    DB::add_json(arguments, value.to_json(field)?)
+    match output {
+        Output::Arguments(arguments) => DB::add_json(arguments, value.to_json(field)?)?,
+        _ => output.compare_json(&value.to_unchecked_json()?),
+    }
+    Ok(())
 }
 
-/// Checks the value of a field that sqlx encodes.
+/// Adds a value that sqlx encodes.
 ///
 /// # Errors
-/// [`UnstorableValue`] for NaN, if the database would store `NULL`.
-pub fn check_column<DB: Values>(value: &dyn Any, field: &str) -> Result<(), BoxDynError> {
+/// The error of sqlx, or [`UnstorableValue`] for NaN, if the database would store `NULL`.
+pub fn add_value<DB: Values, T: ColumnValue<DB> + 'static>(
+    output: &mut Output<'_, DB>,
+    value: &T,
+    field: &'static str,
+) -> Result<(), BoxDynError> {
+    check_column::<DB>(value, field)?;
+    output.add(value)
+}
+
+/// Adds the columns of an embedded value object.
+///
+/// # Errors
+/// As for its fields.
+pub fn add_embedded<DB: Values, V: ValueObjectRow<DB>>(
+    output: &mut Output<'_, DB>,
+    value: &V,
+    _field: &'static str,
+) -> Result<(), BoxDynError> {
+    value.write(output)
+}
+
+/// The values of a `UniqueKey` with their type.
+///
+/// # Errors
+/// If the key was not created by generated code.
+pub fn key_values<T: 'static>(values: &dyn Any) -> Result<&T, BoxDynError> {
+    Ok(values.downcast_ref().ok_or("invalid unique key")?)
+}
+
+fn check_column<DB: Values>(value: &dyn Any, field: &str) -> Result<(), BoxDynError> {
     fn float<F: Copy + 'static>(value: &dyn Any) -> Option<F> {
         let optional = || *value.downcast_ref::<Option<F>>()?;
         value.downcast_ref().copied().or_else(optional)
@@ -115,6 +158,12 @@ impl<'r, DB: Values> Columns<'r, DB> {
     /// The column, the field and the kind of the problem.
     pub fn json<T: JsonValue>(&mut self) -> Result<T, sqlx::Error> {
         let index = self.take(1);
+        // Other programs store a missing value as `NULL`.
+        if self.row.is_null(index)?
+            && let Ok(missing) = T::from_json(RawValue::NULL)
+        {
+            return Ok(missing);
+        }
         let json: Box<RawValue> =
             DB::get_json(self.row, index).map_err(|error| self.without_value::<T>(index, error))?;
         T::from_json(&json).map_err(|source| self.invalid(index, source))

@@ -6,7 +6,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::broker_check::CheckedBroker;
-use super::checks;
 use super::debezium;
 use super::error::AppError;
 use super::running::{APP, AppParts, RunningApp};
@@ -14,6 +13,7 @@ use super::running::{APP, AppParts, RunningApp};
 use super::sampling::{self, Sampler};
 use super::signal::shutdown_signal;
 use super::unused::warn_about_unused;
+use super::{checks, table_check};
 use crate::broker::{Broker, Publisher, Subscriber};
 use crate::domain::Aggregate;
 use crate::error::error_text::NO_PREPARED_STATEMENTS;
@@ -457,7 +457,7 @@ impl<DB: Backend> App<DB> {
             }
         }
         let skipped = &self.unchecked_tables;
-        problems.extend(checks::check_aggregate_tables(&self.outbox, skipped).await?);
+        problems.extend(table_check::check_aggregate_tables(&self.outbox, skipped).await?);
         Ok(problems)
     }
 

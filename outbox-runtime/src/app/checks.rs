@@ -1,9 +1,9 @@
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use crate::error::problem::Problem;
 use crate::handler::{AggregateRegistration, EventRegistration};
 use crate::inbox::read_consumer_list;
-use crate::store::{Backend, ColumnMismatch, ColumnTypes, Error};
+use crate::store::{Backend, Error};
 use crate::unit_of_work::Outbox;
 
 /// Reports event types with the same name and version, and aggregates with the same type name, because consumers could
@@ -72,58 +72,6 @@ pub(super) async fn check_settings<DB: Backend>(
     Ok(critical.map(problem).collect())
 }
 
-/// Checks that the tables of the aggregates exist, and that their columns match the fields. Warns if an id is not
-/// unique.
-///
-/// sqlx checks types only when it decodes a value. So without this check, a field could be written to a column from
-/// which it can never be loaded.
-///
-/// # Errors
-/// If the database can't be read.
-pub(super) async fn check_aggregate_tables<DB: Backend>(
-    outbox: &Outbox<DB>,
-    skipped: &BTreeSet<&'static str>,
-) -> Result<Vec<Problem>, Error> {
-    let mut aggregates: Vec<_> = AggregateRegistration::all()
-        .filter(|aggregate| !skipped.contains(aggregate.aggregate_type))
-        .collect();
-    aggregates.sort_by_key(|aggregate| (aggregate.file, aggregate.line));
-    let mut problems = Vec::new();
-    for aggregate in aggregates {
-        let table = (aggregate.table)();
-        let columns = DB::columns(outbox.pool(), table).await?;
-        let missing: Vec<_> = table
-            .columns()
-            .filter(|wanted| {
-                !columns
-                    .iter()
-                    .any(|column| DB::is_same_column(wanted, column))
-            })
-            .collect();
-        if !missing.is_empty() {
-            let message = describe_missing(aggregate, columns.is_empty(), &missing);
-            problems.push(Problem::at(aggregate.file, aggregate.line, message));
-            continue;
-        }
-        let mut types = ColumnTypes::<DB>::default();
-        (aggregate.column_types)(&mut types);
-        if types.all().is_empty() {
-            // This database can't store the aggregate. Code that tries it does not compile.
-            continue;
-        }
-        if DB::lacks_unique_id(outbox.pool(), table).await? {
-            let message = describe_missing_index(aggregate);
-            tracing::warn!("{}", Problem::at(aggregate.file, aggregate.line, message));
-        }
-        let mismatches = DB::mismatches(outbox.pool(), table, types.all()).await?;
-        if !mismatches.is_empty() {
-            let message = describe_mismatches(aggregate, &mismatches);
-            problems.push(Problem::at(aggregate.file, aggregate.line, message));
-        }
-    }
-    Ok(problems)
-}
-
 /// Warns about recent and scheduled events whose names no type in the program has. Usually a type
 /// was renamed, and its consumers do not know the new name.
 ///
@@ -151,68 +99,4 @@ pub(super) async fn warn_about_unknown_events<DB: Backend>(
         );
     }
     Ok(())
-}
-
-/// The name of the aggregate's table with its schema.
-fn table_name(aggregate: &AggregateRegistration) -> String {
-    let table = (aggregate.table)();
-    match &table.schema {
-        Some(schema) => format!("{schema}.{}", table.table),
-        None => table.table.clone(),
-    }
-}
-
-fn describe_missing_index(aggregate: &AggregateRegistration) -> String {
-    format!(
-        "the table `{}` of `{}` has no unique index on `{}` alone, so an id can match several rows; add a primary key \
-         or a unique index, or use `persistence = custom` for a composite key",
-        table_name(aggregate),
-        aggregate.rust_type,
-        (aggregate.table)().id,
-    )
-}
-
-fn describe_mismatches(aggregate: &AggregateRegistration, columns: &[ColumnMismatch]) -> String {
-    let columns: Vec<_> = columns
-        .iter()
-        .map(|mismatch| {
-            let ColumnMismatch {
-                column,
-                declared,
-                rust_type,
-                wanted,
-            } = mismatch;
-            format!(
-                "the column `{column}` has the type {declared}, but its field `{rust_type}` needs {wanted}"
-            )
-        })
-        .collect();
-    format!(
-        "`{}` can't be loaded from the table `{}`: {}; change the type of the column or of the field",
-        aggregate.rust_type,
-        table_name(aggregate),
-        columns.join("; "),
-    )
-}
-
-fn describe_missing(aggregate: &AggregateRegistration, no_table: bool, missing: &[&str]) -> String {
-    let name = table_name(aggregate);
-    let columns = missing
-        .iter()
-        .map(|column| format!("`{column}`"))
-        .collect::<Vec<_>>()
-        .join(", ");
-    let rust_type = aggregate.rust_type;
-    if no_table {
-        format!(
-            "the table `{name}` of `{rust_type}` does not exist; create it with the columns {columns}, \
-             or set another one with `#[aggregate(table = \"..\")]`; if it is in another database, call \
-             `.without_table_check::<..>()`"
-        )
-    } else {
-        format!(
-            "the table `{name}` of `{rust_type}` has no column(s) {columns}; add them, or write \
-             `#[aggregate(column = \"..\")]` or `#[aggregate(skip)]` on the fields"
-        )
-    }
 }

@@ -16,6 +16,7 @@ mod running;
 mod sampling;
 mod signal;
 mod supervisor;
+mod table_check;
 pub(crate) mod unused;
 
 pub use builder::App;

@@ -1,8 +1,10 @@
+use std::any::Any;
 use std::fmt;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 
 use super::event::{AnyEvent, DomainEvent};
+use super::unadded::Unadded;
 
 /// Objects that are changed and stored as one unit. `#[aggregate]` implements it.
 ///
@@ -84,11 +86,14 @@ pub trait Raises<E: DomainEvent>: Aggregate {}
 pub struct AggregateRoot {
     version: i64,
     pending: Vec<Box<dyn AnyEvent>>,
+    unadded: Unadded,
     unsaved: Arc<AtomicUsize>,
     /// The transaction in which the aggregate was loaded or saved.
     depends_on: Option<CommitFlag>,
     /// The id with which the aggregate was loaded or saved.
     stored_id: Option<Box<str>>,
+    /// The children as they were loaded or saved. Only the store knows the type.
+    stored_children: Option<Box<dyn Any + Send + Sync>>,
 }
 
 /// Whether a transaction was committed. All aggregates that were loaded or saved in it share the flag.
@@ -134,6 +139,9 @@ impl AggregateRoot {
 
     /// Adds a raised event.
     pub fn record<E: DomainEvent>(&mut self, event: E) {
+        if self.version == 0 && self.stored_id.is_none() {
+            self.unadded.raised(E::NAME);
+        }
         self.pending.push(Box::new(event));
         self.unsaved.store(self.pending.len(), Ordering::Relaxed);
     }
@@ -149,6 +157,7 @@ impl AggregateRoot {
     /// Drops the unsaved events.
     pub fn discard_pending(&mut self) {
         self.pending.clear();
+        self.unadded.clear();
         self.unsaved.store(0, Ordering::Relaxed);
     }
 
@@ -186,10 +195,19 @@ impl AggregateRoot {
         }
     }
 
+    pub(crate) fn stored_children(&self) -> Option<&(dyn Any + Send + Sync)> {
+        self.stored_children.as_deref()
+    }
+
+    pub(crate) fn set_stored_children(&mut self, children: Box<dyn Any + Send + Sync>) {
+        self.stored_children = Some(children);
+    }
+
     /// Increases the version, and returns the unsaved events with their sequences.
     ///
     /// Without events, it also increases the version, so that a concurrent change is a conflict.
     pub(crate) fn stage(&mut self) -> Vec<(i64, Box<dyn AnyEvent>)> {
+        self.unadded.clear();
         self.unsaved.store(0, Ordering::Relaxed);
         let events: Vec<_> = std::mem::take(&mut self.pending)
             .into_iter()

@@ -101,6 +101,21 @@ pub(crate) fn has_no_values(key: &str, without_values: &str) -> bool {
     shortened.finish().as_deref() == Ok(key)
 }
 
+/// Writes the percent-encoded parts of a composite id, with `/` between them. Different parts give different texts.
+///
+/// # Errors
+/// The error of a part's `Display`.
+pub fn write_composite_id(f: &mut fmt::Formatter<'_>, parts: &[&dyn Display]) -> fmt::Result {
+    let mut text = String::new();
+    for (index, part) in parts.iter().enumerate() {
+        if index > 0 {
+            text.push('/');
+        }
+        write!(Escape(&mut text), "{part}")?;
+    }
+    f.pad(&text)
+}
+
 struct Escape<'a>(&'a mut String);
 
 impl Write for Escape<'_> {

@@ -57,6 +57,8 @@ impl Classify for Error {
             | Self::NotStored { .. }
             | Self::SeveralRows { .. }
             | Self::IdChanged { .. }
+            | Self::LoadedTwice { .. }
+            | Self::Mapping { .. }
             | Self::NotInserted { .. }
             | Self::CommitOutcomeUnknown { .. }
             | Self::SavepointClosed => FailureKind::Permanent,

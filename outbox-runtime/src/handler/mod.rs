@@ -6,6 +6,7 @@ mod handled_events;
 mod registration;
 mod state;
 
+pub use crate::store::AggregateRegistration;
 pub use call::{
     Answer, Call, CallError, CallRegistration, Lookup, OnUnknown, Request, RequestError,
     RequestResult,
@@ -13,7 +14,6 @@ pub use call::{
 pub(crate) use failure::Refusal;
 pub use failure::{Classify, FailureKind, HandlerError};
 pub use registration::{
-    AggregateRegistration, EventRegistration, HandlerCall, HandlerEntry, HandlerRegistration,
-    KeyTemplate,
+    EventRegistration, HandlerCall, HandlerEntry, HandlerRegistration, KeyTemplate,
 };
 pub use state::{State, StateRequirement, States};

@@ -7,7 +7,7 @@ use super::call::CallRegistration;
 use super::failure::HandlerError;
 use super::state::{StateRequirement, States};
 use crate::domain::{Message, has_no_values};
-use crate::store::{Backend, TableMapping};
+use crate::store::Backend;
 use crate::unit_of_work::UnitOfWork;
 
 /// A handler in the program. `#[idempotent_handler]` registers it, and `App` finds it at startup.
@@ -141,30 +141,3 @@ impl EventRegistration {
 }
 
 inventory::collect!(EventRegistration);
-
-/// An aggregate in the program. `#[aggregate]` registers it, except with `persistence = custom`.
-#[derive(Debug)]
-pub struct AggregateRegistration {
-    /// The aggregate's type.
-    pub aggregate_type: &'static str,
-    /// Returns its table.
-    pub table: fn() -> &'static TableMapping,
-    /// Adds the types of the columns to a [`ColumnTypes`](crate::store::ColumnTypes), if its database can
-    /// store the aggregate.
-    pub column_types: fn(&mut dyn Any),
-    /// The path of the Rust type.
-    pub rust_type: &'static str,
-    /// The source file.
-    pub file: &'static str,
-    /// The line in the source file.
-    pub line: u32,
-}
-
-impl AggregateRegistration {
-    /// All aggregates in the program.
-    pub fn all() -> impl Iterator<Item = &'static Self> {
-        inventory::iter::<Self>.into_iter()
-    }
-}
-
-inventory::collect!(AggregateRegistration);

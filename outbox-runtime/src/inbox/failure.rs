@@ -8,7 +8,7 @@ use crate::error::error_text::{self, with_causes};
 use crate::handler::{Classify, FailureKind, HandlerError, Refusal};
 use crate::policy::backoff::Backoff;
 use crate::store::{Error, UNDECODABLE};
-use crate::unit_of_work::{is_database_failure, is_version_conflict};
+use crate::unit_of_work::{Notes, is_database_failure, is_version_conflict};
 
 /// The number of immediate retries after version conflicts.
 const IMMEDIATE_RETRIES: u32 = 3;
@@ -28,6 +28,8 @@ struct HandlerTimeout(Duration);
 pub(super) struct Failure {
     pub(super) kind: FailureKind,
     pub(super) is_version_conflict: bool,
+    /// The conflict is an `add` of an id that the handler did not find. It persists if loads skip the row.
+    pub(super) is_lost_race: bool,
     /// The handler failed, and neither the event nor the service's own database is the cause. So a dependency of the
     /// handler may be down.
     pub(super) is_of_handler: bool,
@@ -75,6 +77,19 @@ impl Failure {
         }
     }
 
+    /// Makes it a conflict if the handler has lost a race of "find or create".
+    pub(super) fn with_notes(self, notes: &Notes) -> Self {
+        if notes.lost_race.is_none() || self.is_version_conflict {
+            return self;
+        }
+        Self {
+            is_version_conflict: true,
+            is_lost_race: true,
+            is_of_handler: false,
+            ..self
+        }
+    }
+
     pub(super) fn of_panic(panic: &(dyn Any + Send)) -> Self {
         let message = error_text::of_panic(panic);
         let reason = format!("the handler panicked: {message}");
@@ -118,6 +133,7 @@ impl Failure {
         Self {
             kind,
             is_version_conflict: is_version_conflict(error),
+            is_lost_race: false,
             is_of_handler: !is_database_failure(error),
             is_in_doubt: false,
             is_undecodable: false,
@@ -140,7 +156,11 @@ impl Failure {
     /// The delay before the next attempt after a version conflict. Returns `None` if the message has to be parked:
     /// after other failures and after too many conflicts. `conflicts` is the number of earlier conflicts.
     pub(super) fn conflict_delay(&self, conflicts: &mut u32) -> Option<Duration> {
-        if !self.is_version_conflict || *conflicts >= CONFLICT_RETRIES {
+        let limit = match self.is_lost_race {
+            true => IMMEDIATE_RETRIES,
+            false => CONFLICT_RETRIES,
+        };
+        if !self.is_version_conflict || *conflicts >= limit {
             return None;
         }
         *conflicts += 1;

@@ -2,7 +2,67 @@ use std::future::Future;
 
 use sqlx::{Database, Pool};
 
-use super::{ColumnMismatch, ColumnType, Dialect, Error, SqlResult, Store, TableMapping};
+use super::{ColumnMismatch, ColumnType, Dialect, Error, SqlResult, Store, Table};
+
+/// A table of the user, as the database describes it.
+#[derive(Debug, Default)]
+pub struct StoredTable {
+    /// Empty if the table does not exist.
+    pub(crate) columns: Vec<StoredColumn>,
+    /// `None` for a view or a foreign table, which can't have any.
+    pub(crate) indexes: Option<Vec<StoredIndex>>,
+    /// Whether its ids should come from a sequence that does not exist.
+    pub(crate) lacks_sequence: bool,
+}
+
+/// A column of a [`StoredTable`].
+#[derive(Debug)]
+pub struct StoredColumn {
+    pub(crate) name: String,
+    pub(crate) declared_type: String,
+    pub(crate) is_nullable: bool,
+    /// Whether the database computes it from other columns.
+    pub(crate) is_computed: bool,
+    /// Whether it is an identity column that refuses other values.
+    pub(crate) is_identity: bool,
+    /// Whether it can store the database's current time.
+    pub(crate) takes_time: bool,
+}
+
+/// An index of a [`StoredTable`].
+#[derive(Debug)]
+pub struct StoredIndex {
+    #[cfg_attr(
+        not(feature = "postgres"),
+        allow(dead_code, reason = "only its errors have the name")
+    )]
+    pub(crate) name: String,
+    pub(crate) is_unique: bool,
+    pub(crate) is_partial: bool,
+    /// An expression has an empty name.
+    pub(crate) columns: Vec<String>,
+}
+
+impl StoredTable {
+    pub(crate) fn column<DB: AdminStore>(&self, name: &str) -> Option<&StoredColumn> {
+        self.columns
+            .iter()
+            .find(|column| DB::is_same_column(&column.name, name))
+    }
+}
+
+impl StoredIndex {
+    /// Whether it is unique and has no other columns than these.
+    pub(crate) fn makes_unique<DB: AdminStore>(&self, columns: &[String]) -> bool {
+        let is_given = |own: &String| columns.iter().any(|name| DB::is_same_column(name, own));
+        self.is_unique && self.columns.iter().all(is_given)
+    }
+
+    /// Whether it is unique and has exactly these columns, in any order.
+    pub(crate) fn is_key<DB: AdminStore>(&self, columns: &[String]) -> bool {
+        self.makes_unique::<DB>(columns) && self.columns.len() == columns.len()
+    }
+}
 
 /// Reads the state of the database, for the checks at startup.
 pub trait AdminStore: Database {
@@ -14,24 +74,19 @@ pub trait AdminStore: Database {
         pool: &Pool<Self>,
     ) -> impl Future<Output = Result<bool, Error>> + Send;
 
-    /// The columns of an aggregate's table. Empty if the table does not exist.
-    fn columns(
-        pool: &Pool<Self>,
-        table: &TableMapping,
-    ) -> impl Future<Output = Result<Vec<String>, Error>> + Send;
+    /// Describes a table of an aggregate.
+    fn describe_table(
+        connection: &mut Self::Connection,
+        table: &Table,
+    ) -> impl Future<Output = SqlResult<StoredTable>> + Send;
 
-    /// The columns whose types don't match the fields of the aggregate.
+    /// The columns whose types don't match their fields. `stored` describes the table.
     fn mismatches(
-        pool: &Pool<Self>,
-        table: &TableMapping,
-        types: &[ColumnType<Self>],
-    ) -> impl Future<Output = Result<Vec<ColumnMismatch>, Error>> + Send;
-
-    /// Whether an aggregate's table has no unique index on the id alone. `false` for a view, which can't have one.
-    fn lacks_unique_id(
-        pool: &Pool<Self>,
-        table: &TableMapping,
-    ) -> impl Future<Output = Result<bool, Error>> + Send;
+        connection: &mut Self::Connection,
+        table: &Table,
+        stored: &StoredTable,
+        columns: &[(&str, &ColumnType<Self>)],
+    ) -> impl Future<Output = SqlResult<Vec<ColumnMismatch>>> + Send;
 
     /// Whether two column names are equal for the database.
     fn is_same_column(a: &str, b: &str) -> bool {

@@ -1,12 +1,13 @@
 use futures_util::future::BoxFuture;
 use serde_json::value::RawValue;
+use sqlx::encode::IsNull;
 use sqlx::error::BoxDynError;
 use sqlx::{Decode, Encode, Type};
 
 use super::{
     AdminStore, ColumnType, DeadLetterStore, Dialect, HistoryStore, InboxStore, LeaseStore,
-    MigrationStore, ParkingStore, RelayStore, RetentionStore, RowLock, ScheduleStore, TableMapping,
-    TransactionStore, WriteStore,
+    MigrationStore, ParkingStore, RelayStore, RetentionStore, ScheduleStore, TransactionStore,
+    WriteStore,
 };
 use crate::app::compiled::Compiled;
 
@@ -47,11 +48,21 @@ pub trait Backend:
 ///
 /// Code that `#[aggregate]` generates calls it, so that the code needs no sqlx bounds for each database.
 pub trait Values: Dialect {
-    /// The query for `ids` rows by their ids. It returns the id, the other columns in order, and the version.
-    ///
-    /// On a database without row locks, the write transaction is the lock.
+    /// The end of a query that locks its rows. Empty if the write transaction is the lock.
     #[doc(hidden)]
-    fn select(table: &TableMapping, ids: usize, lock: RowLock) -> String;
+    const FOR_UPDATE: &'static str;
+
+    /// The SQL for the current time.
+    #[doc(hidden)]
+    const NOW: &'static str;
+
+    /// The clause with which an insert can write an identity column.
+    #[doc(hidden)]
+    const WITH_OWN_ID: &'static str;
+
+    /// Whether sqlx decodes `NULL` as 0 or an empty text, instead of failing.
+    #[doc(hidden)]
+    const DECODES_NULL: bool;
 
     /// Whether only one transaction can write at a time. An outbox then queues its writers, so that they don't time out
     /// on the lock of the database.
@@ -72,6 +83,17 @@ pub trait Values: Dialect {
     ) -> Result<(), BoxDynError> {
         sqlx::Arguments::add(arguments, value)
     }
+
+    /// Adds a `NULL` of this type.
+    #[doc(hidden)]
+    fn add_null(arguments: &mut Self::Arguments, ty: &Self::TypeInfo) -> Result<(), BoxDynError>;
+
+    /// Appends bytes that are equal only for values that the database would receive as equal.
+    #[doc(hidden)]
+    fn encode<T: for<'q> Encode<'q, Self>>(
+        bytes: &mut Vec<u8>,
+        value: &T,
+    ) -> Result<IsNull, BoxDynError>;
 
     /// Adds a 64-bit integer.
     ///
@@ -96,7 +118,7 @@ pub trait Values: Dialect {
         index: usize,
     ) -> Result<T, sqlx::Error>;
 
-    /// Reads a 64-bit integer by the index of its column.
+    /// Reads an integer with 32 or 64 bits by the index of its column.
     ///
     /// # Errors
     /// The error of sqlx.

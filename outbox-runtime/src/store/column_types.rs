@@ -2,7 +2,7 @@ use std::any::type_name;
 
 use sqlx::{Database, Type, TypeInfo};
 
-use super::{ValueObjectRow, Values};
+use super::{ChildRow, Children, ValueObjectRow, Values};
 
 /// The Rust type of a column's values.
 #[derive(Debug)]
@@ -21,6 +21,12 @@ impl<DB: Database> ColumnType<DB> {
             written: T::type_info(),
             can_decode: T::compatible,
         }
+    }
+
+    /// Replaces the test of the types from which the values can be loaded.
+    #[cfg(feature = "postgres")]
+    pub(crate) fn accepting(self, can_decode: fn(&DB::TypeInfo) -> bool) -> Self {
+        Self { can_decode, ..self }
     }
 
     /// Describes why the values can't be loaded from a column. `None` if they can.
@@ -99,6 +105,11 @@ impl<DB: Values> ColumnTypes<DB> {
     /// Adds the version column.
     pub fn version(&mut self) {
         self.types.push(DB::i64_type());
+    }
+
+    /// Adds the columns of a table of children.
+    pub fn children<L: Children<Child: ChildRow<DB>>>(&mut self) {
+        L::Child::child_types(self);
     }
 
     /// The types of all columns.

@@ -1,9 +1,13 @@
 use crate::domain::{ContextError, EncodeError, KeyError};
 use crate::error::error_text;
+use crate::store::mapping::MappingProblem;
 use crate::store::storable::UnstorableValue;
 
+mod causes;
 mod codes;
 
+#[cfg(feature = "sqlite")]
+pub(super) use causes::violated_constraint;
 pub(super) use codes::Classifier;
 pub use codes::ErrorClass;
 pub(crate) use codes::TRANSACTION_OVER;
@@ -11,7 +15,7 @@ pub(crate) use codes::TRANSACTION_OVER;
 pub(super) use codes::of_sqlstate;
 pub(crate) use codes::{Cause, classify};
 
-/// The source of every [`Error::VersionConflict`].
+/// The source of every [`Error::VersionConflict`] and [`Error::KeyConflict`].
 ///
 /// An error type with `#[error(transparent)]` removes the wrapped error from the chain of sources, but
 /// not the sources of that error. So [`is_version_conflict`](crate::is_version_conflict) looks for this
@@ -60,6 +64,40 @@ pub enum Error {
         #[source]
         mark: ConflictMark,
     },
+    /// [`find_by`](crate::UnitOfWork::find_by) found nothing, and then another unit of work stored an aggregate with
+    /// that key.
+    #[error(
+        "key conflict: another {aggregate_type} has the same {columns}, although `find_by` found none; retry, for \
+         example with `Outbox::retry`. If this persists, an archived or hidden row has these values"
+    )]
+    KeyConflict {
+        /// The aggregate's type.
+        aggregate_type: &'static str,
+        /// The names of the key's columns.
+        columns: String,
+        /// Marks the conflict in the chain of sources.
+        #[source]
+        mark: ConflictMark,
+    },
+    /// A unit of work has saved two copies of one aggregate.
+    #[error(
+        "{aggregate_type} {aggregate_id} was loaded twice, and both copies were saved in one unit of work; load it \
+         once, or save the first copy before you load the second"
+    )]
+    LoadedTwice {
+        /// The aggregate's type.
+        aggregate_type: &'static str,
+        /// The aggregate's id.
+        aggregate_id: String,
+    },
+    /// An aggregate or an entity does not fit its tables.
+    #[error("{aggregate_type} does not fit its tables: {problem}")]
+    Mapping {
+        /// The type of the aggregate or the entity.
+        aggregate_type: &'static str,
+        /// The problem and its remedy.
+        problem: MappingProblem,
+    },
     /// The added aggregate already exists.
     #[error("{aggregate_type} {aggregate_id} already exists; load it instead of adding it")]
     AlreadyExists {
@@ -76,10 +114,10 @@ pub enum Error {
         /// The aggregate's id.
         aggregate_id: String,
     },
-    /// An aggregate that was never stored was saved or removed. Rows with version 0 count as never stored, too.
+    /// An aggregate that was never stored was saved or removed.
     #[error(
         "{aggregate_type} {aggregate_id} has version 0, so it was never stored; use `add` for a new \
-         aggregate, or set the version of an existing row to 1"
+         aggregate. With `persistence = custom`, set the version of an existing row to 1"
     )]
     NotStored {
         /// The aggregate's type.
@@ -90,8 +128,8 @@ pub enum Error {
     /// Several rows of the aggregate's table have its id and version. None of them was changed.
     #[error(
         "{aggregate_type} {aggregate_id} matches several rows of its table, so none was changed; make the id \
-         unique with a primary key or a unique index on its column alone, or use `persistence = custom` for a \
-         composite key"
+         unique with a primary key or a unique index on its column alone, or map a composite key with \
+         `#[aggregate(id, embed)]`"
     )]
     SeveralRows {
         /// The aggregate's type.
@@ -386,68 +424,6 @@ fn event_types(keys: &[(String, String)]) -> String {
 impl std::fmt::Debug for Error {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str(&error_text::with_causes(self))
-    }
-}
-
-impl Error {
-    pub(crate) fn database(operation: &'static str) -> impl FnOnce(sqlx::Error) -> Self {
-        move |source| Self::Database { operation, source }
-    }
-
-    /// The error of a commit, or of a statement that commits on its own.
-    pub(crate) fn committing(source: sqlx::Error) -> Self {
-        if classify(&source).cause == Cause::ConnectionLost {
-            return Self::CommitOutcomeUnknown { source };
-        }
-        Self::Database {
-            operation: "committing",
-            source,
-        }
-    }
-
-    /// Whether another unit of work changed the aggregate first. A retry can succeed.
-    pub fn is_version_conflict(&self) -> bool {
-        matches!(self, Self::VersionConflict { .. })
-    }
-
-    fn of_client(&self) -> Option<&sqlx::Error> {
-        match self {
-            Self::Database { source, .. } => Some(source),
-            _ => None,
-        }
-    }
-
-    fn has_cause(&self, cause: Cause) -> bool {
-        self.of_client()
-            .is_some_and(|error| classify(error).cause == cause)
-    }
-
-    /// Whether a statement took too long, or waited too long for a lock.
-    pub(crate) fn is_timeout(&self) -> bool {
-        matches!(self.of_client(), Some(sqlx::Error::Io(error)) if error.kind() == std::io::ErrorKind::TimedOut)
-            || self.has_cause(Cause::LockTimeout)
-    }
-
-    pub(crate) fn is_read_only(&self) -> bool {
-        matches!(self, Self::ReadOnly) || self.has_cause(Cause::ReadOnly)
-    }
-
-    /// Whether a statement has found that the outbox does not match its [`Anchor`](super::Anchor).
-    pub(crate) fn is_log_changed(&self) -> bool {
-        matches!(self.of_client(), Some(sqlx::Error::InvalidArgument(text)) if text == LOG_CHANGED)
-            || self.has_cause(Cause::LogChanged)
-    }
-
-    /// Whether a retry of the unit of work can succeed.
-    pub fn is_transient(&self) -> bool {
-        match self {
-            Self::VersionConflict { .. }
-            | Self::Busy { .. }
-            | Self::DeferredTransaction { .. }
-            | Self::ReadOnly => true,
-            Self::Database { source, .. } => classify(source).is_transient,
-            _ => false,
-        }
     }
 }
 

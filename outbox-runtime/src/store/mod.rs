@@ -19,11 +19,7 @@
 //! | `LeaseStore`, `RetentionStore` | renewing leases, and removing finished rows |
 //! | `MigrationStore`, `AdminStore` | migrations, and checks at startup |
 //!
-//! # Tables of aggregates
-//!
-//! They belong to the user, so their SQL is generated. [`TableMapping`] has the names of table and columns, and
-//! [`Values`] converts the values of a row. `#[aggregate]` implements [`Persist`] with them. [`Stores`] is the same
-//! with database and aggregate swapped, so that `DB: Stores<Order>` can be a bound.
+//! The tables of aggregates belong to the user. `mapping/` generates their SQL.
 
 mod admin;
 mod backend;
@@ -77,7 +73,7 @@ pub(crate) mod postgres;
 #[cfg(feature = "sqlite")]
 pub(crate) mod sqlite;
 
-pub use admin::AdminStore;
+pub use admin::{AdminStore, StoredColumn, StoredIndex, StoredTable};
 pub use backend::{Backend, Values};
 pub use calls::{CallRow, CallState};
 pub(crate) use calls::{first_call_key, next_call_key};
@@ -95,7 +91,12 @@ pub use history::{
 };
 pub use inbox::{AttemptStep, Claim, ClaimResult, InboxStore};
 pub use lease::{HealthReport, LeaseStore, RelayReport, Renewal, Role, UsedList};
-pub use mapping::{TableMapping, ValueObject, ValueObjectRow};
+pub use mapping::{
+    AggregateRegistration, AggregateRows, Child, ChildList, ChildRow, ChildTable, Children,
+    ColumnNames, ColumnRole, CompositeId, GeneratedId, Generates, IdPart, IdSource, MappingProblem,
+    Output, Table, TableMapping, UniqueKey, ValueObject, ValueObjectRow, load_mapped,
+};
+pub(crate) use mapping::{MissedKey, table_of};
 pub(crate) use migration::missing_migrations;
 pub use migration::{Applied, Migration, MigrationStore};
 pub(crate) use millis::{delay_millis, from_millis, millis_of_time, time_of_millis};
@@ -135,9 +136,8 @@ pub use stored_message::{LogContent, Unreadable};
 pub use testing::PendingEvent;
 pub use transaction::{ServerState, TransactionStore};
 pub use value::Value;
-pub(crate) use write::REPEATED_KEY;
-pub(crate) use write::key_taken;
 pub use write::{Due, EventRow, RowWrite, ScheduledRow, SharedColumns, WriteBatch, WriteStore};
+pub(crate) use write::{REPEATED_KEY, WriteStep, key_taken};
 pub use writers::{Snapshot, Writers, Xid};
 
 #[allow(deprecated)]

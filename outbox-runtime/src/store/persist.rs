@@ -1,8 +1,11 @@
+use std::any::Any;
+
 use async_trait::async_trait;
 use futures_util::future::{self, BoxFuture};
 use sqlx::error::BoxDynError;
 
-use super::{Backend, ColumnTypes, TableMapping};
+use super::mapping::load_by_key;
+use super::{AggregateRows, Backend, ChildList, ColumnTypes, Output, TableMapping, UniqueKey};
 use crate::domain::Aggregate;
 
 /// A change of an aggregate's row.
@@ -57,16 +60,44 @@ pub trait Persist<DB: Backend>: Aggregate {
     ///
     /// # Errors
     /// The error of the id's `Encode`.
-    fn bind_id(&self, _arguments: &mut DB::Arguments) -> Result<(), BoxDynError> {
-        Ok(())
+    fn bind_id(&self, arguments: &mut DB::Arguments) -> Result<(), BoxDynError> {
+        Self::write_id(self.id(), &mut Output::Arguments(arguments))
     }
 
-    /// Binds all columns except id and version, in the order of [`TableMapping::others`].
+    /// Binds all written columns except id and version, in the order of [`TableMapping::others`].
     ///
     /// # Errors
     /// The error of a field's `Encode`.
     fn bind_others(&self, _arguments: &mut DB::Arguments) -> Result<(), BoxDynError> {
         Ok(())
+    }
+
+    /// Adds the columns of an id.
+    #[doc(hidden)]
+    fn write_id(_id: &Self::Id, _output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
+        Ok(())
+    }
+
+    /// Adds the columns of the unique key with this index, from the values of a [`UniqueKey`].
+    #[doc(hidden)]
+    fn write_key(
+        _index: usize,
+        _values: &dyn Any,
+        _output: &mut Output<'_, DB>,
+    ) -> Result<(), BoxDynError> {
+        Ok(())
+    }
+
+    /// Creates an aggregate from the rows of its [`table`](Self::table).
+    #[doc(hidden)]
+    fn read(_rows: &AggregateRows<'_, DB>) -> Result<Self, sqlx::Error> {
+        Err(sqlx::Error::RowNotFound)
+    }
+
+    /// The field of children with this index.
+    #[doc(hidden)]
+    fn child_list(&self, _index: usize) -> Option<&dyn ChildList<DB>> {
+        None
     }
 
     /// Writes an aggregate without a [`table`](Self::table). Returns `false` if the stored version is
@@ -81,7 +112,7 @@ pub trait Persist<DB: Backend>: Aggregate {
     }
 }
 
-/// Stores an aggregate with your own SQL, for example in several tables.
+/// Stores an aggregate with your own SQL, if the attributes can't map its tables.
 ///
 /// All methods run in the transaction of the unit of work. They must store `self.root().version()` and
 /// check it as described below. Otherwise, concurrent units of work overwrite each other's changes.
@@ -214,12 +245,19 @@ pub trait Stores<A: Aggregate>: Backend {
     fn table() -> Option<&'static TableMapping>;
 
     #[doc(hidden)]
-    fn bind(
-        aggregate: &A,
-        change: Change,
-        expected_version: i64,
-        arguments: &mut Self::Arguments,
-    ) -> Result<(), BoxDynError>;
+    fn load_by_key<'a>(
+        connection: &'a mut Self::Connection,
+        key: &'a UniqueKey<A>,
+    ) -> BoxFuture<'a, Result<Vec<A>, sqlx::Error>>;
+
+    #[doc(hidden)]
+    fn bind_id(aggregate: &A, arguments: &mut Self::Arguments) -> Result<(), BoxDynError>;
+
+    #[doc(hidden)]
+    fn bind_others(aggregate: &A, arguments: &mut Self::Arguments) -> Result<(), BoxDynError>;
+
+    #[doc(hidden)]
+    fn child_list(aggregate: &A, index: usize) -> Option<&dyn ChildList<Self>>;
 
     #[doc(hidden)]
     fn write_now<'a>(
@@ -243,30 +281,23 @@ impl<DB: Backend, A: Persist<DB>> Stores<A> for DB {
         A::table()
     }
 
-    fn bind(
-        aggregate: &A,
-        change: Change,
-        expected_version: i64,
-        arguments: &mut DB::Arguments,
-    ) -> Result<(), BoxDynError> {
-        let version = aggregate.root().version();
-        match change {
-            Change::Insert => {
-                aggregate.bind_id(arguments)?;
-                aggregate.bind_others(arguments)?;
-                DB::add_i64(arguments, version)
-            }
-            Change::Update => {
-                aggregate.bind_others(arguments)?;
-                DB::add_i64(arguments, version)?;
-                aggregate.bind_id(arguments)?;
-                DB::add_i64(arguments, expected_version)
-            }
-            Change::Delete => {
-                aggregate.bind_id(arguments)?;
-                DB::add_i64(arguments, expected_version)
-            }
-        }
+    fn load_by_key<'a>(
+        connection: &'a mut Self::Connection,
+        key: &'a UniqueKey<A>,
+    ) -> BoxFuture<'a, Result<Vec<A>, sqlx::Error>> {
+        load_by_key::<DB, A>(connection, key)
+    }
+
+    fn bind_id(aggregate: &A, arguments: &mut Self::Arguments) -> Result<(), BoxDynError> {
+        aggregate.bind_id(arguments)
+    }
+
+    fn bind_others(aggregate: &A, arguments: &mut Self::Arguments) -> Result<(), BoxDynError> {
+        aggregate.bind_others(arguments)
+    }
+
+    fn child_list(aggregate: &A, index: usize) -> Option<&dyn ChildList<Self>> {
+        aggregate.child_list(index)
     }
 
     fn write_now<'a>(

@@ -217,13 +217,12 @@ pub(crate) fn saga_table(names: &Names) -> &'static TableMapping {
     tables
         .entry(names.qualified("inbox_saga"))
         .or_insert_with(|| {
-            Box::leak(Box::new(TableMapping {
-                schema: names.schema().map(str::to_owned),
-                table: format!("{}inbox_saga", names.prefix()),
-                id: "key".to_owned(),
-                version: "version".to_owned(),
-                others: COLUMNS.split(' ').map(str::to_owned).collect(),
-            }))
+            let schema = names.schema().map(|schema| format!("{schema}."));
+            let name = format!("{}{}inbox_saga", schema.unwrap_or_default(), names.prefix());
+            let table = TableMapping::new(&name, "key", "version");
+            Box::leak(Box::new(
+                COLUMNS.split(' ').fold(table, TableMapping::column),
+            ))
         })
 }
 

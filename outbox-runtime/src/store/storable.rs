@@ -172,11 +172,11 @@ fn refusal(subject: String, loss: Loss) -> UnstorableValue {
 }
 
 #[cfg(feature = "testing")]
-fn is_in_test_kit() -> bool {
+pub(crate) fn is_in_test_kit() -> bool {
     Strict::applies()
 }
 
 #[cfg(not(feature = "testing"))]
-const fn is_in_test_kit() -> bool {
+pub(crate) const fn is_in_test_kit() -> bool {
     false
 }

@@ -3,34 +3,108 @@ use std::collections::{BTreeMap, HashSet};
 use std::future::Future;
 use std::time::Duration;
 
-use sqlx::Database;
+use sqlx::error::BoxDynError;
+use sqlx::{Arguments, Database};
 use time::OffsetDateTime;
 
 use super::persist::Change;
-use super::{ConflictMark, Dialect, Error, Store, TableMapping};
+use super::{ConflictMark, Dialect, Error, MissedKey, SqlResult, Store, Table, TableMapping};
 use crate::domain::{CHAIN_HEADER, MessageId, Shard};
 
-/// A change of one row of an aggregate's table.
-///
-/// Its arguments are already bound:
-///
-/// - [`Change::Insert`]: the id, the other columns, the new version.
-/// - [`Change::Update`]: the other columns, the new version, the id, the expected version.
-/// - [`Change::Delete`]: the id, the expected version.
+/// Number of arguments after which a statement ends. PostgreSQL's limit is 65,535, and one more write must fit.
+pub(super) const MAX_ARGUMENTS: usize = 30_000;
+/// Number of writes after which a batch is full. The planning time grows with the square of this number, and with
+/// thousands of them PostgreSQL's stack overflows.
+const MAX_WRITES: usize = 200;
+
+/// One write to a table of an aggregate. Its arguments are already bound.
 #[derive(Debug)]
 pub struct RowWrite {
-    /// Insert, update or delete.
+    /// What happens to the aggregate.
     pub change: Change,
-    /// The table.
+    /// This write's part in the change.
+    pub(crate) step: WriteStep,
+    /// The number of rows that it writes, if that is known.
+    pub(crate) count: usize,
+    /// The tables.
     pub table: &'static TableMapping,
     /// The aggregate's type, for errors.
     pub aggregate_type: &'static str,
-    /// The aggregate's id as text, for errors and the order of the changes.
+    /// The aggregate's id as text, for errors and the order of the locks.
     pub aggregate_id: String,
     /// The version that the row must have, for errors.
     pub expected_version: i64,
-    /// The number of arguments before those of this row.
+    /// The index of its statement in [`WriteBatch::arguments`].
+    pub(crate) statement: usize,
+    /// The number of that statement's arguments before those of this write.
     pub first_argument: usize,
+}
+
+/// The kinds of writes, with their arguments.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) enum WriteStep {
+    /// The id, the other columns, the new version.
+    Insert,
+    /// The other columns, the new version, the id, the expected version.
+    Update,
+    /// An update that also sets the time of the removal.
+    Archive,
+    /// Only locks the row and checks its version. The id, the expected version.
+    Lock,
+    /// The id, the expected version.
+    Delete,
+    /// Deletes all children in the table with this index. The aggregate's id.
+    DeleteChildren { table: usize },
+    /// The aggregate's id, the number of children, and `rows` rows: the children, and then rows of `NULL`.
+    Children {
+        table: usize,
+        action: ChildAction,
+        rows: usize,
+    },
+}
+
+/// What happens to some children, with the arguments for each. A position is there only if the table has one.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) enum ChildAction {
+    /// The id.
+    Delete,
+    /// The id, a temporary position.
+    Move,
+    /// The id, the other columns, the position.
+    Update,
+    /// Like an update.
+    Insert,
+}
+
+impl WriteStep {
+    pub(super) const fn writes_fields(self) -> bool {
+        matches!(self, Self::Insert | Self::Update | Self::Archive)
+    }
+
+    /// Whether it is for the aggregate's own row.
+    pub(super) const fn is_of_root(self) -> bool {
+        !matches!(self, Self::DeleteChildren { .. } | Self::Children { .. })
+    }
+
+    /// Whether it is for the aggregate's own row, which exists.
+    pub(super) fn checks_version(self) -> bool {
+        self.is_of_root() && self != Self::Insert
+    }
+
+    /// Whether it is a conflict if the write misses a row. A child that a delete misses may still exist, with another
+    /// spelling of its id.
+    pub(super) const fn needs_all_rows(self) -> bool {
+        match self {
+            Self::Children { action, .. } => !matches!(action, ChildAction::Insert),
+            _ => self.is_of_root(),
+        }
+    }
+}
+
+impl ChildAction {
+    pub(super) const fn writes_fields(self) -> bool {
+        matches!(self, Self::Update | Self::Insert)
+    }
 }
 
 /// An event to store.
@@ -105,10 +179,14 @@ impl SharedColumns {
 
 /// All changes of a commit.
 pub struct WriteBatch<DB: Database> {
-    /// The changed rows of aggregates. Each row occurs once.
+    /// The writes of aggregates, in the order of the calls. Each aggregate is changed once.
     pub rows: Vec<RowWrite>,
-    /// The arguments of the rows: one list for all rows with [`WriteStore::ONE_STATEMENT`], otherwise one for each row.
+    /// The arguments of the writes, for each statement. Without [`WriteStore::ONE_STATEMENT`], each write is one.
     pub arguments: Vec<DB::Arguments>,
+    /// Whether the next write needs a new statement.
+    is_statement_ended: bool,
+    /// The keys for which the unit of work has found no aggregate.
+    pub(crate) missed_keys: Vec<MissedKey>,
     /// The events, in the order in which they were raised.
     pub events: Vec<EventRow>,
     /// The scheduled events.
@@ -122,6 +200,8 @@ impl<DB: Database> Default for WriteBatch<DB> {
         Self {
             rows: Vec::new(),
             arguments: Vec::new(),
+            is_statement_ended: false,
+            missed_keys: Vec::new(),
             events: Vec::new(),
             scheduled: Vec::new(),
             shared: SharedColumns::default(),
@@ -131,18 +211,28 @@ impl<DB: Database> Default for WriteBatch<DB> {
 
 /// Writes the changes of a unit of work.
 pub trait WriteStore: Dialect {
-    /// Whether rows and events are written by one statement.
+    /// Whether one statement can contain several writes and the events.
     const ONE_STATEMENT: bool;
 
-    /// Writes the batch.
+    /// Writes the batch: the aggregates in the order of the calls, and then the events.
     ///
-    /// Without [`ONE_STATEMENT`](Self::ONE_STATEMENT), the caller must begin a transaction and roll it back after an
-    /// error. Rows are written in the order of table and id, so that two commits can't deadlock. Events follow.
+    /// Unless the batch [is one statement](WriteBatch::is_one_statement), the caller must begin a transaction and roll
+    /// it back after an error. Rows are locked in the order of table and id, so that two commits can't deadlock.
     fn write(
         connection: &mut Self::Connection,
         store: &Store<Self>,
         batch: WriteBatch<Self>,
     ) -> impl Future<Output = Result<(), Error>> + Send;
+
+    /// Takes `count` ids for a table, each in a row. They are `NULL` if its sequence is missing.
+    ///
+    /// With a single writer, the caller must begin a transaction.
+    fn next_ids(
+        connection: &mut Self::Connection,
+        table: &Table,
+        id_type: &Self::TypeInfo,
+        count: i64,
+    ) -> impl Future<Output = SqlResult<Vec<Self::Row>>> + Send;
 }
 
 /// Marks the error that a statement raises on purpose if an update or a delete matches several rows.
@@ -197,7 +287,54 @@ pub(super) fn headers_json(headers: &BTreeMap<String, String>) -> Option<String>
     serde_json::to_string(headers).ok()
 }
 
+impl<DB: WriteStore> WriteBatch<DB> {
+    /// Whether it is atomic without a transaction.
+    pub fn is_one_statement(&self) -> bool {
+        DB::ONE_STATEMENT && self.arguments.len() <= 1
+    }
+
+    /// Whether it should be written before the next aggregate is added.
+    pub(crate) fn is_full(&self) -> bool {
+        DB::ONE_STATEMENT && (self.rows.len() >= MAX_WRITES || self.is_statement_full())
+    }
+
+    fn is_statement_full(&self) -> bool {
+        self.arguments.last().map_or(0, Arguments::len) >= MAX_ARGUMENTS
+    }
+
+    /// Makes the next write begin a new statement.
+    pub(super) const fn end_statement(&mut self) {
+        self.is_statement_ended = true;
+    }
+
+    /// Binds the arguments of the next write. Returns its [`RowWrite::statement`] and [`RowWrite::first_argument`].
+    pub(crate) fn bind(
+        &mut self,
+        bind: &dyn Fn(&mut DB::Arguments) -> Result<(), BoxDynError>,
+    ) -> Result<(usize, usize), BoxDynError> {
+        let is_ended = std::mem::take(&mut self.is_statement_ended);
+        if !DB::ONE_STATEMENT || is_ended || self.arguments.is_empty() || self.is_statement_full() {
+            self.arguments.push(DB::Arguments::default());
+        }
+        let statement = self.arguments.len() - 1;
+        let arguments = self.arguments.last_mut().ok_or("no statement")?;
+        let first_argument = arguments.len();
+        bind(arguments)?;
+        Ok((statement, first_argument))
+    }
+}
+
 impl<DB: Database> WriteBatch<DB> {
+    /// The missed keys of the tables that the batch writes.
+    pub(super) fn keys_at_risk(&self) -> impl Iterator<Item = &MissedKey> {
+        let is_written = |key: &&MissedKey| {
+            self.rows
+                .iter()
+                .any(|row| std::ptr::eq(row.table, key.table))
+        };
+        self.missed_keys.iter().filter(is_written)
+    }
+
     /// Whether the batch is empty.
     pub fn is_empty(&self) -> bool {
         self.rows.is_empty() && self.events.is_empty() && self.scheduled.is_empty()

@@ -111,6 +111,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         progress.set_committing();
         if self.is_joined {
             self.record_joined(written.flags).await?;
+            self.step.tracker.committed();
             return Ok(None);
         }
         let next = match std::mem::replace(&mut self.session, Session::Idle) {
@@ -121,6 +122,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             _ => None,
         };
         self.outbox.committed(&written).await?;
+        self.step.tracker.committed();
         Ok(next)
     }
 
@@ -136,7 +138,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         let events = self.stage.events();
         if !self.stage.is_empty() {
             let batch = self.stage.take();
-            if DB::ONE_STATEMENT && !self.session.in_transaction() {
+            if batch.is_one_statement() && !self.session.in_transaction() {
                 self.outbox.inner.limits.check(&batch)?;
                 // This statement is also the commit.
                 fault_point(Point::BeforeCommit, Error::committing).await?;

@@ -205,8 +205,9 @@ impl<DB: Backend> Outbox<DB> {
         self.unless_lost(doing, Box::pin(limited)).await
     }
 
-    /// Makes the pool suspect if an error calls for it.
+    /// Notes an error for "find or create", and makes the pool suspect if the error calls for it.
     pub(crate) fn notice(&self, error: &Error) {
+        super::forgotten::note_error(error);
         if DB::SINGLE_WRITER || !(error.is_timeout() || error.is_read_only()) {
             return;
         }

@@ -85,6 +85,7 @@ impl<DB: Backend> Outbox<DB> {
             .map_err(Error::committing)?;
         drop(transaction);
         self.inner.joined.committed(&joined);
+        super::forgotten::transaction_committed();
         self.wake();
         Ok(())
     }

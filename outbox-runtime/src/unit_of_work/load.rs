@@ -3,10 +3,15 @@ use std::collections::HashMap;
 use super::connection::dead_connection;
 use super::work::UnitOfWork;
 use crate::domain::Aggregate;
-use crate::store::{Backend, Error, RowLock, Stores};
+use crate::store::{Backend, Error, MappingProblem, MissedKey, RowLock, Stores, UniqueKey};
 
 /// Maximum number of ids in a query. Databases limit the number of arguments.
 const IDS_PER_QUERY: usize = 1_000;
+
+enum Wanted<'a, A: Aggregate> {
+    Ids(&'a [A::Id]),
+    Key(&'a UniqueKey<A>),
+}
 
 /// Loading aggregates.
 impl<DB: Backend> UnitOfWork<'_, DB> {
@@ -36,7 +41,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         DB: Stores<A>,
     {
         let found = self.load(std::slice::from_ref(id), RowLock::None).await?;
-        Ok(found.into_iter().next())
+        Ok(self.step.tracker.found(id, found))
     }
 
     /// Loads an aggregate and locks its row until the transaction ends.
@@ -70,10 +75,11 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         let found = self
             .load(std::slice::from_ref(id), RowLock::ForUpdate)
             .await?;
-        Ok(found.into_iter().next())
+        Ok(self.step.tracker.found(id, found))
     }
 
-    /// Loads several aggregates, in the order of `ids`. One query loads up to 1,000 of them.
+    /// Loads several aggregates, in the order of `ids`. One query loads up to 1,000 of them, with their
+    /// children.
     ///
     /// The ids must be distinct.
     ///
@@ -102,6 +108,57 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             .collect()
     }
 
+    /// Loads an aggregate by a unique key, or returns `None` if it does not exist.
+    ///
+    /// After `None`, another unit of work can store an aggregate with this key first. A write that violates the key then
+    /// fails with [`Error::KeyConflict`], which [`retry`](super::Outbox::retry) and handlers repeat.
+    ///
+    /// ```
+    /// # use outbox_runtime::prelude::*;
+    /// #[aggregate(table = "buyers", unique(email))]
+    /// pub struct Buyer { id: i64, email: String, root: AggregateRoot }
+    ///
+    /// async fn is_known<DB: Stores<Buyer>>(uow: &mut UnitOfWork<'_, DB>, email: &str) -> Result<bool> {
+    ///     Ok(uow.find_by(Buyer::by_email(email)).await?.is_some())
+    /// }
+    /// ```
+    ///
+    /// # Errors
+    /// [`Error::Mapping`] if several aggregates have the key, [`Error::Database`] if the database fails.
+    ///
+    /// # Cancel safety
+    /// See [`UnitOfWork`].
+    pub async fn find_by<A: Aggregate>(&mut self, key: UniqueKey<A>) -> Result<Option<A>, Error>
+    where
+        DB: Stores<A>,
+    {
+        if self.stage.contains_any::<A>() {
+            self.flush().await?;
+        }
+        let mut found = self.read(Wanted::Key(&key), RowLock::None).await?;
+        let table = <DB as Stores<A>>::table();
+        let key = table.and_then(|table| {
+            Some(MissedKey {
+                aggregate_type: A::TYPE,
+                table,
+                columns: table.keys.get(key.index)?,
+            })
+        });
+        match (found.len(), key) {
+            (0, Some(key)) => self.stage.missed_key(key),
+            (2.., Some(key)) => {
+                return Err(Error::Mapping {
+                    aggregate_type: A::TYPE,
+                    problem: MappingProblem::KeyNotUnique {
+                        columns: key.column_list(),
+                    },
+                });
+            }
+            _ => {}
+        }
+        Ok(found.pop())
+    }
+
     async fn load<A: Aggregate>(&mut self, ids: &[A::Id], lock: RowLock) -> Result<Vec<A>, Error>
     where
         DB: Stores<A>,
@@ -112,6 +169,17 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         {
             self.flush().await?;
         }
+        self.read(Wanted::Ids(ids), lock).await
+    }
+
+    async fn read<A: Aggregate>(
+        &mut self,
+        wanted: Wanted<'_, A>,
+        lock: RowLock,
+    ) -> Result<Vec<A>, Error>
+    where
+        DB: Stores<A>,
+    {
         self.step.begin()?;
         if <DB as Stores<A>>::table().is_none() {
             // `CustomPersistence` runs user code, which can ignore a failed statement.
@@ -122,19 +190,23 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             RowLock::None => self.session.reader(&self.outbox).await?,
             RowLock::ForUpdate => self.session.writer(&self.outbox).await?,
         };
-        let mut found = Vec::with_capacity(ids.len());
         let load = async {
+            let ids = match wanted {
+                Wanted::Ids(ids) => ids,
+                Wanted::Key(key) => return DB::load_by_key(connection, key).await,
+            };
+            let mut found = Vec::with_capacity(ids.len());
             for chunk in ids.chunks(IDS_PER_QUERY) {
                 found.extend(<DB as Stores<A>>::load(connection, chunk, lock).await?);
             }
-            Ok(())
+            Ok(found)
         };
         let loaded = tokio::select! {
             biased;
             loaded = load => loaded,
             () = lost => Err(dead_connection()),
         };
-        loaded
+        let mut found = loaded
             .map_err(Error::database("loading an aggregate"))
             .inspect_err(|error| self.outbox.notice(error))?;
         // In a transaction, a load also returns uncommitted changes of that transaction.
@@ -147,7 +219,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             if let Some(flag) = &flag {
                 aggregate.root_mut().depend_on(flag.clone());
             }
-            self.stage.watch(aggregate);
+            self.stage.watch(aggregate, false);
         }
         self.step.finish();
         Ok(found)

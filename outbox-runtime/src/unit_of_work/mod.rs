@@ -8,6 +8,7 @@
 //!   needs them. The events stay staged until the commit, so an open unit of work holds back no position of the relay.
 //!   In a transaction of the user (`joined.rs`), they are written at once, because the user can commit it at any time.
 //! - `commit.rs` writes the rest and commits. If there is no transaction yet, PostgreSQL needs only one statement.
+//! - `forgotten/` reports new aggregates and units of work that are dropped by mistake.
 //!
 //! Relays and consumers use the same [`Outbox`]. They write with a `WriteTransaction` (`session.rs`) or a
 //! `WriteConnection`, which wait for their turn on SQLite. `signals.rs` notifies other processes. `connection.rs` keeps
@@ -16,10 +17,12 @@
 mod commit;
 mod connection;
 mod connection_watch;
+mod forgotten;
 mod joined;
 mod joined_units;
 mod limits;
 mod load;
+mod next_id;
 mod notifier;
 mod outbox;
 mod pool_state;
@@ -33,11 +36,13 @@ mod session;
 mod signals;
 mod stage;
 mod step;
+mod update;
 mod work;
 mod write_connection;
 
 pub(crate) use commit::{CommitProgress, WrittenChanges};
 pub(crate) use connection::{Connection, dead_connection, fault_point};
+pub(crate) use forgotten::{Notes, scoped};
 pub use limits::EventLimits;
 pub use outbox::{Outbox, OutboxBuilder};
 pub(crate) use retry::is_database_failure;
@@ -45,4 +50,5 @@ pub use retry::is_version_conflict;
 pub(crate) use saga_effects::SagaEffects;
 pub use savepoint::Savepoint;
 pub(crate) use session::{AfterCommit, WriteTransaction};
+pub use update::ChangeResult;
 pub use work::UnitOfWork;

@@ -1,15 +1,19 @@
 use std::error::Error as StdError;
 use std::future::Future;
 use std::iter;
+use std::pin::pin;
 use std::time::Duration;
 
-use backon::{ExponentialBuilder, Retryable};
+use backon::{BackoffBuilder, ExponentialBuilder};
 
+use super::forgotten::{Notes, scoped};
 use super::outbox::Outbox;
 use crate::store::{self, Backend, ConflictMark};
 
 /// Maximum number of attempts of [`Outbox::retry`], including the first one.
 const MAX_ATTEMPTS: usize = 10;
+/// Maximum number of attempts that fail to add the same id. After a race, the next attempt finds the aggregate.
+const MAX_LOST_RACES: usize = 3;
 const MIN_DELAY: Duration = Duration::from_millis(2);
 const MAX_DELAY: Duration = Duration::from_millis(200);
 
@@ -19,6 +23,9 @@ impl<DB: Backend> Outbox<DB> {
     /// It makes up to 10 attempts, with exponential backoff and jitter (2 to 200 ms). The operation must
     /// begin a new unit of work and load its aggregates in each attempt. Its error can be any type that has
     /// the [`Error`](crate::Error) in its [`source`](StdError::source) chain. `#[error(transparent)]` works, too.
+    ///
+    /// It also retries "find or create": an [`Error::AlreadyExists`](crate::Error::AlreadyExists) for an id that
+    /// [`find`](super::UnitOfWork::find) did not find in the same attempt. This ends after 3 attempts for one id.
     ///
     /// If others change the same aggregate without a pause, all attempts can fail. With the database's default
     /// isolation level, [`get_for_update`](super::UnitOfWork::get_for_update) prevents these conflicts.
@@ -40,20 +47,56 @@ impl<DB: Backend> Outbox<DB> {
     ///
     /// # Cancel safety
     /// The same as for the operation.
-    pub async fn retry<T, E, F>(&self, operation: impl FnMut() -> F) -> Result<T, E>
+    pub async fn retry<T, E, F>(&self, mut operation: impl FnMut() -> F) -> Result<T, E>
     where
         E: StdError + 'static,
         F: Future<Output = Result<T, E>>,
     {
-        let policy = ExponentialBuilder::default()
+        let mut delays = ExponentialBuilder::default()
             .with_min_delay(MIN_DELAY)
             .with_max_delay(MAX_DELAY)
             .with_max_times(MAX_ATTEMPTS - 1)
-            .with_jitter();
-        operation
-            .retry(policy)
-            .when(|error: &E| is_version_conflict(error) || is_serialization_failure(error))
-            .await
+            .with_jitter()
+            .build();
+        let mut races = LostRaces::default();
+        loop {
+            // The result ends with this block, so it need not be `Send`.
+            let delay = {
+                let mut attempt = pin!(scoped(operation()));
+                let result = attempt.as_mut().await;
+                let notes = Notes::of(attempt);
+                let Err(error) = &result else {
+                    if let Some(forgotten) = notes.forgotten {
+                        forgotten.warn();
+                    }
+                    return result;
+                };
+                let repeats = is_version_conflict(error)
+                    || is_serialization_failure(error)
+                    || notes.lost_race.is_some_and(|id| races.repeats(id));
+                match delays.next() {
+                    Some(delay) if repeats => delay,
+                    _ => return result,
+                }
+            };
+            tokio::time::sleep(delay).await;
+        }
+    }
+}
+
+/// Counts the consecutive attempts that failed to add the same id.
+#[derive(Default)]
+struct LostRaces {
+    id: u64,
+    count: usize,
+}
+
+impl LostRaces {
+    /// Counts one, and returns whether another attempt follows.
+    fn repeats(&mut self, id: u64) -> bool {
+        self.count = if self.id == id { self.count + 1 } else { 1 };
+        self.id = id;
+        self.count < MAX_LOST_RACES
     }
 }
 

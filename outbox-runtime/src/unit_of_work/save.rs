@@ -18,7 +18,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         DB: Stores<A>,
     {
         self.require_current(aggregate).await?;
-        if aggregate.root().version() != 0 {
+        if aggregate.root().version() != 0 || Self::is_loaded(aggregate) {
             return Err(Error::AlreadyExists {
                 aggregate_type: A::TYPE,
                 aggregate_id: aggregate.id().to_string(),
@@ -35,10 +35,12 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// # Errors
     /// [`Error::NotStored`] for a new aggregate, [`Error::NotCommitted`] for an aggregate from a transaction
     /// that was not committed, [`Error::IdChanged`] if its id has changed, [`Error::Encode`], [`Error::Key`] or
-    /// [`Error::Column`] if a value can't be written, [`Error::Unstorable`] if it could not be read back.
+    /// [`Error::Column`] if a value can't be written, [`Error::Unstorable`] if it could not be read back,
+    /// [`Error::Mapping`] if two children have the same id.
     ///
     /// A later operation or the commit returns [`Error::VersionConflict`] if another unit of work has changed the
-    /// aggregate, and [`Error::SeveralRows`] if its id is not unique in its table.
+    /// aggregate, [`Error::LoadedTwice`] if this one has saved another copy of it, and [`Error::SeveralRows`] if its id
+    /// is not unique in its table.
     ///
     /// # Cancel safety
     /// See [`UnitOfWork`].
@@ -50,7 +52,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         self.write(aggregate, Change::Update).await
     }
 
-    /// Stages the deletion of an aggregate and the events that it raised.
+    /// Stages the deletion of an aggregate with its children, and the events that it raised.
+    ///
+    /// With `#[aggregate(archive = "..")]`, it saves the aggregate and marks it as removed.
     ///
     /// # Errors
     /// The errors of [`save`](Self::save).
@@ -78,12 +82,14 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
                 aggregate_id,
             });
         }
-        let mapped = <DB as Stores<A>>::table().is_some();
+        let table = <DB as Stores<A>>::table();
+        let mapped = table.is_some();
         if !mapped || self.stage.is_full() || self.stage.contains::<A>(&aggregate_id) {
             // A statement can write each row only once, and `CustomPersistence` must see earlier changes.
             self.flush().await?;
         }
         self.step.begin()?;
+        self.step.tracker.changed(A::TYPE);
         let flag = self.flag();
         aggregate.root_mut().depend_on(flag);
         let expected_version = aggregate.root().version();
@@ -91,11 +97,13 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             let owner = (A::TYPE, aggregate_id.clone(), sequence);
             self.stage.event(event.as_ref(), Some(owner))?;
         }
-        self.stage.watch(aggregate);
-        if mapped {
-            self.stage.row(aggregate, change, expected_version)?;
-        } else {
-            self.write_now(aggregate, change, expected_version).await?;
+        self.stage.watch(aggregate, true);
+        match table {
+            Some(table) => self.stage.row(table, aggregate, change, expected_version)?,
+            None => {
+                let written = self.write_now(aggregate, change, expected_version).await;
+                written.inspect_err(super::forgotten::note_error)?;
+            }
         }
         self.step.finish();
         if self.is_joined && !mapped {
@@ -119,18 +127,18 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         let written = <DB as Stores<A>>::write_now(aggregate, change, expected_version, connection)
             .await
             .map_err(Error::database("writing an aggregate"))
-            .map_err(|error| self.explain_lock_error(error))?;
+            .map_err(|error| self.explain(error))?;
         if written {
             return Ok(());
         }
         Err(match change {
             Change::Insert => self.not_inserted(aggregate).await?,
-            Change::Update | Change::Delete => Error::VersionConflict {
+            Change::Update | Change::Delete => self.explain(Error::VersionConflict {
                 aggregate_type: A::TYPE,
                 aggregate_id: aggregate.id().to_string(),
                 expected_version,
                 mark: ConflictMark,
-            },
+            }),
         })
     }
 
@@ -157,9 +165,20 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         })
     }
 
-    async fn require_stored<A: Aggregate>(&mut self, aggregate: &A) -> Result<(), Error> {
+    /// Whether the aggregate comes from its table. Other frameworks begin with version 0, like a new aggregate.
+    fn is_loaded<A: Aggregate>(aggregate: &A) -> bool
+    where
+        DB: Stores<A>,
+    {
+        aggregate.root().stored_id().is_some() && <DB as Stores<A>>::table().is_some()
+    }
+
+    async fn require_stored<A: Aggregate>(&mut self, aggregate: &A) -> Result<(), Error>
+    where
+        DB: Stores<A>,
+    {
         self.require_current(aggregate).await?;
-        if aggregate.root().version() > 0 {
+        if aggregate.root().version() > 0 || Self::is_loaded(aggregate) {
             return Ok(());
         }
         Err(Error::NotStored {

@@ -71,6 +71,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     pub async fn rollback_to(&mut self, savepoint: Savepoint) -> Result<(), Error> {
         let (index, open) = self.open_savepoint(&savepoint)?;
         self.step.begin_unchecked();
+        self.step.tracker.rolled_back_to_savepoint();
         drop(self.stage.take_rows());
         self.stage
             .truncate(open.events, open.watched, open.cancellations);

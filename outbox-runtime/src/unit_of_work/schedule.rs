@@ -202,6 +202,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         self.step.begin()?;
         self.stage.schedule(event, due)?;
         self.has_scheduled = true;
+        self.step.tracker.changed(E::NAME);
         self.step.finish();
         Ok(())
     }

@@ -7,19 +7,21 @@ use tracing::Span;
 
 use crate::clock::Clock;
 use crate::domain::{Aggregate, AnyEvent, MessageContext, MessageId, shard_of};
-use crate::store::storable::UnstorableValue;
 use crate::store::{
-    Backend, Change, Due, EncodedEvent, Error, EventRow, RowWrite, SagaRow, ScheduledRow,
-    SharedColumns, Stores, TableMapping, WriteBatch,
+    Backend, Change, Due, EncodedEvent, Error, EventRow, MissedKey, RowWrite, SagaRow,
+    ScheduledRow, SharedColumns, Stores, TableMapping, WriteBatch, WriteStep,
 };
 use crate::telemetry::spans::{self, Subject};
 use crate::telemetry::trace_context;
 
-/// Maximum number of rows in a statement. The planning time grows with the square of this number, and with
-/// thousands of rows PostgreSQL's stack overflows.
-const MAX_ROWS: usize = 200;
-/// Maximum number of arguments in a statement. PostgreSQL's limit is 65,535, and one more row must fit.
-const MAX_ARGUMENTS: usize = 30_000;
+/// A loaded or saved aggregate.
+struct Watched {
+    aggregate_type: &'static str,
+    aggregate_id: String,
+    /// The number of its unsaved events. Each copy of an aggregate has its own.
+    unsaved: Arc<AtomicUsize>,
+    is_saved: bool,
+}
 
 /// The changes and events of a unit of work that are not written yet.
 pub(crate) struct Stage<DB: Backend> {
@@ -28,8 +30,8 @@ pub(crate) struct Stage<DB: Backend> {
     clock: Clock,
     /// The types and ids of the aggregates in the batch.
     rows: HashSet<(&'static str, String)>,
-    /// All loaded and saved aggregates, with the numbers of their unsaved events.
-    watched: Vec<(&'static str, String, Arc<AtomicUsize>)>,
+    /// All loaded and saved aggregates.
+    watched: Vec<Watched>,
     /// The event types and business keys that were cancelled (`true`) or scheduled again (`false`), in order.
     cancellations: Vec<(&'static str, String, bool)>,
 }
@@ -60,10 +62,16 @@ impl<DB: Backend> Stage<DB> {
         self.rows.contains(&(A::TYPE, id.to_owned()))
     }
 
+    /// Whether a change of any aggregate of this type is staged.
+    pub(crate) fn contains_any<A: Aggregate>(&self) -> bool {
+        self.rows
+            .iter()
+            .any(|(aggregate_type, _)| *aggregate_type == A::TYPE)
+    }
+
     /// Whether the batch has the maximum size.
     pub(crate) fn is_full(&self) -> bool {
-        let arguments = self.batch.arguments.last().map_or(0, sqlx::Arguments::len);
-        DB::ONE_STATEMENT && (self.batch.rows.len() >= MAX_ROWS || arguments >= MAX_ARGUMENTS)
+        self.batch.is_full()
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -92,20 +100,47 @@ impl<DB: Backend> Stage<DB> {
     }
 
     /// Records a loaded or saved aggregate, so that unsaved events and a changed id are detected.
-    pub(crate) fn watch<A: Aggregate>(&mut self, aggregate: &mut A) {
-        let id = aggregate.id().to_string();
-        aggregate.root_mut().set_stored_id(&id);
-        self.watched.push((A::TYPE, id, aggregate.root().unsaved()));
+    pub(crate) fn watch<A: Aggregate>(&mut self, aggregate: &mut A, is_saved: bool) {
+        let aggregate_id = aggregate.id().to_string();
+        aggregate.root_mut().set_stored_id(&aggregate_id);
+        self.watched.push(Watched {
+            aggregate_type: A::TYPE,
+            aggregate_id,
+            unsaved: aggregate.root().unsaved(),
+            is_saved,
+        });
+    }
+
+    /// Whether two copies of this aggregate were saved.
+    pub(crate) fn has_saved_copies(&self, aggregate_type: &str, aggregate_id: &str) -> bool {
+        let mut saved = self.watched.iter().filter(|watched| {
+            watched.is_saved
+                && watched.aggregate_type == aggregate_type
+                && watched.aggregate_id == aggregate_id
+        });
+        let first = saved.next();
+        first.is_some_and(|first| saved.any(|other| !Arc::ptr_eq(&first.unsaved, &other.unsaved)))
+    }
+
+    /// Records a key for which no aggregate was found.
+    pub(crate) fn missed_key(&mut self, key: MissedKey) {
+        let keys = &mut self.batch.missed_keys;
+        if !keys
+            .iter()
+            .any(|known| std::ptr::eq(known.columns, key.columns))
+        {
+            keys.push(key);
+        }
     }
 
     /// Fails if an aggregate has events that were not saved.
     pub(crate) fn check_saved(&self) -> Result<(), Error> {
-        for (aggregate_type, aggregate_id, unsaved) in &self.watched {
-            let count = unsaved.load(Ordering::Relaxed);
+        for watched in &self.watched {
+            let count = watched.unsaved.load(Ordering::Relaxed);
             if count > 0 {
                 return Err(Error::UnsavedEvents {
-                    aggregate_type,
-                    aggregate_id: aggregate_id.clone(),
+                    aggregate_type: watched.aggregate_type,
+                    aggregate_id: watched.aggregate_id.clone(),
                     count,
                 });
             }
@@ -116,42 +151,18 @@ impl<DB: Backend> Stage<DB> {
     /// Stages a change of an aggregate. `expected_version` is the version before the change.
     pub(crate) fn row<A: Aggregate>(
         &mut self,
-        aggregate: &A,
+        table: &'static TableMapping,
+        aggregate: &mut A,
         change: Change,
         expected_version: i64,
     ) -> Result<(), Error>
     where
         DB: Stores<A>,
     {
-        let Some(table) = <DB as Stores<A>>::table() else {
-            return Ok(());
-        };
-        if !DB::ONE_STATEMENT || self.batch.arguments.is_empty() {
-            self.batch.arguments.push(DB::Arguments::default());
-        }
-        let Some(arguments) = self.batch.arguments.last_mut() else {
-            return Ok(());
-        };
-        let first_argument = sqlx::Arguments::len(arguments);
-        DB::bind(aggregate, change, expected_version, arguments).map_err(|source| {
-            match source.downcast::<UnstorableValue>() {
-                Ok(value) => Error::Unstorable(value.of_aggregate(A::TYPE)),
-                Err(source) => Error::Column {
-                    aggregate_type: A::TYPE,
-                    source,
-                },
-            }
-        })?;
-        let aggregate_id = aggregate.id().to_string();
-        self.rows.insert((A::TYPE, aggregate_id.clone()));
-        self.batch.rows.push(RowWrite {
-            change,
-            table,
-            aggregate_type: A::TYPE,
-            aggregate_id,
-            expected_version,
-            first_argument,
-        });
+        let id = aggregate.id().to_string();
+        self.batch
+            .add_aggregate(table, aggregate, &id, change, expected_version)?;
+        self.rows.insert((A::TYPE, id));
         Ok(())
     }
 
@@ -207,20 +218,22 @@ impl<DB: Backend> Stage<DB> {
             let event = self.event_row(event, Some(source));
             self.batch.events.push(event);
         }
-        let (aggregate_type, mut arguments) = ("saga", DB::Arguments::default());
-        row.bind::<DB>(&mut arguments)
-            .map_err(|source| Error::Column {
-                aggregate_type,
-                source,
-            })?;
-        self.batch.arguments.push(arguments);
+        let aggregate_type = "saga";
+        let bound = self.batch.bind(&|arguments| row.bind::<DB>(arguments));
+        let (statement, first_argument) = bound.map_err(|source| Error::Column {
+            aggregate_type,
+            source,
+        })?;
         self.batch.rows.push(RowWrite {
             change: Change::Update,
+            step: WriteStep::Update,
+            count: 1,
             table,
             aggregate_type,
             aggregate_id: row.key,
             expected_version: row.version,
-            first_argument: 0,
+            statement,
+            first_argument,
         });
         Ok(())
     }
@@ -280,6 +293,7 @@ impl<DB: Backend> Stage<DB> {
         self.rows.clear();
         let mut rows = WriteBatch::default();
         rows.shared = self.batch.shared.clone();
+        rows.missed_keys = self.batch.missed_keys.clone();
         rows.rows = std::mem::take(&mut self.batch.rows);
         rows.scheduled = std::mem::take(&mut self.batch.scheduled);
         rows.arguments = std::mem::take(&mut self.batch.arguments);

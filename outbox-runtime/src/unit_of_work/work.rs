@@ -1,6 +1,7 @@
 use std::fmt;
 
 use super::connection::dead_connection;
+use super::forgotten::Tracker;
 use super::outbox::Outbox;
 use super::saga_effects::SagaEffects;
 use super::session::{Session, WriteTransaction};
@@ -17,7 +18,8 @@ use crate::telemetry::trace_context;
 /// earlier: [`connection`](Self::connection), row locks, savepoints, `CustomPersistence`, and saving more
 /// than 200 aggregates.
 ///
-/// If you drop the unit of work without a commit, everything is rolled back.
+/// If you drop the unit of work without a commit, everything is rolled back. If it has changes, this is
+/// logged once for each type; [`rollback`](Self::rollback) logs nothing.
 ///
 /// ```
 /// # use outbox_runtime::prelude::*;
@@ -107,6 +109,10 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
         session: Session<'a, DB>,
         context: MessageContext,
     ) -> Self {
+        let tracker = match session {
+            Session::Transaction(_) => Tracker::default(),
+            _ => Tracker::begin(matches!(session, Session::Joined(_))),
+        };
         Self {
             stage: Stage::new(outbox.service(), &context, outbox.inner.clock.clone()),
             is_joined: matches!(session, Session::Joined(_)),
@@ -116,7 +122,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
             context,
             savepoints: Vec::new(),
             flags: Vec::new(),
-            step: Step::default(),
+            step: Step::new(tracker),
             has_scheduled: false,
             saga: None,
         }
@@ -135,6 +141,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     pub fn raise<E: DomainEvent>(&mut self, event: E) -> Result<(), Error> {
         self.step.begin()?;
         self.stage.event(&event, None)?;
+        self.step.tracker.changed(E::NAME);
         self.step.finish();
         Ok(())
     }
@@ -174,7 +181,8 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     ///
     /// # Cancel safety
     /// After a cancelled call, everything is still rolled back.
-    pub async fn rollback(self) -> Result<(), Error> {
+    pub async fn rollback(mut self) -> Result<(), Error> {
+        self.step.tracker.rolled_back();
         match self.session {
             Session::Transaction(transaction) => transaction.rollback().await,
             _ => Ok(()),
@@ -185,6 +193,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     pub(super) async fn flush(&mut self) -> Result<(), Error> {
         self.step.begin()?;
         self.update_trace_context();
+        self.step.tracker.flushed();
         let batch = if self.is_joined {
             // The user can commit the transaction at any time, so each change needs its events.
             self.stage.take()
@@ -206,19 +215,36 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
         self.check_transaction().await?;
         let lost = self.session.lost(&self.outbox);
         let connection = self.session.writer(&self.outbox).await?;
+        // If a later statement is refused, the owner of the transaction could still commit the earlier ones.
+        let needs_savepoint = self.is_joined && !batch.is_one_statement();
+        let write = async {
+            if needs_savepoint {
+                return Box::pin(write_atomically(connection, &self.outbox, batch)).await;
+            }
+            DB::write(connection, &self.outbox.inner.store, batch).await
+        };
         let written = tokio::select! {
             biased;
-            written = DB::write(connection, &self.outbox.inner.store, batch) => written,
+            written = write => written,
             () = lost => Err(Error::database("writing a unit of work")(dead_connection())),
         };
         written
             .inspect_err(|error| self.outbox.notice(error))
-            .map_err(|error| self.explain_lock_error(error))
+            .map_err(|error| self.explain(error))
     }
 
-    /// Replaces SQLite's lock error in a joined transaction by an error with the solution.
-    pub(super) fn explain_lock_error(&self, error: Error) -> Error {
+    /// Replaces the error of a write by a better one, if this unit of work is the cause.
+    pub(super) fn explain(&self, error: Error) -> Error {
         match error {
+            // The first save has locked the row, so nobody else has changed it.
+            Error::VersionConflict {
+                aggregate_type,
+                aggregate_id,
+                ..
+            } if self.stage.has_saved_copies(aggregate_type, &aggregate_id) => Error::LoadedTwice {
+                aggregate_type,
+                aggregate_id,
+            },
             Error::Database { source, .. }
                 if self.is_joined && store::classify(&source).cause == store::Cause::WriteLock =>
             {
@@ -247,6 +273,25 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
         }
         Ok(())
     }
+}
+
+/// Writes all of a batch or nothing, in a transaction that continues after an error.
+async fn write_atomically<DB: Backend>(
+    connection: &mut DB::Connection,
+    outbox: &Outbox<DB>,
+    batch: WriteBatch<DB>,
+) -> Result<(), Error> {
+    let failed = |source| Error::database("writing a unit of work")(source);
+    DB::run(connection, "SAVEPOINT outbox_write".to_owned())
+        .await
+        .map_err(failed)?;
+    let written = DB::write(connection, &outbox.inner.store, batch).await;
+    let end = match written {
+        Ok(()) => "RELEASE SAVEPOINT outbox_write",
+        Err(_) => "ROLLBACK TO SAVEPOINT outbox_write; RELEASE SAVEPOINT outbox_write",
+    };
+    let ended = DB::run(connection, end.to_owned()).await;
+    written.and(ended.map_err(failed))
 }
 
 impl<DB: Backend> fmt::Debug for UnitOfWork<'_, DB> {

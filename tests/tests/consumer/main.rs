@@ -13,6 +13,7 @@ mod batches;
 mod crashes;
 mod dead_letters;
 mod effect;
+mod forgotten;
 mod hanging;
 mod health;
 mod limits;

@@ -8,6 +8,7 @@ use sqlx::Postgres;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
+use crate::documented_types::{PostgresSample, SqliteSample};
 use crate::notes::{Note, problems};
 
 on_both_databases!(
@@ -46,16 +47,16 @@ impl ColumnDb for Postgres {
         ),
         (
             "id bigint, amount int, total bigint, mean real, version int",
-            &[
-                "`mean` has the type FLOAT4",
-                "f64>` needs FLOAT8",
-                "`version` has the type INT4",
-                "`i64` needs INT8",
-            ],
+            &["`mean` has the type FLOAT4", "f64>` needs FLOAT8"],
+        ),
+        (
+            "id bigint, amount int, total bigint, mean float8, version numeric",
+            &["`version` has the type NUMERIC", "needs INT8"],
         ),
     ];
     const RIGHT: &'static [&'static str] = &[
         "id bigint, amount int, total bigint, mean float8, version bigint",
+        "id bigint, amount int, total bigint, mean float8, version int",
         "id bigserial, amount serial, total int8, mean double precision NOT NULL, version bigint",
     ];
 }
@@ -90,6 +91,8 @@ fn app<DB: Backend>(outbox: &Outbox<DB>) -> App<DB> {
         .without_table_check::<bank::Account>()
         .without_table_check::<crate::pgbouncer::Page>()
         .without_table_check::<Note>()
+        .without_table_check::<PostgresSample>()
+        .without_table_check::<SqliteSample>()
 }
 
 async fn create<DB: TestDatabase>(fixture: &Fixture<DB>, columns: &str) {

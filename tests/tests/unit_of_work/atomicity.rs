@@ -14,7 +14,7 @@ on_both_databases!(
     a_failed_step_forbids_the_commit,
     sql_of_the_user_is_in_the_same_transaction,
     a_removed_aggregate_sends_its_last_event,
-    a_row_with_version_0_is_refused_with_the_solution,
+    a_row_with_version_0_can_be_saved,
     a_joined_transaction_decides,
     a_joined_transaction_never_has_a_change_without_its_event,
     an_added_aggregate_can_be_saved_again_in_the_same_unit,
@@ -226,24 +226,16 @@ async fn a_removed_aggregate_sends_its_last_event<DB: BankDb>(fixture: Fixture<D
 }
 
 /// A column that was added to an existing table with `DEFAULT 0`.
-async fn a_row_with_version_0_is_refused_with_the_solution<DB: BankDb>(fixture: Fixture<DB>) {
+async fn a_row_with_version_0_can_be_saved<DB: BankDb>(fixture: Fixture<DB>) {
     bank(&fixture, &["a"]).await;
     fixture.run_sql("UPDATE account SET version = 0").await;
-    let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
-    let mut account = uow.get::<Account>(&id("a")).await.unwrap();
-    account.deposit(1);
-    let error = uow.save(&mut account).await.unwrap_err();
-    assert!(matches!(error, Error::NotStored { .. }), "{error:?}");
-    let solution = "set the version of an existing row to 1";
-    assert!(error.to_string().contains(solution), "{error}");
-
-    fixture.run_sql("UPDATE account SET version = 1").await;
     let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
     let mut account = uow.get::<Account>(&id("a")).await.unwrap();
     account.deposit(1);
     uow.save(&mut account).await.unwrap();
     uow.commit().await.unwrap();
     assert_eq!(fixture.number("SELECT cents FROM account").await, 1);
+    assert_eq!(fixture.number("SELECT version FROM account").await, 1);
 }
 
 async fn a_joined_transaction_decides<DB: BankDb>(fixture: Fixture<DB>) {

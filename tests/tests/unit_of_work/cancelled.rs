@@ -1,14 +1,11 @@
 //! A caller that is cancelled while it begins a transaction.
 
-use std::future::poll_fn;
-use std::pin::pin;
-use std::task::Poll;
 use std::time::Duration;
 
 use outbox_runtime::prelude::*;
 use outbox_test_support::next_rng;
 use outbox_tests::bank::BellRang;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, cancel_after, on_both_databases};
 use sqlx::pool::PoolOptions;
 use sqlx::sqlite::SqlitePoolOptions;
 use tokio::time::timeout;
@@ -34,19 +31,6 @@ async fn a_cancelled_begin_leaves_no_transaction_to_the_next_commit<DB: TestData
         assert_eq!(fixture.events().await, round, "committed, but not stored");
     }
     assert!(cancelled > 0, "none was cancelled");
-}
-
-/// Drops the future after this number of polls; returns `false` if it ends before. A timer would be too coarse.
-async fn cancel_after(mut polls: i64, future: impl Future) -> bool {
-    let mut future = pin!(future);
-    poll_fn(|context| {
-        polls -= 1;
-        match future.as_mut().poll(context) {
-            Poll::Pending if polls == 0 => Poll::Ready(true),
-            poll => poll.map(|_| false),
-        }
-    })
-    .await
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -15,6 +15,7 @@ mod concurrency;
 mod ended;
 mod envelopes;
 mod extreme_values;
+mod forgotten;
 mod joined;
 mod large;
 mod limits;

@@ -193,9 +193,10 @@ pub(super) fn check_backends(source: &Source) -> Vec<Finding> {
 
 /// Reports a macro that imports from another macro. Shared code is in modules beside them.
 pub(super) fn check_macros(source: &Source) -> Vec<Finding> {
-    const NAMES: [&str; 6] = [
+    const NAMES: [&str; 7] = [
         "aggregate",
         "domain_event",
+        "entity",
         "external_call",
         "idempotent_handler",
         "saga",

@@ -92,7 +92,9 @@ pub(super) fn check_sql(source: &Source) -> Vec<Finding> {
         "ALTER TABLE",
         "ON CONFLICT",
     ];
-    if source.below(RUNTIME).is_none() || is_of_database(&source.file) {
+    // The tables of aggregates belong to the user, and most of their SQL is the same on each database.
+    let is_generated = |file: &str| file.starts_with("store/mapping/sql/");
+    if source.below(RUNTIME).is_none_or(is_generated) || is_of_database(&source.file) {
         return Vec::new();
     }
     find(source, |word| {

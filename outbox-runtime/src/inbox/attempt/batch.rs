@@ -149,7 +149,7 @@ impl<'a, DB: Backend> Batch<'a, DB> {
         // The batch commits after all handlers.
         let progress = CommitProgress::default();
         let handle = Box::pin(async {
-            let unit_of_work = caller.call(transaction, item.keyed, origin).await?;
+            let (unit_of_work, _) = caller.call(transaction, item.keyed, origin).await?;
             let effect = Effect::of(&unit_of_work);
             Ok((effect, unit_of_work.into_transaction().await?))
         });

@@ -17,8 +17,11 @@ use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::keys::KeyedMessage;
 use crate::inbox::limits::Limits;
+use crate::store::storable::is_in_test_kit;
 use crate::store::{Backend, Error};
-use crate::unit_of_work::{CommitProgress, UnitOfWork, WriteTransaction, fault_point};
+use crate::unit_of_work::{
+    CommitProgress, Notes, UnitOfWork, WriteTransaction, fault_point, scoped,
+};
 
 /// Timeout for ending the server process of a cancelled handler.
 const END_TIMEOUT: Duration = Duration::from_secs(10);
@@ -51,7 +54,7 @@ impl<DB: Backend> HandlerCaller<DB> {
         mut transaction: WriteTransaction<DB>,
         keyed: KeyedMessage<'_, DB>,
         origin: Origin<'_>,
-    ) -> Result<UnitOfWork<'static, DB>, Failure> {
+    ) -> Result<(UnitOfWork<'static, DB>, Notes), Failure> {
         let (handler, message) = (keyed.handler, keyed.message);
         fault_point(Point::BeforeHandle, Error::database("handling a message")).await?;
         check_republished(&self.context, &mut transaction, keyed).await?;
@@ -73,10 +76,24 @@ impl<DB: Backend> HandlerCaller<DB> {
             states: &self.context.states,
         };
         let message_id = message.metadata.message_id.as_uuid();
-        fault::with_steps(message_id, (handler.entry.call)(call))
-            .await
-            .map_err(|error| Failure::of_handler(&error))?;
-        Ok(unit_of_work)
+        let notes = {
+            let mut scope = pin!(scoped(fault::with_steps(
+                message_id,
+                (handler.entry.call)(call)
+            )));
+            let result = scope.as_mut().await;
+            let notes = Notes::of(scope);
+            result.map_err(|error| Failure::of_handler(&error).with_notes(&notes))?;
+            notes
+        };
+        // A saga parks the message after its step has failed.
+        if let Some(forgotten) = notes.forgotten.filter(|_| !unit_of_work.has_parked()) {
+            if is_in_test_kit() {
+                return Err(Failure::refused(forgotten.to_string()));
+            }
+            forgotten.warn();
+        }
+        Ok((unit_of_work, notes))
     }
 
     /// Runs a handler in its transaction, and cancels it at its timeout. `process` is the server process of the

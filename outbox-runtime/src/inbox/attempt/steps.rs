@@ -20,7 +20,7 @@ use crate::inbox::limits::{HandlerSlot, Limits};
 use crate::inbox::parking::Parking;
 use crate::store::{Backend, ClaimResult, ConsumerList, Error, MessageToPark, ParkResult};
 use crate::unit_of_work::{
-    AfterCommit, CommitProgress, UnitOfWork, WriteTransaction, dead_connection,
+    AfterCommit, CommitProgress, Notes, UnitOfWork, WriteTransaction, dead_connection,
 };
 
 /// Makes attempts with delivered and parked messages.
@@ -82,8 +82,8 @@ impl<DB: Backend> Attempts<DB> {
                 ClaimResult::First { process } => {
                     let progress = CommitProgress::default();
                     let handle = Box::pin(async {
-                        let unit_of_work = caller.call(transaction, keyed, origin).await?;
-                        self.commit(unit_of_work, origin, &progress).await
+                        let (unit_of_work, notes) = caller.call(transaction, keyed, origin).await?;
+                        self.commit(unit_of_work, notes, origin, &progress).await
                     });
                     return caller.limit_time(handle, keyed, process, &progress).await;
                 }
@@ -114,6 +114,7 @@ impl<DB: Backend> Attempts<DB> {
     async fn commit(
         &self,
         unit_of_work: UnitOfWork<'static, DB>,
+        mut notes: Notes,
         origin: Origin<'_>,
         progress: &CommitProgress,
     ) -> Result<Effect, Failure> {
@@ -123,7 +124,10 @@ impl<DB: Backend> Attempts<DB> {
             Origin::Parked { .. } => AfterCommit::ReturnConnection,
         };
         let next = unit_of_work.commit_then(after, progress).await;
-        let next = next.map_err(Failure::of_commit)?;
+        let next = next.map_err(|error| {
+            notes.add_error(&error);
+            Failure::of_commit(error).with_notes(&notes)
+        })?;
         if let (Some(next), Origin::Delivered { connected_at }) = (next, origin) {
             connections.keep(next, connected_at).await;
         }

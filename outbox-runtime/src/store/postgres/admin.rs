@@ -1,10 +1,14 @@
 use sqlx::{
-    AssertSqlSafe, Column, ConnectOptions, Connection, Executor, Pool, Postgres, SqlSafeStr,
-    Statement, TypeInfo,
+    AssertSqlSafe, Column, ConnectOptions, Connection, Executor, PgConnection, Pool, Postgres, Row,
+    SqlSafeStr, Statement, TypeInfo,
 };
 
+use super::user_tables::{TableFacts, with_sequence};
 use crate::error::error_text::is_statement_lost;
-use crate::store::{AdminStore, ColumnMismatch, ColumnType, Error, TableMapping};
+use crate::store::{
+    AdminStore, ColumnMismatch, ColumnType, Dialect, Error, SqlResult, StoredColumn, StoredTable,
+    Table,
+};
 
 impl AdminStore for Postgres {
     const IGNORES_CASE: bool = false;
@@ -36,55 +40,67 @@ impl AdminStore for Postgres {
         Ok(true)
     }
 
-    async fn columns(pool: &Pool<Self>, table: &TableMapping) -> Result<Vec<String>, Error> {
-        sqlx::query_scalar(include_str!("sql/table_columns.sql"))
-            .bind(table.quoted_table::<Postgres>())
-            .fetch_all(pool)
-            .await
-            .map_err(Error::database(
-                "reading the columns of an aggregate's table",
-            ))
+    async fn describe_table(
+        connection: &mut PgConnection,
+        table: &Table,
+    ) -> SqlResult<StoredTable> {
+        let columns: Vec<(String, String, bool, bool, bool)> =
+            sqlx::query_as(include_str!("sql/table_columns.sql"))
+                .bind(table.quoted::<Self>())
+                .fetch_all(&mut *connection)
+                .await?;
+        let column =
+            |(name, declared_type, is_nullable, is_computed, is_identity): (_, String, _, _, _)| {
+                StoredColumn {
+                    takes_time: declared_type.starts_with("timestamp") || declared_type == "date",
+                    name,
+                    declared_type,
+                    is_nullable,
+                    is_computed,
+                    is_identity,
+                }
+            };
+        let columns: Vec<_> = columns.into_iter().map(column).collect();
+        let mut stored = StoredTable {
+            indexes: TableFacts::read(connection, table).await?.indexes,
+            columns,
+            lacks_sequence: false,
+        };
+        let has_id = |id: &String| stored.column::<Self>(id).is_some();
+        if table.id_source.is_some() && table.columns.ids.iter().all(has_id) {
+            let query = with_sequence(table, "SELECT sequence IS NULL FROM s");
+            stored.lacks_sequence = query.fetch_one(connection).await?.try_get(0)?;
+        }
+        Ok(stored)
     }
 
-    /// Prepares the query that loads the aggregate. PostgreSQL then describes its columns, and reads no rows.
+    /// Prepares a query for the columns. PostgreSQL then describes them, and reads no rows.
     async fn mismatches(
-        pool: &Pool<Self>,
-        table: &TableMapping,
-        types: &[ColumnType<Self>],
-    ) -> Result<Vec<ColumnMismatch>, Error> {
-        let operation = "reading the column types of an aggregate's table";
+        connection: &mut PgConnection,
+        table: &Table,
+        _: &StoredTable,
+        columns: &[(&str, &ColumnType<Self>)],
+    ) -> SqlResult<Vec<ColumnMismatch>> {
+        let names: Vec<_> = columns
+            .iter()
+            .map(|(name, _)| Self::quote_name(name))
+            .collect();
         let sql = format!(
             "SELECT {} FROM {}",
-            table.loaded::<Postgres>(),
-            table.quoted_table::<Postgres>()
+            names.join(", "),
+            table.quoted::<Self>()
         );
-        let mut connection = pool.acquire().await.map_err(Error::database(operation))?;
         let statement = connection
             .prepare(AssertSqlSafe(sql).into_sql_str())
-            .await
-            .map_err(Error::database(operation))?;
+            .await?;
         // Otherwise, sqlx would return cached types, even after the table has changed.
-        connection
-            .clear_cached_statements()
-            .await
-            .map_err(Error::database(operation))?;
-        let columns = statement.columns().iter().zip(types);
+        connection.clear_cached_statements().await?;
+        let columns = statement.columns().iter().zip(columns);
         Ok(columns
-            .filter_map(|(column, wanted)| {
+            .filter_map(|(column, (name, wanted))| {
                 let stored = column.type_info();
-                wanted.mismatch(column.name(), stored, stored.name())
+                wanted.mismatch(name, stored, stored.name())
             })
             .collect())
-    }
-
-    async fn lacks_unique_id(pool: &Pool<Self>, table: &TableMapping) -> Result<bool, Error> {
-        sqlx::query_scalar(include_str!("sql/table_lacks_unique_id.sql"))
-            .bind(table.quoted_table::<Postgres>())
-            .bind(&table.id)
-            .fetch_one(pool)
-            .await
-            .map_err(Error::database(
-                "reading the indexes of an aggregate's table",
-            ))
     }
 }

@@ -1,14 +1,16 @@
+use std::mem;
+
 use futures_util::future::BoxFuture;
 use serde_json::value::RawValue;
+use sqlx::encode::IsNull;
 use sqlx::error::BoxDynError;
-use sqlx::postgres::{PgArguments, PgConnection, PgRow, Postgres};
-use sqlx::types::Json;
-use sqlx::{Arguments, AssertSqlSafe, Connection, Decode, Executor, Pool, Row, Type};
-
-use crate::store::{
-    Backend, ColumnType, Dialect, RowLock, ServerState, SqlResult, TableMapping, TransactionStore,
-    Values,
+use sqlx::postgres::{
+    PgArgumentBuffer, PgArguments, PgConnection, PgRow, PgTypeInfo, PgValueRef, Postgres,
 };
+use sqlx::types::Json;
+use sqlx::{Arguments, AssertSqlSafe, Connection, Decode, Encode, Executor, Pool, Row, Type};
+
+use crate::store::{Backend, ColumnType, ServerState, SqlResult, TransactionStore, Values};
 
 impl Backend for Postgres {}
 
@@ -83,20 +85,24 @@ impl TransactionStore for Postgres {
 impl Values for Postgres {
     const SINGLE_WRITER: bool = false;
     const STORES_NAN: bool = true;
+    const FOR_UPDATE: &'static str = " FOR UPDATE";
+    const NOW: &'static str = "now()";
+    const WITH_OWN_ID: &'static str = " OVERRIDING SYSTEM VALUE";
+    const DECODES_NULL: bool = false;
 
-    fn select(table: &TableMapping, ids: usize, lock: RowLock) -> String {
-        let placeholders: Vec<_> = (1..=ids).map(|n| format!("${n}")).collect();
-        format!(
-            "SELECT {} FROM {} WHERE {} IN ({}){}",
-            table.loaded::<Self>(),
-            table.quoted_table::<Self>(),
-            Self::quote_name(&table.id),
-            placeholders.join(", "),
-            match lock {
-                RowLock::None => "",
-                RowLock::ForUpdate => " FOR UPDATE",
-            },
-        )
+    fn add_null(arguments: &mut PgArguments, ty: &PgTypeInfo) -> Result<(), BoxDynError> {
+        arguments.add(Null(ty))
+    }
+
+    fn encode<T: for<'q> Encode<'q, Self>>(
+        bytes: &mut Vec<u8>,
+        value: &T,
+    ) -> Result<IsNull, BoxDynError> {
+        let mut buffer = PgArgumentBuffer::default();
+        *buffer = mem::take(bytes);
+        let encoded = value.encode_by_ref(&mut buffer);
+        *bytes = mem::take(&mut buffer);
+        encoded
     }
 
     fn add_json(arguments: &mut PgArguments, value: Box<RawValue>) -> Result<(), BoxDynError> {
@@ -108,7 +114,7 @@ impl Values for Postgres {
     }
 
     fn get_i64(row: &PgRow, index: usize) -> SqlResult<i64> {
-        row.try_get(index)
+        row.try_get(index).map(|Integer(value)| value)
     }
 
     fn get_json(row: &PgRow, index: usize) -> SqlResult<Box<RawValue>> {
@@ -117,7 +123,7 @@ impl Values for Postgres {
     }
 
     fn i64_type() -> ColumnType<Self> {
-        ColumnType::of::<i64>()
+        ColumnType::of::<i64>().accepting(Integer::compatible)
     }
 
     fn json_type() -> ColumnType<Self> {
@@ -134,5 +140,43 @@ impl Values for Postgres {
                 .fetch_all(connection)
                 .await
         })
+    }
+}
+
+/// A `NULL` of a type. A prepared statement keeps the types of its first arguments.
+struct Null<'t>(&'t PgTypeInfo);
+
+impl Type<Postgres> for Null<'_> {
+    fn type_info() -> PgTypeInfo {
+        <() as Type<Postgres>>::type_info()
+    }
+}
+
+impl Encode<'_, Postgres> for Null<'_> {
+    fn encode_by_ref(&self, _: &mut PgArgumentBuffer) -> Result<IsNull, BoxDynError> {
+        Ok(IsNull::Yes)
+    }
+
+    fn produces(&self) -> Option<PgTypeInfo> {
+        Some(self.0.clone())
+    }
+}
+
+/// A `bigint` or an `integer`, which other frameworks use for versions.
+struct Integer(i64);
+
+impl Type<Postgres> for Integer {
+    fn type_info() -> PgTypeInfo {
+        <i64 as Type<Postgres>>::type_info()
+    }
+
+    fn compatible(ty: &PgTypeInfo) -> bool {
+        <i64 as Type<Postgres>>::compatible(ty) || <i32 as Type<Postgres>>::compatible(ty)
+    }
+}
+
+impl Decode<'_, Postgres> for Integer {
+    fn decode(value: PgValueRef<'_>) -> Result<Self, BoxDynError> {
+        <i64 as Decode<'_, Postgres>>::decode(value).map(Self)
     }
 }

@@ -6,7 +6,8 @@ use sqlx::{Arguments, Executor, Row as _, Type, ValueRef};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::write::CommitStatements;
+use super::commit_sql::CommitStatements;
+use super::user_tables::KnownTables;
 use crate::store::error::{Cause, of_sqlstate};
 use crate::store::query::Statement;
 use crate::store::statement::{Statements, include_statements, statements};
@@ -26,6 +27,7 @@ statements! {
 pub struct Own {
     pub(super) sql: OwnStatements<Postgres>,
     pub(super) commits: CommitStatements,
+    pub(super) tables: KnownTables,
 }
 
 impl Dialect for Postgres {
@@ -40,6 +42,7 @@ impl Dialect for Postgres {
             own: Own {
                 sql: include_own!(names),
                 commits: CommitStatements::default(),
+                tables: KnownTables::default(),
             },
         }
     }

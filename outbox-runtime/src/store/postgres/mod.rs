@@ -2,6 +2,7 @@
 
 mod admin;
 mod backend;
+mod commit_sql;
 mod dead_letters;
 mod dialect;
 mod events;
@@ -13,4 +14,5 @@ mod parking;
 mod relay;
 mod retention;
 mod schedule;
+mod user_tables;
 mod write;

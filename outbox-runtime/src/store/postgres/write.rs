@@ -1,325 +1,227 @@
-use std::collections::HashMap;
-use std::fmt::Write as _;
+use std::ops::Range;
 use std::ptr;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 
-use sqlx::AssertSqlSafe;
 use sqlx::error::BoxDynError;
-use sqlx::postgres::{PgArguments, PgConnection, Postgres};
+use sqlx::postgres::{PgArguments, PgConnection, PgRow, PgTypeInfo, Postgres};
+use sqlx::{AssertSqlSafe, TypeInfo};
 
-use super::events::{InsertShape, bind_events, bind_scheduled};
-use crate::lock::lock;
+use super::commit_sql::{CONFLICT, Inserts, lock_statement, statement};
+use super::events::{bind_events, bind_scheduled};
+use super::user_tables::{TableFacts, with_sequence};
 use crate::store::write::SEVERAL_ROWS;
-use crate::store::{Change, Dialect, Error, RowWrite, Store, WriteBatch, WriteStore, key_taken};
+use crate::store::{
+    Change, Error, MissedKey, RowWrite, SqlResult, Store, Table, WriteBatch, WriteStore, key_taken,
+};
 
-/// Marks the error that the statement raises on purpose if a row has another version or already exists.
-const CONFLICT: &str = "outbox-conflict:";
 /// Marks the error that the statement raises on purpose if a business key is a duplicate.
 const DUPLICATE: &str = "outbox-duplicate:";
+const WRITING: &str = "writing a commit's aggregates and events";
 
 impl WriteStore for Postgres {
     const ONE_STATEMENT: bool = true;
 
-    /// Writes everything in one statement. Each row is a CTE that only runs if the previous one has written its row.
-    /// This determines the order of the row locks. The inserts of events depend on the last row.
-    ///
-    /// If a single row does not match, the statement writes nothing, and the number of affected rows is 0. With several
-    /// rows, earlier ones may already be written. Then the main query raises an error, which rolls back the statement.
-    /// An update or a delete that hits several rows always raises an error.
+    /// Usually writes everything in one statement (`commit_sql.rs`). With several, the last one has the events.
     async fn write(
         connection: &mut PgConnection,
         store: &Store<Self>,
         mut batch: WriteBatch<Self>,
     ) -> Result<(), Error> {
         batch.check_keys()?;
-        batch.rows.sort_by(|a, b| key(a).cmp(&key(b)));
-        let (sql, arguments) = statement(store, &mut batch).map_err(|source| Error::Database {
-            operation: "binding the events of a commit",
-            source: sqlx::Error::Encode(source),
-        })?;
-        let result = sqlx::query_with(AssertSqlSafe(sql), arguments)
-            .execute(connection)
-            .await;
-        match (result, batch.rows.as_slice()) {
-            (Ok(done), [row]) if done.rows_affected() == 0 => Err(row.refused()),
-            (Ok(_), _) => Ok(()),
-            (Err(error), _) => Err(explain(error, store, &batch)),
+        sort_new_aggregates(&mut batch.rows);
+        let mut locks = lock_order(&batch.rows);
+        let mut keys = Vec::new();
+        if !locks.is_empty() || !batch.missed_keys.is_empty() {
+            // Few commits need this, so it stays out of the future of the others.
+            let prepared = Box::pin(prepare(connection, store, &mut batch, &mut locks));
+            keys = prepared.await.map_err(Error::database(WRITING))?;
         }
+        let mut statements = std::mem::take(&mut batch.arguments).into_iter();
+        let mut start = 0;
+        loop {
+            let mut arguments = statements.next().unwrap_or_default();
+            let is_last = statements.len() == 0;
+            let inserts = match is_last {
+                true => {
+                    bind_inserts(&mut arguments, &mut batch).map_err(|source| Error::Database {
+                        operation: "binding the events of a commit",
+                        source: sqlx::Error::Encode(source),
+                    })?
+                }
+                false => [None; 3],
+            };
+            let range = next_statement(&batch.rows, start);
+            start = range.end;
+            let rows = batch.rows.get(range).unwrap_or_default();
+            let sql = statement(store, rows, std::mem::take(&mut locks), inserts);
+            let query = sqlx::query_with(AssertSqlSafe(sql), arguments);
+            match (query.execute(&mut *connection).await, rows) {
+                (Ok(done), [row]) if done.rows_affected() == 0 => return Err(row.refused()),
+                (Ok(_), _) if is_last => return Ok(()),
+                (Ok(_), _) => {}
+                (Err(error), _) => return Err(explain(error, store, &batch, rows, &keys)),
+            }
+        }
+    }
+
+    async fn next_ids(
+        connection: &mut PgConnection,
+        table: &Table,
+        id_type: &PgTypeInfo,
+        count: i64,
+    ) -> SqlResult<Vec<PgRow>> {
+        let select = format!(
+            "SELECT CAST(nextval(sequence) AS {}) FROM s, generate_series(1, $4)",
+            id_type.name()
+        );
+        let query = with_sequence(table, &select).bind(count);
+        query.fetch_all(connection).await
     }
 }
 
-/// Returns the statement for a batch, and its arguments.
-fn statement(
-    store: &Store<Postgres>,
+/// The indexes of the writes in the statement that begins at `start`.
+fn next_statement(rows: &[RowWrite], start: usize) -> Range<usize> {
+    let statement = rows.get(start).map(|row| row.statement);
+    start..rows.partition_point(|row| Some(row.statement) <= statement)
+}
+
+fn bind_inserts(
+    arguments: &mut PgArguments,
     batch: &mut WriteBatch<Postgres>,
-) -> Result<(Arc<str>, PgArguments), BoxDynError> {
-    let mut arguments = batch.arguments.pop().unwrap_or_default();
+) -> Result<Inserts, BoxDynError> {
     let mut inserts = [None; 3];
     if !batch.events.is_empty() {
-        inserts[0] = Some(bind_events(&mut arguments, &batch.events, &batch.shared)?);
+        inserts[0] = Some(bind_events(arguments, &batch.events, &batch.shared)?);
     }
     batch.scheduled.sort_by_key(|row| row.is_rescheduled);
     let kinds = batch
         .scheduled
         .chunk_by(|a, b| a.is_rescheduled == b.is_rescheduled);
     for (insert, rows) in inserts.iter_mut().skip(1).zip(kinds) {
-        *insert = Some(bind_scheduled(&mut arguments, rows, &batch.shared)?);
+        *insert = Some(bind_scheduled(arguments, rows, &batch.shared)?);
     }
-    let row = |row: &RowWrite| {
-        (
-            ptr::from_ref(row.table).addr(),
-            row.change,
-            row.first_argument,
-        )
-    };
-    let shape = Shape {
-        rows: batch.rows.iter().map(row).collect(),
-        inserts,
-    };
-    let text = store
-        .own
-        .commits
-        .get_or_create(shape, |shape| text(store, &batch.rows, &shape.inserts));
-    Ok((text, arguments))
+    Ok(inserts)
 }
 
-/// Determines the SQL of a commit.
-#[derive(Debug, PartialEq, Eq, Hash)]
-pub(super) struct Shape {
-    /// For each row: the address of its table, the change, and the number of arguments before its own.
-    rows: Vec<(usize, Change, usize)>,
-    inserts: [Option<InsertShape>; 3],
-}
-
-/// A cache of statements by their shape, because creating the SQL takes longer than binding the arguments.
-#[derive(Debug, Default)]
-pub(super) struct CommitStatements(Mutex<HashMap<Shape, Arc<str>>>);
-
-/// Maximum number of cached statements. Each connection caches 100 prepared statements.
-const MAX_STATEMENTS: usize = 200;
-/// Maximum number of rows in a cached statement. Larger commits rarely have the same shape.
-const MAX_ROWS: usize = 4;
-
-impl CommitStatements {
-    fn get_or_create(&self, shape: Shape, text: impl FnOnce(&Shape) -> String) -> Arc<str> {
-        if shape.rows.len() > MAX_ROWS {
-            return text(&shape).into();
-        }
-        let mut known = lock(&self.0);
-        if let Some(text) = known.get(&shape) {
-            return Arc::clone(text);
-        }
-        if known.len() >= MAX_STATEMENTS {
-            known.clear();
-        }
-        let text = Arc::from(text(&shape));
-        known.insert(shape, Arc::clone(&text));
-        text
-    }
-}
-
-fn text(store: &Store<Postgres>, rows: &[RowWrite], inserts: &[Option<InsertShape>; 3]) -> String {
-    let inserts = inserts.iter().flatten();
-    let inserts = inserts.enumerate().map(|(n, insert)| {
-        let select = insert.insert(store).after(rows.len());
-        (
-            format!("events{n}"),
-            format!("{select}\n{}", insert.on_conflict(store)),
-        )
-    });
-    let inserts: Vec<_> = inserts.collect();
-    let mut writes: Vec<(String, String)> = match rows {
-        // No check follows a single row, so `w0` is the check.
-        [row] if row.change != Change::Insert => vec![
-            ("hit".to_owned(), returning(write_row(row, 0))),
-            (
-                "w0".to_owned(),
-                format!("SELECT 1 FROM hit HAVING {} = 1", count(0)),
-            ),
-        ],
-        [row] if inserts.is_empty() => return write_row(row, 0),
-        _ => {
-            let write = |(n, row)| (format!("w{n}"), returning(write_row(row, n)));
-            rows.iter().enumerate().map(write).collect()
-        }
-    };
-    writes.extend(inserts);
-    // With one row, the last write is the main query. Its number of affected rows shows whether the row matched. With
-    // several rows, the check is the main query.
-    let main = match rows.len() {
-        0 | 1 => writes.pop().map(|(_, sql)| sql).unwrap_or_default(),
-        several => check(several),
-    };
-    if writes.is_empty() {
-        return main;
-    }
-    let parts: Vec<_> = writes
-        .iter()
-        .map(|(name, sql)| format!("{name} AS ({sql})"))
-        .collect();
-    format!("WITH {}\n{main}", parts.join(",\n"))
-}
-
-/// Later parts of the statement count the rows that a CTE has written.
-fn returning(write: String) -> String {
-    write + " RETURNING 1"
-}
-
-/// The number of rows that the write with the index `n` has hit. For more than one, it raises an error with the index.
-fn count(n: usize) -> String {
-    format!(
-        "CASE WHEN count(*) > 1 THEN CAST('{SEVERAL_ROWS}{n}:' || count(*)::text AS bigint) ELSE count(*) END"
-    )
-}
-
+/// The order in which all commits lock rows.
 fn key(row: &RowWrite) -> (Option<&str>, &str, &str) {
-    (
-        row.table.schema.as_deref(),
-        &row.table.table,
-        &row.aggregate_id,
-    )
+    let table = &row.table.root;
+    (table.schema.as_deref(), &table.name, &row.aggregate_id)
 }
 
-/// The SQL that writes a row, without `RETURNING`.
-fn write_row(row: &RowWrite, n: usize) -> String {
-    let table = row.table.quoted_table::<Postgres>();
-    let id = Postgres::quote_name(&row.table.id);
-    let version = Postgres::quote_name(&row.table.version);
-    let mut number = row.first_argument;
-    let mut next = || {
-        number += 1;
-        format!("${number}")
+/// A row that does not exist can't be locked. So consecutive inserts into one table are sorted instead, which is safe
+/// because they free no unique value.
+fn sort_new_aggregates(rows: &mut [RowWrite]) {
+    let is_run = |a: &RowWrite, b: &RowWrite| {
+        (a.change, b.change) == (Change::Insert, Change::Insert)
+            && ptr::eq(a.table, b.table)
+            && a.statement == b.statement
     };
-    match row.change {
-        Change::Insert => {
-            let mut columns = vec![id.clone()];
-            columns.extend(
-                row.table
-                    .others
-                    .iter()
-                    .map(|column| Postgres::quote_name(column)),
-            );
-            columns.push(version);
-            let placeholders: Vec<_> = columns.iter().map(|_| next()).collect();
-            format!(
-                "INSERT INTO {table} ({}) SELECT {}{} ON CONFLICT ({id}) DO NOTHING",
-                columns.join(", "),
-                placeholders.join(", "),
-                after(" WHERE", n),
-            )
-        }
-        Change::Update => {
-            let mut sets = String::new();
-            for column in &row.table.others {
-                let _ = write!(sets, "{} = {}, ", Postgres::quote_name(column), next());
-            }
-            format!(
-                "UPDATE {table} SET {sets}{version} = {} WHERE {id} = {} AND {version} = {}{}",
-                next(),
-                next(),
-                next(),
-                after(" AND", n),
-            )
-        }
-        Change::Delete => {
-            format!(
-                "DELETE FROM {table} WHERE {id} = {} AND {version} = {}{}",
-                next(),
-                next(),
-                after(" AND", n),
-            )
-        }
+    for run in rows.chunk_by_mut(is_run) {
+        run.sort_by(|a, b| a.aggregate_id.cmp(&b.aggregate_id));
     }
 }
 
-/// The condition that the previous row was written.
-fn after(word: &str, n: usize) -> String {
-    match n.checked_sub(1) {
-        Some(before) => format!("{word} (SELECT count(*) FROM w{before}) = 1"),
-        None => String::new(),
+/// The indexes of the existing aggregates in the order of their locks. Empty if the writes have this order, and insert
+/// only after that.
+fn lock_order(rows: &[RowWrite]) -> Vec<usize> {
+    let roots = rows.iter().filter(|row| row.step.is_of_root());
+    if roots.is_sorted_by_key(|row| row.step.checks_version().then(|| key(row)).ok_or(())) {
+        return Vec::new();
     }
-}
-
-/// The main query for several rows. It raises an error that contains the index of the first row that was not written.
-fn check(rows: usize) -> String {
-    let counts: Vec<_> = (0..rows)
-        .map(|n| format!("(SELECT {} FROM w{n})", count(n)))
+    let existing = rows.iter().enumerate();
+    let mut existing: Vec<_> = existing
+        .filter(|(_, row)| row.step.checks_version())
         .collect();
-    let sum = counts.join(" + ");
-    // The cast fails on purpose. It depends on the counts, so the planner can't evaluate it early.
-    format!(
-        "SELECT CASE WHEN {sum} = {rows} THEN {rows}::bigint \
-         ELSE CAST('{CONFLICT}' || ({sum})::text AS bigint) END"
-    )
+    existing.sort_by_key(|(_, row)| key(row));
+    existing.dedup_by_key(|(_, row)| key(row));
+    existing.into_iter().map(|(index, _)| index).collect()
 }
 
-fn explain(error: sqlx::Error, store: &Store<Postgres>, batch: &WriteBatch<Postgres>) -> Error {
-    if let Some(database) = error.as_database_error() {
-        let row_after = |mark: &str| {
-            let (_, rest) = database.message().split_once(mark)?;
-            let digits: String = rest.chars().take_while(char::is_ascii_digit).collect();
-            batch.rows.get(digits.parse::<usize>().ok()?)
-        };
-        if let Some(row) = row_after(CONFLICT) {
-            return row.refused();
-        }
-        if let Some(row) = row_after(SEVERAL_ROWS) {
-            return row.not_unique();
-        }
-        if database.message().contains(DUPLICATE) {
-            return batch.duplicate_event(key_taken());
-        }
-        let taken = [
-            "outbox_message_business_key",
-            "outbox_scheduled_business_key",
-        ]
-        .map(|index| format!("{}{index}", store.names.prefix()));
-        if database
-            .constraint()
-            .is_some_and(|name| taken.iter().any(|index| index == name))
-        {
-            return batch.duplicate_event(error);
-        }
+/// The keys that a write may violate, with the facts of their tables. These are read before the write, because a
+/// violation aborts the transaction.
+type Keys = Vec<(MissedKey, Arc<TableFacts>)>;
+
+/// Reads the facts that the batch needs. Leaves only those `locks` that its statement must take.
+async fn prepare(
+    connection: &mut PgConnection,
+    store: &Store<Postgres>,
+    batch: &mut WriteBatch<Postgres>,
+    locks: &mut Vec<usize>,
+) -> SqlResult<Keys> {
+    let tables = &store.own.tables;
+    let mut keys = Vec::new();
+    for key in batch.keys_at_risk().copied().collect::<Vec<_>>() {
+        keys.push((key, tables.get_or_read(connection, &key.table.root).await?));
     }
-    Error::Database {
-        operation: "writing a commit's aggregates and events",
-        source: error,
+    let locked: Vec<_> = locks
+        .iter()
+        .filter_map(|index| batch.rows.get(*index))
+        .collect();
+    let mut are_lockable = true;
+    for row in &locked {
+        are_lockable &= tables
+            .get_or_read(connection, &row.table.root)
+            .await?
+            .is_lockable;
     }
+    if !are_lockable {
+        // The writes themselves must lock in the right order.
+        batch
+            .rows
+            .sort_by(|a, b| (a.statement, key(a)).cmp(&(b.statement, key(b))));
+        locks.clear();
+    } else if !batch.is_one_statement() {
+        let runs: Vec<_> = locked.chunk_by(|a, b| a.statement == b.statement).collect();
+        for run in runs {
+            let arguments = run
+                .first()
+                .and_then(|row| batch.arguments.get(row.statement));
+            let sql = AssertSqlSafe(lock_statement(run.iter().copied()));
+            // The same text can come with other arguments, so the statement is not kept.
+            let query = sqlx::query_with(sql, arguments.cloned().unwrap_or_default());
+            query.persistent(false).execute(&mut *connection).await?;
+        }
+        locks.clear();
+    }
+    Ok(keys)
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn shape(rows: usize, first_argument: usize) -> Shape {
-        Shape {
-            rows: vec![(1, Change::Update, first_argument); rows],
-            inserts: [None; 3],
-        }
+/// Explains the error of the statement that has written `rows`.
+fn explain(
+    error: sqlx::Error,
+    store: &Store<Postgres>,
+    batch: &WriteBatch<Postgres>,
+    rows: &[RowWrite],
+    keys: &Keys,
+) -> Error {
+    let Some(database) = error.as_database_error() else {
+        return Error::database(WRITING)(error);
+    };
+    let row_after = |mark: &str| {
+        let (_, rest) = database.message().split_once(mark)?;
+        let digits: String = rest.chars().take_while(char::is_ascii_digit).collect();
+        rows.get(digits.parse::<usize>().ok()?)
+    };
+    if let Some(row) = row_after(CONFLICT) {
+        return row.refused();
     }
-
-    #[test]
-    fn statements_are_cached_by_shape() {
-        let statements = CommitStatements::default();
-        let first = statements.get_or_create(shape(1, 0), |_| "one".to_owned());
-        let again = statements.get_or_create(shape(1, 0), |_| "another".to_owned());
-        assert!(Arc::ptr_eq(&first, &again));
-        let other = statements.get_or_create(shape(1, 3), |_| "other".to_owned());
-        assert_eq!((&*first, &*other), ("one", "other"));
+    if let Some(row) = row_after(SEVERAL_ROWS) {
+        return row.not_unique();
     }
-
-    #[test]
-    fn the_cache_has_a_limited_size() {
-        let statements = CommitStatements::default();
-        for n in 0..3 * MAX_STATEMENTS {
-            let text = statements.get_or_create(shape(1, n), |_| n.to_string());
-            assert_eq!(*text, *n.to_string());
-        }
-        for rows in MAX_ROWS + 1..MAX_ROWS + 100 {
-            statements.get_or_create(shape(rows, 0), |_| String::new());
-        }
-        let kept = lock(&statements.0);
-        assert!(kept.len() <= MAX_STATEMENTS);
-        assert!(kept.keys().all(|shape| shape.rows.len() <= MAX_ROWS));
+    if database.message().contains(DUPLICATE) {
+        return batch.duplicate_event(key_taken());
     }
+    let violated = database.constraint().unwrap_or_default();
+    let of_outbox = violated.strip_prefix(store.names.prefix());
+    if let Some("outbox_message_business_key" | "outbox_scheduled_business_key") = of_outbox {
+        return batch.duplicate_event(error);
+    }
+    let is_violated =
+        |(key, facts): &&(MissedKey, Arc<TableFacts>)| facts.is_key(violated, key.columns);
+    if let Some((key, _)) = keys.iter().find(is_violated) {
+        return key.conflict();
+    }
+    store.own.tables.forget();
+    Error::database(WRITING)(error)
 }

@@ -1,7 +1,11 @@
-use sqlx::sqlite::SqliteTypeInfo;
-use sqlx::{AssertSqlSafe, Pool, Sqlite, Type, TypeInfo};
+use sqlx::sqlite::{SqliteConnection, SqliteRow, SqliteTypeInfo};
+use sqlx::types::Json;
+use sqlx::{AssertSqlSafe, FromRow, Pool, Sqlite, Type, TypeInfo};
 
-use crate::store::{AdminStore, ColumnMismatch, ColumnType, Dialect, Error, TableMapping};
+use crate::store::{
+    AdminStore, ColumnMismatch, ColumnType, Dialect, Error, SqlResult, StoredColumn, StoredIndex,
+    StoredTable, Table,
+};
 
 impl AdminStore for Sqlite {
     const IGNORES_CASE: bool = true;
@@ -10,76 +14,94 @@ impl AdminStore for Sqlite {
         Ok(true)
     }
 
-    async fn columns(pool: &Pool<Self>, table: &TableMapping) -> Result<Vec<String>, Error> {
-        sqlx::query_scalar(include_str!("sql/table_columns.sql"))
-            .bind(&table.table)
-            .bind(&table.schema)
-            .fetch_all(pool)
-            .await
-            .map_err(Error::database(
-                "reading the columns of an aggregate's table",
-            ))
+    async fn describe_table(
+        connection: &mut SqliteConnection,
+        table: &Table,
+    ) -> SqlResult<StoredTable> {
+        let found: Vec<(String, String, bool)> =
+            about(connection, table, include_str!("sql/table_find.sql")).await?;
+        // The other queries fail if the database of that name is not attached.
+        if found.is_empty() && table.schema.is_some() {
+            return Ok(StoredTable::default());
+        }
+        let columns: Vec<(String, String, bool, bool)> =
+            about(connection, table, include_str!("sql/table_columns.sql")).await?;
+        let indexes: Vec<(String, bool, bool, Json<Vec<String>>)> =
+            about(connection, table, include_str!("sql/table_indexes.sql")).await?;
+        let column = |(name, declared_type, is_nullable, is_computed): (_, String, _, _)| {
+            let upper = declared_type.to_ascii_uppercase();
+            StoredColumn {
+                takes_time: !["INT", "BOOL", "REAL"]
+                    .iter()
+                    .any(|word| upper.contains(word)),
+                name,
+                declared_type,
+                is_nullable,
+                is_computed,
+                is_identity: false,
+            }
+        };
+        let index = |(name, is_unique, is_partial, Json(columns))| StoredIndex {
+            name,
+            is_unique,
+            is_partial,
+            columns,
+        };
+        let has_indexes = matches!(found.as_slice(), [(.., true)]);
+        Ok(StoredTable {
+            columns: columns.into_iter().map(column).collect(),
+            indexes: has_indexes.then(|| indexes.into_iter().map(index).collect()),
+            lacks_sequence: false,
+        })
     }
 
     async fn mismatches(
-        pool: &Pool<Self>,
-        table: &TableMapping,
-        types: &[ColumnType<Self>],
-    ) -> Result<Vec<ColumnMismatch>, Error> {
-        let columns: Vec<(String, String)> = sqlx::query_as(include_str!("sql/table_columns.sql"))
-            .bind(&table.table)
-            .bind(&table.schema)
-            .fetch_all(pool)
-            .await
-            .map_err(Error::database(
-                "reading the column types of an aggregate's table",
-            ))?;
-        let loaded = table.loaded_names().zip(types);
-        let mut mismatches: Vec<_> = loaded
-            .filter_map(|(name, wanted)| {
-                let is_it = |(column, _): &&(String, String)| Self::is_same_column(column, name);
-                let (_, declared) = columns.iter().find(is_it)?;
-                let stored = stored_type(wanted.written.clone(), declared);
-                wanted.mismatch(name, &stored, declared)
-            })
-            .collect();
-        if mismatches.is_empty()
-            && let Some(id) = types.first()
-        {
-            mismatches.extend(id_mismatch(pool, table, id).await?);
+        connection: &mut SqliteConnection,
+        table: &Table,
+        stored: &StoredTable,
+        columns: &[(&str, &ColumnType<Self>)],
+    ) -> SqlResult<Vec<ColumnMismatch>> {
+        let mismatch = |(name, wanted): &(&str, &ColumnType<Self>)| {
+            let declared = &stored.column::<Self>(name)?.declared_type;
+            wanted.mismatch(
+                name,
+                &stored_type(wanted.written.clone(), declared),
+                declared,
+            )
+        };
+        let mut mismatches: Vec<_> = columns.iter().filter_map(mismatch).collect();
+        if mismatches.is_empty() {
+            for (name, wanted) in columns.iter().take(table.columns.ids.len()) {
+                mismatches.extend(id_mismatch(connection, table, name, wanted).await?);
+            }
         }
         Ok(mismatches)
     }
+}
 
-    async fn lacks_unique_id(pool: &Pool<Self>, table: &TableMapping) -> Result<bool, Error> {
-        sqlx::query_scalar(include_str!("sql/table_lacks_unique_id.sql"))
-            .bind(&table.table)
-            .bind(&table.schema)
-            .bind(&table.id)
-            .fetch_one(pool)
-            .await
-            .map_err(Error::database(
-                "reading the indexes of an aggregate's table",
-            ))
-    }
+/// Runs a query whose arguments are the name and the schema of a table.
+async fn about<T: for<'r> FromRow<'r, SqliteRow> + Send + Unpin>(
+    connection: &mut SqliteConnection,
+    table: &Table,
+    sql: &'static str,
+) -> SqlResult<Vec<T>> {
+    let query = sqlx::query_as(sql).bind(&table.name).bind(&table.schema);
+    query.fetch_all(connection).await
 }
 
 /// Finds ids that are stored as texts but written as blobs, or the other way round, such as UUIDs. A text never equals
 /// a blob, so no aggregate would be found by its id.
 async fn id_mismatch(
-    pool: &Pool<Sqlite>,
-    table: &TableMapping,
+    connection: &mut SqliteConnection,
+    table: &Table,
+    column: &str,
     id: &ColumnType<Sqlite>,
-) -> Result<Option<ColumnMismatch>, Error> {
-    let (column, table_name) = (
-        Sqlite::quote_name(&table.id),
-        table.quoted_table::<Sqlite>(),
-    );
-    let sql = format!("SELECT upper(typeof({column})) FROM {table_name} LIMIT 1");
+) -> SqlResult<Option<ColumnMismatch>> {
+    let (quoted, table) = (Sqlite::quote_name(column), table.quoted::<Sqlite>());
+    let sql = format!("SELECT upper(typeof({quoted})) FROM {table} LIMIT 1");
     let stored: Option<String> = sqlx::query_scalar(AssertSqlSafe(sql))
-        .fetch_optional(pool)
-        .await
-        .map_err(Error::database("reading the type of an aggregate's ids"))?;
+        .fetch_optional(connection)
+        .await?;
     let is_mismatch = |stored: &String| {
         matches!(
             (stored.as_str(), id.written.name()),
@@ -87,7 +109,7 @@ async fn id_mismatch(
         )
     };
     let stored = stored.filter(is_mismatch);
-    Ok(stored.map(|stored| id.mismatch_with(&table.id, &stored)))
+    Ok(stored.map(|stored| id.mismatch_with(column, &stored)))
 }
 
 /// Returns the type that a value has after SQLite has stored it.
@@ -123,17 +145,17 @@ mod tests {
     use uuid::fmt::Hyphenated;
 
     use super::*;
-    use crate::store::ColumnTypes;
+    use crate::store::TableMapping;
 
     crate::typed_id! { struct TextId(Hyphenated); }
 
     /// Checks a table whose ids have the type `Id`.
     async fn mismatches<Id: Type<Sqlite>>(pool: &Pool<Sqlite>) -> Vec<(String, String)> {
-        let mut types = ColumnTypes::<Sqlite>::default();
-        types.value::<Id>();
-        types.version();
-        let table = TableMapping::new("customers", "id", "version");
-        let found = Sqlite::mismatches(pool, &table, types.all()).await;
+        let table = TableMapping::new("customers", "id", "version").root;
+        let mut connection = pool.acquire().await.unwrap();
+        let stored = Sqlite::describe_table(&mut connection, &table).await;
+        let id = [("id", &ColumnType::of::<Id>())];
+        let found = Sqlite::mismatches(&mut connection, &table, &stored.unwrap(), &id).await;
         let found = found.unwrap().into_iter();
         found.map(|found| (found.declared, found.wanted)).collect()
     }

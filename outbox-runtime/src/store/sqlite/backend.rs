@@ -1,18 +1,19 @@
+use std::io::Write as _;
+
 use futures_util::future::BoxFuture;
 use serde_json::value::RawValue;
+use sqlx::encode::IsNull;
 use sqlx::error::BoxDynError;
 use sqlx::sqlite::{
-    Sqlite, SqliteArguments, SqliteConnection, SqliteRow, SqliteTransactionManager,
+    Sqlite, SqliteArguments, SqliteArgumentsBuffer, SqliteConnection, SqliteRow,
+    SqliteTransactionManager, SqliteTypeInfo,
 };
 use sqlx::types::Json;
-use sqlx::{Arguments, AssertSqlSafe, Decode, Executor, Pool, Row, Type};
+use sqlx::{Arguments, AssertSqlSafe, Decode, Encode, Executor, Pool, Row, Type};
 use sqlx_core::transaction::TransactionManager;
 
 use crate::store::error::TRANSACTION_OVER;
-use crate::store::{
-    Backend, ColumnType, Dialect, RowLock, ServerState, SqlResult, TableMapping, TransactionStore,
-    Values,
-};
+use crate::store::{Backend, ColumnType, ServerState, SqlResult, TransactionStore, Values};
 
 /// The end of SQLite's error for `BEGIN` in a transaction.
 const WITHIN: &str = "within a transaction";
@@ -111,16 +112,26 @@ impl TransactionStore for Sqlite {
 impl Values for Sqlite {
     const SINGLE_WRITER: bool = true;
     const STORES_NAN: bool = false;
+    const FOR_UPDATE: &'static str = "";
+    const NOW: &'static str = "strftime('%Y-%m-%dT%H:%M:%fZ')";
+    const WITH_OWN_ID: &'static str = "";
+    const DECODES_NULL: bool = true;
 
-    fn select(table: &TableMapping, ids: usize, _lock: RowLock) -> String {
-        let placeholders: Vec<_> = (1..=ids).map(|n| format!("${n}")).collect();
-        format!(
-            "SELECT {} FROM {} WHERE {} IN ({})",
-            table.loaded::<Self>(),
-            table.quoted_table::<Self>(),
-            Self::quote_name(&table.id),
-            placeholders.join(", "),
-        )
+    fn add_null(arguments: &mut SqliteArguments, _: &SqliteTypeInfo) -> Result<(), BoxDynError> {
+        arguments.add(None::<i64>)
+    }
+
+    /// sqlx shows the encoded value only through `Debug`. A test in `mapping/output.rs` checks that it is exact.
+    fn encode<T: for<'q> Encode<'q, Self>>(
+        bytes: &mut Vec<u8>,
+        value: &T,
+    ) -> Result<IsNull, BoxDynError> {
+        let mut buffer = SqliteArgumentsBuffer::default();
+        let is_null = value.encode_by_ref(&mut buffer)?;
+        if !is_null.is_null() {
+            write!(bytes, "{buffer:?}")?;
+        }
+        Ok(is_null)
     }
 
     fn add_json(arguments: &mut SqliteArguments, value: Box<RawValue>) -> Result<(), BoxDynError> {

@@ -1,14 +1,13 @@
-use std::fmt::Write as _;
-
-use sqlx::sqlite::{Sqlite, SqliteArguments, SqliteConnection};
+use sqlx::sqlite::{Sqlite, SqliteArguments, SqliteConnection, SqliteRow, SqliteTypeInfo};
 use sqlx::types::Json;
 use sqlx::{Arguments, AssertSqlSafe};
 
+use crate::store::error::violated_constraint;
 use crate::store::query::Statement;
 use crate::store::write::{SEVERAL_ROWS, headers_json};
 use crate::store::{
-    Change, Dialect, Due, Error, EventRow, REPEATED_KEY, RowWrite, ScheduledRow, SharedColumns,
-    Store, WriteBatch, WriteStore, key_taken,
+    Dialect, Due, Error, EventRow, MissedKey, REPEATED_KEY, RowWrite, ScheduledRow, SharedColumns,
+    SqlResult, Store, Table, WriteBatch, WriteStep, WriteStore, key_taken,
 };
 
 /// The number of columns of an event.
@@ -19,7 +18,7 @@ const EVENTS_PER_INSERT: usize = 2_000;
 impl WriteStore for Sqlite {
     const ONE_STATEMENT: bool = false;
 
-    /// Uses one statement for each row, and one for up to 2,000 events. SQLite has no network round trips, so this is
+    /// Uses one statement for each write, and one for up to 2,000 events. SQLite has no network round trips, so this is
     /// fast.
     async fn write(
         connection: &mut SqliteConnection,
@@ -28,11 +27,9 @@ impl WriteStore for Sqlite {
     ) -> Result<(), Error> {
         let arguments = std::mem::take(&mut batch.arguments);
         for (row, arguments) in batch.rows.iter().zip(arguments) {
-            let written = sqlx::query_with(AssertSqlSafe(row_sql(row)), arguments)
-                .execute(&mut *connection)
-                .await
-                .map_err(|error| explain_row(error, row))?;
-            if written.rows_affected() == 0 {
+            let written = write_row(connection, row, arguments).await;
+            let written = written.map_err(|error| explain_row(error, row, &batch))?;
+            if row.step.needs_all_rows() && written < row.count as u64 {
                 return Err(row.refused());
             }
         }
@@ -79,6 +76,41 @@ impl WriteStore for Sqlite {
         }
         Ok(())
     }
+
+    /// Counts in `sqlite_sequence`, as `AUTOINCREMENT` does. That also works for a table without this keyword.
+    async fn next_ids(
+        connection: &mut SqliteConnection,
+        table: &Table,
+        _: &SqliteTypeInfo,
+        count: i64,
+    ) -> SqlResult<Vec<SqliteRow>> {
+        let (schema, name) = find_counter(connection, table).await?;
+        let id = table.columns.ids.first().map_or("", String::as_str);
+        let sql = include_str!("sql/table_next_ids.sql")
+            .replace("{schema}", &Self::quote_name(&schema))
+            .replace("{table}", &table.quoted::<Self>())
+            .replace("{id}", &Self::quote_name(id));
+        let query = sqlx::query(AssertSqlSafe(sql)).bind(name).bind(count);
+        query.fetch_all(connection).await
+    }
+}
+
+/// The database whose `sqlite_sequence` has the counter of a table, and the counter's name.
+async fn find_counter(
+    connection: &mut SqliteConnection,
+    table: &Table,
+) -> SqlResult<(String, String)> {
+    let find = || sqlx::query_as::<_, (String, String)>(include_str!("sql/table_find.sql"));
+    // `AUTOINCREMENT` uses the table's name in the spelling of its definition.
+    let found = find().bind(&table.name).bind(&table.schema);
+    let found = found.fetch_optional(&mut *connection).await?;
+    let (schema, name) = found.unwrap_or_else(|| ("main".to_owned(), table.name.clone()));
+    // An attached database may have no counters. The main one has those of the outbox.
+    let counters = find().bind("sqlite_sequence").bind(&schema);
+    Ok(match counters.fetch_optional(connection).await? {
+        Some(_) => (schema, name),
+        None => ("main".to_owned(), format!("{schema}.{name}")),
+    })
 }
 
 /// Checks that the business keys are not in the other table. Other transactions can't insert them
@@ -113,60 +145,57 @@ async fn is_taken<'e>(
     Ok(taken > 0)
 }
 
-fn row_sql(row: &RowWrite) -> String {
-    let table = row.table.quoted_table::<Sqlite>();
-    let id = Sqlite::quote_name(&row.table.id);
-    let version = Sqlite::quote_name(&row.table.version);
-    match row.change {
-        Change::Insert => {
-            let mut columns = vec![id.clone()];
-            columns.extend(
-                row.table
-                    .others
-                    .iter()
-                    .map(|column| Sqlite::quote_name(column)),
-            );
-            columns.push(version);
-            format!(
-                "INSERT INTO {table} ({}) VALUES ({}) ON CONFLICT ({id}) DO NOTHING",
-                columns.join(", "),
-                vec!["?"; columns.len()].join(", "),
-            )
-        }
-        Change::Update => {
-            let mut sets = String::new();
-            for column in &row.table.others {
-                let _ = write!(sets, "{} = ?, ", Sqlite::quote_name(column));
-            }
-            let only_row = only_row(row, row.table.others.len() + 2);
-            format!("UPDATE {table} SET {sets}{version} = ? WHERE {only_row}")
-        }
-        Change::Delete => format!("DELETE FROM {table} WHERE {}", only_row(row, 1)),
-    }
+/// Returns the number of rows that the write has hit.
+async fn write_row(
+    connection: &mut SqliteConnection,
+    row: &RowWrite,
+    arguments: SqliteArguments,
+) -> SqlResult<u64> {
+    let sql = match row.step.checks_version() {
+        true => row.sql::<Sqlite>(&is_only_row(row)),
+        false => row.sql::<Sqlite>("true"),
+    };
+    let query = sqlx::query_with(AssertSqlSafe(sql), arguments);
+    Ok(match row.step {
+        WriteStep::Lock => query.fetch_all(connection).await?.len() as u64,
+        _ => query.execute(connection).await?.rows_affected(),
+    })
 }
 
-/// The condition of an update or a delete. `first` is the number of the id's argument, which the version follows.
-///
-/// If several rows match, an invalid JSON path fails the statement on purpose. The number of affected rows would come
-/// too late for a joined transaction, which its owner can still commit.
-fn only_row(row: &RowWrite, first: usize) -> String {
-    let (id, version) = (
-        Sqlite::quote_name(&row.table.id),
-        Sqlite::quote_name(&row.table.version),
-    );
-    let matches = format!("{id} = ?{first} AND {version} = ?{}", first + 1);
+/// If several rows have the id and the version, an invalid JSON path fails the statement on purpose.
+fn is_only_row(row: &RowWrite) -> String {
     format!(
-        "{matches} AND (SELECT CASE WHEN count(*) > 1 THEN json_extract('0', '{SEVERAL_ROWS}' || count(*)) \
-         ELSE 1 END FROM {} WHERE {matches})",
-        row.table.quoted_table::<Sqlite>()
+        "(SELECT CASE WHEN count(*) > 1 THEN json_extract('0', '{SEVERAL_ROWS}' || count(*)) ELSE 1 END \
+         FROM {} WHERE {})",
+        row.table.root.quoted::<Sqlite>(),
+        row.is_expected_row::<Sqlite>(),
     )
 }
 
-fn explain_row(error: sqlx::Error, row: &RowWrite) -> Error {
-    match error.as_database_error() {
-        Some(database) if database.message().contains(SEVERAL_ROWS) => row.not_unique(),
-        _ => Error::database("writing a commit's aggregates")(error),
+fn explain_row(error: sqlx::Error, row: &RowWrite, batch: &WriteBatch<Sqlite>) -> Error {
+    if let Some(database) = error.as_database_error() {
+        if database.message().contains(SEVERAL_ROWS) {
+            return row.not_unique();
+        }
+        let columns = violated_constraint(database).filter(|_| database.is_unique_violation());
+        if let Some(key) = batch
+            .keys_at_risk()
+            .find(|key| columns.is_some_and(|text| is_key(text, key)))
+        {
+            return key.conflict();
+        }
     }
+    Error::database("writing a commit's aggregates")(error)
+}
+
+/// Whether a text such as `buyers.tenant, buyers.email` names the columns of the key.
+fn is_key(text: &str, key: &MissedKey) -> bool {
+    let is_named = |column| {
+        let name = format!("{}.{column}", key.table.root.name);
+        text.split(", ")
+            .any(|part| part.eq_ignore_ascii_case(&name))
+    };
+    text.split(", ").count() == key.columns.len() && key.columns.iter().all(is_named)
 }
 
 fn insert(

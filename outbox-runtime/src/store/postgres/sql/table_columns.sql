@@ -1,3 +1,7 @@
-SELECT attname::text
+-- $1 table. Returns the name and type of each column, whether it accepts NULL, whether it is generated, and whether it
+-- is an identity column that refuses other values.
+SELECT attname::text, format_type(coalesce(nullif(typbasetype, 0), atttypid), NULL), NOT attnotnull,
+    attgenerated <> '', attidentity = 'a'
 FROM pg_attribute
+JOIN pg_type ON pg_type.oid = atttypid
 WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped

@@ -1,0 +1,215 @@
+//! `unique(...)` on the struct: its fields, and its code.
+
+use proc_macro2::TokenStream;
+use quote::{ToTokens, format_ident, quote, quote_spanned};
+use syn::{GenericArgument, Ident, PathArguments, Type, Visibility};
+
+use crate::diagnostics::Diagnostics;
+use crate::item::{Column, ColumnKind, Role, error_span, name_hash, unraw};
+use crate::runtime_path::RuntimePath;
+
+/// A unique key.
+pub(super) struct UniqueKey {
+    /// The name of the function that creates it, such as `by_email`.
+    function: Ident,
+    parts: Vec<Part>,
+}
+
+/// A field of the aggregate, or a field of its composite id.
+struct Part {
+    column: Column,
+    of_id: Option<Ident>,
+}
+
+impl UniqueKey {
+    /// Finds the fields of each key among `columns`.
+    pub(super) fn read_all(
+        keys: &[Vec<Vec<Ident>>],
+        columns: &[&Column],
+        diagnostics: &Diagnostics,
+    ) -> Vec<Self> {
+        let mut all: Vec<Self> = Vec::new();
+        for key in keys
+            .iter()
+            .filter_map(|key| Self::read(key, columns, diagnostics))
+        {
+            if all.iter().any(|other| other.function == key.function) {
+                diagnostics.error(&key.function, "duplicate unique key; remove one of them");
+            }
+            all.push(key);
+        }
+        all
+    }
+
+    fn read(paths: &[Vec<Ident>], columns: &[&Column], diagnostics: &Diagnostics) -> Option<Self> {
+        let mut names: Vec<String> = Vec::new();
+        let mut parts = Vec::new();
+        for path in paths {
+            parts.push(Part::read(path, columns, diagnostics)?);
+            let last = path.last()?;
+            if names.contains(&unraw(last)) {
+                diagnostics.error(
+                    last,
+                    format!("this key already has a field `{last}`; remove or rename one of them"),
+                );
+                return None;
+            }
+            names.push(unraw(last));
+        }
+        let span = paths.first()?.first()?.span();
+        Some(Self {
+            function: format_ident!("by_{}", names.join("_and_"), span = span),
+            parts,
+        })
+    }
+
+    /// The call that adds its columns to a `TableMapping`.
+    pub(super) fn mapping(&self, runtime: &RuntimePath) -> TokenStream {
+        let role = quote!(#runtime::ColumnRole::Written);
+        let names = self.parts.iter().map(|part| match part.id_part(runtime) {
+            Some(id_part) => {
+                let prefix = &part.column.name;
+                quote!(#runtime::ColumnNames::add(names, #role, #prefix, #id_part::COLUMN);)
+            }
+            None => part.column.add_name(&role, &quote!(""), runtime),
+        });
+        quote!(.unique(&#runtime::ColumnNames::collect(|names| { #(#names)* })))
+    }
+
+    /// The function that creates the key with this index.
+    pub(super) fn function(
+        &self,
+        index: usize,
+        visibility: &Visibility,
+        runtime: &RuntimePath,
+    ) -> TokenStream {
+        let function = &self.function;
+        let parameters = self.parts.iter().map(|part| {
+            let name = part.name();
+            let ty = match inside_option(&part.column.ty) {
+                Some(inner) => quote!(#inner),
+                None => part.column(runtime).ty.into_token_stream(),
+            };
+            quote!(#name: &(impl #runtime::ToOwned<Owned = #ty> + ?::core::marker::Sized))
+        });
+        let values = self.parts.iter().map(|part| {
+            let name = part.name();
+            match inside_option(&part.column.ty) {
+                Some(_) => quote!(::core::option::Option::Some(#runtime::ToOwned::to_owned(#name))),
+                None => quote!(#runtime::ToOwned::to_owned(#name)),
+            }
+        });
+        quote! {
+            /// A unique key of this aggregate, for `UnitOfWork::find_by`.
+            #[allow(dead_code, private_bounds, private_interfaces)]
+            #visibility fn #function(#(#parameters),*) -> #runtime::UniqueKey<Self> {
+                #runtime::UniqueKey::__new(#index, (#(#values,)*))
+            }
+        }
+    }
+
+    /// The columns of its parts.
+    pub(super) fn columns(&self, runtime: &RuntimePath) -> Vec<Column> {
+        self.parts.iter().map(|part| part.column(runtime)).collect()
+    }
+
+    /// The statements that add the key's `values` to `output`.
+    pub(super) fn write(&self, runtime: &RuntimePath) -> TokenStream {
+        let columns = self.columns(runtime);
+        let types = columns.iter().map(|column| &column.ty);
+        let writes = columns.iter().enumerate().map(|(index, column)| {
+            let index = syn::Index::from(index);
+            column.write_value(&quote!(&values.#index), runtime)
+        });
+        quote! {
+            let values = #runtime::key_values::<(#(#types,)*)>(values)?;
+            #(#writes)*
+        }
+    }
+}
+
+impl Part {
+    fn read(path: &[Ident], columns: &[&Column], diagnostics: &Diagnostics) -> Option<Self> {
+        let (field, rest) = path.split_first()?;
+        let Some(column) = columns.iter().find(|column| column.field == *field) else {
+            let known: Vec<_> = columns
+                .iter()
+                .map(|column| format!("`{}`", column.field))
+                .collect();
+            diagnostics.error(
+                field,
+                format!(
+                    "`{field}` is not a field with a column; write one of {}",
+                    known.join(", ")
+                ),
+            );
+            return None;
+        };
+        let is_composite = column.role == Role::Id && column.kind == ColumnKind::Embedded;
+        let problem = match rest {
+            [] if column.kind == ColumnKind::Json => Some((
+                field,
+                "a unique key can't contain JSON; store the value in a plain column",
+            )),
+            [] => None,
+            [_] if is_composite => None,
+            [.., last] => Some((
+                last,
+                "a unique key can refer only to the fields of a composite id; name the whole field, or make this value a field of the aggregate",
+            )),
+        };
+        if let Some((tokens, message)) = problem {
+            diagnostics.error(tokens, message);
+            return None;
+        }
+        Some(Self {
+            column: Column::clone(column),
+            of_id: rest.first().cloned(),
+        })
+    }
+
+    fn name(&self) -> &Ident {
+        self.of_id.as_ref().unwrap_or(&self.column.field)
+    }
+
+    /// The path of its `IdPart`, if it is a field of the id.
+    fn id_part(&self, runtime: &RuntimePath) -> Option<TokenStream> {
+        let field = self.of_id.as_ref()?;
+        let (ty, hash) = (&self.column.ty, name_hash(field));
+        let span = error_span(field.span());
+        let runtime = &runtime.at(span);
+        Some(quote_spanned!(span=> <#ty as #runtime::IdPart<#hash>>))
+    }
+
+    /// Its column, with the type of its values.
+    fn column(&self, runtime: &RuntimePath) -> Column {
+        let column = self.column.clone();
+        match self.id_part(runtime) {
+            Some(id_part) => Column {
+                ty: Type::Verbatim(quote!(#id_part::Value)),
+                kind: ColumnKind::Plain,
+                ..column
+            },
+            None => column,
+        }
+    }
+}
+
+/// `T` for `Option<T>`. No row equals `NULL`, so a key needs a value.
+fn inside_option(ty: &Type) -> Option<&Type> {
+    let Type::Path(path) = ty else {
+        return None;
+    };
+    let last = path
+        .path
+        .segments
+        .last()
+        .filter(|last| last.ident == "Option")?;
+    match &last.arguments {
+        PathArguments::AngleBracketed(arguments) => match arguments.args.first()? {
+            GenericArgument::Type(inner) => Some(inner),
+            _ => None,
+        },
+        _ => None,
+    }
+}

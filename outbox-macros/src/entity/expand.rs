@@ -1,0 +1,92 @@
+//! The generated code of an entity.
+
+use proc_macro2::TokenStream;
+use quote::{quote, quote_spanned};
+use syn::spanned::Spanned;
+
+use crate::item::{
+    Role, add_names, bounds, check_columns, default_fields, error_span, is_option, unraw,
+};
+use crate::runtime_path::RuntimePath;
+
+use super::model::Entity;
+
+pub(super) fn expand(entity: &Entity, runtime: &RuntimePath) -> TokenStream {
+    let Entity {
+        ident, id, others, ..
+    } = entity;
+    let (id_field, id_type) = (&id.field, &id.ty);
+    let columns = || [id].into_iter().chain(others);
+    let names = add_names(columns(), runtime);
+    let id_source = entity.id_source.value(runtime);
+    let generated_id = entity
+        .id_source
+        .implement(ident, &unraw(ident), id, runtime);
+    let bounds = bounds(columns(), runtime);
+    let write_id = id.write_value(&quote!(id), runtime);
+    let written = others.iter().filter(|column| column.role == Role::Written);
+    let writes = written.map(|column| column.write(runtime));
+    let reads = columns().map(|column| column.read_from_row(runtime));
+    let defaults = default_fields(&entity.skipped);
+    let types = columns().map(|column| column.column_type(runtime));
+    let checks = check_columns(columns(), runtime);
+    let is_optional = is_option(id_type, runtime);
+    let id_check = quote_spanned! {error_span(id_type.span())=>
+        const _: () = ::core::assert!(
+            !#is_optional,
+            "the id of an entity can't be optional; remove the `Option`, write `#[entity(generated)]` on it, and take new ids from `uow.next_id`"
+        );
+    };
+    quote! {
+        #checks
+        #id_check
+        #generated_id
+
+        #[automatically_derived]
+        impl #runtime::Child for #ident {
+            type Id = #id_type;
+
+            fn child_id(child: &Self) -> &Self::Id {
+                &child.#id_field
+            }
+
+            fn table(name: &::core::primitive::str) -> #runtime::Table {
+                #runtime::Table::new::<Self>(name, #names, #id_source)
+            }
+        }
+
+        #[automatically_derived]
+        impl<__DB: #runtime::Values> #runtime::ChildRow<__DB> for #ident
+        where
+            #bounds
+        {
+            fn write_id(
+                id: &Self::Id,
+                output: &mut #runtime::Output<'_, __DB>,
+            ) -> ::core::result::Result<(), #runtime::BoxDynError> {
+                #write_id
+                ::core::result::Result::Ok(())
+            }
+
+            fn write_fields(
+                &self,
+                output: &mut #runtime::Output<'_, __DB>,
+            ) -> ::core::result::Result<(), #runtime::BoxDynError> {
+                #(#writes)*
+                ::core::result::Result::Ok(())
+            }
+
+            fn read_child(
+                row: &<__DB as #runtime::sqlx::Database>::Row,
+                first: ::core::primitive::usize,
+            ) -> ::core::result::Result<Self, #runtime::sqlx::Error> {
+                let columns = &mut #runtime::Columns::<__DB>::starting_at(row, first);
+                ::core::result::Result::Ok(Self { #(#reads,)* #defaults })
+            }
+
+            fn child_types(types: &mut #runtime::ColumnTypes<__DB>) {
+                #(#types)*
+            }
+        }
+    }
+}

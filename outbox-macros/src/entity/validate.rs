@@ -1,0 +1,37 @@
+//! Checks an entity and reports errors.
+
+use syn::Item;
+
+use crate::diagnostics::Diagnostics;
+use crate::item::{
+    AnnotatedField, IdSource, check_distinct, find_id, named_struct, reject_generics,
+};
+
+use super::attr::FIELD_SYNTAX;
+use super::model::Entity;
+
+pub(super) fn validate(item: &Item, diagnostics: &Diagnostics) -> Option<Entity> {
+    let item = named_struct(item, "entity", diagnostics)?;
+    reject_generics(&item.generics, "entity", diagnostics);
+    let fields = AnnotatedField::read_all(item, &FIELD_SYNTAX, diagnostics);
+    let id = find_id(item, &fields, "entity", diagnostics)?;
+    let (mut others, mut skipped) = (Vec::new(), Vec::new());
+    id.check_arguments(true, diagnostics);
+    for field in fields.iter().filter(|field| field.ident != id.ident) {
+        field.check_arguments(false, diagnostics);
+        match field.skip {
+            Some(_) => skipped.push((field.ident.clone(), field.field.ty.clone())),
+            None => others.push(field.column(false, diagnostics)),
+        }
+    }
+    let id_column = id.column(true, diagnostics);
+    check_distinct([&id_column].into_iter().chain(&others), diagnostics);
+    others.sort_by_key(|column| column.role);
+    Some(Entity {
+        ident: item.ident.clone(),
+        id: id_column,
+        id_source: IdSource::read(&id.arguments, diagnostics),
+        others,
+        skipped,
+    })
+}

@@ -1,0 +1,88 @@
+//! Creates errors of the database, and answers questions about their causes.
+
+use sqlx::error::DatabaseError;
+
+use super::{Cause, Error, LOG_CHANGED, classify};
+
+impl Error {
+    pub(crate) fn database(operation: &'static str) -> impl FnOnce(sqlx::Error) -> Self {
+        move |source| Self::Database { operation, source }
+    }
+
+    /// The error of a commit, or of a statement that commits on its own.
+    pub(crate) fn committing(source: sqlx::Error) -> Self {
+        if classify(&source).cause == Cause::ConnectionLost {
+            return Self::CommitOutcomeUnknown { source };
+        }
+        Self::Database {
+            operation: "committing",
+            source,
+        }
+    }
+
+    /// Whether another unit of work changed or added the aggregate first. A retry can succeed.
+    pub fn is_version_conflict(&self) -> bool {
+        matches!(
+            self,
+            Self::VersionConflict { .. } | Self::KeyConflict { .. }
+        )
+    }
+
+    /// The constraint that a write has violated, such as a unique index.
+    ///
+    /// On PostgreSQL this is its name. SQLite reports the columns of a unique index, such as `buyers.email`, and nothing
+    /// about a foreign key.
+    pub fn constraint(&self) -> Option<&str> {
+        violated_constraint(self.of_client()?.as_database_error()?)
+    }
+
+    fn of_client(&self) -> Option<&sqlx::Error> {
+        match self {
+            Self::Database { source, .. } => Some(source),
+            _ => None,
+        }
+    }
+
+    fn has_cause(&self, cause: Cause) -> bool {
+        self.of_client()
+            .is_some_and(|error| classify(error).cause == cause)
+    }
+
+    /// Whether a statement took too long, or waited too long for a lock.
+    pub(crate) fn is_timeout(&self) -> bool {
+        matches!(self.of_client(), Some(sqlx::Error::Io(error)) if error.kind() == std::io::ErrorKind::TimedOut)
+            || self.has_cause(Cause::LockTimeout)
+    }
+
+    pub(crate) fn is_read_only(&self) -> bool {
+        matches!(self, Self::ReadOnly) || self.has_cause(Cause::ReadOnly)
+    }
+
+    /// Whether a statement has found that the outbox does not match its [`Anchor`](crate::store::Anchor).
+    pub(crate) fn is_log_changed(&self) -> bool {
+        matches!(self.of_client(), Some(sqlx::Error::InvalidArgument(text)) if text == LOG_CHANGED)
+            || self.has_cause(Cause::LogChanged)
+    }
+
+    /// Whether a retry of the unit of work can succeed.
+    pub fn is_transient(&self) -> bool {
+        match self {
+            Self::VersionConflict { .. }
+            | Self::KeyConflict { .. }
+            | Self::Busy { .. }
+            | Self::DeferredTransaction { .. }
+            | Self::ReadOnly => true,
+            Self::Database { source, .. } => classify(source).is_transient,
+            _ => false,
+        }
+    }
+}
+
+/// A database without the names of constraints has them in the text of the error.
+pub(in crate::store) fn violated_constraint(error: &dyn DatabaseError) -> Option<&str> {
+    let in_text = || Some(error.message().split_once(" constraint failed: ")?.1);
+    match error.kind() {
+        sqlx::error::ErrorKind::Other => error.constraint(),
+        _ => error.constraint().or_else(in_text),
+    }
+}

@@ -1,0 +1,258 @@
+//! The statement of a commit.
+//!
+//! Each write `n` has a CTE `w{n}`, which returns one row if it and all earlier writes have succeeded. The next write
+//! runs only then, which also determines their order. The inserts of events depend on the last one.
+//!
+//! If the only write is that of an aggregate's row and does not match, the statement writes nothing, and the number of
+//! affected rows is 0. With several writes, earlier ones may already have an effect. Then the main query raises an error,
+//! which rolls back the statement. An update or a delete that hits several aggregates always raises an error.
+
+use std::collections::HashMap;
+use std::ptr;
+use std::sync::{Arc, Mutex};
+
+use sqlx::Postgres;
+
+use super::events::InsertShape;
+use crate::lock::lock;
+use crate::store::write::SEVERAL_ROWS;
+use crate::store::{Change, RowWrite, Store, WriteStep};
+
+/// Marks the error that the statement raises on purpose if a row has another version or already exists.
+pub(super) const CONFLICT: &str = "outbox-conflict:";
+
+/// The inserts of stored, scheduled and rescheduled events.
+pub(super) type Inserts = [Option<InsertShape>; 3];
+
+/// The statement for `rows`. It first locks those with the indexes `locks`, in this order.
+pub(super) fn statement(
+    store: &Store<Postgres>,
+    rows: &[RowWrite],
+    locks: Vec<usize>,
+    inserts: Inserts,
+) -> Arc<str> {
+    let row = |row: &RowWrite| {
+        (
+            ptr::from_ref(row.table).addr(),
+            row.step,
+            row.first_argument,
+        )
+    };
+    let shape = Shape {
+        rows: rows.iter().map(row).collect(),
+        locks,
+        inserts,
+    };
+    let commits = &store.own.commits;
+    commits.get_or_create(shape, |shape| text(store, rows, shape))
+}
+
+/// A statement that only locks the aggregates of `rows`, in this order.
+pub(super) fn lock_statement<'r>(rows: impl Iterator<Item = &'r RowWrite>) -> String {
+    let locks = locks(rows);
+    with(&locks, &format!("SELECT {}", after_locks(locks.len())))
+}
+
+/// Determines the SQL of a commit.
+#[derive(Debug, PartialEq, Eq, Hash)]
+struct Shape {
+    /// For each write: the address of its table, the step, and the number of arguments before its own.
+    rows: Vec<(usize, WriteStep, usize)>,
+    locks: Vec<usize>,
+    inserts: Inserts,
+}
+
+/// A cache of statements by their shape, because creating the SQL takes longer than binding the arguments.
+#[derive(Debug, Default)]
+pub(super) struct CommitStatements(Mutex<HashMap<Shape, Arc<str>>>);
+
+/// Maximum number of cached statements. Each connection caches 100 prepared statements.
+const MAX_STATEMENTS: usize = 200;
+/// Maximum number of writes in a cached statement. Larger commits rarely have the same shape.
+const MAX_ROWS: usize = 8;
+
+impl CommitStatements {
+    fn get_or_create(&self, shape: Shape, text: impl FnOnce(&Shape) -> String) -> Arc<str> {
+        if shape.rows.len() > MAX_ROWS {
+            return text(&shape).into();
+        }
+        let mut known = lock(&self.0);
+        if let Some(text) = known.get(&shape) {
+            return Arc::clone(text);
+        }
+        if known.len() >= MAX_STATEMENTS {
+            known.clear();
+        }
+        let text = Arc::from(text(&shape));
+        known.insert(shape, Arc::clone(&text));
+        text
+    }
+}
+
+/// A name and its query.
+type Cte = (String, String);
+
+fn text(store: &Store<Postgres>, rows: &[RowWrite], shape: &Shape) -> String {
+    let inserts = shape.inserts.iter().flatten();
+    let inserts = inserts.enumerate().map(|(n, insert)| {
+        let select = insert.insert(store).after(rows.len());
+        (
+            format!("events{n}"),
+            format!("{select}\n{}", insert.on_conflict(store)),
+        )
+    });
+    let inserts: Vec<_> = inserts.collect();
+    let mut parts = locks(shape.locks.iter().filter_map(|index| rows.get(*index)));
+    let needs_check = !matches!(
+        rows,
+        [] | [RowWrite {
+            step: WriteStep::Insert | WriteStep::Update | WriteStep::Archive | WriteStep::Delete,
+            ..
+        }]
+    );
+    match rows {
+        [row] if row.step == WriteStep::Insert && inserts.is_empty() => {
+            return row.sql::<Postgres>("true");
+        }
+        // No check follows, so `w0` is the check.
+        [row] if !needs_check && row.step != WriteStep::Insert => parts.extend([
+            ("hit".to_owned(), returning(row, "true")),
+            (
+                "w0".to_owned(),
+                format!("SELECT 1 FROM hit HAVING {} = 1", count(0)),
+            ),
+        ]),
+        _ => {
+            let mut condition = after_locks(parts.len());
+            for (n, row) in rows.iter().enumerate() {
+                push_write(&mut parts, row, n, &condition);
+                condition = format!("(SELECT count(*) FROM w{n}) = 1");
+            }
+        }
+    }
+    parts.extend(inserts);
+    // Without a check, the last part is the main query. Its number of affected rows shows whether the row matched.
+    let main = match needs_check {
+        true => check(rows.len()),
+        false => parts.pop().map(|(_, sql)| sql).unwrap_or_default(),
+    };
+    with(&parts, &main)
+}
+
+fn with(parts: &[Cte], main: &str) -> String {
+    if parts.is_empty() {
+        return main.to_owned();
+    }
+    let parts = parts.iter().map(|(name, sql)| format!("{name} AS ({sql})"));
+    format!("WITH {}\n{main}", parts.collect::<Vec<_>>().join(",\n"))
+}
+
+fn push_write(parts: &mut Vec<Cte>, row: &RowWrite, n: usize, condition: &str) {
+    let write = returning(row, condition);
+    if row.step.is_of_root() {
+        return parts.push((format!("w{n}"), write));
+    }
+    let least = match row.step.needs_all_rows() {
+        true => row.after_id(),
+        false => "0".to_owned(),
+    };
+    let succeeded = format!(
+        "SELECT 1 WHERE {condition} AND (SELECT count(*) FROM outbox_children{n}) >= {least}"
+    );
+    parts.extend([
+        (format!("outbox_children{n}"), write),
+        (format!("w{n}"), succeeded),
+    ]);
+}
+
+/// Later parts of the statement count the rows that a write has hit.
+fn returning(row: &RowWrite, condition: &str) -> String {
+    match row.step {
+        WriteStep::Lock => row.sql::<Postgres>(condition),
+        _ => row.sql::<Postgres>(condition) + " RETURNING 1",
+    }
+}
+
+/// CTEs that lock the rows one after another, as strongly as their writes will.
+fn locks<'r>(rows: impl Iterator<Item = &'r RowWrite>) -> Vec<Cte> {
+    let lock = |(n, row): (usize, &RowWrite)| {
+        let strength = match row.change == Change::Delete && row.step != WriteStep::Archive {
+            true => "UPDATE",
+            false => "NO KEY UPDATE",
+        };
+        let sql = format!(
+            "SELECT 1 FROM {} WHERE {} AND {} FOR {strength}",
+            row.table.root.quoted::<Postgres>(),
+            row.has_id::<Postgres>(),
+            after_locks(n),
+        );
+        (format!("outbox_lock{n}"), sql)
+    };
+    rows.enumerate().map(lock).collect()
+}
+
+/// A condition that is true, after the first `count` locks are taken.
+fn after_locks(count: usize) -> String {
+    match count.checked_sub(1) {
+        Some(last) => format!("(SELECT count(*) FROM outbox_lock{last}) >= 0"),
+        None => "true".to_owned(),
+    }
+}
+
+/// The number of rows that the write with the index `n` has hit. For more than one, it raises an error with the index.
+fn count(n: usize) -> String {
+    format!(
+        "CASE WHEN count(*) > 1 THEN CAST('{SEVERAL_ROWS}{n}:' || count(*)::text AS bigint) ELSE count(*) END"
+    )
+}
+
+/// The main query for several writes. It raises an error that contains the index of the first one that has failed.
+fn check(rows: usize) -> String {
+    let counts: Vec<_> = (0..rows)
+        .map(|n| format!("(SELECT {} FROM w{n})", count(n)))
+        .collect();
+    let sum = counts.join(" + ");
+    // The cast fails on purpose. It depends on the counts, so the planner can't evaluate it early.
+    format!(
+        "SELECT CASE WHEN {sum} = {rows} THEN {rows}::bigint \
+         ELSE CAST('{CONFLICT}' || ({sum})::text AS bigint) END"
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn shape(rows: usize, first_argument: usize) -> Shape {
+        Shape {
+            rows: vec![(1, WriteStep::Update, first_argument); rows],
+            locks: Vec::new(),
+            inserts: [None; 3],
+        }
+    }
+
+    #[test]
+    fn statements_are_cached_by_shape() {
+        let statements = CommitStatements::default();
+        let first = statements.get_or_create(shape(1, 0), |_| "one".to_owned());
+        let again = statements.get_or_create(shape(1, 0), |_| "another".to_owned());
+        assert!(Arc::ptr_eq(&first, &again));
+        let other = statements.get_or_create(shape(1, 3), |_| "other".to_owned());
+        assert_eq!((&*first, &*other), ("one", "other"));
+    }
+
+    #[test]
+    fn the_cache_has_a_limited_size() {
+        let statements = CommitStatements::default();
+        for n in 0..3 * MAX_STATEMENTS {
+            let text = statements.get_or_create(shape(1, n), |_| n.to_string());
+            assert_eq!(*text, *n.to_string());
+        }
+        for rows in MAX_ROWS + 1..MAX_ROWS + 100 {
+            statements.get_or_create(shape(rows, 0), |_| String::new());
+        }
+        let kept = lock(&statements.0);
+        assert!(kept.len() <= MAX_STATEMENTS);
+        assert!(kept.keys().all(|shape| shape.rows.len() <= MAX_ROWS));
+    }
+}

@@ -1,0 +1,32 @@
+//! Reports changes that are lost because `add` or `commit` was forgotten.
+//!
+//! A drop looks the same after a mistake and after an early return, so what happens around it decides:
+//!
+//! - `scope.rs`: the call of a handler and an attempt of `Outbox::retry` have a result. A drop is a mistake if it is
+//!   `Ok`. The scope also recognises a lost race of "find or create".
+//! - `tasks.rs`: elsewhere, the last commit of the same task is the evidence.
+//! - `tracker.rs`: the part of a unit of work that informs both.
+//! - `report.rs`: the log lines.
+
+mod report;
+mod scope;
+mod tasks;
+mod tracker;
+
+pub(super) use scope::note_error;
+pub(crate) use scope::{Notes, scoped};
+pub(super) use tasks::transaction_committed;
+pub(super) use tracker::Tracker;
+
+use crate::domain::{FirstEvent, Unadded};
+
+/// Starts to receive the drops of new aggregates. A program without a unit of work never calls it.
+fn observe_aggregates() {
+    Unadded::on_drop(aggregate_dropped);
+}
+
+fn aggregate_dropped(event: FirstEvent) {
+    if !std::thread::panicking() && !scope::aggregate_dropped(event) {
+        tasks::aggregate_dropped(event);
+    }
+}

@@ -1,0 +1,91 @@
+use std::any::TypeId;
+
+use super::connection::dead_connection;
+use super::work::UnitOfWork;
+use crate::store::{Backend, Error, GeneratedId, Generates, Row, table_of};
+
+/// Ids from the database.
+impl<DB: Backend> UnitOfWork<'_, DB> {
+    /// Takes the next id for an aggregate or an entity, so that its first event can contain it.
+    ///
+    /// On PostgreSQL this opens no transaction, and no id is returned twice. On SQLite it opens the transaction, and a
+    /// rollback frees the id. So use the id in this unit of work.
+    ///
+    /// ```
+    /// # use outbox_runtime::prelude::*;
+    /// #[aggregate(table = "orders")]
+    /// pub struct Order {
+    ///     #[aggregate(generated)]
+    ///     id: i64,
+    ///     root: AggregateRoot,
+    /// }
+    ///
+    /// # #[cfg(feature = "sqlite")]
+    /// async fn place(uow: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
+    ///     let id = uow.next_id::<Order>().await?;
+    ///     uow.add(&mut Order { id, root: AggregateRoot::new() }).await
+    /// }
+    /// ```
+    ///
+    /// # Errors
+    /// [`Error::Mapping`] if the sequence is missing, [`Error::Database`] if the database fails.
+    ///
+    /// # Cancel safety
+    /// See [`UnitOfWork`].
+    pub async fn next_id<T: GeneratedId>(&mut self) -> Result<T::Value, Error>
+    where
+        DB: Generates<T>,
+    {
+        let id = self.next_ids::<T>(1).await?.pop();
+        id.ok_or_else(|| Error::database(TAKING)(sqlx::Error::RowNotFound))
+    }
+
+    /// Takes `count` ids like [`next_id`](Self::next_id), with one query.
+    ///
+    /// # Errors
+    /// The errors of [`next_id`](Self::next_id).
+    ///
+    /// # Cancel safety
+    /// See [`UnitOfWork`].
+    pub async fn next_ids<T: GeneratedId>(&mut self, count: usize) -> Result<Vec<T::Value>, Error>
+    where
+        DB: Generates<T>,
+    {
+        let refused = |problem| Error::Mapping {
+            aggregate_type: T::TYPE_NAME,
+            problem,
+        };
+        let table = table_of(TypeId::of::<T>(), !DB::SINGLE_WRITER).map_err(refused)?;
+        if count == 0 {
+            return Ok(Vec::new());
+        }
+        self.step.begin()?;
+        if DB::SINGLE_WRITER {
+            self.check_transaction().await?;
+        }
+        let lost = self.session.lost(&self.outbox);
+        let connection = match DB::SINGLE_WRITER {
+            true => self.session.writer(&self.outbox).await?,
+            false => self.session.reader(&self.outbox).await?,
+        };
+        let (id_type, count) = (DB::id_type(), i64::try_from(count).unwrap_or(i64::MAX));
+        let rows = tokio::select! {
+            biased;
+            rows = DB::next_ids(connection, table, &id_type, count) => rows,
+            () = lost => Err(dead_connection()),
+        };
+        let rows = rows
+            .map_err(Error::database(TAKING))
+            .inspect_err(|error| self.outbox.notice(error))
+            .map_err(|error| self.explain(error))?;
+        let read = |row: &DB::Row| match row.is_null(0) {
+            Ok(true) => Err(refused(table.no_sequence())),
+            _ => DB::read_id(row).map_err(Error::database(TAKING)),
+        };
+        let ids = rows.iter().map(read).collect::<Result<_, _>>()?;
+        self.step.finish();
+        Ok(ids)
+    }
+}
+
+const TAKING: &str = "taking the next id";

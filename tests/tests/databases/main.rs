@@ -10,6 +10,7 @@
 
 mod column_types;
 mod connections;
+mod documented_types;
 mod notes;
 mod old_data;
 mod pgbouncer;

@@ -7,6 +7,7 @@ use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase, bank};
 
 use crate::column_types::{Parcel, Reading};
+use crate::documented_types::{PostgresSample, SqliteSample};
 
 typed_id! { pub struct NoteId(i64); }
 
@@ -48,6 +49,8 @@ pub fn app<DB: Backend>(outbox: &Outbox<DB>) -> App<DB> {
         .select_consumers(|name| name == "filing")
         .without_table_check::<Reading>()
         .without_table_check::<Parcel>()
+        .without_table_check::<PostgresSample>()
+        .without_table_check::<SqliteSample>()
 }
 
 pub async fn take_note<DB: NotesDb>(outbox: &Outbox<DB>, id: i64) {

@@ -1,0 +1,25 @@
+//! The mapping of aggregates to existing tables, on both databases.
+#![cfg(all(feature = "sqlite", feature = "postgres"))]
+#![allow(
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::panic,
+    clippy::indexing_slicing
+)]
+
+mod child_columns;
+mod children;
+mod conflicts;
+mod crashes;
+mod equal_columns;
+mod finding;
+mod money;
+mod playlist;
+mod random_changes;
+mod schemas;
+mod snapshots;
+mod startup;
+mod statements;
+mod steps;
+mod update;
+mod write_order;

@@ -4,7 +4,7 @@ use outbox_runtime::prelude::*;
 pub struct Money {
     #[value_object(colum = "amount")]
     cents: i64,
-    #[value_object(embed)]
+    #[value_object(skip)]
     rate: i64,
     #[value_object]
     currency: String,

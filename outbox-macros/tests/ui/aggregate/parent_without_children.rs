@@ -1,0 +1,17 @@
+use outbox_runtime::entity;
+use outbox_runtime::prelude::*;
+
+#[entity]
+pub struct Line {
+    id: i64,
+}
+
+#[aggregate]
+pub struct Order {
+    id: i64,
+    #[aggregate(parent = "order_id")]
+    lines: Vec<Line>,
+    root: AggregateRoot,
+}
+
+fn main() {}

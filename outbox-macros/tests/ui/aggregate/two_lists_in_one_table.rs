@@ -1,0 +1,18 @@
+use outbox_runtime::prelude::*;
+
+#[value_object]
+pub struct Recipient {
+    address: String,
+}
+
+#[aggregate]
+pub struct Mail {
+    id: i64,
+    #[aggregate(children = "recipients")]
+    to: Vec<Recipient>,
+    #[aggregate(children = "recipients")]
+    cc: Vec<Recipient>,
+    root: AggregateRoot,
+}
+
+fn main() {}

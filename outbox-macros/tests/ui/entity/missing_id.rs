@@ -1,0 +1,8 @@
+use outbox_runtime::entity;
+
+#[entity]
+pub struct Line {
+    sku: String,
+}
+
+fn main() {}

@@ -17,6 +17,7 @@ use tokio::time::{Instant, sleep};
 
 use self::bare::Work;
 pub(crate) use self::bare::create_kafka_topic;
+use super::children::Cart;
 use super::inbox::messages;
 use super::relay::{fill, publish as publish_backlog, reset_positions};
 use crate::domain::{CREATE_ACCOUNTS, Deposited};
@@ -113,6 +114,7 @@ async fn handle_backlog(database: &Database, url: &str, rows: i64) -> Result<[f6
     let app = App::new(outbox)
         .broker(connect(url)?)
         .select_consumers(|name| name == CONSUMER)
+        .without_table_check::<Cart>()
         .start()
         .await?;
     let handled = || app.counts().consumers.handled;

@@ -16,6 +16,7 @@ use tokio::task::block_in_place;
 use tokio::time::{interval, sleep};
 
 use super::brokers::create_kafka_topic;
+use super::children::Cart;
 use crate::domain::{Account, Deposited};
 use crate::measure::{Bench, Comparison, Goal, side};
 use crate::postgres::{Database, create_accounts};
@@ -81,6 +82,7 @@ async fn ours(database: &Database) -> Result<[f64; 1]> {
             BrokerOptions::new().topics(topics),
         )?)
         .select_consumers(|name| name == CONSUMER)
+        .without_table_check::<Cart>()
         .start()
         .await?;
     let mut commit = async || -> Result<()> {

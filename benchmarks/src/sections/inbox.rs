@@ -15,6 +15,7 @@ use tokio::task::JoinSet;
 use tokio::time::Instant;
 use uuid::Uuid;
 
+use super::children::Cart;
 use crate::domain::Deposited;
 use crate::measure::{Bench, Comparison, Goal, side};
 use crate::postgres::create_accounts;
@@ -132,6 +133,7 @@ pub(crate) async fn handle<DB: Backend>(
         .without_relay()
         .consumer_options(options.clone())
         .select_consumers(move |name| name == consumer)
+        .without_table_check::<Cart>()
         .start()
         .await?;
     app.started().await;

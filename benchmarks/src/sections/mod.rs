@@ -1,4 +1,5 @@
 mod brokers;
+mod children;
 mod commit;
 mod compile;
 mod failover;
@@ -29,6 +30,7 @@ macro_rules! sections {
 
 const ALL: &[Section] = sections! {
     "commit", "change aggregates and store their events", commit::run;
+    "children", "change and load aggregates with children", children::run;
     "wakeup", "the cost of waking the relay", commit::wakeup;
     "relay", "publish a backlog", relay::run;
     "instances", "four relays and one", relay::instances;

@@ -170,9 +170,8 @@ async fn change_city<DB: Stores<Customer>>(
     city: &str,
 ) -> Result<(), ShopError> {
     let mut uow = outbox.begin(MessageContext::new()).await?;
-    let mut customer = uow.get::<Customer>(id).await?;
-    customer.move_to(city)?;
-    uow.save(&mut customer).await?;
+    uow.update(id, |customer: &mut Customer| customer.move_to(city))
+        .await??;
     uow.commit().await?;
     Ok(())
 }

@@ -101,9 +101,8 @@ async fn reserve_stock(
             limit: limits.per_order,
         });
     }
-    let mut stock = uow.get::<Stock>(&event.sku).await?;
-    stock.reserve(&event.order_id, event.quantity)?;
-    uow.save(&mut stock).await?;
+    let reserve = |stock: &mut Stock| stock.reserve(&event.order_id, event.quantity);
+    uow.update(&event.sku, reserve).await??;
     Ok(()) // the inbox row, the stock and StockReserved commit together
 }
 // ANCHOR_END: handler

@@ -109,10 +109,10 @@ async fn note_invoice(
     event: Envelope<InvoiceIssued>,
     uow: &mut UnitOfWork<'_, Sqlite>,
 ) -> Result<()> {
-    let mut order = uow.get::<Order>(&event.order_id).await?;
-    order.mark_invoiced();
+    uow.update(&event.order_id, |order: &mut Order| order.mark_invoiced())
+        .await?;
     println!("{} is invoiced", event.order_id);
-    uow.save(&mut order).await
+    Ok(())
 }
 // ANCHOR_END: handlers
 

@@ -2,104 +2,93 @@
 
 use book_listings::{SqliteFile, postgres};
 use outbox_runtime::prelude::*;
-use outbox_runtime::{Aggregate, CustomPersistence, Error, RowLock};
-use serde::{Deserialize, Serialize};
-use sqlx::{Row, Sqlite, SqliteConnection};
+use outbox_runtime::{Generates, entity};
+use sqlx::{Sqlite, SqlitePool};
+
+type TestResult = Result<(), Box<dyn std::error::Error>>;
 
 // ANCHOR: id
 typed_id! {
     /// The id of an order.
-    pub struct OrderId(String);
+    pub struct OrderId(i64);
 }
 // ANCHOR_END: id
 
 #[domain_event(version = 1)]
 pub struct OrderPlaced {
     pub order_id: OrderId,
-    pub total_cents: i64,
 }
 
 #[domain_event(version = 1)]
-pub struct OrderCancelled {
+pub struct ItemRemoved {
     pub order_id: OrderId,
-    pub reason: String,
+    pub sku: String,
 }
 
-// ANCHOR: value_object
+// ANCHOR: order
+#[aggregate(table = "orders", events(OrderPlaced, ItemRemoved))]
+pub struct Order {
+    #[aggregate(sequence = "order_ids")]
+    id: OrderId,
+    status: OrderStatus,
+    #[aggregate(embed)]
+    ship_to: Address,
+    #[aggregate(children = "order_items")]
+    items: Vec<OrderItem>,
+    root: AggregateRoot, // the version and the raised events
+}
+
+#[entity] // use outbox_runtime::entity;
+pub struct OrderItem {
+    #[entity(id)]
+    sku: String,
+    quantity: i32,
+}
+
 #[value_object]
-#[derive(Debug, Clone, PartialEq)]
-pub struct Money {
-    cents: i64,
-    #[value_object(column = "iso")]
-    currency: String,
+pub struct Address {
+    street: String,
+    city: String,
 }
-// ANCHOR_END: value_object
+// ANCHOR_END: order
 
-// ANCHOR: column_types
+// ANCHOR: status
 #[derive(Debug, Clone, Copy, PartialEq, sqlx::Type)]
 #[sqlx(type_name = "text", rename_all = "lowercase")]
 pub enum OrderStatus {
     Placed,
-    Cancelled,
+    Shipped,
 }
+// ANCHOR_END: status
 
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct OrderLine {
-    sku: String,
-    quantity: u32,
+#[derive(Debug, thiserror::Error)]
+pub enum OrderError {
+    #[error("the order is shipped")]
+    Shipped,
 }
-// ANCHOR_END: column_types
-
-// ANCHOR: order
-#[aggregate(table = "orders", events(OrderPlaced, OrderCancelled))]
-pub struct Order {
-    id: OrderId,
-    #[aggregate(column = "state")]
-    status: OrderStatus,
-    #[aggregate(embed)]
-    total: Money,
-    #[aggregate(json)]
-    lines: Vec<OrderLine>,
-    note: Option<String>,
-    #[aggregate(skip)]
-    warnings: Vec<String>,
-    root: AggregateRoot,
-}
-// ANCHOR_END: order
 
 // ANCHOR: behaviour
-#[derive(Debug, PartialEq)]
-pub enum OrderError {
-    CancelledBefore,
-}
-
 impl Order {
-    pub fn place(id: OrderId, total: Money, lines: Vec<OrderLine>) -> Self {
-        let placed = OrderPlaced {
-            order_id: id.clone(),
-            total_cents: total.cents,
-        };
+    pub fn place(id: OrderId, ship_to: Address, items: Vec<OrderItem>) -> Self {
         let mut order = Self {
-            id,
+            id: id.clone(),
             status: OrderStatus::Placed,
-            total,
-            lines,
-            note: None,
-            warnings: Vec::new(),
+            ship_to,
+            items,
             root: AggregateRoot::new(),
         };
-        order.raise(placed);
+        order.raise(OrderPlaced { order_id: id });
         order
     }
 
-    pub fn cancel(&mut self, reason: &str) -> Result<(), OrderError> {
-        if self.status == OrderStatus::Cancelled {
-            return Err(OrderError::CancelledBefore);
+    pub fn remove_item(&mut self, sku: &str) -> Result<(), OrderError> {
+        if self.status == OrderStatus::Shipped {
+            return Err(OrderError::Shipped);
         }
-        self.status = OrderStatus::Cancelled;
-        self.raise(OrderCancelled {
+        self.items.retain(|item| item.sku != sku);
+        self.raise(ItemRemoved {
             order_id: self.id.clone(),
-            reason: reason.to_owned(),
+            sku: sku.to_owned(),
         });
         Ok(())
     }
@@ -108,251 +97,225 @@ impl Order {
 
 const ORDERS: &str = include_str!("../../sql/orders.sql");
 
-fn an_order() -> Order {
-    let total = Money {
-        cents: 12_000,
-        currency: "EUR".to_owned(),
-    };
-    let line = OrderLine {
-        sku: "lamp".to_owned(),
-        quantity: 2,
-    };
-    Order::place(OrderId::from("order-1".to_owned()), total, vec![line])
+fn an_address() -> Address {
+    Address {
+        street: "12 Mill Lane".to_owned(),
+        city: "York".to_owned(),
+    }
 }
 
-#[tokio::test]
-async fn a_mapped_aggregate_is_stored_and_loaded() -> Result<(), Error> {
-    let file = SqliteFile::with_tables(ORDERS).await;
-    let outbox = Outbox::new("ordering", file.pool.clone());
+async fn place_change_and_remove<DB>(outbox: Outbox<DB>) -> TestResult
+where
+    DB: Stores<Order> + Generates<Order>,
+{
     outbox.migrate().await?;
+    let address = an_address();
+    let item = |sku: &str| OrderItem {
+        sku: sku.to_owned(),
+        quantity: 2,
+    };
+    let items = vec![item("rug"), item("lamp"), item("bulb")];
 
     // ANCHOR: store
     let mut uow = outbox.begin(MessageContext::new()).await?;
-    let mut order = an_order();
+    let id = uow.next_id::<Order>().await?;
+    let mut order = Order::place(id.clone(), address, items);
     uow.add(&mut order).await?;
-    uow.commit().await?;
+    uow.commit().await?; // the order, its items and OrderPlaced
 
     let mut uow = outbox.begin(MessageContext::new()).await?;
-    let mut order = uow
-        .get::<Order>(&OrderId::from("order-1".to_owned()))
-        .await?;
-    assert_eq!(order.root().version(), 1);
-    assert_eq!(order.lines.len(), 1);
-    order
-        .cancel("changed my mind")
-        .expect("it was not cancelled before");
-    uow.save(&mut order).await?;
-    uow.commit().await?;
+    uow.update(&id, |order: &mut Order| order.remove_item("lamp"))
+        .await??;
+    uow.commit().await?; // deletes one item, and stores ItemRemoved
     // ANCHOR_END: store
-    assert!(order.warnings.is_empty());
-
-    let row = sqlx::query("SELECT state, total_cents, total_iso, lines, version FROM orders")
-        .fetch_one(&file.pool)
-        .await
-        .expect("the order's row");
-    assert_eq!(row.get::<String, _>(0), "cancelled");
-    assert_eq!(
-        (row.get::<i64, _>(1), row.get::<String, _>(2)),
-        (12_000, "EUR".to_owned())
-    );
-    assert_eq!(row.get::<String, _>(3), r#"[{"sku":"lamp","quantity":2}]"#);
-    assert_eq!(row.get::<i64, _>(4), 2);
-    Ok(())
-}
-
-#[tokio::test]
-async fn a_removed_aggregate_leaves_its_last_event() -> Result<(), Error> {
-    let file = SqliteFile::with_tables(ORDERS).await;
-    let outbox = Outbox::new("ordering", file.pool.clone());
-    outbox.migrate().await?;
-    let id = OrderId::from("order-1".to_owned());
-    let mut uow = outbox.begin(MessageContext::new()).await?;
-    uow.add(&mut an_order()).await?;
-    uow.commit().await?;
 
     // ANCHOR: remove
     let mut uow = outbox.begin(MessageContext::new()).await?;
     let mut order = uow.get::<Order>(&id).await?;
-    order
-        .cancel("placed by mistake")
-        .expect("it was not cancelled before");
-    uow.remove(&mut order).await?; // deletes the row, and keeps OrderCancelled
+    uow.remove(&mut order).await?;
     uow.commit().await?;
     // ANCHOR_END: remove
+    let skus: Vec<&str> = order.items.iter().map(|item| item.sku.as_str()).collect();
+    assert_eq!(skus, ["bulb", "rug"]);
+    assert_eq!(order.ship_to.city, "York");
 
     let mut uow = outbox.begin(MessageContext::new()).await?;
     assert!(uow.find::<Order>(&id).await?.is_none());
-    let events: i64 = sqlx::query_scalar("SELECT count(*) FROM outbox_message")
-        .fetch_one(&file.pool)
-        .await
-        .expect("a count");
-    assert_eq!(events, 2);
     Ok(())
 }
 
-// ANCHOR: custom
-#[aggregate(persistence = custom)]
-pub struct Basket {
-    id: OrderId,
-    lines: Vec<(String, i64)>,
+async fn count(pool: &SqlitePool, what: &'static str) -> i64 {
+    sqlx::query_scalar(what)
+        .fetch_one(pool)
+        .await
+        .expect("a count")
+}
+
+#[tokio::test]
+async fn an_order_with_items_is_stored_on_sqlite() -> TestResult {
+    let file = SqliteFile::with_tables(ORDERS).await;
+    let pool = &file.pool;
+    place_change_and_remove(Outbox::new("ordering", pool.clone())).await?;
+    assert_eq!(count(pool, "SELECT count(*) FROM order_items").await, 0);
+    assert_eq!(count(pool, "SELECT count(*) FROM outbox_message").await, 2);
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn an_order_with_items_is_stored_on_postgres() -> TestResult {
+    let pool = postgres("children", ORDERS).await;
+    let sequence = sqlx::query("CREATE SEQUENCE order_ids");
+    sequence.execute(&pool).await?;
+    place_change_and_remove(Outbox::new("ordering", pool)).await
+}
+
+// ANCHOR: nested
+#[value_object]
+pub struct Delivery {
+    #[value_object(column = "kind")]
+    method: String,
+    #[value_object(embed, prefix = "to_")]
+    address: Option<Address>,
+}
+// ANCHOR_END: nested
+
+// ANCHOR: invoice
+#[value_object(id)]
+#[derive(Debug, Clone)]
+pub struct InvoiceId {
+    tenant: String,
+    number: i64,
+}
+
+#[aggregate(table = "invoices", archive = "deleted_at")]
+pub struct Invoice {
+    #[aggregate(id, embed)]
+    id: InvoiceId,
+    #[aggregate(children = "invoice_lines", parent = ["tenant", "invoice_number"])]
+    lines: Vec<InvoiceLine>,
+    #[aggregate(read_only)]
+    created_at: Option<time::OffsetDateTime>,
+    root: AggregateRoot,
+}
+// ANCHOR_END: invoice
+
+#[value_object]
+pub struct InvoiceLine {
+    cents: i64,
+}
+
+// ANCHOR: buyer
+#[aggregate(table = "buyers", unique(login))]
+pub struct Buyer {
+    #[aggregate(generated)]
+    id: i64,
+    login: String,
     root: AggregateRoot,
 }
 
-#[async_trait::async_trait]
-impl CustomPersistence<Sqlite> for Basket {
-    async fn load(
-        connection: &mut SqliteConnection,
-        id: &OrderId,
-        _lock: RowLock, // on SQLite the transaction itself is the lock
-    ) -> Result<Option<Self>, sqlx::Error> {
-        let version = sqlx::query_scalar("SELECT version FROM basket WHERE id = ?")
-            .bind(id)
-            .fetch_optional(&mut *connection)
-            .await?;
-        let Some(version) = version else {
-            return Ok(None);
-        };
-        let lines = sqlx::query_as(
-            "SELECT sku, quantity FROM basket_line WHERE basket_id = ? ORDER BY sku",
-        )
-        .bind(id)
-        .fetch_all(connection)
-        .await?;
-        Ok(Some(Self {
-            id: id.clone(),
-            lines,
-            root: AggregateRoot::at_version(version),
-        }))
+async fn find_or_create(outbox: &Outbox<Sqlite>, login: &str) -> Result<i64> {
+    let mut uow = outbox.begin(MessageContext::new()).await?;
+    if let Some(buyer) = uow.find_by(Buyer::by_login(login)).await? {
+        return Ok(buyer.id);
     }
+    let mut buyer = Buyer {
+        id: uow.next_id::<Buyer>().await?,
+        login: login.to_owned(),
+        root: AggregateRoot::new(),
+    };
+    uow.add(&mut buyer).await?;
+    uow.commit().await?;
+    Ok(buyer.id)
+}
+// ANCHOR_END: buyer
 
-    async fn insert(&self, connection: &mut SqliteConnection) -> Result<bool, sqlx::Error> {
-        let done = sqlx::query(
-            "INSERT INTO basket (id, version) VALUES (?, ?) ON CONFLICT (id) DO NOTHING",
-        )
-        .bind(&self.id)
-        .bind(self.root.version())
-        .execute(&mut *connection)
-        .await?;
-        if done.rows_affected() == 0 {
-            return Ok(false); // it already exists
-        }
-        self.write_lines(connection).await?;
-        Ok(true)
-    }
-
-    async fn update(
-        &self,
-        expected_version: i64,
-        connection: &mut SqliteConnection,
-    ) -> Result<bool, sqlx::Error> {
-        let done = sqlx::query("UPDATE basket SET version = ? WHERE id = ? AND version = ?")
-            .bind(self.root.version())
-            .bind(&self.id)
-            .bind(expected_version)
-            .execute(&mut *connection)
-            .await?;
-        if done.rows_affected() == 0 {
-            return Ok(false); // another transaction has changed it
-        }
-        self.write_lines(connection).await?;
-        Ok(true)
-    }
-
-    async fn delete(
-        &self,
-        expected_version: i64,
-        connection: &mut SqliteConnection,
-    ) -> Result<bool, sqlx::Error> {
-        let done = sqlx::query("DELETE FROM basket WHERE id = ? AND version = ?")
-            .bind(&self.id)
-            .bind(expected_version)
-            .execute(connection)
-            .await?;
-        Ok(done.rows_affected() > 0) // ON DELETE CASCADE deletes the lines
-    }
+#[aggregate(table = "parcels")]
+pub struct Parcel {
+    id: i64,
+    #[aggregate(embed)]
+    delivery: Delivery,
+    root: AggregateRoot,
 }
 
-impl Basket {
-    async fn write_lines(&self, connection: &mut SqliteConnection) -> Result<(), sqlx::Error> {
-        sqlx::query("DELETE FROM basket_line WHERE basket_id = ?")
-            .bind(&self.id)
-            .execute(&mut *connection)
-            .await?;
-        for (sku, quantity) in &self.lines {
-            sqlx::query("INSERT INTO basket_line (basket_id, sku, quantity) VALUES (?, ?, ?)")
-                .bind(&self.id)
-                .bind(sku)
-                .bind(quantity)
-                .execute(&mut *connection)
-                .await?;
-        }
-        Ok(())
-    }
+const OTHER_TABLES: &str = "
+    CREATE TABLE parcels (
+        id INTEGER PRIMARY KEY, delivery_kind TEXT NOT NULL, delivery_to_street TEXT, delivery_to_city TEXT,
+        version INTEGER NOT NULL);
+    CREATE TABLE invoices (
+        tenant TEXT NOT NULL, number INTEGER NOT NULL, created_at TEXT NOT NULL DEFAULT CURRENT_TIMESTAMP,
+        deleted_at TEXT, version INTEGER NOT NULL, PRIMARY KEY (tenant, number));
+    CREATE TABLE invoice_lines (
+        tenant TEXT NOT NULL, invoice_number INTEGER NOT NULL, cents INTEGER NOT NULL,
+        FOREIGN KEY (tenant, invoice_number) REFERENCES invoices);
+    CREATE TABLE buyers (id INTEGER PRIMARY KEY, login TEXT NOT NULL UNIQUE, version INTEGER NOT NULL);
+";
+
+async fn shop() -> Result<(Outbox<Sqlite>, SqliteFile)> {
+    let file = SqliteFile::with_tables(OTHER_TABLES).await;
+    let outbox = Outbox::new("shop", file.pool.clone());
+    outbox.migrate().await?;
+    Ok((outbox, file))
 }
-// ANCHOR_END: custom
 
 #[tokio::test]
-async fn a_custom_persistence_spans_two_tables() -> Result<(), Error> {
-    let file = SqliteFile::with_tables(ORDERS).await;
-    let outbox = Outbox::new("ordering", file.pool.clone());
-    outbox.migrate().await?;
-    let id = OrderId::from("basket-1".to_owned());
-    let mut basket = Basket {
+async fn a_nested_value_object_is_optional() -> Result<()> {
+    let (outbox, _file) = shop().await?;
+    for (id, address) in [(1_i64, None), (2, Some(an_address()))] {
+        let has_address = address.is_some();
+        let method = "courier".to_owned();
+        let mut parcel = Parcel {
+            id,
+            delivery: Delivery { method, address },
+            root: AggregateRoot::new(),
+        };
+        let mut uow = outbox.begin(MessageContext::new()).await?;
+        uow.add(&mut parcel).await?;
+        uow.commit().await?;
+        let mut uow = outbox.begin(MessageContext::new()).await?;
+        let parcel = uow.get::<Parcel>(&id).await?;
+        assert_eq!(parcel.delivery.address.is_some(), has_address);
+    }
+    Ok(())
+}
+
+#[tokio::test]
+async fn an_invoice_of_a_tenant_is_archived() -> Result<()> {
+    let (outbox, file) = shop().await?;
+    let id = InvoiceId {
+        tenant: "blue".to_owned(),
+        number: 7,
+    };
+    assert_eq!(id.to_string(), "blue/7");
+    let mut invoice = Invoice {
         id: id.clone(),
-        lines: vec![("lamp".to_owned(), 2)],
+        lines: vec![InvoiceLine { cents: 500 }],
+        created_at: None,
         root: AggregateRoot::new(),
     };
     let mut uow = outbox.begin(MessageContext::new()).await?;
-    uow.add(&mut basket).await?;
+    uow.add(&mut invoice).await?;
     uow.commit().await?;
 
     let mut uow = outbox.begin(MessageContext::new()).await?;
-    let mut basket = uow.get::<Basket>(&id).await?;
-    basket.lines.push(("rug".to_owned(), 1));
-    uow.save(&mut basket).await?;
+    let mut invoice = uow.get::<Invoice>(&id).await?;
+    assert!(invoice.created_at.is_some());
+    uow.remove(&mut invoice).await?;
     uow.commit().await?;
 
     let mut uow = outbox.begin(MessageContext::new()).await?;
-    let mut basket = uow.get::<Basket>(&id).await?;
-    assert_eq!(basket.lines.len(), 2);
-    assert_eq!(basket.root().version(), 2);
-    uow.remove(&mut basket).await?;
-    uow.commit().await
+    assert!(uow.find::<Invoice>(&id).await?.is_none());
+    let lines = "SELECT count(*) FROM invoice_lines";
+    assert_eq!(count(&file.pool, lines).await, 1);
+    Ok(())
 }
 
-/// A JSON field fits both JSON types of PostgreSQL.
 #[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_mapped_aggregate_is_stored_on_postgres() -> Result<(), Error> {
-    let tables = [
-        (
-            "json",
-            "CREATE TABLE orders (id text PRIMARY KEY, state text NOT NULL, total_cents bigint NOT NULL, \
-             total_iso text NOT NULL, lines json NOT NULL, note text, version bigint NOT NULL)",
-        ),
-        (
-            "jsonb",
-            "CREATE TABLE orders (id text PRIMARY KEY, state text NOT NULL, total_cents bigint NOT NULL, \
-             total_iso text NOT NULL, lines jsonb NOT NULL, note text, version bigint NOT NULL)",
-        ),
-    ];
-    for (name, table) in tables {
-        let pool = postgres(name, table).await;
-        let outbox = Outbox::new("ordering", pool);
-        outbox.migrate().await?;
-        let mut uow = outbox.begin(MessageContext::new()).await?;
-        uow.add(&mut an_order()).await?;
-        uow.commit().await?;
-        let mut uow = outbox.begin(MessageContext::new()).await?;
-        let mut order = uow
-            .get::<Order>(&OrderId::from("order-1".to_owned()))
-            .await?;
-        assert_eq!(order.lines, an_order().lines);
-        order
-            .cancel("no more needed")
-            .expect("it was not cancelled before");
-        uow.save(&mut order).await?;
-        uow.commit().await?;
-    }
+async fn two_requests_create_one_buyer() -> Result<()> {
+    let (outbox, file) = shop().await?;
+    let request = || outbox.retry(|| find_or_create(&outbox, "ada"));
+    let (first, second) = tokio::try_join!(request(), request())?;
+    assert_eq!(first, second);
+    assert_eq!(count(&file.pool, "SELECT count(*) FROM buyers").await, 1);
     Ok(())
 }

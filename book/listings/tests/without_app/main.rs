@@ -2,6 +2,7 @@
 #![allow(dead_code, reason = "listings show more than their tests use")]
 
 mod aggregate;
+mod custom_persistence;
 mod domain_event;
 mod options;
 mod quick_start;

@@ -69,12 +69,11 @@ async fn transfer<DB: Stores<Account>>(
     cents: i64,
 ) -> Result<(), TransferError> {
     let mut uow = outbox.begin(MessageContext::new()).await?;
-    let mut from = uow.get::<Account>(&AccountId::from(from)).await?;
-    let mut to = uow.get::<Account>(&AccountId::from(to)).await?;
-    from.change(-cents)?; // an error rolls everything back
-    to.change(cents)?;
-    uow.save(&mut from).await?;
-    uow.save(&mut to).await?;
+    let (from, to) = (AccountId::from(from), AccountId::from(to));
+    uow.update(&from, |account: &mut Account| account.change(-cents))
+        .await??;
+    uow.update(&to, |account: &mut Account| account.change(cents))
+        .await??;
     uow.commit().await?;
     Ok(())
 }
@@ -160,11 +159,11 @@ async fn count(pool: &SqlitePool, what: &'static str) -> i64 {
 #[tokio::test]
 async fn own_sql_shares_the_transaction() -> Result<(), Box<dyn std::error::Error>> {
     let (outbox, file) = bank().await?;
+    let id = AccountId::from(1);
     // ANCHOR: own_sql
     let mut uow = outbox.begin(MessageContext::new()).await?;
-    let mut account = uow.get::<Account>(&AccountId::from(1)).await?;
-    account.change(-500)?;
-    uow.save(&mut account).await?;
+    uow.update(&id, |account: &mut Account| account.change(-500))
+        .await??;
     sqlx::query("INSERT INTO audit (note) VALUES (?)")
         .bind("500 cents went out")
         .execute(&mut *uow.connection().await?)
@@ -178,16 +177,15 @@ async fn own_sql_shares_the_transaction() -> Result<(), Box<dyn std::error::Erro
 #[tokio::test]
 async fn a_savepoint_rolls_back_a_part() -> Result<(), Box<dyn std::error::Error>> {
     let (outbox, file) = bank().await?;
+    let (first, second) = (AccountId::from(1), AccountId::from(2));
     // ANCHOR: savepoint
     let mut uow = outbox.begin(MessageContext::new()).await?;
-    let mut first = uow.get::<Account>(&AccountId::from(1)).await?;
-    first.change(-100)?;
-    uow.save(&mut first).await?;
+    uow.update(&first, |account: &mut Account| account.change(-100))
+        .await??;
 
     let savepoint = uow.savepoint().await?;
-    let mut second = uow.get::<Account>(&AccountId::from(2)).await?;
-    second.change(100)?;
-    uow.save(&mut second).await?;
+    uow.update(&second, |account: &mut Account| account.change(100))
+        .await??;
     uow.rollback_to(savepoint).await?; // undoes the change of the second account
 
     uow.commit().await?;
@@ -224,6 +222,7 @@ async fn an_event_needs_no_aggregate() -> Result<(), Error> {
 async fn a_unit_of_work_joins_a_transaction() -> Result<(), Box<dyn std::error::Error>> {
     let (outbox, file) = bank().await?;
     let pool = &file.pool;
+    let id = AccountId::from(1);
     // ANCHOR: join
     let mut transaction = pool.begin_with("BEGIN IMMEDIATE").await?;
     sqlx::query("INSERT INTO audit (note) VALUES ('from old code')")
@@ -231,9 +230,8 @@ async fn a_unit_of_work_joins_a_transaction() -> Result<(), Box<dyn std::error::
         .await?;
 
     let mut uow = outbox.join(&mut transaction, MessageContext::new()).await?;
-    let mut account = uow.get::<Account>(&AccountId::from(1)).await?;
-    account.change(-500)?;
-    uow.save(&mut account).await?;
+    uow.update(&id, |account: &mut Account| account.change(-500))
+        .await??;
     uow.commit().await?; // writes; the transaction stays open
 
     outbox.commit(transaction).await?; // fails if an earlier statement has failed

@@ -172,11 +172,11 @@ fn refusal(subject: String, loss: Loss) -> UnstorableValue {
 }
 
 #[cfg(feature = "testing")]
-pub(crate) fn is_in_test_kit() -> bool {
+fn is_in_test_kit() -> bool {
     Strict::applies()
 }
 
 #[cfg(not(feature = "testing"))]
-pub(crate) const fn is_in_test_kit() -> bool {
+const fn is_in_test_kit() -> bool {
     false
 }

@@ -25,8 +25,7 @@ const PAUSE: Duration = Duration::from_millis(5);
 /// stops the service like a crash.
 ///
 /// While the app exists, a value that is read back as another one is refused in the whole Tokio runtime, with
-/// [`UnstorableValue`](crate::UnstorableValue). A service only logs an error. A handler fails if it returns `Ok`
-/// after it has dropped a new aggregate with events, or a unit of work with changes. A service only logs a warning.
+/// [`UnstorableValue`](crate::UnstorableValue). A service only logs an error.
 ///
 /// ```rust,standalone_crate
 /// use outbox_runtime::prelude::*;

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use outbox_runtime::prelude::*;
-use outbox_runtime::testing::{TestApp, envelope};
 use outbox_test_support::eventually;
 use outbox_tests::bank::{Account, BankDb, SCHEMA, id};
 use outbox_tests::{Fixture, Log, MockSubscriber, message};
@@ -14,7 +13,6 @@ use crate::support::{Behaviour, LedgerError, Running, Script, acknowledged, cons
 
 in_one_thread!(
     only_a_handler_that_succeeds_without_add_is_reported,
-    a_handler_without_add_fails_in_the_test_kit,
     a_lost_race_is_repeated_three_times_before_it_is_parked,
 );
 
@@ -112,23 +110,6 @@ async fn only_a_handler_that_succeeds_without_add_is_reported<DB: BankDb>(fixtur
     }
     running.wait_for_handled(4).await;
     running.stop().await.unwrap();
-}
-
-async fn a_handler_without_add_fails_in_the_test_kit<DB: BankDb>(fixture: Fixture<DB>) {
-    let app = App::new(fixture.outbox.clone())
-        .without_table_check::<Account>()
-        .without_table_check::<crate::support::Account>()
-        .without_table_check::<crate::batches::Sum>()
-        .select_consumers(|name| name == FORGET);
-    let app = TestApp::start(app).await.unwrap();
-    let discards = envelope(requested::<DB>("discard"));
-    app.deliver(&discards).await.unwrap();
-    app.handle_all().await.unwrap();
-
-    let forgets = envelope(requested::<DB>("forget"));
-    app.deliver(&forgets).await.unwrap();
-    let error = app.handle_all().await.unwrap_err().to_string();
-    assert!(error.contains(NO_ADD), "{error}");
 }
 
 async fn a_lost_race_is_repeated_three_times_before_it_is_parked<DB: BankDb>(fixture: Fixture<DB>) {

@@ -17,7 +17,6 @@ use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::keys::KeyedMessage;
 use crate::inbox::limits::Limits;
-use crate::store::storable::is_in_test_kit;
 use crate::store::{Backend, Error};
 use crate::unit_of_work::{
     CommitProgress, Notes, UnitOfWork, WriteTransaction, fault_point, scoped,
@@ -88,9 +87,6 @@ impl<DB: Backend> HandlerCaller<DB> {
         };
         // A saga parks the message after its step has failed.
         if let Some(forgotten) = notes.forgotten.filter(|_| !unit_of_work.has_parked()) {
-            if is_in_test_kit() {
-                return Err(Failure::refused(forgotten.to_string()));
-            }
             forgotten.warn();
         }
         Ok((unit_of_work, notes))

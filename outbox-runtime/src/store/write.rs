@@ -25,6 +25,10 @@ pub struct RowWrite {
     /// This write's part in the change.
     pub(crate) step: WriteStep,
     /// The number of rows that it writes, if that is known.
+    #[cfg_attr(
+        not(feature = "sqlite"),
+        allow(dead_code, reason = "the SQL checks it")
+    )]
     pub(crate) count: usize,
     /// The tables.
     pub table: &'static TableMapping,
@@ -35,6 +39,10 @@ pub struct RowWrite {
     /// The version that the row must have, for errors.
     pub expected_version: i64,
     /// The index of its statement in [`WriteBatch::arguments`].
+    #[cfg_attr(
+        not(feature = "postgres"),
+        allow(dead_code, reason = "each write is one")
+    )]
     pub(crate) statement: usize,
     /// The number of that statement's arguments before those of this write.
     pub first_argument: usize,

@@ -26,7 +26,7 @@ pub(crate) struct Notes {
     pub(crate) lost_race: Option<u64>,
     /// The hashes of the ids that were not found.
     misses: Vec<u64>,
-    /// Aggregates from before the last rollback are dropped on purpose.
+    /// The last rollback. An older aggregate is dropped on purpose.
     rolled_back_at: Stamp,
 }
 

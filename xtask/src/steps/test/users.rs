@@ -250,8 +250,8 @@ fn succeed(command: &mut Command) -> Result<Outcome> {
     Ok(Outcome::Passed(String::new()))
 }
 
-/// `cargo package` verifies with a local registry, and reuses what an earlier run has unpacked from it, because the
-/// version is the same. The folder of a local registry has no host before its `-`.
+/// Deletes Cargo's unpacked copies of our packages. `cargo package` reuses them if the version is the same, even with
+/// other code. They come from a local registry, whose folder starts with `-`.
 fn forget_unpacked_packages() -> Result<()> {
     let default = || Some(std::env::home_dir()?.join(".cargo"));
     let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);

@@ -1,7 +1,11 @@
 //! Each cell of the book's table of column types passes the startup check, and a value is stored and loaded.
+//! A cell that says "refused" has a type that sqlx does not support.
+
+use std::marker::PhantomData;
 
 use outbox_runtime::prelude::*;
 use outbox_tests::{Fixture, TestDatabase, bank};
+use sqlx::{Postgres, Sqlite};
 use time::{Date, OffsetDateTime, PrimitiveDateTime, Time};
 use uuid::Uuid;
 use uuid::fmt::Hyphenated;
@@ -116,9 +120,8 @@ fn common() -> Common {
     }
 }
 
-/// Returns `CREATE TABLE` statements that together contain each column type of a database. `own` are the rows that
-/// only this database supports.
-fn tables(database: &str, own: &[(&'static str, &'static str)]) -> Vec<String> {
+/// The Rust type of each row of the table, and its cell for a database.
+fn cells(database: &str) -> Vec<(&'static str, &'static str)> {
     let (_, section) = PAGE.split_once("## Column types").unwrap();
     let lines = section.lines().skip_while(|line| !line.starts_with('|'));
     let rows: Vec<Vec<&str>> = lines
@@ -126,11 +129,17 @@ fn tables(database: &str, own: &[(&'static str, &'static str)]) -> Vec<String> {
         .map(|line| line.split('|').skip(1).map(str::trim).collect())
         .collect();
     let index = rows[0].iter().position(|name| *name == database).unwrap();
+    rows[2..].iter().map(|row| (row[0], row[index])).collect()
+}
+
+/// Returns `CREATE TABLE` statements that together contain each column type of a database. `own` are the rows that
+/// only this database supports.
+fn tables(database: &str, own: &[(&'static str, &'static str)]) -> Vec<String> {
     let mut columns = Vec::new();
-    for row in rows[2..].iter().filter(|row| row[index] != "refused") {
-        let field = COMMON.iter().chain(own).find(|field| field.0 == row[0]);
-        let (_, column) = field.unwrap_or_else(|| panic!("no field for {}", row[0]));
-        let types: Vec<&str> = row[index].split('`').skip(1).step_by(2).collect();
+    for (name, cell) in cells(database).into_iter().filter(|row| row.1 != "refused") {
+        let field = COMMON.iter().chain(own).find(|field| field.0 == name);
+        let (_, column) = field.unwrap_or_else(|| panic!("no field for {name}"));
+        let types: Vec<&str> = cell.split('`').skip(1).step_by(2).collect();
         columns.push((*column, types));
     }
     assert_eq!(columns.len(), COMMON.len() + own.len());
@@ -214,4 +223,40 @@ async fn each_documented_type_is_stored_on_sqlite() {
         assert_eq!(loaded.natural_number, u32::MAX, "{table}");
         assert_eq!(loaded.text_token, text_token, "{table}");
     }
+}
+
+/// `IS_SUPPORTED` is the inherent constant if `T` is a column type of `DB`, and otherwise that of [`Unsupported`].
+struct Column<T, DB>(PhantomData<(T, DB)>);
+
+impl<T: sqlx::Type<DB>, DB: sqlx::Database> Column<T, DB> {
+    const IS_SUPPORTED: bool = true;
+}
+
+trait Unsupported {
+    const IS_SUPPORTED: bool = false;
+}
+
+impl<T, DB> Unsupported for Column<T, DB> {}
+
+#[test]
+fn the_types_that_are_documented_as_refused_are_unsupported() {
+    macro_rules! assert_refused {
+        ($database:literal, $db:ty) => {
+            let types = [
+                ("`u32`", Column::<u32, $db>::IS_SUPPORTED),
+                ("`Vec<String>`", Column::<Vec<String>, $db>::IS_SUPPORTED),
+                (
+                    "`uuid::fmt::Hyphenated`",
+                    Column::<Hyphenated, $db>::IS_SUPPORTED,
+                ),
+            ];
+            let unsupported = types.iter().filter(|row| !row.1).map(|row| row.0);
+            let mut refused = cells($database);
+            refused.retain(|row| row.1 == "refused");
+            let refused: Vec<_> = refused.iter().map(|row| row.0).collect();
+            assert_eq!(refused, unsupported.collect::<Vec<_>>(), $database);
+        };
+    }
+    assert_refused!("PostgreSQL", Postgres);
+    assert_refused!("SQLite", Sqlite);
 }

@@ -1,22 +1,30 @@
-//! Handlers that forget `add`, and handlers that lose a race of "find or create".
+//! Handlers and sagas that forget `add`, and handlers that lose a race of "find or create".
 
 use std::sync::Arc;
 
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use outbox_tests::bank::{Account, BankDb, SCHEMA, id};
-use outbox_tests::{Fixture, Log, MockSubscriber, message};
+use outbox_tests::{DeliveryOutcome, Fixture, Log, MockSubscriber, message};
 use tokio::sync::Semaphore;
 
 use crate::metrics::in_one_thread;
-use crate::support::{Behaviour, LedgerError, Running, Script, acknowledged, consumer};
+use crate::support::{
+    Behaviour, LedgerError, Running, Script, acknowledged, consumer, options, parked,
+};
 
 in_one_thread!(
     only_a_handler_that_succeeds_without_add_is_reported,
+    a_handler_in_a_batch_is_reported,
+    a_handler_with_the_answer_of_an_external_call_is_reported,
+    only_a_step_of_a_saga_that_succeeds_is_reported,
     a_lost_race_is_repeated_three_times_before_it_is_parked,
 );
 
 const FORGET: &str = "forgotten.forget";
+const BATCH: &str = "forgotten.batch";
+const ANSWER: &str = "forgotten.answer";
+const SAGA: &str = "forgotten.saga";
 const CREATE: &str = "forgotten.create";
 const NO_ADD: &str = "dropped without `add`";
 
@@ -27,15 +35,24 @@ struct DraftRequested {
     on_sqlite: bool,
 }
 
-// A type is logged once in a process, so each database has its own.
-#[domain_event(version = 1)]
-struct DraftedOnSqlite {
-    number: i64,
+macro_rules! events {
+    ($($name:ident)*) => {$(
+        #[domain_event(version = 1)]
+        #[derive(Default)]
+        struct $name { number: i64 }
+    )*};
 }
 
+// A type is logged once in a process, so each test has its own for each database.
+events!(DraftedOnSqlite DraftedOnPostgres BatchedOnSqlite BatchedOnPostgres);
+events!(AnsweredOnSqlite AnsweredOnPostgres SteppedOnSqlite SteppedOnPostgres NeverReported);
+events!(ReviewOpened);
+
 #[domain_event(version = 1)]
-struct DraftedOnPostgres {
+struct ReviewEnded {
     number: i64,
+    fails: bool,
+    on_sqlite: bool,
 }
 
 #[domain_event(version = 1)]
@@ -45,17 +62,28 @@ struct CentReceived {
     collisions: u32,
 }
 
-#[idempotent_handler(consumer = "forgotten.forget", key = "{message_id}")]
-async fn draft_account<DB: Stores<Account>>(
-    event: Envelope<DraftRequested>,
+/// A new account that has raised the event of its database.
+fn new_account<OnSqlite, OnPostgres>(on_sqlite: bool) -> Account
+where
+    OnSqlite: DomainEvent + Default,
+    OnPostgres: DomainEvent + Default,
+{
+    let mut account = Account::without_event("a");
+    match on_sqlite {
+        true => account.root_mut().record(OnSqlite::default()),
+        false => account.root_mut().record(OnPostgres::default()),
+    }
+    account
+}
+
+/// Creates an account, and never adds it.
+async fn draft<DB: Backend>(
+    event: &DraftRequested,
     uow: &mut UnitOfWork<'_, DB>,
+    create: fn(bool) -> Account,
 ) -> Result<(), LedgerError> {
     let savepoint = uow.savepoint().await?;
-    let mut account = Account::without_event("a");
-    match event.on_sqlite {
-        true => account.root_mut().record(DraftedOnSqlite { number: 1 }),
-        false => account.root_mut().record(DraftedOnPostgres { number: 1 }),
-    }
+    let mut account = create(event.on_sqlite);
     match event.then.as_str() {
         "fail" => return Err(LedgerError::Scripted(FailureKind::Permanent)),
         "discard" => account.root_mut().discard_pending(),
@@ -63,6 +91,60 @@ async fn draft_account<DB: Stores<Account>>(
         _ => {}
     }
     Ok(())
+}
+
+#[idempotent_handler(consumer = "forgotten.forget", key = "{message_id}")]
+async fn draft_account<DB: Backend>(
+    event: Envelope<DraftRequested>,
+    uow: &mut UnitOfWork<'_, DB>,
+) -> Result<(), LedgerError> {
+    let create = new_account::<DraftedOnSqlite, DraftedOnPostgres>;
+    draft(&event, uow, create).await
+}
+
+#[idempotent_handler(consumer = "forgotten.batch", key = "{message_id}")]
+async fn draft_in_batch<DB: Backend>(
+    event: Envelope<DraftRequested>,
+    uow: &mut UnitOfWork<'_, DB>,
+    State(script): State<Script>,
+) -> Result<(), LedgerError> {
+    script.play(BATCH, &event.metadata, uow.context()).await?;
+    let create = new_account::<BatchedOnSqlite, BatchedOnPostgres>;
+    draft(&event, uow, create).await
+}
+
+#[external_call(name = "rating", on_unknown = repeat)]
+async fn fetch_rating(_: &DraftRequested, _: &Call) -> Result<i64, CallError> {
+    Ok(1)
+}
+
+#[idempotent_handler(consumer = "forgotten.answer", key = "{event.then}", after = fetch_rating)]
+async fn draft_with_answer<DB: Backend>(
+    event: Envelope<DraftRequested>,
+    uow: &mut UnitOfWork<'_, DB>,
+    Answer(_rating): Answer<i64>,
+) -> Result<(), LedgerError> {
+    let create = new_account::<AnsweredOnSqlite, AnsweredOnPostgres>;
+    draft(&event, uow, create).await
+}
+
+#[saga(id = i64)]
+struct Review;
+
+#[saga(consumer = "forgotten.saga", correlate = number)]
+impl Review {
+    fn opened(_: &ReviewOpened, _: &mut SagaContext<Self>) -> Self {
+        Self
+    }
+
+    fn ended(&mut self, event: &ReviewEnded, _: &mut SagaContext<Self>) -> Next {
+        if event.fails {
+            drop(new_account::<NeverReported, NeverReported>(event.on_sqlite));
+            panic!("a scripted panic");
+        }
+        let _account = new_account::<SteppedOnSqlite, SteppedOnPostgres>(event.on_sqlite);
+        Next::Complete
+    }
 }
 
 #[idempotent_handler(consumer = "forgotten.create", key = "{message_id}")]
@@ -112,11 +194,74 @@ async fn only_a_handler_that_succeeds_without_add_is_reported<DB: BankDb>(fixtur
     running.stop().await.unwrap();
 }
 
+async fn a_handler_in_a_batch_is_reported<DB: BankDb>(fixture: Fixture<DB>) {
+    let (log, _guard) = Log::record();
+    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let consumer = consumer(&fixture, &subscriber, &script, &[BATCH]);
+    let running = Running::start(consumer.with_options(options().concurrency(1).batch(10)));
+    // The rollback of the next message in the batch does not hide the mistake.
+    for (round, then, reports) in [(1, "discard", 0), (2, "forget", 1)] {
+        let deliver = |then: &str, lane: &str| {
+            subscriber.deliver(&message(&requested::<DB>(then), lane, round))
+        };
+        // The first message blocks the consumer until it has received the others, so they are one batch.
+        let gate = Arc::new(Semaphore::new(0));
+        script.set(BATCH, [Behaviour::WaitFor(Arc::clone(&gate))]);
+        script.attempts.lock().unwrap().clear();
+        let first = deliver("discard", "a");
+        script.wait_for_attempts(1).await;
+        let outcomes = [first, deliver(then, "b"), deliver("roll back", "c")];
+        subscriber.wait_until_received().await;
+        gate.add_permits(1);
+        for outcome in outcomes {
+            assert_eq!(outcome.await.unwrap(), DeliveryOutcome::Acknowledged);
+        }
+        assert_eq!(log.text().matches(NO_ADD).count(), reports, "{then}");
+    }
+    let counts = running.consumer.counts();
+    assert_eq!((counts.batches, counts.batches_rolled_back), (2, 0));
+    running.stop().await.unwrap();
+}
+
+async fn a_handler_with_the_answer_of_an_external_call_is_reported<DB: BankDb>(
+    fixture: Fixture<DB>,
+) {
+    let (log, _guard) = Log::record();
+    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let running = Running::start(consumer(&fixture, &subscriber, &script, &[ANSWER]));
+    for (handled, then, reports) in [(1, "discard", 0), (2, "forget", 1)] {
+        acknowledged(&subscriber, &message(&requested::<DB>(then), then, 1)).await;
+        running.wait_for_handled(handled).await;
+        assert_eq!(log.text().matches(NO_ADD).count(), reports, "{then}");
+    }
+    running.stop().await.unwrap();
+}
+
+async fn only_a_step_of_a_saga_that_succeeds_is_reported<DB: BankDb>(fixture: Fixture<DB>) {
+    let (log, _guard) = Log::record();
+    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let running = Running::start(consumer(&fixture, &subscriber, &script, &[SAGA]));
+    // After a failed step, the saga's handler parks the message and returns `Ok`.
+    for (number, fails) in [(1, false), (2, true)] {
+        let ended = ReviewEnded {
+            number,
+            fails,
+            on_sqlite: DB::NAME == "SQLite",
+        };
+        let lane = number.to_string();
+        acknowledged(&subscriber, &message(&ReviewOpened { number }, &lane, 1)).await;
+        acknowledged(&subscriber, &message(&ended, &lane, 2)).await;
+        assert_eq!(parked(&fixture).await, i64::from(fails));
+        assert_eq!(log.text().matches(NO_ADD).count(), 1, "{}", log.text());
+    }
+    running.stop().await.unwrap();
+}
+
 async fn a_lost_race_is_repeated_three_times_before_it_is_parked<DB: BankDb>(fixture: Fixture<DB>) {
     fixture.run_sql(SCHEMA).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
     let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREATE]));
-    for (name, collisions, parked) in [("a", 3, 0), ("b", 4, 1)] {
+    for (name, collisions, expected) in [("a", 3, 0), ("b", 4, 1)] {
         script.attempts.lock().unwrap().clear();
         let event = CentReceived {
             account: name.to_owned(),
@@ -126,7 +271,7 @@ async fn a_lost_race_is_repeated_three_times_before_it_is_parked<DB: BankDb>(fix
         let stored = format!("SELECT count(*) FROM account WHERE id = '{name}'");
         fixture.wait_for(&stored, 1).await;
         assert_eq!(script.attempts().len(), collisions as usize + 1);
-        eventually!(running.consumer.counts().parked == parked);
+        eventually!(running.consumer.counts().parked == expected);
     }
     running.stop().await.unwrap();
 }

@@ -99,6 +99,16 @@ const MISTAKES: &[Mistake] = &[
         "grams bigint GENERATED ALWAYS AS (shipment_id * 2) STORED",
         &["`grams`", "read_only"],
     ),
+    (
+        "position integer",
+        "position text",
+        &["`position`", "integer column"],
+    ),
+    (
+        ", version",
+        " NOT NULL, version",
+        &["`deleted_at`", "NOT NULL"],
+    ),
     ("UNIQUE INDEX", "INDEX", &["code", "unique"]),
     ("(code)", "(code, weight)", &["code", "unique"]),
 ];

@@ -96,6 +96,34 @@ async fn a_commit_is_one_statement_unless_positions_collide_or_a_list_is_long() 
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
+async fn update_has_the_round_trips_of_get_and_save() {
+    let (fixture, trips) = counted(&outbox_tests::postgres().await).await;
+    create(&fixture, &[1]).await;
+    let change = |playlist: &mut Playlist| {
+        playlist.tracks[0].title.push('!');
+        playlist.announce();
+    };
+    let mut counts = Vec::new();
+    // The first round prepares the statements.
+    for is_update in [false, false, true] {
+        trips.take();
+        let mut uow = begin(&fixture).await;
+        if is_update {
+            uow.update(&1, change).await.unwrap();
+        } else {
+            let mut playlist = uow.get::<Playlist>(&1).await.unwrap();
+            change(&mut playlist);
+            uow.save(&mut playlist).await.unwrap();
+        }
+        uow.commit().await.unwrap();
+        counts.push(trips.take());
+    }
+    assert_eq!(counts[1..], [2, 2]);
+    assert_eq!(load(&fixture, 1).await.tracks[0].title, "r0!!!");
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn saves_in_descending_order_of_ids_are_one_statement() {
     let (fixture, trips) = counted(&outbox_tests::postgres().await).await;
     create(&fixture, &[1, 2]).await;

@@ -1,11 +1,11 @@
 //! The statement of a commit.
 //!
-//! Each write `n` has a CTE `w{n}`, which returns one row if it and all earlier writes have succeeded. The next write
-//! runs only then, which also determines their order. The inserts of events depend on the last one.
+//! Each write is a CTE that returns the rows that it has hit. It runs only if the write before it has succeeded, which
+//! also determines their order. The inserts of events depend on all writes.
 //!
-//! If the only write is that of an aggregate's row and does not match, the statement writes nothing, and the number of
-//! affected rows is 0. With several writes, earlier ones may already have an effect. Then the main query raises an error,
-//! which rolls back the statement. An update or a delete that hits several aggregates always raises an error.
+//! If the only write does not match, the statement inserts nothing, and the number of affected rows is 0. With several
+//! writes, earlier ones may already have an effect. Then the check raises an error, which rolls back the statement. An
+//! update or a delete that hits several aggregates always raises an error.
 
 use std::collections::HashMap;
 use std::ptr;
@@ -93,48 +93,33 @@ impl CommitStatements {
 type Cte = (String, String);
 
 fn text(store: &Store<Postgres>, rows: &[RowWrite], shape: &Shape) -> String {
-    let inserts = shape.inserts.iter().flatten();
-    let inserts = inserts.enumerate().map(|(n, insert)| {
-        let select = insert.insert(store).after(rows.len());
-        (
-            format!("events{n}"),
-            format!("{select}\n{}", insert.on_conflict(store)),
-        )
-    });
-    let inserts: Vec<_> = inserts.collect();
-    let mut parts = locks(shape.locks.iter().filter_map(|index| rows.get(*index)));
-    let needs_check = !matches!(
-        rows,
-        [] | [RowWrite {
-            step: WriteStep::Insert | WriteStep::Update | WriteStep::Archive | WriteStep::Delete,
-            ..
-        }]
-    );
-    match rows {
-        [row] if row.step == WriteStep::Insert && inserts.is_empty() => {
-            return row.sql::<Postgres>("true");
-        }
-        // No check follows, so `w0` is the check.
-        [row] if !needs_check && row.step != WriteStep::Insert => parts.extend([
-            ("hit".to_owned(), returning(row, "true")),
-            (
-                "w0".to_owned(),
-                format!("SELECT 1 FROM hit HAVING {} = 1", count(0)),
-            ),
-        ]),
-        _ => {
-            let mut condition = after_locks(parts.len());
-            for (n, row) in rows.iter().enumerate() {
-                push_write(&mut parts, row, n, &condition);
-                condition = format!("(SELECT count(*) FROM w{n}) = 1");
-            }
-        }
+    let has_inserts = shape.inserts.iter().any(Option::is_some);
+    if let ([row], false) = (rows, has_inserts)
+        && row.step == WriteStep::Insert
+    {
+        return row.sql::<Postgres>("true");
     }
-    parts.extend(inserts);
-    // Without a check, the last part is the main query. Its number of affected rows shows whether the row matched.
-    let main = match needs_check {
-        true => check(rows.len()),
-        false => parts.pop().map(|(_, sql)| sql).unwrap_or_default(),
+    let mut parts = locks(shape.locks.iter().filter_map(|index| rows.get(*index)));
+    let locked = after_locks(parts.len());
+    let mut checks: Vec<String> = Vec::new();
+    for (n, row) in rows.iter().enumerate() {
+        let write = returning(row, checks.last().unwrap_or(&locked));
+        parts.push((format!("outbox_write{n}"), write));
+        checks.push(has_succeeded(row, n, rows.len() == 1));
+    }
+    // The planner can drop a write with its condition, for example if no partition matches. So all checks are repeated.
+    let filter = match checks.is_empty() {
+        true => String::new(),
+        false => format!("\nWHERE {}", checks.join(" AND ")),
+    };
+    for (n, insert) in shape.inserts.iter().flatten().enumerate() {
+        let select = insert.insert(store).filtered(&filter);
+        let sql = format!("{select}\n{}", insert.on_conflict(store));
+        parts.push((format!("outbox_events{n}"), sql));
+    }
+    let main = match has_inserts {
+        true => parts.pop().map(|(_, sql)| sql).unwrap_or_default(),
+        false => format!("SELECT 1{filter}"),
     };
     with(&parts, &main)
 }
@@ -147,22 +132,27 @@ fn with(parts: &[Cte], main: &str) -> String {
     format!("WITH {}\n{main}", parts.collect::<Vec<_>>().join(",\n"))
 }
 
-fn push_write(parts: &mut Vec<Cte>, row: &RowWrite, n: usize, condition: &str) {
-    let write = returning(row, condition);
-    if row.step.is_of_root() {
-        return parts.push((format!("w{n}"), write));
-    }
-    let least = match row.step.needs_all_rows() {
-        true => row.after_id(),
-        false => "0".to_owned(),
+/// The condition that the write with the index `n` has hit its rows.
+///
+/// The cast fails on purpose, with the index in its error. It depends on the count, so the planner can't evaluate it
+/// early. An array counts faster than `count(*)`, whose setup takes longer than a small write.
+fn has_succeeded(row: &RowWrite, n: usize, is_alone: bool) -> String {
+    let count = format!("cardinality(ARRAY(SELECT 1 FROM outbox_write{n}))");
+    let missed = match is_alone {
+        true => "false".to_owned(),
+        false => format!("{CONFLICT}{n}"),
     };
-    let succeeded = format!(
-        "SELECT 1 WHERE {condition} AND (SELECT count(*) FROM outbox_children{n}) >= {least}"
-    );
-    parts.extend([
-        (format!("outbox_children{n}"), write),
-        (format!("w{n}"), succeeded),
-    ]);
+    let cases = match (row.step.is_of_root(), row.step.needs_all_rows()) {
+        (true, _) => {
+            format!("{count} WHEN 1 THEN 'true' WHEN 0 THEN '{missed}' ELSE '{SEVERAL_ROWS}{n}'")
+        }
+        (false, true) => format!(
+            "WHEN {count} >= {} THEN 'true' ELSE '{missed}'",
+            row.after_id()
+        ),
+        (false, false) => return format!("{count} >= 0"),
+    };
+    format!("CAST(CASE {cases} END AS boolean)")
 }
 
 /// Later parts of the statement count the rows that a write has hit.
@@ -197,26 +187,6 @@ fn after_locks(count: usize) -> String {
         Some(last) => format!("(SELECT count(*) FROM outbox_lock{last}) >= 0"),
         None => "true".to_owned(),
     }
-}
-
-/// The number of rows that the write with the index `n` has hit. For more than one, it raises an error with the index.
-fn count(n: usize) -> String {
-    format!(
-        "CASE WHEN count(*) > 1 THEN CAST('{SEVERAL_ROWS}{n}:' || count(*)::text AS bigint) ELSE count(*) END"
-    )
-}
-
-/// The main query for several writes. It raises an error that contains the index of the first one that has failed.
-fn check(rows: usize) -> String {
-    let counts: Vec<_> = (0..rows)
-        .map(|n| format!("(SELECT {} FROM w{n})", count(n)))
-        .collect();
-    let sum = counts.join(" + ");
-    // The cast fails on purpose. It depends on the counts, so the planner can't evaluate it early.
-    format!(
-        "SELECT CASE WHEN {sum} = {rows} THEN {rows}::bigint \
-         ELSE CAST('{CONFLICT}' || ({sum})::text AS bigint) END"
-    )
 }
 
 #[cfg(test)]

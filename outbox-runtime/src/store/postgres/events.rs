@@ -1,7 +1,5 @@
 //! Inserts of events, as parts of the single statement of a commit.
 
-use std::fmt::Write as _;
-
 use sqlx::error::BoxDynError;
 use sqlx::postgres::{PgArguments, PgHasArrayType, Postgres};
 use sqlx::{Arguments, Encode, Type};
@@ -17,26 +15,12 @@ pub(super) struct Insert {
 }
 
 impl Insert {
-    /// The insert, with the condition that the earlier parts `w0`, `w1` and so on have each written a row. `written` is
-    /// the number of these parts.
-    pub(super) fn after(&self, written: usize) -> String {
-        let mut sql = self.sql.clone();
-        let rows = self.rows.as_deref();
-        let only = match written {
-            1 => Some("w0"),
-            _ => None,
-        };
-        let sources: Vec<_> = only.into_iter().chain(rows).collect();
-        if !sources.is_empty() {
-            let _ = write!(sql, "\nFROM {}", sources.join(", "));
+    /// The insert with a `WHERE` clause, which can be empty.
+    pub(super) fn filtered(&self, filter: &str) -> String {
+        match &self.rows {
+            Some(rows) => format!("{}\nFROM {rows}{filter}\nORDER BY e.place", self.sql),
+            None => format!("{}{filter}", self.sql),
         }
-        if let Some(last) = written.checked_sub(1).filter(|last| *last > 0) {
-            let _ = write!(sql, "\nWHERE (SELECT count(*) FROM w{last}) = 1");
-        }
-        if rows.is_some() {
-            sql.push_str("\nORDER BY e.place");
-        }
-        sql
     }
 }
 
@@ -341,19 +325,11 @@ mod tests {
             sql: "INSERT".to_owned(),
             rows: rows.map(str::to_owned),
         };
-        assert_eq!(insert(None).after(0), "INSERT");
-        assert_eq!(insert(None).after(1), "INSERT\nFROM w0");
+        assert_eq!(insert(None).filtered(""), "INSERT");
+        assert_eq!(insert(None).filtered(" WHERE a"), "INSERT WHERE a");
         assert_eq!(
-            insert(None).after(3),
-            "INSERT\nWHERE (SELECT count(*) FROM w2) = 1"
-        );
-        assert_eq!(
-            insert(Some("rows AS e")).after(1),
-            "INSERT\nFROM w0, rows AS e\nORDER BY e.place"
-        );
-        assert_eq!(
-            insert(Some("rows AS e")).after(2),
-            "INSERT\nFROM rows AS e\nWHERE (SELECT count(*) FROM w1) = 1\nORDER BY e.place"
+            insert(Some("rows AS e")).filtered(" WHERE a"),
+            "INSERT\nFROM rows AS e WHERE a\nORDER BY e.place"
         );
     }
 

@@ -60,6 +60,10 @@ pub trait Values: Dialect {
     #[doc(hidden)]
     const WITH_OWN_ID: &'static str;
 
+    /// Whether a subquery in `FROM` can refer to an earlier table, and keeps its order.
+    #[doc(hidden)]
+    const HAS_LATERAL: bool;
+
     /// Whether sqlx decodes `NULL` as 0 or an empty text, instead of failing.
     #[doc(hidden)]
     const DECODES_NULL: bool;

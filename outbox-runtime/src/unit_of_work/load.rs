@@ -163,10 +163,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     where
         DB: Stores<A>,
     {
-        if ids
-            .iter()
-            .any(|id| self.stage.contains::<A>(&id.to_string()))
-        {
+        if ids.iter().any(|id| self.stage.contains::<A>(id)) {
             self.flush().await?;
         }
         self.read(Wanted::Ids(ids), lock).await

@@ -58,8 +58,8 @@ impl<DB: Backend> Stage<DB> {
     }
 
     /// Whether a change of this aggregate is staged.
-    pub(crate) fn contains<A: Aggregate>(&self, id: &str) -> bool {
-        self.rows.contains(&(A::TYPE, id.to_owned()))
+    pub(crate) fn contains<A: Aggregate>(&self, id: &impl ToString) -> bool {
+        !self.rows.is_empty() && self.rows.contains(&(A::TYPE, id.to_string()))
     }
 
     /// Whether a change of any aggregate of this type is staged.

@@ -14,6 +14,9 @@ use crate::store::Values;
 /// The position of a child whose column is `NULL`.
 pub(super) const NO_POSITION: i64 = i64::MIN;
 
+/// The space that is reserved for the encoded columns of a child.
+const USUAL_BYTES: usize = 64;
+
 /// The children of one field at a load or a save. The aggregate's root keeps one for each such field.
 pub(super) struct StoredList {
     /// The encoded columns of all children.
@@ -61,7 +64,8 @@ impl StoredList {
         list: &dyn ChildList<DB>,
         positions: impl Iterator<Item = i64>,
     ) -> (Self, Option<BoxDynError>) {
-        let (ids, mut bytes, mut error) = (list.copy_ids(), Vec::new(), None);
+        let (ids, mut error) = (list.copy_ids(), None);
+        let mut bytes = Vec::with_capacity(list.count() * USUAL_BYTES);
         let encode = |(index, position)| {
             let start = bytes.len();
             let id = list.write_id_at(&*ids, index, &mut Output::Bytes(&mut bytes));

@@ -4,7 +4,7 @@ use super::TableMapping;
 use super::changes::{NO_POSITION, StoredList};
 use super::child::{ChildRow, Children};
 use super::output::Output;
-use super::sql::{Selection, lock, select};
+use super::sql::{Selection, has_ranks, lock, select};
 use super::unique_key::UniqueKey;
 use crate::domain::Aggregate;
 use crate::error::error_text::Reason;
@@ -18,9 +18,9 @@ pub struct AggregateRows<'r, DB: Values> {
     children: &'r [TaggedRow<'r, DB>],
 }
 
-/// A row of `sql::select` with its last three columns.
+/// A row of `sql::select` with its tag and rank.
 struct TaggedRow<'r, DB: Values> {
-    aggregate: i64,
+    aggregate: usize,
     /// 0 for the aggregate's own row, otherwise the index of the table of children plus 1.
     part: usize,
     rank: i64,
@@ -144,20 +144,22 @@ fn read_all<DB: Backend, A: Persist<DB>>(
     groups.map(|(root, rest)| read(root.row, rest)).collect()
 }
 
-/// Sorts the rows so that each aggregate is followed by its children.
+/// Sorts the rows so that each aggregate is followed by its children. Rows with equal ranks keep their order.
 fn sort_rows<'r, DB: Values>(
     table: &TableMapping,
     rows: &'r [DB::Row],
 ) -> SqlResult<Vec<TaggedRow<'r, DB>>> {
     let tags = 1 + table.tables().flat_map(|table| table.columns.all()).count();
+    let (parts, has_ranks) = (table.tables().count(), has_ranks::<DB>(table));
     let mut tagged = Vec::with_capacity(rows.len());
     for row in rows {
+        let tag = usize::try_from(DB::get_i64(row, tags)?).unwrap_or(usize::MAX);
         tagged.push(TaggedRow::<DB> {
-            aggregate: DB::get_i64(row, tags)?,
-            part: usize::try_from(DB::get_i64(row, tags + 1)?).unwrap_or(usize::MAX),
-            rank: match row.is_null(tags + 2)? {
+            aggregate: tag / parts,
+            part: tag % parts,
+            rank: match !has_ranks || row.is_null(tags + 1)? {
                 true => NO_POSITION,
-                false => DB::get_i64(row, tags + 2)?,
+                false => DB::get_i64(row, tags + 1)?,
             },
             row,
         });

@@ -88,6 +88,7 @@ impl Values for Postgres {
     const FOR_UPDATE: &'static str = " FOR UPDATE";
     const NOW: &'static str = "now()";
     const WITH_OWN_ID: &'static str = " OVERRIDING SYSTEM VALUE";
+    const HAS_LATERAL: bool = true;
     const DECODES_NULL: bool = false;
 
     fn add_null(arguments: &mut PgArguments, ty: &PgTypeInfo) -> Result<(), BoxDynError> {

@@ -115,6 +115,7 @@ impl Values for Sqlite {
     const FOR_UPDATE: &'static str = "";
     const NOW: &'static str = "strftime('%Y-%m-%dT%H:%M:%fZ')";
     const WITH_OWN_ID: &'static str = "";
+    const HAS_LATERAL: bool = false;
     const DECODES_NULL: bool = true;
 
     fn add_null(arguments: &mut SqliteArguments, _: &SqliteTypeInfo) -> Result<(), BoxDynError> {

@@ -4,7 +4,7 @@
 mod select;
 mod write;
 
-pub(super) use select::{Selection, lock, select};
+pub(super) use select::{Selection, has_ranks, lock, select};
 
 use crate::store::Dialect;
 

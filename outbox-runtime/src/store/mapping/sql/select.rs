@@ -4,6 +4,8 @@ use super::{pairs, placeholders, quoted};
 use crate::store::mapping::{ChildTable, TableMapping};
 use crate::store::{RowLock, Values};
 
+const NO_RANK: &str = "CAST(NULL AS bigint)";
+
 /// Which aggregates to load. The arguments are the columns of each id, or of the key.
 #[derive(Debug, Clone, Copy)]
 pub(in crate::store::mapping) enum Selection {
@@ -28,8 +30,9 @@ pub(in crate::store::mapping) fn lock<DB: Values>(
 /// The query for aggregates with their children. It locks only aggregates without tables of children.
 ///
 /// Without such tables, a row has the columns of [`TableMapping::loaded_names`]. Otherwise, those of each table of
-/// children follow, and three numbers: of the aggregate, of the table (0 for the aggregate's own), and the child's rank
-/// or position. Each row comes from one table, and has `NULL` for the others.
+/// children follow, a tag, and, if the query [has ranks](has_ranks), the child's rank or position. Each row comes from
+/// one table, and has `NULL` for the others. The tag is the aggregate's number times the number of tables, plus the
+/// table's index (0 for the aggregate's own). Children without a rank arrive in their order.
 pub(in crate::store::mapping) fn select<DB: Values>(
     table: &TableMapping,
     selection: Selection,
@@ -66,10 +69,24 @@ pub(in crate::store::mapping) fn select<DB: Values>(
         columns.extend(quoted::<DB>(&alias, child.table.columns.all()));
     }
     format!(
-        "WITH outbox_root AS MATERIALIZED (SELECT {loaded}{keys}, row_number() OVER () AS outbox_number {from})\n\
-         SELECT {}, r.outbox_number, CAST(0 AS bigint), CAST(0 AS bigint) FROM outbox_root AS r{empty_tables}{children}",
+        "WITH outbox_root AS MATERIALIZED (SELECT {loaded}{keys}, {} * row_number() OVER () AS outbox_tag {from})\n\
+         SELECT {}, r.outbox_tag{} FROM outbox_root AS r{empty_tables}{children}",
+        table.tables().count(),
         columns.join(", "),
+        rank_column::<DB>(table, NO_RANK),
     )
+}
+
+/// Whether the query for this aggregate has a column for ranks.
+pub(in crate::store::mapping) fn has_ranks<DB: Values>(table: &TableMapping) -> bool {
+    !DB::HAS_LATERAL || table.children.iter().any(|child| child.position.is_some())
+}
+
+fn rank_column<DB: Values>(table: &TableMapping, rank: &str) -> String {
+    match has_ranks::<DB>(table) {
+        true => format!(", {rank}"),
+        false => String::new(),
+    }
 }
 
 /// The part of the union for one table of children, whose columns follow `before` others.
@@ -81,29 +98,42 @@ fn select_children<DB: Values>(
 ) -> String {
     let later = table.children.iter().skip(index + 1);
     let after = later.flat_map(|other| other.table.columns.all()).count();
-    let rank = match child.position_column() {
-        Some(position) => format!("CAST(c.{} AS bigint)", DB::quote_name(position)),
-        None => {
-            let ids = child.table.columns.ids.iter().map(String::as_str);
-            match quoted::<DB>("c.", child.order_by.into_iter().chain(ids)).join(", ") {
-                order if order.is_empty() => "row_number() OVER ()".to_owned(),
-                order => format!("row_number() OVER (ORDER BY {order})"),
-            }
-        }
+    let ids = child.table.columns.ids.iter().map(String::as_str);
+    let order = match child.position_column() {
+        Some(position) => quoted::<DB>("c.", [position]),
+        None => quoted::<DB>("c.", child.order_by.into_iter().chain(ids)),
+    };
+    let order_by = match order.is_empty() {
+        true => String::new(),
+        false => format!("ORDER BY {}", order.join(", ")),
+    };
+    let rank = match child.position {
+        Some(_) => format!("CAST({} AS bigint)", order.concat()),
+        None if DB::HAS_LATERAL => NO_RANK.to_owned(),
+        None => format!("row_number() OVER ({order_by})"),
     };
     let keys = (0..child.parent.len()).map(|n| format!("r.outbox_key_{index}_{n}"));
+    let keys: Vec<_> = keys.collect();
+    let of_parent = pairs(&quoted::<DB>("c.", child.parent), &keys, " AND ");
+    let name = child.table.quoted::<DB>();
+    let columns = quoted::<DB>("c.", child.table.columns.all()).join(", ");
+    let (before, after) = ("NULL, ".repeat(before), "NULL, ".repeat(after));
+    let source = match DB::HAS_LATERAL {
+        // An index can give each aggregate's children in order, which saves sorting and numbering all of them.
+        true => {
+            let is_loaded = |name: &&str| child.table.columns.all().any(|other| other == *name);
+            let position = child.position_column().filter(|name| !is_loaded(name));
+            let position = quoted::<DB>(", c.", position).concat();
+            format!(
+                ", LATERAL (SELECT {columns}{position} FROM {name} AS c WHERE {of_parent} {order_by}) AS c"
+            )
+        }
+        false => format!(" JOIN {name} AS c ON {of_parent}"),
+    };
     format!(
-        "\nUNION ALL SELECT {}{}, {}r.outbox_number, CAST({} AS bigint), {rank} FROM outbox_root AS r JOIN {} AS c ON {}",
-        "NULL, ".repeat(before),
-        quoted::<DB>("c.", child.table.columns.all()).join(", "),
-        "NULL, ".repeat(after),
+        "\nUNION ALL SELECT {before}{columns}, {after}r.outbox_tag + {}{} FROM outbox_root AS r{source}",
         index + 1,
-        child.table.quoted::<DB>(),
-        pairs(
-            &quoted::<DB>("c.", child.parent),
-            &keys.collect::<Vec<_>>(),
-            " AND "
-        ),
+        rank_column::<DB>(table, &rank),
     )
 }
 
@@ -118,7 +148,10 @@ fn from<DB: Values>(table: &TableMapping, selection: Selection) -> String {
     };
     let width = columns.len();
     let mut condition = match columns.as_slice() {
-        [id] => format!("{id} IN ({})", placeholders(0, rows).join(", ")),
+        // PostgreSQL plans a query with such a list again for each load, which takes long with children.
+        [id] if table.children.is_empty() => {
+            format!("{id} IN ({})", placeholders(0, rows).join(", "))
+        }
         _ if rows == 1 => pairs(&columns, &placeholders(0, width), " AND "),
         _ => {
             let values = (0..rows).map(|row| placeholders(row * width, width).join(", "));

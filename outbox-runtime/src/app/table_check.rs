@@ -294,6 +294,19 @@ impl<DB: Backend> Check<'_, DB> {
                 list(child.parent)
             ));
         }
+        let written = &self.mapping.root.columns.written;
+        for (parent, referenced) in child.parent.iter().zip(child.references) {
+            let is_written = written
+                .iter()
+                .any(|name| DB::is_same_column(name, referenced));
+            let column = stored.column::<DB>(parent);
+            if is_written && column.is_some_and(|column| !column.has_foreign_key) {
+                self.warn(format!(
+                    "{subject} has no foreign key on `{parent}`, so the aggregate loses its children if its field for \
+                     `{referenced}` changes; add one with `ON UPDATE CASCADE`"
+                ));
+            }
+        }
         let position = child
             .position_column()
             .and_then(|name| stored.column::<DB>(name));

@@ -25,6 +25,7 @@ pub struct StoredColumn {
     pub(crate) is_computed: bool,
     /// Whether it is an identity column that refuses other values.
     pub(crate) is_identity: bool,
+    pub(crate) has_foreign_key: bool,
     /// Whether it can store the database's current time.
     pub(crate) takes_time: bool,
 }

@@ -17,6 +17,7 @@ mod handlers;
 mod money;
 mod playlist;
 mod random_changes;
+mod references;
 mod schemas;
 mod snapshots;
 mod startup;

@@ -44,22 +44,29 @@ impl AdminStore for Postgres {
         connection: &mut PgConnection,
         table: &Table,
     ) -> SqlResult<StoredTable> {
-        let columns: Vec<(String, String, bool, bool, bool)> =
+        let columns: Vec<(String, String, bool, bool, bool, bool)> =
             sqlx::query_as(include_str!("sql/table_columns.sql"))
                 .bind(table.quoted::<Self>())
                 .fetch_all(&mut *connection)
                 .await?;
-        let column =
-            |(name, declared_type, is_nullable, is_computed, is_identity): (_, String, _, _, _)| {
-                StoredColumn {
-                    takes_time: declared_type.starts_with("timestamp") || declared_type == "date",
-                    name,
-                    declared_type,
-                    is_nullable,
-                    is_computed,
-                    is_identity,
-                }
-            };
+        let column = |(
+            name,
+            declared_type,
+            is_nullable,
+            is_computed,
+            is_identity,
+            has_foreign_key,
+        ): (_, String, _, _, _, _)| {
+            StoredColumn {
+                takes_time: declared_type.starts_with("timestamp") || declared_type == "date",
+                name,
+                declared_type,
+                is_nullable,
+                is_computed,
+                is_identity,
+                has_foreign_key,
+            }
+        };
         let columns: Vec<_> = columns.into_iter().map(column).collect();
         let mut stored = StoredTable {
             indexes: TableFacts::read(connection, table).await?.indexes,

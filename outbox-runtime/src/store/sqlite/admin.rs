@@ -24,11 +24,17 @@ impl AdminStore for Sqlite {
         if found.is_empty() && table.schema.is_some() {
             return Ok(StoredTable::default());
         }
-        let columns: Vec<(String, String, bool, bool)> =
+        let columns: Vec<(String, String, bool, bool, bool)> =
             about(connection, table, include_str!("sql/table_columns.sql")).await?;
         let indexes: Vec<(String, bool, bool, Json<Vec<String>>)> =
             about(connection, table, include_str!("sql/table_indexes.sql")).await?;
-        let column = |(name, declared_type, is_nullable, is_computed): (_, String, _, _)| {
+        let column = |(name, declared_type, is_nullable, is_computed, has_foreign_key): (
+            _,
+            String,
+            _,
+            _,
+            _,
+        )| {
             let upper = declared_type.to_ascii_uppercase();
             StoredColumn {
                 takes_time: !["INT", "BOOL", "REAL"]
@@ -39,6 +45,7 @@ impl AdminStore for Sqlite {
                 is_nullable,
                 is_computed,
                 is_identity: false,
+                has_foreign_key,
             }
         };
         let index = |(name, is_unique, is_partial, Json(columns))| StoredIndex {

@@ -303,7 +303,7 @@ impl<DB: Backend> Check<'_, DB> {
             if is_written && column.is_some_and(|column| !column.has_foreign_key) {
                 self.warn(format!(
                     "{subject} has no foreign key on `{parent}`, so the aggregate loses its children if its field for \
-                     `{referenced}` changes; add one with `ON UPDATE CASCADE`"
+                     `{referenced}` changes; add one that cascades updates"
                 ));
             }
         }

@@ -135,7 +135,7 @@ fn with(parts: &[Cte], main: &str) -> String {
 /// The condition that the write with the index `n` has hit its rows.
 ///
 /// The cast fails on purpose, with the index in its error. It depends on the count, so the planner can't evaluate it
-/// early. An array counts faster than `count(*)`, whose setup takes longer than a small write.
+/// early. An array counts the rows, because each `count(*)` adds a step to the plan that is slow to set up.
 fn has_succeeded(row: &RowWrite, n: usize, is_alone: bool) -> String {
     let count = format!("cardinality(ARRAY(SELECT 1 FROM outbox_write{n}))");
     let missed = match is_alone {

@@ -80,7 +80,9 @@ pub fn add_json<DB: Values, T: JsonValue>(
     field: &'static str,
 ) -> Result<(), BoxDynError> {
     match output {
-        Output::Arguments(arguments) => DB::add_json(arguments, value.to_json(field)?)?,
+        Output::Arguments(arguments) | Output::Compared(arguments) => {
+            DB::add_json(arguments, value.to_json(field)?)?
+        }
         _ => output.compare_json(&value.to_unchecked_json()?),
     }
     Ok(())
@@ -178,13 +180,16 @@ impl<'r, DB: Values> Columns<'r, DB> {
         V::read(self.row, first)
     }
 
-    /// Reads the aggregate's version.
+    /// Reads the aggregate's version. `NULL` is 0, because existing rows have it after the column was added.
     ///
     /// # Errors
     /// The error of sqlx.
     pub fn version(&mut self) -> Result<i64, sqlx::Error> {
         let index = self.take(1);
-        DB::get_i64(self.row, index)
+        match self.row.is_null(index)? {
+            true => Ok(0),
+            false => DB::get_i64(self.row, index),
+        }
     }
 
     fn without_value<T>(&self, index: usize, error: sqlx::Error) -> sqlx::Error {

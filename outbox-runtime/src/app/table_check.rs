@@ -68,10 +68,13 @@ impl<DB: Backend> Check<'_, DB> {
             .chain(mapping.archive.as_deref())
             .collect();
         let wanted = mapping.columns().chain(others).collect();
-        if self.has_columns(&mapping.root, &stored, wanted) && !root.is_empty() {
-            self.check_types(connection, &mapping.root, &stored, &root)
-                .await?;
+        let is_complete = self.has_columns(&mapping.root, &stored, wanted);
+        self.check_types(connection, &mapping.root, &stored, &root)
+            .await?;
+        if is_complete && !root.is_empty() {
             self.check_columns(&mapping.root, &stored, &root);
+            let inserted = mapping.root.columns.inserted().chain([&*mapping.version]);
+            self.check_unwritten(&mapping.root, &stored, &inserted.collect::<Vec<_>>());
             self.check_archive(&stored);
             if let Some(indexes) = &stored.indexes {
                 self.check_keys(indexes);
@@ -83,10 +86,12 @@ impl<DB: Backend> Check<'_, DB> {
             let stored = DB::describe_table(connection, table).await?;
             let read = table.columns.read_only.iter().map(String::as_str);
             let wanted = child.inserted().chain(read).chain(child.order_by).collect();
-            if self.has_columns(table, &stored, wanted) && !fields.is_empty() {
-                self.check_types(connection, table, &stored, &fields)
-                    .await?;
+            let is_complete = self.has_columns(table, &stored, wanted);
+            self.check_types(connection, table, &stored, &fields)
+                .await?;
+            if is_complete && !fields.is_empty() {
                 self.check_columns(table, &stored, &fields);
+                self.check_unwritten(table, &stored, &child.inserted().collect::<Vec<_>>());
                 self.check_child(child, &stored);
             }
         }
@@ -128,7 +133,12 @@ impl<DB: Backend> Check<'_, DB> {
         stored: &StoredTable,
         columns: &[(&str, &ColumnType<DB>)],
     ) -> SqlResult<()> {
-        let mismatches = DB::mismatches(connection, table, stored, columns).await?;
+        let mut existing = columns.to_vec();
+        existing.retain(|(name, _)| stored.column::<DB>(name).is_some());
+        if existing.is_empty() {
+            return Ok(());
+        }
+        let mismatches = DB::mismatches(connection, table, stored, &existing).await?;
         if mismatches.is_empty() {
             return Ok(());
         }
@@ -140,7 +150,7 @@ impl<DB: Backend> Check<'_, DB> {
                 wanted,
             } = mismatch;
             format!(
-                "the column `{column}` has the type {declared}, but its field `{rust_type}` needs {wanted}"
+                "the column `{column}` has the type {declared}, but the Rust type `{rust_type}` needs {wanted}"
             )
         };
         self.refuse(format!(
@@ -166,8 +176,8 @@ impl<DB: Backend> Check<'_, DB> {
         };
         if let Some(columns) = find(&table.columns.optional, |column| !column.is_nullable) {
             self.refuse(format!(
-                "{subject} refuses NULL in {columns}, which belong to an optional value object; remove `NOT NULL`, or \
-                 the `Option` of the field"
+                "{subject} refuses NULL in {columns} of an optional value object; remove `NOT NULL`, or the `Option` \
+                 of the field"
             ));
         }
         if let Some(columns) = find(&table.columns.written, |column| {
@@ -195,6 +205,26 @@ impl<DB: Backend> Check<'_, DB> {
             ));
         } else if stored.lacks_sequence {
             self.refuse_with(&table.no_sequence());
+        }
+    }
+
+    /// Warns about required columns that an insert leaves out. A program that inserts nothing works.
+    fn check_unwritten(&self, table: &Table, stored: &StoredTable, inserted: &[&str]) {
+        let is_inserted = |name| inserted.iter().any(|own| DB::is_same_column(own, name));
+        let unwritten: Vec<_> = stored
+            .columns
+            .iter()
+            .filter(|column| !column.is_nullable && !column.has_default)
+            .map(|column| column.name.as_str())
+            .filter(|name| !is_inserted(name))
+            .collect();
+        if !unwritten.is_empty() {
+            self.warn(format!(
+                "{} needs values in {} that no field writes, so inserts fail; add a field without `read_only`, or a \
+                 default",
+                self.subject(table),
+                list(&unwritten),
+            ));
         }
     }
 
@@ -284,15 +314,20 @@ impl<DB: Backend> Check<'_, DB> {
                 .any(|name| DB::is_same_column(name, column))
         };
         let is_usable = |index: &StoredIndex| index.columns.first().is_some_and(is_parent);
-        if stored
-            .indexes
-            .as_ref()
-            .is_some_and(|indexes| !indexes.iter().any(is_usable))
-        {
-            self.warn(format!(
+        let parent = child.parent.iter().map(|&name| name.to_owned());
+        let key: Vec<_> = parent.chain(child.table.columns.ids.clone()).collect();
+        let is_key = |index: &StoredIndex| index.makes_unique::<DB>(&key);
+        match &stored.indexes {
+            Some(indexes) if child.has_ids() && !indexes.iter().any(is_key) => self.warn(format!(
+                "{subject} has no unique index on {}, so a save fails if another program has stored a child twice; add \
+                 one",
+                list(&key)
+            )),
+            Some(indexes) if !indexes.iter().any(is_usable) => self.warn(format!(
                 "{subject} has no index on {}, so each load reads all its rows; add one",
                 list(child.parent)
-            ));
+            )),
+            _ => {}
         }
         let written = &self.mapping.root.columns.written;
         for (parent, referenced) in child.parent.iter().zip(child.references) {

@@ -58,6 +58,7 @@ impl Classify for Error {
             | Self::SeveralRows { .. }
             | Self::IdChanged { .. }
             | Self::LoadedTwice { .. }
+            | Self::RepeatedId { .. }
             | Self::Mapping { .. }
             | Self::NotInserted { .. }
             | Self::CommitOutcomeUnknown { .. }

@@ -2,6 +2,7 @@ use std::future::Future;
 
 use sqlx::{Database, Pool};
 
+use super::row::{FromRow, RowReader};
 use super::{ColumnMismatch, ColumnType, Dialect, Error, SqlResult, Store, Table};
 
 /// A table of the user, as the database describes it.
@@ -21,6 +22,8 @@ pub struct StoredColumn {
     pub(crate) name: String,
     pub(crate) declared_type: String,
     pub(crate) is_nullable: bool,
+    /// Whether the database provides a value if an insert leaves it out.
+    pub(crate) has_default: bool,
     /// Whether the database computes it from other columns.
     pub(crate) is_computed: bool,
     /// Whether it is an identity column that refuses other values.
@@ -28,6 +31,21 @@ pub struct StoredColumn {
     pub(crate) has_foreign_key: bool,
     /// Whether it can store the database's current time.
     pub(crate) takes_time: bool,
+}
+
+impl FromRow for StoredColumn {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            name: row.read()?,
+            declared_type: row.read()?,
+            is_nullable: row.read()?,
+            has_default: row.read()?,
+            is_computed: row.read()?,
+            is_identity: row.read()?,
+            has_foreign_key: row.read()?,
+            takes_time: row.read()?,
+        })
+    }
 }
 
 /// An index of a [`StoredTable`].

@@ -88,6 +88,15 @@ pub trait Values: Dialect {
         sqlx::Arguments::add(arguments, value)
     }
 
+    /// Adds a value that is compared with a column by the rules of the column's type.
+    #[doc(hidden)]
+    fn add_compared<T: for<'q> Encode<'q, Self> + Type<Self>>(
+        arguments: &mut Self::Arguments,
+        value: &T,
+    ) -> Result<(), BoxDynError> {
+        Self::add(arguments, value)
+    }
+
     /// Adds a `NULL` of this type.
     #[doc(hidden)]
     fn add_null(arguments: &mut Self::Arguments, ty: &Self::TypeInfo) -> Result<(), BoxDynError>;

@@ -21,7 +21,7 @@ pub(crate) use codes::{Cause, classify};
 /// not the sources of that error. So [`is_version_conflict`](crate::is_version_conflict) looks for this
 /// mark.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, thiserror::Error)]
-#[error("the stored version has changed")]
+#[error("another transaction has written first")]
 #[non_exhaustive]
 pub struct ConflictMark;
 
@@ -82,9 +82,17 @@ pub enum Error {
     /// A unit of work has saved two copies of one aggregate.
     #[error(
         "{aggregate_type} {aggregate_id} was loaded twice, and both copies were saved in one unit of work; load it \
-         once, or save the first copy before you load the second"
+         once, or save the first copy before `get` or `update` loads the second"
     )]
     LoadedTwice {
+        /// The aggregate's type.
+        aggregate_type: &'static str,
+        /// The aggregate's id.
+        aggregate_id: String,
+    },
+    /// An id occurs twice in a call of [`get_many`](crate::UnitOfWork::get_many).
+    #[error("{aggregate_type} {aggregate_id} was passed to `get_many` twice; remove repeated ids")]
+    RepeatedId {
         /// The aggregate's type.
         aggregate_type: &'static str,
         /// The aggregate's id.

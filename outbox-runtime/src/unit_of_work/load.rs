@@ -84,8 +84,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// The ids must be distinct.
     ///
     /// # Errors
-    /// [`Error::NotFound`] for the first missing aggregate, and for a repeated id. [`Error::Database`] if
-    /// the database fails.
+    /// [`Error::NotFound`] for the first missing aggregate, [`Error::RepeatedId`] for the first repeated id,
+    /// [`Error::Database`] if the database fails.
     ///
     /// # Cancel safety
     /// See [`UnitOfWork`].
@@ -99,13 +99,22 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             .into_iter()
             .map(|aggregate: A| (aggregate.id().to_string(), aggregate))
             .collect();
-        ids.iter()
-            .map(|id| {
-                found
-                    .remove(&id.to_string())
-                    .ok_or_else(|| not_found::<A>(id))
-            })
-            .collect()
+        let mut ordered: Vec<A> = Vec::with_capacity(ids.len());
+        for id in ids {
+            let aggregate_id = id.to_string();
+            let is_same = |earlier: &A| earlier.id().to_string() == aggregate_id;
+            match found.remove(&aggregate_id) {
+                Some(aggregate) => ordered.push(aggregate),
+                None if ordered.iter().any(is_same) => {
+                    return Err(Error::RepeatedId {
+                        aggregate_type: A::TYPE,
+                        aggregate_id,
+                    });
+                }
+                None => return Err(not_found::<A>(id)),
+            }
+        }
+        Ok(ordered)
     }
 
     /// Loads an aggregate by a unique key, or returns `None` if it does not exist.

@@ -24,6 +24,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
                 aggregate_id: aggregate.id().to_string(),
             });
         }
+        Self::warn_about_placeholder_id(aggregate);
         self.write(aggregate, Change::Insert).await
     }
 
@@ -163,6 +164,22 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
                 aggregate_id,
             },
         })
+    }
+
+    /// Other frameworks replace an id of 0 when they insert. It is not refused, because a sequence can start at 0.
+    fn warn_about_placeholder_id<A: Aggregate>(aggregate: &A)
+    where
+        DB: Stores<A>,
+    {
+        let table = <DB as Stores<A>>::table();
+        if table.is_some_and(|table| table.root.id_source.is_some())
+            && aggregate.id().to_string() == "0"
+        {
+            tracing::warn!(
+                "a new {} has the id 0, which the database does not replace; take its id from `next_id`",
+                A::TYPE
+            );
+        }
     }
 
     /// Whether the aggregate comes from its table. Other frameworks begin with version 0, like a new aggregate.

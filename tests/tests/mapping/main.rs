@@ -13,6 +13,7 @@ mod conflicts;
 mod crashes;
 mod equal_columns;
 mod finding;
+mod foreign_tables;
 mod handlers;
 mod money;
 mod playlist;

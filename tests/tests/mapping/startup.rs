@@ -8,6 +8,7 @@ use crate::steps::{assert_tables_fit, is_postgres, startup_problems};
 
 on_both_databases!(
     each_wrong_table_is_refused_at_startup,
+    a_missing_column_does_not_hide_a_wrong_type,
     unsuitable_indexes_and_generated_columns_of_the_root_are_warnings,
 );
 
@@ -54,7 +55,7 @@ async fn create<DB: TestDatabase>(fixture: &Fixture<DB>, right: &str, wrong: &st
         "{sequence}
          CREATE TABLE shipment (
              id bigint PRIMARY KEY, code text NOT NULL, weight bigint NOT NULL, insurance_company text,
-             created bigint NOT NULL, deleted_at {time}, version bigint NOT NULL);
+             created bigint NOT NULL DEFAULT 0, deleted_at {time}, version bigint NOT NULL);
          CREATE UNIQUE INDEX by_code ON shipment (code) {PARTIAL};
          CREATE TABLE parcel (
              id bigint {identity} PRIMARY KEY, shipment_id bigint NOT NULL, grams bigint NOT NULL,
@@ -135,6 +136,19 @@ async fn each_wrong_table_is_refused_at_startup<DB: TestDatabase>(fixture: Fixtu
     assert!(unreported.is_empty(), "{unreported:#?}");
 }
 
+async fn a_missing_column_does_not_hide_a_wrong_type<DB: TestDatabase>(fixture: Fixture<DB>) {
+    create(
+        &fixture,
+        "weight bigint NOT NULL, insurance_company",
+        "weight text, insurer",
+    )
+    .await;
+    let problems = startup_problems(&fixture, file!()).await;
+    assert_eq!(problems.len(), 2, "{problems:#?}");
+    assert!(problems[0].contains("`insurance_company`"), "{problems:#?}");
+    assert!(problems[1].contains("`weight`"), "{problems:#?}");
+}
+
 async fn unsuitable_indexes_and_generated_columns_of_the_root_are_warnings<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
@@ -145,7 +159,19 @@ async fn unsuitable_indexes_and_generated_columns_of_the_root_are_warnings<DB: T
         (PARENT_INDEX, "", Some("shipment_id")),
         ("(shipment_id)", "(grams, shipment_id)", Some("shipment_id")),
         (PARTIAL, "", Some("code")),
+        (
+            " PRIMARY KEY, shipment_id",
+            ", shipment_id",
+            Some("`shipment_id`, `id`"),
+        ),
+        ("position integer", "note text, position integer", None),
         // A program that only loads such an aggregate works.
+        (" DEFAULT 0", "", Some("`created`")),
+        (
+            "position integer",
+            "note text NOT NULL, position integer",
+            Some("`note`"),
+        ),
         (
             "weight bigint NOT NULL",
             "weight bigint GENERATED ALWAYS AS (created * 2) STORED",

@@ -46,7 +46,7 @@ impl ChildTable {
         self.position.map(|(column, _)| column)
     }
 
-    pub(super) fn has_ids(&self) -> bool {
+    pub(crate) fn has_ids(&self) -> bool {
         !self.table.columns.ids.is_empty()
     }
 

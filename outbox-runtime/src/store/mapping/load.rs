@@ -113,7 +113,7 @@ pub(crate) fn load_by_key<'a, DB: Backend, A: Persist<DB>>(
             return Ok(Vec::new());
         };
         let mut arguments = DB::Arguments::default();
-        let output = &mut Output::Arguments(&mut arguments);
+        let output = &mut Output::Compared(&mut arguments);
         A::write_key(key.index, &*key.values, output).map_err(sqlx::Error::Encode)?;
         let sql = select::<DB>(table, Selection::Key(key.index), RowLock::None);
         let rows = DB::fetch_all(connection, sql, arguments).await?;

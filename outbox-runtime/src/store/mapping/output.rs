@@ -10,6 +10,8 @@ const NULL: u32 = u32::MAX;
 pub enum Output<'a, DB: Values> {
     /// Binds them to a statement.
     Arguments(&'a mut DB::Arguments),
+    /// Binds them to a query that compares them with their columns.
+    Compared(&'a mut DB::Arguments),
     /// Appends bytes that are equal only if the database would receive equal values.
     Bytes(&'a mut Vec<u8>),
     /// Appends for each whether it is `NULL`.
@@ -27,6 +29,7 @@ impl<DB: Values> Output<'_, DB> {
     ) -> Result<(), BoxDynError> {
         match self {
             Self::Arguments(arguments) => return DB::add(arguments, value),
+            Self::Compared(arguments) => return DB::add_compared(arguments, value),
             Self::Bytes(bytes) => {
                 let start = bytes.len();
                 let length = match DB::encode(bytes, value)?.is_null() {
@@ -44,7 +47,7 @@ impl<DB: Values> Output<'_, DB> {
     /// Adds a JSON text that is not bound to a statement. JSON's `null` stands for `NULL` too.
     pub(crate) fn compare_json(&mut self, json: &str) {
         match self {
-            Self::Arguments(_) => {}
+            Self::Arguments(_) | Self::Compared(_) => {}
             Self::Bytes(bytes) => {
                 bytes.extend(json.as_bytes());
                 bytes.extend(json.len().to_le_bytes());
@@ -57,7 +60,9 @@ impl<DB: Values> Output<'_, DB> {
     pub(super) fn add_nulls(&mut self, types: &[ColumnType<DB>]) -> Result<(), BoxDynError> {
         for column in types {
             match self {
-                Self::Arguments(arguments) => DB::add_null(arguments, &column.written)?,
+                Self::Arguments(arguments) | Self::Compared(arguments) => {
+                    DB::add_null(arguments, &column.written)?
+                }
                 Self::Bytes(bytes) => bytes.extend(NULL.to_le_bytes()),
                 Self::Nulls(nulls) => nulls.push(true),
             }

@@ -12,7 +12,7 @@
 pub enum MappingProblem {
     /// Two children in one list have the same id.
     #[error(
-        "`{field}[{first}]` and `{field}[{second}]` have the same id; give each child its own id"
+        "`{field}[{first}]` and `{field}[{second}]` have the same id; give each child its own id, for example from `next_ids`"
     )]
     DuplicateChild {
         /// The aggregate's field.

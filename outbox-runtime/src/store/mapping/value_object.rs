@@ -58,7 +58,7 @@ pub trait ValueObjectRow<DB: Values>: Sized {
     /// The error of a field's `Encode`.
     fn write(&self, output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
         match output {
-            Output::Arguments(arguments) => self.bind(arguments),
+            Output::Arguments(arguments) | Output::Compared(arguments) => self.bind(arguments),
             _ => Err("an optional value object or a child needs `#[value_object]`".into()),
         }
     }

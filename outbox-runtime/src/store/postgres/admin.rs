@@ -5,9 +5,9 @@ use sqlx::{
 
 use super::user_tables::{TableFacts, with_sequence};
 use crate::error::error_text::is_statement_lost;
+use crate::store::row::decode;
 use crate::store::{
-    AdminStore, ColumnMismatch, ColumnType, Dialect, Error, SqlResult, StoredColumn, StoredTable,
-    Table,
+    AdminStore, ColumnMismatch, ColumnType, Dialect, Error, SqlResult, StoredTable, Table,
 };
 
 impl AdminStore for Postgres {
@@ -44,30 +44,11 @@ impl AdminStore for Postgres {
         connection: &mut PgConnection,
         table: &Table,
     ) -> SqlResult<StoredTable> {
-        let columns: Vec<(String, String, bool, bool, bool, bool)> =
-            sqlx::query_as(include_str!("sql/table_columns.sql"))
-                .bind(table.quoted::<Self>())
-                .fetch_all(&mut *connection)
-                .await?;
-        let column = |(
-            name,
-            declared_type,
-            is_nullable,
-            is_computed,
-            is_identity,
-            has_foreign_key,
-        ): (_, String, _, _, _, _)| {
-            StoredColumn {
-                takes_time: declared_type.starts_with("timestamp") || declared_type == "date",
-                name,
-                declared_type,
-                is_nullable,
-                is_computed,
-                is_identity,
-                has_foreign_key,
-            }
-        };
-        let columns: Vec<_> = columns.into_iter().map(column).collect();
+        let columns = sqlx::query(include_str!("sql/table_columns.sql"))
+            .bind(table.quoted::<Self>())
+            .try_map(|row| decode(&row))
+            .fetch_all(&mut *connection)
+            .await?;
         let mut stored = StoredTable {
             indexes: TableFacts::read(connection, table).await?.indexes,
             columns,

@@ -4,6 +4,7 @@ use futures_util::future::BoxFuture;
 use serde_json::value::RawValue;
 use sqlx::encode::IsNull;
 use sqlx::error::BoxDynError;
+use sqlx::postgres::types::Oid;
 use sqlx::postgres::{
     PgArgumentBuffer, PgArguments, PgConnection, PgRow, PgTypeInfo, PgValueRef, Postgres,
 };
@@ -91,6 +92,17 @@ impl Values for Postgres {
     const HAS_LATERAL: bool = true;
     const DECODES_NULL: bool = false;
 
+    /// Compared with a `text`, a `citext` column is case-sensitive, and neither its index nor that of a `char(n)` is used.
+    fn add_compared<T: for<'q> Encode<'q, Self> + Type<Self>>(
+        arguments: &mut PgArguments,
+        value: &T,
+    ) -> Result<(), BoxDynError> {
+        match T::type_info() == <str as Type<Self>>::type_info() {
+            true => arguments.add(Untyped(value)),
+            false => arguments.add(value),
+        }
+    }
+
     fn add_null(arguments: &mut PgArguments, ty: &PgTypeInfo) -> Result<(), BoxDynError> {
         arguments.add(Null(ty))
     }
@@ -160,6 +172,22 @@ impl Encode<'_, Postgres> for Null<'_> {
 
     fn produces(&self) -> Option<PgTypeInfo> {
         Some(self.0.clone())
+    }
+}
+
+/// A text whose type PostgreSQL infers from the column. All types of texts have the same encoding.
+struct Untyped<'v, T>(&'v T);
+
+impl<T> Type<Postgres> for Untyped<'_, T> {
+    fn type_info() -> PgTypeInfo {
+        const UNKNOWN: Oid = Oid(705);
+        PgTypeInfo::with_oid(UNKNOWN)
+    }
+}
+
+impl<'q, T: Encode<'q, Postgres>> Encode<'q, Postgres> for Untyped<'_, T> {
+    fn encode_by_ref(&self, buffer: &mut PgArgumentBuffer) -> Result<IsNull, BoxDynError> {
+        self.0.encode_by_ref(buffer)
     }
 }
 

@@ -1,10 +1,10 @@
-use sqlx::sqlite::{SqliteConnection, SqliteRow, SqliteTypeInfo};
-use sqlx::types::Json;
-use sqlx::{AssertSqlSafe, FromRow, Pool, Sqlite, Type, TypeInfo};
+use sqlx::sqlite::{SqliteConnection, SqliteTypeInfo};
+use sqlx::{AssertSqlSafe, Pool, Sqlite, Type, TypeInfo};
 
+use crate::store::row::{FromRow, decode};
 use crate::store::{
-    AdminStore, ColumnMismatch, ColumnType, Dialect, Error, SqlResult, StoredColumn, StoredIndex,
-    StoredTable, Table,
+    AdminStore, ColumnMismatch, ColumnType, Dialect, Error, SqlResult, StoredIndex, StoredTable,
+    Table,
 };
 
 impl AdminStore for Sqlite {
@@ -24,39 +24,19 @@ impl AdminStore for Sqlite {
         if found.is_empty() && table.schema.is_some() {
             return Ok(StoredTable::default());
         }
-        let columns: Vec<(String, String, bool, bool, bool)> =
-            about(connection, table, include_str!("sql/table_columns.sql")).await?;
-        let indexes: Vec<(String, bool, bool, Json<Vec<String>>)> =
+        let columns = about(connection, table, include_str!("sql/table_columns.sql")).await?;
+        let indexes: Vec<(String, bool, bool, String)> =
             about(connection, table, include_str!("sql/table_indexes.sql")).await?;
-        let column = |(name, declared_type, is_nullable, is_computed, has_foreign_key): (
-            _,
-            String,
-            _,
-            _,
-            _,
-        )| {
-            let upper = declared_type.to_ascii_uppercase();
-            StoredColumn {
-                takes_time: !["INT", "BOOL", "REAL"]
-                    .iter()
-                    .any(|word| upper.contains(word)),
-                name,
-                declared_type,
-                is_nullable,
-                is_computed,
-                is_identity: false,
-                has_foreign_key,
-            }
-        };
-        let index = |(name, is_unique, is_partial, Json(columns))| StoredIndex {
+        let index = |(name, is_unique, is_partial, columns): (_, _, _, String)| StoredIndex {
             name,
             is_unique,
             is_partial,
-            columns,
+            // SQLite has built this JSON.
+            columns: serde_json::from_str(&columns).unwrap_or_default(),
         };
         let has_indexes = matches!(found.as_slice(), [(.., true)]);
         Ok(StoredTable {
-            columns: columns.into_iter().map(column).collect(),
+            columns,
             indexes: has_indexes.then(|| indexes.into_iter().map(index).collect()),
             lacks_sequence: false,
         })
@@ -78,7 +58,8 @@ impl AdminStore for Sqlite {
         };
         let mut mismatches: Vec<_> = columns.iter().filter_map(mismatch).collect();
         if mismatches.is_empty() {
-            for (name, wanted) in columns.iter().take(table.columns.ids.len()) {
+            let is_id = |(name, _): &&(&str, _)| table.columns.ids.iter().any(|id| id == name);
+            for (name, wanted) in columns.iter().filter(is_id) {
                 mismatches.extend(id_mismatch(connection, table, name, wanted).await?);
             }
         }
@@ -87,13 +68,16 @@ impl AdminStore for Sqlite {
 }
 
 /// Runs a query whose arguments are the name and the schema of a table.
-async fn about<T: for<'r> FromRow<'r, SqliteRow> + Send + Unpin>(
+async fn about<T: FromRow + Send + Unpin>(
     connection: &mut SqliteConnection,
     table: &Table,
     sql: &'static str,
 ) -> SqlResult<Vec<T>> {
-    let query = sqlx::query_as(sql).bind(&table.name).bind(&table.schema);
-    query.fetch_all(connection).await
+    let query = sqlx::query(sql).bind(&table.name).bind(&table.schema);
+    query
+        .try_map(|row| decode(&row))
+        .fetch_all(connection)
+        .await
 }
 
 /// Finds ids that are stored as texts but written as blobs, or the other way round, such as UUIDs. A text never equals

@@ -59,7 +59,7 @@ impl RowWrite {
     pub(in crate::store) fn is_expected_row<DB: Values>(&self) -> String {
         let version = DB::quote_name(&self.table.version);
         let mut sql = format!(
-            "{} AND {version} = {}",
+            "{} AND coalesce({version}, 0) = {}",
             self.has_id::<DB>(),
             self.after_id()
         );

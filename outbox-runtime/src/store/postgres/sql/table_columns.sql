@@ -1,8 +1,15 @@
--- $1 table. Returns the name and type of each column, whether it accepts NULL, whether it is generated, whether it
--- is an identity column that refuses other values, and whether it is part of a foreign key.
-SELECT attname::text, format_type(coalesce(nullif(typbasetype, 0), atttypid), NULL), NOT attnotnull,
-    attgenerated <> '', attidentity = 'a',
+-- $1 table. Returns the fields of `StoredColumn`. A row trigger before inserts (7) can provide any value.
+SELECT attname::text AS name,
+    format_type(coalesce(nullif(typbasetype, 0), atttypid), NULL) AS declared_type,
+    NOT attnotnull AS is_nullable,
+    atthasdef OR attidentity <> '' OR typdefault IS NOT NULL
+        OR EXISTS (SELECT 1 FROM pg_trigger WHERE tgrelid = attrelid AND tgtype & 7 = 7) AS has_default,
+    attgenerated <> '' AS is_computed,
+    attidentity = 'a' AS is_identity,
     EXISTS (SELECT 1 FROM pg_constraint WHERE conrelid = attrelid AND contype = 'f' AND attnum = ANY (conkey))
+        AS has_foreign_key,
+    coalesce(nullif(typbasetype, 0), atttypid) = ANY ('{timestamptz, timestamp, date}'::regtype[]) AS takes_time
 FROM pg_attribute
 JOIN pg_type ON pg_type.oid = atttypid
 WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped
+ORDER BY attnum

@@ -1,5 +1,11 @@
 -- $1 table, $2 schema. Without a schema (NULL), all attached databases are searched, like SQLite does for a statement.
--- Returns the name and type of each column, whether it accepts NULL, whether it is generated, and whether it is part of
--- a foreign key.
-SELECT name, type, NOT "notnull", hidden IN (2, 3), name IN (SELECT "from" FROM pragma_foreign_key_list($1, $2))
+-- Returns the fields of `StoredColumn`. An INTEGER PRIMARY KEY gets the row id.
+SELECT name,
+    type AS declared_type,
+    NOT "notnull" AS is_nullable,
+    dflt_value IS NOT NULL OR hidden > 0 OR (pk = 1 AND type LIKE 'INTEGER' AND max(pk) OVER () = 1) AS has_default,
+    hidden IN (2, 3) AS is_computed,
+    false AS is_identity,
+    name IN (SELECT "from" FROM pragma_foreign_key_list($1, $2)) AS has_foreign_key,
+    NOT (type LIKE '%INT%' OR type LIKE '%BOOL%' OR type LIKE '%REAL%') AS takes_time
 FROM pragma_table_xinfo($1, $2)

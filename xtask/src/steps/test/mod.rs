@@ -114,7 +114,9 @@ fn build(workspace: &Workspace, options: &TestOptions, report: &mut Report) -> R
     needs::find_build_libraries(options.policy, report)?;
     let mut cargo = workspace.cargo();
     let name = if workspace.is_linted {
-        cargo.args(["build", "--profile", "test", "--all-targets"]);
+        // `--all-targets` would also compile each library and program without tests a second time, as a benchmark.
+        cargo.args(["build", "--profile", "test"]);
+        cargo.args(["--lib", "--bins", "--tests", "--examples"]);
         cargo.args(["--workspace", "--all-features"]);
         "clippy, while all targets are built"
     } else {

@@ -2,8 +2,10 @@
 //! support.
 //!
 //! The arguments are split at their commas before they are parsed, so that an error in one of them
-//! does not hide the errors in the others.
+//! does not hide the errors in the others. After an error, the parser continues with what was probably
+//! meant, so that the mistake causes no further errors.
 
+mod commas;
 mod suggestion;
 mod value;
 
@@ -14,7 +16,8 @@ use crate::diagnostics::Diagnostics;
 
 pub(crate) use self::value::paths;
 
-use self::suggestion::closest;
+use self::commas::{split_arguments, split_at_commas};
+use self::suggestion::{closest, ends_with_types};
 
 /// The only key that an attribute can have several times.
 const REPEATABLE: &str = "unique";
@@ -32,8 +35,10 @@ pub(crate) struct Syntax {
 #[derive(Default)]
 pub(crate) struct Arguments {
     arguments: Vec<Argument>,
-    /// Keys with a typing or syntax error, which is already reported.
+    /// Keys with a syntax error, which is already reported.
     invalid: Vec<&'static str>,
+    /// Whether an argument was reported whose key is unknown. It may stand for any key.
+    has_unknown: bool,
 }
 
 /// One argument.
@@ -41,6 +46,8 @@ pub(crate) struct Argument {
     pub(crate) key: Ident,
     /// A valid example, for errors.
     example: &'static str,
+    /// Whether the user wrote another key, which is already reported.
+    is_misspelled: bool,
     value: Value,
 }
 
@@ -65,7 +72,7 @@ impl Arguments {
         syntax: &Syntax,
         diagnostics: &Diagnostics,
     ) {
-        for argument in split_at_commas(tokens) {
+        for argument in split_arguments(tokens, syntax, diagnostics) {
             self.read(&argument, syntax, diagnostics);
         }
     }
@@ -77,14 +84,23 @@ impl Arguments {
                 tokens,
                 format!("expected a key; {}", syntax.supported_keys()),
             );
+            self.has_unknown = true;
             return;
         };
-        let mut examples = syntax.keys.iter().copied();
-        let Some(example) = examples.find(|example| key == name_of(example)) else {
-            self.invalid
-                .extend(syntax.report_unknown(&key, diagnostics));
+        let Some(example) = syntax
+            .example(&key.to_string())
+            .or_else(|| syntax.example(syntax.report_unknown(&key, tokens, diagnostics)?))
+        else {
+            self.has_unknown = true;
             return;
         };
+        let is_misspelled = key != name_of(example);
+        let key = Ident::new(name_of(example), key.span());
+        if is_misspelled && self.get(name_of(example)).is_some() {
+            return;
+        }
+        self.arguments
+            .retain(|earlier| !earlier.is_misspelled || earlier.key != key);
         if self.get(name_of(example)).is_some() && key != REPEATABLE {
             diagnostics.error(&key, format!("duplicate key `{key}`; remove one of them"));
             return;
@@ -108,6 +124,7 @@ impl Arguments {
         self.arguments.push(Argument {
             key,
             example,
+            is_misspelled,
             value,
         });
     }
@@ -123,10 +140,10 @@ impl Arguments {
         arguments.filter(move |argument| argument.key == name)
     }
 
-    /// Whether a required key is missing. A misspelled key does not count as missing, so that one
+    /// Whether a required key is missing. None is missing beside an unknown key, so that one
     /// mistake is reported once.
     pub(crate) fn is_missing(&self, name: &str) -> bool {
-        self.get(name).is_none() && !self.invalid.contains(&name)
+        self.get(name).is_none() && !self.invalid.contains(&name) && !self.has_unknown
     }
 
     /// The key, if it is there. It is an error if it has a value.
@@ -154,14 +171,27 @@ impl ToTokens for Argument {
 }
 
 impl Syntax {
-    /// Reports an unknown key, and returns the key that was probably meant.
-    fn report_unknown(&self, key: &Ident, diagnostics: &Diagnostics) -> Option<&'static str> {
+    /// The example of the key with this name.
+    fn example(&self, name: &str) -> Option<&'static str> {
+        self.keys.iter().copied().find(|key| name_of(key) == name)
+    }
+
+    /// Reports the unknown key of an argument, and returns the key that was probably meant.
+    fn report_unknown(
+        &self,
+        key: &Ident,
+        argument: &TokenStream,
+        diagnostics: &Diagnostics,
+    ) -> Option<&'static str> {
         if let Some((_, hint)) = self.misplaced.iter().find(|(name, _)| key == name) {
             diagnostics.error(key, format!("`{key}` is not allowed here; {hint}"));
             return None;
         }
         let names = self.keys.iter().copied().map(name_of);
-        let suggestion = closest(&key.to_string(), names);
+        let suggestion = closest(&key.to_string(), names).or_else(|| {
+            let events = self.example("events").map(name_of);
+            events.filter(|_| ends_with_types(argument))
+        });
         let hint = match suggestion {
             Some(name) => format!("did you mean `{name}`?"),
             None => self.supported_keys(),
@@ -180,21 +210,6 @@ impl Syntax {
 /// The name at the beginning of an example such as `version = 1` or `events(A, B)`.
 fn name_of(example: &str) -> &str {
     example.split([' ', '(']).next().unwrap_or(example)
-}
-
-fn split_at_commas(tokens: TokenStream) -> Vec<TokenStream> {
-    let mut parts = vec![TokenStream::new()];
-    for token in tokens {
-        match (&token, parts.last_mut()) {
-            (TokenTree::Punct(punct), _) if punct.as_char() == ',' => {
-                parts.push(TokenStream::new());
-            }
-            (_, Some(part)) => part.extend([token]),
-            (_, None) => {}
-        }
-    }
-    parts.retain(|part| !part.is_empty());
-    parts
 }
 
 #[cfg(test)]
@@ -236,7 +251,7 @@ mod tests {
 
     #[test]
     fn each_invalid_argument_is_reported() {
-        let errors = errors(quote!(1, json json, version = 1, version = 2, name::x = "a"));
+        let errors = errors(quote!(1, json 1, version = 1, version = 2, name::x = "a"));
         assert_eq!(errors.len(), 4);
         assert!(errors[0].starts_with("expected a key"));
         assert_eq!(errors[1], "invalid `json`; write `json`");
@@ -251,6 +266,41 @@ mod tests {
         let arguments = Arguments::parse(tokens, &SYNTAX, &diagnostics);
         assert!(!arguments.is_missing("version") && !arguments.is_missing("name"));
         assert!(arguments.is_missing("json"));
+    }
+
+    #[test]
+    fn a_misspelled_key_has_the_effect_of_the_right_one() {
+        for tokens in [
+            quote!(event(A, B)),
+            quote!(emits(A, B)),
+            quote!(event = [A, B]),
+            quote!(events = [A, B]),
+            quote!(events(A B)),
+            quote!(event(C), events(A, B)),
+            quote!(events(A, B), event(C)),
+        ] {
+            let diagnostics = Diagnostics::new();
+            let arguments = Arguments::parse(tokens.clone(), &SYNTAX, &diagnostics);
+            let events = arguments.get("events").unwrap().events(&diagnostics);
+            assert_eq!(quote!(#(#events)*).to_string(), "A B", "{tokens}");
+            assert_eq!(diagnostics.messages().len(), 1, "{tokens}");
+        }
+    }
+
+    #[test]
+    fn a_missing_comma_is_one_error() {
+        for (tokens, key) in [
+            (quote!(name = "a" version = 1), "version"),
+            (quote!(version = 1 events(A)), "events"),
+            (quote!(events(A) json), "json"),
+            (quote!(json name = "a"), "name"),
+        ] {
+            assert_eq!(
+                errors(tokens),
+                [format!("missing comma before `{key}`; add `,`")]
+            );
+        }
+        assert!(errors(quote!(name = json, version = a::name)).is_empty());
     }
 
     #[test]

@@ -1,5 +1,13 @@
 //! Finds the key that was probably meant by a misspelled one.
 
+use proc_macro2::{TokenStream, TokenTree};
+
+/// Whether an argument ends with a list of types, as `emits(OrderPaid)` does.
+pub(super) fn ends_with_types(argument: &TokenStream) -> bool {
+    let last = argument.clone().into_iter().last();
+    matches!(last, Some(TokenTree::Group(list)) if list.stream().to_string().starts_with(char::is_uppercase))
+}
+
 /// The most similar of `names`, if it is similar enough to be a typing error.
 pub(super) fn closest<'a>(typed: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let limit = (typed.chars().count() / 3).clamp(1, 3);

@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use proc_macro2::TokenStream;
+use proc_macro2::{Group, TokenStream};
 use quote::ToTokens;
 use syn::parse::{Parse, ParseStream, Parser};
 use syn::punctuated::Punctuated;
@@ -11,6 +11,7 @@ use syn::{Expr, ExprLit, Ident, Lit, LitInt, LitStr, RangeLimits, Token, Type, T
 
 use crate::diagnostics::Diagnostics;
 
+use super::commas::report_missing_comma;
 use super::{Argument, Value, split_at_commas};
 
 mod keyword {
@@ -103,26 +104,35 @@ text,
 
     /// The types in `key(A, B)`.
     fn types(&self, diagnostics: &Diagnostics) -> Vec<Type> {
-        let Value::List(group) = &self.value else {
+        if !matches!(self.value, Value::List(_)) && !self.is_misspelled {
             diagnostics.error(
                 self,
                 format!("invalid `{}`; write `{}`", self.key, self.example),
             );
-            return Vec::new();
+        }
+        let list = match &self.value {
+            Value::None => TokenStream::new(),
+            Value::List(group) => group.stream(),
+            Value::Assigned(tokens) => syn::parse2::<Group>(tokens.clone())
+                .map_or_else(|_| tokens.clone(), |group| group.stream()),
         };
-        split_at_commas(group.stream())
-            .into_iter()
-            .filter_map(|tokens| {
-                let parsed = syn::parse2::<TypePath>(tokens.clone());
-                if parsed.is_err() {
-                    diagnostics.error(
-                        tokens,
-                        format!("expected the name of a type; write `{}`", self.example),
-                    );
+        let mut types = Vec::new();
+        for tokens in split_at_commas(list) {
+            match type_paths.parse2(tokens.clone()) {
+                Ok(paths) => {
+                    for path in paths.iter().skip(1) {
+                        report_missing_comma(path, diagnostics);
+                    }
+                    types.extend(paths.into_iter().map(Type::Path));
                 }
-                parsed.ok().map(Type::Path)
-            })
-            .collect()
+                Err(_) if matches!(self.value, Value::Assigned(_)) => {}
+                Err(_) => diagnostics.error(
+                    tokens,
+                    format!("expected the name of a type; write `{}`", self.example),
+                ),
+            }
+        }
+        types
     }
 
     /// The fields in `key(a, b.c)`, each with the names between its dots.
@@ -206,6 +216,15 @@ text,
         );
         None
     }
+}
+
+/// Types without commas between them.
+fn type_paths(input: ParseStream<'_>) -> syn::Result<Vec<TypePath>> {
+    let mut paths = Vec::new();
+    while !input.is_empty() {
+        paths.push(input.parse()?);
+    }
+    Ok(paths)
 }
 
 /// A string, or `None` for the keyword `none`.

@@ -68,6 +68,13 @@ impl Classify for Error {
     }
 }
 
+/// Converts the error of your own SQL to [`Error::Database`], so that `?` works on it.
+impl From<sqlx::Error> for Error {
+    fn from(source: sqlx::Error) -> Self {
+        Self::database("running the application's SQL")(source)
+    }
+}
+
 /// The error of a failed attempt to handle a message.
 ///
 /// Use it if a handler has no error type of its own.

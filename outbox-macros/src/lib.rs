@@ -48,7 +48,7 @@ mod value_object;
 /// | `key = "{order_id}:paid"` | The business key. An event with the same key can't be stored twice. Placeholders are fields of the event, such as `{order_id}`, `{customer.id}` or `{0}`. Write `{{` and `}}` for literal braces. | none |
 /// | `upcast_from = OrderPaidV1` | The type of the previous version. Its payloads are converted with `From<OrderPaidV1>`. | none |
 /// | `serde = custom` | You implement `Serialize` and `Deserialize` yourself. | derived |
-/// | `crate = "::outbox_runtime"` | The path of the runtime, if you renamed the dependency. | `::outbox_runtime` |
+/// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
 /// The attribute derives serde's `Serialize` and `Deserialize`, unless you derive them. Write
 /// `#[derive]` **below** `#[domain_event]`: the attribute does not see it otherwise. `#[serde(...)]`
@@ -136,7 +136,7 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `unique(email)` | A unique key. It generates `by_email` for `UnitOfWork::find_by`. A key can have several fields, also those of a composite id: `unique(id.tenant, number)`. Repeat it for more keys. | none |
 /// | `archive = "deleted_at"` | `remove` sets this column to the current time, instead of deleting the row. Loads skip such rows. | rows are deleted |
 /// | `persistence = custom` | You implement `CustomPersistence`. | generated |
-/// | `crate = "::outbox_runtime"` | The path of the runtime, if you renamed the dependency. | `::outbox_runtime` |
+/// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
 /// On a field, `#[aggregate(...)]` with:
 ///
@@ -275,7 +275,7 @@ pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `versions = 1..=2` | The schema versions that this handler accepts. Another handler can accept the others. | all that the event's type can decode |
 /// | `timeout = "30s"` | The timeout of an attempt, with the unit `ms`, `s`, `m`, `h` or `d`. Then the handler is cancelled, and the message is retried. `timeout = none` turns it off. | 5 minutes |
 /// | `after = charge` | An [external call](macro@external_call) that is made first. Its `Answer` can be the third argument. | none |
-/// | `crate = "::outbox_runtime"` | The path of the runtime, if you renamed the dependency. | `::outbox_runtime` |
+/// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
 /// Placeholders of the key: `{message_id}`, `{correlation_id}`, `{causation_id}`,
 /// `{aggregate_id}`, `{aggregate_type}`, `{event_type}`, `{schema_version}`, `{sequence}`, and fields of
@@ -286,6 +286,9 @@ pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// the handler works on every enabled database. The error is any type that converts to
 /// `Box<dyn Error + Send + Sync>`. Implement `Classify` for it to distinguish permanent failures from
 /// transient ones. Tests can call the function directly.
+///
+/// The envelope, the unit of work and the result can be type aliases. The runtime commits when the handler
+/// returns `Ok(())`.
 #[proc_macro_attribute]
 pub fn idempotent_handler(arguments: TokenStream, item: TokenStream) -> TokenStream {
     idempotent_handler::idempotent_handler(arguments.into(), item.into()).into()
@@ -325,7 +328,7 @@ pub fn idempotent_handler(arguments: TokenStream, item: TokenStream) -> TokenStr
 /// | `on_unknown = ..` | What happens after a timeout, a crash or `CallError::Unknown`; see below. | required |
 /// | `timeout = "10s"` | The timeout of a request, with the unit `ms`, `s`, `m`, `h` or `d`. After a crash, the call continues when twice this time has passed. | 20 seconds |
 /// | `concurrency = 4` | Maximum number of requests at the same time in each instance, from 1 to 1,000. | 16 |
-/// | `crate = "::outbox_runtime"` | The path of the runtime, if you renamed the dependency. | `::outbox_runtime` |
+/// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
 /// | `on_unknown` | effect |
 /// |---|---|
@@ -399,7 +402,7 @@ pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `events(A, B)` | The events that the saga can raise, including compensations. | none |
 /// | `version = 2` | The version of the stored state. | 1 |
 /// | `upcast_from = FulfilmentV1` | The state of the previous version: a struct with `#[saga(id = ..)]` and no methods. Implement `From` to convert it. | none |
-/// | `crate = "::outbox_runtime"` | The path of the runtime, if you renamed the dependency. | `::outbox_runtime` |
+/// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
 /// The attribute derives `Serialize` and `Deserialize` with `deny_unknown_fields`, so an older release never drops a
 /// newer field. Add `#[serde(deny_unknown_fields)]` to nested types yourself. `#[serde(flatten)]` and `#[serde(skip)]`
@@ -416,7 +419,7 @@ pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `without_start = ignore` | Acknowledges events whose saga does not start within `wait_for_start`. | they become dead letters after a day |
 /// | `wait_for_start = "10m"` | How long such events wait for the start; `none` ignores them at once. It requires `without_start`. | 1 day |
 /// | `restartable = true` | Allows an id to start again after its end. | `false` |
-/// | `crate = "::outbox_runtime"` | The path of the runtime, if you renamed the dependency. | `::outbox_runtime` |
+/// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
 /// | method | effect |
 /// |---|---|
@@ -433,6 +436,16 @@ pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
 #[proc_macro_attribute]
 pub fn saga(arguments: TokenStream, item: TokenStream) -> TokenStream {
     saga::saga(arguments.into(), item.into()).into()
+}
+
+/// Expands to the path in a handler's `after`. Not public API.
+///
+/// Without `#[external_call]`, no type has this path. rustc's error can't be customized, but it names this macro. So the
+/// name is the remedy.
+#[doc(hidden)]
+#[proc_macro]
+pub fn add_external_call_to_this_function(path: TokenStream) -> TokenStream {
+    item::as_generated(path.into()).into()
 }
 
 #[cfg(test)]

@@ -43,6 +43,17 @@ pub(crate) fn register(runtime: &RuntimePath, registration: TokenStream) -> Toke
     }
 }
 
+/// The argument `State<#state>`, taken from the `States` in `states`.
+pub(crate) fn state_argument(
+    state: &Type,
+    states: &TokenStream,
+    runtime: &RuntimePath,
+) -> TokenStream {
+    let span = error_span(state.span());
+    let runtime = runtime.at(span);
+    quote_spanned!(span=> #runtime::StateArgument::new(#states.extract::<#state>()?))
+}
+
 /// The function `__states`, which lists the states that a function needs.
 pub(crate) fn required_states(states: &[Type], runtime: &RuntimePath) -> TokenStream {
     let states = states.iter().map(|state| {

@@ -9,6 +9,7 @@ mod failure;
 mod key;
 mod saga;
 mod saga_checks;
+mod signature;
 
 pub use std::borrow::ToOwned;
 pub use std::boxed::Box;
@@ -62,7 +63,13 @@ pub use self::saga_checks::{
     AddFieldOrCorrelateAttribute, CorrelationField, DeclaredEvent, MethodsOf, NotAnEvent,
     WithoutMethods, upcast_state,
 };
+pub use self::signature::{
+    CallOutput, Checked, EventArgument, HandlerOutput, HasStoresBound, StateArgument,
+    UnitOfWorkArgument,
+};
 pub use crate::__handler_entries as handler_entries;
+pub use crate::store::Stores;
+pub use outbox_macros::add_external_call_to_this_function;
 
 /// Compares two strings at compile time.
 pub const fn str_eq(a: &str, b: &str) -> bool {

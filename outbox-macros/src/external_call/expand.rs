@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use proc_macro2::{Span, TokenStream};
 use quote::{format_ident, quote, quote_spanned};
-use syn::ExprPath;
 use syn::spanned::Spanned;
+use syn::{ExprPath, Type};
 
 use crate::item::function::text;
 use crate::item::{error_span, unraw};
-use crate::output::{register, required_states};
+use crate::output::{register, required_states, state_argument};
 use crate::runtime_path::RuntimePath;
 
 use super::model::{ExternalCall, OnUnknown};
@@ -90,7 +90,10 @@ fn request(
     result: impl FnOnce(TokenStream) -> TokenStream,
 ) -> TokenStream {
     let ExternalCall { event, states, .. } = call;
-    let result = result(quote!(&__event, __call, #(__given.extract::<#states>()?),*));
+    let states = states
+        .iter()
+        .map(|state| state_argument(state, &quote!(__given), runtime));
+    let result = result(quote!(&__event, __call, #(#states),*));
     // rustc reports a future that is not `Send` on the function's name.
     let span = error_span(function);
     let runtime = runtime.at(span);
@@ -123,7 +126,11 @@ fn ask(call: &ExternalCall, function: &ExprPath, runtime: &RuntimePath) -> Token
         "write `async fn {name}(event: &{}, call: &Call{}) -> Result<Lookup<{}>, CallError>`",
         text(event),
         further.collect::<String>(),
-        text(answer)
+        match answer {
+            // The answer behind an alias has no name.
+            Type::Verbatim(_) => "T".to_owned(),
+            _ => text(answer),
+        }
     );
     let types = quote!(&'a #event, &'a #runtime::Call, #(#runtime::State<#states>),*);
     let names: Vec<_> = (0..states.len() + 2)

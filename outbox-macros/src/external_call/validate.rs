@@ -1,6 +1,6 @@
 //! Checks an external call and reports errors.
 
-use quote::ToTokens;
+use quote::{ToTokens, quote};
 use syn::{FnArg, Item, ReturnType, Signature, Type};
 
 use crate::diagnostics::Diagnostics;
@@ -8,7 +8,8 @@ use crate::item::function::{
     check_qualifiers, inner_type, last_segment, referent, reject_impl_trait, state, text,
     type_arguments, unit_of_work,
 };
-use crate::item::{check_name, head, kind};
+use crate::item::{behind_alias, check_name, head, kind};
+use crate::runtime_path::RuntimePath;
 
 use super::attr::{CHOICES, CallAttribute};
 use super::model::ExternalCall;
@@ -41,7 +42,7 @@ pub(super) fn validate(
         diagnostics.error(ident, format!("missing `on_unknown`; {CHOICES}"));
     }
     check_qualifiers(signature, WHAT, diagnostics);
-    let answer = answer(signature, diagnostics);
+    let answer = answer(signature, &attribute.runtime, diagnostics);
     let (event, states) = arguments(signature, diagnostics)?;
     Some(ExternalCall {
         visibility: function.vis.clone(),
@@ -90,6 +91,13 @@ fn arguments(signature: &Signature, diagnostics: &Diagnostics) -> Option<(Type, 
         );
         return None;
     };
+    if is_named(referent(first), "Call") && !is_named(referent(second), "Call") {
+        diagnostics.error(
+            quote!(#first, #second),
+            format!("wrong order of arguments; write `{EXAMPLE}`"),
+        );
+        return None;
+    }
     let is_shared = |ty: &Type| matches!(ty, Type::Reference(to) if to.mutability.is_none());
     let event = referent(first);
     let in_envelope = inner_type(event, "Envelope");
@@ -111,12 +119,13 @@ fn arguments(signature: &Signature, diagnostics: &Diagnostics) -> Option<(Type, 
 }
 
 /// The `T` in `Result<T, CallError>`.
-fn answer(signature: &Signature, diagnostics: &Diagnostics) -> Option<Type> {
+fn answer(signature: &Signature, runtime: &RuntimePath, diagnostics: &Diagnostics) -> Option<Type> {
     let tokens = match &signature.output {
         ReturnType::Default => signature.ident.to_token_stream(),
         ReturnType::Type(_, ty) => match last_segment(ty).map(type_arguments).as_deref() {
             Some([answer, error]) if is_named(error, "CallError") => return Some(answer.clone()),
-            _ => ty.to_token_stream(),
+            Some(_) => return Some(behind_alias(ty, "CallOutput", runtime)),
+            None => ty.to_token_stream(),
         },
     };
     diagnostics.error(

@@ -6,7 +6,7 @@ use syn::Type;
 use syn::spanned::Spanned;
 
 use crate::item::{error_span, unraw};
-use crate::output::{register, required_states};
+use crate::output::{register, required_states, state_argument};
 use crate::runtime_path::RuntimePath;
 use crate::template::{access, fill};
 
@@ -23,7 +23,7 @@ pub(super) fn expand(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
     // Names in this block hide a handler of the same name, so they begin with `__`.
     quote! {
         const _: () = {
-            #(type __After = #after;)*
+            #(type __After = #runtime::add_external_call_to_this_function!(#after);)*
             #key
             #states
             #call
@@ -94,8 +94,8 @@ fn call(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
     let decode = quote_spanned!(event_span=> <#event as #at_event::DomainEvent>::decode);
     let open = quote_spanned!(event_span=> #at_event::open(__call.message, #decode)?);
     let states = signature.states.iter().map(|state| {
-        let span = error_span(state.span());
-        quote_spanned!(span=> __call.states.extract::<#state>()?)
+        let states = quote_spanned!(error_span(state.span())=> __call.states);
+        state_argument(state, &states, runtime)
     });
     let answer = signature.answer.iter().map(|answer| {
         let span = error_span(answer.span());
@@ -119,7 +119,7 @@ fn call(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
     let output_span = error_span(signature.output.span());
     let at_output = runtime.at(output_span);
     let outcome = quote_spanned! {output_span=>
-        match __outcome {
+        match #at_output::HandlerOutput::into_result(__outcome) {
             ::core::result::Result::Ok(()) => ::core::result::Result::Ok(()),
             ::core::result::Result::Err(error) => {
                 let kind = (&#at_output::KindOf(&error)).failure_kind();
@@ -153,7 +153,11 @@ fn assertions(handler: &Handler, runtime: &RuntimePath) -> Option<TokenStream> {
     let (versions, tokens) = handler.versions.as_ref()?;
     let event = &handler.signature.event;
     let (start, end) = (versions.start(), versions.end());
-    let event_text = event.to_token_stream().to_string().replace(' ', "");
+    let event_text = match event {
+        // The event behind an alias has no name.
+        Type::Verbatim(_) => "Event".to_owned(),
+        _ => event.to_token_stream().to_string().replace(' ', ""),
+    };
     let message = format!(
         "`versions` contains a version that `{event_text}` can't decode; \
          it decodes `{event_text}::OLDEST_VERSION` to `{event_text}::VERSION`"

@@ -1,30 +1,41 @@
 //! `#[idempotent_handler]`.
 
 mod attr;
+mod body;
+mod bounds;
 mod expand;
 mod model;
 mod signature;
 mod validate;
 
 use proc_macro2::TokenStream;
-use quote::ToTokens;
+use quote::quote;
 use syn::Item;
 
 use crate::diagnostics::Diagnostics;
 use crate::output;
 
 use self::attr::HandlerAttribute;
+use self::model::Database;
 
 pub(crate) fn idempotent_handler(arguments: TokenStream, tokens: TokenStream) -> TokenStream {
-    let item: Item = match syn::parse2(tokens.clone()) {
+    let mut item: Item = match syn::parse2(tokens.clone()) {
         Ok(item) => item,
         Err(error) => return output::unparsable(tokens, &error),
     };
     let diagnostics = Diagnostics::new();
     let attribute = HandlerAttribute::read(arguments, &diagnostics);
-    let model = validate::validate(&item, &attribute, &diagnostics);
+    let mut model = validate::validate(&item, &attribute, &diagnostics);
+    let mut check = None;
+    if let (Item::Fn(function), Some(handler)) = (&mut item, &mut model) {
+        body::reject_transaction_end(function);
+        if let Database::Generic(_, generics) = &mut handler.signature.database {
+            check = bounds::complete(function, &attribute.runtime, &diagnostics);
+            **generics = function.sig.generics.clone();
+        }
+    }
     output::assemble(
-        item.to_token_stream(),
+        quote!(#item #check),
         model,
         diagnostics,
         |handler| expand::expand(handler, &attribute.runtime),

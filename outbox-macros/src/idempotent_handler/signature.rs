@@ -1,19 +1,27 @@
 //! Reads the signature of a handler and reports everything that is not supported.
 
-use quote::{ToTokens, quote};
+use proc_macro2::{Ident, TokenStream, TokenTree};
+use quote::{ToTokens, quote, quote_spanned};
+use syn::spanned::Spanned;
 use syn::{FnArg, GenericParam, PathSegment, ReturnType, Type, TypeParam};
 
 use crate::diagnostics::Diagnostics;
+use crate::item::behind_alias;
 use crate::item::function::{
-    self, check_qualifiers, contains_word, inner_type, last_segment, reject_impl_trait, text,
-    type_arguments, unit_of_work,
+    self, check_qualifiers, contains_word, inner_type, last_segment, referent, reject_impl_trait,
+    text, type_arguments, unit_of_work,
 };
+use crate::runtime_path::RuntimePath;
 
 use super::model::{Database, Signature};
 
 const EXAMPLE: &str = "async fn reserve(event: Envelope<OrderPaid>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()>";
 
-pub(super) fn read(signature: &syn::Signature, diagnostics: &Diagnostics) -> Option<Signature> {
+pub(super) fn read(
+    signature: &syn::Signature,
+    runtime: &RuntimePath,
+    diagnostics: &Diagnostics,
+) -> Option<Signature> {
     check_qualifiers(signature, "a handler", diagnostics);
     let parameter = type_parameter(signature, diagnostics);
     let output = output(signature, diagnostics);
@@ -37,7 +45,7 @@ pub(super) fn read(signature: &syn::Signature, diagnostics: &Diagnostics) -> Opt
     if answer.is_some() {
         arguments.remove(2);
     }
-    let (event, database, states) = split(signature, &arguments, diagnostics)?;
+    let (event, database, states) = split(signature, &arguments, runtime, diagnostics)?;
     for ty in event.iter().chain(&database).chain(&states) {
         reject_impl_trait(ty, "a handler", diagnostics);
     }
@@ -119,9 +127,10 @@ fn output(signature: &syn::Signature, diagnostics: &Diagnostics) -> Option<Type>
         );
         return None;
     };
+    // Another name can be an alias, which rustc checks.
     let is_valid = last_segment(ty).is_some_and(|last| {
-        last.ident.to_string().ends_with("Result")
-            && type_arguments(last)
+        last.ident != "Result"
+            || type_arguments(last)
                 .first()
                 .is_none_or(|first| matches!(first, Type::Tuple(tuple) if tuple.elems.is_empty()))
     });
@@ -144,6 +153,7 @@ type Split = (Option<Type>, Option<Type>, Vec<Type>);
 fn split(
     signature: &syn::Signature,
     arguments: &[&Type],
+    runtime: &RuntimePath,
     diagnostics: &Diagnostics,
 ) -> Option<Split> {
     let [first, second, rest @ ..] = arguments else {
@@ -157,15 +167,18 @@ fn split(
         );
         return None;
     };
-    if unit_of_work(first).is_some() && envelope(second).is_some() {
+    if unit_of_work(first).is_some() && unit_of_work(second).is_none()
+        || envelope(second).is_some() && envelope(first).is_none()
+    {
         diagnostics.error(
             quote!(#first, #second),
             format!("wrong order of arguments; write `{EXAMPLE}`"),
         );
         return None;
     }
-    let event = event(first, diagnostics);
-    let database = database(second, diagnostics);
+    let event = event(first, runtime, diagnostics);
+    let database =
+        database_of_alias(second, signature, runtime).or_else(|| database(second, diagnostics));
     let states = rest
         .iter()
         .filter_map(|ty| state(ty, diagnostics))
@@ -173,14 +186,20 @@ fn split(
     Some((event, database, states))
 }
 
-fn event(ty: &Type, diagnostics: &Diagnostics) -> Option<Type> {
+fn event(ty: &Type, runtime: &RuntimePath, diagnostics: &Diagnostics) -> Option<Type> {
+    if last_segment(ty).is_some_and(|last| last.ident != "Envelope" || last.arguments.is_none()) {
+        return Some(behind_alias(ty, "EventArgument", runtime));
+    }
     let event = envelope(ty)
         .map(type_arguments)
         .and_then(|arguments| arguments.into_iter().next());
     match event {
         Some(Type::Infer(_)) | None => {
-            let name = match ty {
-                Type::Path(_) if envelope(ty).is_none() => text(ty),
+            let name = match inner_type(referent(ty), "Envelope")
+                .as_ref()
+                .unwrap_or(referent(ty))
+            {
+                event @ Type::Path(_) if envelope(event).is_none() => text(event),
                 _ => "OrderPaid".to_owned(),
             };
             diagnostics.error(
@@ -191,6 +210,45 @@ fn event(ty: &Type, diagnostics: &Diagnostics) -> Option<Type> {
         }
         event => event,
     }
+}
+
+/// The database, if the type can be an alias of the unit of work: `&mut Uow<'_>`, or `Uow<'_>` with the reference in it.
+fn database_of_alias(ty: &Type, signature: &syn::Signature, runtime: &RuntimePath) -> Option<Type> {
+    let last = last_segment(referent(ty))?;
+    let can_borrow = match ty {
+        Type::Reference(reference) => reference.mutability.is_some(),
+        _ => text(last).contains('\''),
+    };
+    let arguments = type_arguments(last);
+    if !can_borrow || last.ident == "UnitOfWork" && !arguments.is_empty() {
+        return None;
+    }
+    let mut parameters = signature.generics.type_params();
+    if let Some(parameter) = parameters.next() {
+        return arguments
+            .into_iter()
+            .find(|argument| is_parameter(argument, parameter));
+    }
+    let alias = match with_static_lifetimes(referent(ty)) {
+        alias if matches!(ty, Type::Reference(_)) => {
+            quote_spanned!(ty.span()=> &'static mut #alias)
+        }
+        alias => alias,
+    };
+    Some(behind_alias(
+        &Type::Verbatim(alias),
+        "UnitOfWorkArgument",
+        runtime,
+    ))
+}
+
+/// Replaces `'_`, which is not allowed outside of the signature.
+fn with_static_lifetimes(ty: &Type) -> TokenStream {
+    let replaced = |token| match token {
+        TokenTree::Ident(name) if name == "_" => Ident::new("static", name.span()).into(),
+        other => other,
+    };
+    ty.to_token_stream().into_iter().map(replaced).collect()
 }
 
 fn database(ty: &Type, diagnostics: &Diagnostics) -> Option<Type> {

@@ -123,7 +123,7 @@ fn handler(consumer: &str) -> &'static HandlerRegistration {
     handler
 }
 
-fn message(version: u32, payload: &str) -> Message {
+pub(crate) fn message(version: u32, payload: &str) -> Message {
     Message {
         metadata: Metadata {
             message_id: MessageId::from_uuid(Uuid::nil()),

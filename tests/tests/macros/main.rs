@@ -12,6 +12,7 @@
 )]
 
 mod aggregates;
+mod aliases;
 mod events;
 mod handlers;
 mod hygiene;

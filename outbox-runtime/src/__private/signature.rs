@@ -1,0 +1,122 @@
+//! Checks of the types in a signature. A macro sees only their names, which can be aliases.
+
+use crate::domain::{Aggregate, Envelope};
+use crate::handler::{CallError, State};
+use crate::store::{Backend, Stores};
+use crate::unit_of_work::UnitOfWork;
+
+/// The type `T`, where `CHECK` is a constant of a trait that `T` must implement.
+///
+/// If `T` does not, rustc reports the constant, and no errors for the code that uses this type.
+pub type Checked<T, const CHECK: u32> = <T as Identity<CHECK>>::Type;
+
+/// Makes a type depend on a constant.
+pub trait Identity<const CHECK: u32> {
+    /// `Self`.
+    type Type;
+}
+
+impl<T, const CHECK: u32> Identity<CHECK> for T {
+    type Type = T;
+}
+
+/// The first argument of a handler.
+#[diagnostic::on_unimplemented(
+    message = "the first argument must be the event; write `event: Envelope<{Self}>`",
+    label = "not an `Envelope`"
+)]
+pub trait EventArgument {
+    /// For [`Checked`].
+    const CHECK: u32 = 0;
+    /// The event.
+    type Inner;
+}
+
+#[diagnostic::do_not_recommend]
+impl<E> EventArgument for Envelope<E> {
+    type Inner = E;
+}
+
+/// The second argument of a handler.
+#[diagnostic::on_unimplemented(
+    message = "the second argument must be the unit of work; write `uow: &mut UnitOfWork<'_, DB>` with your database",
+    label = "not a `&mut UnitOfWork`",
+    note = "`uow.connection()` returns the connection for your own SQL"
+)]
+pub trait UnitOfWorkArgument {
+    /// For [`Checked`].
+    const CHECK: u32 = 0;
+    /// The database.
+    type Inner;
+}
+
+#[diagnostic::do_not_recommend]
+impl<DB: Backend> UnitOfWorkArgument for &mut UnitOfWork<'_, DB> {
+    type Inner = DB;
+}
+
+/// An argument with a state of type `T`.
+#[diagnostic::on_unimplemented(
+    message = "this `State` belongs to another crate; write `outbox_runtime::State(state): outbox_runtime::State<{T}>`",
+    label = "the argument has the type `{Self}`",
+    note = "an import such as `use axum::extract::State` hides the `State` of the prelude"
+)]
+pub trait StateArgument<T> {
+    /// Returns `state`.
+    fn new(state: State<T>) -> Self;
+}
+
+#[diagnostic::do_not_recommend]
+impl<T> StateArgument<T> for State<T> {
+    fn new(state: Self) -> Self {
+        state
+    }
+}
+
+/// The return type of a handler.
+#[diagnostic::on_unimplemented(
+    message = "a handler must return `Result<()>` or `Result<(), E>`, got `{Self}`",
+    label = "invalid return type"
+)]
+pub trait HandlerOutput<E> {
+    /// Returns `self`.
+    fn into_result(self) -> Result<(), E>;
+}
+
+#[diagnostic::do_not_recommend]
+impl<E> HandlerOutput<E> for Result<(), E> {
+    fn into_result(self) -> Self {
+        self
+    }
+}
+
+/// The return type of an external call.
+#[diagnostic::on_unimplemented(
+    message = "an external call must return `Result<T, CallError>`, where `T` is its answer",
+    label = "invalid return type",
+    note = "convert other errors with `CallError::not_sent` or `CallError::unknown`"
+)]
+pub trait CallOutput {
+    /// For [`Checked`].
+    const CHECK: u32 = 0;
+    /// The answer.
+    type Inner;
+}
+
+#[diagnostic::do_not_recommend]
+impl<T> CallOutput for Result<T, CallError> {
+    type Inner = T;
+}
+
+/// The type parameter of a handler that loads or adds the aggregate `A`.
+#[diagnostic::on_unimplemented(
+    message = "the handler uses the aggregate `{A}`; add the bound `{Self}: Stores<{A}>`",
+    label = "needs `Stores<{A}>`"
+)]
+pub trait HasStoresBound<A> {
+    /// Compiles only with the bound.
+    const CHECK: () = ();
+}
+
+#[diagnostic::do_not_recommend]
+impl<A: Aggregate, DB: Stores<A>> HasStoresBound<A> for DB {}

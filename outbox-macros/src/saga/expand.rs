@@ -7,44 +7,50 @@ use quote::{ToTokens, quote, quote_spanned};
 use syn::Ident;
 use syn::spanned::Spanned;
 
-use crate::item::{error_span, unraw};
+use crate::item::{checked, error_span, unraw};
 use crate::output::register;
 use crate::runtime_path::RuntimePath;
 
 use super::attr::SagaAttribute;
+use super::checked_state::state_type;
 use super::model::{Event, Role, Saga};
 
 pub(super) fn expand(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
     let Saga { ty, rust_name, .. } = saga;
     let runtime = &attribute.runtime;
+    let state = state_type(ty, runtime);
     let constants = constants(saga, runtime);
     let registration = registration(saga, attribute);
     let timeouts = saga.timeouts.iter().map(|timeout| &timeout.method);
-    let events = saga
-        .events
-        .iter()
-        .map(|event| on_event(saga, event, attribute));
+    let events = saga.events.iter().map(|event| on_event(event, attribute));
     let handlers = saga
         .events
         .iter()
         .map(|event| register_handler(saga, event, runtime));
-    let register_saga = register(runtime, quote!(<#ty as #runtime::Saga>::REGISTRATION));
+    let register_saga = register(runtime, quote!(<__State as #runtime::Saga>::REGISTRATION));
     let location = location(rust_name);
-    let register_timeouts = register(runtime, quote!(#runtime::saga_timeouts::<#ty>(#location)));
+    let register_timeouts = register(
+        runtime,
+        quote!(#runtime::saga_timeouts::<__State>(#location)),
+    );
     quote! {
         #constants
 
-        #[automatically_derived]
-        impl #runtime::Saga for #ty {
-            const REGISTRATION: #runtime::SagaRegistration = #registration;
-            const TIMEOUTS: &'static [#runtime::TimeoutMethod<Self>] =
-                &[#(|__state, __saga| Self::#timeouts(__state, __saga)),*];
-        }
+        const _: () = {
+            type __State = #state;
 
-        #(#events)*
-        #register_saga
-        #register_timeouts
-        #(#handlers)*
+            #[automatically_derived]
+            impl #runtime::Saga for __State {
+                const REGISTRATION: #runtime::SagaRegistration = #registration;
+                const TIMEOUTS: &'static [#runtime::TimeoutMethod<Self>] =
+                    &[#(|__state, __saga| Self::#timeouts(__state, __saga)),*];
+            }
+
+            #(#events)*
+            #register_saga
+            #register_timeouts
+            #(#handlers)*
+        };
     }
 }
 
@@ -128,8 +134,8 @@ fn registration(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
     }
 }
 
-fn on_event(saga: &Saga, event: &Event, attribute: &SagaAttribute) -> TokenStream {
-    let (saga, ty) = (&saga.ty, &event.ty);
+fn on_event(event: &Event, attribute: &SagaAttribute) -> TokenStream {
+    let ty = &event.ty;
     let span = error_span(ty.span());
     let runtime = &attribute.runtime.at(span);
     // A closure also accepts a method with `&self`.
@@ -146,7 +152,7 @@ fn on_event(saga: &Saga, event: &Event, attribute: &SagaAttribute) -> TokenStrea
     let correlate = correlate(event, attribute.correlate.clone(), runtime);
     quote_spanned! {span=>
         #[automatically_derived]
-        impl #runtime::On<#ty> for #saga {
+        impl #runtime::On<#ty> for __State {
             const METHOD: ::core::option::Option<#runtime::Method<Self, #ty>> = #method;
             const AFTER_END: ::core::option::Option<#runtime::AfterEndMethod<Self, #ty>> = #after_end;
             #correlate
@@ -194,10 +200,10 @@ fn register_handler(saga: &Saga, event: &Event, runtime: &RuntimePath) -> TokenS
         .map(unraw)
         .unwrap_or_default();
     let location = location(&format!("{}::{method}", saga.rust_name));
-    let (saga, event) = (&saga.ty, &event.ty);
+    let event = checked(&event.ty, "DomainEvent", "VERSION", runtime);
     register(
         runtime,
-        quote!(#runtime::saga_handler::<#saga, #event>(#location)),
+        quote!(#runtime::saga_handler::<__State, #event>(#location)),
     )
 }
 

@@ -1,6 +1,6 @@
 //! Reads and checks one method.
 
-use quote::ToTokens;
+use quote::{ToTokens, quote};
 use syn::{
     FnArg, Ident, ImplItemFn, Pat, PatType, ReceiverKind, ReturnType, Safety, Signature, Type,
     parse_quote,
@@ -121,6 +121,12 @@ fn arguments(signature: &Signature, role: Role, diagnostics: &Diagnostics) -> Op
         (Role::Timeout, [context]) => (None, context),
         (_, [event, context]) if role != Role::Timeout && is_context(&context.ty) => {
             (Some(&*event.ty), context)
+        }
+        (_, [context, event]) if role != Role::Timeout && is_context(&context.ty) => {
+            return reject(
+                &quote!(#context, #event),
+                "wrong order of arguments; write the event before the context",
+            );
         }
         (Role::Step, [context]) if is_context(&context.ty) => {
             return reject(

@@ -2,6 +2,7 @@
 
 mod attr;
 mod body;
+mod checked_state;
 mod expand;
 mod method;
 mod model;
@@ -31,6 +32,9 @@ fn methods(arguments: TokenStream, mut item: ItemImpl) -> TokenStream {
     let diagnostics = Diagnostics::new();
     let attribute = SagaAttribute::read(arguments, &diagnostics);
     let saga = validate::validate(&mut item, &attribute, &diagnostics);
+    if saga.is_some() {
+        checked_state::use_in_contexts(&mut item, &attribute.runtime);
+    }
     let error = diagnostics.first_error();
     output::assemble(
         item.to_token_stream(),

@@ -438,14 +438,11 @@ pub fn saga(arguments: TokenStream, item: TokenStream) -> TokenStream {
     saga::saga(arguments.into(), item.into()).into()
 }
 
-/// Expands to the path in a handler's `after`. Not public API.
-///
-/// Without `#[external_call]`, no type has this path. rustc's error can't be customized, but it names this macro. So the
-/// name is the remedy.
+/// Declares the type of a handler's `after`. Not public API.
 #[doc(hidden)]
-#[proc_macro]
-pub fn add_external_call_to_this_function(path: TokenStream) -> TokenStream {
-    item::as_generated(path.into()).into()
+#[proc_macro_derive(add_external_call_to_this_function, attributes(after))]
+pub fn add_external_call_to_this_function(input: TokenStream) -> TokenStream {
+    idempotent_handler::after::alias(input.into()).into()
 }
 
 #[cfg(test)]

@@ -51,7 +51,7 @@ pub(crate) fn state_argument(
 ) -> TokenStream {
     let span = error_span(state.span());
     let runtime = runtime.at(span);
-    quote_spanned!(span=> #runtime::StateArgument::new(#states.extract::<#state>()?))
+    quote_spanned!(span=> #runtime::StateArgument::new(<#state as #runtime::StateValue>::extract(#states)?))
 }
 
 /// The function `__states`, which lists the states that a function needs.

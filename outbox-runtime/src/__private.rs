@@ -3,6 +3,7 @@
 mod call;
 mod column_types;
 mod columns;
+mod conversions;
 mod databases;
 mod decode;
 mod failure;
@@ -10,6 +11,7 @@ mod key;
 mod saga;
 mod saga_checks;
 mod signature;
+mod transaction_end;
 
 pub use std::borrow::ToOwned;
 pub use std::boxed::Box;
@@ -64,9 +66,10 @@ pub use self::saga_checks::{
     WithoutMethods, upcast_state,
 };
 pub use self::signature::{
-    CallOutput, Checked, EventArgument, HandlerOutput, HasStoresBound, StateArgument,
-    UnitOfWorkArgument,
+    CallOutput, CheckedType, EventArgument, HandlerOutput, StateArgument, StateValue,
+    UnitOfWorkArgument, has_stores_bound,
 };
+pub use self::transaction_end::TransactionEnd;
 pub use crate::__handler_entries as handler_entries;
 pub use crate::store::Stores;
 pub use outbox_macros::add_external_call_to_this_function;

@@ -17,9 +17,12 @@ pub(super) fn split_arguments(
     for part in split_at_commas(tokens) {
         let mut argument = TokenStream::new();
         let mut can_end = false;
-        for token in part {
+        let mut tokens = part.into_iter().peekable();
+        while let Some(token) = tokens.next() {
             if let TokenTree::Ident(key) = &token
                 && can_end
+                // As in `<Order as crate::Aggregate>::Id`.
+                && !matches!(tokens.peek(), Some(TokenTree::Punct(next)) if next.as_char() == ':')
                 && syntax.example(&key.to_string()).is_some()
             {
                 report_missing_comma(key, diagnostics);

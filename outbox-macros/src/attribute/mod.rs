@@ -301,6 +301,7 @@ mod tests {
             );
         }
         assert!(errors(quote!(name = json, version = a::name)).is_empty());
+        assert!(errors(quote!(version = <A as name::B>::C)).is_empty());
     }
 
     #[test]

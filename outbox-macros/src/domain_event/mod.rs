@@ -2,6 +2,7 @@
 
 mod attr;
 mod expand;
+mod fields;
 mod model;
 mod validate;
 
@@ -15,13 +16,15 @@ use crate::{fallback, output};
 use self::attr::EventAttribute;
 
 pub(crate) fn domain_event(arguments: TokenStream, tokens: TokenStream) -> TokenStream {
-    let item: Item = match syn::parse2(tokens.clone()) {
+    let mut item: Item = match syn::parse2(tokens.clone()) {
         Ok(item) => item,
         Err(error) => return output::unparsable(tokens, &error),
     };
     let diagnostics = Diagnostics::new();
     let attribute = EventAttribute::read(arguments, &diagnostics);
-    let derives = attribute.derives(&item).attributes(&attribute.runtime);
+    let derives = attribute.derives(&item);
+    fields::check(&mut item, derives.adds_both(), &diagnostics);
+    let derives = derives.attributes(&attribute.runtime);
     let model = validate::validate(&item, &attribute, &diagnostics);
     output::assemble(
         quote!(#derives #item),

@@ -31,7 +31,7 @@ pub(super) fn expand(call: &ExternalCall, runtime: &RuntimePath) -> TokenStream 
         call,
         ident.span(),
         runtime,
-        |arguments| quote!(#ident(#arguments).await.map(#runtime::Lookup::Found)),
+        |arguments| quote!(__CODEC.found(#ident(#arguments).await)),
     );
     let on_unknown = match &call.on_unknown {
         OnUnknown::Retry(within) => {

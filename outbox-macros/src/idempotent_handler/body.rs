@@ -1,24 +1,24 @@
-//! Finds calls of the unit of work in the body of a handler.
+//! Finds the calls that the body of a handler makes on its unit of work.
 //!
 //! It has no type information. So it finds nothing in a body where the name of the unit of work can mean another value.
 
-use proc_macro2::{Delimiter, Group, Ident, TokenStream, TokenTree};
-use quote::{ToTokens, quote};
-use syn::{FnArg, ItemFn, Pat, Path};
+use proc_macro2::{Delimiter, Ident, TokenStream, TokenTree};
+use quote::ToTokens;
+use syn::parse::Parser;
+use syn::{FnArg, ItemFn, Pat, PatIdent, Path};
 
 use crate::item::function::contains_word;
 use crate::item::snake_case;
 
-/// The name of the second argument, unless the body may declare another variable of this name.
-fn unit_of_work(function: &ItemFn) -> Option<&Ident> {
+/// The second argument, unless the body may declare another variable of its name.
+fn unit_of_work(function: &ItemFn) -> Option<&PatIdent> {
     let FnArg::Typed(argument) = function.sig.inputs.iter().nth(1)? else {
         return None;
     };
     let Pat::Ident(pattern) = &*argument.pat else {
         return None;
     };
-    let name = &pattern.ident;
-    is_only_used(function.block.to_token_stream(), name, false).then_some(name)
+    is_only_used(function.block.to_token_stream(), &pattern.ident, false).then_some(pattern)
 }
 
 /// Whether each `name` is a receiver, is dereferenced, or is an argument of a function.
@@ -58,59 +58,6 @@ fn is(token: &TokenTree, text: &str) -> bool {
     !matches!(token, TokenTree::Group(_)) && token.to_string() == text
 }
 
-/// Replaces `uow.commit()` and `uow.rollback()` by errors. rustc would report a move out of a reference.
-pub(super) fn reject_transaction_end(function: &mut ItemFn) {
-    let body = function.block.to_token_stream();
-    if (contains_word(body.clone(), "commit") || contains_word(body.clone(), "rollback"))
-        && let Some(name) = unit_of_work(function)
-        && let Some(body) = with_errors(body, name)
-        && let Ok(block) = syn::parse2(body)
-    {
-        *function.block = block;
-    }
-}
-
-/// Returns `None` if there is nothing to replace.
-fn with_errors(tokens: TokenStream, name: &Ident) -> Option<TokenStream> {
-    let tokens = Vec::from_iter(tokens);
-    let (mut output, mut is_changed) = (Vec::<TokenTree>::new(), false);
-    let mut rest = tokens.as_slice();
-    while let [token, after @ ..] = rest {
-        if let Some((method, [TokenTree::Group(_), after @ ..])) = call(output.last(), rest, name)
-            && let Some(message) = transaction_end(method)
-        {
-            let error = syn::Error::new_spanned(method, message).to_compile_error();
-            output.extend(quote!((#error)));
-            (rest, is_changed) = (after, true);
-            continue;
-        }
-        if let TokenTree::Group(group) = token
-            && let Some(inner) = with_errors(group.stream(), name)
-        {
-            let mut changed = Group::new(group.delimiter(), inner);
-            changed.set_span(group.span());
-            output.push(changed.into());
-            is_changed = true;
-        } else {
-            output.push(token.clone());
-        }
-        rest = after;
-    }
-    is_changed.then(|| output.into_iter().collect())
-}
-
-fn transaction_end(method: &Ident) -> Option<&'static str> {
-    match method.to_string().as_str() {
-        "commit" => Some(
-            "a handler can't commit; remove this call, because the runtime commits when the handler returns `Ok(())`",
-        ),
-        "rollback" => Some(
-            "a handler can't roll back; return an error to roll everything back, or use `savepoint` and `rollback_to`",
-        ),
-        _ => None,
-    }
-}
-
 /// The method and the tokens after it, if the tokens begin with `name.method`.
 fn call<'a>(
     before: Option<&TokenTree>,
@@ -130,21 +77,53 @@ fn call<'a>(
     }
 }
 
-/// The `Order` in `uow.get::<Order>(..)`, and in `let mut order = Order..; uow.add(&mut order)`.
-pub(super) fn aggregates(function: &ItemFn) -> Vec<Path> {
+/// Whether the body calls `uow.commit` or `uow.rollback`.
+///
+/// It is `false` for `mut uow`, which can be the receiver of a user's method on `&mut &mut UnitOfWork`.
+pub(super) fn ends_transaction(function: &ItemFn) -> bool {
+    unit_of_work(function).is_some_and(|uow| {
+        uow.mutability.is_none() && calls_end(function.block.to_token_stream(), &uow.ident)
+    })
+}
+
+fn calls_end(tokens: TokenStream, name: &Ident) -> bool {
+    let tokens = Vec::from_iter(tokens);
+    let (mut before, mut rest) = (None, tokens.as_slice());
+    while let [token, after @ ..] = rest {
+        let is_end = match (token, call(before, rest, name)) {
+            (TokenTree::Group(group), _) => calls_end(group.stream(), name),
+            (_, Some((method, _))) => method == "commit" || method == "rollback",
+            _ => false,
+        };
+        if is_end {
+            return true;
+        }
+        (before, rest) = (Some(token), after);
+    }
+    false
+}
+
+/// The `Order` in `uow.get::<Order>(..)`, `uow.update(&id, |order: &mut Order| ..)` and `let order: Order = uow.get(..)`.
+///
+/// With `guesses`, also that in `let mut order = Order..; uow.add(&mut order)`, where `order` can have another type.
+pub(super) fn aggregates(function: &ItemFn, guesses: bool) -> Vec<Path> {
     let body = function.block.to_token_stream();
     // With these, a type of the body may not exist in the signature.
     let has_own_types = ["use", "struct", "type", "mod", "cfg"]
         .iter()
         .any(|word| contains_word(body.clone(), word));
     match unit_of_work(function) {
-        Some(name) if !has_own_types => aggregates_in(body, name, Vec::new()),
+        Some(uow) if !has_own_types => aggregates_in(body, &uow.ident, guesses.then(Vec::new)),
         _ => Vec::new(),
     }
 }
 
-/// `created` has the variables that are named after their type.
-fn aggregates_in(tokens: TokenStream, name: &Ident, mut created: Vec<(Ident, Ident)>) -> Vec<Path> {
+/// `created` has the variables that are named after their type; `None` to ignore them.
+fn aggregates_in(
+    tokens: TokenStream,
+    name: &Ident,
+    mut created: Option<Vec<(Ident, Ident)>>,
+) -> Vec<Path> {
     let tokens = Vec::from_iter(tokens);
     let mut found = Vec::new();
     let (mut before, mut rest) = (None, tokens.as_slice());
@@ -154,7 +133,9 @@ fn aggregates_in(tokens: TokenStream, name: &Ident, mut created: Vec<(Ident, Ide
             (TokenTree::Group(group), _) if !before.is_some_and(|token| is(token, "!")) => {
                 found.extend(aggregates_in(group.stream(), name, created.clone()));
             }
-            (_, Some((method, [TokenTree::Group(arguments), ..]))) if method == "add" => {
+            (_, Some((method, [TokenTree::Group(arguments), ..])))
+                if WRITES.iter().any(|write| method == write) =>
+            {
                 let variable = arguments.stream().into_iter().last();
                 let is_added = |(own, _): &&(Ident, Ident)| {
                     variable
@@ -164,21 +145,33 @@ fn aggregates_in(tokens: TokenStream, name: &Ident, mut created: Vec<(Ident, Ide
                 found.extend(
                     created
                         .iter()
+                        .flatten()
                         .rfind(is_added)
                         .map(|(_, ty)| Path::from(ty.clone())),
                 );
             }
-            (_, Some((method, after))) if LOADS.iter().any(|load| method == load) => {
-                found.extend(turbofish(after))
+            (_, Some((method, [TokenTree::Group(arguments), ..]))) if method == "update" => {
+                found.extend(closure_parameter(&Vec::from_iter(arguments.stream())));
             }
-            _ => created.extend(creation(rest)),
+            (_, Some((method, after))) if LOADS.iter().any(|load| method == load) => {
+                found.extend(turbofish(after));
+            }
+            _ => {
+                found.extend(loaded_variable(rest, name));
+                if let Some(created) = &mut created {
+                    created.extend(creation(rest));
+                }
+            }
         }
         (before, rest) = (Some(token), after);
     }
     found
 }
 
-const LOADS: [&str; 6] = [
+const WRITES: [&str; 3] = ["add", "save", "remove"];
+
+const LOADS: [&str; 7] = [
+    "find_by",
     "get",
     "get_for_update",
     "get_many",
@@ -200,6 +193,50 @@ fn turbofish(tokens: &[TokenTree]) -> Option<Path> {
         .filter(|_| is(open, "<"))
 }
 
+/// The type, if the arguments contain `|order: &mut Order|`.
+fn closure_parameter(arguments: &[TokenTree]) -> Option<Path> {
+    match arguments.split(|token| is(token, "|")).nth(1)? {
+        [_, colon, and, keyword, ty @ ..]
+            if is(colon, ":") && is(and, "&") && is(keyword, "mut") =>
+        {
+            plain_path(ty)
+        }
+        _ => None,
+    }
+}
+
+/// The aggregate, if the tokens begin with `let order: Order = uow.get(..).await?;` or a similar load.
+fn loaded_variable(tokens: &[TokenTree], name: &Ident) -> Option<Path> {
+    tokens.first().filter(|token| is(token, "let"))?;
+    let statement = tokens.split(|token| is(token, ";")).next()?;
+    let (declaration, value) =
+        statement.split_at(statement.iter().position(|token| is(token, "="))?);
+    let ty = declaration.splitn(2, |token| is(token, ":")).nth(1)?;
+    let (method, [TokenTree::Group(_), _, keyword, end]) = call(None, value.get(1..)?, name)?
+    else {
+        return None;
+    };
+    if !is(keyword, "await") || !is(end, "?") {
+        return None;
+    }
+    match (method.to_string().as_str(), ty) {
+        ("get" | "get_for_update", _) => plain_path(ty),
+        ("find" | "find_for_update" | "find_by" | "get_many", [outer, _, inner @ .., _])
+            if is(outer, "Option") || is(outer, "Vec") =>
+        {
+            plain_path(inner)
+        }
+        _ => None,
+    }
+}
+
+/// A path without generic arguments.
+fn plain_path(tokens: &[TokenTree]) -> Option<Path> {
+    Path::parse_mod_style
+        .parse2(tokens.iter().cloned().collect())
+        .ok()
+}
+
 /// The variable and the type, if the tokens begin with `mut order = Order` or `mut order: Order`.
 fn creation(tokens: &[TokenTree]) -> Option<(Ident, Ident)> {
     match tokens {
@@ -218,44 +255,13 @@ fn creation(tokens: &[TokenTree]) -> Option<(Ident, Ident)> {
 
 #[cfg(test)]
 mod tests {
+    use quote::quote;
     use syn::parse_quote;
 
     use super::*;
 
     fn handler(body: &TokenStream) -> ItemFn {
         parse_quote!(async fn f(event: E, uow: U) { #body })
-    }
-
-    #[test]
-    fn only_the_commit_of_the_argument_is_an_error() {
-        for (body, is_error) in [
-            (quote!(help(uow, 1); if a { uow.commit().await?; }), true),
-            (quote!(other.uow.commit()), false),
-            (quote!(let uow = begin(); uow.commit()), false),
-            (quote!(let (a, uow) = begin(); uow.commit()), false),
-            (
-                quote!(if let Some(uow) = a {
-                    uow.commit()
-                }),
-                false,
-            ),
-            (
-                quote!(match a {
-                    uow => uow.commit(),
-                }),
-                false,
-            ),
-            (quote!(run(|a, uow, b| uow.commit())), false),
-            (quote!(run(|uow| uow.commit())), false),
-        ] {
-            let mut function = handler(&body);
-            reject_transaction_end(&mut function);
-            assert_eq!(
-                contains_word(function.to_token_stream(), "compile_error"),
-                is_error,
-                "{body}"
-            );
-        }
     }
 
     #[test]
@@ -275,12 +281,26 @@ mod tests {
                 quote!(let mut order = Factory::order(); uow.add(&mut order)),
                 "",
             ),
+            (quote!(uow.update(&id, |o: &mut Order| o.pay())), "Order"),
+            (quote!(uow.update(&id, |o: &mut _| pay(o))), ""),
+            (quote!(let o: Order = uow.get(&id).await?;), "Order"),
+            (
+                quote!(let o: Option<Order> = uow.find(&id).await?;),
+                "Order",
+            ),
+            (quote!(let o: View = uow.get(&id).await?.into();), ""),
+            (quote!(let o: Loaded = uow.get(&id).await;), ""),
             (quote!(let mut order = Order::new();), ""),
-            (quote!(use a::Order;, uow.get::<Order>(&id)), ""),
+            (quote! { use a::Order; uow.get::<Order>(&id) }, ""),
             (quote!(#[cfg(a)] uow.get::<Order>(&id);), ""),
             (quote!(skip!(uow.get::<Order>(&id))), ""),
+            (quote!(other.uow.get::<Order>()), ""),
+            (quote!(let uow = cache(); uow.get::<Order>()), ""),
+            (quote!(let (a, uow) = cache(); uow.get::<Order>()), ""),
+            (quote!(run(|a, uow, b| uow.get::<Order>())), ""),
+            (quote!(help(uow, 1); uow.get::<Order>(&id)), "Order"),
         ] {
-            let found = aggregates(&handler(&body));
+            let found = aggregates(&handler(&body), true);
             assert_eq!(quote!(#(#found)*).to_string(), expected, "{body}");
         }
     }

@@ -4,12 +4,12 @@
 //! reports it.
 
 use proc_macro2::TokenStream;
-use quote::{ToTokens, quote, quote_spanned};
+use quote::{quote, quote_spanned};
 use syn::{Generics, ItemFn, TypeParamBound, WherePredicate, parse_quote};
 
 use crate::diagnostics::Diagnostics;
+use crate::item::error_span;
 use crate::item::function::text;
-use crate::item::{as_generated, error_span};
 use crate::runtime_path::RuntimePath;
 
 use super::body;
@@ -29,13 +29,19 @@ pub(super) fn complete(
             continue;
         };
         let last = bound.path.segments.last()?;
+        if text(&bound.path) == "sqlx::Database" || last.ident == "Send" || last.ident == "Sync" {
+            continue;
+        }
         // A trait of the user can imply any bound.
         if last.ident != "Backend" && last.ident != "Stores" {
             return None;
         }
         known.push(text(last).replace(' ', ""));
     }
-    let mut missing = body::aggregates(function);
+    let is_backend = !known.is_empty();
+    // A wrong guess does no harm without any `Stores`, because the body's call needs one.
+    let guesses = known.iter().all(|bound| bound == "Backend");
+    let mut missing = body::aggregates(function, guesses);
     missing.retain(|aggregate| {
         let bound = format!("Stores<{}>", text(aggregate));
         let is_missing = !known.contains(&bound);
@@ -48,7 +54,7 @@ pub(super) fn complete(
             .iter()
             .map(|aggregate| -> TypeParamBound { parse_quote!(#runtime::Stores<#aggregate>) }),
     );
-    if bounds.is_empty() && diagnostics.is_empty() {
+    if !is_backend && diagnostics.is_empty() {
         parameter.bounds.push(parse_quote!(#runtime::Backend));
         let needed = if known.is_empty() {
             "Backend".to_owned()
@@ -61,23 +67,19 @@ pub(super) fn complete(
         };
         diagnostics.error(
             database,
-            format!("the database needs a bound; write `{database}: {needed}`"),
+            format!("the type parameter is not a supported database; write `{database}: {needed}`"),
         );
         return None;
     }
     let span = error_span(database.span());
     let at_database = runtime.at(span);
-    let (parameters, clause) = (
-        as_generated(generics.to_token_stream()),
-        &generics.where_clause,
-    );
+    let clause = &generics.where_clause;
     let checks =
-        quote_spanned!(span=> #(<#database as #at_database::HasStoresBound<#missing>>::CHECK;)*);
+        quote_spanned!(span=> #(#at_database::has_stores_bound::<#database, #missing>(|| ());)*);
     (!missing.is_empty()).then(|| {
         quote! {
             const _: () = {
-                #[allow(dead_code, path_statements)]
-                fn __check #parameters () #clause { #checks }
+                fn __check #generics () #clause { #checks }
             };
         }
     })

@@ -10,20 +10,23 @@ use crate::output::{register, required_states, state_argument};
 use crate::runtime_path::RuntimePath;
 use crate::template::{access, fill};
 
+use super::after;
 use super::model::{Database, Handler};
 
 pub(super) fn expand(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
     let key = key(handler, runtime);
     let states = required_states(&handler.signature.states, runtime);
-    // With an alias, rustc reports an unknown name once.
-    let after = handler.after.iter();
+    let after = handler
+        .after
+        .as_ref()
+        .map(|path| after::declare(path, runtime));
     let call = call(handler, runtime);
     let assertions = assertions(handler, runtime);
     let registration = registration(handler, runtime);
     // Names in this block hide a handler of the same name, so they begin with `__`.
     quote! {
         const _: () = {
-            #(type __After = #runtime::add_external_call_to_this_function!(#after);)*
+            #after
             #key
             #states
             #call

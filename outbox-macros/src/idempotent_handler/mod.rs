@@ -1,15 +1,17 @@
 //! `#[idempotent_handler]`.
 
+pub(crate) mod after;
 mod attr;
 mod body;
 mod bounds;
 mod expand;
+mod function;
 mod model;
 mod signature;
 mod validate;
 
 use proc_macro2::TokenStream;
-use quote::quote;
+use quote::{ToTokens, quote};
 use syn::Item;
 
 use crate::diagnostics::Diagnostics;
@@ -28,12 +30,16 @@ pub(crate) fn idempotent_handler(arguments: TokenStream, tokens: TokenStream) ->
     let mut model = validate::validate(&item, &attribute, &diagnostics);
     let mut check = None;
     if let (Item::Fn(function), Some(handler)) = (&mut item, &mut model) {
-        body::reject_transaction_end(function);
+        function::explain_transaction_end(function, &attribute.runtime);
         if let Database::Generic(_, generics) = &mut handler.signature.database {
             check = bounds::complete(function, &attribute.runtime, &diagnostics);
             **generics = function.sig.generics.clone();
         }
     }
+    let item = match &item {
+        Item::Fn(function) => function::with_generics(function),
+        other => other.to_token_stream(),
+    };
     output::assemble(
         quote!(#item #check),
         model,

@@ -19,12 +19,10 @@ const EXAMPLE: &str = "async fn reserve(event: Envelope<OrderPaid>, uow: &mut Un
 
 pub(super) fn read(
     signature: &syn::Signature,
+    has_call: bool,
     runtime: &RuntimePath,
     diagnostics: &Diagnostics,
 ) -> Option<Signature> {
-    check_qualifiers(signature, "a handler", diagnostics);
-    let parameter = type_parameter(signature, diagnostics);
-    let output = output(signature, diagnostics);
     if let Some(receiver) = signature.receiver() {
         diagnostics.error(
             receiver,
@@ -33,6 +31,9 @@ pub(super) fn read(
         );
         return None;
     }
+    check_qualifiers(signature, "a handler", diagnostics);
+    let parameter = type_parameter(signature, diagnostics);
+    let output = output(signature, diagnostics);
     let mut arguments: Vec<&Type> = signature
         .inputs
         .iter()
@@ -43,6 +44,16 @@ pub(super) fn read(
         .collect();
     let answer = arguments.get(2).and_then(|ty| inner_type(ty, "Answer"));
     if answer.is_some() {
+        arguments.remove(2);
+    } else if has_call
+        && let Some(ty) = arguments.get(2)
+        && last_segment(referent(ty)).is_some_and(|last| last.ident != "State")
+    {
+        let name = text(referent(ty));
+        diagnostics.error(
+            ty,
+            format!("the third argument must be the answer or a state; write `Answer(answer): Answer<{name}>`"),
+        );
         arguments.remove(2);
     }
     let (event, database, states) = split(signature, &arguments, runtime, diagnostics)?;
@@ -167,8 +178,13 @@ fn split(
         );
         return None;
     };
-    if unit_of_work(first).is_some() && unit_of_work(second).is_none()
-        || envelope(second).is_some() && envelope(first).is_none()
+    let position = |is_kind: fn(&Type) -> Option<&PathSegment>| {
+        arguments.iter().position(|ty| is_kind(ty).is_some())
+    };
+    let has_elsewhere =
+        |is_kind, expected| position(is_kind).is_some_and(|found| found != expected);
+    if has_elsewhere(envelope, 0)
+        || has_elsewhere(unit_of_work, 1) && unit_of_work(second).is_none()
     {
         diagnostics.error(
             quote!(#first, #second),

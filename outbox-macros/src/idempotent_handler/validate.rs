@@ -52,7 +52,12 @@ pub(super) fn validate(
              business key such as `key = \"{event.order_id}:reserve\"`",
         );
     }
-    let signature = signature::read(&function.sig, &attribute.runtime, diagnostics);
+    let signature = signature::read(
+        &function.sig,
+        attribute.after.is_some(),
+        &attribute.runtime,
+        diagnostics,
+    );
     if attribute.is_after_missing
         && let Some(answer) = signature.as_ref().and_then(|read| read.answer.as_ref())
     {

@@ -19,7 +19,7 @@ pub(crate) fn checked(
     let span = error_span(ty.span());
     let runtime = runtime.at(span);
     let (bound, constant) = (Ident::new(bound, span), Ident::new(constant, span));
-    quote_spanned!(span=> #runtime::Checked<#ty, { <#ty as #runtime::#bound>::#constant }>)
+    quote_spanned!(span=> #runtime::CheckedType<#ty, { <#ty as #runtime::#bound>::#constant }>)
 }
 
 /// The type inside of an alias, such as the event of an envelope. The runtime's trait `bound` provides it.

@@ -9,7 +9,7 @@ pub(crate) mod function;
 mod id_source;
 mod names;
 
-use proc_macro2::{Span, TokenStream, TokenTree};
+use proc_macro2::{Span, TokenStream};
 use syn::{Attribute, Field, Generics, Item, ItemStruct, Meta, Type};
 
 use crate::attribute::{Arguments, Syntax};
@@ -196,16 +196,4 @@ fn strip(attributes: &mut Vec<Attribute>, name: &str) {
 /// still see that a macro generated the code.
 pub(crate) fn error_span(span: Span) -> Span {
     Span::call_site().located_at(span)
-}
-
-/// The user's tokens with an [`error_span`], so that rustc suggests no changes to them.
-pub(crate) fn as_generated(tokens: TokenStream) -> TokenStream {
-    let generated = |mut token: TokenTree| {
-        // The span of `$crate` selects the crate, and that of `gen` whether it is a keyword.
-        if !["$crate", "gen"].contains(&token.to_string().as_str()) {
-            token.set_span(error_span(token.span()));
-        }
-        token
-    };
-    tokens.into_iter().map(generated).collect()
 }

@@ -35,10 +35,12 @@ fn name_in(package: &str, workspace: impl FnOnce() -> Option<String>) -> Option<
     if has(PACKAGE) || has("outbox_runtime") {
         return None;
     }
-    own.iter().find_map(renamed).or_else(|| {
-        let inherited = dependencies(&workspace()?, |table| table == "workspace.");
-        inherited.iter().find_map(renamed)
-    })
+    let workspace = workspace().unwrap_or_default();
+    let inherited = dependencies(&workspace, |table| table == "workspace.");
+    let mut names = own.iter().chain(&inherited).filter_map(renamed);
+    // With several versions, `crate = ".."` or `extern crate .. as outbox_runtime` selects one.
+    let first = names.next()?;
+    names.all(|name| name == first).then_some(first)
 }
 
 /// The name and the settings of each entry in the tables `<prefix>dependencies` whose prefix is wanted.
@@ -114,6 +116,8 @@ mod tests {
         for package in [
             WORKSPACE,
             "[dependencies]\nold = { package = 'outbox-runtime' }\noutbox-runtime = '1'",
+            "[dependencies]\nold.package = 'outbox-runtime'\nnew.package = 'outbox-runtime'",
+            "[dependencies]\nold.package = 'outbox-runtime'\nshared.workspace = true",
             "[dependencies]\n# old = { package = 'outbox-runtime' }",
             "[dependencies]\nother = { package = 'outbox-runtime-extras' }",
             "[build-dependencies]\nold = { package = 'outbox-runtime' }",

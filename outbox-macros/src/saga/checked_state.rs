@@ -3,7 +3,7 @@
 //! Each `SagaContext<Self>` and each generated item needs `SagaState`, and rustc would report all of them.
 
 use proc_macro2::{TokenStream, TokenTree};
-use quote::ToTokens;
+use quote::{ToTokens, quote};
 use syn::{FnArg, ImplItem, ItemImpl, Type};
 
 use crate::item::checked;
@@ -15,9 +15,13 @@ pub(super) fn state_type(ty: &Type, runtime: &RuntimePath) -> TokenStream {
     checked(ty, "SagaState", "VERSION", runtime)
 }
 
-/// Writes [`state_type`] into the `SagaContext<Self>` of each method.
-pub(super) fn use_in_contexts(item: &mut ItemImpl, runtime: &RuntimePath) {
-    let state = state_type(&item.self_ty, runtime);
+/// The saga's type after an error in the attribute. rustc reports no errors for a type that contains an invalid expression.
+pub(super) fn invalid_type(ty: &Type, error: &TokenStream, runtime: &RuntimePath) -> TokenStream {
+    quote!(#runtime::CheckedType<#ty, { #error }>)
+}
+
+/// Writes `state` into the `SagaContext<Self>` of each method.
+pub(super) fn use_in_contexts(item: &mut ItemImpl, state: &TokenStream) {
     let name = item.self_ty.to_token_stream().to_string();
     for member in &mut item.items {
         let ImplItem::Fn(function) = member else {

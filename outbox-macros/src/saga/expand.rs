@@ -55,8 +55,12 @@ pub(super) fn expand(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
 }
 
 /// Implementations for a saga with errors. They accept every event.
-pub(super) fn stubs(saga: &Saga, error: &TokenStream, runtime: &RuntimePath) -> TokenStream {
-    let ty = &saga.ty;
+pub(super) fn stubs(
+    saga: &Saga,
+    ty: &TokenStream,
+    error: &TokenStream,
+    runtime: &RuntimePath,
+) -> TokenStream {
     let constants = constants(saga, runtime);
     quote! {
         #constants

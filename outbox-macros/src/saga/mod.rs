@@ -32,17 +32,21 @@ fn methods(arguments: TokenStream, mut item: ItemImpl) -> TokenStream {
     let diagnostics = Diagnostics::new();
     let attribute = SagaAttribute::read(arguments, &diagnostics);
     let saga = validate::validate(&mut item, &attribute, &diagnostics);
-    if saga.is_some() {
-        checked_state::use_in_contexts(&mut item, &attribute.runtime);
-    }
     let error = diagnostics.first_error();
+    let state = match &error {
+        Some(error) => checked_state::invalid_type(&item.self_ty, error, &attribute.runtime),
+        None => checked_state::state_type(&item.self_ty, &attribute.runtime),
+    };
+    if saga.is_some() {
+        checked_state::use_in_contexts(&mut item, &state);
+    }
     output::assemble(
         item.to_token_stream(),
         saga.as_ref(),
         diagnostics,
         |saga| expand::expand(saga, &attribute),
         || match (&saga, &error) {
-            (Some(saga), Some(error)) => expand::stubs(saga, error, &attribute.runtime),
+            (Some(saga), Some(error)) => expand::stubs(saga, &state, error, &attribute.runtime),
             _ => TokenStream::new(),
         },
     )

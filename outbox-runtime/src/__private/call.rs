@@ -57,6 +57,11 @@ pub struct AnswerCodec<T> {
 }
 
 impl<T> AnswerCodec<T> {
+    /// Converts the result of the function that sends a request.
+    pub fn found(&self, result: Result<T, CallError>) -> Result<Lookup<T>, CallError> {
+        result.map(Lookup::Found)
+    }
+
     /// Encodes the result of a request. An answer that can't be decoded again is refused.
     pub fn encode(&self, result: Result<Lookup<T>, CallError>) -> RequestResult {
         let answer = match result.map_err(RequestError::Failed)? {

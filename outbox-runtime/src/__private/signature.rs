@@ -1,14 +1,14 @@
 //! Checks of the types in a signature. A macro sees only their names, which can be aliases.
 
 use crate::domain::{Aggregate, Envelope};
-use crate::handler::{CallError, State};
+use crate::handler::{CallError, HandlerError, State, States};
 use crate::store::{Backend, Stores};
 use crate::unit_of_work::UnitOfWork;
 
 /// The type `T`, where `CHECK` is a constant of a trait that `T` must implement.
 ///
 /// If `T` does not, rustc reports the constant, and no errors for the code that uses this type.
-pub type Checked<T, const CHECK: u32> = <T as Identity<CHECK>>::Type;
+pub type CheckedType<T, const CHECK: u32> = <T as Identity<CHECK>>::Type;
 
 /// Makes a type depend on a constant.
 pub trait Identity<const CHECK: u32> {
@@ -26,7 +26,7 @@ impl<T, const CHECK: u32> Identity<CHECK> for T {
     label = "not an `Envelope`"
 )]
 pub trait EventArgument {
-    /// For [`Checked`].
+    /// For [`CheckedType`].
     const CHECK: u32 = 0;
     /// The event.
     type Inner;
@@ -44,7 +44,7 @@ impl<E> EventArgument for Envelope<E> {
     note = "`uow.connection()` returns the connection for your own SQL"
 )]
 pub trait UnitOfWorkArgument {
-    /// For [`Checked`].
+    /// For [`CheckedType`].
     const CHECK: u32 = 0;
     /// The database.
     type Inner;
@@ -53,6 +53,27 @@ pub trait UnitOfWorkArgument {
 #[diagnostic::do_not_recommend]
 impl<DB: Backend> UnitOfWorkArgument for &mut UnitOfWork<'_, DB> {
     type Inner = DB;
+}
+
+/// The value of a state.
+#[diagnostic::on_unimplemented(
+    message = "a state must be `Clone + Send + Sync`, but `{Self}` is not",
+    label = "each call gets a clone of this state",
+    note = "add `#[derive(Clone)]`, or write `State<Arc<..>>`; use `Arc` and `Mutex` instead of `Rc` and `RefCell`"
+)]
+pub trait StateValue: Sized {
+    /// Clones the state.
+    ///
+    /// # Errors
+    /// A permanent [`HandlerError`] if it is not set.
+    fn extract(states: &States) -> Result<State<Self>, HandlerError>;
+}
+
+#[diagnostic::do_not_recommend]
+impl<T: Clone + Send + Sync + 'static> StateValue for T {
+    fn extract(states: &States) -> Result<State<T>, HandlerError> {
+        states.extract()
+    }
 }
 
 /// An argument with a state of type `T`.
@@ -97,7 +118,7 @@ impl<E> HandlerOutput<E> for Result<(), E> {
     note = "convert other errors with `CallError::not_sent` or `CallError::unknown`"
 )]
 pub trait CallOutput {
-    /// For [`Checked`].
+    /// For [`CheckedType`].
     const CHECK: u32 = 0;
     /// The answer.
     type Inner;
@@ -108,15 +129,15 @@ impl<T> CallOutput for Result<T, CallError> {
     type Inner = T;
 }
 
-/// The type parameter of a handler that loads or adds the aggregate `A`.
+/// Implemented for all types if `DB` stores the aggregate `A`.
 #[diagnostic::on_unimplemented(
-    message = "the handler uses the aggregate `{A}`; add the bound `{Self}: Stores<{A}>`",
+    message = "the handler uses the aggregate `{A}`; add the bound `{DB}: Stores<{A}>`",
     label = "needs `Stores<{A}>`"
 )]
-pub trait HasStoresBound<A> {
-    /// Compiles only with the bound.
-    const CHECK: () = ();
-}
+pub trait HasStoresBound<DB, A> {}
 
 #[diagnostic::do_not_recommend]
-impl<A: Aggregate, DB: Stores<A>> HasStoresBound<A> for DB {}
+impl<T, A: Aggregate, DB: Stores<A>> HasStoresBound<DB, A> for T {}
+
+/// Compiles only with the bound. Pass a closure: for a type with a name, rustc would suggest the wrong bound.
+pub fn has_stores_bound<DB, A>(_: impl HasStoresBound<DB, A>) {}

@@ -122,4 +122,9 @@ macro_rules! typed_id {
             }
         }
     )+};
+    ($($other:tt)*) => {
+        ::core::compile_error!(
+            "invalid id; write `typed_id! { pub struct OrderId(i64); }`, with one private field and a `;`"
+        );
+    };
 }

@@ -4,7 +4,7 @@ use super::*;
 
 fn errors(function: ItemFn) -> Vec<String> {
     let diagnostics = Diagnostics::new();
-    let signature = read(&function.sig, &RuntimePath::default(), &diagnostics);
+    let signature = read(&function.sig, false, &RuntimePath::default(), &diagnostics);
     assert_eq!(signature.is_some(), diagnostics.is_empty());
     diagnostics.messages()
 }

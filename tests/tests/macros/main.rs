@@ -13,6 +13,7 @@
 
 mod aggregates;
 mod aliases;
+mod compatibility;
 mod events;
 mod handlers;
 mod hygiene;

@@ -38,7 +38,9 @@ fn the_table_of_errors_in_the_book_matches_the_compiler() {
     let mut rows = 0;
     for line in page.lines() {
         if let Some(heading) = line.strip_prefix("## ") {
-            attribute = heading.trim_matches(['`', '#', '[', ']']).to_owned();
+            attribute = heading
+                .trim_matches(['`', '#', '[', ']', '!'])
+                .to_lowercase();
         }
         let mut cells = line.trim_matches('|').split(" | ").map(str::trim);
         let (Some(_), Some(message)) = (cells.next(), cells.next()) else {
@@ -50,7 +52,7 @@ fn the_table_of_errors_in_the_book_matches_the_compiler() {
         rows += 1;
         let found = expected
             .iter()
-            .filter(|(folder, _)| attribute == "All attributes" || **folder == attribute)
+            .filter(|(folder, _)| attribute == "all attributes" || **folder == attribute)
             .any(|(_, output)| output.contains(message));
         assert!(
             found,

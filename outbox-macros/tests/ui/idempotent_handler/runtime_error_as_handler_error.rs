@@ -1,0 +1,24 @@
+use outbox_runtime::prelude::*;
+
+#[domain_event(version = 1)]
+pub struct OrderPaid {
+    pub order_id: i64,
+}
+
+#[aggregate(table = "orders")]
+pub struct Order {
+    id: i64,
+    note: String,
+    root: AggregateRoot,
+}
+
+#[idempotent_handler(key = "{message_id}")]
+async fn ship(
+    event: Envelope<OrderPaid>,
+    uow: &mut UnitOfWork<'_, sqlx::Sqlite>,
+) -> Result<(), HandlerError> {
+    uow.get::<Order>(&event.order_id).await?;
+    Ok(())
+}
+
+fn main() {}

@@ -1,0 +1,9 @@
+use outbox_runtime::prelude::*;
+
+typed_id! { pub struct OrderId(pub i64); }
+
+pub fn first() -> OrderId {
+    OrderId::from(1)
+}
+
+fn main() {}

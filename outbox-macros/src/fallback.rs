@@ -2,11 +2,13 @@
 //!
 //! Without them, every use of the item would be a further error that hides the first one.
 
-use proc_macro2::TokenStream;
-use quote::{ToTokens, quote};
-use syn::{Field, Fields, Generics, Ident, Item, Type};
+use std::collections::BTreeSet;
 
-use crate::item::unraw;
+use proc_macro2::TokenStream;
+use quote::{ToTokens, format_ident, quote};
+use syn::{Field, Fields, Generics, Ident, Item, ItemStruct, Meta, Type};
+
+use crate::item::{arguments_of, name_hash, unraw};
 use crate::runtime_path::RuntimePath;
 
 /// `DomainEvent` for a struct or an enum.
@@ -52,7 +54,10 @@ pub(crate) fn aggregate(item: &Item, events: &[Type], runtime: &RuntimePath) -> 
         return TokenStream::new();
     }
     let id = id_type(fields, runtime);
+    let generated_id = generated_id(item, "aggregate", runtime);
     quote! {
+        #generated_id
+
         #[automatically_derived]
         impl #runtime::Aggregate for #ident {
             type Id = #id;
@@ -105,8 +110,90 @@ pub(crate) fn aggregate(item: &Item, events: &[Type], runtime: &RuntimePath) -> 
     }
 }
 
-/// `ValueObject` and `ValueObjectRow` for a struct.
-pub(crate) fn value_object(item: &Item, runtime: &RuntimePath) -> TokenStream {
+/// The functions of an aggregate's unique keys, for any arguments.
+pub(crate) fn unique_keys(
+    item: &Item,
+    keys: &[Vec<Vec<Ident>>],
+    runtime: &RuntimePath,
+) -> TokenStream {
+    let Some(ItemStruct { ident, .. }) = concrete_struct(item) else {
+        return TokenStream::new();
+    };
+    let names = |key: &Vec<Vec<Ident>>| {
+        key.iter()
+            .filter_map(|path| path.last().map(unraw))
+            .collect()
+    };
+    let keys: BTreeSet<Vec<String>> = keys.iter().map(names).collect();
+    let functions = keys.iter().map(|names| {
+        let function = format_ident!("by_{}", names.join("_and_"));
+        let parameters = names.iter().map(|_| quote!(_: impl ::core::marker::Sized));
+        quote! {
+            #[allow(dead_code, missing_docs)]
+            pub fn #function(#(#parameters),*) -> #runtime::UniqueKey<Self> {
+                ::core::unreachable!()
+            }
+        }
+    });
+    quote!(impl #ident { #(#functions)* })
+}
+
+/// `GeneratedId` for a struct that has `generated` or `sequence` on a field.
+fn generated_id(item: &Item, attribute: &str, runtime: &RuntimePath) -> Option<TokenStream> {
+    let ItemStruct { ident, fields, .. } = concrete_struct(item)?;
+    let is_source = |argument: &Meta| {
+        argument.path().is_ident("generated") || argument.path().is_ident("sequence")
+    };
+    let mut fields = fields.iter();
+    let ty = &fields
+        .find(|field| arguments_of(&field.attrs, attribute).iter().any(is_source))?
+        .ty;
+    Some(quote! {
+        #[automatically_derived]
+        impl #runtime::GeneratedId for #ident {
+            type Value = #ty;
+            const TYPE_NAME: &'static ::core::primitive::str = "";
+        }
+    })
+}
+
+/// `CompositeId`, `IdPart` and `Display` for a struct.
+fn composite_id(item: &Item, runtime: &RuntimePath) -> Option<TokenStream> {
+    let ItemStruct { ident, fields, .. } = concrete_struct(item)?;
+    let count = fields.len();
+    let parts = fields.iter().filter_map(|field| {
+        let (hash, ty) = (name_hash(field.ident.as_ref()?), &field.ty);
+        Some(quote! {
+            impl #runtime::IdPart<#hash> for #ident {
+                type Value = #ty;
+                const COLUMN: &'static ::core::primitive::str = "";
+            }
+        })
+    });
+    Some(quote! {
+        #(#parts)*
+
+        impl #runtime::CompositeId for #ident {
+            const PARTS: ::core::primitive::usize = #count;
+        }
+
+        impl ::core::fmt::Display for #ident {
+            fn fmt(&self, _: &mut ::core::fmt::Formatter<'_>) -> ::core::fmt::Result {
+                ::core::unreachable!()
+            }
+        }
+    })
+}
+
+fn concrete_struct(item: &Item) -> Option<&ItemStruct> {
+    match item {
+        Item::Struct(item) if item.generics.params.is_empty() => Some(item),
+        _ => None,
+    }
+}
+
+/// `ValueObject` and `ValueObjectRow` for a struct, and the traits of a composite id.
+pub(crate) fn value_object(item: &Item, is_id: bool, runtime: &RuntimePath) -> TokenStream {
     let (ident, generics) = match item {
         Item::Struct(item) => (&item.ident, &item.generics),
         Item::Enum(item) => (&item.ident, &item.generics),
@@ -115,7 +202,10 @@ pub(crate) fn value_object(item: &Item, runtime: &RuntimePath) -> TokenStream {
     if !generics.params.is_empty() {
         return TokenStream::new();
     }
+    let composite_id = composite_id(item, runtime).filter(|_| is_id);
     quote! {
+        #composite_id
+
         #[automatically_derived]
         impl #runtime::ValueObject for #ident {
             const COLUMNS: &'static [&'static ::core::primitive::str] = &[];
@@ -146,7 +236,9 @@ pub(crate) fn value_object(item: &Item, runtime: &RuntimePath) -> TokenStream {
 
 /// `Child` and `ChildRow` for a struct, through those of a value object.
 pub(crate) fn entity(item: &Item, runtime: &RuntimePath) -> TokenStream {
-    value_object(item, runtime)
+    let mut stubs = value_object(item, false, runtime);
+    stubs.extend(generated_id(item, "entity", runtime));
+    stubs
 }
 
 /// The type of the field that is probably the id, so that code that uses the id still compiles.

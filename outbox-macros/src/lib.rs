@@ -161,7 +161,8 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `position = "line"` | The column for the index in the `Vec`. It starts at 0, or with `first_position = 1` at 1. | none |
 /// | `order_by = "created_at"` | The column by which loaded children are sorted. | an entity's id |
 ///
-/// Every other field is stored in one column, and needs sqlx's `Type`, `Encode` and `Decode`.
+/// Every other field is stored in one column, and needs sqlx's `Type`, `Encode` and `Decode`. If no enabled
+/// database can store it, it has a warning, and code that stores the aggregate does not build.
 /// The attribute adds a private method `raise` to the struct.
 #[proc_macro_attribute]
 pub fn aggregate(arguments: TokenStream, item: TokenStream) -> TokenStream {

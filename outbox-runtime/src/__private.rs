@@ -7,7 +7,9 @@ mod conversions;
 mod databases;
 mod decode;
 mod failure;
+mod fields;
 mod key;
+mod root_traits;
 mod saga;
 mod saga_checks;
 mod signature;
@@ -49,13 +51,18 @@ pub use crate::unit_of_work::UnitOfWork;
 pub use sqlx::error::BoxDynError;
 
 pub use self::call::{AnswerCodec, CallFor, Returns, StorableAnswer};
-pub use self::column_types::{NotOption, NotStorable, Probe, Storable, TypesOn};
+pub use self::column_types::{NotStorable, Storable, TypesOn};
 pub use self::columns::{
     ColumnValue, Columns, JsonValue, add_embedded, add_json, add_value, key_values,
 };
 pub use self::databases::{MaybePostgres, MaybeSqlite};
 pub use self::decode::{RaisedBy, UpcastFrom, open, upcast};
 pub use self::failure::{HandlerFailure, KindKnown, KindOf, KindUnknown, failed};
+#[allow(deprecated)]
+pub use self::fields::{
+    Checked, ColumnField, Field, IntegerField, ListField, Probe, ProbeDefaults, SQLX_RENAME,
+    STORABLE, is_children, is_json, problem, refuse,
+};
 pub use self::key::{
     KeyField, KeyPart, KeyValue, MaybePart, PresentKeyValue, PresentPart, key_with_values,
     write_key,

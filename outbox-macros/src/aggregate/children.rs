@@ -8,8 +8,8 @@ use syn::{Ident, LitInt, LitStr, Type};
 use crate::attribute::Arguments;
 use crate::diagnostics::Diagnostics;
 use crate::item::{
-    AnnotatedField, Column, ColumnKind, check_identifier, check_qualified, error_span, reject_keys,
-    unraw,
+    AnnotatedField, Column, ColumnKind, alias, check_identifier, check_qualified, declare_checked,
+    error_span, reject_keys, unraw,
 };
 use crate::runtime_path::RuntimePath;
 
@@ -25,7 +25,7 @@ pub(super) const CHILD_KEYS: [&str; 5] = [
 /// A `Vec` or an `Option` that is stored in its own table.
 pub(super) struct ChildField {
     pub(super) field: Ident,
-    pub(super) ty: Type,
+    ty: Type,
     table: String,
     parent: Vec<LitStr>,
     references: Vec<LitStr>,
@@ -120,10 +120,23 @@ impl ChildField {
         }
     }
 
+    /// The alias of its type, which [`declare_alias`](Self::declare_alias) declares.
+    pub(super) fn checked(&self) -> Ident {
+        alias(&self.field, &self.ty)
+    }
+
+    /// The alias that checks its type. `aggregate` is the struct.
+    pub(super) fn declare_alias(&self, aggregate: &Ident, runtime: &RuntimePath) -> TokenStream {
+        let ty = &self.ty;
+        let span = error_span(ty.span());
+        let runtime = &runtime.at(span);
+        let check = quote_spanned!(span=> #runtime::is_children::<#ty>());
+        declare_checked(aggregate, &self.field, ty, &check, runtime)
+    }
+
     /// The call that adds its table to a `TableMapping`.
     pub(super) fn mapping(&self, runtime: &RuntimePath) -> TokenStream {
         let Self {
-            ty,
             table,
             parent,
             references,
@@ -140,17 +153,16 @@ impl ChildField {
                 .map(|(column, first)| quote!((#column, #first))),
         );
         let order_by = optional(self.order_by.as_ref().map(|column| quote!(#column)));
-        let span = error_span(ty.span());
-        let runtime = &runtime.at(span);
-        quote_spanned! {span=>
+        let ty = self.checked();
+        quote! {
             .children(#runtime::ChildTable::new::<#ty>(#field, #table, &[#(#parent),*], &[#(#references),*], #position, #order_by))
         }
     }
 
     /// The bound under which a database `__DB` can store the children.
     pub(super) fn bound(&self, runtime: &RuntimePath) -> TokenStream {
-        let ty = &self.ty;
-        let span = error_span(ty.span());
+        let ty = self.checked();
+        let span = ty.span();
         let runtime = &runtime.at(span);
         quote_spanned!(span=> <#ty as #runtime::Children>::Child: #runtime::ChildRow<__DB>,)
     }
@@ -161,10 +173,8 @@ impl ChildField {
             .parent
             .first()
             .filter(|_| id.kind == ColumnKind::Embedded && self.references.is_empty())?;
-        let (ty, count) = (&id.ty, self.parent.len());
-        let id_runtime = runtime.at(error_span(ty.span()));
-        let parts =
-            quote_spanned!(error_span(ty.span())=> <#ty as #id_runtime::CompositeId>::PARTS);
+        let (ty, count) = (id.checked(), self.parent.len());
+        let parts = quote!(<#ty as #runtime::CompositeId>::PARTS);
         Some(quote_spanned! {error_span(first.span())=>
             const _: () = ::core::assert!(
                 #parts == #count,

@@ -9,7 +9,7 @@ use crate::output::register;
 use crate::runtime_path::RuntimePath;
 
 use super::model::Aggregate;
-use super::persist::{functions, items, persist};
+use super::persist::{functions, persist};
 
 pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStream {
     let Aggregate {
@@ -18,7 +18,7 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
         root,
         ..
     } = aggregate;
-    let (id, id_type) = (&aggregate.id.field, &aggregate.id.ty);
+    let (id, id_type) = (&aggregate.id.field, aggregate.id.stored_type());
     let raises = aggregate.events.iter().map(|event| {
         let span = error_span(event.span());
         let runtime = &runtime.at(span);
@@ -29,10 +29,9 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
     });
     let mapping = aggregate.mapping.as_ref();
     let functions = mapping.map(|mapping| functions(aggregate, mapping, runtime));
-    let items = mapping.map(|mapping| items(aggregate, mapping, runtime));
     let persist = persist(aggregate, runtime);
     let registration = mapping.map(|_| registration(aggregate, runtime));
-    quote! {
+    let code = quote! {
         #[automatically_derived]
         impl #runtime::Aggregate for #ident {
             type Id = #id_type;
@@ -52,6 +51,16 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
         }
 
         impl #ident {
+            #functions
+        }
+
+        #(#raises)*
+        #persist
+        #registration
+    };
+    // `raise` is outside of the constant, so that errors name it `Order::raise`.
+    quote! {
+        impl #ident {
             /// Raises an event. It is stored when this aggregate is saved and committed.
             #[allow(dead_code)]
             fn raise<E>(&mut self, event: E)
@@ -60,14 +69,9 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
             {
                 #runtime::AggregateRoot::record(&mut self.#root, event);
             }
-
-            #functions
         }
 
-        #(#raises)*
-        #items
-        #persist
-        #registration
+        const _: () = { #code };
     }
 }
 

@@ -2,6 +2,7 @@
 
 mod attr;
 mod children;
+mod derives;
 mod expand;
 mod model;
 mod persist;
@@ -9,11 +10,11 @@ mod unique;
 mod validate;
 
 use proc_macro2::TokenStream;
-use quote::ToTokens;
+use quote::quote;
 use syn::Item;
 
 use crate::diagnostics::Diagnostics;
-use crate::item::strip_fields;
+use crate::item::{warn_of_renames, without_field_attributes};
 use crate::{fallback, output};
 
 use self::attr::AggregateAttribute;
@@ -26,13 +27,24 @@ pub(crate) fn aggregate(arguments: TokenStream, tokens: TokenStream) -> TokenStr
     let diagnostics = Diagnostics::new();
     let attribute = AggregateAttribute::read(arguments, &diagnostics);
     let model = validate::validate(&item, &attribute, &diagnostics);
-    let mut bare = item.clone();
-    strip_fields(&mut bare, "aggregate");
+    let mut repaired = item.clone();
+    let derives = derives::check(&mut repaired, !attribute.custom);
+    let renames =
+        (!attribute.custom).then(|| warn_of_renames(&repaired, "aggregate", &attribute.runtime));
+    let bare = without_field_attributes(&repaired, "aggregate", &diagnostics);
     output::assemble(
-        bare.to_token_stream(),
+        quote!(#bare #derives #renames),
         model,
         diagnostics,
         |aggregate| expand::expand(aggregate, &attribute.runtime),
-        || fallback::aggregate(&item, &attribute.events, &attribute.runtime),
+        || {
+            let mut stubs = fallback::aggregate(&item, &attribute.events, &attribute.runtime);
+            stubs.extend(fallback::unique_keys(
+                &item,
+                &attribute.unique,
+                &attribute.runtime,
+            ));
+            stubs
+        },
     )
 }

@@ -1,19 +1,20 @@
 //! The code that stores and loads an aggregate.
 
 use proc_macro2::TokenStream;
-use quote::{quote, quote_spanned};
-use syn::spanned::Spanned;
+use quote::quote;
 
-use crate::item::{Role, add_names, bounds, check_columns, default_fields, error_span};
+use crate::item::{FieldChecks, Role, add_names, bounds, default_fields};
 use crate::runtime_path::RuntimePath;
 
 use super::model::{Aggregate, Mapping};
+use super::unique::UniqueKey;
 
-/// The implementation of `Persist` for every database that can store the columns.
+/// The implementation of `Persist` for every database that can store the columns, and the items that it needs.
 pub(super) fn persist(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStream {
     let ident = &aggregate.ident;
-    let (bounds, body) = match &aggregate.mapping {
+    let (items, bounds, body) = match &aggregate.mapping {
         None => (
+            TokenStream::new(),
             quote!(#ident: #runtime::CustomPersistence<__DB>),
             custom(runtime),
         ),
@@ -29,10 +30,17 @@ pub(super) fn persist(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStre
                 .chain(&of_keys);
             let mut bounds = bounds(columns, runtime);
             bounds.extend(mapping.children.iter().map(|child| child.bound(runtime)));
-            (bounds, mapped(aggregate, mapping, runtime))
+            let columns = [&aggregate.id].into_iter().chain(&mapping.others);
+            let checks = FieldChecks::new(ident, "aggregate", columns, runtime);
+            let body = mapped(aggregate, mapping, &checks.refuse, runtime);
+            let mut items = items(aggregate, mapping, runtime);
+            items.extend(checks.items);
+            (items, bounds, body)
         }
     };
     quote! {
+        #items
+
         #[automatically_derived]
         impl<__DB: #runtime::Backend> #runtime::Persist<__DB> for #ident
         where
@@ -74,10 +82,16 @@ fn custom(runtime: &RuntimePath) -> TokenStream {
     }
 }
 
-fn mapped(aggregate: &Aggregate, mapping: &Mapping, runtime: &RuntimePath) -> TokenStream {
+/// `refuse` is in `table`, which each load and each save calls.
+fn mapped(
+    aggregate: &Aggregate,
+    mapping: &Mapping,
+    refuse: &TokenStream,
+    runtime: &RuntimePath,
+) -> TokenStream {
     let (id, root) = (&aggregate.id, &aggregate.root);
     let columns = || [id].into_iter().chain(&mapping.others);
-    let write_id = id.write_value(&quote!(id), runtime);
+    let write_id = id.write_id_function(runtime);
     let written = mapping
         .others
         .iter()
@@ -86,15 +100,12 @@ fn mapped(aggregate: &Aggregate, mapping: &Mapping, runtime: &RuntimePath) -> To
     let reads = columns().map(|column| column.read_from_row(runtime));
     let types = columns().map(|column| column.column_type(runtime));
     let child_types = mapping.children.iter().map(|child| {
-        let ty = &child.ty;
-        let span = error_span(ty.span());
-        let runtime = &runtime.at(span);
-        quote_spanned!(span=> #runtime::ColumnTypes::children::<#ty>(types);)
+        let ty = child.checked();
+        quote!(#runtime::ColumnTypes::children::<#ty>(types);)
     });
     let child_reads = mapping.children.iter().enumerate().map(|(index, child)| {
-        let (field, ty) = (&child.field, &child.ty);
-        let read = quote_spanned!(error_span(ty.span())=> rows.children::<#ty>(#index)?);
-        quote!(#field: #read,)
+        let (field, ty) = (&child.field, child.checked());
+        quote!(#field: rows.children::<#ty>(#index)?,)
     });
     let defaults = default_fields(&mapping.skipped);
     let child_list = child_list(mapping, runtime);
@@ -124,6 +135,7 @@ fn mapped(aggregate: &Aggregate, mapping: &Mapping, runtime: &RuntimePath) -> To
         }
 
         fn table() -> ::core::option::Option<&'static #runtime::TableMapping> {
+            #refuse
             ::core::option::Option::Some(Self::__outbox_table())
         }
 
@@ -133,13 +145,7 @@ fn mapped(aggregate: &Aggregate, mapping: &Mapping, runtime: &RuntimePath) -> To
             #(#child_types)*
         }
 
-        fn write_id(
-            id: &Self::Id,
-            output: &mut #runtime::Output<'_, __DB>,
-        ) -> ::core::result::Result<(), #runtime::BoxDynError> {
-            #write_id
-            ::core::result::Result::Ok(())
-        }
+        #write_id
 
         fn bind_others(
             &self,
@@ -158,8 +164,8 @@ fn mapped(aggregate: &Aggregate, mapping: &Mapping, runtime: &RuntimePath) -> To
 fn child_list(mapping: &Mapping, runtime: &RuntimePath) -> Option<TokenStream> {
     mapping.children.first()?;
     let arms = mapping.children.iter().enumerate().map(|(index, child)| {
-        let field = &child.field;
-        let list = quote_spanned!(error_span(child.ty.span())=> &self.#field);
+        let (field, ty) = (&child.field, child.checked());
+        let list = quote!(::core::convert::identity::<&#ty>(&self.#field));
         quote!(#index => ::core::option::Option::Some(#list),)
     });
     Some(quote! {
@@ -243,25 +249,19 @@ pub(super) fn functions(
     }
 }
 
-/// The checks of the mapping that need types, and `GeneratedId`.
-pub(super) fn items(
-    aggregate: &Aggregate,
-    mapping: &Mapping,
-    runtime: &RuntimePath,
-) -> TokenStream {
+/// The checks of the children and the unique keys, and `GeneratedId`.
+fn items(aggregate: &Aggregate, mapping: &Mapping, runtime: &RuntimePath) -> TokenStream {
     let Aggregate {
         ident,
         type_name,
         id,
         ..
     } = aggregate;
-    let mut items = check_columns([id].into_iter().chain(&mapping.others), runtime);
-    items.extend(
-        mapping
-            .children
-            .iter()
-            .filter_map(|child| child.check_parent(id, runtime)),
-    );
+    let mut items = UniqueKey::declare_aliases(&mapping.keys, runtime);
+    for child in &mapping.children {
+        items.extend(child.declare_alias(ident, runtime));
+        items.extend(child.check_parent(id, runtime));
+    }
     items.extend(mapping.id_source.implement(ident, type_name, id, runtime));
     items
 }

@@ -2,10 +2,12 @@
 
 use proc_macro2::TokenStream;
 use quote::{ToTokens, format_ident, quote, quote_spanned};
-use syn::{GenericArgument, Ident, PathArguments, Type, Visibility};
+use syn::{Ident, Type, Visibility};
 
 use crate::diagnostics::Diagnostics;
-use crate::item::{Column, ColumnKind, Role, error_span, name_hash, unraw};
+use crate::item::{
+    Column, ColumnKind, Role, alias, error_span, name_and_argument, name_hash, unraw,
+};
 use crate::runtime_path::RuntimePath;
 
 /// A unique key.
@@ -61,6 +63,27 @@ impl UniqueKey {
             function: format_ident!("by_{}", names.join("_and_"), span = span),
             parts,
         })
+    }
+
+    /// The aliases that check the fields of the id in these keys, once for each field.
+    pub(super) fn declare_aliases(keys: &[Self], runtime: &RuntimePath) -> TokenStream {
+        let mut seen = Vec::new();
+        let mut items = TokenStream::new();
+        for part in keys.iter().flat_map(|key| &key.parts) {
+            let Some(field) = part.of_id.as_ref().filter(|field| !seen.contains(field)) else {
+                continue;
+            };
+            seen.push(field);
+            let span = error_span(field.span());
+            let runtime = &runtime.at(span);
+            let mut id = alias(&part.column.field, &part.column.ty);
+            id.set_span(span);
+            let (alias, hash) = (part_alias(field), name_hash(field));
+            items.extend(quote_spanned! {span=>
+                type #alias = <#id as #runtime::Checked<{ <#id as #runtime::IdPart<#hash>>::COLUMN.is_empty() }>>::Type;
+            });
+        }
+        items
     }
 
     /// The call that adds its columns to a `TableMapping`.
@@ -175,10 +198,8 @@ impl Part {
     /// The path of its `IdPart`, if it is a field of the id.
     fn id_part(&self, runtime: &RuntimePath) -> Option<TokenStream> {
         let field = self.of_id.as_ref()?;
-        let (ty, hash) = (&self.column.ty, name_hash(field));
-        let span = error_span(field.span());
-        let runtime = &runtime.at(span);
-        Some(quote_spanned!(span=> <#ty as #runtime::IdPart<#hash>>))
+        let (ty, hash) = (part_alias(field), name_hash(field));
+        Some(quote!(<#ty as #runtime::IdPart<#hash>>))
     }
 
     /// Its column, with the type of its values.
@@ -195,21 +216,13 @@ impl Part {
     }
 }
 
+/// The alias of the id's type that checks this field.
+fn part_alias(field: &Ident) -> Ident {
+    format_ident!("__OutboxIdWith_{}", unraw(field))
+}
+
 /// `T` for `Option<T>`. No row equals `NULL`, so a key needs a value.
 fn inside_option(ty: &Type) -> Option<&Type> {
-    let Type::Path(path) = ty else {
-        return None;
-    };
-    let last = path
-        .path
-        .segments
-        .last()
-        .filter(|last| last.ident == "Option")?;
-    match &last.arguments {
-        PathArguments::AngleBracketed(arguments) => match arguments.args.first()? {
-            GenericArgument::Type(inner) => Some(inner),
-            _ => None,
-        },
-        _ => None,
-    }
+    let (name, argument) = name_and_argument(ty)?;
+    argument.filter(|_| name == "Option")
 }

@@ -6,7 +6,8 @@ use syn::{Item, ItemStruct, LitStr, Type};
 use crate::diagnostics::Diagnostics;
 use crate::item::{
     AnnotatedField, COLUMN_KEYS, Column, IdSource, check_distinct, check_identifier, check_name,
-    check_qualified, find_id, named_struct, reject_generics, reject_keys, snake_case, unraw,
+    check_qualified, find_id, name_and_argument, named_struct, reject_generics, reject_keys,
+    snake_case, unraw,
 };
 
 use super::attr::{AggregateAttribute, FIELD_SYNTAX};
@@ -222,13 +223,6 @@ fn find_root<'f, 'a>(
     Some(first)
 }
 
-fn is_root_type(ty: &Type) -> bool {
-    match ty {
-        Type::Path(path) => path
-            .path
-            .segments
-            .last()
-            .is_some_and(|last| last.ident == "AggregateRoot"),
-        _ => false,
-    }
+pub(super) fn is_root_type(ty: &Type) -> bool {
+    name_and_argument(ty).is_some_and(|(name, _)| name == "AggregateRoot")
 }

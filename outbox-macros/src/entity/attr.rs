@@ -4,6 +4,7 @@ use proc_macro2::TokenStream;
 
 use crate::attribute::{Arguments, Syntax};
 use crate::diagnostics::Diagnostics;
+use crate::item::read_runtime;
 use crate::runtime_path::RuntimePath;
 
 const SYNTAX: Syntax = Syntax {
@@ -65,19 +66,7 @@ pub(super) const FIELD_SYNTAX: Syntax = Syntax {
     ],
 };
 
-/// The arguments of the attribute on the struct.
-pub(super) struct EntityAttribute {
-    pub(super) runtime: RuntimePath,
-}
-
-impl EntityAttribute {
-    pub(super) fn read(tokens: TokenStream, diagnostics: &Diagnostics) -> Self {
-        let arguments = Arguments::parse(tokens, &SYNTAX, diagnostics);
-        let path = arguments
-            .get("crate")
-            .and_then(|argument| argument.string(diagnostics));
-        Self {
-            runtime: RuntimePath::resolve(path.as_ref(), diagnostics),
-        }
-    }
+/// Reads the attribute on the struct, whose only argument is the path of the runtime.
+pub(super) fn read(tokens: TokenStream, diagnostics: &Diagnostics) -> RuntimePath {
+    read_runtime(&Arguments::parse(tokens, &SYNTAX, diagnostics), diagnostics)
 }

@@ -5,7 +5,7 @@ use quote::{quote, quote_spanned};
 use syn::spanned::Spanned;
 
 use crate::item::{
-    Role, add_names, bounds, check_columns, default_fields, error_span, is_option, unraw,
+    FieldChecks, Role, add_names, bounds, default_fields, error_span, is_option, unraw,
 };
 use crate::runtime_path::RuntimePath;
 
@@ -23,13 +23,14 @@ pub(super) fn expand(entity: &Entity, runtime: &RuntimePath) -> TokenStream {
         .id_source
         .implement(ident, &unraw(ident), id, runtime);
     let bounds = bounds(columns(), runtime);
-    let write_id = id.write_value(&quote!(id), runtime);
+    let write_id = id.write_id_function(runtime);
     let written = others.iter().filter(|column| column.role == Role::Written);
     let writes = written.map(|column| column.write(runtime));
     let reads = columns().map(|column| column.read_from_row(runtime));
     let defaults = default_fields(&entity.skipped);
     let types = columns().map(|column| column.column_type(runtime));
-    let checks = check_columns(columns(), runtime);
+    let FieldChecks { items, refuse } = FieldChecks::new(ident, "entity", columns(), runtime);
+    let checked_id = id.stored_type();
     let is_optional = is_option(id_type, runtime);
     let id_check = quote_spanned! {error_span(id_type.span())=>
         const _: () = ::core::assert!(
@@ -37,14 +38,14 @@ pub(super) fn expand(entity: &Entity, runtime: &RuntimePath) -> TokenStream {
             "the id of an entity can't be optional; remove the `Option`, write `#[entity(generated)]` on it, and take new ids from `uow.next_id`"
         );
     };
-    quote! {
-        #checks
+    let code = quote! {
+        #items
         #id_check
         #generated_id
 
         #[automatically_derived]
         impl #runtime::Child for #ident {
-            type Id = #id_type;
+            type Id = #checked_id;
 
             fn child_id(child: &Self) -> &Self::Id {
                 &child.#id_field
@@ -60,18 +61,13 @@ pub(super) fn expand(entity: &Entity, runtime: &RuntimePath) -> TokenStream {
         where
             #bounds
         {
-            fn write_id(
-                id: &Self::Id,
-                output: &mut #runtime::Output<'_, __DB>,
-            ) -> ::core::result::Result<(), #runtime::BoxDynError> {
-                #write_id
-                ::core::result::Result::Ok(())
-            }
+            #write_id
 
             fn write_fields(
                 &self,
                 output: &mut #runtime::Output<'_, __DB>,
             ) -> ::core::result::Result<(), #runtime::BoxDynError> {
+                #refuse
                 #(#writes)*
                 ::core::result::Result::Ok(())
             }
@@ -80,6 +76,7 @@ pub(super) fn expand(entity: &Entity, runtime: &RuntimePath) -> TokenStream {
                 row: &<__DB as #runtime::sqlx::Database>::Row,
                 first: ::core::primitive::usize,
             ) -> ::core::result::Result<Self, #runtime::sqlx::Error> {
+                #refuse
                 let columns = &mut #runtime::Columns::<__DB>::starting_at(row, first);
                 ::core::result::Result::Ok(Self { #(#reads,)* #defaults })
             }
@@ -88,5 +85,6 @@ pub(super) fn expand(entity: &Entity, runtime: &RuntimePath) -> TokenStream {
                 #(#types)*
             }
         }
-    }
+    };
+    quote!(const _: () = { #code };)
 }

@@ -10,10 +10,8 @@ use quote::ToTokens;
 use syn::Item;
 
 use crate::diagnostics::Diagnostics;
-use crate::item::strip_fields;
+use crate::item::{warn_of_renames, without_field_attributes};
 use crate::{fallback, output};
-
-use self::attr::EntityAttribute;
 
 pub(crate) fn entity(arguments: TokenStream, tokens: TokenStream) -> TokenStream {
     let item: Item = match syn::parse2(tokens.clone()) {
@@ -21,15 +19,18 @@ pub(crate) fn entity(arguments: TokenStream, tokens: TokenStream) -> TokenStream
         Err(error) => return output::unparsable(tokens, &error),
     };
     let diagnostics = Diagnostics::new();
-    let attribute = EntityAttribute::read(arguments, &diagnostics);
+    let runtime = attr::read(arguments, &diagnostics);
     let model = validate::validate(&item, &diagnostics);
-    let mut bare = item.clone();
-    strip_fields(&mut bare, "entity");
+    let bare = without_field_attributes(&item, "entity", &diagnostics);
     output::assemble(
         bare.to_token_stream(),
         model,
         diagnostics,
-        |entity| expand::expand(entity, &attribute.runtime),
-        || fallback::entity(&item, &attribute.runtime),
+        |entity| {
+            let mut code = expand::expand(entity, &runtime);
+            code.extend(warn_of_renames(&item, "entity", &runtime));
+            code
+        },
+        || fallback::entity(&item, &runtime),
     )
 }

@@ -1,7 +1,7 @@
 //! The code that writes and reads a column, and the trait bounds on its type.
 
-use proc_macro2::{Ident, Span, TokenStream};
-use quote::{ToTokens, quote, quote_spanned};
+use proc_macro2::{Ident, TokenStream};
+use quote::{ToTokens, format_ident, quote, quote_spanned};
 use syn::Type;
 use syn::spanned::Spanned;
 
@@ -18,12 +18,26 @@ impl Column {
 
     /// The statement that adds `value`, a reference to a value of the field's type, to `output`.
     pub(crate) fn write_value(&self, value: &TokenStream, runtime: &RuntimePath) -> TokenStream {
-        let name = unraw(&self.field);
-        let span = error_span(self.ty.span());
-        let runtime = &runtime.at(span);
-        let function = Ident::new(&format!("add_{}", self.method(span)), span);
-        let ty = &self.ty;
-        quote_spanned!(span=> #runtime::#function::<__DB, #ty>(output, #value, #name)?;)
+        let (name, ty) = (unraw(&self.field), self.stored_type());
+        if let Some(field) = self.as_column_field(runtime) {
+            return quote!(#field::write(#value, output, #name)?;);
+        }
+        let function = format_ident!("add_{}", self.method());
+        quote!(#runtime::#function::<__DB, #ty>(output, #value, #name)?;)
+    }
+
+    /// The function `write_id` of an aggregate or an entity with this id.
+    pub(crate) fn write_id_function(&self, runtime: &RuntimePath) -> TokenStream {
+        let write = self.write_value(&quote!(id), runtime);
+        quote! {
+            fn write_id(
+                id: &Self::Id,
+                output: &mut #runtime::Output<'_, __DB>,
+            ) -> ::core::result::Result<(), #runtime::BoxDynError> {
+                #write
+                ::core::result::Result::Ok(())
+            }
+        }
     }
 
     /// The statement that adds the field's columns to `names`. `role` and `prefix` are expressions.
@@ -33,44 +47,53 @@ impl Column {
         prefix: &TokenStream,
         runtime: &RuntimePath,
     ) -> TokenStream {
-        let (name, ty) = (&self.name, &self.ty);
+        let name = &self.name;
         if self.kind != ColumnKind::Embedded {
             return quote!(#runtime::ColumnNames::add(names, #role, #prefix, #name););
         }
-        let span = error_span(ty.span());
-        let runtime = &runtime.at(span);
-        quote_spanned! {span=>
-            <#ty as #runtime::ValueObject>::add_columns(names, #role, &[#prefix, #name].concat());
-        }
+        let ty = self.checked();
+        quote!(<#ty as #runtime::ValueObject>::add_columns(names, #role, &[#prefix, #name].concat());)
     }
 
     /// The field in a struct literal, read from the next of `columns`.
     pub(crate) fn read_from_row(&self, runtime: &RuntimePath) -> TokenStream {
-        let (field, ty) = (&self.field, &self.ty);
-        let span = error_span(ty.span());
-        let runtime = &runtime.at(span);
-        let method = self.method(span);
-        let read = quote_spanned!(span=> #runtime::Columns::#method::<#ty>(columns)?);
-        quote!(#field: #read)
+        let (field, ty, method) = (&self.field, self.stored_type(), self.method());
+        match self.as_column_field(runtime) {
+            Some(column) => quote!(#field: #column::read(columns)?),
+            None => quote!(#field: #runtime::Columns::#method::<#ty>(columns)?),
+        }
     }
 
     /// The statement that adds the types of the field's columns to `types`.
     pub(crate) fn column_type(&self, runtime: &RuntimePath) -> TokenStream {
-        let ty = &self.ty;
-        let span = error_span(ty.span());
-        let runtime = &runtime.at(span);
-        let method = self.method(span);
-        quote_spanned!(span=> #runtime::ColumnTypes::#method::<#ty>(types);)
+        let (ty, method) = (self.stored_type(), self.method());
+        match self.as_column_field(runtime) {
+            Some(field) => quote!(#field::add_type(types);),
+            None => quote!(#runtime::ColumnTypes::#method::<#ty>(types);),
+        }
+    }
+
+    /// The field's type, through its check if it has `json` or `embed`.
+    pub(crate) fn stored_type(&self) -> TokenStream {
+        match self.kind {
+            ColumnKind::Plain => self.ty.to_token_stream(),
+            ColumnKind::Json | ColumnKind::Embedded => self.checked().into_token_stream(),
+        }
+    }
+
+    /// The path of the functions of a column with a probe.
+    fn as_column_field(&self, runtime: &RuntimePath) -> Option<TokenStream> {
+        let (ty, checked) = (&self.ty, self.is_probed().then(|| self.checked())?);
+        Some(quote!(<#ty as #runtime::ColumnField<__DB, #checked>>))
     }
 
     /// The method of `Columns` and `ColumnTypes` for this kind of column.
-    fn method(&self, span: Span) -> Ident {
-        let name = match self.kind {
-            ColumnKind::Plain => "value",
-            ColumnKind::Json => "json",
-            ColumnKind::Embedded => "embedded",
-        };
-        Ident::new(name, span)
+    fn method(&self) -> Ident {
+        match self.kind {
+            ColumnKind::Plain => format_ident!("value"),
+            ColumnKind::Json => format_ident!("json"),
+            ColumnKind::Embedded => format_ident!("embedded"),
+        }
     }
 }
 
@@ -85,16 +108,19 @@ pub(crate) fn bounds<'a>(
         let ty = &column.ty;
         let span = error_span(ty.span());
         let runtime = &runtime.at(span);
+        let checked = column.checked();
         let bound = match column.kind {
-            ColumnKind::Plain => quote_spanned! {span=>
+            ColumnKind::Plain if !column.is_probed() => quote_spanned! {span=>
                 #ty: #runtime::ColumnValue<__DB>,
             },
+            ColumnKind::Plain => {
+                let field_trait = Ident::new(column.field_trait(), span);
+                quote_spanned!(span=> #ty: #runtime::#field_trait<__DB, #checked>,)
+            }
             ColumnKind::Embedded => quote_spanned! {span=>
-                #ty: #runtime::ValueObjectRow<__DB>,
+                #checked: #runtime::ValueObjectRow<__DB>,
             },
-            ColumnKind::Json => quote_spanned! {span=>
-                #ty: #runtime::JsonValue,
-            },
+            ColumnKind::Json => continue,
         };
         let text = bound.to_token_stream().to_string();
         if !seen.contains(&text) {
@@ -135,34 +161,7 @@ pub(crate) fn default_fields(skipped: &[(Ident, Type)]) -> TokenStream {
 pub(crate) fn is_option(ty: &Type, runtime: &RuntimePath) -> TokenStream {
     quote!({
         #[allow(unused_imports)]
-        use #runtime::NotOption as _;
+        use #runtime::ProbeDefaults as _;
         <#runtime::Probe<#ty>>::IS_OPTION
     })
-}
-
-/// Constants that fail to compile if an embedded field could be loaded as another value, or can't be an id.
-pub(crate) fn check_columns<'a>(
-    columns: impl IntoIterator<Item = &'a Column>,
-    runtime: &RuntimePath,
-) -> TokenStream {
-    let embedded = columns
-        .into_iter()
-        .filter(|column| column.kind == ColumnKind::Embedded);
-    let check = |column: &Column| {
-        let ty = &column.ty;
-        let span = error_span(ty.span());
-        let runtime = &runtime.at(span);
-        match column.role {
-            Role::Id => {
-                quote_spanned!(span=> const _: ::core::primitive::usize = <#ty as #runtime::CompositeId>::PARTS;)
-            }
-            Role::Written | Role::ReadOnly => quote_spanned! {span=>
-                const _: () = ::core::assert!(
-                    !<#ty as #runtime::ValueObject>::IS_AMBIGUOUS,
-                    "all fields of this value object are optional, so `Some` could be loaded as `None`; remove the `Option` here, or from one of its fields"
-                );
-            },
-        }
-    };
-    embedded.map(check).collect()
 }

@@ -4,6 +4,7 @@ use syn::{Field, Ident, ItemStruct};
 
 use crate::attribute::{Arguments, Syntax};
 use crate::diagnostics::Diagnostics;
+use crate::runtime_path::RuntimePath;
 
 use super::{Column, field_arguments, reject_conditional, reject_keys};
 
@@ -67,6 +68,13 @@ impl<'a> AnnotatedField<'a> {
             );
         }
     }
+}
+
+/// Reads `crate = "..."`.
+pub(crate) fn read_runtime(arguments: &Arguments, diagnostics: &Diagnostics) -> RuntimePath {
+    let argument = arguments.get("crate");
+    let path = argument.and_then(|argument| argument.string(diagnostics));
+    RuntimePath::resolve(path.as_ref(), diagnostics)
 }
 
 /// The field with the key `id`, or else the field named `id`.

@@ -5,9 +5,12 @@ mod column;
 mod column_code;
 mod derives;
 mod field;
+mod field_check;
+mod foreign_attributes;
 pub(crate) mod function;
 mod id_source;
 mod names;
+mod type_shape;
 
 use proc_macro2::{Span, TokenStream};
 use syn::{Attribute, Field, Generics, Item, ItemStruct, Meta, Type};
@@ -17,13 +20,18 @@ use crate::diagnostics::Diagnostics;
 
 pub(crate) use checked::{behind_alias, checked};
 pub(crate) use column::{Column, ColumnKind, Role, check_distinct, reject_keys};
-pub(crate) use column_code::{add_names, bounds, check_columns, default_fields, is_option};
+pub(crate) use column_code::{add_names, bounds, default_fields, is_option};
 pub(crate) use derives::{SerdeDerives, lists};
-pub(crate) use field::{AnnotatedField, COLUMN_KEYS, find_id};
+pub(crate) use field::{AnnotatedField, COLUMN_KEYS, find_id, read_runtime};
+pub(crate) use field_check::{FieldChecks, alias, declare_checked};
+pub(crate) use foreign_attributes::{
+    arguments_of, names_its_column, renamed_to, warn_of_renames, without_field_attributes,
+};
 pub(crate) use id_source::IdSource;
 pub(crate) use names::{
     check_consumer, check_identifier, check_name, check_qualified, name_hash, snake_case, unraw,
 };
+pub(crate) use type_shape::name_and_argument;
 
 /// The item's kind for error messages, such as "an enum".
 pub(crate) fn kind(item: &Item) -> &'static str {

@@ -4,6 +4,7 @@ use proc_macro2::TokenStream;
 
 use crate::attribute::{Arguments, Syntax};
 use crate::diagnostics::Diagnostics;
+use crate::item::read_runtime;
 use crate::runtime_path::RuntimePath;
 
 const SYNTAX: Syntax = Syntax {
@@ -26,6 +27,8 @@ const SYNTAX: Syntax = Syntax {
     ],
 };
 
+const NOT_GENERATED: &str = "the database can't generate a part of a composite id; remove the key, and create the id in your program";
+
 pub(super) const FIELD_SYNTAX: Syntax = Syntax {
     attribute: "value_object",
     keys: &[
@@ -35,6 +38,8 @@ pub(super) const FIELD_SYNTAX: Syntax = Syntax {
         "prefix = \"price_\"",
     ],
     misplaced: &[
+        ("generated", NOT_GENERATED),
+        ("sequence", NOT_GENERATED),
         ("skip", "all fields of a value object are stored"),
         (
             "id",
@@ -61,12 +66,9 @@ pub(super) struct ValueObjectAttribute {
 impl ValueObjectAttribute {
     pub(super) fn read(tokens: TokenStream, diagnostics: &Diagnostics) -> Self {
         let arguments = Arguments::parse(tokens, &SYNTAX, diagnostics);
-        let path = arguments
-            .get("crate")
-            .and_then(|argument| argument.string(diagnostics));
         Self {
             is_id: arguments.flag("id", diagnostics).is_some(),
-            runtime: RuntimePath::resolve(path.as_ref(), diagnostics),
+            runtime: read_runtime(&arguments, diagnostics),
         }
     }
 }

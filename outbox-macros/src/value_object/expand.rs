@@ -4,7 +4,7 @@ use proc_macro2::TokenStream;
 use quote::{quote, quote_spanned};
 use syn::spanned::Spanned;
 
-use crate::item::{Column, ColumnKind, bounds, check_columns, error_span, is_option, name_hash};
+use crate::item::{Column, ColumnKind, FieldChecks, bounds, error_span, is_option, name_hash};
 use crate::runtime_path::RuntimePath;
 
 use super::model::ValueObject;
@@ -16,7 +16,7 @@ pub(super) fn expand(value_object: &ValueObject, runtime: &RuntimePath) -> Token
         .partition(|column| column.kind == ColumnKind::Embedded);
     let count = own.len();
     let names = own.iter().map(|column| &column.name);
-    let nested_types = embedded.iter().map(|column| &column.ty);
+    let nested_types = embedded.iter().map(|column| column.checked());
     let required = columns.iter().map(|column| is_required(column, runtime));
     let (role, prefix) = (quote!(role), quote!(prefix));
     let add_names = columns
@@ -26,12 +26,12 @@ pub(super) fn expand(value_object: &ValueObject, runtime: &RuntimePath) -> Token
     let writes = columns.iter().map(|column| column.write(runtime));
     let types = columns.iter().map(|column| column.column_type(runtime));
     let reads = columns.iter().map(|column| column.read_from_row(runtime));
-    let checks = check_columns(columns, runtime);
+    let FieldChecks { items, refuse } = FieldChecks::new(ident, "value_object", columns, runtime);
     let composite_id = value_object
         .is_id
         .then(|| composite_id(value_object, runtime));
-    quote! {
-        #checks
+    let code = quote! {
+        #items
         #composite_id
 
         #[automatically_derived]
@@ -59,6 +59,7 @@ pub(super) fn expand(value_object: &ValueObject, runtime: &RuntimePath) -> Token
                 &self,
                 output: &mut #runtime::Output<'_, __DB>,
             ) -> ::core::result::Result<(), #runtime::BoxDynError> {
+                #refuse
                 #(#writes)*
                 ::core::result::Result::Ok(())
             }
@@ -67,6 +68,7 @@ pub(super) fn expand(value_object: &ValueObject, runtime: &RuntimePath) -> Token
                 row: &<__DB as #runtime::sqlx::Database>::Row,
                 first: ::core::primitive::usize,
             ) -> ::core::result::Result<Self, #runtime::sqlx::Error> {
+                #refuse
                 let columns = &mut #runtime::Columns::<__DB>::starting_at(row, first);
                 ::core::result::Result::Ok(Self { #(#reads,)* })
             }
@@ -75,7 +77,8 @@ pub(super) fn expand(value_object: &ValueObject, runtime: &RuntimePath) -> Token
                 #(#types)*
             }
         }
-    }
+    };
+    quote!(const _: () = { #code };)
 }
 
 /// A constant expression that is true if one of the field's columns is never written as `NULL`.
@@ -88,9 +91,8 @@ fn is_required(column: &Column, runtime: &RuntimePath) -> TokenStream {
         }
         ColumnKind::Json => quote!(true),
         ColumnKind::Embedded => {
-            let span = error_span(ty.span());
-            let runtime = &runtime.at(span);
-            quote_spanned!(span=> <#ty as #runtime::ValueObject>::HAS_REQUIRED)
+            let ty = column.checked();
+            quote!(<#ty as #runtime::ValueObject>::HAS_REQUIRED)
         }
     }
 }

@@ -10,7 +10,7 @@ use quote::ToTokens;
 use syn::Item;
 
 use crate::diagnostics::Diagnostics;
-use crate::item::strip_fields;
+use crate::item::{warn_of_renames, without_field_attributes};
 use crate::{fallback, output};
 
 use self::attr::ValueObjectAttribute;
@@ -23,13 +23,16 @@ pub(crate) fn value_object(arguments: TokenStream, tokens: TokenStream) -> Token
     let diagnostics = Diagnostics::new();
     let attribute = ValueObjectAttribute::read(arguments, &diagnostics);
     let model = validate::validate(&item, attribute.is_id, &diagnostics);
-    let mut bare = item.clone();
-    strip_fields(&mut bare, "value_object");
+    let bare = without_field_attributes(&item, "value_object", &diagnostics);
     output::assemble(
         bare.to_token_stream(),
         model,
         diagnostics,
-        |value_object| expand::expand(value_object, &attribute.runtime),
-        || fallback::value_object(&item, &attribute.runtime),
+        |value_object| {
+            let mut code = expand::expand(value_object, &attribute.runtime);
+            code.extend(warn_of_renames(&item, "value_object", &attribute.runtime));
+            code
+        },
+        || fallback::value_object(&item, attribute.is_id, &attribute.runtime),
     )
 }

@@ -35,21 +35,3 @@ pub trait NotStorable {
 }
 
 impl<A, DB> NotStorable for &TypesOn<A, DB> {}
-
-/// Lets generated code find out whether a type is an `Option`, also behind an alias.
-///
-/// It reads `<Probe<T>>::IS_OPTION` with [`NotOption`] in scope. An inherent constant is preferred if it exists.
-pub struct Probe<T>(PhantomData<T>);
-
-impl<T> Probe<Option<T>> {
-    /// The type is an `Option`.
-    pub const IS_OPTION: bool = true;
-}
-
-/// Implemented for all types.
-pub trait NotOption {
-    /// The type is not an `Option`.
-    const IS_OPTION: bool = false;
-}
-
-impl<T> NotOption for Probe<T> {}

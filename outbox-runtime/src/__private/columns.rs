@@ -14,7 +14,8 @@ use crate::store::{Output, Row as _, ValueObjectRow, Values};
 #[diagnostic::on_unimplemented(
     message = "`{Self}` can't be stored in a column on `{DB}`",
     label = "sqlx's `Type`, `Encode` or `Decode` is missing",
-    note = "derive `sqlx::Type`, or write `#[aggregate(json)]`, `embed` or `skip` on the field"
+    note = "derive `sqlx::Type`, or write `#[aggregate(json)]`, `embed` or `skip` on the field",
+    note = "code that is generic over the database needs a bound such as `DB: Stores<Order>`"
 )]
 pub trait ColumnValue<DB: Database>:
     Type<DB> + for<'q> Encode<'q, DB> + for<'r> Decode<'r, DB>

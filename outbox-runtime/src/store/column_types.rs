@@ -74,11 +74,15 @@ pub struct ColumnMismatch {
 #[derive(Debug)]
 pub struct ColumnTypes<DB: Values> {
     types: Vec<ColumnType<DB>>,
+    has_unstorable: bool,
 }
 
 impl<DB: Values> Default for ColumnTypes<DB> {
     fn default() -> Self {
-        Self { types: Vec::new() }
+        Self {
+            types: Vec::new(),
+            has_unstorable: false,
+        }
     }
 }
 
@@ -112,8 +116,17 @@ impl<DB: Values> ColumnTypes<DB> {
         L::Child::child_types(self);
     }
 
-    /// The types of all columns.
+    /// Records a field that has no column type.
+    pub(crate) fn unstorable(&mut self) {
+        self.has_unstorable = true;
+    }
+
+    /// The types of all columns; none if a field can't be stored.
     pub(crate) fn all(&self) -> &[ColumnType<DB>] {
-        &self.types
+        if self.has_unstorable {
+            &[]
+        } else {
+            &self.types
+        }
     }
 }

@@ -15,6 +15,7 @@ mod aggregates;
 mod aliases;
 mod compatibility;
 mod events;
+mod field_checks;
 mod handlers;
 mod hygiene;
 mod storage;

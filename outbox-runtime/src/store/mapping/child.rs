@@ -68,7 +68,8 @@ impl ChildTable {
 #[diagnostic::on_unimplemented(
     message = "`{Self}` can't be a child of an aggregate",
     label = "neither an entity nor a value object",
-    note = "add `#[entity]` to the type if it has an id, and `#[value_object]` otherwise"
+    note = "add `#[entity]` to the struct if it has an id, and `#[value_object]` otherwise",
+    note = "for a list of plain values, or of the ids of other aggregates, replace `children` by `json`"
 )]
 pub trait Child: Sized + Send + Sync + 'static {
     /// The id within its aggregate; `()` for a value object.

@@ -46,7 +46,8 @@ pub trait GeneratedId: 'static {
 /// ```
 #[diagnostic::on_unimplemented(
     message = "`{Self}` can't generate the ids of `{T}`",
-    note = "in code that is generic over the database, add the bound `{Self}: Generates<{T}>`"
+    note = "in code that is generic over the database, add the bound `{Self}: Generates<{T}>`",
+    note = "a generated id is an `i64` or an `i32`, also in a `typed_id!`"
 )]
 pub trait Generates<T: GeneratedId>: Backend {
     #[doc(hidden)]

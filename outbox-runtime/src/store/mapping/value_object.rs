@@ -14,7 +14,7 @@ use crate::store::{ColumnTypes, Row as _, Values};
 #[diagnostic::on_unimplemented(
     message = "`{Self}` is not a value object",
     label = "not a value object",
-    note = "add `#[value_object]` to the type, or store the field as JSON with `#[aggregate(json)]`"
+    note = "add `#[value_object]` to the struct, or replace `embed` by `json`; a list or an entity needs `children = \"...\"` instead"
 )]
 pub trait ValueObject: Sized {
     /// The names of the columns, without the prefix of the aggregate's field, and without those of nested value objects.
@@ -77,7 +77,7 @@ pub trait ValueObjectRow<DB: Values>: Sized {
 #[diagnostic::on_unimplemented(
     message = "`{Self}` is not a composite id",
     label = "not a composite id",
-    note = "write `#[value_object(id)]` on the type"
+    note = "write `#[value_object(id)]` on the struct, or remove `embed` from an id of one column"
 )]
 pub trait CompositeId {
     /// The number of its columns.

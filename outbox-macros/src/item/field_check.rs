@@ -1,0 +1,184 @@
+//! Checks the type of each stored field once, on the field. `docs/decisions/field-checks.md` has the reasons.
+//!
+//! A checked field gets a type alias whose constant argument is the check. The other generated code uses the alias.
+
+use proc_macro2::{Group, Ident, TokenStream, TokenTree};
+use quote::{format_ident, quote, quote_spanned};
+use syn::Type;
+use syn::spanned::Spanned;
+
+use crate::runtime_path::RuntimePath;
+
+use super::type_shape::{Shape, is_basic};
+use super::{Column, ColumnKind, Role, error_span, unraw};
+
+/// The checks of a struct's columns.
+pub(crate) struct FieldChecks {
+    /// The aliases, and the function that [`refuse`](Self::refuse) calls.
+    pub(crate) items: TokenStream,
+    /// The statement that fails the build of a generic function, once it is used, if no enabled database can store a field.
+    pub(crate) refuse: TokenStream,
+}
+
+impl FieldChecks {
+    /// `owner` is the struct, and `attribute` the name of its attribute.
+    pub(crate) fn new<'a>(
+        owner: &Ident,
+        attribute: &str,
+        columns: impl IntoIterator<Item = &'a Column>,
+        runtime: &RuntimePath,
+    ) -> Self {
+        let (mut items, mut refusals) = (TokenStream::new(), TokenStream::new());
+        for column in columns {
+            items.extend(column.declare_alias(owner, runtime));
+            if column.is_probed() {
+                let span = error_span(column.field.span());
+                let runtime = runtime.at(span);
+                let alias = column.checked();
+                let message = format_ident!("IN_{}", attribute.to_uppercase(), span = span);
+                refusals
+                    .extend(quote_spanned!(span=> #runtime::refuse::<__Unit>(#alias::#message);));
+            }
+        }
+        let refuse = (!refusals.is_empty()).then(|| {
+            // With one instance for all databases, rustc reports one error. Inlining would evaluate the constant
+            // in code that is never used.
+            items.extend(quote! {
+                use #runtime::{Probe as __Probe, ProbeDefaults as _};
+
+                #[inline(never)]
+                fn __outbox_check_fields<__Unit>() {
+                    const { #refusals }
+                }
+            });
+            quote!(__outbox_check_fields::<()>();)
+        });
+        Self {
+            items,
+            refuse: refuse.unwrap_or_default(),
+        }
+    }
+}
+
+impl Column {
+    /// The field's type after its check; for a plain column, the result of its probe.
+    pub(crate) fn checked(&self) -> Ident {
+        alias(&self.field, &self.ty)
+    }
+
+    /// Whether it is a plain column that may not be storable. A verbatim type is a part of a composite id, which its value object probes.
+    pub(super) fn is_probed(&self) -> bool {
+        self.kind == ColumnKind::Plain
+            && !is_basic(&self.ty)
+            && !matches!(self.ty, Type::Verbatim(_))
+    }
+
+    /// The trait that a probed column needs. Its message has the remedy if only the other database stores it.
+    pub(super) fn field_trait(&self) -> &'static str {
+        match Shape::of(&self.ty) {
+            Shape::List(_) => "ListField",
+            Shape::Known("INTEGER") => "IntegerField",
+            Shape::Known(_) | Shape::Other(_) => "ColumnField",
+        }
+    }
+
+    fn declare_alias(&self, owner: &Ident, runtime: &RuntimePath) -> TokenStream {
+        let ty = &self.ty;
+        let span = error_span(ty.span());
+        let runtime = &runtime.at(span);
+        let check = match (self.kind, self.role) {
+            (ColumnKind::Plain, _) if self.is_probed() => {
+                let probe = self.probe(runtime);
+                return declare(owner, &self.field, ty, quote!(#runtime::Field<{ #probe }>));
+            }
+            (ColumnKind::Plain, _) => return TokenStream::new(),
+            (ColumnKind::Json, _) => quote_spanned!(span=> #runtime::is_json::<#ty>()),
+            (ColumnKind::Embedded, Role::Id) => {
+                quote_spanned!(span=> <#ty as #runtime::CompositeId>::PARTS > 0)
+            }
+            (ColumnKind::Embedded, Role::Written | Role::ReadOnly) => quote_spanned! {span=>
+                ::core::assert!(
+                    !<#ty as #runtime::ValueObject>::IS_AMBIGUOUS,
+                    "all fields of this value object are optional, so `Some` could be loaded as `None`; remove the `Option` here, or from one of its fields"
+                );
+                true
+            },
+        };
+        declare_checked(owner, &self.field, ty, &check, runtime)
+    }
+
+    /// The expression whose value is `STORABLE` or the field's problem.
+    fn probe(&self, runtime: &RuntimePath) -> TokenStream {
+        let ty = &self.ty;
+        let problem = |name: &str| {
+            let name = format_ident!("{name}");
+            quote!(#runtime::problem::#name)
+        };
+        let (inner, cases, other): (_, &[_], _) = match (Shape::of(ty), self.role) {
+            (Shape::Known(name), _) => (ty, &[], name),
+            (Shape::Other(inner) | Shape::List(inner), Role::Id) => (inner, &[], "ID"),
+            (Shape::List(element), _) => (
+                element,
+                &[("IS_AGGREGATE", "AGGREGATE"), ("IS_CHILD", "CHILDREN")],
+                "LIST",
+            ),
+            (Shape::Other(inner), _) => (
+                inner,
+                &[
+                    ("IS_AGGREGATE", "AGGREGATE"),
+                    ("IS_VALUE_OBJECT", "VALUE_OBJECT"),
+                    ("IS_CHILD", "CHILDREN"),
+                ],
+                "OTHER",
+            ),
+        };
+        let cases = cases.iter().map(|(property, name)| {
+            let (property, problem) = (format_ident!("{property}"), problem(name));
+            quote!(if <__Probe<#inner>>::#property { #problem } else)
+        });
+        let other = problem(other);
+        quote! {
+            if <__Probe<#ty>>::ON_SQLITE | <__Probe<#ty>>::ON_POSTGRES {
+                #runtime::STORABLE
+            } else #(#cases)* {
+                #other
+            }
+        }
+    }
+}
+
+/// The name of the alias of a checked field.
+pub(crate) fn alias(field: &Ident, ty: &Type) -> Ident {
+    format_ident!("__Outbox_{}", unraw(field), span = error_span(ty.span()))
+}
+
+/// Declares the alias of a field as its type. If `check` does not compile, uses of the alias have no further errors.
+pub(crate) fn declare_checked(
+    owner: &Ident,
+    field: &Ident,
+    ty: &Type,
+    check: &TokenStream,
+    runtime: &RuntimePath,
+) -> TokenStream {
+    let checked = quote!(<#ty as #runtime::Checked<{ #check }>>::Type);
+    declare(owner, field, ty, checked)
+}
+
+fn declare(owner: &Ident, field: &Ident, ty: &Type, value: TokenStream) -> TokenStream {
+    let (alias, value) = (alias(field, ty), replace_self(value, owner));
+    quote!(type #alias = #value;)
+}
+
+/// An alias is outside of the struct, where `Self` has no meaning.
+fn replace_self(tokens: TokenStream, owner: &Ident) -> TokenStream {
+    let replace = |token| match token {
+        TokenTree::Ident(ident) if ident == "Self" => TokenTree::Ident(owner.clone()),
+        TokenTree::Group(group) => {
+            let mut replaced = Group::new(group.delimiter(), replace_self(group.stream(), owner));
+            replaced.set_span(group.span());
+            TokenTree::Group(replaced)
+        }
+        other => other,
+    };
+    tokens.into_iter().map(replace).collect()
+}

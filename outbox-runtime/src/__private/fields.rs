@@ -1,0 +1,256 @@
+//! Reports a field that can't be stored once, on the field. `docs/decisions/field-checks.md` has the reasons.
+
+use std::marker::PhantomData;
+
+use sqlx::error::BoxDynError;
+
+use super::columns::{ColumnValue, Columns, JsonValue, add_value};
+use crate::domain::Aggregate;
+use crate::store::{Child, Children, ColumnTypes, Output, ValueObject, Values};
+
+/// Lets generated code find out what a type implements.
+///
+/// It reads `<Probe<T>>::IS_OPTION` with [`ProbeDefaults`] in scope. An inherent constant is preferred if it exists.
+pub struct Probe<T: ?Sized>(PhantomData<T>);
+
+/// The constants of a [`Probe`] whose type lacks the property.
+#[allow(missing_docs)]
+pub trait ProbeDefaults {
+    const IS_OPTION: bool = false;
+    const IS_AGGREGATE: bool = false;
+    const IS_VALUE_OBJECT: bool = false;
+    const IS_CHILD: bool = false;
+    /// Without a database, each type passes.
+    const ON_SQLITE: bool = !cfg!(any(feature = "sqlite", feature = "postgres"));
+    const ON_POSTGRES: bool = false;
+}
+
+impl<T: ?Sized> ProbeDefaults for Probe<T> {}
+
+impl<T> Probe<Option<T>> {
+    /// The type is an `Option`, also behind an alias.
+    pub const IS_OPTION: bool = true;
+}
+
+impl<T: Aggregate> Probe<T> {
+    /// The type is an aggregate.
+    pub const IS_AGGREGATE: bool = true;
+}
+
+impl<T: ValueObject> Probe<T> {
+    /// The type is a value object.
+    pub const IS_VALUE_OBJECT: bool = true;
+}
+
+impl<T: Child> Probe<T> {
+    /// The type is an entity or a value object.
+    pub const IS_CHILD: bool = true;
+}
+
+#[cfg(feature = "sqlite")]
+impl<T: ColumnValue<sqlx::Sqlite>> Probe<T> {
+    /// SQLite stores the type in a column.
+    pub const ON_SQLITE: bool = true;
+}
+
+#[cfg(feature = "postgres")]
+impl<T: ColumnValue<sqlx::Postgres>> Probe<T> {
+    /// PostgreSQL stores the type in a column.
+    pub const ON_POSTGRES: bool = true;
+}
+
+/// The type itself, or rustc's error type if `CHECK` does not compile. rustc reports no errors about that type.
+pub trait Checked<const CHECK: bool> {
+    /// `Self`.
+    type Type;
+}
+
+impl<T, const CHECK: bool> Checked<CHECK> for T {
+    type Type = T;
+}
+
+/// The check of a field with `json`.
+pub const fn is_json<T: JsonValue>() -> bool {
+    true
+}
+
+/// The check of a field with `children`.
+pub const fn is_children<T: Children>() -> bool {
+    true
+}
+
+/// The result of probing a field that is one column: [`STORABLE`], or why no enabled database can store it.
+pub struct Field<const PROBLEM: u8>;
+
+/// Some enabled database can store the field.
+pub const STORABLE: u8 = 0;
+
+/// The type of a field that is one column. `F` is its [`Field`].
+#[diagnostic::on_unimplemented(
+    message = "`{Self}` can't be stored in a column on `{DB}`",
+    label = "the aggregate has a field of this type",
+    note = "use a type that has sqlx's `Type`, `Encode` and `Decode` for this database, such as an `i64` of cents for a decimal on SQLite, or write `#[aggregate(json)]` on the field",
+    note = "code that is generic over the database needs a bound such as `DB: Stores<Order>`"
+)]
+pub trait ColumnField<DB: Values, F>: Sized {
+    /// Adds the value.
+    ///
+    /// # Errors
+    /// The error of sqlx, or for a value that the database would change.
+    fn write(&self, output: &mut Output<'_, DB>, field: &'static str) -> Result<(), BoxDynError>;
+
+    /// Reads the next column.
+    ///
+    /// # Errors
+    /// The column and the types.
+    fn read(columns: &mut Columns<'_, DB>) -> Result<Self, sqlx::Error>;
+
+    /// Adds the column's type.
+    fn add_type(types: &mut ColumnTypes<DB>);
+}
+
+#[diagnostic::do_not_recommend]
+impl<DB: Values, T: ColumnValue<DB> + 'static> ColumnField<DB, Field<STORABLE>> for T {
+    #[inline]
+    fn write(&self, output: &mut Output<'_, DB>, field: &'static str) -> Result<(), BoxDynError> {
+        add_value(output, self, field)
+    }
+
+    #[inline]
+    fn read(columns: &mut Columns<'_, DB>) -> Result<Self, sqlx::Error> {
+        columns.value()
+    }
+
+    fn add_type(types: &mut ColumnTypes<DB>) {
+        types.value::<T>();
+    }
+}
+
+/// A [`ColumnField`] with the remedy for a list that only the other enabled database stores.
+#[diagnostic::on_unimplemented(
+    message = "`{Self}` can't be stored in a column on `{DB}`; write `#[aggregate(json)]` on the field",
+    label = "the aggregate has a field of this type",
+    note = "SQLite has no arrays; in an entity or a value object, write `#[entity(json)]` or `#[value_object(json)]`"
+)]
+pub trait ListField<DB: Values, F>: ColumnField<DB, F> {}
+
+#[diagnostic::do_not_recommend]
+impl<DB: Values, F, T: ColumnField<DB, F>> ListField<DB, F> for T {}
+
+/// A [`ColumnField`] with the remedy for an integer that only the other enabled database stores.
+#[diagnostic::on_unimplemented(
+    message = "`{Self}` can't be stored in a column on `{DB}`; use `i64` or `i32` for the field",
+    label = "the aggregate has a field of this type",
+    note = "PostgreSQL has no unsigned integers"
+)]
+pub trait IntegerField<DB: Values, F>: ColumnField<DB, F> {}
+
+#[diagnostic::do_not_recommend]
+impl<DB: Values, F, T: ColumnField<DB, F>> IntegerField<DB, F> for T {}
+
+/// Fails the build of code that stores a field with a problem. Call it in a constant of a function with the
+/// parameter `Unit`, which is always `()`.
+///
+/// # Panics
+/// With the problem.
+#[track_caller]
+#[allow(clippy::panic)] // only at compile time
+pub const fn refuse<Unit>(problem: Option<&str>) {
+    // The use of `Unit` keeps rustc from evaluating the constant before its function is instantiated.
+    if let (Some(problem), 0) = (problem, size_of::<Unit>()) {
+        panic!("{}", problem);
+    }
+}
+
+#[allow(missing_docs)]
+impl Field<STORABLE> {
+    pub const IN_AGGREGATE: Option<&str> = None;
+    pub const IN_ENTITY: Option<&str> = None;
+    pub const IN_VALUE_OBJECT: Option<&str> = None;
+}
+
+const UNSTORABLE: &str = "a field's type can't be stored in a column";
+
+/// Declares each problem with its message for a field of an aggregate, an entity and a value object. A message is
+/// deprecated, so that its use is a warning.
+///
+/// The field gets a stand-in for its `ColumnField`, so that the calls that store it have no errors of their own.
+/// [`refuse`] keeps the stand-in from running.
+macro_rules! problems {
+    ($($name:ident = $code:literal;)*) => {
+        /// Why no enabled database can store a field.
+        #[allow(missing_docs)]
+        pub mod problem {
+            $(pub const $name: u8 = $code;)*
+        }
+
+        $(problems!(@field $name, $code);)*
+    };
+    (@field $name:ident, $code:literal) => {
+        impl Field<$code> {
+            problems!(@message IN_AGGREGATE, remedy!($name, "aggregate"));
+            problems!(@message IN_ENTITY, remedy!($name, "entity"));
+            problems!(@message IN_VALUE_OBJECT, remedy!($name, "value_object"));
+        }
+
+        #[diagnostic::do_not_recommend]
+        impl<DB: Values, T> ColumnField<DB, Field<$code>> for T {
+            fn write(&self, _: &mut Output<'_, DB>, _: &'static str) -> Result<(), BoxDynError> {
+                Err(UNSTORABLE.into())
+            }
+
+            fn read(_: &mut Columns<'_, DB>) -> Result<Self, sqlx::Error> {
+                Err(sqlx::Error::Decode(UNSTORABLE.into()))
+            }
+
+            fn add_type(types: &mut ColumnTypes<DB>) {
+                types.unstorable();
+            }
+        }
+    };
+    (@message $name:ident, $remedy:expr) => {
+        #[allow(missing_docs)]
+        #[deprecated = concat!("this field can't be stored: ", $remedy, ". Code that stores it does not build")]
+        pub const $name: Option<&str> = Some(concat!("this field can't be stored: ", $remedy));
+    };
+}
+
+#[rustfmt::skip]
+macro_rules! remedy {
+    (INTEGER, $attribute:tt) => { "no column has this integer type; use `i64` or `i32`" };
+    (TEXT, $attribute:tt) => { "no column has this type; use `String`" };
+    (REFERENCE, $attribute:tt) => { "a reference can't be loaded; use an owned type, such as `String`" };
+    (TIME, $attribute:tt) => { "use `time::OffsetDateTime` for a time and an `i64` for a duration, or enable sqlx's feature `chrono` for chrono's types" };
+    (DECIMAL, $attribute:tt) => { "store cents in an `i64`, or enable sqlx's feature `rust_decimal` or `bigdecimal` on PostgreSQL" };
+    (TRANSIENT, "value_object") => { "its type is not data; move the field out of the value object" };
+    (TRANSIENT, $attribute:tt) => { concat!("its type is not data; write `#[", $attribute, "(skip)]` on it, or store the value that it contains") };
+    (COLLECTION, $attribute:tt) => { concat!("no column has this type; write `#[", $attribute, "(json)]` on it") };
+    (LIST, "aggregate") => { "no column has a list of this type; write `#[aggregate(json)]` on it, or `#[aggregate(children = \"table\")]` for a `Vec` of an `#[entity]` or a `#[value_object]`" };
+    (LIST, $attribute:tt) => { remedy!(COLLECTION, $attribute) };
+    (CHILDREN, "aggregate") => { "children have their own table; write `#[aggregate(children = \"table\")]` on a `Vec` or an `Option` of them" };
+    (CHILDREN, $attribute:tt) => { concat!("only an aggregate can have children; write `#[", $attribute, "(json)]` on it") };
+    (VALUE_OBJECT, $attribute:tt) => { concat!("a value object has its own columns; write `#[", $attribute, "(embed)]` on it") };
+    (AGGREGATE, $attribute:tt) => { "an aggregate is stored separately; store its id instead" };
+    (ID, $attribute:tt) => { concat!("declare the id with `typed_id!` around an `i64`, a `String` or a `Uuid`; for several columns, write `#[value_object(id)]` on a struct and `#[", $attribute, "(embed)]` here") };
+    (OTHER, $attribute:tt) => { concat!("derive `sqlx::Type` for an enum without data or a newtype; write `#[value_object]` on a struct and `#[", $attribute, "(embed)]` here; or write `#[", $attribute, "(json)]`") };
+}
+
+problems! {
+    INTEGER = 1;
+    TEXT = 2;
+    REFERENCE = 3;
+    TIME = 4;
+    DECIMAL = 5;
+    TRANSIENT = 6;
+    COLLECTION = 7;
+    LIST = 8;
+    CHILDREN = 9;
+    VALUE_OBJECT = 10;
+    AGGREGATE = 11;
+    ID = 12;
+    OTHER = 13;
+}
+
+/// Its use is the warning about `#[sqlx(rename)]` on a stored field.
+#[deprecated = "`#[sqlx(rename)]` does not rename the column of this field; write `column = \"...\"` in its `#[aggregate]`, `#[entity]` or `#[value_object]`"]
+pub const SQLX_RENAME: () = ();

@@ -1,0 +1,165 @@
+//! The checks of fields refuse no program that works.
+
+use outbox_runtime::prelude::*;
+use outbox_runtime::{Persist, entity};
+use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use sqlx::{Postgres, Sqlite};
+
+on_both_databases!(fields_with_self_and_aliases_are_stored);
+
+fn table_on<DB: Backend, A: Persist<DB>>() -> &'static str {
+    &A::table().unwrap().table
+}
+
+#[aggregate(table = "tagged")]
+struct OnlyOnPostgres {
+    id: i64,
+    tags: Vec<String>,
+    root: AggregateRoot,
+}
+
+#[aggregate(table = "counted")]
+struct OnlyOnSqlite {
+    id: i64,
+    count: u32,
+    root: AggregateRoot,
+}
+
+#[test]
+fn a_field_that_one_database_stores_has_no_warning() {
+    assert_eq!(table_on::<Postgres, OnlyOnPostgres>(), "tagged");
+    assert_eq!(table_on::<Sqlite, OnlyOnSqlite>(), "counted");
+}
+
+#[aggregate(persistence = custom)]
+struct Custom {
+    id: u64,
+    root: AggregateRoot,
+}
+
+#[test]
+fn fields_with_custom_persistence_have_no_warning() {
+    let root = AggregateRoot::new();
+    assert_eq!(Custom { id: 7, root }.id(), &7);
+}
+
+#[expect(deprecated, reason = "the warnings about the fields")]
+mod never_stored {
+    use super::{AggregateRoot, aggregate, entity, value_object};
+
+    #[value_object]
+    pub(super) struct Money {
+        pub(super) cents: u64,
+    }
+
+    #[entity]
+    pub(super) struct Line {
+        id: usize,
+    }
+
+    #[aggregate(table = "drafts")]
+    pub(super) struct Draft {
+        pub(super) id: u64,
+        pub(super) currency: &'static str,
+        #[aggregate(embed)]
+        pub(super) total: Money,
+        #[aggregate(children = "draft_lines")]
+        pub(super) lines: Vec<Line>,
+        pub(super) root: AggregateRoot,
+    }
+}
+
+#[test]
+fn an_aggregate_that_is_never_stored_can_have_any_fields() {
+    let draft = never_stored::Draft {
+        id: 7,
+        currency: "EUR",
+        total: never_stored::Money { cents: 1 },
+        lines: Vec::new(),
+        root: AggregateRoot::new(),
+    };
+    assert_eq!(draft.id(), &7);
+}
+
+#[aggregate]
+#[derive(Default, Serialize)]
+struct DerivesBelow {
+    #[serde(rename = "number")]
+    id: i64,
+    #[serde(skip)]
+    root: AggregateRoot,
+}
+
+#[derive(Default, Serialize)]
+#[aggregate]
+struct DerivesAbove {
+    #[serde(rename = "number")]
+    id: i64,
+    #[serde(skip)]
+    root: AggregateRoot,
+}
+
+#[aggregate]
+#[derive(Deserialize)]
+#[serde(from = "i64")]
+struct Converted {
+    id: i64,
+    root: AggregateRoot,
+}
+
+impl From<i64> for Converted {
+    fn from(id: i64) -> Self {
+        let root = AggregateRoot::new();
+        Self { id, root }
+    }
+}
+
+#[test]
+fn derives_that_skip_the_root_work() {
+    assert_eq!(json!(DerivesBelow::default()), json!({ "number": 0 }));
+    assert_eq!(json!(DerivesAbove::default()), json!({ "number": 0 }));
+    assert_eq!(serde_json::from_str::<Converted>("7").unwrap().id, 7);
+}
+
+#[value_object]
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+struct Tree {
+    #[value_object(json)]
+    branches: Vec<Self>,
+}
+
+type Bytes = Vec<u8>;
+
+#[aggregate(table = "gardens")]
+struct Garden {
+    id: i64,
+    r#type: Bytes,
+    #[aggregate(embed, prefix = "")]
+    tree: Tree,
+    root: AggregateRoot,
+}
+
+async fn fields_with_self_and_aliases_are_stored<DB>(fixture: Fixture<DB>)
+where
+    DB: TestDatabase + Stores<Garden>,
+{
+    let table =
+        "CREATE TABLE gardens (id BIGINT PRIMARY KEY, type BYTEA, branches JSON, version BIGINT)";
+    fixture.run_sql(table).await;
+    let branches = vec![Tree { branches: vec![] }];
+    let mut garden = Garden {
+        id: 1,
+        r#type: vec![7],
+        tree: Tree { branches },
+        root: AggregateRoot::new(),
+    };
+    let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
+    uow.add(&mut garden).await.unwrap();
+    uow.commit().await.unwrap();
+
+    let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
+    let loaded = uow.get::<Garden>(&1).await.unwrap();
+    assert_eq!((loaded.r#type, loaded.tree), (garden.r#type, garden.tree));
+}

@@ -1,18 +1,21 @@
+#![deny(deprecated)] // the warning of `cargo check`; `cargo build` fails with the same text
+
 use outbox_runtime::prelude::*;
 
 pub struct Money {
     cents: i64,
 }
 
-#[aggregate]
-pub struct Product {
+#[aggregate(table = "orders")]
+pub struct Order {
     id: i64,
     price: Money,
     root: AggregateRoot,
 }
 
-fn stores<DB: Stores<Product>>() {}
-
-fn main() {
-    stores::<sqlx::Sqlite>();
+async fn touch(uow: &mut UnitOfWork<'_, sqlx::Sqlite>, id: &i64) -> Result<()> {
+    let mut order = uow.get::<Order>(id).await?;
+    uow.save(&mut order).await
 }
+
+fn main() {}

@@ -4,12 +4,17 @@ pub struct Money {
     cents: i64,
 }
 
-#[aggregate]
-pub struct Product {
+#[aggregate(table = "orders")]
+pub struct Order {
     id: i64,
     #[aggregate(embed)]
     price: Money,
     root: AggregateRoot,
+}
+
+async fn touch(uow: &mut UnitOfWork<'_, sqlx::Sqlite>, id: &i64) -> Result<()> {
+    let mut order = uow.get::<Order>(id).await?;
+    uow.save(&mut order).await
 }
 
 fn main() {}

@@ -1,7 +1,7 @@
 use outbox_runtime::prelude::*;
 
 // There is only one error, because the aggregate that embeds it still compiles.
-#[value_object(crat = "x")]
+#[value_object(crat = "outbox_runtime")]
 pub struct Money {
     cents: i64,
 }

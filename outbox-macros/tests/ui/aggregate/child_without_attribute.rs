@@ -1,0 +1,20 @@
+use outbox_runtime::prelude::*;
+
+pub struct Line {
+    id: i64,
+}
+
+#[aggregate(table = "orders")]
+pub struct Order {
+    id: i64,
+    #[aggregate(children = "lines")]
+    lines: Vec<Line>,
+    root: AggregateRoot,
+}
+
+async fn touch(uow: &mut UnitOfWork<'_, sqlx::Sqlite>, id: &i64) -> Result<()> {
+    let mut order = uow.get::<Order>(id).await?;
+    uow.save(&mut order).await
+}
+
+fn main() {}

@@ -1,0 +1,17 @@
+#![deny(deprecated)] // the warning of `cargo check`; `cargo build` fails with the same text
+
+use outbox_runtime::prelude::*;
+
+#[aggregate(table = "orders")]
+pub struct Order {
+    id: i64,
+    currency: &'static str,
+    root: AggregateRoot,
+}
+
+async fn touch(uow: &mut UnitOfWork<'_, sqlx::Sqlite>, id: &i64) -> Result<()> {
+    let mut order = uow.get::<Order>(id).await?;
+    uow.save(&mut order).await
+}
+
+fn main() {}

@@ -1,0 +1,17 @@
+use outbox_runtime::prelude::*;
+
+#[aggregate(table = "orders")]
+#[derive(Debug)]
+pub struct Order {
+    id: i64,
+    #[serde(rename = "total_cents")]
+    total: i64,
+    root: AggregateRoot,
+}
+
+async fn touch(uow: &mut UnitOfWork<'_, sqlx::Sqlite>, id: &i64) -> Result<()> {
+    let mut order = uow.get::<Order>(id).await?;
+    uow.save(&mut order).await
+}
+
+fn main() {}

@@ -1,0 +1,89 @@
+//! Builds a program with a field that no database stores. The tests in `ui/` only check their programs.
+//!
+//! The test calls rustc with the runtime that cargo has built for it, because trybuild would build all
+//! dependencies again.
+
+#![allow(clippy::expect_used)]
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+const AGGREGATE: &str = "#![allow(deprecated)]
+use outbox_runtime::prelude::*;
+
+#[aggregate]
+pub struct Order {
+    id: i64,
+    total: u64,
+    root: AggregateRoot,
+}
+";
+
+/// Loads and saves the aggregate on both databases.
+const HANDLER: &str = r#"
+#[domain_event(version = 1)]
+pub struct OrderPaid {
+    id: i64,
+}
+
+#[idempotent_handler(key = "{message_id}")]
+async fn clear<DB: Stores<Order>>(event: Envelope<OrderPaid>, uow: &mut UnitOfWork<'_, DB>) -> Result<()> {
+    let mut order = uow.get::<Order>(&event.id).await?;
+    uow.save(&mut order).await?;
+    uow.update(&event.id, |order: &mut Order| order.total = 0).await
+}
+"#;
+
+const BOTH_DATABASES: &str = "use outbox_runtime::{__private::sqlx, Outbox};
+pub struct Both(pub Outbox<sqlx::Sqlite>, pub Outbox<sqlx::Postgres>);";
+
+#[test]
+fn only_code_that_stores_the_field_fails_to_build() {
+    let runtime = runtime();
+    let errors = |program| build(&runtime, program);
+    assert_eq!(errors(AGGREGATE), [""; 0]);
+
+    let program = format!("{AGGREGATE}{HANDLER}");
+    let errors = errors(&program);
+    assert_eq!(errors.len(), 1, "{errors:#?}");
+    assert!(errors[0].starts_with("program.rs:7:5: "), "{errors:?}");
+    assert!(errors[0].contains("use `i64` or `i32`"), "{errors:?}");
+}
+
+/// The newest build of the runtime with both databases.
+fn runtime() -> PathBuf {
+    let test = std::env::current_exe().expect("the test's path");
+    let files = fs::read_dir(test.parent().expect("a folder")).expect("the dependencies");
+    let mut builds: Vec<_> = files.map(|file| file.expect("a file").path()).collect();
+    builds.retain(|path| {
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        name.starts_with("liboutbox_runtime-") && path.extension() == Some("rlib".as_ref())
+    });
+    builds.sort_by_key(|path| fs::metadata(path).and_then(|file| file.modified()).ok());
+    let newest = builds
+        .into_iter()
+        .rfind(|path| build(path, BOTH_DATABASES).is_empty());
+    newest.expect("a build of the runtime")
+}
+
+/// Builds a library, and returns its errors.
+fn build(runtime: &Path, program: &str) -> Vec<String> {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("unstorable_field");
+    fs::create_dir_all(&folder).expect("a folder");
+    fs::write(folder.join("program.rs"), program).expect("the program");
+    let dependencies = runtime.parent().expect("a folder").display();
+    let output = Command::new("rustc")
+        .args(["program.rs", "--edition=2024", "--crate-type=lib"])
+        .args(["--emit=llvm-bc", "--error-format=short", "-Awarnings"])
+        .arg(format!("-Ldependency={dependencies}"))
+        .arg(format!("--extern=outbox_runtime={}", runtime.display()))
+        .current_dir(folder)
+        .output()
+        .expect("rustc runs");
+    let text = String::from_utf8_lossy(&output.stderr);
+    let is_error = |line: &&str| line.contains("error") && !line.starts_with("error: aborting");
+    let errors: Vec<_> = text.lines().filter(is_error).map(str::to_owned).collect();
+    assert_eq!(output.status.success(), errors.is_empty(), "{text}");
+    errors
+}

@@ -13,7 +13,8 @@ const MAX_HEADER_BYTES: usize = 4096;
 /// headers.
 ///
 /// All fields are optional. Default for the correlation id: the id of the first message. In a handler, the
-/// context is created from the incoming message.
+/// context is created from the incoming message, with its
+/// [propagated headers](crate::OutboxBuilder::propagate_headers).
 ///
 /// With the feature `opentelemetry`, events get the trace context of the span in which they are
 /// committed, unless you set a [`traceparent`](Self::traceparent).
@@ -74,6 +75,23 @@ pub enum ContextError {
         /// The index of the character in bytes.
         at: usize,
     },
+    /// A header that the runtime sets was passed to [`propagate_headers`](crate::OutboxBuilder::propagate_headers).
+    #[error(
+        "the header `{name}` is set by the runtime and can't be propagated; remove it from `propagate_headers`"
+    )]
+    ReservedHeader {
+        /// The name of the header.
+        name: String,
+    },
+    /// [`set_header`](crate::UnitOfWork::set_header) was called after an event or within a savepoint.
+    #[error(
+        "the header `{name}` was set after an event or within a savepoint; all events of a unit of work have the same \
+         headers, so call `set_header` first"
+    )]
+    HeaderTooLate {
+        /// The name of the header.
+        name: String,
+    },
 }
 
 impl MessageContext {
@@ -85,7 +103,7 @@ impl MessageContext {
     /// Creates the context for events that are raised in reaction to a message. It has the message's
     /// correlation id and trace context, and the message's id as the causation id.
     ///
-    /// An invalid trace context is left out.
+    /// Headers and an invalid trace context are left out.
     pub fn caused_by(metadata: &Metadata) -> Self {
         let trace = TraceContext::of(metadata);
         Self {
@@ -182,11 +200,15 @@ impl MessageContext {
             }
         }
         for (name, value) in &self.headers {
-            check_text("header name", name, 1, MAX_ID_BYTES)?;
-            check_text("header value", value, 0, MAX_HEADER_BYTES)?;
+            check_header(name, value)?;
         }
         Ok(())
     }
+}
+
+pub(crate) fn check_header(name: &str, value: &str) -> Result<(), ContextError> {
+    check_text("header name", name, 1, MAX_ID_BYTES)?;
+    check_text("header value", value, 0, MAX_HEADER_BYTES)
 }
 
 fn check_text(

@@ -52,6 +52,7 @@ impl Classify for Error {
             | Self::AmbiguousKey { .. }
             | Self::EventTooLarge { .. }
             | Self::Context(_)
+            | Self::Forward(_)
             | Self::Column { .. }
             | Self::UnsavedEvents { .. }
             | Self::NotStored { .. }

@@ -1,5 +1,3 @@
-use std::collections::BTreeMap;
-
 use serde_json::json;
 use tracing::{error, warn};
 
@@ -172,7 +170,9 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
     /// A delivered message that raises no compensation does not query business keys. If one exists, its commit fails,
     /// and the retry queries them.
     pub(super) async fn save_step(mut self, step: Step, was_parked: bool) -> Result<(), Error> {
-        let (row, mut events) = step;
+        let (mut row, mut events) = step;
+        let context = self.unit_of_work.context();
+        row.progress.keep_headers(&context.headers);
         let (saga, id) = (&row.saga, &row.id);
         let (connection, store) = self.unit_of_work.store().await?;
         if was_parked || row.progress.is_compensated {
@@ -294,7 +294,7 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
             occurred_at: time_of_millis(row.now),
             traceparent: None,
             tracestate: None,
-            headers: BTreeMap::new(),
+            headers: row.progress.headers.iter().cloned().collect(),
         };
         Message {
             metadata,

@@ -1,4 +1,4 @@
-use crate::domain::{ContextError, EncodeError, KeyError};
+use crate::domain::{ContextError, EncodeError, ForwardError, KeyError};
 use crate::error::error_text;
 use crate::store::mapping::MappingProblem;
 use crate::store::storable::UnstorableValue;
@@ -187,6 +187,9 @@ pub enum Error {
     /// The message context is invalid.
     #[error("invalid message context: {0}")]
     Context(#[from] ContextError),
+    /// An event can't be [forwarded](crate::UnitOfWork::forward).
+    #[error(transparent)]
+    Forward(#[from] ForwardError),
     /// An event's payload can't be serialized.
     #[error(transparent)]
     Encode(#[from] EncodeError),

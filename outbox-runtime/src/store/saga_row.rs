@@ -12,7 +12,7 @@ use uuid::Uuid;
 use super::millis::time_of_millis;
 use super::row::{FromRow, RowReader};
 use super::{Dialect, Error, Names, SqlResult, TableMapping, Value};
-use crate::domain::{AnyEvent, InvalidValue, KeyWriter, MessageId};
+use crate::domain::{AnyEvent, InvalidValue, KeyWriter, MessageId, is_reserved_header};
 use crate::lock::lock;
 
 /// The name of a fired timeout that stores the pivot. A release without pivots would drop a new field, but it keeps an
@@ -85,6 +85,10 @@ pub(crate) struct SagaProgress {
     /// The id of the message that started the saga.
     pub(crate) run: Uuid,
     pub(crate) correlation_id: String,
+    /// The names and values of the propagated headers. As an object, one of them could look like a compensation to
+    /// `saga_undos.sql`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) headers: Vec<(String, String)>,
     /// The sequence of the last raised event.
     pub(crate) sequence: i64,
     pub(crate) timeouts: Vec<StoredTimeout>,
@@ -96,6 +100,18 @@ pub(crate) struct SagaProgress {
     pub(crate) is_past_pivot: bool,
     /// Whether the saga's lane may have messages. It saves a query in most steps.
     pub(crate) has_parked: bool,
+}
+
+impl SagaProgress {
+    /// Stores the propagated headers of a message. The first value of each name stays, so that a reply can't move the
+    /// saga to another tenant.
+    pub(crate) fn keep_headers(&mut self, headers: &BTreeMap<String, String>) {
+        for (name, value) in headers {
+            if !is_reserved_header(name) && self.headers.iter().all(|(kept, _)| kept != name) {
+                self.headers.push((name.clone(), value.clone()));
+            }
+        }
+    }
 }
 
 /// A timeout that was neither handled nor cancelled.

@@ -18,6 +18,8 @@ mod commit;
 mod connection;
 mod connection_watch;
 mod forgotten;
+mod forward;
+mod headers;
 mod joined;
 mod joined_units;
 mod limits;

@@ -11,6 +11,7 @@ use super::limits::{EventLimits, LimitCheck};
 use super::notifier::Notifier;
 use super::pool_state::PoolState;
 use crate::clock::Clock;
+use crate::domain::PropagatedHeaders;
 use crate::store::{self, Backend, Error, Migration, Names, Signals, Store};
 use crate::telemetry::metrics::Metrics;
 
@@ -44,6 +45,7 @@ pub(crate) struct Inner<DB: Backend> {
     pub(crate) pool: Pool<DB>,
     pub(crate) pool_state: Arc<PoolState>,
     pub(super) limits: LimitCheck,
+    pub(crate) propagated: PropagatedHeaders,
     pub(crate) names: Names,
     pub(crate) store: Store<DB>,
     pub(super) saga_table: &'static store::TableMapping,
@@ -78,6 +80,7 @@ pub struct OutboxBuilder<DB: Backend> {
     prefix: String,
     notify: bool,
     limits: EventLimits,
+    propagated: PropagatedHeaders,
     clock: Clock,
 }
 
@@ -99,6 +102,7 @@ impl<DB: Backend> Outbox<DB> {
             prefix: String::new(),
             notify: true,
             limits: EventLimits::default(),
+            propagated: PropagatedHeaders::default(),
             clock: Clock::system(),
         }
     }
@@ -255,6 +259,25 @@ impl<DB: Backend> OutboxBuilder<DB> {
         self
     }
 
+    /// Adds headers that the events of a handler inherit from its message, such as a tenant. Default: none.
+    ///
+    /// Names are case-sensitive. A saga stores the first value that it receives for each name, and all its events have
+    /// that value, also those of timeouts and operators.
+    ///
+    /// ```
+    /// # use outbox_runtime::prelude::*;
+    /// # #[cfg(feature = "sqlite")]
+    /// # fn example(pool: sqlx::SqlitePool) -> Result<()> {
+    /// let outbox = Outbox::builder("billing", pool).propagate_headers(["tenant"]).build()?;
+    /// # Ok(())
+    /// # }
+    /// ```
+    #[must_use]
+    pub fn propagate_headers(mut self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
+        self.propagated.0.extend(names.into_iter().map(Into::into));
+        self
+    }
+
     /// Sets the wall clock, for tests. [`Clock`] describes its use. Default: the system clock.
     #[must_use]
     pub fn clock(mut self, clock: Clock) -> Self {
@@ -266,8 +289,9 @@ impl<DB: Backend> OutboxBuilder<DB> {
     ///
     /// # Errors
     /// [`Error::Names`] if the schema or the prefix is not a valid identifier, [`Error::NoSchemas`] for a
-    /// schema on SQLite.
+    /// schema on SQLite, [`Error::Context`] if the name of a propagated header is invalid or reserved.
     pub fn build(self) -> Result<Outbox<DB>, Error> {
+        self.propagated.check()?;
         let names = Names::new(self.schema.as_deref(), &self.prefix)?;
         if !DB::HAS_SCHEMAS && names.schema().is_some() {
             return Err(Error::NoSchemas);
@@ -286,6 +310,7 @@ impl<DB: Backend> OutboxBuilder<DB> {
                 pool: self.pool,
                 pool_state: Arc::default(),
                 limits: LimitCheck::new(self.limits),
+                propagated: self.propagated,
                 names,
                 signals: Signals::default(),
                 saw_crash: AtomicBool::new(false),

@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use tracing::Span;
 
 use crate::clock::Clock;
-use crate::domain::{Aggregate, AnyEvent, MessageContext, MessageId, shard_of};
+use crate::domain::{Aggregate, AggregateRef, AnyEvent, MessageContext, MessageId, shard_of};
 use crate::store::{
     Backend, Change, Due, EncodedEvent, Error, EventRow, MissedKey, RowWrite, SagaRow,
     ScheduledRow, SharedColumns, Stores, TableMapping, WriteBatch, WriteStep,
@@ -34,6 +34,10 @@ pub(crate) struct Stage<DB: Backend> {
     watched: Vec<Watched>,
     /// The event types and business keys that were cancelled (`true`) or scheduled again (`false`), in order.
     cancellations: Vec<(&'static str, String, bool)>,
+    /// The index of the forwarded event.
+    forwarded: Option<usize>,
+    /// Whether an event was staged or scheduled. It may be written or rolled back.
+    had_events: bool,
 }
 
 impl<DB: Backend> Stage<DB> {
@@ -54,6 +58,8 @@ impl<DB: Backend> Stage<DB> {
             rows: HashSet::new(),
             watched: Vec::new(),
             cancellations: Vec::new(),
+            forwarded: None,
+            had_events: false,
         }
     }
 
@@ -95,6 +101,7 @@ impl<DB: Backend> Stage<DB> {
     /// Keeps only the first `events` events, `watched` aggregates and `cancellations`.
     pub(crate) fn truncate(&mut self, events: usize, watched: usize, cancellations: usize) {
         self.batch.events.truncate(events);
+        self.forwarded = self.forwarded.filter(|&index| index < events);
         self.watched.truncate(watched);
         self.cancellations.truncate(cancellations);
     }
@@ -178,6 +185,33 @@ impl<DB: Backend> Stage<DB> {
         Ok(())
     }
 
+    /// Stages the forwarded event of a handler.
+    pub(crate) fn forward(
+        &mut self,
+        event: &dyn AnyEvent,
+        aggregate: Option<AggregateRef>,
+    ) -> Result<(), Error> {
+        let aggregate =
+            aggregate.map(|of| (of.aggregate_type.into(), of.aggregate_id, of.sequence));
+        let row = self.event_row(EncodedEvent::new(event)?, aggregate);
+        self.forwarded = Some(self.batch.events.len());
+        self.batch.events.push(row);
+        Ok(())
+    }
+
+    pub(crate) const fn has_forwarded(&self) -> bool {
+        self.forwarded.is_some()
+    }
+
+    pub(crate) const fn had_events(&self) -> bool {
+        self.had_events
+    }
+
+    /// Sets a header of all events that are not written yet.
+    pub(crate) fn set_header(&mut self, name: String, value: String) {
+        self.batch.shared.headers.insert(name, value);
+    }
+
     /// Records a cancellation. The next scheduled event with this key is a rescheduled one.
     pub(crate) fn cancelled(&mut self, event_type: &'static str, key: String) {
         self.cancellations.push((event_type, key, true));
@@ -201,13 +235,15 @@ impl<DB: Backend> Stage<DB> {
         Ok(())
     }
 
-    /// Stages a change of a saga with its events. It must be the only row.
+    /// Stages a change of a saga with its events, which get the saga's headers. It must be the only row.
     pub(crate) fn saga(
         &mut self,
         table: &'static TableMapping,
         mut row: SagaRow,
         events: Vec<EncodedEvent>,
     ) -> Result<(), Error> {
+        let headers = row.progress.headers.iter().cloned();
+        self.batch.shared.headers.extend(headers);
         for event in events {
             row.progress.sequence += 1;
             let source = (
@@ -243,6 +279,7 @@ impl<DB: Backend> Stage<DB> {
         event: EncodedEvent,
         aggregate: Option<(Cow<'static, str>, String, i64)>,
     ) -> EventRow {
+        self.had_events = true;
         let message_id = MessageId::from_uuid(self.clock.new_id());
         let owner = aggregate
             .as_ref()

@@ -7,7 +7,7 @@ use super::saga_effects::SagaEffects;
 use super::session::{Session, WriteTransaction};
 use super::stage::Stage;
 use super::step::Step;
-use crate::domain::{CommitFlag, DomainEvent, MessageContext};
+use crate::domain::{CommitFlag, DomainEvent, HandledMessage, MessageContext};
 use crate::store::{self, Backend, Error, WriteBatch};
 use crate::telemetry::trace_context;
 
@@ -54,7 +54,9 @@ pub struct UnitOfWork<'a, DB: Backend> {
     pub(super) outbox: Outbox<DB>,
     pub(super) session: Session<'a, DB>,
     pub(super) stage: Stage<DB>,
-    context: MessageContext,
+    pub(super) context: MessageContext,
+    /// `None` outside of a handler.
+    pub(crate) handled: Option<HandledMessage>,
     pub(super) savepoints: Vec<OpenSavepoint>,
     /// The commit sets these flags. There is one for the unit of work and one for each savepoint, because
     /// the changes since a savepoint can be rolled back separately.
@@ -120,6 +122,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
             outbox,
             session,
             context,
+            handled: None,
             savepoints: Vec::new(),
             flags: Vec::new(),
             step: Step::new(tracker),
@@ -133,7 +136,8 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
         &self.context
     }
 
-    /// Raises an event without an aggregate. Such events have no guaranteed order.
+    /// Raises an event without an aggregate. Such events have no guaranteed order. To keep the order of a handler's
+    /// message, use [`forward`](Self::forward).
     ///
     /// # Errors
     /// [`Error::Encode`] or [`Error::Key`] if the event can't be serialized, [`Error::Unstorable`] if it could

@@ -9,7 +9,7 @@ use super::claim::Origin;
 use super::loops::Loops;
 use super::republished::check_republished;
 use super::running_handlers::RunningHandlers;
-use crate::domain::{CHAIN_HEADER, MessageContext};
+use crate::domain::{CHAIN_HEADER, HandledMessage};
 use crate::error::error_text;
 use crate::fault::{self, Point};
 use crate::handler::HandlerCall;
@@ -58,11 +58,16 @@ impl<DB: Backend> HandlerCaller<DB> {
         fault_point(Point::BeforeHandle, Error::database("handling a message")).await?;
         check_republished(&self.context, &mut transaction, keyed).await?;
         // The events of all attempts have the same trace.
-        let mut cause = MessageContext::caused_by(&message.metadata);
+        let propagated = &self.context.outbox.inner.propagated;
+        let mut cause = propagated.context_of(&message.metadata);
         if let Some(chain) = self.loops.extend(handler.name, &message.metadata) {
             cause.headers.insert(CHAIN_HEADER.to_owned(), chain);
         }
         let mut unit_of_work = self.context.outbox.begin_within(transaction, cause);
+        unit_of_work.handled = Some(HandledMessage {
+            consumer: handler.registration.consumer,
+            id: message.metadata.message_id,
+        });
         let (parked_in, answer) = match origin {
             Origin::Delivered { .. } => (None, None),
             Origin::Parked { lane, answer } => (Some(lane), answer),

@@ -16,12 +16,10 @@ use super::stream_progress::{Mark, StoredProgress, StreamProgress};
 use crate::broker::{Acknowledge, BrokerError, Delivery, StreamOffset};
 use crate::clock::Clock;
 use crate::coordination::incidents::Replay;
-use crate::domain::Metadata;
+use crate::domain::{Metadata, REPLAY_HEADER};
 use crate::lock::lock;
 use crate::store::IncidentRow;
 
-/// The header with the id of the replay and the publish time in Unix milliseconds. `replay_held.sql` counts it.
-const HEADER: &str = "outboxreplay";
 /// Begins the `kind` of the rows in `outbox_incident` that have the progress of a stream.
 const ROW: &str = "stream ";
 /// A stream that is rewound within this time after the last replayed message joins that replay.
@@ -29,7 +27,7 @@ const SAME_REPLAY: Duration = Duration::from_secs(10 * 60);
 
 /// The replay of a message, and its publish time in Unix milliseconds.
 pub(super) fn replay_of(metadata: &Metadata) -> Option<(Replay<'_>, i64)> {
-    let (id, published_at) = metadata.headers.get(HEADER)?.split_once(' ')?;
+    let (id, published_at) = metadata.headers.get(REPLAY_HEADER)?.split_once(' ')?;
     Some((Replay(id), published_at.parse().ok()?))
 }
 
@@ -64,7 +62,7 @@ impl ReplayTracker {
     pub(crate) async fn track(&self, mut delivery: Delivery, partition: Option<u16>) -> Delivery {
         let metadata = &mut delivery.message.metadata;
         // A handler may have copied it into its events.
-        metadata.headers.remove(HEADER);
+        metadata.headers.remove(REPLAY_HEADER);
         let position = delivery.answer.stream_offset();
         if position == Some(&StreamOffset::NOT_STORED) {
             return delivery;
@@ -90,7 +88,7 @@ impl ReplayTracker {
         if let Some(replay) = replay {
             let value = format!("{replay} {}", mark.time / 1_000);
             let headers = &mut delivery.message.metadata.headers;
-            headers.insert(HEADER.to_owned(), value);
+            headers.insert(REPLAY_HEADER.to_owned(), value);
         }
         let pending = PendingDelivery {
             state: Arc::clone(&self.state),

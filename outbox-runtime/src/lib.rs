@@ -102,7 +102,8 @@ pub use store::{
     NamesError, Persist, RowLock, Stores, UniqueKey, ValueObject,
 };
 pub use unit_of_work::{
-    ChangeResult, EventLimits, Outbox, OutboxBuilder, Savepoint, UnitOfWork, is_version_conflict,
+    ChangeResult, EventLimits, EventStatement, EventStatementBuilder, Outbox, OutboxBuilder,
+    Savepoint, UnitOfWork, is_version_conflict,
 };
 
 /// A result whose error is [`Error`] by default.

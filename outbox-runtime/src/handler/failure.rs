@@ -51,6 +51,7 @@ impl Classify for Error {
             | Self::NoBusinessKey { .. }
             | Self::AmbiguousKey { .. }
             | Self::EventTooLarge { .. }
+            | Self::InvalidSequence { .. }
             | Self::Context(_)
             | Self::Forward(_)
             | Self::Column { .. }

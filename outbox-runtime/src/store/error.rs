@@ -184,6 +184,21 @@ pub enum Error {
         /// The number of events.
         count: usize,
     },
+    /// The sequence that was passed to `raise_for` is below 1, or not above that of the aggregate's previous event.
+    #[error(
+        "the sequence of this event of {aggregate_type} {aggregate_id} must be above {previous}, got {sequence}; \
+         increase the aggregate's version by one for each event, and pass the new version"
+    )]
+    InvalidSequence {
+        /// The aggregate's type.
+        aggregate_type: &'static str,
+        /// The aggregate's id.
+        aggregate_id: String,
+        /// The event's sequence.
+        sequence: i64,
+        /// The previous sequence in this unit of work or statement; 0 if there is none.
+        previous: i64,
+    },
     /// The message context is invalid.
     #[error("invalid message context: {0}")]
     Context(#[from] ContextError),

@@ -34,6 +34,7 @@ mod error;
 mod flow;
 mod history;
 mod inbox;
+mod json_events;
 mod lease;
 mod mapping;
 mod migration;

@@ -232,6 +232,9 @@ pub trait WriteStore: Dialect {
         batch: WriteBatch<Self>,
     ) -> impl Future<Output = Result<(), Error>> + Send;
 
+    /// The SQL files that together insert the events of one JSON argument.
+    fn insert_json_events(store: &Store<Self>) -> Vec<&str>;
+
     /// Takes `count` ids for a table, each in a row. They are `NULL` if its sequence is missing.
     ///
     /// With a single writer, the caller must begin a transaction.

@@ -8,6 +8,7 @@
 //!   needs them. The events stay staged until the commit, so an open unit of work holds back no position of the relay.
 //!   In a transaction of the user (`joined.rs`), they are written at once, because the user can commit it at any time.
 //! - `commit.rs` writes the rest and commits. If there is no transaction yet, PostgreSQL needs only one statement.
+//! - `event_statement.rs` uses a `Stage` without a session: another database library writes its events.
 //! - `forgotten/` reports new aggregates and units of work that are dropped by mistake.
 //!
 //! Relays and consumers use the same [`Outbox`]. They write with a `WriteTransaction` (`session.rs`) or a
@@ -17,6 +18,7 @@
 mod commit;
 mod connection;
 mod connection_watch;
+mod event_statement;
 mod forgotten;
 mod forward;
 mod headers;
@@ -44,6 +46,7 @@ mod write_connection;
 
 pub(crate) use commit::{CommitProgress, WrittenChanges};
 pub(crate) use connection::{Connection, dead_connection, fault_point};
+pub use event_statement::{EventStatement, EventStatementBuilder};
 pub(crate) use forgotten::{Notes, scoped};
 pub use limits::EventLimits;
 pub use outbox::{Outbox, OutboxBuilder};

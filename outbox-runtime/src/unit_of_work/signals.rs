@@ -12,8 +12,9 @@ const NOTIFYING: &str = "notifying other processes";
 
 /// Signals to relays and consumers.
 impl<DB: Backend> Outbox<DB> {
-    /// Notifies the relays of new events. Call it after a joined transaction that you did not commit with
-    /// [`commit`](Self::commit). Otherwise, the relays find the events by polling.
+    /// Notifies the relays of new events. Call it after the commit of a [`statement`](Self::statement), and of a
+    /// joined transaction that you did not commit with [`commit`](Self::commit). Otherwise, the relays find the events
+    /// by polling.
     pub fn wake(&self) {
         self.signal(Signal::Events);
         self.signal(Signal::Scheduled);

@@ -1,5 +1,5 @@
 use std::borrow::Cow;
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
@@ -30,6 +30,8 @@ pub(crate) struct Stage<DB: Backend> {
     clock: Clock,
     /// The types and ids of the aggregates in the batch.
     rows: HashSet<(&'static str, String)>,
+    /// The latest sequence that the user has passed for each type and id.
+    sequences: HashMap<(&'static str, String), i64>,
     /// All loaded and saved aggregates.
     watched: Vec<Watched>,
     /// The event types and business keys that were cancelled (`true`) or scheduled again (`false`), in order.
@@ -56,6 +58,7 @@ impl<DB: Backend> Stage<DB> {
             batch,
             clock,
             rows: HashSet::new(),
+            sequences: HashMap::new(),
             watched: Vec::new(),
             cancellations: Vec::new(),
             forwarded: None,
@@ -102,6 +105,8 @@ impl<DB: Backend> Stage<DB> {
     pub(crate) fn truncate(&mut self, events: usize, watched: usize, cancellations: usize) {
         self.batch.events.truncate(events);
         self.forwarded = self.forwarded.filter(|&index| index < events);
+        // The sequences of removed events can be used again.
+        self.sequences.clear();
         self.watched.truncate(watched);
         self.cancellations.truncate(cancellations);
     }
@@ -210,6 +215,27 @@ impl<DB: Backend> Stage<DB> {
     /// Sets a header of all events that are not written yet.
     pub(crate) fn set_header(&mut self, name: String, value: String) {
         self.batch.shared.headers.insert(name, value);
+    }
+
+    /// Stages an event with a sequence from the user.
+    pub(crate) fn numbered_event(
+        &mut self,
+        event: &dyn AnyEvent,
+        aggregate_type: &'static str,
+        aggregate_id: String,
+        sequence: i64,
+    ) -> Result<(), Error> {
+        let key = (aggregate_type, aggregate_id.clone());
+        let previous = self.sequences.insert(key, sequence).unwrap_or(0);
+        if sequence <= previous {
+            return Err(Error::InvalidSequence {
+                aggregate_type,
+                aggregate_id,
+                sequence,
+                previous,
+            });
+        }
+        self.event(event, Some((aggregate_type, aggregate_id, sequence)))
     }
 
     /// Records a cancellation. The next scheduled event with this key is a rescheduled one.

@@ -150,6 +150,31 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
         Ok(())
     }
 
+    /// Raises an event of an aggregate that your own SQL or another database library stores. The events of an aggregate
+    /// are published in order.
+    ///
+    /// `sequence` is the event's number within the aggregate, from 1. Take it from a version column, which this
+    /// transaction increases by one for each event: `SET version = version + 1 .. RETURNING version`. That update locks
+    /// the row until the commit, which keeps concurrent transactions in order.
+    ///
+    /// # Errors
+    /// [`Error::InvalidSequence`] if the sequences of the aggregate do not increase, and the errors of
+    /// [`raise`](Self::raise).
+    pub fn raise_for<E: DomainEvent>(
+        &mut self,
+        aggregate_type: &'static str,
+        aggregate_id: impl fmt::Display,
+        sequence: i64,
+        event: E,
+    ) -> Result<(), Error> {
+        self.step.begin()?;
+        let id = aggregate_id.to_string();
+        (self.stage).numbered_event(&event, aggregate_type, id, sequence)?;
+        self.step.tracker.changed(E::NAME);
+        self.step.finish();
+        Ok(())
+    }
+
     /// The connection of the transaction, for your own SQL.
     ///
     /// It opens the transaction and writes the staged changes, so that your SQL sees them. The commit writes

@@ -11,6 +11,7 @@
 mod column_types;
 mod connections;
 mod documented_types;
+mod event_statements;
 mod notes;
 mod old_data;
 mod pgbouncer;

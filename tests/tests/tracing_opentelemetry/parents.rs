@@ -18,6 +18,21 @@ on_both_databases!(
 
 const TRACEPARENT: &str = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
 
+#[tokio::test]
+async fn a_statement_carries_the_context_of_the_current_span() {
+    install();
+    let fixture = outbox_tests::sqlite().await;
+    let correlation = "a statement";
+    let events = info_span!("request", correlation).in_scope(|| {
+        let events = fixture.outbox.statement(MessageContext::new());
+        events.raise(placed("o-1", "")).build().unwrap()
+    });
+    let insert = sqlx::query(sqlx::AssertSqlSafe(events.sql())).bind(events.parameter());
+    insert.execute(&fixture.pool).await.unwrap();
+    let request = ended(|span| span.attribute("correlation").as_deref() == Some(correlation));
+    assert_eq!(traceparents(&fixture).await, [request[0].traceparent()]);
+}
+
 /// Finds the one span of that kind and of that event.
 fn one(spans: &[Exported], name: &str, event_type: &str) -> Exported {
     let mut found = spans.iter().filter(|span| {

@@ -64,6 +64,11 @@ impl WriteStore for Postgres {
         }
     }
 
+    fn insert_json_events(store: &Store<Self>) -> Vec<&str> {
+        let insert = store.own.sql.insert_keyed_events.as_str();
+        vec![insert, include_str!("sql/json_events.sql")]
+    }
+
     async fn next_ids(
         connection: &mut PgConnection,
         table: &Table,

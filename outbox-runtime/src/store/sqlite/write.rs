@@ -77,6 +77,10 @@ impl WriteStore for Sqlite {
         Ok(())
     }
 
+    fn insert_json_events(store: &Store<Self>) -> Vec<&str> {
+        vec![store.own.insert_json_events.as_str()]
+    }
+
     /// Counts in `sqlite_sequence`, as `AUTOINCREMENT` does. That also works for a table without this keyword.
     async fn next_ids(
         connection: &mut SqliteConnection,

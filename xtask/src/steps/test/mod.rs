@@ -5,6 +5,7 @@
 
 mod api;
 mod current;
+mod drivers;
 mod fault_points;
 mod features;
 mod invariants;
@@ -89,6 +90,7 @@ pub(super) fn steps(
     if options.full {
         features::steps(workspace, policy, report)?;
         users::steps(workspace, report)?;
+        drivers::steps(workspace, policy, report)?;
     }
     Ok(())
 }

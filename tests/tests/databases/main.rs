@@ -13,6 +13,7 @@ mod connections;
 mod documented_types;
 mod event_statements;
 mod notes;
+mod notifications;
 mod old_data;
 mod pgbouncer;
 mod releases;

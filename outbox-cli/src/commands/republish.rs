@@ -12,6 +12,7 @@ use crate::session::Session;
 
 /// The number of log ids that the dry run searches.
 const MAX_SEARCHED: u64 = 10_000;
+const REBUILD: &str = "To handle them again, such as for a read model, deploy a consumer with a new name and republish for it.";
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
@@ -41,7 +42,8 @@ pub(crate) struct Args {
     /// The last log id
     #[arg(long, value_name = "LOG_ID")]
     to: Option<i64>,
-    /// Include events that were discarded or whose inbox keys were removed; they may be handled twice
+    /// Include events that were discarded or whose inbox keys were removed; they may be handled twice. Events
+    /// whose keys exist are still skipped
     #[arg(long)]
     allow_repeated_effects: bool,
     /// Leave out events that their aggregate has passed: the consumer has already received a later one
@@ -62,6 +64,8 @@ struct Change<'a> {
     allow_repeated_effects: bool,
     #[serde(flatten)]
     totals: Republished,
+    /// What to do instead, if the consumer may skip events.
+    remedy: Option<&'static str>,
 }
 
 impl Args {
@@ -116,12 +120,14 @@ impl Args {
     }
 
     fn report(&self, dry_run: bool, totals: Republished) -> Change<'_> {
+        let may_skip = totals.duplicates > 0 || (totals.inbox_unknown && totals.events > 0);
         Change {
             dry_run,
             consumer: &self.consumer,
             group: self.group.as_deref(),
             allow_repeated_effects: self.allow_repeated_effects,
             totals,
+            remedy: may_skip.then_some(REBUILD),
         }
     }
 }
@@ -144,6 +150,23 @@ fn stopped(totals: Republished) -> String {
             last.saturating_add(1)
         ),
         None => "can't republish".to_owned(),
+    }
+}
+
+fn write_duplicates(text: &mut Text, totals: Republished) {
+    let Republished {
+        events, duplicates, ..
+    } = totals;
+    let skips = "the consumer has handled them, and skips them unless its key has changed";
+    if duplicates > 0 && duplicates == events {
+        text.verdict(
+            Severity::Warning,
+            format!("All {events} are duplicates: {skips}."),
+        );
+    } else if duplicates > 0 {
+        text.line(format!("{duplicates} of them are duplicates: {skips}."));
+    } else if totals.inbox_unknown && events > 0 {
+        text.line("The consumer skips those that it has handled. To count them, add its database with --database.");
     }
 }
 
@@ -196,14 +219,17 @@ impl Report for Change<'_> {
         if refused > 0 {
             text.verdict(Severity::Warning, format!("{refused} refused: they were discarded or may have been handled; see --allow-repeated-effects."));
         }
+        write_duplicates(text, self.totals);
+        if let Some(remedy) = self.remedy {
+            text.line(remedy);
+        }
         write_passed(text, self.totals);
         if !self.dry_run {
             return text.line("Check that they arrive: outbox reconcile");
         }
-        text.line(match self.allow_repeated_effects {
-            true => "Events whose inbox keys were removed are handled a second time.",
-            false => "The consumer skips those that it has handled.",
-        });
+        if self.allow_repeated_effects {
+            text.line("--allow-repeated-effects: only events whose inbox keys were removed are handled a second time.");
+        }
         if let Some(group) = self.group {
             text.line(format!("The names are not checked: if the group {group} has no such consumer, nobody handles the events."));
         }

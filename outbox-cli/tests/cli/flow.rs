@@ -20,6 +20,7 @@ on_both_databases!(
     a_trace_shows_timeouts_and_operators_as_causes,
     a_trace_names_what_is_stuck,
     a_lost_event_is_found_and_republished,
+    a_republish_reports_the_events_that_the_consumer_skips,
     events_of_another_database_are_counted_in_chunks,
     cycles_long_ids_and_schedules_are_traced,
     the_real_run_searches_what_the_dry_run_left_out
@@ -229,7 +230,7 @@ where
     let done = outbox(url, &format!("republish kite.pack --json {CONFIRMED}")).await;
     assert_fields(
         &done.check(0, &["would republish 2"]).json(),
-        "allow_repeated_effects consumer dry_run events group inbox_unknown passed position refused skipped unsearched",
+        "allow_repeated_effects consumer dry_run duplicates events group inbox_unknown passed position refused remedy skipped unsearched",
     );
     let app = start(&fixture, "kite.pack").await;
     app.handle_all().await.unwrap();
@@ -241,6 +242,48 @@ where
     outbox(url, "trace order-1 --grace 1h")
         .await
         .check(0, &["republished for kite.pack", "handled after"]);
+}
+
+async fn a_republish_reports_the_events_that_the_consumer_skips<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let app = start(&fixture, "kite.").await;
+    let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
+    for kite in ["red", "blue", "green"] {
+        let kite = kite.to_owned();
+        uow.raise(KiteOrdered { kite }).unwrap();
+    }
+    uow.commit().await.unwrap();
+    let handled = "SELECT count(*) FROM inbox_message WHERE consumer = 'kite.pack'";
+    let parked = "SELECT count(*) FROM outbox_parked_message WHERE consumer = 'kite.bad.paint'";
+    eventually!(fixture.number(handled).await == 3 && fixture.number(parked).await == 3);
+    app.shutdown().await.unwrap();
+    let republish = async |flags: &str| outbox(&fixture.url, &format!("republish {flags}")).await;
+    let counted = async |flags: &str| {
+        let report = republish(&format!("{flags} --json")).await.json();
+        (report["duplicates"].as_u64(), report["remedy"].is_string())
+    };
+
+    let rebuild = "a consumer with a new name";
+    for mode in ["--dry-run", CONFIRMED] {
+        let flags = format!("kite.pack --allow-repeated-effects {mode}");
+        let text = republish(&flags).await;
+        text.check(0, &[]);
+        assert!(text.stdout.contains("All 3 are duplicates"));
+        assert!(text.stdout.contains(rebuild));
+        assert_eq!(counted(&flags).await, (Some(3), true));
+    }
+    // A parked message is not handled yet.
+    assert_eq!(counted("kite.bad.paint --dry-run").await, (Some(0), false));
+
+    let lose_red = "DELETE FROM inbox_message WHERE idempotency_key = 'red'";
+    fixture.run_sql(lose_red).await;
+    let some = republish("kite.pack --dry-run").await;
+    some.check(0, &["2 of them are duplicates"]);
+    let unknown = "kite.pack --group depot --dry-run";
+    let text = republish(unknown).await;
+    text.check(0, &["To count them, add its database", rebuild]);
+    assert_eq!(counted(unknown).await, (Some(0), true));
 }
 
 async fn events_of_another_database_are_counted_in_chunks<DB: TestDatabase>(shop: Fixture<DB>) {

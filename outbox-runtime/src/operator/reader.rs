@@ -19,6 +19,20 @@ const READING_INBOX: &str = "reading the consumer's inbox";
 
 type Result<T, E = BoxDynError> = std::result::Result<T, E>;
 
+/// The ids of the messages that a consumer has received.
+#[derive(Debug, Default)]
+pub(crate) struct Received {
+    /// Those with an inbox row.
+    pub(crate) handled: HashSet<Uuid>,
+    parked: HashSet<Uuid>,
+}
+
+impl Received {
+    pub(crate) fn contains(&self, id: &Uuid) -> bool {
+        self.handled.contains(id) || self.parked.contains(id)
+    }
+}
+
 /// The private part of `Operations`: the reads with which trace, reconcile and republish compare several services.
 ///
 /// Most methods are those of the store with the same name.
@@ -48,7 +62,7 @@ pub(crate) trait Reader: Debug + Send + Sync {
     /// The consumer group that uses the inbox.
     async fn consumer_group(&self) -> Result<Option<String>, Error>;
     /// Which of these messages the consumer has handled or parked.
-    async fn received(&self, consumer: &str, ids: &[Uuid]) -> Result<HashSet<Uuid>, Error>;
+    async fn received(&self, consumer: &str, ids: &[Uuid]) -> Result<Received, Error>;
 }
 
 /// Calls a method of the store on a connection of the pool.
@@ -150,9 +164,10 @@ impl<DB: Backend> Reader for Outbox<DB> {
         Ok(list.map_err(Error::database(READING_INBOX))?.group)
     }
 
-    async fn received(&self, consumer: &str, ids: &[Uuid]) -> Result<HashSet<Uuid>, Error> {
+    async fn received(&self, consumer: &str, ids: &[Uuid]) -> Result<Received, Error> {
+        let mut received = Received::default();
         if ids.is_empty() {
-            return Ok(HashSet::new());
+            return Ok(received);
         }
         let mut connection = self.connection().await?;
         let list = self.inner.store.consumer_list(&mut connection).await;
@@ -162,7 +177,14 @@ impl<DB: Backend> Reader for Outbox<DB> {
         let receipts = receipts
             .map_err(Error::database(READING_INBOX))?
             .into_iter();
-        let own = receipts.filter(|one| one.consumer == consumer && one.is_discarded != Some(true));
-        Ok(own.map(|one| one.message_id.as_uuid()).collect())
+        for receipt in receipts.filter(|one| one.consumer == consumer) {
+            let ids = match receipt.is_discarded {
+                None => &mut received.handled,
+                Some(false) => &mut received.parked,
+                Some(true) => continue,
+            };
+            ids.insert(receipt.message_id.as_uuid());
+        }
+        Ok(received)
     }
 }

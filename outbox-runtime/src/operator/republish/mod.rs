@@ -13,6 +13,9 @@
 //! [discarded](crate::dead_letters), unless you call [`Republish::allow_repeated_effects`]. The consumer checks it again
 //! when the event arrives, and makes it a dead letter.
 //!
+//! [`Republished::duplicates`] counts the events that the consumer skips. No option makes it handle them again. To
+//! rebuild a read model, deploy a consumer with a new name and a new table, and republish the events for it.
+//!
 //! # Order
 //!
 //! The events keep their order, but arrive after newer events of their aggregates. A handler that depends on the order

@@ -3,13 +3,11 @@
 //! The inbox has no aggregates, and the outbox has no index on them. So one pass collects the selected events that the
 //! consumer lacks. A second one reads the later events of their aggregates, up to the end of the outbox.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
-
-use uuid::Uuid;
+use std::collections::{BTreeSet, HashMap};
 
 use super::error::RepublishError;
 use super::run::{READING, Republish};
-use crate::operator::reader::Reader;
+use crate::operator::reader::{Reader, Received};
 use crate::store::{Backend, Error, EventCriteria, FoundEvent};
 
 /// The number of events that one statement returns.
@@ -23,6 +21,7 @@ pub(super) struct Plan {
     /// The number of events that are not refused.
     pub(super) events: u64,
     pub(super) refused: u64,
+    pub(super) duplicates: u64,
     /// The log ids of the passed events.
     pub(super) passed: BTreeSet<i64>,
     pub(super) inbox_unknown: bool,
@@ -44,8 +43,8 @@ impl<DB: Backend> Republish<DB> {
             page.retain(|event| !self.refuses(event));
             plan.events += page.len() as u64;
             plan.refused += (found - page.len()) as u64;
-            page.retain(|event| event.aggregate.is_some());
             let received = self.received(inbox, &page).await?.unwrap_or_default();
+            plan.duplicates += received.handled.len() as u64;
             page.retain(|event| !received.contains(&event.message_id));
             for event in page {
                 if let Some(aggregate) = event.aggregate {
@@ -55,6 +54,12 @@ impl<DB: Backend> Republish<DB> {
         }
         plan.passed = self.find_passed(inbox, lacking).await?;
         Ok(plan)
+    }
+
+    /// The number of these events that the consumer has handled; 0 without its inbox.
+    pub(super) async fn count_duplicates(&self, events: &[FoundEvent]) -> Result<u64, Error> {
+        let received = self.received(self.consumer_inbox().await?, events).await?;
+        Ok(received.unwrap_or_default().handled.len() as u64)
     }
 
     async fn find_passed(
@@ -143,7 +148,7 @@ impl<DB: Backend> Republish<DB> {
         &self,
         inbox: Option<&dyn Reader>,
         events: &[FoundEvent],
-    ) -> Result<Option<HashSet<Uuid>>, Error> {
+    ) -> Result<Option<Received>, Error> {
         let Some(inbox) = inbox else { return Ok(None) };
         let ids: Vec<_> = events.iter().map(|event| event.message_id).collect();
         inbox.received(&self.consumer, &ids).await.map(Some)

@@ -2,6 +2,9 @@ use std::fmt;
 
 use serde::Serialize;
 
+const REBUILD: &str =
+    "to handle them again, such as for a read model, republish them for a consumer with a new name";
+
 /// What a run has done, or would do. `Display` prints, for example, "745 republished, 3 refused".
 ///
 /// [`Republish`](super::Republish) has an example.
@@ -13,12 +16,19 @@ pub struct Republished {
     /// The number of events that were refused, because an operator has discarded them or the inbox may have removed
     /// their keys.
     pub refused: u64,
+    /// How many of the republished events the consumer has handled. It skips them, also with
+    /// [`allow_repeated_effects`](super::Republish::allow_repeated_effects), unless its handler's `key` has changed.
+    ///
+    /// They are found by their message ids, because only the handler can compute a key. So an event is not counted if
+    /// another message has its key. 0 if the inbox is [unknown](Self::inbox_unknown).
+    pub duplicates: u64,
     /// How many of the republished events take effect out of order: the consumer lacks them, but has handled or parked a
     /// later event of their aggregate.
     pub passed: u64,
     /// The number of such events that [`skip_passed`](super::Republish::skip_passed) left out.
     pub skipped: u64,
-    /// Whether the consumer's inbox is unknown. Each event then counts as passed if its aggregate has a later one.
+    /// Whether the consumer's inbox is unknown. No duplicates are counted then, and each event counts as passed if its
+    /// aggregate has a later one.
     pub inbox_unknown: bool,
     /// The log id of the last processed event: its id in `outbox_message`. To continue after an
     /// interruption, pass the ids after it to [`positions`](super::Republish::positions). `None` in a dry run.
@@ -32,6 +42,18 @@ impl fmt::Display for Republished {
         write!(f, "{} republished, {} refused", self.events, self.refused)?;
         if self.refused > 0 {
             f.write_str(", which were discarded or may have been handled")?;
+        }
+        if self.duplicates > 0 {
+            write!(
+                f,
+                "; {} are duplicates, which the consumer skips unless its key has changed; {REBUILD}",
+                self.duplicates
+            )?;
+        } else if self.inbox_unknown && self.events > 0 {
+            write!(
+                f,
+                "; the consumer skips those that it has handled, which `with_inbox_of` counts; {REBUILD}"
+            )?;
         }
         let verb = if self.inbox_unknown {
             "may have"

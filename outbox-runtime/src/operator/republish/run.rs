@@ -153,6 +153,8 @@ impl<DB: Backend> Republish<DB> {
     ///
     /// If the consumer has handled such an event before, **it handles it a second time**. Use it only if you know that
     /// it has not, or if its effect can be repeated.
+    ///
+    /// The consumer still skips [duplicates](Republished::duplicates): events whose keys are in its inbox.
     pub fn allow_repeated_effects(mut self) -> Self {
         self.allows_repeated_effects = true;
         self
@@ -168,7 +170,8 @@ impl<DB: Backend> Republish<DB> {
     }
 
     /// Adds the database of another service. If it has the group of [`of_other_service`](Self::of_other_service), its
-    /// inbox shows which events are [passed](Republished::passed). It is only read.
+    /// inbox shows which events are [duplicates](Republished::duplicates) or [passed](Republished::passed). It is only
+    /// read.
     pub fn with_inbox_of<Other: Backend>(mut self, service: &Outbox<Other>) -> Self {
         self.other_inboxes.push(Arc::new(service.clone()));
         self
@@ -208,6 +211,7 @@ impl<DB: Backend> Republish<DB> {
         Ok(Republished {
             events: plan.events - skipped,
             refused: plan.refused,
+            duplicates: plan.duplicates,
             passed: passed - skipped,
             skipped,
             inbox_unknown: plan.inbox_unknown,
@@ -241,21 +245,25 @@ impl<DB: Backend> Republish<DB> {
     /// # Cancel safety
     /// Cancel safe: a chunk is committed as a whole or not at all, and the next call processes it again.
     pub async fn next_chunk(&mut self, note: &Note) -> Result<Option<Republished>, RepublishError> {
-        let events = self.find_events().await?;
+        let mut events = self.find_events().await?;
         let Some(last) = events.last().map(|event| event.id) else {
             return Ok(None);
         };
-        let allowed = events.iter().filter(|event| !self.refuses(event));
-        let mut ids: Vec<i64> = allowed.map(|event| event.id).collect();
-        let refused = (events.len() - ids.len()) as u64;
-        let is_passed = |id: &i64| self.passed.as_ref().is_some_and(|all| all.contains(id));
-        let passed = ids.iter().filter(|id| is_passed(id)).count() as u64;
-        ids.retain(|id| !self.skips_passed || !is_passed(id));
+        let found = events.len();
+        events.retain(|event| !self.refuses(event));
+        let refused = (found - events.len()) as u64;
+        let is_passed = |id: i64| self.passed.as_ref().is_some_and(|all| all.contains(&id));
+        let passed = events.iter().filter(|event| is_passed(event.id)).count() as u64;
+        events.retain(|event| !self.skips_passed || !is_passed(event.id));
+        // Before the copies exist, because a handled copy has the same inbox row.
+        let duplicates = self.count_duplicates(&events).await?;
+        let ids: Vec<i64> = events.iter().map(|event| event.id).collect();
         if !ids.is_empty() {
             let copied = self.outbox.retry(|| self.copy_events(&ids, note)).await?;
             self.so_far.events += copied;
         }
         self.so_far.refused += refused;
+        self.so_far.duplicates += duplicates;
         match self.skips_passed {
             true => self.so_far.skipped += passed,
             false => self.so_far.passed += passed,
@@ -269,6 +277,7 @@ impl<DB: Backend> Republish<DB> {
             consumer = self.consumer,
             events = self.so_far.events,
             refused = self.so_far.refused,
+            duplicates = self.so_far.duplicates,
             passed = self.so_far.passed,
             skipped = self.so_far.skipped,
             position = last,

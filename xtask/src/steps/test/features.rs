@@ -42,6 +42,11 @@ pub(super) fn steps(workspace: &Workspace, policy: Policy, report: &mut Report) 
         hack.args(["--include-features", "sqlite,postgres"]);
         outcome_of(hack.args(DENY_WARNINGS).current_dir(&workspace.root))
     })?;
+    // In a build of the workspace, other packages enable the databases.
+    report.step("the book's domain crate, without a database", || {
+        let clippy = ["clippy", "--package", "orders-domain"];
+        outcome_of(workspace.cargo().args(clippy).args(DENY_WARNINGS))
+    })?;
     report.step("documentation, with each feature alone", || {
         let mut hack = command(CARGO_HACK.locate(workspace, policy)?);
         hack.args(["hack", "doc", "--package", "outbox-runtime", "--no-deps"]);

@@ -2,11 +2,12 @@
 
 use std::time::{Duration, SystemTime};
 
-use book_listings::SqliteFile;
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::prelude::*;
 use outbox_runtime::republish::{RepublishError, Republished};
 use sqlx::Sqlite;
+
+use crate::{TestResult, outbox, start};
 
 #[domain_event(version = 1)]
 pub struct LampSwitched {
@@ -37,15 +38,10 @@ async fn repeat_yesterday<DB: Backend>(
 // ANCHOR_END: republish
 
 #[tokio::test]
-async fn lost_events_are_republished() -> Result<(), Box<dyn std::error::Error>> {
-    let file = SqliteFile::with_tables("").await;
-    let outbox = Outbox::new("house", file.pool.clone());
-    outbox.migrate().await?;
+async fn lost_events_are_republished() -> TestResult {
+    let outbox = outbox().await?;
     // The database knows a consumer after its first start.
-    let app = App::new(outbox.clone()).broker(InProcessBroker::new());
-    let running = app.start().await?;
-    running.started().await;
-    running.shutdown().await?;
+    start(&outbox, "house.").await?.shutdown().await?;
     for on in [true, false, true] {
         let mut uow = outbox.begin(MessageContext::new()).await?;
         uow.raise(LampSwitched { on })?;

@@ -1,0 +1,28 @@
+//! Listings whose tests share a program. Each selects its consumers by the start of their names.
+
+mod commands;
+mod crates;
+mod lost_events;
+mod read_models;
+mod webhooks;
+
+use outbox_runtime::prelude::*;
+use outbox_runtime::testing::{TestApp, sqlite_pool};
+use sqlx::Sqlite;
+
+type BoxError = Box<dyn std::error::Error + Send + Sync>;
+type TestResult<T = ()> = Result<T, BoxError>;
+
+/// A new database with all tables, because an app checks each aggregate of its program.
+async fn outbox() -> TestResult<Outbox<Sqlite>> {
+    let pool = sqlite_pool().await?;
+    for tables in [crates::TABLES, read_models::TABLES, webhooks::TABLES] {
+        sqlx::raw_sql(tables).execute(&pool).await?;
+    }
+    Ok(Outbox::new("shop", pool))
+}
+
+async fn start(outbox: &Outbox<Sqlite>, prefix: &'static str) -> TestResult<TestApp<Sqlite>> {
+    let app = App::new(outbox.clone()).select_consumers(move |name| name.starts_with(prefix));
+    Ok(TestApp::start(app).await?)
+}

@@ -1,0 +1,187 @@
+//! Listings of the guide on read models.
+
+use std::time::Duration;
+
+use outbox_runtime::dead_letters::Note;
+use outbox_runtime::prelude::*;
+use outbox_runtime::retention::{Cleaner, Keep, Retention};
+use outbox_test_support::eventually;
+use sqlx::Sqlite;
+
+use crate::{BoxError, TestResult, outbox, start};
+
+pub const TABLES: &str = concat!(
+    "CREATE TABLE accounts (id INTEGER PRIMARY KEY, version INTEGER NOT NULL);
+     INSERT INTO accounts VALUES (1, 1), (2, 1), (3, 1);
+     CREATE TABLE account_list_v1 (cents bigint NOT NULL);",
+    include_str!("../../sql/account_list.sql")
+);
+
+#[domain_event(version = 1)]
+pub struct Deposited {
+    pub account_id: i64,
+    pub cents: i64,
+}
+
+#[domain_event(version = 1)]
+pub struct Renamed {
+    pub account_id: i64,
+    pub name: String,
+}
+
+#[aggregate(table = "accounts", events(Deposited, Renamed))]
+pub struct Account {
+    id: i64,
+    root: AggregateRoot,
+}
+
+/// The read model that the rebuild replaces.
+#[idempotent_handler(consumer = "account-list.v1", key = "{message_id}")]
+async fn list_deposit(
+    event: Envelope<Deposited>,
+    uow: &mut UnitOfWork<'_, Sqlite>,
+) -> Result<(), BoxError> {
+    let query = sqlx::query("INSERT INTO account_list_v1 VALUES ($1)").bind(event.cents);
+    query.execute(uow.connection().await?).await?;
+    Ok(())
+}
+
+// ANCHOR: handlers
+#[idempotent_handler(consumer = "account-list.v2", key = "{message_id}")]
+async fn add_deposit(
+    event: Envelope<Deposited>,
+    uow: &mut UnitOfWork<'_, Sqlite>,
+) -> Result<(), BoxError> {
+    let sql = "INSERT INTO account_list_v2 AS list (account_id, cents) VALUES ($1, $2)
+               ON CONFLICT (account_id) DO UPDATE SET cents = list.cents + $2";
+    let query = sqlx::query(sql).bind(event.account_id).bind(event.cents);
+    query.execute(uow.connection().await?).await?;
+    Ok(())
+}
+
+#[idempotent_handler(consumer = "account-list.v2", key = "{message_id}")]
+async fn set_name(
+    event: Envelope<Renamed>,
+    uow: &mut UnitOfWork<'_, Sqlite>,
+) -> Result<(), BoxError> {
+    let account = event.metadata.aggregate.as_ref().ok_or("no aggregate")?;
+    let sql =
+        "INSERT INTO account_list_v2 AS list (account_id, name, name_sequence) VALUES ($1, $2, $3)
+               ON CONFLICT (account_id) DO UPDATE SET name = $2, name_sequence = $3
+               WHERE list.name_sequence < $3";
+    let query = sqlx::query(sql).bind(event.account_id).bind(&event.name);
+    let query = query.bind(account.sequence);
+    query.execute(uow.connection().await?).await?;
+    Ok(())
+}
+// ANCHOR_END: handlers
+
+// ANCHOR: rebuild
+async fn rebuild(outbox: &Outbox<Sqlite>) -> Result<(), BoxError> {
+    let note = Note::new("ada", "fill account_list_v2")?;
+    let history = outbox.republish("account-list.v2").allow_repeated_effects();
+    println!("{}", history.finish(&note).await?);
+    Ok(())
+}
+
+/// The number of events that the consumer has not handled yet.
+async fn missing(outbox: &Outbox<Sqlite>) -> Result<u64, BoxError> {
+    let history = outbox.republish("account-list.v2").allow_repeated_effects();
+    let report = history.dry_run().await?;
+    Ok(report.events - report.duplicates)
+}
+// ANCHOR_END: rebuild
+
+/// Deposits a cent, and renames the account.
+async fn change(outbox: &Outbox<Sqlite>, account_id: i64, name: &str) -> Result<()> {
+    let mut uow = outbox.begin(MessageContext::new()).await?;
+    let (cents, name) = (1, name.to_owned());
+    let change = |account: &mut Account| {
+        account.raise(Deposited { account_id, cents });
+        account.raise(Renamed { account_id, name });
+    };
+    uow.update(&account_id, change).await?;
+    uow.commit().await
+}
+
+#[tokio::test]
+async fn a_new_consumer_rebuilds_the_list_while_events_arrive() -> TestResult {
+    let outbox = outbox().await?;
+    let old_release = start(&outbox, "account-list.v1").await?;
+    for account_id in 1..=3 {
+        change(&outbox, account_id, "first").await?;
+        change(&outbox, account_id, "second").await?;
+    }
+    old_release.handle_all().await?;
+    old_release.shutdown().await?;
+    // Without `allow_repeated_effects`, the history is refused after this.
+    let retention = Retention::new().inbox(Keep::for_age(Duration::ZERO));
+    let (cleaner, mut removed) = (Cleaner::new(outbox.clone(), retention)?, 0);
+    eventually!({
+        removed += cleaner.clean_once().await?.inbox;
+        removed == 6
+    });
+
+    let app = start(&outbox, "account-list.").await?;
+    // The new consumer handles these events before the older ones of their account.
+    change(&outbox, 1, "before").await?;
+    app.handle_all().await?;
+    assert_eq!(missing(&outbox).await?, 12);
+    let traffic = async {
+        for _ in 0..5 {
+            change(&outbox, 2, "during").await?;
+        }
+        TestResult::Ok(())
+    };
+    tokio::try_join!(rebuild(&outbox), traffic)?;
+    app.handle_all().await?;
+    assert_eq!(missing(&outbox).await?, 0);
+    // An interrupted rebuild can be repeated.
+    rebuild(&outbox).await?;
+    app.handle_all().await?;
+
+    let list = sqlx::query_as("SELECT name, cents FROM account_list_v2 ORDER BY account_id");
+    let list: Vec<(String, i64)> = list.fetch_all(outbox.pool()).await?;
+    let list: Vec<_> = list.iter().map(|(name, cents)| (&**name, *cents)).collect();
+    assert_eq!(list, [("before", 3), ("during", 7), ("second", 2)]);
+    let old = sqlx::query_scalar::<_, i64>("SELECT sum(cents) FROM account_list_v1");
+    assert_eq!(old.fetch_one(outbox.pool()).await?, 12);
+    Ok(())
+}
+
+#[tokio::test]
+async fn the_same_consumer_rebuilds_nothing_and_the_report_says_so() -> TestResult {
+    let outbox = outbox().await?;
+    let app = start(&outbox, "account-list.v2").await?;
+    for _ in 0..5 {
+        change(&outbox, 1, "ada").await?;
+    }
+    app.handle_all().await?;
+    let empty = sqlx::query("DELETE FROM account_list_v2");
+    empty.execute(outbox.pool()).await?;
+
+    let again = outbox.republish("account-list.v2").allow_repeated_effects();
+    let planned = again.dry_run().await?;
+    let done = again.finish(&Note::new("ada", "rebuild")?).await?;
+    for report in [planned, done] {
+        assert_eq!((report.events, report.duplicates), (10, 10));
+        let text = report.to_string();
+        assert!(text.contains("10 are duplicates"), "{text}");
+        assert!(text.contains("a consumer with a new name"), "{text}");
+    }
+    app.handle_all().await?;
+    let rows = sqlx::query_scalar::<_, i64>("SELECT count(*) FROM account_list_v2");
+    assert_eq!(rows.fetch_one(outbox.pool()).await?, 0);
+
+    let producer = crate::outbox().await?;
+    producer.migrate().await?;
+    change(&producer, 1, "bob").await?;
+    let foreign = producer.republish("account-list.v2");
+    let text = foreign
+        .of_other_service("lists")
+        .dry_run()
+        .await?
+        .to_string();
+    assert!(text.contains("`with_inbox_of` counts"), "{text}");
+    Ok(())
+}

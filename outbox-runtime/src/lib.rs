@@ -10,6 +10,7 @@
 //! |---|---|
 //! | publish events | [`macro@aggregate`], [`macro@domain_event`], [`Outbox`] and [`UnitOfWork`] |
 //! | store children and value objects | [`macro@entity`] and [`macro@value_object`] |
+//! | answer a repeated request once | [`Outbox::begin_once`]; `axum`, with the feature of that name, has extractors |
 //! | handle events | [`macro@idempotent_handler`], [`Envelope`] and [`State`] |
 //! | call a payment provider or another system | [`macro@external_call`], and [`external_calls`] for operators |
 //! | coordinate several steps, with timeouts and compensations | [`macro@saga`], and [`mod@saga`] for operators |
@@ -41,6 +42,8 @@
 #[doc(hidden)]
 pub mod __private;
 pub mod app;
+#[cfg(feature = "axum")]
+pub mod axum;
 pub mod broker;
 mod clock;
 mod coordination;
@@ -99,11 +102,11 @@ pub use policy::{backoff, retry};
 pub use store::storable::UnstorableValue;
 pub use store::{
     Backend, CustomPersistence, Error, GeneratedId, Generates, MappingProblem, Migration, Names,
-    NamesError, Persist, RowLock, Stores, UniqueKey, ValueObject,
+    NamesError, OnceError, Persist, RowLock, Stores, UniqueKey, ValueObject,
 };
 pub use unit_of_work::{
-    ChangeResult, EventLimits, EventStatement, EventStatementBuilder, Outbox, OutboxBuilder,
-    Savepoint, UnitOfWork, is_version_conflict,
+    ChangeResult, EventLimits, EventStatement, EventStatementBuilder, IdempotencyKey, Once,
+    OnceRequest, OnceUnitOfWork, Outbox, OutboxBuilder, Savepoint, UnitOfWork, is_version_conflict,
 };
 
 /// A result whose error is [`Error`] by default.

@@ -1,7 +1,7 @@
 //! A web service that places orders: how to use a unit of work in an axum handler.
 //!
 //! `POST /orders` stores an order and its event in one transaction. An event handler in the same program reacts to the
-//! event.
+//! event. A client that sends an `Idempotency-Key` can repeat the request.
 
 pub mod operations;
 
@@ -11,6 +11,7 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use axum::{Json, Router};
 use outbox_runtime::prelude::*;
+use outbox_runtime::{IdempotencyKey, Once, OnceError, OnceRequest};
 use serde::{Deserialize, Serialize};
 use sqlx::Sqlite;
 
@@ -88,7 +89,7 @@ pub fn router(outbox: Outbox<Sqlite>) -> Router {
 // ANCHOR_END: router
 
 /// The body of `POST /orders`.
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Serialize, Deserialize)]
 pub struct NewOrder {
     id: String,
     total_cents: i64,
@@ -97,13 +98,18 @@ pub struct NewOrder {
 // ANCHOR: handler
 async fn place_order(
     AppState(outbox): AppState<Outbox<Sqlite>>,
+    context: MessageContext,
+    key: Option<IdempotencyKey>,
     Json(new): Json<NewOrder>,
 ) -> Result<StatusCode, ApiError> {
-    let mut order = Order::place(OrderId::from(new.id), new.total_cents);
-    let context = MessageContext::new().correlation_id(order.id.to_string());
-    let mut uow = outbox.begin(context).await?;
-    uow.add(&mut order).await?;
-    uow.commit().await?;
+    // This service has no login. Yours passes the authenticated user as the caller.
+    let request = OnceRequest::new("orders.place", "anonymous", key.as_ref(), &new)?;
+    let context = context.correlation_id(&new.id);
+    if let Once::New(mut uow) = outbox.begin_once(context, &request).await? {
+        let mut order = Order::place(OrderId::from(new.id), new.total_cents);
+        uow.add(&mut order).await?;
+        uow.commit(()).await?; // the response has no body, so the answer is `()`
+    }
     Ok(StatusCode::CREATED)
 }
 
@@ -120,6 +126,11 @@ impl IntoResponse for ApiError {
             Error::VersionConflict { .. } => (StatusCode::CONFLICT, "the order was changed"),
             Error::NotFound { .. } => (StatusCode::NOT_FOUND, "order not found"),
             Error::Context(_) => (StatusCode::UNPROCESSABLE_ENTITY, "invalid id"),
+            Error::Once(OnceError::KeyReused { .. }) => (
+                StatusCode::UNPROCESSABLE_ENTITY,
+                "the Idempotency-Key was used with another body",
+            ),
+            Error::Once(OnceError::InProgress { .. }) => (StatusCode::CONFLICT, "try again later"),
             other if other.is_transient() => (StatusCode::SERVICE_UNAVAILABLE, "try again later"),
             _ => (StatusCode::INTERNAL_SERVER_ERROR, "internal error"),
         };

@@ -40,6 +40,8 @@ enum Table {
     Journal,
     /// The keys that recognise duplicates, with finished external calls and ended sagas
     Inbox,
+    /// The keys and answers of requests that clients can repeat
+    Requests,
     /// Discarded messages, and the notes that `outbox audit` shows
     Discarded,
 }
@@ -89,6 +91,7 @@ impl Args {
                 Table::Outbox => retention.outbox(keep),
                 Table::Journal => retention.journal(keep),
                 Table::Inbox => retention.inbox(keep),
+                Table::Requests => retention.requests(keep),
                 Table::Discarded => retention.dead_letters(keep),
             })
     }
@@ -104,6 +107,7 @@ impl Table {
                 ("external calls (no archive)", rows.calls),
                 ("ended sagas (no archive)", rows.sagas),
             ],
+            Self::Requests => vec![("keys of requests (no archive)", rows.requests)],
             Self::Discarded => vec![
                 ("discarded messages", rows.discarded),
                 ("notes of operators", rows.notes),
@@ -119,6 +123,9 @@ impl Table {
             Self::Journal => return None,
             Self::Inbox => {
                 "Duplicates of messages older than that are no longer recognised, and are handled a second time."
+            }
+            Self::Requests => {
+                "A request older than that is executed a second time if a client repeats it."
             }
             Self::Discarded => "`outbox audit` no longer shows changes older than that.",
         })

@@ -188,7 +188,7 @@ async fn a_purge_keeps_inbox_keys_unless_they_are_named<DB: TestDatabase>(fixtur
     let plan = read(url, &format!("{purge} --dry-run")).await;
     assert_eq!(
         plan["rows"],
-        json!({"outbox": 2, "journal": 0, "inbox": 0, "calls": 0, "sagas": 0, "discarded": 0, "notes": 0})
+        json!({"outbox": 2, "journal": 0, "inbox": 0, "calls": 0, "sagas": 0, "requests": 0, "discarded": 0, "notes": 0})
     );
     let done = read(url, &format!("{purge} --archive --chunk 1 {CONFIRMED}")).await;
     assert_eq!(done, json!({"dry_run": false, "rows": plan["rows"]}));

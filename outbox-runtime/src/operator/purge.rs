@@ -80,9 +80,12 @@ impl<DB: Backend> Cleaner<DB> {
 
     /// Only estimates, because a purge can remove millions of rows.
     async fn plan(&self) -> Result<Removed, Error> {
-        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
-        let mut removed = Removed::default();
+        let (mut removed, store) = (Removed::default(), &self.outbox.inner.store);
         for (table, keep) in self.retention.tables() {
+            if !self.has_table(table).await? {
+                continue;
+            }
+            let mut connection = self.outbox.connection().await?;
             let rows = store
                 .count_finished(&mut connection, table, keep.age, MAX_COUNT)
                 .await

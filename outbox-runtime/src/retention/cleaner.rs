@@ -142,6 +142,9 @@ impl<DB: Backend> Cleaner<DB> {
     ) -> Result<Option<Removed>, Error> {
         let (mut removed, mut refusal, pass) = (Removed::default(), None, self.retention.pass);
         for (table, keep) in self.retention.tables() {
+            if !self.has_table(table).await? {
+                continue;
+            }
             let mut request = RemovalRequest {
                 table,
                 age: keep.age,
@@ -193,6 +196,18 @@ impl<DB: Backend> Cleaner<DB> {
             }
         }
         refusal.map_or(Ok(Some(removed)), Err)
+    }
+
+    /// Whether the table exists. Only the migration for requests is optional.
+    pub(crate) async fn has_table(&self, table: RetentionTable) -> Result<bool, Error> {
+        if table != RetentionTable::Requests {
+            return Ok(true);
+        }
+        let mut connection = self.outbox.connection().await?;
+        let found = self.outbox.inner.store.has_request_table(&mut connection);
+        found
+            .await
+            .map_err(Error::database("looking for the table of requests"))
     }
 
     async fn remove_finished(&self, request: &RemovalRequest) -> Result<RemovalResult, Error> {

@@ -65,6 +65,7 @@ pub struct Retention {
     pub(super) outbox: Option<Keep>,
     pub(super) journal: Option<Keep>,
     pub(super) inbox: Option<Keep>,
+    pub(super) requests: Option<Keep>,
     pub(super) dead_letters: Option<Keep>,
     pub(super) archive: bool,
     pub(super) pass: PassOptions,
@@ -97,12 +98,16 @@ impl Retention {
         Self::default()
     }
 
-    /// Deletes published events, journal entries and inbox keys that are older than `age`.
+    /// Deletes published events, journal entries, inbox keys and keys of requests that are older than `age`.
     ///
     /// The default of an `App` is 30 days.
     pub fn for_age(age: Duration) -> Self {
         let keep = Keep::for_age(age);
-        Self::new().outbox(keep).journal(keep).inbox(keep)
+        Self::new()
+            .outbox(keep)
+            .journal(keep)
+            .inbox(keep)
+            .requests(keep)
     }
 
     /// Deletes published events, by the time at which they occurred. Default: keep all.
@@ -120,6 +125,13 @@ impl Retention {
     /// Deletes the inbox keys of handled messages, by the time of handling. Default: keep all.
     pub fn inbox(mut self, keep: Keep) -> Self {
         self.inbox = Some(keep);
+        self
+    }
+
+    /// Deletes the keys and answers of [`begin_once`](crate::Outbox::begin_once), by the time at which the request
+    /// began. They have no archive. A request is executed again if its key was deleted. Default: keep all.
+    pub fn requests(mut self, keep: Keep) -> Self {
+        self.requests = Some(keep);
         self
     }
 
@@ -178,6 +190,7 @@ impl Retention {
             self.inbox.map(|keep| (RetentionTable::Inbox, keep)),
             self.inbox.map(|keep| (RetentionTable::Calls, keep)),
             self.inbox.map(|keep| (RetentionTable::Sagas, keep)),
+            self.requests.map(|keep| (RetentionTable::Requests, keep)),
             self.dead_letters
                 .map(|keep| (RetentionTable::Discarded, keep)),
             self.dead_letters.map(|keep| (RetentionTable::Notes, keep)),
@@ -195,6 +208,7 @@ impl fmt::Display for Retention {
             ("journal entries", self.journal),
             ("inbox keys", self.inbox),
             ("discarded dead letters", self.dead_letters),
+            ("keys of requests", self.requests),
         ];
         let texts = tables.map(|(rows, keep)| match keep {
             Some(keep) => format!("{rows} for {keep}"),
@@ -234,6 +248,8 @@ pub struct Removed {
     pub calls: u64,
     /// Sagas.
     pub sagas: u64,
+    /// Keys of requests, with their answers.
+    pub requests: u64,
     /// Discarded messages.
     pub discarded: u64,
     /// Notes of operators.
@@ -248,6 +264,7 @@ impl Removed {
             RetentionTable::Inbox => &mut self.inbox,
             RetentionTable::Calls => &mut self.calls,
             RetentionTable::Sagas => &mut self.sagas,
+            RetentionTable::Requests => &mut self.requests,
             RetentionTable::Discarded => &mut self.discarded,
             RetentionTable::Notes => &mut self.notes,
         };
@@ -265,7 +282,7 @@ mod tests {
         assert_eq!(
             Retention::for_age(30 * day).to_string(),
             "published events for 30 days, journal entries for 30 days, inbox keys for 30 days, \
-             discarded dead letters forever"
+             discarded dead letters forever, keys of requests for 30 days"
         );
         let retention = Retention::new()
             .outbox(Keep::for_age(day).at_least(100))
@@ -273,7 +290,7 @@ mod tests {
         assert_eq!(
             retention.to_string(),
             "published events for 1 day (at least 100 rows), journal entries forever, inbox keys for \
-             90s, discarded dead letters forever"
+             90s, discarded dead letters forever, keys of requests forever"
         );
     }
 }

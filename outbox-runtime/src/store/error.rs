@@ -5,6 +5,7 @@ use crate::store::storable::UnstorableValue;
 
 mod causes;
 mod codes;
+mod once;
 
 #[cfg(feature = "sqlite")]
 pub(super) use causes::violated_constraint;
@@ -14,6 +15,7 @@ pub(crate) use codes::TRANSACTION_OVER;
 #[cfg(feature = "postgres")]
 pub(super) use codes::of_sqlstate;
 pub(crate) use codes::{Cause, classify};
+pub use once::OnceError;
 
 /// The source of every [`Error::VersionConflict`] and [`Error::KeyConflict`].
 ///
@@ -263,7 +265,8 @@ pub enum Error {
     },
     /// The connection was lost during the commit. The changes may be stored or not.
     ///
-    /// This error is not transient, because a retry could apply the changes twice.
+    /// This error is not transient, because a retry could apply the changes twice. A request with a key for
+    /// [`begin_once`](crate::Outbox::begin_once) can be repeated.
     #[error(
         "the connection was lost during the commit, so the changes may be stored or not; check whether \
          the aggregate or the event is stored before you retry"
@@ -273,6 +276,9 @@ pub enum Error {
         #[source]
         source: sqlx::Error,
     },
+    /// [`begin_once`](crate::Outbox::begin_once) or its commit has refused a request.
+    #[error(transparent)]
+    Once(#[from] OnceError),
     /// The joined SQLite transaction is deferred, and could not get the write lock.
     #[error(
         "the joined SQLite transaction could not get the write lock; begin it with \
@@ -332,7 +338,7 @@ pub enum Error {
     NotMigrated {
         /// The newest applied migration; 0 for an empty database.
         found: i64,
-        /// The newest migration of this program.
+        /// The migration that this program needs.
         needed: i64,
     },
     /// The outbox tables are too new for this program.

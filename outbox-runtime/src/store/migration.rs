@@ -8,6 +8,9 @@ use super::{CauseId, Dialect, Error, Names, SqlResult, Store, TransactionStore, 
 /// The migration that converts tables of format 1, which has used the numbers 1 to 7. It changes no other tables.
 const UPGRADE: i64 = 8;
 
+/// The migration that only `begin_once` needs.
+pub(crate) const REQUESTS_MIGRATION: i64 = 13;
+
 /// A migration of the outbox tables.
 ///
 /// Apply migrations with `Outbox::migrate`, or add their SQL to your own migrations. Each one records itself in
@@ -171,12 +174,16 @@ impl<DB: MigrationStore> Store<DB> {
     /// [`Error::NotMigrated`], and those of [`read_applied`](Self::read_applied).
     pub(crate) async fn check_migrations(&self, pool: &Pool<DB>) -> Result<Applied, Error> {
         let applied = self.read_applied(pool).await?;
-        let is_needed =
-            |version| version > applied.newest && (version != UPGRADE || applied.is_format_1);
-        if DB::MIGRATIONS.iter().any(|one| is_needed(one.0)) {
+        let is_needed = |version| match version {
+            UPGRADE => applied.is_format_1,
+            REQUESTS_MIGRATION => false,
+            _ => true,
+        };
+        let mut versions = DB::MIGRATIONS.iter().map(|one| one.0);
+        if let Some(needed) = versions.rfind(|&one| one > applied.newest && is_needed(one)) {
             return Err(Error::NotMigrated {
                 found: applied.newest,
-                needed: known::<DB>(),
+                needed,
             });
         }
         Ok(applied)

@@ -50,6 +50,7 @@ mod relay;
 mod render;
 mod replays;
 mod republish;
+mod requests;
 mod retention;
 mod row;
 mod saga_backlog;
@@ -85,7 +86,7 @@ pub use consumers::{ConsumerList, HandlerKey, RegisteredHandler};
 pub use dead_letters::{DeadLetterStore, ParkedRequest};
 pub use dialect::{Dialect, Request, Response, Store};
 pub(crate) use error::{Cause, TRANSACTION_OVER, classify};
-pub use error::{ConflictMark, Error, ErrorClass};
+pub use error::{ConflictMark, Error, ErrorClass, OnceError};
 pub use flow::{FlowEvent, Receipt, Subscription};
 pub use history::{
     Anchor, HistoryStore, IncidentRow, LogState, RecentCommit, ShardState, StoredAnchor,
@@ -98,8 +99,8 @@ pub use mapping::{
     Output, Table, TableMapping, UniqueKey, ValueObject, ValueObjectRow, load_mapped,
 };
 pub(crate) use mapping::{MissedKey, table_of};
-pub(crate) use migration::missing_migrations;
 pub use migration::{Applied, Migration, MigrationStore};
+pub(crate) use migration::{REQUESTS_MIGRATION, missing_migrations};
 pub(crate) use millis::{delay_millis, from_millis, millis_of_time, time_of_millis};
 pub use note::NoteRow;
 pub use parked_lookup::{Criteria, ParkedLookup};
@@ -123,6 +124,7 @@ pub use relay::{
 };
 pub use render::{Names, NamesError};
 pub use republish::{EventCriteria, EventRequest, EventsToCopy, FoundEvent};
+pub(crate) use requests::{AnswerRow, REQUEST_TABLE, RequestRow};
 pub use retention::{RemovalRequest, RemovalResult, RetentionStore, RetentionTable};
 pub use row::Row;
 pub use saga_backlog::{InstanceLag, ReadyRequest, ReadyTimeout};

@@ -1,5 +1,5 @@
 /// The tables and other objects of an outbox. SQL files contain these names without schema and prefix.
-const OBJECTS: [&str; 36] = [
+const OBJECTS: [&str; 37] = [
     "outbox_migration",
     "outbox_lease",
     "outbox_lease_ended",
@@ -9,6 +9,7 @@ const OBJECTS: [&str; 36] = [
     "outbox_journal",
     "outbox_incident",
     "outbox_routing",
+    "outbox_request",
     "outbox_require_primary",
     "outbox_require_log",
     "outbox_hides_rows",
@@ -40,13 +41,14 @@ const OBJECTS: [&str; 36] = [
 ];
 
 /// The indexes. `CREATE INDEX` does not allow a schema before their names.
-const INDEXES: [&str; 34] = [
+const INDEXES: [&str; 35] = [
     "outbox_message_business_key",
     "outbox_scheduled_due",
     "outbox_scheduled_business_key",
     "outbox_message_correlation",
     "outbox_message_occurred",
     "outbox_scheduled_correlation",
+    "outbox_request_claimed_at",
     "inbox_message_id",
     "inbox_message_processed_at",
     "inbox_call_unsettled",

@@ -17,6 +17,8 @@ pub enum RetentionTable {
     Calls,
     /// Sagas that do not run, and that no inbox row and no parked message needs.
     Sagas,
+    /// Keys and answers of requests.
+    Requests,
     /// Discarded messages.
     Discarded,
     /// Operators' notes about messages that no longer exist.
@@ -32,6 +34,7 @@ impl RetentionTable {
             Self::Inbox => "inbox",
             Self::Calls => "calls",
             Self::Sagas => "sagas",
+            Self::Requests => "requests",
             Self::Discarded => "discarded",
             Self::Notes => "notes",
         }
@@ -87,6 +90,11 @@ impl<DB: Dialect> Store<DB> {
         age: Duration,
         ceiling: u32,
     ) -> SqlResult<i64> {
+        // Its table can be missing, so it has its own statement.
+        if table == RetentionTable::Requests {
+            let query = self.sql.request_count.query().bind(age).bind(ceiling);
+            return query.one(connection).await;
+        }
         let query = self
             .sql
             .retention_count
@@ -105,6 +113,7 @@ impl<DB: Dialect> Store<DB> {
             RetentionTable::Inbox => &self.sql.retention_inbox,
             RetentionTable::Calls => &self.sql.retention_calls,
             RetentionTable::Sagas => &self.sql.retention_sagas,
+            RetentionTable::Requests => &self.sql.retention_requests,
             RetentionTable::Discarded => &self.sql.retention_discarded,
             RetentionTable::Notes => &self.sql.retention_notes,
         }

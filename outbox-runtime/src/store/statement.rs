@@ -37,9 +37,10 @@ statements! {
     parked_candidates parked_content parked_gone_lanes parked_lanes parked_list parked_next_cause parked_notes
     parked_of_event parked_published parked_remove_lanes parked_summary parked_wait partition_add
     partition_claim partition_release partition_vacant recent_event_types relay_claim relay_release relay_vacant
-    replay_held replay_release replay_state republish_copy republish_find republish_range retention_calls
-    retention_count retention_discarded retention_inbox retention_journal retention_notes retention_outbox
-    retention_sagas routing_read routing_store saga_add saga_count saga_due saga_find saga_history saga_hold
+    replay_held replay_release replay_state republish_copy republish_find republish_range request_claim
+    request_count request_read retention_calls retention_count retention_discarded retention_inbox
+    retention_journal retention_notes retention_outbox retention_requests retention_sagas routing_read routing_store
+    saga_add saga_count saga_due saga_find saga_history saga_hold
     saga_instances saga_key_taken saga_kinds saga_lane saga_list saga_lock saga_note saga_parked saga_ready
     saga_try_lock saga_undos saga_unpublished saga_wake scheduled_exists scheduled_next server_info
     status_instances status_rates status_shards testing_advance_calls testing_advance_retries

@@ -8,7 +8,9 @@ use sqlx::{Arguments, Database};
 use time::OffsetDateTime;
 
 use super::persist::Change;
-use super::{ConflictMark, Dialect, Error, MissedKey, SqlResult, Store, Table, TableMapping};
+use super::{
+    AnswerRow, ConflictMark, Dialect, Error, MissedKey, SqlResult, Store, Table, TableMapping,
+};
 use crate::domain::{CHAIN_HEADER, MessageId, Shard};
 
 /// Number of arguments after which a statement ends. PostgreSQL's limit is 65,535, and one more write must fit.
@@ -199,6 +201,8 @@ pub struct WriteBatch<DB: Database> {
     pub events: Vec<EventRow>,
     /// The scheduled events.
     pub scheduled: Vec<ScheduledRow>,
+    /// The answer to the request that the transaction has claimed.
+    pub(crate) answer: Option<AnswerRow>,
     /// The common columns of all events.
     pub shared: SharedColumns,
 }
@@ -212,6 +216,7 @@ impl<DB: Database> Default for WriteBatch<DB> {
             missed_keys: Vec::new(),
             events: Vec::new(),
             scheduled: Vec::new(),
+            answer: None,
             shared: SharedColumns::default(),
         }
     }
@@ -348,7 +353,10 @@ impl<DB: Database> WriteBatch<DB> {
 
     /// Whether the batch is empty.
     pub fn is_empty(&self) -> bool {
-        self.rows.is_empty() && self.events.is_empty() && self.scheduled.is_empty()
+        self.rows.is_empty()
+            && self.events.is_empty()
+            && self.scheduled.is_empty()
+            && self.answer.is_none()
     }
 
     /// The error for a duplicate business key.

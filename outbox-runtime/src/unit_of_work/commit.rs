@@ -131,6 +131,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     async fn write_staged(&mut self, must_check: bool) -> Result<WrittenChanges, Error> {
         self.update_trace_context();
         self.step.begin()?;
+        if self.unanswered.is_some() {
+            return Err(Error::MustRollBack);
+        }
         self.stage.check_saved()?;
         if must_check {
             self.check_transaction().await?;

@@ -9,6 +9,7 @@
 //!   In a transaction of the user (`joined.rs`), they are written at once, because the user can commit it at any time.
 //! - `commit.rs` writes the rest and commits. If there is no transaction yet, PostgreSQL needs only one statement.
 //! - `event_statement.rs` uses a `Stage` without a session: another database library writes its events.
+//! - `once/` adds the key and the answer of a request to the transaction.
 //! - `forgotten/` reports new aggregates and units of work that are dropped by mistake.
 //!
 //! Relays and consumers use the same [`Outbox`]. They write with a `WriteTransaction` (`session.rs`) or a
@@ -28,6 +29,7 @@ mod limits;
 mod load;
 mod next_id;
 mod notifier;
+mod once;
 mod outbox;
 mod pool_state;
 mod retry;
@@ -49,6 +51,7 @@ pub(crate) use connection::{Connection, dead_connection, fault_point};
 pub use event_statement::{EventStatement, EventStatementBuilder};
 pub(crate) use forgotten::{Notes, scoped};
 pub use limits::EventLimits;
+pub use once::{IdempotencyKey, Once, OnceRequest, OnceUnitOfWork};
 pub use outbox::{Outbox, OutboxBuilder};
 pub(crate) use retry::is_database_failure;
 pub use retry::is_version_conflict;

@@ -180,6 +180,7 @@ impl<DB: Backend> Outbox<DB> {
     /// Checks that this program supports the database version and the outbox tables.
     ///
     /// Tables of a newer release are supported if its migrations allow it. So a release can be rolled back.
+    /// Migration 13 can be missing, because only [`begin_once`](Self::begin_once) needs it.
     ///
     /// # Errors
     /// [`Error::DatabaseTooOld`] if the database version is not supported, [`Error::NotMigrated`] if the

@@ -8,7 +8,7 @@ use tracing::Span;
 use crate::clock::Clock;
 use crate::domain::{Aggregate, AggregateRef, AnyEvent, MessageContext, MessageId, shard_of};
 use crate::store::{
-    Backend, Change, Due, EncodedEvent, Error, EventRow, MissedKey, RowWrite, SagaRow,
+    AnswerRow, Backend, Change, Due, EncodedEvent, Error, EventRow, MissedKey, RowWrite, SagaRow,
     ScheduledRow, SharedColumns, Stores, TableMapping, WriteBatch, WriteStep,
 };
 use crate::telemetry::spans::{self, Subject};
@@ -238,6 +238,11 @@ impl<DB: Backend> Stage<DB> {
         self.event(event, Some((aggregate_type, aggregate_id, sequence)))
     }
 
+    /// Stages the answer to a request.
+    pub(crate) fn answer(&mut self, answer: AnswerRow) {
+        self.batch.answer = Some(answer);
+    }
+
     /// Records a cancellation. The next scheduled event with this key is a rescheduled one.
     pub(crate) fn cancelled(&mut self, event_type: &'static str, key: String) {
         self.cancellations.push((event_type, key, true));
@@ -367,6 +372,7 @@ impl<DB: Backend> Stage<DB> {
     pub(crate) fn take(&mut self) -> WriteBatch<DB> {
         let mut all = self.take_rows();
         all.events = std::mem::take(&mut self.batch.events);
+        all.answer = self.batch.answer.take();
         all
     }
 }

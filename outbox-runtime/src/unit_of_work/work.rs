@@ -1,5 +1,7 @@
 use std::fmt;
 
+use uuid::Uuid;
+
 use super::connection::dead_connection;
 use super::forgotten::Tracker;
 use super::outbox::Outbox;
@@ -65,6 +67,8 @@ pub struct UnitOfWork<'a, DB: Backend> {
     /// Whether an event was scheduled.
     pub(super) has_scheduled: bool,
     pub(super) saga: Option<SagaEffects>,
+    /// The request that the transaction has claimed, until its answer is staged.
+    pub(super) unanswered: Option<Uuid>,
     /// Whether the transaction belongs to the user.
     pub(super) is_joined: bool,
     /// Whether the transaction must be checked, because user code had access to its connection.
@@ -128,6 +132,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
             step: Step::new(tracker),
             has_scheduled: false,
             saga: None,
+            unanswered: None,
         }
     }
 

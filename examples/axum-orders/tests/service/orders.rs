@@ -73,3 +73,30 @@ async fn an_order_is_placed_once_and_acknowledged() {
     let order: serde_json::Value = serde_json::from_str(&body).unwrap();
     assert_eq!(order["acknowledged"], true);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_request_with_a_key_can_be_repeated() {
+    let pool = sqlite_pool().await.unwrap();
+    sqlx::raw_sql(TABLES).execute(&pool).await.unwrap();
+    let outbox = Outbox::new("axum-orders", pool.clone());
+    outbox.migrate().await.unwrap();
+    let router = router(outbox);
+    let order = r#"{"id":"o1","total_cents":500}"#;
+    let other = r#"{"id":"o2","total_cents":500}"#;
+    for (key, body, expected) in [
+        ("k1", order, StatusCode::CREATED),
+        ("k1", order, StatusCode::CREATED),
+        ("k1", other, StatusCode::UNPROCESSABLE_ENTITY),
+        ("k2", order, StatusCode::CONFLICT),
+        ("", other, StatusCode::BAD_REQUEST),
+    ] {
+        let mut request = place(body);
+        let headers = request.headers_mut();
+        headers.insert("idempotency-key", key.parse().unwrap());
+        headers.insert("x-request-id", "r1".parse().unwrap());
+        assert_eq!(send(&router, request).await.0, expected, "{key} {body}");
+    }
+    let ids = sqlx::query_as("SELECT correlation_id, causation_id FROM outbox_message");
+    let ids: Vec<(String, String)> = ids.fetch_all(&pool).await.unwrap();
+    assert_eq!(ids, [("o1".to_owned(), "r1".to_owned())]);
+}

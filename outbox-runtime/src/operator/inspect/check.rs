@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::Finding;
 use crate::domain::SHARDS;
-use crate::store::{Backend, Error, FindingRow, created_objects, from_millis};
+use crate::store::{Backend, Error, FindingRow, REQUEST_TABLE, created_objects, from_millis};
 use crate::unit_of_work::Outbox;
 
 /// A larger difference between the clocks is a finding.
@@ -122,8 +122,18 @@ impl<DB: Backend> Outbox<DB> {
 
     async fn check_schema(&self, missing: &[String]) -> Result<Option<Finding>, Error> {
         let migrate = format!("outbox migrate --service {}", self.service());
+        let is_optional = |name: &String| {
+            let name = name.strip_prefix(self.names().prefix());
+            name.is_some_and(|name| name.starts_with(REQUEST_TABLE))
+        };
         let (code, problem, remedy) = match self.check_migrations().await {
             Ok(()) if missing.is_empty() => return self.check_shards().await,
+            Ok(())
+                if missing.iter().all(is_optional)
+                    && !self.missing_migrations().await?.is_empty() =>
+            {
+                return self.check_shards().await;
+            }
             Ok(()) => (
                 "missing_objects",
                 format!("missing tables or indexes: {}", missing.join(", ")),

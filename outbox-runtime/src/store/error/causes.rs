@@ -2,7 +2,7 @@
 
 use sqlx::error::DatabaseError;
 
-use super::{Cause, Error, LOG_CHANGED, classify};
+use super::{Cause, Error, LOG_CHANGED, OnceError, classify};
 
 impl Error {
     pub(crate) fn database(operation: &'static str) -> impl FnOnce(sqlx::Error) -> Self {
@@ -70,6 +70,7 @@ impl Error {
             Self::VersionConflict { .. }
             | Self::KeyConflict { .. }
             | Self::Busy { .. }
+            | Self::Once(OnceError::InProgress { .. })
             | Self::DeferredTransaction { .. }
             | Self::ReadOnly => true,
             Self::Database { source, .. } => classify(source).is_transient,

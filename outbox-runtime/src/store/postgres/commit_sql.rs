@@ -24,12 +24,14 @@ pub(super) const CONFLICT: &str = "outbox-conflict:";
 /// The inserts of stored, scheduled and rescheduled events.
 pub(super) type Inserts = [Option<InsertShape>; 3];
 
-/// The statement for `rows`. It first locks those with the indexes `locks`, in this order.
+/// The statement for `rows`. It first locks those with the indexes `locks`, in this order. `answer` is the
+/// number of arguments before those of a request's answer.
 pub(super) fn statement(
     store: &Store<Postgres>,
     rows: &[RowWrite],
     locks: Vec<usize>,
     inserts: Inserts,
+    answer: Option<usize>,
 ) -> Arc<str> {
     let row = |row: &RowWrite| {
         (
@@ -42,6 +44,7 @@ pub(super) fn statement(
         rows: rows.iter().map(row).collect(),
         locks,
         inserts,
+        answer,
     };
     let commits = &store.own.commits;
     commits.get_or_create(shape, |shape| text(store, rows, shape))
@@ -60,6 +63,7 @@ struct Shape {
     rows: Vec<(usize, WriteStep, usize)>,
     locks: Vec<usize>,
     inserts: Inserts,
+    answer: Option<usize>,
 }
 
 /// A cache of statements by their shape, because creating the SQL takes longer than binding the arguments.
@@ -94,7 +98,7 @@ type Cte = (String, String);
 
 fn text(store: &Store<Postgres>, rows: &[RowWrite], shape: &Shape) -> String {
     let has_inserts = shape.inserts.iter().any(Option::is_some);
-    if let ([row], false) = (rows, has_inserts)
+    if let ([row], false, None) = (rows, has_inserts, shape.answer)
         && row.step == WriteStep::Insert
     {
         return row.sql::<Postgres>("true");
@@ -112,6 +116,15 @@ fn text(store: &Store<Postgres>, rows: &[RowWrite], shape: &Shape) -> String {
         true => String::new(),
         false => format!("\nWHERE {}", checks.join(" AND ")),
     };
+    // It needs no condition, because a request has a transaction, which is rolled back after a conflict.
+    if let Some(first) = shape.answer {
+        let arguments = [1, 2, 3, 4].map(|n| format!("${}", first + n)).join(", ");
+        let sql = store.own.sql.request_answer.as_str();
+        parts.push((
+            "outbox_answer".to_owned(),
+            sql.replace("{arguments}", &arguments),
+        ));
+    }
     for (n, insert) in shape.inserts.iter().flatten().enumerate() {
         let select = insert.insert(store).filtered(&filter);
         let sql = format!("{select}\n{}", insert.on_conflict(store));
@@ -198,6 +211,7 @@ mod tests {
             rows: vec![(1, WriteStep::Update, first_argument); rows],
             locks: Vec::new(),
             inserts: [None; 3],
+            answer: None,
         }
     }
 

@@ -20,7 +20,7 @@ statements! {
     insert_rescheduled_conflict insert_scheduled lease_renew log_backfill log_lock log_settings park_message
     parked_behind parked_discard parked_due_events parked_due_lanes parked_failed parked_lock parked_lock_lanes
     parked_lock_shards parked_requeue parked_take relay_advance relay_lock relay_read relay_read_on
-    relay_read_shards relay_writers scheduled_cancel scheduled_move
+    relay_read_shards relay_writers request_answer scheduled_cancel scheduled_move
 }
 
 /// What a store on PostgreSQL has in addition.

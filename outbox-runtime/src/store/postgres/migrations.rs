@@ -14,6 +14,7 @@ impl MigrationStore for Postgres {
         (9, "history", include_str!("migrations/0009_history.sql")),
         (11, "attempts", include_str!("migrations/0011_attempts.sql")),
         (12, "routing", include_str!("migrations/0012_routing.sql")),
+        (13, "requests", include_str!("migrations/0013_requests.sql")),
     ];
 
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade.sql");

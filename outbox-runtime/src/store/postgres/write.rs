@@ -4,14 +4,15 @@ use std::sync::Arc;
 
 use sqlx::error::BoxDynError;
 use sqlx::postgres::{PgArguments, PgConnection, PgRow, PgTypeInfo, Postgres};
-use sqlx::{AssertSqlSafe, TypeInfo};
+use sqlx::{Arguments, AssertSqlSafe, TypeInfo};
 
 use super::commit_sql::{CONFLICT, Inserts, lock_statement, statement};
 use super::events::{bind_events, bind_scheduled};
 use super::user_tables::{TableFacts, with_sequence};
 use crate::store::write::SEVERAL_ROWS;
 use crate::store::{
-    Change, Error, MissedKey, RowWrite, SqlResult, Store, Table, WriteBatch, WriteStore, key_taken,
+    AnswerRow, Change, Error, MissedKey, RowWrite, SqlResult, Store, Table, WriteBatch, WriteStore,
+    key_taken,
 };
 
 /// Marks the error that the statement raises on purpose if a business key is a duplicate.
@@ -50,10 +51,13 @@ impl WriteStore for Postgres {
                 }
                 false => [None; 3],
             };
+            let answer = batch.answer.take_if(|_| is_last);
+            let answer = answer.map(|answer| bind_answer(&mut arguments, answer));
+            let answer = answer.transpose().map_err(Error::database(WRITING))?;
             let range = next_statement(&batch.rows, start);
             start = range.end;
             let rows = batch.rows.get(range).unwrap_or_default();
-            let sql = statement(store, rows, std::mem::take(&mut locks), inserts);
+            let sql = statement(store, rows, std::mem::take(&mut locks), inserts, answer);
             let query = sqlx::query_with(AssertSqlSafe(sql), arguments);
             match (query.execute(&mut *connection).await, rows) {
                 (Ok(done), [row]) if done.rows_affected() == 0 => return Err(row.refused()),
@@ -106,6 +110,17 @@ fn bind_inserts(
         *insert = Some(bind_scheduled(arguments, rows, &batch.shared)?);
     }
     Ok(inserts)
+}
+
+/// Returns the number of arguments before those of the answer.
+fn bind_answer(arguments: &mut PgArguments, answer: AnswerRow) -> SqlResult<usize> {
+    let (first, request) = (arguments.len(), answer.request);
+    let bound = arguments
+        .add(request.id)
+        .and_then(|()| arguments.add(request.fingerprint))
+        .and_then(|()| arguments.add(request.operation))
+        .and_then(|()| arguments.add(answer.json));
+    bound.map(|()| first).map_err(sqlx::Error::Encode)
 }
 
 /// The order in which all commits lock rows.

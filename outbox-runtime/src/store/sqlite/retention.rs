@@ -17,6 +17,7 @@ impl RetentionStore for Sqlite {
             RetentionTable::Inbox | RetentionTable::Calls | RetentionTable::Sagas => {
                 &store.own.retention_see_inbox
             }
+            RetentionTable::Requests => &store.own.retention_see_requests,
             RetentionTable::Discarded => &store.own.retention_see_discarded,
             RetentionTable::Notes => &store.own.retention_see_notes,
         };

@@ -6,8 +6,8 @@ use crate::store::error::violated_constraint;
 use crate::store::query::Statement;
 use crate::store::write::{SEVERAL_ROWS, headers_json};
 use crate::store::{
-    Dialect, Due, Error, EventRow, MissedKey, REPEATED_KEY, RowWrite, ScheduledRow, SharedColumns,
-    SqlResult, Store, Table, WriteBatch, WriteStep, WriteStore, key_taken,
+    AnswerRow, Dialect, Due, Error, EventRow, MissedKey, REPEATED_KEY, RowWrite, ScheduledRow,
+    SharedColumns, SqlResult, Store, Table, WriteBatch, WriteStep, WriteStore, key_taken,
 };
 
 /// The number of columns of an event.
@@ -32,6 +32,12 @@ impl WriteStore for Sqlite {
             if row.step.needs_all_rows() && written < row.count as u64 {
                 return Err(row.refused());
             }
+        }
+        if let Some(AnswerRow { request, json }) = batch.answer.take() {
+            let query = store.own.request_answer.query().bind(request.id);
+            let query = query.bind(request.fingerprint).bind(request.operation);
+            let stored = query.bind(&json).run(connection).await;
+            stored.map_err(Error::database("storing the answer to a request"))?;
         }
         batch.check_keys()?;
         check_free(

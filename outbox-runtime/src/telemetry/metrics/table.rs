@@ -146,7 +146,7 @@ metrics! {
     SAGA_DURATION: Histogram of Seconds, "outbox_saga_duration_seconds" ["saga" "status"],
         "Time from the start of a saga to its end; status: completed, compensated";
     REMOVED: Counter of Count, "outbox_retention_removed_total" ["table"],
-        "Rows that retention has deleted or archived; table: outbox, journal, inbox, calls, sagas, discarded, notes";
+        "Rows that retention has deleted or archived; table: outbox, journal, inbox, calls, sagas, requests, discarded, notes";
 }
 
 #[cfg(test)]

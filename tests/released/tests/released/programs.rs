@@ -82,7 +82,14 @@ async fn the_second_program_drains_its_database<DB: TestDatabase>() {
         "SELECT version || ' from ' || compatible_from FROM outbox_migration ORDER BY version";
     assert_eq!(
         fixture.texts(versions).await,
-        ["1 from 1", "8 from 1", "9 from 1", "11 from 1", "12 from 1"]
+        [
+            "1 from 1",
+            "8 from 1",
+            "9 from 1",
+            "11 from 1",
+            "12 from 1",
+            "13 from 1"
+        ]
     );
 }
 

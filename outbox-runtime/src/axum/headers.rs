@@ -1,0 +1,173 @@
+use axum::extract::{FromRequestParts, OptionalFromRequestParts};
+use axum::http::request::Parts;
+use axum::http::{HeaderMap, HeaderValue, StatusCode};
+use axum::response::{IntoResponse, Response};
+
+use crate::domain::MessageContext;
+use crate::unit_of_work::IdempotencyKey;
+
+const IDEMPOTENCY_KEY: &str = "Idempotency-Key";
+const REQUEST_ID: &str = "X-Request-Id";
+const TRACEPARENT: &str = "traceparent";
+const TRACESTATE: &str = "tracestate";
+
+/// The limit of a correlation id.
+const MAX_REQUEST_ID_BYTES: usize = 255;
+
+/// A header is missing or invalid. As a response, it is a 400 with this message, which names the header and never
+/// contains its value.
+///
+/// To accept a request with an invalid trace context or request id, extract a `Result`:
+///
+/// ```
+/// use outbox_runtime::MessageContext;
+/// use outbox_runtime::axum::HeaderError;
+///
+/// async fn place_order(context: Result<MessageContext, HeaderError>) {
+///     let context = context.unwrap_or_default();
+/// }
+/// ```
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("the header `{header}` {problem}")]
+pub struct HeaderError {
+    header: &'static str,
+    problem: Problem,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+enum Problem {
+    #[error("is missing; send a unique value, such as a UUID, and the same one with each retry")]
+    Missing,
+    #[error("occurs more than once; send one value")]
+    Repeated,
+    #[error("must contain only printable ASCII characters")]
+    NotPrintable,
+    #[error("must have 1 to {limit} bytes, got {bytes}")]
+    Length { bytes: usize, limit: usize },
+    #[error("is not a valid quoted string; end it with a quote, and escape only `\"` and `\\`")]
+    Quotes,
+    #[error("is invalid or too long; use the format of the W3C trace context, or leave it out")]
+    TraceContext,
+}
+
+impl Problem {
+    const fn of(self, header: &'static str) -> HeaderError {
+        HeaderError {
+            header,
+            problem: self,
+        }
+    }
+}
+
+impl HeaderError {
+    /// The name of the header.
+    pub const fn header(&self) -> &'static str {
+        self.header
+    }
+}
+
+impl IntoResponse for HeaderError {
+    fn into_response(self) -> Response {
+        (StatusCode::BAD_REQUEST, self.to_string()).into_response()
+    }
+}
+
+impl<S: Sync> FromRequestParts<S> for MessageContext {
+    type Rejection = HeaderError;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, HeaderError> {
+        let context = trace_context(&parts.headers)?;
+        let Some(id) = single(&parts.headers, REQUEST_ID)? else {
+            return Ok(context);
+        };
+        let context = context.correlation_id(id).causation_id(id);
+        let (bytes, limit) = (id.len(), MAX_REQUEST_ID_BYTES);
+        match context.check() {
+            Ok(()) => Ok(context),
+            Err(_) => Err(Problem::Length { bytes, limit }.of(REQUEST_ID)),
+        }
+    }
+}
+
+impl<S: Sync> FromRequestParts<S> for IdempotencyKey {
+    type Rejection = HeaderError;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, HeaderError> {
+        idempotency_key(&parts.headers)?.ok_or(Problem::Missing.of(IDEMPOTENCY_KEY))
+    }
+}
+
+impl<S: Sync> OptionalFromRequestParts<S> for IdempotencyKey {
+    type Rejection = HeaderError;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Option<Self>, HeaderError> {
+        idempotency_key(&parts.headers)
+    }
+}
+
+/// The setters of the context validate the values: they leave out invalid ones.
+fn trace_context(headers: &HeaderMap) -> Result<MessageContext, HeaderError> {
+    // Without a `traceparent`, the specification discards the `tracestate`.
+    let Some(traceparent) = single(headers, TRACEPARENT)? else {
+        return Ok(MessageContext::new());
+    };
+    let context = MessageContext::new().traceparent(traceparent);
+    if context.traceparent.is_none() {
+        return Err(Problem::TraceContext.of(TRACEPARENT));
+    }
+    // A `tracestate` can be empty, or split into several headers.
+    let parts = headers.get_all(TRACESTATE).iter().map(HeaderValue::to_str);
+    let parts: Result<Vec<_>, _> = parts.collect();
+    let tracestate = parts
+        .map_err(|_| Problem::NotPrintable.of(TRACESTATE))?
+        .join(",");
+    if tracestate.trim_matches([',', ' ', '\t']).is_empty() {
+        return Ok(context);
+    }
+    let context = context.tracestate(tracestate);
+    match context.tracestate.is_some() {
+        true => Ok(context),
+        false => Err(Problem::TraceContext.of(TRACESTATE)),
+    }
+}
+
+fn idempotency_key(headers: &HeaderMap) -> Result<Option<IdempotencyKey>, HeaderError> {
+    let Some(value) = single(headers, IDEMPOTENCY_KEY)? else {
+        return Ok(None);
+    };
+    let key = match value.strip_prefix('"') {
+        Some(rest) => unquote(rest).ok_or(Problem::Quotes.of(IDEMPOTENCY_KEY))?,
+        None => value.to_owned(),
+    };
+    let (bytes, limit) = (key.len(), IdempotencyKey::MAX_BYTES);
+    let key = IdempotencyKey::new(key);
+    key.map(Some)
+        .map_err(|_| Problem::Length { bytes, limit }.of(IDEMPOTENCY_KEY))
+}
+
+/// Decodes a string of RFC 8941 after its first quote.
+fn unquote(rest: &str) -> Option<String> {
+    let (mut text, mut characters) = (String::new(), rest.chars());
+    loop {
+        match characters.next()? {
+            '"' => return characters.next().is_none().then_some(text),
+            '\\' => text.push(characters.next().filter(|c| matches!(c, '"' | '\\'))?),
+            other => text.push(other),
+        }
+    }
+}
+
+/// The value of a header that can occur once.
+fn single<'h>(headers: &'h HeaderMap, name: &'static str) -> Result<Option<&'h str>, HeaderError> {
+    let mut values = headers.get_all(name).iter();
+    let Some(value) = values.next() else {
+        return Ok(None);
+    };
+    if values.next().is_some() {
+        return Err(Problem::Repeated.of(name));
+    }
+    match value.to_str() {
+        Ok(text) if !text.contains('\t') => Ok(Some(text)),
+        _ => Err(Problem::NotPrintable.of(name)),
+    }
+}

@@ -1,0 +1,27 @@
+//! Extractors and health probes for axum 0.8.
+//!
+//! | extractor | headers |
+//! |---|---|
+//! | [`MessageContext`](crate::MessageContext) | `traceparent` and `tracestate`; `X-Request-Id` becomes the correlation id and the causation id. All are optional |
+//! | [`IdempotencyKey`](crate::IdempotencyKey) | `Idempotency-Key`, with or without quotes. It is required |
+//! | `Option<IdempotencyKey>` | the same, but optional |
+//!
+//! An invalid header is rejected with a [`HeaderError`]. [`health_router`] serves the probes.
+//!
+//! ```
+//! use axum::Router;
+//! use axum::routing::post;
+//! use outbox_runtime::{IdempotencyKey, MessageContext};
+//!
+//! async fn place_order(context: MessageContext, key: IdempotencyKey) {
+//!     // pass both to `Outbox::begin_once`
+//! }
+//!
+//! let router: Router = Router::new().route("/orders", post(place_order));
+//! ```
+
+mod headers;
+mod probes;
+
+pub use headers::HeaderError;
+pub use probes::health_router;

@@ -1,0 +1,70 @@
+//! The keys and answers of `begin_once`. The answer is written with the batch of the commit.
+
+use std::time::Duration;
+
+use uuid::Uuid;
+
+use super::{Dialect, SqlResult, Store, Value};
+
+/// The table. Its migration is optional, so it can be missing.
+pub(crate) const REQUEST_TABLE: &str = "outbox_request";
+
+/// What identifies a request in the database.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct RequestRow {
+    /// The hash of the operation, the caller and the key.
+    pub(crate) id: Uuid,
+    /// The hash of these and the body.
+    pub(crate) fingerprint: Uuid,
+    pub(crate) operation: &'static str,
+}
+
+/// The answer to a claimed request.
+pub(crate) struct AnswerRow {
+    pub(crate) request: RequestRow,
+    pub(crate) json: String,
+}
+
+/// Requests.
+impl<DB: Dialect> Store<DB> {
+    /// Inserts a request without an answer. Returns `false` if it exists; the caller must then roll back.
+    ///
+    /// It waits up to `wait` for a transaction that has inserted the same request.
+    pub(crate) async fn claim_request(
+        &self,
+        connection: &mut DB::Connection,
+        request: RequestRow,
+        wait: Duration,
+    ) -> SqlResult<bool> {
+        // A lock timeout of 0 means no limit.
+        let millis = i64::try_from(wait.as_millis()).unwrap_or(i64::MAX).max(1);
+        let query = self
+            .sql
+            .request_claim
+            .query()
+            .bind(request.id)
+            .bind(request.fingerprint)
+            .bind(request.operation)
+            .bind(millis);
+        Ok(!query.rows(connection).await?.is_empty())
+    }
+
+    /// The fingerprint and the answer of a request.
+    pub(crate) async fn read_request(
+        &self,
+        connection: &mut DB::Connection,
+        id: Uuid,
+    ) -> SqlResult<Option<(Uuid, String)>> {
+        let query = self.sql.request_read.query().bind(id);
+        query.optional(connection).await
+    }
+
+    pub(crate) async fn has_request_table(
+        &self,
+        connection: &mut DB::Connection,
+    ) -> SqlResult<bool> {
+        let table = Value::Table(&self.names, REQUEST_TABLE);
+        let query = self.sql.migration_columns.query().bind(table);
+        Ok(!query.rows(connection).await?.is_empty())
+    }
+}

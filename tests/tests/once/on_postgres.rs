@@ -1,0 +1,131 @@
+//! Waits, isolation levels and round trips on PostgreSQL.
+
+use outbox_runtime::OnceRequest;
+use outbox_runtime::prelude::*;
+use outbox_test_support::eventually;
+use outbox_tests::bank::{Account, BellRang};
+use outbox_tests::{Fixture, RoundTrips, postgres};
+use sqlx::Postgres;
+use sqlx::postgres::{PgConnectOptions, PgPool};
+
+use crate::steps::{add_cent, begin_new, create_account, deposit, request, stored};
+
+async fn outbox_with(fixture: &Fixture<Postgres>, setting: (&str, &str)) -> Outbox<Postgres> {
+    let options: PgConnectOptions = fixture.url.parse().unwrap();
+    let pool = PgPool::connect_with(options.options([setting])).await;
+    Outbox::new("test", pool.unwrap())
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL"]
+async fn a_duplicate_waits_for_the_commit_or_the_rollback_at_each_isolation_level() {
+    let fixture = postgres().await;
+    create_account(&fixture).await;
+    let waiting = "SELECT count(*) FROM pg_stat_activity \
+                   WHERE wait_event = 'transactionid' AND datname = current_database()";
+    let levels = ["read committed", "repeatable read", "serializable"];
+    for (executed, level) in (1..).zip(levels) {
+        let outbox = outbox_with(&fixture, ("default_transaction_isolation", level)).await;
+        for commits in [true, false] {
+            let request = request(&format!("{level} {commits}"));
+            let first = begin_new(&outbox, &request).await;
+            let end = async {
+                fixture.wait_for(waiting, 2).await;
+                match commits {
+                    true => first.commit(-1).await.map(drop).unwrap(),
+                    false => first.rollback().await.unwrap(),
+                }
+            };
+            let (second, third, ()) =
+                tokio::join!(deposit(&outbox, &request), deposit(&outbox, &request), end);
+            let expected = if commits { -1 } else { executed };
+            assert_eq!([second.unwrap(), third.unwrap()], [expected; 2], "{level}");
+        }
+    }
+    assert_eq!(stored(&fixture).await, [3, 3, 6]);
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn serializable_requests_with_other_keys_do_not_conflict() {
+    let fixture = postgres().await;
+    let outbox = outbox_with(&fixture, ("default_transaction_isolation", "serializable")).await;
+    let mut all = Vec::new();
+    for text in ["1", "2", "3"] {
+        all.push(begin_new(&outbox, &request(text)).await);
+    }
+    for mut uow in all {
+        uow.raise(BellRang { times: 1 }).unwrap();
+        uow.commit(()).await.unwrap();
+    }
+    assert_eq!(fixture.events().await, 3);
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn own_sql_keeps_its_lock_timeout_and_its_failure_frees_the_key() {
+    let fixture = postgres().await;
+    create_account(&fixture).await;
+    let outbox = outbox_with(&fixture, ("lock_timeout", "77s")).await;
+    let mut uow = begin_new(&outbox, &request("k")).await;
+    let connection = uow.connection().await.unwrap();
+    let show = sqlx::query_scalar("SHOW lock_timeout").fetch_one(&mut *connection);
+    let timeout: String = show.await.unwrap();
+    assert_eq!(timeout, "77s");
+    let ignored = sqlx::query("SELECT 1/0").execute(connection).await;
+    assert!(ignored.is_err());
+    uow.commit(7).await.unwrap_err();
+    assert_eq!(deposit(&outbox, &request("k")).await.unwrap(), 1);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL"]
+async fn a_request_with_an_unknown_outcome_can_be_repeated() {
+    let fixture = postgres().await;
+    create_account(&fixture).await;
+    fixture
+        .run_sql(
+            "CREATE FUNCTION slowly() RETURNS trigger LANGUAGE plpgsql AS
+                 $$ BEGIN PERFORM pg_sleep(600); RETURN NULL; END $$;
+             CREATE CONSTRAINT TRIGGER slowly AFTER UPDATE ON outbox_request
+                 DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (NEW.answer = '7') EXECUTE FUNCTION slowly()",
+        )
+        .await;
+    let cut = async {
+        let sql = "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity \
+                   WHERE wait_event = 'PgSleep' AND datname = current_database()";
+        eventually!(fixture.number(sql).await != 0);
+    };
+    let mut uow = begin_new(&fixture.outbox, &request("k")).await;
+    add_cent(&mut uow).await.unwrap();
+    let (committed, ()) = tokio::join!(uow.commit(7), cut);
+    assert!(matches!(committed, Err(Error::CommitOutcomeUnknown { .. })));
+    assert_eq!(deposit(&fixture.outbox, &request("k")).await.unwrap(), 1);
+    assert_eq!(stored(&fixture).await, [1, 1, 1]);
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn requests_have_the_expected_round_trips() {
+    let fixture = postgres().await;
+    create_account(&fixture).await;
+    let trips = RoundTrips::count(&fixture).await;
+    let outbox = Outbox::builder("test", trips.pool.clone()).notify(false);
+    let outbox = outbox.build().unwrap();
+    let without_key = OnceRequest::new("deposit", "ada", None, &()).unwrap();
+    let mut counts = Vec::new();
+    // The first round prepares the statements.
+    for round in ["1", "2"] {
+        counts.clear();
+        let mut uow = begin_new(&outbox, &request(&format!("add {round}"))).await;
+        uow.add(&mut Account::open(round)).await.unwrap();
+        uow.commit(()).await.unwrap();
+        counts.push(trips.take());
+        for request in [request(round), request(round), without_key.clone()] {
+            deposit(&outbox, &request).await.unwrap();
+            counts.push(trips.take());
+        }
+    }
+    // BEGIN, the claim, one write, COMMIT; the same with a load; BEGIN, the claim, the answer, ROLLBACK; a plain commit.
+    assert_eq!(counts, [4, 5, 4, 2]);
+}

@@ -1,0 +1,85 @@
+//! The migration and the retention of keys.
+
+use std::time::Duration;
+
+use outbox_runtime::prelude::*;
+use outbox_runtime::retention::{Cleaner, Keep, Removed, Retention};
+use outbox_tests::bank::BankDb;
+use outbox_tests::{Fixture, on_both_databases};
+
+use crate::steps::{create_account, deposit, request, stored};
+
+on_both_databases!(
+    only_begin_once_needs_its_migration,
+    retention_removes_old_keys,
+    a_prefix_separates_the_keys,
+);
+
+const DAY: Duration = Duration::from_secs(24 * 3_600);
+
+async fn only_begin_once_needs_its_migration<DB: BankDb>(fixture: Fixture<DB>) {
+    create_account(&fixture).await;
+    let outbox = &fixture.outbox;
+    let lacks_tables = async || {
+        let findings = outbox.check_database().await.unwrap().findings;
+        let mut codes = findings.iter().map(|finding| &*finding.code);
+        codes.any(|code| ["missing_objects", "not_migrated"].contains(&code))
+    };
+    fixture.run_sql("DROP TABLE outbox_request").await;
+    assert!(lacks_tables().await);
+    let forget = "DELETE FROM outbox_migration WHERE version = 13";
+    fixture.run_sql(forget).await;
+    assert!(!lacks_tables().await);
+
+    let app = App::new(outbox.clone()).without_relay().without_consumers();
+    app.start().await.unwrap().shutdown().await.unwrap();
+    let cleaner = Cleaner::new(outbox.clone(), Retention::for_age(DAY)).unwrap();
+    assert_eq!(cleaner.preview().await.unwrap(), Removed::default());
+    assert_eq!(cleaner.clean_once().await.unwrap(), Removed::default());
+
+    let error = deposit(outbox, &request("k")).await.unwrap_err();
+    let expected = "at migration 12, but this program needs 13; run `Outbox::migrate`";
+    assert!(error.to_string().contains(expected), "{error:?}");
+    outbox.migrate().await.unwrap();
+    assert_eq!(deposit(outbox, &request("k")).await.unwrap(), 1);
+}
+
+async fn retention_removes_old_keys<DB: BankDb>(fixture: Fixture<DB>) {
+    create_account(&fixture).await;
+    let outbox = &fixture.outbox;
+    for text in ["1", "2", "3", "4", "5", "6"] {
+        deposit(outbox, &request(text)).await.unwrap();
+    }
+    // The answer 1 is 10 days old, and the answer 5 is 2 days old.
+    let day = match DB::NAME {
+        "SQLite" => "86400000",
+        _ => "interval '1 day'",
+    };
+    let days = "(12 - 2 * CAST(answer AS integer))";
+    let age = format!("UPDATE outbox_request SET claimed_at = claimed_at - {days} * {day}");
+    fixture.run_sql(&age).await;
+
+    let at_least = Retention::new().requests(Keep::for_age(DAY).at_least(4));
+    let cleaner = Cleaner::new(outbox.clone(), at_least.archive()).unwrap();
+    assert_eq!(cleaner.clean_once().await.unwrap().requests, 2);
+    // ANCHOR: retention
+    let retention = Retention::for_age(30 * DAY).requests(Keep::for_age(DAY));
+    // ANCHOR_END: retention
+    let cleaner = Cleaner::new(outbox.clone(), retention.chunk(2).pause(Duration::ZERO)).unwrap();
+    assert_eq!(cleaner.preview().await.unwrap().requests, 3);
+    assert_eq!(cleaner.clean_once().await.unwrap().requests, 3);
+    assert_eq!(deposit(outbox, &request("6")).await.unwrap(), 6);
+    assert_eq!(deposit(outbox, &request("5")).await.unwrap(), 7);
+}
+
+async fn a_prefix_separates_the_keys<DB: BankDb>(fixture: Fixture<DB>) {
+    create_account(&fixture).await;
+    let other = Outbox::builder("other", fixture.pool.clone()).prefix("other_");
+    let other = other.build().unwrap();
+    other.migrate().await.unwrap();
+    for _ in 0..2 {
+        assert_eq!(deposit(&fixture.outbox, &request("k")).await.unwrap(), 1);
+        assert_eq!(deposit(&other, &request("k")).await.unwrap(), 2);
+    }
+    assert_eq!(stored(&fixture).await, [2, 1, 1]);
+}

@@ -15,6 +15,7 @@ fn every_section_works() {
     assert!(output.status.success(), "{printed}\n{errors}");
     for what in [
         "commit, one event",
+        "begin_once",
         "change one of ten children",
         "relay, drain",
         "handle in batches",

@@ -2,20 +2,22 @@ mod by_hand;
 
 use std::time::Duration;
 
-use anyhow::{Result, ensure};
+use anyhow::{Result, bail, ensure};
 use outbox_runtime::prelude::*;
 use outbox_runtime::relay::Relay;
+use outbox_runtime::{IdempotencyKey, Once, OnceRequest};
 use sqlx::Postgres;
 use sqlx::postgres::{PgPool, PgPoolOptions};
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
+use uuid::Uuid;
 
 use self::by_hand::{Row, Statements};
 use super::relay::NoopBroker;
 use crate::domain::{Account, commit_deposits};
 use crate::load;
 use crate::measure::{Bench, Comparison, Goal, side};
-use crate::postgres::create_accounts;
+use crate::postgres::{create_accounts, script};
 
 /// Each worker changes its own accounts, so that workers do not wait for each other's locks.
 const ACCOUNTS_PER_WORKER: i64 = 50;
@@ -26,7 +28,10 @@ enum Method {
     Ours,
     /// Loads the account first.
     OursWithLoad,
+    /// Each commit is a new request.
+    OursOnce,
     ByHand(Statements),
+    OnceByHand,
 }
 
 /// Statements by hand with their name and the required ratio.
@@ -112,6 +117,41 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     Ok(results)
 }
 
+/// What the key and the answer of a request cost a commit.
+pub(crate) async fn once(bench: &Bench) -> Result<Vec<Comparison>> {
+    let database = bench.server.database("once").await?;
+    let time = bench.time(2_000, 600);
+    let connections = match bench.is_tiny() {
+        true => &[2][..],
+        false => &[1, 8, 32],
+    };
+    let mut results = Vec::new();
+    for connections in connections.iter().copied() {
+        let outbox = &database.outbox(connections).await?;
+        let commit = async |method| {
+            script(outbox.pool(), "TRUNCATE outbox_request").await?;
+            round(outbox, method, 1, time).await
+        };
+        let sides = vec![
+            side("ours", || commit(Method::OursOnce)),
+            side("BEGIN, the key, one statement, COMMIT", || {
+                commit(Method::OnceByHand)
+            }),
+            side("our plain commit", || commit(Method::Ours)),
+        ];
+        let name = format!("begin_once, {connections} connection(s)");
+        let goals = [Goal::AtLeast(0.95), Goal::AtLeast(0.8)];
+        results.extend(
+            bench
+                .measure(sides)
+                .await?
+                .compare(name, "commits/s", &goals)?,
+        );
+        outbox.pool().close().await;
+    }
+    Ok(results)
+}
+
 /// What a notification of the relay costs a commit. Without notifications, the relay polls.
 pub(crate) async fn wakeup(bench: &Bench) -> Result<Vec<Comparison>> {
     let database = &bench.server.database("wakeup").await?;
@@ -157,6 +197,14 @@ async fn round(
         move |deadline| work(outbox, method, events, worker, deadline)
     });
     let (commits, rate) = load::run(time, workers).await?;
+    if matches!(method, Method::OursOnce | Method::OnceByHand) {
+        let answers = sqlx::query_scalar("SELECT count(*) FROM outbox_request WHERE answer <> ''");
+        let answers: i64 = answers.fetch_one(pool).await?;
+        ensure!(
+            answers == commits,
+            "{commits} commits have {answers} answers"
+        );
+    }
     check(pool, commits, events).await?;
     Ok([rate])
 }
@@ -186,11 +234,25 @@ async fn work(
                     uow.save(&mut account).await?;
                     uow.commit().await?;
                 }
+                Method::OursOnce => deposit_once(&outbox, account).await?,
+                Method::OnceByHand => row.commit_once(outbox.pool()).await?,
                 Method::ByHand(statements) => row.commit(outbox.pool(), events, statements).await?,
             }
             commits += 1;
         }
     }
+}
+
+async fn deposit_once(outbox: &Outbox<Postgres>, account: &mut Account) -> Result<()> {
+    let key = IdempotencyKey::new(Uuid::now_v7().to_string())?;
+    let request = OnceRequest::new("deposit", "somebody", &key, &account.id)?;
+    let Once::New(mut uow) = outbox.begin_once(MessageContext::new(), &request).await? else {
+        bail!("the key is not new");
+    };
+    account.deposit();
+    uow.save(account).await?;
+    uow.commit(account.balance_cents).await?;
+    Ok(())
 }
 
 /// Each event added a cent, and the events of each account are stored in order.

@@ -30,6 +30,7 @@ macro_rules! sections {
 
 const ALL: &[Section] = sections! {
     "commit", "change aggregates and store their events", commit::run;
+    "once", "commit with the key and the answer of a request", commit::once;
     "children", "change and load aggregates with children", children::run;
     "wakeup", "the cost of waking the relay", commit::wakeup;
     "relay", "publish a backlog", relay::run;

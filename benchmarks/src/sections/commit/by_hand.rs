@@ -50,6 +50,19 @@ const UPDATE_AND_INSERT_MANY: &str = update_and_insert!(
      FROM changed, unnest($8::uuid[], $9::bigint[], $10::text[]) AS event (message_id, sequence, payload)"
 );
 
+const CLAIM: &str =
+    "INSERT INTO outbox_request (id, fingerprint, operation) VALUES ($1, $2, 'deposit')
+                     ON CONFLICT (id) DO NOTHING";
+const UPDATE_INSERT_AND_ANSWER: &str = concat!(
+    "WITH changed AS (
+         UPDATE accounts SET balance_cents = $11, owner = $12, version = $13
+         WHERE id = $14 AND version = $15 RETURNING 1
+     ), answered AS (
+         UPDATE outbox_request SET answer = $17 WHERE id = $16
+     ) ",
+    insert!("SELECT $1, $2, $3, $4, $5, $6, $7, $8, $9, $10::text::json FROM changed")
+);
+
 /// An account in a program without a framework.
 pub(super) struct Row {
     id: i64,
@@ -107,6 +120,24 @@ impl Row {
         ensure!(updated == 1, "version conflict");
         let sql = if events == 1 { INSERT } else { INSERT_MANY };
         self.events(sql, before)?.execute(&mut *transaction).await?;
+        Ok(transaction.commit().await?)
+    }
+
+    /// Claims the key of a request, so that a duplicate would wait. Then commits one event with the answer.
+    pub(super) async fn commit_once(&mut self, pool: &PgPool) -> Result<()> {
+        // The keys of clients have no order.
+        let key = Uuid::from_u128(Uuid::now_v7().as_u128().reverse_bits());
+        let mut transaction = pool.begin().await?;
+        let claim = sqlx::query(CLAIM).bind(key).bind(key);
+        let claimed = claim.execute(&mut *transaction).await?.rows_affected();
+        ensure!(claimed == 1, "the key is not new");
+        let before = self.change(1);
+        let query = self.events(UPDATE_INSERT_AND_ANSWER, before)?;
+        let query = query.bind(self.balance_cents).bind(self.owner.clone());
+        let query = query.bind(self.version).bind(self.id).bind(before);
+        let query = query.bind(key).bind(self.balance_cents.to_string());
+        let stored = query.execute(&mut *transaction).await?.rows_affected();
+        ensure!(stored == 1, "version conflict");
         Ok(transaction.commit().await?)
     }
 

@@ -82,7 +82,9 @@ fn build(runtime: &Path, program: &str) -> Vec<String> {
         .output()
         .expect("rustc runs");
     let text = String::from_utf8_lossy(&output.stderr);
-    let is_error = |line: &&str| line.contains("error") && !line.starts_with("error: aborting");
+    let is_error = |line: &&str| {
+        line.contains(": error") || line.starts_with("error") && !line.contains("aborting due")
+    };
     let errors: Vec<_> = text.lines().filter(is_error).map(str::to_owned).collect();
     assert_eq!(output.status.success(), errors.is_empty(), "{text}");
     errors

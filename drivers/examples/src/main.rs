@@ -22,7 +22,9 @@ async fn issue(event: Envelope<OrderPlaced>, uow: &mut UnitOfWork<'_, Postgres>)
 
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn std::error::Error>> {
-    let db = Database::connect(std::env::var("DATABASE_URL")?).await?;
+    let mut options = sea_orm::ConnectOptions::new(std::env::var("DATABASE_URL")?);
+    options.sqlx_logging(false); // SeaORM would log each statement of the relay
+    let db = Database::connect(options).await?;
     let outbox = Outbox::new("shop", db.get_postgres_connection_pool().clone());
     outbox.migrate().await?;
 

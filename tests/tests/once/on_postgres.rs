@@ -1,14 +1,18 @@
 //! Waits, isolation levels and round trips on PostgreSQL.
 
+use futures_util::future::try_join_all;
 use outbox_runtime::OnceRequest;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use outbox_tests::bank::{Account, BellRang};
 use outbox_tests::{Fixture, RoundTrips, postgres};
 use sqlx::Postgres;
-use sqlx::postgres::{PgConnectOptions, PgPool};
+use sqlx::postgres::{PgConnectOptions, PgPool, PgPoolOptions};
 
 use crate::steps::{add_cent, begin_new, create_account, deposit, request, stored};
+
+const WAITING: &str = "SELECT count(*) FROM pg_stat_activity \
+                       WHERE wait_event = 'transactionid' AND datname = current_database()";
 
 async fn outbox_with(fixture: &Fixture<Postgres>, setting: (&str, &str)) -> Outbox<Postgres> {
     let options: PgConnectOptions = fixture.url.parse().unwrap();
@@ -21,28 +25,49 @@ async fn outbox_with(fixture: &Fixture<Postgres>, setting: (&str, &str)) -> Outb
 async fn a_duplicate_waits_for_the_commit_or_the_rollback_at_each_isolation_level() {
     let fixture = postgres().await;
     create_account(&fixture).await;
-    let waiting = "SELECT count(*) FROM pg_stat_activity \
-                   WHERE wait_event = 'transactionid' AND datname = current_database()";
     let levels = ["read committed", "repeatable read", "serializable"];
     for (executed, level) in (1..).zip(levels) {
-        let outbox = outbox_with(&fixture, ("default_transaction_isolation", level)).await;
+        let setting = ("default_transaction_isolation", level);
+        let outbox = outbox_with(&fixture, setting).await;
+        let other = outbox_with(&fixture, setting).await;
         for commits in [true, false] {
             let request = request(&format!("{level} {commits}"));
             let first = begin_new(&outbox, &request).await;
             let end = async {
-                fixture.wait_for(waiting, 2).await;
+                fixture.wait_for(WAITING, 2).await;
                 match commits {
                     true => first.commit(-1).await.map(drop).unwrap(),
                     false => first.rollback().await.unwrap(),
                 }
             };
             let (second, third, ()) =
-                tokio::join!(deposit(&outbox, &request), deposit(&outbox, &request), end);
+                tokio::join!(deposit(&outbox, &request), deposit(&other, &request), end);
             let expected = if commits { -1 } else { executed };
             assert_eq!([second.unwrap(), third.unwrap()], [expected; 2], "{level}");
         }
     }
     assert_eq!(stored(&fixture).await, [3, 3, 6]);
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn waiting_duplicates_leave_connections_for_other_requests() {
+    let fixture = postgres().await;
+    create_account(&fixture).await;
+    let pool = PgPoolOptions::new().max_connections(3);
+    let outbox = Outbox::builder("test", pool.connect(&fixture.url).await.unwrap());
+    let outbox = outbox.notify(false).build().unwrap();
+    let slow = request("slow");
+    let first = begin_new(&outbox, &slow).await;
+    let duplicates = try_join_all((0..20).map(|_| deposit(&outbox, &slow)));
+    let others = async {
+        fixture.wait_for(WAITING, 1).await;
+        assert_eq!(deposit(&outbox, &request("other")).await.unwrap(), 1);
+        assert_eq!(fixture.number(WAITING).await, 1);
+        first.commit(-1).await.unwrap();
+    };
+    let (answers, ()) = tokio::join!(duplicates, others);
+    assert_eq!(answers.unwrap(), [-1; 20]);
 }
 
 #[tokio::test]

@@ -23,8 +23,8 @@ pub enum OnceError {
     /// A request with this key is still running. On SQLite, it can be any other write transaction. This error is
     /// transient.
     #[error(
-        "a request to `{operation}` timed out while it waited for one with the same idempotency key, or for SQLite's \
-         write lock (`max_wait` is {max_wait:?}); repeat the request later"
+        "a request to `{operation}` timed out while it waited for one with the same idempotency key (on SQLite: for \
+         any writer); `max_wait` is {max_wait:?}; repeat the request later"
     )]
     InProgress {
         /// The operation.

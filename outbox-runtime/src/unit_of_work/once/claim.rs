@@ -31,6 +31,10 @@ impl<DB: Backend> Outbox<DB> {
             operation: request.operation,
             max_wait,
         };
+        let queued = self.inner.claims.enter(request.id);
+        let _first = timeout_at(deadline + GRACE, queued.wait())
+            .await
+            .map_err(|_| in_progress())?;
         for _ in 0..MAX_ATTEMPTS {
             match self.try_claim(request, deadline).await {
                 Ok(Attempt::Decided(claim)) => return Ok(claim),

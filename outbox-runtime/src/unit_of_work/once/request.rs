@@ -99,9 +99,8 @@ impl OnceRequest {
         })
     }
 
-    /// Sets how long the request waits for a running one with the same key. On PostgreSQL, it holds a connection while
-    /// it waits. On SQLite, it waits for all other writers. The error can come one second later. Default: 10 s.
-    /// Maximum: 1 hour.
+    /// Sets how long the request waits for a running one with the same key. On SQLite, it waits for all other writers.
+    /// The error can come up to two seconds later. Default: 10 s. Maximum: 1 hour.
     #[must_use]
     pub fn max_wait(mut self, wait: Duration) -> Self {
         self.max_wait = wait.min(MAX_WAIT);

@@ -3,7 +3,7 @@
 use syn::{GenericArgument, PathArguments, Type};
 
 /// The names of types, by their problem in the runtime's `__private::problem`.
-const KNOWN: [(&str, &str); 6] = [
+const KNOWN: [(&str, &str); 7] = [
     (
         "INTEGER",
         "u8 u16 u32 u64 u128 usize i128 isize NonZeroU32 NonZeroU64 NonZeroUsize",
@@ -13,6 +13,7 @@ const KNOWN: [(&str, &str); 6] = [
         "TIME",
         "SystemTime Duration DateTime NaiveDate NaiveDateTime NaiveTime TimeDelta",
     ),
+    ("ROOT", "AggregateRoot"),
     ("DECIMAL", "Decimal BigDecimal"),
     (
         "TRANSIENT",

@@ -89,7 +89,7 @@ pub const STORABLE: u8 = 0;
 #[diagnostic::on_unimplemented(
     message = "`{Self}` can't be stored in a column on `{DB}`",
     label = "the aggregate has a field of this type",
-    note = "use a type that has sqlx's `Type`, `Encode` and `Decode` for this database, such as an `i64` of cents for a decimal on SQLite, or write `#[aggregate(json)]` on the field",
+    note = "use a type that has sqlx's `Type`, `Encode` and `Decode` for this database, such as an `i64` of cents for a decimal on SQLite, or write `json` in the field's attribute, such as `#[aggregate(json)]`",
     note = "code that is generic over the database needs a bound such as `DB: Stores<Order>`"
 )]
 pub trait ColumnField<DB: Values, F>: Sized {
@@ -128,9 +128,9 @@ impl<DB: Values, T: ColumnValue<DB> + 'static> ColumnField<DB, Field<STORABLE>> 
 
 /// A [`ColumnField`] with the remedy for a list that only the other enabled database stores.
 #[diagnostic::on_unimplemented(
-    message = "`{Self}` can't be stored in a column on `{DB}`; write `#[aggregate(json)]` on the field",
+    message = "`{Self}` can't be stored in a column on `{DB}`; write `#[aggregate(json)]`, `#[entity(json)]` or `#[value_object(json)]` on the field",
     label = "the aggregate has a field of this type",
-    note = "SQLite has no arrays; in an entity or a value object, write `#[entity(json)]` or `#[value_object(json)]`"
+    note = "SQLite has no arrays"
 )]
 pub trait ListField<DB: Values, F>: ColumnField<DB, F> {}
 
@@ -231,6 +231,7 @@ macro_rules! remedy {
     (CHILDREN, $attribute:tt) => { concat!("only an aggregate can have children; write `#[", $attribute, "(json)]` on it") };
     (VALUE_OBJECT, $attribute:tt) => { concat!("a value object has its own columns; write `#[", $attribute, "(embed)]` on it") };
     (AGGREGATE, $attribute:tt) => { "an aggregate is stored separately; store its id instead" };
+    (ROOT, $attribute:tt) => { "only an aggregate has a root, and only one; remove this field" };
     (ID, $attribute:tt) => { concat!("declare the id with `typed_id!` around an `i64`, a `String` or a `Uuid`; for several columns, write `#[value_object(id)]` on a struct and `#[", $attribute, "(embed)]` here") };
     (OTHER, $attribute:tt) => { concat!("derive `sqlx::Type` for an enum without data or a newtype; write `#[value_object]` on a struct and `#[", $attribute, "(embed)]` here; or write `#[", $attribute, "(json)]`") };
 }
@@ -249,6 +250,7 @@ problems! {
     AGGREGATE = 11;
     ID = 12;
     OTHER = 13;
+    ROOT = 14;
 }
 
 /// Its use is the warning about `#[sqlx(rename)]` on a stored field.

@@ -83,7 +83,10 @@ pub trait Child: Sized + Send + Sync + 'static {
 }
 
 /// Writes and reads a child on one database.
-pub trait ChildRow<DB: Values>: Child {
+///
+/// `Id` rules out the implementation for value objects if the child is an entity. With two candidates, rustc would
+/// report this trait instead of the field that the database can't store.
+pub trait ChildRow<DB: Values, Id = <Self as Child>::Id>: Child {
     /// Adds the columns of an id.
     ///
     /// # Errors
@@ -121,8 +124,7 @@ impl<V: ValueObject + Send + Sync + 'static> Child for V {
     }
 }
 
-#[diagnostic::do_not_recommend]
-impl<DB: Values, V> ChildRow<DB> for V
+impl<DB: Values, V> ChildRow<DB, ()> for V
 where
     V: ValueObject + ValueObjectRow<DB> + Send + Sync + 'static,
 {

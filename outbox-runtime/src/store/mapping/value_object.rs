@@ -111,7 +111,6 @@ impl<V: ValueObject> ValueObject for Option<V> {
     }
 }
 
-#[diagnostic::do_not_recommend]
 impl<DB: Values, V: ValueObjectRow<DB>> ValueObjectRow<DB> for Option<V> {
     const COLUMN_COUNT: usize = V::COLUMN_COUNT;
 

@@ -1,0 +1,12 @@
+#![deny(deprecated)] // the warning of `cargo check`; `cargo build` fails with the same text
+
+use outbox_runtime::entity;
+use outbox_runtime::prelude::*;
+
+#[entity]
+pub struct Line {
+    id: i64,
+    root: AggregateRoot,
+}
+
+fn main() {}

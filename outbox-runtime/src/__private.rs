@@ -24,6 +24,8 @@ pub use std::vec::Vec;
 pub use futures_util::future::BoxFuture;
 pub use inventory;
 pub use serde;
+// The path of the added derives. An attribute can't see a derive above it, and rustc's error shows this path.
+pub use serde as on_conflict_remove_your_derive_of;
 pub use sqlx;
 
 pub use crate::app::unused::{DeclaredCall, DeclaredSaga};

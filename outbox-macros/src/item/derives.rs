@@ -49,12 +49,11 @@ impl SerdeDerives {
 
     /// The attributes to add above the item's own: `#[serde(...)]` must come after its derive.
     pub(crate) fn attributes(&self, runtime: &RuntimePath) -> TokenStream {
-        let serialize = self
-            .serialize
-            .then(|| quote!(#[derive(#runtime::serde::Serialize)]));
+        let serde = quote!(#runtime::on_conflict_remove_your_derive_of);
+        let serialize = self.serialize.then(|| quote!(#[derive(#serde::Serialize)]));
         let deserialize = self
             .deserialize
-            .then(|| quote!(#[derive(#runtime::serde::Deserialize)]));
+            .then(|| quote!(#[derive(#serde::Deserialize)]));
         let path = runtime.private_text("serde");
         let crate_path = self.crate_path.then(|| quote!(#[serde(crate = #path)]));
         quote!(#serialize #deserialize #crate_path)

@@ -21,6 +21,8 @@ mod saga;
 mod template;
 mod value_object;
 
+use crate::item::expand_once;
+
 /// Defines a domain event: a fact that other parts of the system can react to.
 ///
 /// The event's name and schema version are part of the contract with its consumers.
@@ -90,7 +92,13 @@ mod value_object;
 /// ```
 #[proc_macro_attribute]
 pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    domain_event::domain_event(arguments.into(), item.into()).into()
+    expand_once(
+        "domain_event",
+        arguments.into(),
+        item.into(),
+        domain_event::domain_event,
+    )
+    .into()
 }
 
 /// Defines an aggregate: objects that are changed and stored as one unit.
@@ -166,7 +174,13 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// The attribute adds a private method `raise` to the struct.
 #[proc_macro_attribute]
 pub fn aggregate(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    aggregate::aggregate(arguments.into(), item.into()).into()
+    expand_once(
+        "aggregate",
+        arguments.into(),
+        item.into(),
+        aggregate::aggregate,
+    )
+    .into()
 }
 
 /// Defines an entity: a child of an aggregate that has an id and a row in its own table.
@@ -200,7 +214,7 @@ pub fn aggregate(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// struct, `#[entity(crate = "...")]` sets the path of the runtime.
 #[proc_macro_attribute]
 pub fn entity(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    entity::entity(arguments.into(), item.into()).into()
+    expand_once("entity", arguments.into(), item.into(), entity::entity).into()
 }
 
 /// Defines a value object that an aggregate can store in its own table, or in a table of children.
@@ -231,7 +245,13 @@ pub fn entity(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// with `/` between them. `#[value_object(crate = "...")]` sets the path of the runtime.
 #[proc_macro_attribute]
 pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    value_object::value_object(arguments.into(), item.into()).into()
+    expand_once(
+        "value_object",
+        arguments.into(),
+        item.into(),
+        value_object::value_object,
+    )
+    .into()
 }
 
 /// Defines an idempotent event handler: a redelivered message has no second effect.
@@ -343,7 +363,13 @@ pub fn idempotent_handler(arguments: TokenStream, item: TokenStream) -> TokenStr
 /// next to the function can have that name.
 #[proc_macro_attribute]
 pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    external_call::external_call(arguments.into(), item.into()).into()
+    expand_once(
+        "external_call",
+        arguments.into(),
+        item.into(),
+        external_call::external_call,
+    )
+    .into()
 }
 
 /// Defines a saga: a long-running process over several messages.
@@ -436,7 +462,7 @@ pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// `#[timeout(renamed_from = "old_name")]`, or `renamed_from = ["first", "second"]` for several names.
 #[proc_macro_attribute]
 pub fn saga(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    saga::saga(arguments.into(), item.into()).into()
+    expand_once("saga", arguments.into(), item.into(), saga::saga).into()
 }
 
 /// Declares the type of a handler's `after`. Not public API.

@@ -14,24 +14,26 @@ use quote::quote;
 use syn::Item;
 
 use crate::diagnostics::Diagnostics;
-use crate::item::{warn_of_renames, without_field_attributes};
+use crate::item::{validate_own, warn_of_renames, without_field_attributes};
 use crate::{fallback, output};
 
 use self::attr::AggregateAttribute;
 
 pub(crate) fn aggregate(arguments: TokenStream, tokens: TokenStream) -> TokenStream {
-    let item: Item = match syn::parse2(tokens.clone()) {
+    let mut item: Item = match syn::parse2(tokens.clone()) {
         Ok(item) => item,
         Err(error) => return output::unparsable(tokens, &error),
     };
     let diagnostics = Diagnostics::new();
     let attribute = AggregateAttribute::read(arguments, &diagnostics);
-    let model = validate::validate(&item, &attribute, &diagnostics);
+    let model = validate_own(&mut item, "aggregate", &diagnostics, |item| {
+        validate::validate(item, &attribute, &diagnostics)
+    });
     let mut repaired = item.clone();
     let derives = derives::check(&mut repaired, !attribute.custom);
     let renames =
         (!attribute.custom).then(|| warn_of_renames(&repaired, "aggregate", &attribute.runtime));
-    let bare = without_field_attributes(&repaired, "aggregate", &diagnostics);
+    let bare = without_field_attributes(&repaired, "aggregate");
     output::assemble(
         quote!(#bare #derives #renames),
         model,

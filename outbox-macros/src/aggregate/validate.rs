@@ -186,6 +186,10 @@ fn check_archive<'a>(
     }
 }
 
+fn wraps_root(ty: &Type) -> bool {
+    name_and_argument(ty).is_some_and(|(_, inner)| inner.is_some_and(is_root_type))
+}
+
 /// The field with `#[aggregate(root)]`, or else the field of type `AggregateRoot`.
 fn find_root<'f, 'a>(
     item: &ItemStruct,
@@ -204,10 +208,16 @@ fn find_root<'f, 'a>(
         false => annotated,
     };
     let Some((first, others)) = candidates.split_first() else {
-        diagnostics.error(
-            &item.ident,
-            "missing root; add a field `root: AggregateRoot`",
-        );
+        match fields.iter().find(|field| wraps_root(&field.field.ty)) {
+            Some(field) => diagnostics.error(
+                &field.field.ty,
+                "the root can't be wrapped in another type; write `AggregateRoot`, and create it with `AggregateRoot::new()`",
+            ),
+            None => diagnostics.error(
+                &item.ident,
+                "missing root; add a field `root: AggregateRoot`",
+            ),
+        }
         return None;
     };
     for other in others {

@@ -44,7 +44,7 @@ pub(super) fn report_missing_comma(next: &impl ToTokens, diagnostics: &Diagnosti
     diagnostics.error(next, format!("missing comma before `{name}`; add `,`"));
 }
 
-pub(super) fn split_at_commas(tokens: TokenStream) -> Vec<TokenStream> {
+pub(crate) fn split_at_commas(tokens: TokenStream) -> Vec<TokenStream> {
     let mut parts = vec![TokenStream::new()];
     for token in tokens {
         match (&token, parts.last_mut()) {

@@ -14,9 +14,10 @@ use quote::ToTokens;
 
 use crate::diagnostics::Diagnostics;
 
+pub(crate) use self::commas::split_at_commas;
 pub(crate) use self::value::paths;
 
-use self::commas::{split_arguments, split_at_commas};
+use self::commas::split_arguments;
 use self::suggestion::{closest, ends_with_types};
 
 /// The only key that an attribute can have several times.

@@ -141,15 +141,24 @@ text,
             let names = Punctuated::<Ident, Token![.]>::parse_separated_nonempty(input)?;
             Ok(names.into_iter().collect())
         };
+        // A name in quotes is an error, but its key gets a stub.
+        let mut is_quoted = false;
         let parsed = match &self.value {
             Value::List(group) => split_at_commas(group.stream())
                 .into_iter()
-                .map(|tokens| field.parse2(tokens).ok())
+                .map(|tokens| {
+                    let quoted = syn::parse2::<LitStr>(tokens.clone()).ok();
+                    is_quoted |= quoted.is_some();
+                    match quoted {
+                        Some(name) => name.parse_with(field).ok(),
+                        None => field.parse2(tokens).ok(),
+                    }
+                })
                 .collect(),
             _ => None,
         };
         let parsed = parsed.filter(|fields: &Vec<_>| !fields.is_empty());
-        if parsed.is_none() {
+        if parsed.is_none() || is_quoted {
             diagnostics.error(
                 self,
                 format!(

@@ -10,18 +10,20 @@ use quote::ToTokens;
 use syn::Item;
 
 use crate::diagnostics::Diagnostics;
-use crate::item::{warn_of_renames, without_field_attributes};
+use crate::item::{validate_own, warn_of_renames, without_field_attributes};
 use crate::{fallback, output};
 
 pub(crate) fn entity(arguments: TokenStream, tokens: TokenStream) -> TokenStream {
-    let item: Item = match syn::parse2(tokens.clone()) {
+    let mut item: Item = match syn::parse2(tokens.clone()) {
         Ok(item) => item,
         Err(error) => return output::unparsable(tokens, &error),
     };
     let diagnostics = Diagnostics::new();
     let runtime = attr::read(arguments, &diagnostics);
-    let model = validate::validate(&item, &diagnostics);
-    let bare = without_field_attributes(&item, "entity", &diagnostics);
+    let model = validate_own(&mut item, "entity", &diagnostics, |item| {
+        validate::validate(item, &diagnostics)
+    });
+    let bare = without_field_attributes(&item, "entity");
     output::assemble(
         bare.to_token_stream(),
         model,

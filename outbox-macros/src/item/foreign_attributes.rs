@@ -1,15 +1,18 @@
 //! Attributes on a stored field that have no effect on its column, such as `#[sqlx(..)]`.
 
 use proc_macro2::TokenStream;
-use quote::quote_spanned;
+use quote::{format_ident, quote_spanned};
 use syn::punctuated::Punctuated;
 use syn::spanned::Spanned;
-use syn::{Attribute, Expr, Item, Lit, Meta, Token};
+use syn::{
+    Attribute, Expr, Field, Item, ItemStruct, Lit, Meta, MetaList, MetaNameValue, Token,
+    parse_quote,
+};
 
 use crate::diagnostics::Diagnostics;
 use crate::runtime_path::RuntimePath;
 
-use super::{error_span, strip_fields, unraw};
+use super::{error_span, lists, strip_fields, unraw};
 
 /// The arguments of each attribute with this name.
 pub(crate) fn arguments_of(attributes: &[Attribute], name: &str) -> Vec<Meta> {
@@ -41,16 +44,33 @@ pub(crate) fn names_its_column(attributes: &[Attribute], attribute: &str) -> boo
     arguments.any(|argument| keys.iter().any(|key| argument.path().is_ident(key)))
 }
 
-/// The item without the attributes of its fields. Reports those that belong to another kind of struct, such as
-/// `#[aggregate(..)]` in an entity.
-pub(crate) fn without_field_attributes(item: &Item, own: &str, diagnostics: &Diagnostics) -> Item {
+/// The item without the attributes of its fields.
+pub(crate) fn without_field_attributes(item: &Item, own: &str) -> Item {
     let mut bare = item.clone();
     strip_fields(&mut bare, own);
-    let Item::Struct(item) = item else {
-        return bare;
-    };
+    bare
+}
+
+/// Validates the item, unless a field has an attribute that is meant to be `own`, such as `#[aggregate(id)]` in an
+/// entity. That attribute is reported and replaced, and is the only error, because others can follow from it.
+pub(crate) fn validate_own<M>(
+    item: &mut Item,
+    own: &str,
+    diagnostics: &Diagnostics,
+    validate: impl FnOnce(&Item) -> Option<M>,
+) -> Option<M> {
+    if let Item::Struct(item) = item
+        && (replace_others(item, own, diagnostics) || replace_bare_id(item, own, diagnostics))
+    {
+        return None;
+    }
+    validate(item)
+}
+
+fn replace_others(item: &mut ItemStruct, own: &str, diagnostics: &Diagnostics) -> bool {
+    let mut is_replaced = false;
     for other in ["aggregate", "entity", "value_object"] {
-        let is_other = |attribute: &&Attribute| {
+        let is_other = |attribute: &Attribute| {
             let last = attribute.path().segments.last();
             last.is_some_and(|last| last.ident == other)
         };
@@ -59,26 +79,52 @@ pub(crate) fn without_field_attributes(item: &Item, own: &str, diagnostics: &Dia
             || item
                 .attrs
                 .iter()
-                .any(|attribute| is_other(&attribute) || derives_foreign(attribute))
+                .any(|attribute| is_other(attribute) || derives_foreign(attribute))
         {
             continue;
         }
-        let attributes = item.fields.iter().flat_map(|field| &field.attrs);
-        let misplaced = attributes.filter(|attribute| attribute.path().is_ident(other));
-        for attribute in misplaced {
+        let attributes = item.fields.iter_mut().flat_map(|field| &mut field.attrs);
+        for attribute in attributes.filter(|attribute| attribute.path().is_ident(other)) {
             diagnostics.error(
                 attribute.path(),
                 format!(
                     "`#[{other}]` is not allowed on a field of this struct; write `#[{own}(...)]`"
                 ),
             );
+            let (Meta::Path(path)
+            | Meta::List(MetaList { path, .. })
+            | Meta::NameValue(MetaNameValue { path, .. })) = &mut attribute.meta;
+            *path = format_ident!("{own}").into();
+            is_replaced = true;
         }
-        strip_fields(&mut bare, other);
     }
-    bare
+    is_replaced
 }
 
-fn derives_foreign(attribute: &Attribute) -> bool {
+/// Replaces `#[id]` in a struct without an id. In one with an id, a derive can read it.
+fn replace_bare_id(item: &mut ItemStruct, own: &str, diagnostics: &Diagnostics) -> bool {
+    let is_id = |field: &Field| {
+        let mut tokens = lists(&field.attrs, own).flatten();
+        field.ident.as_ref().is_some_and(|ident| ident == "id")
+            || tokens.any(|token| token.to_string() == "id")
+    };
+    if own == "value_object" || item.fields.iter().any(is_id) {
+        return false;
+    }
+    let mut attributes = item.fields.iter_mut().flat_map(|field| &mut field.attrs);
+    let Some(attribute) = attributes.find(|attribute| attribute.path().is_ident("id")) else {
+        return false;
+    };
+    diagnostics.error(
+        attribute.path(),
+        format!("unknown attribute `#[id]`; write `#[{own}(id)]`"),
+    );
+    let own = format_ident!("{own}");
+    *attribute = parse_quote!(#[#own(id)]);
+    true
+}
+
+pub(super) fn derives_foreign(attribute: &Attribute) -> bool {
     const KNOWN: &str =
         "Debug Clone Copy Default PartialEq Eq Hash PartialOrd Ord Serialize Deserialize";
     let is_known = |derive: &Meta| {

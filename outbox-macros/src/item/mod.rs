@@ -10,6 +10,7 @@ mod foreign_attributes;
 pub(crate) mod function;
 mod id_source;
 mod names;
+mod repeated;
 mod type_shape;
 
 use proc_macro2::{Span, TokenStream};
@@ -25,12 +26,14 @@ pub(crate) use derives::{SerdeDerives, lists};
 pub(crate) use field::{AnnotatedField, COLUMN_KEYS, find_id, read_runtime};
 pub(crate) use field_check::{FieldChecks, alias, declare_checked};
 pub(crate) use foreign_attributes::{
-    arguments_of, names_its_column, renamed_to, warn_of_renames, without_field_attributes,
+    arguments_of, names_its_column, renamed_to, validate_own, warn_of_renames,
+    without_field_attributes,
 };
 pub(crate) use id_source::IdSource;
 pub(crate) use names::{
     check_consumer, check_identifier, check_name, check_qualified, name_hash, snake_case, unraw,
 };
+pub(crate) use repeated::expand_once;
 pub(crate) use type_shape::name_and_argument;
 
 /// The item's kind for error messages, such as "an enum".

@@ -10,20 +10,22 @@ use quote::ToTokens;
 use syn::Item;
 
 use crate::diagnostics::Diagnostics;
-use crate::item::{warn_of_renames, without_field_attributes};
+use crate::item::{validate_own, warn_of_renames, without_field_attributes};
 use crate::{fallback, output};
 
 use self::attr::ValueObjectAttribute;
 
 pub(crate) fn value_object(arguments: TokenStream, tokens: TokenStream) -> TokenStream {
-    let item: Item = match syn::parse2(tokens.clone()) {
+    let mut item: Item = match syn::parse2(tokens.clone()) {
         Ok(item) => item,
         Err(error) => return output::unparsable(tokens, &error),
     };
     let diagnostics = Diagnostics::new();
     let attribute = ValueObjectAttribute::read(arguments, &diagnostics);
-    let model = validate::validate(&item, attribute.is_id, &diagnostics);
-    let bare = without_field_attributes(&item, "value_object", &diagnostics);
+    let model = validate_own(&mut item, "value_object", &diagnostics, |item| {
+        validate::validate(item, attribute.is_id, &diagnostics)
+    });
+    let bare = without_field_attributes(&item, "value_object");
     output::assemble(
         bare.to_token_stream(),
         model,

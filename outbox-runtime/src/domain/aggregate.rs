@@ -67,7 +67,7 @@ pub trait Aggregate: Sized + Send + Sync + 'static {
 #[diagnostic::on_unimplemented(
     message = "the aggregate `{Self}` does not declare the event `{E}`",
     label = "this event is not declared",
-    note = "add it to the aggregate: `#[aggregate(events({E}))]`"
+    note = "add `{E}` to `events(..)` in the `#[aggregate]` of `{Self}`"
 )]
 pub trait Raises<E: DomainEvent>: Aggregate {}
 

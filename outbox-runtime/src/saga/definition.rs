@@ -93,7 +93,7 @@ pub enum Method<S: SagaState, E> {
 #[diagnostic::on_unimplemented(
     message = "the saga `{Self}` does not declare the event `{E}`",
     label = "this event is not declared",
-    note = "add it to the struct: `#[saga(events({E}))]`"
+    note = "add `{E}` to `events(..)` in the `#[saga]` of the struct `{Self}`"
 )]
 pub trait SagaRaises<E> {}
 

@@ -1,0 +1,9 @@
+use outbox_runtime::prelude::*;
+
+#[aggregate]
+pub struct Order {
+    id: i64,
+    root: Option<AggregateRoot>,
+}
+
+fn main() {}

@@ -11,13 +11,15 @@ const FOLDER: &str = concat!(
     "/../outbox-runtime/src/store/postgres/sql"
 );
 /// Parts of statements that the runtime completes.
-const INCOMPLETE: [&str; 6] = [
+const INCOMPLETE: [&str; 8] = [
     "count_rows",
     "insert_rescheduled",
     "insert_rescheduled_conflict",
     "insert_events",
     "insert_keyed_events",
     "insert_scheduled",
+    "json_events",
+    "request_answer",
 ];
 /// PostgreSQL compiles a statement with a higher cost (`jit_above_cost`), which can take seconds.
 const MAX_COST: f64 = 100_000.0;

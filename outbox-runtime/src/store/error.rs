@@ -198,7 +198,7 @@ pub enum Error {
         aggregate_id: String,
         /// The event's sequence.
         sequence: i64,
-        /// The previous sequence in this unit of work or statement; 0 if there is none.
+        /// The previous sequence in this unit of work or statement; 0 for the aggregate's first event.
         previous: i64,
     },
     /// The message context is invalid.

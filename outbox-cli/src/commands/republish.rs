@@ -161,7 +161,7 @@ fn write_duplicates(text: &mut Text, totals: Republished) {
     if duplicates > 0 && duplicates == events {
         text.verdict(
             Severity::Warning,
-            format!("All {events} are duplicates: {skips}."),
+            format!("All of them are duplicates: {skips}."),
         );
     } else if duplicates > 0 {
         text.line(format!("{duplicates} of them are duplicates: {skips}."));

@@ -269,7 +269,7 @@ async fn a_republish_reports_the_events_that_the_consumer_skips<DB: TestDatabase
         let flags = format!("kite.pack --allow-repeated-effects {mode}");
         let text = republish(&flags).await;
         text.check(0, &[]);
-        assert!(text.stdout.contains("All 3 are duplicates"));
+        assert!(text.stdout.contains("All of them are duplicates"));
         assert!(text.stdout.contains(rebuild));
         assert_eq!(counted(&flags).await, (Some(3), true));
     }

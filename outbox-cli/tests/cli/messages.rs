@@ -3,6 +3,7 @@
 use outbox_runtime::dead_letters::{CauseId, Note, OperatorAction, ParkedFilter, ParkedState};
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
+use outbox_runtime::{IdempotencyKey, Once, OnceRequest};
 use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase, on_both_databases};
 use serde_json::{Value, json};
@@ -13,7 +14,8 @@ on_both_databases!(
     a_run_leaves_out_what_aged_or_began_to_fail_after_its_preview,
     a_cause_is_found_requeued_and_audited,
     a_run_leaves_out_what_died_after_its_preview,
-    a_purge_keeps_inbox_keys_unless_they_are_named
+    a_purge_keeps_inbox_keys_unless_they_are_named,
+    a_purge_frees_the_keys_of_requests_only_if_they_are_named
 );
 
 #[domain_event(version = 1)]
@@ -250,4 +252,25 @@ async fn a_run_leaves_out_what_aged_or_began_to_fail_after_its_preview<DB: TestD
         .await;
     let run = dead_letters.discard(retrying.selection, note());
     assert_eq!(run.finish().await.unwrap().done, 0);
+}
+
+async fn a_purge_frees_the_keys_of_requests_only_if_they_are_named<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let key = IdempotencyKey::new("k").unwrap();
+    let request = OnceRequest::new("print", "ada", &key, &()).unwrap();
+    let answer = async |new: u8| {
+        let once = fixture.outbox.begin_once(MessageContext::new(), &request);
+        match once.await.unwrap() {
+            Once::New(uow) => uow.commit(new).await.unwrap(),
+            Once::Done(stored) => stored,
+        }
+    };
+    let purge = format!("purge --older-than 0s {CONFIRMED}");
+    assert_eq!(answer(1).await, 1);
+    assert_eq!(read(&fixture.url, &purge).await["rows"]["requests"], 0);
+    assert_eq!(answer(2).await, 1);
+    let done = read(&fixture.url, &format!("{purge} --tables requests")).await;
+    assert_eq!(done["rows"]["requests"], 1);
+    assert_eq!(answer(3).await, 3);
 }

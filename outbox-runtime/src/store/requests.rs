@@ -1,7 +1,5 @@
 //! The keys and answers of `begin_once`. The answer is written with the batch of the commit.
 
-use std::time::Duration;
-
 use uuid::Uuid;
 
 use super::{Dialect, SqlResult, Store, Value};
@@ -27,25 +25,20 @@ pub(crate) struct AnswerRow {
 
 /// Requests.
 impl<DB: Dialect> Store<DB> {
-    /// Inserts a request without an answer. Returns `false` if it exists; the caller must then roll back.
-    ///
-    /// It waits up to `wait` for a transaction that has inserted the same request.
+    /// Inserts a request without an answer. Returns `false` if it exists or is being inserted; the caller must then roll
+    /// back.
     pub(crate) async fn claim_request(
         &self,
         connection: &mut DB::Connection,
         request: RequestRow,
-        wait: Duration,
     ) -> SqlResult<bool> {
-        // A lock timeout of 0 means no limit.
-        let millis = i64::try_from(wait.as_millis()).unwrap_or(i64::MAX).max(1);
         let query = self
             .sql
             .request_claim
             .query()
             .bind(request.id)
             .bind(request.fingerprint)
-            .bind(request.operation)
-            .bind(millis);
+            .bind(request.operation);
         Ok(!query.rows(connection).await?.is_empty())
     }
 

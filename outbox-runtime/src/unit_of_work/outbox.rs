@@ -9,7 +9,6 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use super::joined_units::JoinedUnits;
 use super::limits::{EventLimits, LimitCheck};
 use super::notifier::Notifier;
-use super::once::ClaimQueues;
 use super::pool_state::PoolState;
 use crate::clock::Clock;
 use crate::domain::PropagatedHeaders;
@@ -58,7 +57,6 @@ pub(crate) struct Inner<DB: Backend> {
     /// Notifies other processes. `None` if notifications are disabled or not supported.
     pub(super) notifier: Option<Notifier>,
     pub(super) joined: JoinedUnits,
-    pub(super) claims: ClaimQueues,
     /// One permit for the write lock of SQLite. Writers wait here in order, instead of failing if the lock
     /// of the file is not released in time.
     write_lock: Arc<Semaphore>,
@@ -316,7 +314,6 @@ impl<DB: Backend> OutboxBuilder<DB> {
                 propagated: self.propagated,
                 names,
                 signals: Signals::default(),
-                claims: ClaimQueues::default(),
                 saw_crash: AtomicBool::new(false),
                 notifier: (self.notify && DB::NOTIFIES).then(Notifier::default),
                 joined: JoinedUnits::default(),

@@ -1,22 +1,25 @@
 //! Waits, isolation levels and round trips on PostgreSQL.
 
+use std::time::Duration;
+
 use futures_util::future::try_join_all;
-use outbox_runtime::OnceRequest;
 use outbox_runtime::prelude::*;
+use outbox_runtime::{OnceError, OnceRequest};
 use outbox_test_support::eventually;
 use outbox_tests::bank::{Account, BellRang};
 use outbox_tests::{Fixture, RoundTrips, postgres};
 use sqlx::Postgres;
 use sqlx::postgres::{PgConnectOptions, PgPool, PgPoolOptions};
 
-use crate::steps::{add_cent, begin_new, create_account, deposit, request, stored};
+use crate::steps::{add_cent, begin_new, create_account, deposit, refusal, request, stored};
 
-const WAITING: &str = "SELECT count(*) FROM pg_stat_activity \
-                       WHERE wait_event = 'transactionid' AND datname = current_database()";
+/// The instances in which a duplicate has found its request running.
+const WAITING: &str = "SELECT count(DISTINCT application_name) FROM pg_stat_activity \
+                       WHERE query = 'ROLLBACK' AND datname = current_database() AND application_name LIKE ";
 
-async fn outbox_with(fixture: &Fixture<Postgres>, setting: (&str, &str)) -> Outbox<Postgres> {
+async fn outbox_with(fixture: &Fixture<Postgres>, settings: &[(&str, &str)]) -> Outbox<Postgres> {
     let options: PgConnectOptions = fixture.url.parse().unwrap();
-    let pool = PgPool::connect_with(options.options([setting])).await;
+    let pool = PgPool::connect_with(options.options(settings.iter().copied())).await;
     Outbox::new("test", pool.unwrap())
 }
 
@@ -27,14 +30,18 @@ async fn a_duplicate_waits_for_the_commit_or_the_rollback_at_each_isolation_leve
     create_account(&fixture).await;
     let levels = ["read committed", "repeatable read", "serializable"];
     for (executed, level) in (1..).zip(levels) {
-        let setting = ("default_transaction_isolation", level);
-        let outbox = outbox_with(&fixture, setting).await;
-        let other = outbox_with(&fixture, setting).await;
         for commits in [true, false] {
-            let request = request(&format!("{level} {commits}"));
+            let name = format!("{executed}-{commits}");
+            let instance = async |n| {
+                let name = format!("{name}-{n}");
+                let isolation = ("default_transaction_isolation", level);
+                outbox_with(&fixture, &[isolation, ("application_name", &name)]).await
+            };
+            let (outbox, other) = (instance(1).await, instance(2).await);
+            let request = request(&name);
             let first = begin_new(&outbox, &request).await;
             let end = async {
-                fixture.wait_for(WAITING, 2).await;
+                fixture.wait_for(&format!("{WAITING} '{name}-_'"), 2).await;
                 match commits {
                     true => first.commit(-1).await.map(drop).unwrap(),
                     false => first.rollback().await.unwrap(),
@@ -54,27 +61,65 @@ async fn a_duplicate_waits_for_the_commit_or_the_rollback_at_each_isolation_leve
 async fn waiting_duplicates_leave_connections_for_other_requests() {
     let fixture = postgres().await;
     create_account(&fixture).await;
-    let pool = PgPoolOptions::new().max_connections(3);
+    let pool = PgPoolOptions::new().max_connections(2);
     let outbox = Outbox::builder("test", pool.connect(&fixture.url).await.unwrap());
     let outbox = outbox.notify(false).build().unwrap();
     let slow = request("slow");
     let first = begin_new(&outbox, &slow).await;
     let duplicates = try_join_all((0..20).map(|_| deposit(&outbox, &slow)));
     let others = async {
-        fixture.wait_for(WAITING, 1).await;
+        fixture.wait_for(&format!("{WAITING} '%'"), 1).await;
         assert_eq!(deposit(&outbox, &request("other")).await.unwrap(), 1);
-        assert_eq!(fixture.number(WAITING).await, 1);
         first.commit(-1).await.unwrap();
     };
     let (answers, ()) = tokio::join!(duplicates, others);
     assert_eq!(answers.unwrap(), [-1; 20]);
 }
 
+/// Older releases claim a key without the advisory lock.
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_row_that_is_written_without_the_lock_is_awaited_with_a_limit() {
+    let fixture = postgres().await;
+    create_account(&fixture).await;
+    let outbox = &fixture.outbox;
+    assert_eq!(deposit(outbox, &request("k")).await.unwrap(), 1);
+    fixture
+        .run_sql("CREATE TABLE claimed AS TABLE outbox_request; TRUNCATE outbox_request")
+        .await;
+    let mut older = outbox.pool().begin().await.unwrap();
+    let claim = sqlx::query("INSERT INTO outbox_request TABLE claimed");
+    claim.execute(&mut *older).await.unwrap();
+    let error = refusal(deposit(outbox, &request("k").max_wait(Duration::ZERO)).await);
+    assert!(matches!(error, OnceError::InProgress { .. }), "{error}");
+    older.commit().await.unwrap();
+    assert_eq!(deposit(outbox, &request("k")).await.unwrap(), 1);
+    assert_eq!(stored(&fixture).await, [1, 1, 1]);
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn two_outboxes_of_a_database_run_the_same_request_at_once() {
+    let fixture = postgres().await;
+    let other = Outbox::builder("other", fixture.outbox.pool().clone());
+    let other = other.prefix("other_").build().unwrap();
+    other.migrate().await.unwrap();
+    let request = request("k").max_wait(Duration::ZERO);
+    let first = begin_new(&fixture.outbox, &request).await;
+    let second = begin_new(&other, &request).await;
+    assert_eq!(second.commit(2).await.unwrap(), 2);
+    assert_eq!(first.commit(1).await.unwrap(), 1);
+}
+
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn serializable_requests_with_other_keys_do_not_conflict() {
     let fixture = postgres().await;
-    let outbox = outbox_with(&fixture, ("default_transaction_isolation", "serializable")).await;
+    let outbox = outbox_with(
+        &fixture,
+        &[("default_transaction_isolation", "serializable")],
+    )
+    .await;
     let mut all = Vec::new();
     for text in ["1", "2", "3"] {
         all.push(begin_new(&outbox, &request(text)).await);
@@ -88,19 +133,16 @@ async fn serializable_requests_with_other_keys_do_not_conflict() {
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn own_sql_keeps_its_lock_timeout_and_its_failure_frees_the_key() {
+async fn a_failure_of_own_sql_frees_the_key() {
     let fixture = postgres().await;
     create_account(&fixture).await;
-    let outbox = outbox_with(&fixture, ("lock_timeout", "77s")).await;
-    let mut uow = begin_new(&outbox, &request("k")).await;
+    let outbox = &fixture.outbox;
+    let mut uow = begin_new(outbox, &request("k")).await;
     let connection = uow.connection().await.unwrap();
-    let show = sqlx::query_scalar("SHOW lock_timeout").fetch_one(&mut *connection);
-    let timeout: String = show.await.unwrap();
-    assert_eq!(timeout, "77s");
     let ignored = sqlx::query("SELECT 1/0").execute(connection).await;
     assert!(ignored.is_err());
     uow.commit(7).await.unwrap_err();
-    assert_eq!(deposit(&outbox, &request("k")).await.unwrap(), 1);
+    assert_eq!(deposit(outbox, &request("k")).await.unwrap(), 1);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -1,15 +1,19 @@
 use std::time::Duration;
 
-use tokio::time::{Instant, timeout_at};
+use backon::{BackoffBuilder, ExponentialBuilder};
+use tokio::time::{Instant, sleep_until, timeout_at};
 
 use crate::store::{self, Backend, Cause, Error, OnceError, REQUESTS_MIGRATION, RequestRow};
 use crate::unit_of_work::{Outbox, WriteTransaction};
 
 const CLAIMING: &str = "claiming the key of a request";
-/// Maximum number of transactions. Usually the second one reads the answer that the first one could not see.
-const MAX_ATTEMPTS: usize = 5;
-/// The time after the deadline for the database to report its lock timeout. That timeout alone is no limit, because it
-/// starts again for each transaction that takes the key.
+/// The delays between the attempts of a duplicate. Jitter can double them.
+const BACKOFF: ExponentialBuilder = ExponentialBuilder::new()
+    .with_min_delay(Duration::from_millis(2))
+    .with_max_delay(Duration::from_millis(200))
+    .with_jitter()
+    .without_max_times();
+/// The time after the deadline for the last attempt.
 const GRACE: Duration = Duration::from_secs(1);
 
 pub(super) enum Claim<DB: Backend> {
@@ -20,26 +24,17 @@ pub(super) enum Claim<DB: Backend> {
 }
 
 impl<DB: Backend> Outbox<DB> {
-    /// Claims the key in a new transaction, or reads its answer.
+    /// Claims the key in a new transaction, or reads its answer. A duplicate holds no connection between its attempts.
     pub(super) async fn claim_request(
         &self,
         request: RequestRow,
         max_wait: Duration,
     ) -> Result<Claim<DB>, Error> {
         let deadline = Instant::now() + max_wait;
-        let in_progress = || OnceError::InProgress {
-            operation: request.operation,
-            max_wait,
-        };
-        let queued = self.inner.claims.enter(request.id);
-        let _first = timeout_at(deadline + GRACE, queued.wait())
-            .await
-            .map_err(|_| in_progress())?;
-        for _ in 0..MAX_ATTEMPTS {
+        for delay in BACKOFF.build() {
             match self.try_claim(request, deadline).await {
-                Ok(Attempt::Decided(claim)) => return Ok(claim),
-                Ok(Attempt::Removed) => {}
-                Ok(Attempt::TimedOut) => break,
+                Ok(Some(claim)) => return Ok(claim),
+                Ok(None) => {}
                 Err(Error::Database { operation, source }) => {
                     match store::classify(&source).cause {
                         // With a stricter isolation level, the answer was committed after the snapshot.
@@ -53,45 +48,55 @@ impl<DB: Backend> Outbox<DB> {
                 }
                 Err(error) => return Err(error),
             }
+            let now = Instant::now();
+            if now >= deadline {
+                break;
+            }
+            sleep_until(deadline.min(now + delay)).await;
         }
-        Err(in_progress().into())
+        let operation = request.operation;
+        Err(Error::Once(OnceError::InProgress {
+            operation,
+            max_wait,
+        }))
     }
 
+    /// Returns `None` if another transaction has the key, or if retention has just removed it.
     async fn try_claim(
         &self,
         request: RequestRow,
         deadline: Instant,
-    ) -> Result<Attempt<DB>, Error> {
+    ) -> Result<Option<Claim<DB>>, Error> {
         let (store, operation) = (&self.inner.store, request.operation);
         let mut transaction = match DB::SINGLE_WRITER {
             // The write lock is what a duplicate waits for.
             true => match timeout_at(deadline + GRACE, self.begin_write()).await {
                 Ok(begun) => begun?,
-                Err(_) => return Ok(Attempt::TimedOut),
+                Err(_) => return Ok(None),
             },
             false => self.begin_write().await?,
         };
-        let wait = deadline.saturating_duration_since(Instant::now());
-        let claim = store.claim_request(transaction.connection(), request, wait);
-        let Ok(is_new) = timeout_at(Instant::now() + wait + GRACE, claim).await else {
-            return Ok(Attempt::TimedOut);
+        // It waits if the row is written without the advisory lock, as retention and older releases do.
+        let claim = store.claim_request(transaction.connection(), request);
+        let Ok(is_new) = timeout_at(deadline.max(Instant::now()) + GRACE, claim).await else {
+            return Ok(None);
         };
         if is_new.map_err(Error::database(CLAIMING))? {
-            return Ok(Attempt::Decided(Claim::New(transaction)));
+            return Ok(Some(Claim::New(transaction)));
         }
         let stored = store.read_request(transaction.connection(), request.id);
         let stored = stored.await.map_err(Error::database(CLAIMING))?;
         // The transaction has written nothing, so a failure does not matter.
         let _ = transaction.rollback().await;
         match stored {
-            None => Ok(Attempt::Removed),
+            None => Ok(None),
             Some((fingerprint, _)) if fingerprint != request.fingerprint => {
                 Err(OnceError::KeyReused { operation }.into())
             }
             Some((_, json)) if json.is_empty() => {
                 Err(OnceError::MissingAnswer { operation }.into())
             }
-            Some((_, json)) => Ok(Attempt::Decided(Claim::Done(json))),
+            Some((_, json)) => Ok(Some(Claim::Done(json))),
         }
     }
 
@@ -108,12 +113,4 @@ impl<DB: Backend> Outbox<DB> {
             _ => error,
         }
     }
-}
-
-/// The result of one transaction.
-enum Attempt<DB: Backend> {
-    Decided(Claim<DB>),
-    /// Retention has removed the key between the two statements.
-    Removed,
-    TimedOut,
 }

@@ -2,14 +2,11 @@
 //!
 //! - `request.rs` hashes the key and the body.
 //! - `claim.rs` inserts the key as the first statement of the transaction, or reads the stored answer.
-//! - `queues.rs` lets only one duplicate in a process wait in the database.
 //! - `work.rs` commits the answer with the changes.
 
 mod claim;
-mod queues;
 mod request;
 mod work;
 
-pub(super) use queues::ClaimQueues;
 pub use request::{IdempotencyKey, OnceRequest};
 pub use work::{Once, OnceUnitOfWork};

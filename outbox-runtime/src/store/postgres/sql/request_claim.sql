@@ -1,12 +1,7 @@
--- $1 id, $2 fingerprint, $3 operation, $4 milliseconds to wait for a transaction that has claimed the id. Returns a row
--- if it claims the id. The lock timeout is then restored, so that it does not apply to the user's statements.
-WITH usual AS MATERIALIZED (
-    SELECT current_setting('lock_timeout') AS lock_timeout
-),
-limited AS MATERIALIZED (
-    SELECT set_config('lock_timeout', $4::bigint::text, true) FROM usual
-)
+-- $1 id, $2 fingerprint, $3 operation. Returns a row if it claims the id. The advisory lock keeps it from waiting for a
+-- transaction that has claimed the id. Its seed differs for each outbox of a database.
 INSERT INTO outbox_request (id, fingerprint, operation)
-SELECT $1, $2, $3 FROM limited
+SELECT $1, $2, $3
+WHERE pg_try_advisory_xact_lock(uuid_hash_extended($1, pg_typeof(NULL::outbox_request)::oid::bigint))
 ON CONFLICT (id) DO NOTHING
-RETURNING set_config('lock_timeout', (SELECT lock_timeout FROM usual), true)
+RETURNING 1

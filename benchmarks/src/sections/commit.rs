@@ -125,9 +125,19 @@ pub(crate) async fn once(bench: &Bench) -> Result<Vec<Comparison>> {
         true => &[2][..],
         false => &[1, 8, 32],
     };
+    let far = database.one_ms_away()?;
+    // The statements by hand notify no relay.
+    let variants = [
+        (&database, true, ""),
+        (&database, false, ", no notifications"),
+        (&far, false, ", no notifications, the database is 1 ms away"),
+    ];
+    let runs = variants.map(|variant| connections.iter().map(move |count| (variant, *count)));
     let mut results = Vec::new();
-    for connections in connections.iter().copied() {
-        let outbox = &database.outbox(connections).await?;
+    for ((database, notify, variant), connections) in runs.into_iter().flatten() {
+        let outbox = Outbox::builder("bench", database.pool(connections).await?);
+        let outbox = &outbox.notify(notify).build()?;
+        outbox.migrate().await?;
         let commit = async |method| {
             script(outbox.pool(), "TRUNCATE outbox_request").await?;
             round(outbox, method, 1, time).await
@@ -139,7 +149,7 @@ pub(crate) async fn once(bench: &Bench) -> Result<Vec<Comparison>> {
             }),
             side("our plain commit", || commit(Method::Ours)),
         ];
-        let name = format!("begin_once, {connections} connection(s)");
+        let name = format!("begin_once, {connections} connection(s){variant}");
         let goals = [Goal::AtLeast(0.95), Goal::AtLeast(0.8)];
         results.extend(
             bench

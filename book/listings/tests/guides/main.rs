@@ -3,6 +3,7 @@
 mod commands;
 mod crates;
 mod lost_events;
+mod personal_data;
 mod read_models;
 mod webhooks;
 
@@ -16,7 +17,12 @@ type TestResult<T = ()> = Result<T, BoxError>;
 /// A new database with all tables, because an app checks each aggregate of its program.
 async fn outbox() -> TestResult<Outbox<Sqlite>> {
     let pool = sqlite_pool().await?;
-    for tables in [crates::TABLES, read_models::TABLES, webhooks::TABLES] {
+    for tables in [
+        crates::TABLES,
+        personal_data::TABLES,
+        read_models::TABLES,
+        webhooks::TABLES,
+    ] {
         sqlx::raw_sql(tables).execute(&pool).await?;
     }
     Ok(Outbox::new("shop", pool))

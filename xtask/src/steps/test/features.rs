@@ -50,6 +50,7 @@ pub(super) fn steps(workspace: &Workspace, policy: Policy, report: &mut Report) 
     report.step("documentation, with each feature alone", || {
         let mut hack = command(CARGO_HACK.locate(workspace, policy)?);
         hack.args(["hack", "doc", "--package", "outbox-runtime", "--no-deps"]);
+        hack.args(["--package", "outbox-personal-data"]);
         hack.args(["--each-feature", "--exclude-all-features"]);
         hack.args(["--exclude-features", WITHOUT_DOCS]);
         hack.env("RUSTDOCFLAGS", "-D warnings");

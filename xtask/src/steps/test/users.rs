@@ -13,7 +13,12 @@ use crate::tidy::list_files;
 use crate::workspace::Workspace;
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-const PACKAGES: [&str; 3] = ["outbox-macros", "outbox-runtime", "outbox-cli"];
+const PACKAGES: [&str; 4] = [
+    "outbox-macros",
+    "outbox-runtime",
+    "outbox-cli",
+    "outbox-personal-data",
+];
 /// The source of the runtime in the README.
 const SOURCE: &str = r#"git = "<URL of this repository>""#;
 
@@ -190,7 +195,7 @@ impl User<'_> {
             let readme = self.folder(&format!("{name}-{VERSION}/README.md"));
             ensure!(readme.is_file(), "{name} has no README");
         }
-        let [macros, runtime, _] = PACKAGES.map(|name| self.folder(&format!("{name}-{VERSION}")));
+        let [macros, runtime, ..] = PACKAGES.map(|name| self.folder(&format!("{name}-{VERSION}")));
         let patch = format!("[patch.crates-io]\noutbox-macros = {{ path = {macros:?} }}\n");
         self.run_readme(&format!("path = {runtime:?}"), &patch)
     }

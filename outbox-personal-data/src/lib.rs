@@ -1,0 +1,42 @@
+#![doc = include_str!("../README.md")]
+//!
+//! # Where to start
+//!
+//! | to | use |
+//! |---|---|
+//! | put a value into an event, a saga or an aggregate | [`Personal`] |
+//! | encrypt, decrypt and erase | [`SubjectKeys`] |
+//! | store the keys, and rotate master keys | `KeyStore` and `MasterKeys`, with the feature `sqlite` or `postgres` |
+//! | keep the keys in a service of your own | [`service`] |
+//! | test a service | `test_keys!`, with the feature `testing` |
+//
+// `format.rs` has the text form, and `cipher.rs` all calls of the cipher. `SubjectKeys` gets its keys through the trait
+// `KeyService`, which `store/` and `testing.rs` implement.
+#![cfg_attr(docsrs, feature(doc_cfg))]
+
+mod cache;
+mod cipher;
+mod decrypted;
+mod error;
+mod format;
+mod key;
+mod keys;
+mod personal;
+pub mod service;
+#[cfg(any(feature = "sqlite", feature = "postgres"))]
+mod store;
+mod subject;
+#[cfg(feature = "testing")]
+mod testing;
+
+pub use decrypted::Decrypted;
+pub use error::PersonalDataError;
+pub use format::FormatError;
+pub use key::SubjectKey;
+pub use keys::SubjectKeys;
+pub use personal::Personal;
+pub use service::Erasure;
+#[cfg(any(feature = "sqlite", feature = "postgres"))]
+pub use store::{KeyStore, MasterKeyError, MasterKeyUsage, MasterKeys};
+#[cfg(feature = "testing")]
+pub use testing::TestKeys;

@@ -1,0 +1,163 @@
+//! Connections to either database, each with a deadline.
+
+use std::time::Duration;
+
+use sqlx::pool::{PoolConnection, PoolOptions};
+use tokio::time::{Instant, timeout};
+
+use crate::PersonalDataError;
+
+const MAX_CONNECTIONS: u32 = 8;
+
+#[derive(Clone)]
+pub(super) enum Pool {
+    #[cfg(feature = "sqlite")]
+    Sqlite(sqlx::SqlitePool),
+    #[cfg(feature = "postgres")]
+    Postgres(sqlx::PgPool),
+}
+
+pub(super) enum Driver {
+    #[cfg(feature = "sqlite")]
+    Sqlite(PoolConnection<sqlx::Sqlite>),
+    #[cfg(feature = "postgres")]
+    Postgres(PoolConnection<sqlx::Postgres>),
+}
+
+/// Compiles an expression for the connection of each database.
+macro_rules! with_driver {
+    ($driver:expr, |$connection:ident| $body:expr) => {
+        match $driver {
+            #[cfg(feature = "sqlite")]
+            $crate::store::pool::Driver::Sqlite($connection) => $body,
+            #[cfg(feature = "postgres")]
+            $crate::store::pool::Driver::Postgres($connection) => $body,
+        }
+    };
+}
+pub(super) use with_driver;
+
+impl Pool {
+    /// Does not connect yet. Errors leave out the URL and sqlx's reason, which can contain the password.
+    #[cfg_attr(not(feature = "sqlite"), allow(unused_variables))]
+    pub(super) fn new(url: &str, creates_file: bool) -> Result<Self, PersonalDataError> {
+        let url = url.trim();
+        let invalid = |_| {
+            PersonalDataError::configuration(
+                "the URL of the key store is invalid; check its port and parameters, and percent-encode the password",
+            )
+        };
+        match url.split(':').next() {
+            #[cfg(feature = "sqlite")]
+            Some("sqlite") => {
+                use sqlx::sqlite::{SqliteConnectOptions, SqliteSynchronous};
+                let options: SqliteConnectOptions = url.parse().map_err(invalid)?;
+                let options = options
+                    .create_if_missing(creates_file)
+                    // A key must survive a power loss, because values are committed elsewhere.
+                    .synchronous(SqliteSynchronous::Extra)
+                    // Otherwise, an erased key stays in the free space of the file.
+                    .pragma("secure_delete", "ON");
+                Ok(Self::Sqlite(pool_options().connect_lazy_with(options)))
+            }
+            #[cfg(feature = "postgres")]
+            Some("postgres" | "postgresql") => {
+                let options = url.parse().map_err(invalid)?;
+                Ok(Self::Postgres(pool_options().connect_lazy_with(options)))
+            }
+            _ => Err(PersonalDataError::configuration(
+                "the URL of the key store must begin with `postgres://` or `sqlite:`, and `outbox-personal-data` needs \
+                 the feature of that name",
+            )),
+        }
+    }
+
+    /// Gets a connection for one operation. The wait and all statements together have `limit`.
+    pub(super) async fn acquire(
+        &self,
+        action: &'static str,
+        limit: Duration,
+    ) -> Result<Connection, PersonalDataError> {
+        let started = Instant::now();
+        let operation = Operation {
+            action,
+            started,
+            limit,
+        };
+        let driver = match self {
+            #[cfg(feature = "sqlite")]
+            Self::Sqlite(pool) => Driver::Sqlite(operation.run(pool.acquire()).await?),
+            #[cfg(feature = "postgres")]
+            Self::Postgres(pool) => Driver::Postgres(operation.run(pool.acquire()).await?),
+        };
+        Ok(Connection {
+            driver,
+            operation,
+            is_reusable: false,
+        })
+    }
+}
+
+fn pool_options<DB: sqlx::Database>() -> PoolOptions<DB> {
+    PoolOptions::new().max_connections(MAX_CONNECTIONS)
+}
+
+/// The name and the deadline of an operation.
+#[derive(Clone, Copy)]
+pub(super) struct Operation {
+    action: &'static str,
+    started: Instant,
+    limit: Duration,
+}
+
+impl Operation {
+    pub(super) async fn run<T>(
+        self,
+        step: impl Future<Output = sqlx::Result<T>>,
+    ) -> Result<T, PersonalDataError> {
+        let action = self.action;
+        let left = self.limit.saturating_sub(self.started.elapsed());
+        match timeout(left, step).await {
+            Ok(Ok(value)) => Ok(value),
+            Ok(Err(error)) if is_not_permitted(&error) => Err(PersonalDataError::NotPermitted {
+                action,
+                source: error.into(),
+            }),
+            Ok(Err(error)) => Err(PersonalDataError::store(action, error)),
+            Err(_) => Err(PersonalDataError::Timeout {
+                action,
+                timeout: self.limit,
+            }),
+        }
+    }
+}
+
+fn is_not_permitted(error: &sqlx::Error) -> bool {
+    let code = error.as_database_error().and_then(|error| error.code());
+    // PostgreSQL's `insufficient_privilege` and `read_only_sql_transaction`, and `SQLITE_READONLY`.
+    matches!(code.as_deref(), Some("42501" | "25006" | "8"))
+}
+
+/// A connection for one operation.
+///
+/// Without [`release`](Self::release), it is closed. So an operation that fails or is cancelled leaves no open
+/// transaction and no hanging connection in the pool.
+pub(super) struct Connection {
+    pub(super) driver: Driver,
+    pub(super) operation: Operation,
+    is_reusable: bool,
+}
+
+impl Connection {
+    pub(super) fn release(mut self) {
+        self.is_reusable = true;
+    }
+}
+
+impl Drop for Connection {
+    fn drop(&mut self) {
+        if !self.is_reusable {
+            with_driver!(&mut self.driver, |connection| connection.close_on_drop());
+        }
+    }
+}

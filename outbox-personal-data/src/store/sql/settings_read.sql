@@ -1,0 +1,1 @@
+SELECT compatible_from, master_id FROM personal_store

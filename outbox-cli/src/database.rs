@@ -64,6 +64,11 @@ impl Database {
         }
     }
 
+    /// Whether it is the outbox of the program that mounts the command.
+    pub(crate) fn is_own(&self) -> bool {
+        self.url.is_empty() && self.outbox.initialized()
+    }
+
     /// Connects, and checks that this program knows the tables.
     pub(crate) async fn open(&self) -> Result<Arc<dyn Operations>> {
         let outbox = self.connect().await?;

@@ -15,7 +15,7 @@ mod saga_checks;
 mod signature;
 mod transaction_end;
 
-pub use std::borrow::ToOwned;
+pub use std::borrow::{Cow, ToOwned};
 pub use std::boxed::Box;
 pub use std::string::String;
 pub use std::sync::LazyLock;
@@ -23,6 +23,8 @@ pub use std::vec::Vec;
 
 pub use futures_util::future::BoxFuture;
 pub use inventory;
+#[cfg(feature = "schemars")]
+pub use schemars;
 pub use serde;
 // The path of the added derives. An attribute can't see a derive above it, and rustc's error shows this path.
 pub use serde as on_conflict_remove_your_derive_of;
@@ -33,6 +35,7 @@ pub use crate::domain::{
     Aggregate, AggregateRoot, DecodeError, DomainEvent, Envelope, InvalidValue, KeyError,
     KeyWriter, Message, Metadata, Raises, shard_of, write_composite_id,
 };
+pub use crate::handler::EventDecoder;
 pub use crate::handler::{
     AggregateRegistration, Call, CallError, CallRegistration, EventRegistration, HandlerCall,
     HandlerEntry, HandlerError, HandlerRegistration, KeyTemplate, Lookup, OnUnknown, Request,

@@ -50,6 +50,9 @@ pub const PROGRAMS: &str = "OUTBOX_TEST_PROGRAMS";
 /// Environment variable with the Python that has broker clients, for the interoperability tests.
 pub const PYTHON: &str = "OUTBOX_TEST_PYTHON";
 
+/// Environment variable with the folder of the npm packages in `tests/asyncapi/package-lock.json`.
+pub const ASYNCAPI: &str = "OUTBOX_TEST_ASYNCAPI";
+
 /// Environment variable with the folder of several PostgreSQL versions. The program of version 14 is
 /// `postgres-14/native/bin/postgres`.
 pub const POSTGRES_VERSIONS: &str = "OUTBOX_TEST_POSTGRES_VERSIONS";

@@ -2,6 +2,7 @@ mod audit;
 mod calls;
 mod check;
 mod consumers;
+mod contracts;
 mod incidents;
 mod manuals;
 mod messages;
@@ -50,6 +51,9 @@ pub(crate) enum Command {
     Audit(audit::Args),
     /// Check the schema, privileges, server settings, clock and broker
     Check(check::Args),
+    /// Check a release against stored payloads and other services, before its deployment
+    #[command(subcommand)]
+    Contracts(contracts::Command),
     /// Publish the outbox to a broker, for services in any language
     Relay(relay::Args),
     /// Create or upgrade the outbox tables
@@ -76,6 +80,7 @@ impl Command {
             Self::Incidents(command) => command.run(session).await,
             Self::Audit(args) => args.run(session).await,
             Self::Check(args) => args.run(session).await,
+            Self::Contracts(command) => command.run(session).await,
             Self::Relay(args) => args.run(session).await,
             Self::Migrate(args) => args.run(session).await,
             Self::Purge(args) => args.run(session).await,

@@ -7,6 +7,7 @@
 )]
 
 mod command;
+mod contracts;
 mod errors;
 mod flow;
 mod messages;

@@ -26,6 +26,8 @@ pub(super) fn expand(event: &Event, runtime: &RuntimePath) -> TokenStream {
         .as_ref()
         .map(|old| assertions(event, old, runtime));
     let registration = registration(event, runtime);
+    let decoder = cfg!(feature = "contracts")
+        .then(|| register(runtime, quote!(#runtime::EventDecoder::of::<#ident>())));
     quote! {
         #[automatically_derived]
         impl #runtime::DomainEvent for #ident {
@@ -36,6 +38,7 @@ pub(super) fn expand(event: &Event, runtime: &RuntimePath) -> TokenStream {
         }
         #assertions
         #registration
+        #decoder
     }
 }
 

@@ -1,6 +1,7 @@
 //! Registration of handlers, their external calls, their states and their errors.
 
 mod call;
+mod decoder;
 mod failure;
 mod handled_events;
 mod registration;
@@ -11,6 +12,7 @@ pub use call::{
     Answer, Call, CallError, CallRegistration, Lookup, OnUnknown, Request, RequestError,
     RequestResult,
 };
+pub use decoder::EventDecoder;
 pub(crate) use failure::Refusal;
 pub use failure::{Classify, FailureKind, HandlerError};
 pub use registration::{

@@ -13,6 +13,8 @@ use crate::store::{
     Backend, CallRow, Claim, Error, FlowEvent, LogContent, LogRequest, Receipt, ShardSet,
     Subscription,
 };
+#[cfg(feature = "contracts")]
+use crate::store::{ConsumerList, payloads::StoredPayload};
 use crate::unit_of_work::Outbox;
 
 const READING_INBOX: &str = "reading the consumer's inbox";
@@ -63,6 +65,10 @@ pub(crate) trait Reader: Debug + Send + Sync {
     async fn consumer_group(&self) -> Result<Option<String>, Error>;
     /// Which of these messages the consumer has handled or parked.
     async fn received(&self, consumer: &str, ids: &[Uuid]) -> Result<Received, Error>;
+    #[cfg(feature = "contracts")]
+    async fn consumer_list(&self) -> Result<ConsumerList>;
+    #[cfg(feature = "contracts")]
+    async fn payload_page(&self, table: &str, before: i64) -> Result<Vec<StoredPayload>>;
 }
 
 /// Calls a method of the store on a connection of the pool.
@@ -186,5 +192,15 @@ impl<DB: Backend> Reader for Outbox<DB> {
             ids.insert(receipt.message_id.as_uuid());
         }
         Ok(received)
+    }
+
+    #[cfg(feature = "contracts")]
+    async fn consumer_list(&self) -> Result<ConsumerList> {
+        read!(self, consumer_list())
+    }
+
+    #[cfg(feature = "contracts")]
+    async fn payload_page(&self, table: &str, before: i64) -> Result<Vec<StoredPayload>> {
+        read!(self, payload_page(table, before))
     }
 }

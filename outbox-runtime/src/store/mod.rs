@@ -44,6 +44,8 @@ mod parked_lookup;
 mod parked_message;
 mod parked_summary;
 mod parking;
+#[cfg(feature = "contracts")]
+pub(crate) mod payloads;
 mod persist;
 mod query;
 mod relay;

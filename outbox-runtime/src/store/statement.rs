@@ -25,7 +25,10 @@ macro_rules! statements {
 statements! {
     /// The statements of the operations of [`Store`](super::Store). They take the same values and return the same
     /// columns on each database.
-    #[cfg_attr(not(feature = "testing"), allow(dead_code, reason = "some are for the test kit"))]
+    #[cfg_attr(
+        not(all(feature = "contracts", feature = "testing")),
+        allow(dead_code, reason = "some are for features")
+    )]
     pub(super) struct Statements, include_statements;
     attempt_alone attempt_begin attempt_end audit_runs audit_subjects backlog call_add call_find call_list
     call_lock call_note call_update call_wait call_wake check_objects check_server consumers_end consumers_read
@@ -45,6 +48,7 @@ statements! {
     saga_try_lock saga_undos saga_unpublished saga_wake scheduled_exists scheduled_next server_info
     status_instances status_rates status_shards testing_advance_calls testing_advance_retries
     testing_advance_sagas testing_advance_scheduled testing_calls_due testing_pending_events testing_retries_due
+    payload_page
 }
 
 pub(super) use {include_statements, statements};

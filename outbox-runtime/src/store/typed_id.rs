@@ -2,7 +2,8 @@
 ///
 /// The inner type is `String`, `i64`, `Uuid` or similar. The newtype implements `Debug`, `Display`,
 /// `FromStr`, `From`, `Eq`, `Ord`, `Hash`, serde's traits (as the inner value), and sqlx's `Type`,
-/// `Encode` and `Decode` on the databases that support the inner type.
+/// `Encode` and `Decode` on the databases that support the inner type. With the feature `schemars`,
+/// it also implements `JsonSchema` if the inner type does.
 ///
 /// ```
 /// outbox_runtime::typed_id! {
@@ -81,6 +82,8 @@ macro_rules! typed_id {
             }
         }
 
+        $crate::__id_schema!($name, $inner);
+
         impl<DB: $crate::__private::sqlx::Database> $crate::__private::sqlx::Type<DB> for $name
         where
             $inner: $crate::__private::sqlx::Type<DB>,
@@ -127,4 +130,43 @@ macro_rules! typed_id {
             "invalid id; write `typed_id! { pub struct OrderId(i64); }`, with one private field and a `;`"
         );
     };
+}
+
+/// Gives an id the schema of its inner type.
+#[cfg(feature = "schemars")]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __id_schema {
+    ($name:ident, $inner:ty) => {
+        // With `for`, an inner type without a schema is not an error.
+        impl $crate::__private::schemars::JsonSchema for $name
+        where
+            for<'any> $inner: $crate::__private::schemars::JsonSchema,
+        {
+            fn inline_schema() -> ::core::primitive::bool {
+                true
+            }
+
+            fn schema_name() -> $crate::__private::Cow<'static, ::core::primitive::str> {
+                ::core::convert::From::from(::core::stringify!($name))
+            }
+
+            fn schema_id() -> $crate::__private::Cow<'static, ::core::primitive::str> {
+                ::core::convert::From::from(::core::any::type_name::<Self>())
+            }
+
+            fn json_schema(
+                generator: &mut $crate::__private::schemars::SchemaGenerator,
+            ) -> $crate::__private::schemars::Schema {
+                generator.subschema_for::<$inner>()
+            }
+        }
+    };
+}
+
+#[cfg(not(feature = "schemars"))]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __id_schema {
+    ($name:ident, $inner:ty) => {};
 }

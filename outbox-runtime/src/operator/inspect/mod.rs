@@ -19,4 +19,6 @@ pub use services::{
     Reconciliation, Repair, ServiceError, Services, Trace, TraceStep, TracedCall, TracedSaga,
     UnreachableService,
 };
+#[cfg(feature = "contracts")]
+pub use services::{ContractCheck, ContractCheckError, PayloadCounts};
 pub use status::{CallCounts, InstanceStatus, RelayStatus, ShardStatus, Status};

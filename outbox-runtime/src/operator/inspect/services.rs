@@ -1,8 +1,10 @@
 //! Follows events through the databases of several services.
 //!
 //! `delivery.rs` decides what became of an event at each consumer. `trace.rs` uses that for one business process, and
-//! `reconcile.rs` for a time range.
+//! `reconcile.rs` for a time range. `contracts.rs` checks a release against the databases.
 
+#[cfg(feature = "contracts")]
+mod contracts;
 mod database;
 mod delivery;
 mod reconcile;
@@ -14,6 +16,8 @@ use std::time::Duration;
 
 use serde::Serialize;
 
+#[cfg(feature = "contracts")]
+pub use self::contracts::{ContractCheck, ContractCheckError, PayloadCounts};
 use self::database::Database;
 pub use self::database::ServiceError;
 pub use self::delivery::{DeliveryState, EventDelivery, PublishState, TracedCall};

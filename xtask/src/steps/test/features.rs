@@ -10,7 +10,7 @@ use crate::steps::{DENY_WARNINGS, outcome_of};
 use crate::workspace::{Workspace, command};
 
 /// Features of `outbox-runtime` without public items, so their documentation has no other links.
-const WITHOUT_DOCS: &str = "default,sqlite,postgres,kafka-tls,opentelemetry,reqwest";
+const WITHOUT_DOCS: &str = "default,sqlite,postgres,kafka-tls,opentelemetry,reqwest,schemars";
 
 pub(super) fn steps(workspace: &Workspace, policy: Policy, report: &mut Report) -> Result<()> {
     report.step("documentation", || {

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::Result;
-use outbox_servers::{DEBEZIUM, Kind, POSTGRES_VERSIONS, PYTHON, Server, command};
+use outbox_servers::{ASYNCAPI, DEBEZIUM, Kind, POSTGRES_VERSIONS, PYTHON, Server, command};
 
 use crate::cli::{Policy, TestOptions};
 use crate::install::{self, CARGO_NEXTEST, MDBOOK};
@@ -71,7 +71,14 @@ struct Listed {
     tests: &'static str,
 }
 
-const LISTED: [Listed; 3] = [
+const LISTED: [Listed; 4] = [
+    Listed {
+        folder: "asyncapi",
+        list: "tests/asyncapi/package-lock.json",
+        install: install::with_npm,
+        variable: (ASYNCAPI, "node_modules"),
+        tests: "test(/^asyncapi::slow::/)",
+    },
     Listed {
         folder: "interop",
         list: "tests/interop/requirements.txt",
@@ -287,7 +294,10 @@ fn install_postgres(folder: &Path, list: &Path) -> Result<()> {
 mod tests {
     #[test]
     fn every_npm_package_is_pinned_with_a_hash() {
-        let lock = include_str!("../../../../tests/postgres/package-lock.json");
+        let lock = concat!(
+            include_str!("../../../../tests/asyncapi/package-lock.json"),
+            include_str!("../../../../tests/postgres/package-lock.json"),
+        );
         let count = |text| lock.matches(text).count();
         assert!(count("\"node_modules/") >= 3);
         assert_eq!(count("\"node_modules/"), count("\"integrity\": \"sha512-"));

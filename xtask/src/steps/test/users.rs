@@ -13,11 +13,12 @@ use crate::tidy::list_files;
 use crate::workspace::Workspace;
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-const PACKAGES: [&str; 4] = [
+const PACKAGES: [&str; 5] = [
     "outbox-macros",
     "outbox-runtime",
     "outbox-cli",
     "outbox-personal-data",
+    "outbox-contracts",
 ];
 /// The source of the runtime in the README.
 const SOURCE: &str = r#"git = "<URL of this repository>""#;

@@ -1,0 +1,123 @@
+//! JSON Schemas of events. `parse.rs` turns one into a `model.rs`, and `compare.rs` compares two models.
+
+mod compare;
+mod difference;
+mod model;
+mod overlap;
+mod parse;
+
+use schemars::generate::SchemaSettings;
+use schemars::transform::RecursiveTransform;
+use schemars::{JsonSchema, Schema};
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value, json};
+
+pub(crate) use self::compare::compare;
+pub(crate) use self::difference::{Difference, Mismatch};
+
+/// Keywords that don't restrict values.
+const ANNOTATIONS: &[&str] = &[
+    "title",
+    "description",
+    "default",
+    "examples",
+    "deprecated",
+    "readOnly",
+    "writeOnly",
+    "$comment",
+    "$schema",
+];
+
+/// The schemas of an event type.
+#[derive(Debug)]
+pub(crate) struct Schemas {
+    pub(crate) revision: Revision,
+    /// What it writes, with the doc comments.
+    pub(crate) documented_encode: Value,
+    /// What it reads, with the doc comments.
+    pub(crate) documented_decode: Value,
+}
+
+/// What a type writes and reads. They differ because of defaults and skipped fields.
+///
+/// It has no doc comments and no Rust names, except for those of recursive types.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Revision {
+    pub(crate) encode: Value,
+    /// `None` if it equals `encode`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    decode: Option<Value>,
+}
+
+impl Revision {
+    pub(crate) fn decode(&self) -> &Value {
+        self.decode.as_ref().unwrap_or(&self.encode)
+    }
+
+    pub(crate) fn is_same(&self, other: &Self) -> bool {
+        crate::json::same(&self.encode, &other.encode)
+            && crate::json::same(self.decode(), other.decode())
+    }
+}
+
+impl Schemas {
+    pub(crate) fn of<E: JsonSchema>() -> Self {
+        // The schemas of AsyncAPI extend draft 7.
+        let decoding = SchemaSettings::draft07;
+        let encoding = || decoding().for_serialize();
+        let encode = generate::<E>(encoding(), ANNOTATIONS);
+        let decode =
+            Some(generate::<E>(decoding(), ANNOTATIONS)).filter(|decode| *decode != encode);
+        // A default can be a random id or the current time.
+        let unstable = &["default", "$schema"];
+        Self {
+            revision: Revision { encode, decode },
+            documented_encode: generate::<E>(encoding(), unstable),
+            documented_decode: generate::<E>(decoding(), unstable),
+        }
+    }
+}
+
+fn generate<E: JsonSchema>(
+    mut settings: SchemaSettings,
+    omitted: &'static [&'static str],
+) -> Value {
+    settings.inline_subschemas = true;
+    let clean = RecursiveTransform(move |schema: &mut Schema| {
+        for keyword in omitted {
+            schema.remove(*keyword);
+        }
+        if let Some(Value::Array(names)) = schema.get_mut("required") {
+            names.sort_by(|one, other| one.as_str().cmp(&other.as_str()));
+        }
+    });
+    let generator = settings.with_transform(clean).into_generator();
+    generator.into_root_schema_for::<E>().to_value()
+}
+
+/// The schema that has only this value. With it, [`compare`] also validates samples.
+pub(crate) fn of_value(value: &Value) -> Value {
+    match value {
+        Value::Object(fields) => {
+            let properties: Map<_, _> = fields
+                .iter()
+                .map(|(name, value)| (name.clone(), of_value(value)))
+                .collect();
+            json!({"type": "object", "required": Vec::from_iter(fields.keys()), "properties": properties})
+        }
+        Value::Array(values) => {
+            let is_unique = |(index, value): (usize, &Value)| {
+                !values.iter().take(index).any(|other| other == value)
+            };
+            json!({
+                "type": "array",
+                "items": Vec::from_iter(values.iter().map(of_value)),
+                "minItems": values.len(),
+                "maxItems": values.len(),
+                "uniqueItems": values.iter().enumerate().all(is_unique),
+            })
+        }
+        _ => json!({"const": value}),
+    }
+}

@@ -150,8 +150,9 @@ impl Published {
                 .into_iter()
                 .filter(is_dropped);
             violations.extend(backward.chain(unwritten).map(|one| self.of_backward(&one)));
-            let forward =
-                differences(&new.encode, old.decode()).filter(|one| one.mismatch.harms_reader());
+            let forward = differences(&new.encode, old.decode());
+            let forward = forward
+                .filter(|one| one.mismatch.harms_reader() || one.mismatch == Mismatch::Untyped);
             violations.extend(forward.map(|Difference { path, mismatch }| {
                 let (problem, remedy) = (
                     mismatch.describe(CURRENT, OLDER),

@@ -129,23 +129,32 @@ pub(crate) fn add_missing(stored: &mut Vec<Sample>, current: &[Sample]) {
     }
 }
 
-/// The [`KEYS`] that the value at a path keeps. Empty unless it is a map with an entry.
+/// The [`KEYS`] that the value at a path keeps. Empty unless it is a map, with an entry or with simple values.
 fn accepted_keys(event: &EventType, payload: &Value, path: &Path) -> String {
     let pointer = path.pointer();
-    let entries = payload.pointer(&pointer).and_then(Value::as_object);
-    let Some((_, value)) = entries.and_then(|entries| entries.iter().min_by_key(|(key, _)| *key))
-    else {
+    let Some(entries) = payload.pointer(&pointer).and_then(Value::as_object) else {
         return String::new();
     };
+    let values = match entries.iter().min_by_key(|(key, _)| *key) {
+        Some((_, value)) => vec![value.clone()],
+        None => vec![json!(1), json!("?"), json!(true)],
+    };
+    let mut results = values
+        .iter()
+        .map(|value| keys_with_value(event, payload, &pointer, value));
+    results.find(|keys| !keys.is_empty()).unwrap_or_default()
+}
+
+fn keys_with_value(event: &EventType, payload: &Value, pointer: &str, value: &Value) -> String {
     let is_kept = |key: &&str| {
         let mut changed = payload.clone();
-        if let Some(Value::Object(entries)) = changed.pointer_mut(&pointer) {
+        if let Some(Value::Object(entries)) = changed.pointer_mut(pointer) {
             entries.insert((*key).to_owned(), value.clone());
         }
         let output = event.round_trip(event.version, &changed);
         output.is_ok_and(|output| {
             output
-                .pointer(&pointer)
+                .pointer(pointer)
                 .is_some_and(|map| map.get(*key).is_some())
         })
     };

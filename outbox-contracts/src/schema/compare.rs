@@ -315,15 +315,19 @@ impl Comparison<'_> {
                 None => differences.push(unread(step)),
             }
         }
-        // A flattened map of `Value` collects the fields of other releases. It is not expected to invent any.
+        // A flattened map of `Value` usually has only the fields that a later release adds, so this is not a failure.
         let collects_unknown =
             !written.fields.is_empty() && written.rest.is_some_and(|node| self.writer.is_any(node));
         for (name, field) in &read.fields {
             let (own, step) = (written.fields.get(name), Step::Field(name.clone()));
             if field.is_required && !own.is_some_and(|own| own.is_required) {
                 differences.push(Difference::from(Mismatch::Missing).inside(step));
-            } else if own.is_none() && !collects_unknown {
+            } else if own.is_none() {
                 match written.node_of(name) {
+                    Some(_) if self.reader.is_any(field.node) => {}
+                    Some(_) if collects_unknown => {
+                        differences.push(Difference::from(Mismatch::Untyped).inside(step))
+                    }
                     Some(node) => differences.extend(self.below(step, node, field.node)),
                     // A closed object can be a map whose keys are an enum.
                     None if read.is_closed => {}

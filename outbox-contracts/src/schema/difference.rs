@@ -25,6 +25,8 @@ pub(crate) enum Mismatch {
     Converted,
     /// The reader has an optional field that the writer never writes.
     NeverWritten,
+    /// The writer can have the reader's field in a flattened map of `Value`, with any type.
+    Untyped,
     /// The reader has a keyword that the writer lacks, and whose meaning is unknown.
     Keyword(String),
     /// A schema is invalid or too large, for this reason.
@@ -73,6 +75,9 @@ impl Mismatch {
                 format!("{writer} writes an integer, which {reader} reads as a float")
             }
             Self::NeverWritten => format!("{reader} reads it, but {writer} never writes it"),
+            Self::Untyped => {
+                format!("{reader} needs its type, but {writer} has it only in a flattened map")
+            }
             Self::Keyword(name) => {
                 format!("can't compare the schema keyword `{name}` of {reader} with {writer}")
             }

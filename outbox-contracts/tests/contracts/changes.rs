@@ -139,6 +139,8 @@ fn changes() -> Vec<(Type, Type, Option<&'static str>)> {
         (two(), of::<Renamed>(r#"{"a":1,"c":"x"}"#), Some("b")),
         (two(), of::<Aliased>(optional), Some("b")),
         (two(), one(), Some("b")),
+        (two(), of::<Flat<BTreeMap<String, Value>>>(r#"{"a":1} {"a":1,"b":2}"#), Some("b")),
+        (of::<One<BTreeMap<u64, i32>>>(r#"{"a":{}} {"a":{"4294967296":1}}"#), of::<One<BTreeMap<u32, i32>>>(map), Some("a")),
         (two(), of::<NotWritten>(optional), Some("b")),
         (two(), of::<NotRead>(optional), Some("b")),
         (two(), of::<Two<String>>(r#"{"a":1,"b":"x"}"#), Some("b")),
@@ -206,6 +208,8 @@ fn no_accepted_change_loses_a_value(mut is_selected: impl FnMut() -> bool) {
     }
     // It writes a field that it ignores, which `is_compatible` takes for a changed value.
     types.remove(std::any::type_name::<NotRead>());
+    // The same for an `i32` that another type reads as a float of equal value.
+    types.remove(std::any::type_name::<One<Either<i32, f64>>>());
     let mut accepted = Vec::new();
     for old in types.values() {
         for new in types.values() {

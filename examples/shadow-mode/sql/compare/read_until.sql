@@ -1,0 +1,1 @@
+SELECT COALESCE(MAX(read_until), 0) FROM shadow_progress

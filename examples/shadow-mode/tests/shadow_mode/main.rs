@@ -1,0 +1,44 @@
+//! The comparison, the switch and the way back, on both databases.
+#![allow(
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::panic,
+    clippy::indexing_slicing,
+    unreachable_pub
+)]
+
+/// Runs each function with a new database of each kind. A first argument is the reason to ignore it on SQLite too.
+macro_rules! on_both_databases {
+    ($needs:literal: $($test:ident),+) => {
+        on_both_databases!(@each [ignore = $needs] $($test),+);
+    };
+    (@each $sqlite:tt $($test:ident),+) => {
+        mod on_sqlite {
+            $(on_both_databases!(@one $sqlite Sqlite $test);)+
+        }
+        mod on_postgres {
+            $(on_both_databases!(@one [ignore = "needs PostgreSQL"] Postgres $test);)+
+        }
+    };
+    (@one [$($attribute:meta)?] $database:ident $test:ident) => {
+        #[tokio::test]
+        $(#[$attribute])?
+        async fn $test() {
+            let database = crate::support::TestDatabase::<sqlx::$database>::new().await;
+            super::$test(&database).await;
+            database.remove().await;
+        }
+    };
+    ($($test:ident),+) => {
+        on_both_databases!(@each [] $($test),+);
+    };
+}
+
+mod report;
+mod rules;
+mod support;
+
+mod nats {
+    mod comparison;
+    mod switch;
+}

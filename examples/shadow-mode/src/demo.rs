@@ -2,25 +2,28 @@
 
 use std::time::{Duration, SystemTime};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, bail};
 use sqlx::Pool;
 use tokio::time::{sleep, timeout};
 
 use crate::compare::{Kind, Report, ReportOptions, micros, record};
 use crate::database::ShopDb;
 use crate::shop::{ItemAdded, Mode, Shop};
-use crate::streams::DIRECT_STREAM;
+use crate::streams::{DIRECT_STREAM, NAMESPACE};
 
+const EVENTS: u32 = 100;
 const ORDERS: u32 = 10;
 
 /// Runs shop, relay and recorder. Returns the report and the beginning of shadow mode.
 pub async fn run<DB: ShopDb>(pool: &Pool<DB>, broker_url: &str) -> Result<(Report, i64)> {
-    const EVENTS: u32 = 100;
+    if (DIRECT_STREAM, NAMESPACE) != ("shop-direct", "shop") {
+        bail!("the demo would publish made-up events to your streams; use `record` and `report`");
+    }
     let shop = Shop::open(pool.clone(), broker_url).await?;
     DB::create_comparison_tables(pool).await?;
     let relay = shop.relay()?.start().await?;
     let options = begin_shadow_mode(&shop).await?;
-    publish_with_differences(&shop, EVENTS).await?;
+    publish_with_differences(&shop).await?;
     let complete = async {
         loop {
             let report = Report::read(pool, &options).await?;
@@ -56,43 +59,39 @@ pub async fn begin_shadow_mode<DB: ShopDb>(shop: &Shop<DB>) -> Result<ReportOpti
     })
 }
 
-/// Publishes `events` events, at least 100. Returns kind and key of each planted difference.
-pub async fn publish_with_differences<DB: ShopDb>(
-    shop: &Shop<DB>,
-    events: u32,
-) -> Result<Vec<(Kind, String)>> {
+/// Publishes 100 events. Returns kind and key of each planted difference.
+pub async fn publish_with_differences<DB: ShopDb>(shop: &Shop<DB>) -> Result<Vec<(Kind, String)>> {
     let (mut planted, mut delayed) = (Vec::new(), String::new());
-    for number in 0..events {
+    for number in 0..EVENTS {
         let event = ItemAdded::new(&format!("order-{}", number % ORDERS), 1_000);
         let mut changed = event.clone();
         changed.item.cents += 1;
         let body = |event: &ItemAdded| event.direct_message().to_string();
-        let tenth = (number % (events / 10) == 0).then_some(number / (events / 10));
         // The mode of the commit, the direct messages, and the expected finding.
-        let (mode, messages, kind) = match tenth {
+        let (mode, messages, kind) = match number {
             // A code path that does not write to the outbox.
-            Some(1) => (Mode::Direct, vec![body(&event)], Some(Kind::Missing)),
+            10 => (Mode::Direct, vec![body(&event)], Some(Kind::Missing)),
             // A crash between commit and publishing.
-            Some(2) => (Mode::Shadow, vec![], Some(Kind::Extra)),
-            Some(3) => (Mode::Shadow, vec![body(&changed)], Some(Kind::Different)),
-            Some(4) => {
+            20 => (Mode::Shadow, vec![], Some(Kind::Extra)),
+            30 => (Mode::Shadow, vec![body(&changed)], Some(Kind::Different)),
+            40 => {
                 let messages = vec![body(&event), body(&changed)];
                 (Mode::Shadow, messages, Some(Kind::Conflicting))
             }
-            Some(5) => {
+            50 => {
                 let position = shop.publish("<html>").await?;
                 planted.push((Kind::Unreadable, format!("position {position}")));
                 (Mode::Shadow, vec![body(&event)], None)
             }
             // A slow instance publishes after later events of the order.
-            Some(6) => {
+            60 => {
                 delayed = body(&event);
                 (Mode::Shadow, vec![], Some(Kind::OutOfOrder))
             }
-            Some(9) => (Mode::Shadow, vec![body(&event), delayed.clone()], None),
+            90 => (Mode::Shadow, vec![body(&event), delayed.clone()], None),
             // A retry and other whitespace are not differences.
-            Some(7) => (Mode::Shadow, vec![body(&event), body(&event)], None),
-            Some(8) => {
+            70 => (Mode::Shadow, vec![body(&event), body(&event)], None),
+            80 => {
                 let indented = format!("{:#}\r\n", event.direct_message());
                 (Mode::Shadow, vec![indented], None)
             }

@@ -11,6 +11,9 @@ use shadow_mode::demo;
 use sqlx::Pool;
 use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
+use tracing::Level;
+use tracing_subscriber::filter::Targets;
+use tracing_subscriber::prelude::*;
 
 /// Compares the events that a service publishes directly with those of its outbox.
 #[derive(Parser)]
@@ -54,8 +57,12 @@ fn parse_time(text: &str) -> Result<i64, &'static str> {
 
 #[tokio::main]
 async fn main() -> ExitCode {
-    let log = tracing_subscriber::fmt().with_max_level(tracing::Level::WARN);
-    log.with_writer(std::io::stderr).with_ansi(false).init();
+    // The recorder logs its own failures. The adapter would add each reconnect, and the end of the demo.
+    let filter = Targets::new()
+        .with_default(Level::WARN)
+        .with_target("outbox_runtime::broker::nats::connection", Level::ERROR);
+    let log = tracing_subscriber::fmt().with_writer(std::io::stderr);
+    log.with_ansi(false).finish().with(filter).init();
     let args = Args::parse();
     let create_file = !matches!(args.command, Command::Report { .. });
     let result = match Database::connect(&args.database, create_file).await {

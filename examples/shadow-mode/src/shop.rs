@@ -13,7 +13,8 @@ use crate::compare::now;
 use crate::database::ShopDb;
 use crate::streams::{DIRECT_STREAM, Source};
 
-const DIRECT_SUBJECT: &str = "shop-direct.orders";
+/// The subject of the direct messages.
+pub const DIRECT_SUBJECT: &str = "shop-direct.orders";
 
 /// How an instance publishes. In a rolling deployment, instances have different modes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -32,9 +33,10 @@ pub(crate) struct Item {
     pub(crate) cents: i64,
 }
 
+/// An item was added to an order.
 #[domain_event(version = 1)]
 #[derive(Debug, Clone)]
-pub(crate) struct ItemAdded {
+pub struct ItemAdded {
     pub(crate) event_id: String,
     pub(crate) order_id: String,
     pub(crate) item: Item,
@@ -113,7 +115,8 @@ impl<DB: ShopDb> Shop<DB> {
 }
 
 impl ItemAdded {
-    pub(crate) fn new(order_id: &str, cents: i64) -> Self {
+    /// Creates an event with its key.
+    pub fn new(order_id: &str, cents: i64) -> Self {
         let sku = "lamp".to_owned();
         Self {
             event_id: Uuid::now_v7().to_string(),
@@ -124,7 +127,7 @@ impl ItemAdded {
     }
 
     /// The shop's own format, with the time of publishing.
-    pub(crate) fn direct_message(&self) -> Value {
+    pub fn direct_message(&self) -> Value {
         json!({
             "type": "item_added",
             "eventId": self.event_id,

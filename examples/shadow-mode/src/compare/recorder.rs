@@ -35,7 +35,7 @@ pub async fn record<DB: ComparisonDb>(pool: &Pool<DB>, broker_url: &str) -> Resu
     DB::create_comparison_tables(pool).await?;
     loop {
         let Err(error) = subscribe(pool, &*broker).await;
-        warn!("recording failed and is retried: {error:#}");
+        warn!("recording failed and is retried: {error}");
         sleep(ROUND).await;
     }
 }

@@ -7,7 +7,7 @@
     unreachable_pub
 )]
 
-/// Runs each function with a new database of each kind. A first argument is the reason to ignore it on SQLite too.
+/// Runs each function with a new database of each kind. An optional first argument names a server that all of them need.
 macro_rules! on_both_databases {
     ($needs:literal: $($test:ident),+) => {
         on_both_databases!(@each [ignore = $needs] $($test),+);

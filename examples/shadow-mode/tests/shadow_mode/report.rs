@@ -1,6 +1,6 @@
 //! Reports of rows that the tests record themselves.
 
-use shadow_mode::compare::{Kind, Recorded, Report, ReportOptions, SECOND, Verdict, now};
+use shadow_mode::compare::{Kind, Recorded, Report, ReportOptions, SECOND, now};
 
 use crate::support::{TestDatabase, TestDb, run};
 
@@ -71,8 +71,8 @@ async fn an_event_is_in_flight_until_the_recorder_has_passed_its_grace<DB: TestD
     assert_eq!(keys(&overdue), [(Kind::Missing, "a"), (Kind::Extra, "b")]);
     assert_eq!(overdue.in_flight, 0);
 
-    let late = report(db, &[copy("outbox", "a"), copy("direct", "b")], now()).await;
-    assert_eq!((late.verdict(), late.compared), (Verdict::Equal, 2));
+    let late = report(db, &[copy("outbox", "a")], now()).await;
+    assert_eq!((keys(&late), late.compared), (vec![(Kind::Extra, "b")], 1));
 }
 
 async fn only_a_current_comparison_with_events_succeeds<DB: TestDb>(db: &TestDatabase<DB>) {

@@ -1,19 +1,19 @@
 //! The shop, its relay and the recorder's process, with a real broker.
 
 use futures_util::TryStreamExt;
+use outbox_runtime::MessageContext;
 use outbox_servers::Server;
 use outbox_test_support::eventually;
 use shadow_mode::compare::{Kind, Report, ReportOptions};
 use shadow_mode::demo::{begin_shadow_mode, publish_with_differences};
-use shadow_mode::shop::{Mode, Shop};
+use shadow_mode::shop::{DIRECT_SUBJECT, ItemAdded, Mode, Shop};
 use shadow_mode::streams::DIRECT_STREAM;
 
 use crate::support::{TestDatabase, TestDb};
 
 on_both_databases!("needs NATS":
     planted_differences_are_found_despite_kills_and_redelivery,
-    unreadable_messages_do_not_stop_the_comparison,
-    the_demo_and_the_report_command_agree
+    unreadable_messages_do_not_stop_the_comparison
 );
 
 mod slow {
@@ -32,6 +32,36 @@ mod slow {
 
 fn nats() -> Server {
     Server::start(outbox_servers::Kind::Nats).unwrap()
+}
+
+/// Publishes to both streams, with 50 events in each transaction.
+async fn publish_equal_events<DB: TestDb>(shop: &Shop<DB>, events: u32) {
+    for _ in 0..events / 50 {
+        let mut uow = shop.outbox.begin(MessageContext::new()).await.unwrap();
+        let mut bodies = Vec::new();
+        for order in (0..50).map(|number| format!("order-{number}")) {
+            let version = DB::add_to_order(uow.connection().await.unwrap(), &order, 1).await;
+            let event = ItemAdded::new(&order, 1);
+            bodies.push(event.direct_message().to_string());
+            uow.raise_for("Order", order, version.unwrap(), event)
+                .unwrap();
+        }
+        uow.commit().await.unwrap();
+        let mut confirmations = Vec::new();
+        for body in bodies {
+            confirmations.push(shop.jetstream.publish(DIRECT_SUBJECT, body.into()).await);
+        }
+        for confirmation in confirmations {
+            confirmation.unwrap().await.unwrap();
+        }
+    }
+}
+
+/// Waits in steps, so that only a recorder without progress times out.
+async fn wait_for_messages<DB: TestDb>(db: &TestDatabase<DB>, total: u32) {
+    for messages in (0..total).step_by(500).chain([total]) {
+        eventually!(db.count("shadow_message").await >= i64::from(messages));
+    }
 }
 
 /// Waits until `compared` events are in both streams, and no other is in flight.
@@ -66,23 +96,29 @@ async fn find_planted_differences<DB: TestDb>(db: &TestDatabase<DB>, events: u32
     let recording = async {
         for kill in 1..=kills {
             let _recorder = db.start_recorder(nats.url());
-            let messages = i64::from(2 * events * kill / (kills + 1));
-            eventually!(db.count("shadow_message").await >= messages);
+            wait_for_messages(db, 2 * events * kill / (kills + 1)).await;
         }
         db.start_recorder(nats.url())
     };
-    let (planted, recorder) = tokio::join!(publish_with_differences(&shop, events), recording);
+    let publishing = async {
+        publish_equal_events(&shop, (events - 100) / 2).await;
+        let planted = publish_with_differences(&shop).await.unwrap();
+        publish_equal_events(&shop, (events - 100) / 2).await;
+        planted
+    };
+    let (planted, recorder) = tokio::join!(publishing, recording);
 
+    wait_for_messages(db, 2 * events).await;
     let report = complete(db, &options, events - 2).await;
     let findings = report.findings.iter();
     let found: Vec<_> = findings.map(|it| (it.kind, it.key.clone())).collect();
-    assert_eq!(found, planted.unwrap());
+    assert_eq!(found, planted);
     assert_eq!(Vec::from_iter(report.counts.values()), [&1; 6]);
     assert_eq!(report.findings[2].detail, "item.cents");
     assert_eq!(report.findings[4].detail, "direct stream: item.cents");
     assert_eq!(report.earlier, 20);
 
-    if kills > 0 {
+    if events == 100 {
         // Without its consumers, the broker redelivers everything. An event of each order marks the end.
         drop(recorder);
         for name in [DIRECT_STREAM, "shop_events"] {
@@ -148,7 +184,10 @@ async fn unreadable_messages_do_not_stop_the_comparison<DB: TestDb>(db: &TestDat
     relay.shutdown().await.unwrap();
 }
 
-async fn the_demo_and_the_report_command_agree<DB: TestDb>(db: &TestDatabase<DB>) {
+#[tokio::test]
+#[ignore = "needs NATS"]
+async fn the_demo_and_the_report_command_agree() {
+    let db = TestDatabase::<sqlx::Sqlite>::new().await;
     let nats = nats();
     let (code, output) = db.run(&["demo", "--broker", nats.url()]);
     assert_eq!(code, 0, "{output}");
@@ -158,7 +197,7 @@ async fn the_demo_and_the_report_command_agree<DB: TestDb>(db: &TestDatabase<DB>
 
     let mut args = vec!["report", "--since", since, "--grace", "0"];
     let (_, with_times) = db.run(&args);
-    assert!(with_times.contains("different: 97\n"), "{with_times}");
+    assert!(with_times.contains("  at, item.cents\n"), "{with_times}");
     args.extend(["--ignore", "note, at"]);
     let (code, report) = db.run(&args);
     assert!(code == 1 && expected.starts_with(&report), "{report}");

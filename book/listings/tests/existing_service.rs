@@ -198,7 +198,6 @@ pub struct Invoice {
     root: AggregateRoot,
 }
 
-// ANCHOR: consumer
 /// Fails if the order already has an invoice.
 #[idempotent_handler(
     consumer = "billing.issue-invoice",
@@ -233,7 +232,6 @@ fn convert(raw: &RawMessage) -> Result<Option<ForeignEvent>, BoxError> {
 fn broker_options() -> BrokerOptions {
     BrokerOptions::new().foreign(ForeignTopic::mapped("shop.orders", convert))
 }
-// ANCHOR_END: consumer
 
 #[test]
 fn an_event_of_the_old_publisher_is_converted() -> Result<(), BoxError> {

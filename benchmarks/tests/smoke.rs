@@ -18,6 +18,7 @@ fn every_section_works() {
         "begin_once",
         "change one of ten children",
         "relay, drain",
+        "log tailing",
         "handle in batches",
         "a saga step",
         "SQLite, handle",

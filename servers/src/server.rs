@@ -81,7 +81,7 @@ impl Server {
     /// Starts a server with these options.
     ///
     /// # Errors
-    /// As [`start`](Self::start). Also [`StartError::Failed`] if an option is not supported.
+    /// As [`start`](Self::start).
     pub fn start_with(kind: Kind, setup: Setup) -> Result<Self, StartError> {
         let program = match &setup.program {
             Some(program) => program.clone(),
@@ -89,9 +89,6 @@ impl Server {
         };
         let start = || -> Result<Self> {
             let recipe = recipes::of(kind);
-            if (setup.tls || setup.credentials.is_some()) && !recipe.supports_tls() {
-                bail!("TLS and credentials are not supported for {kind}");
-            }
             let folder = RunFolder::create(setup.durable)?;
             let data = folder.data();
             let certificates = setup.tls.then(|| Certificates::create(&data)).transpose()?;

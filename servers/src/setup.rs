@@ -66,7 +66,7 @@ impl Setup {
         self
     }
 
-    /// Adds a line to the configuration file of a broker.
+    /// Adds a line to the configuration file of a broker, or a setting of PostgreSQL as `name=value`.
     #[must_use]
     pub fn setting(mut self, line: &str) -> Self {
         self.settings.extend([line, "\n"]);

@@ -86,7 +86,7 @@ async fn commits(database: &Database, pool: &PgPool, count: usize, same: bool) -
             Ok(())
         }
     };
-    times.run(commit).await?;
+    times.run(Duration::from_secs(1) / RATE, commit).await?;
     stop.cancel();
     running.await?;
     times.percentiles()
@@ -114,25 +114,25 @@ async fn notifications(pool: &PgPool, count: usize) -> Result<[f64; 4]> {
             Ok(())
         }
     };
-    times.run(notify).await?;
+    times.run(Duration::from_secs(1) / RATE, notify).await?;
     listening.await??;
     times.percentiles()
 }
 
 /// When each statement started, when it returned, and when its event or notification arrived.
 #[derive(Clone)]
-struct Times(Arc<[[OnceLock<Instant>; 3]]>);
+pub(super) struct Times(Arc<[[OnceLock<Instant>; 3]]>);
 
 impl Times {
-    fn new(count: usize) -> Self {
+    pub(super) fn new(count: usize) -> Self {
         Self((0..count.max(1)).map(|_| Default::default()).collect())
     }
 
-    fn start(&self, index: usize) {
+    pub(super) fn start(&self, index: usize) {
         self.set(index, |[start, ..]| start);
     }
 
-    fn end(&self, index: usize) {
+    pub(super) fn end(&self, index: usize) {
         self.set(index, |[_, end, _]| end);
     }
 
@@ -150,11 +150,11 @@ impl Times {
     }
 
     /// Starts each statement on schedule, and waits until everything has arrived.
-    async fn run<F>(&self, statement: impl Fn(usize) -> F) -> Result<()>
+    pub(super) async fn run<F>(&self, pause: Duration, statement: impl Fn(usize) -> F) -> Result<()>
     where
         F: Future<Output = Result<()>> + Send + 'static,
     {
-        let mut schedule = interval(Duration::from_secs(1) / RATE);
+        let mut schedule = interval(pause);
         let mut running = JoinSet::new();
         for index in 0..self.0.len() {
             schedule.tick().await;
@@ -176,7 +176,7 @@ impl Times {
 
     /// The median and the 99th percentile in milliseconds, from the start and from the end of the
     /// statements.
-    fn percentiles(&self) -> Result<[f64; 4]> {
+    pub(super) fn percentiles(&self) -> Result<[f64; 4]> {
         let percentile = |from: usize, part: f64| {
             let delay = |times: &[OnceLock<Instant>; 3]| {
                 let delay = times

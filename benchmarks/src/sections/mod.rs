@@ -9,6 +9,7 @@ pub(crate) mod memory;
 mod relay;
 mod saga;
 mod sqlite;
+mod wal;
 
 use anyhow::{Result, bail};
 use futures_util::future::LocalBoxFuture;
@@ -37,6 +38,7 @@ const ALL: &[Section] = sections! {
     "instances", "four relays and one", relay::instances;
     "snapshot", "publish while an old snapshot is held", relay::snapshot;
     "latency", "from a commit to its publication", latency::run;
+    "wal", "rows of a trigger, with and without log tailing", wal::run;
     "memory", "the memory of a relay", memory::run;
     "inbox", "handle messages and duplicates", inbox::run;
     "saga", "the steps of sagas", saga::run;

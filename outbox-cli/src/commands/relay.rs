@@ -44,13 +44,71 @@ pub(crate) struct Args {
     change_routing: bool,
     #[command(flatten)]
     broker: BrokerArgs,
+    #[command(flatten)]
+    wal: WalArgs,
+}
+
+#[derive(clap::Args)]
+#[command(next_help_heading = "Log tailing")]
+struct WalArgs {
+    /// Follow the write-ahead log of PostgreSQL, to publish new rows within milliseconds
+    #[arg(long)]
+    wake_from_wal: bool,
+    /// The URL for replication; implies --wake-from-wal [default: that of the database]
+    #[arg(
+        long,
+        value_name = "URL",
+        env = "OUTBOX_WAL_URL",
+        hide_env_values = true
+    )]
+    wal_url: Option<String>,
+    /// The publication of the outbox table; implies --wake-from-wal [default: outbox_wake]
+    #[arg(long, value_name = "NAME")]
+    wal_publication: Option<String>,
+}
+
+impl WalArgs {
+    /// An empty variable counts as not set.
+    fn url(&self) -> Option<&str> {
+        self.wal_url.as_deref().filter(|url| !url.trim().is_empty())
+    }
+
+    fn is_on(&self) -> bool {
+        self.wake_from_wal || self.url().is_some() || self.wal_publication.is_some()
+    }
+
+    #[cfg(feature = "postgres-wal")]
+    fn add_to(&self, options: RelayOptions) -> Result<RelayOptions> {
+        let mut wal = outbox_runtime::relay::WalOptions::new();
+        if let Some(url) = self.url() {
+            wal = wal.url(url);
+        }
+        if let Some(name) = &self.wal_publication {
+            wal = wal.publication(name);
+        }
+        Ok(options.wake_from_wal(wal))
+    }
+
+    #[cfg(not(feature = "postgres-wal"))]
+    fn add_to(&self, _: RelayOptions) -> Result<RelayOptions> {
+        anyhow::bail!(
+            "this build has no log tailing; install the command with `--features postgres-wal`"
+        )
+    }
 }
 
 impl Args {
     pub(super) async fn run(self, session: &Session) -> Result<Severity> {
         ensure!(self.broker.validate()?, NO_BROKER);
+        // Invalid options must not change the stored routing.
+        let options = self.options()?;
+        let databases = session.databases()?;
+        ensure!(
+            self.wal.url().is_none() || databases.len() == 1,
+            "`--wal-url` is for one database; run a relay for each, or use `--wake-from-wal` without a URL"
+        );
         let mut opened = Vec::new();
-        for database in session.databases()? {
+        for database in databases {
             let open = async {
                 let outbox = database.open().await?;
                 let broker = self.open_broker(&*outbox).await?;
@@ -68,7 +126,7 @@ impl Args {
             .try_init();
         let relays = opened
             .into_iter()
-            .map(|(outbox, broker)| self.relay(outbox, broker));
+            .map(|(outbox, broker)| Self::relay(outbox, broker, options.clone()));
         try_join_all(relays).await?;
         Ok(Severity::Ok)
     }
@@ -98,14 +156,24 @@ impl Args {
         Ok(broker)
     }
 
-    async fn relay(&self, outbox: Arc<dyn Operations>, broker: Arc<dyn Broker>) -> Result<()> {
+    fn options(&self) -> Result<RelayOptions> {
         let mut options =
             RelayOptions::new().poll_interval(MIN_POLL.min(self.poll_interval), self.poll_interval);
         if let Some(rate) = self.rate_limit {
             options = options.rate_limit(rate, rate);
         }
-        // Invalid options must not change the stored routing.
+        if self.wal.is_on() {
+            options = self.wal.add_to(options)?;
+        }
         options.check()?;
+        Ok(options)
+    }
+
+    async fn relay(
+        outbox: Arc<dyn Operations>,
+        broker: Arc<dyn Broker>,
+        options: RelayOptions,
+    ) -> Result<()> {
         let span = tracing::info_span!("relay", service = outbox.service());
         if let Some(routing) = broker.routing() {
             outbox.store_relay_routing(&routing).await?;

@@ -9,6 +9,7 @@
 #[allow(dead_code, reason = "the other test program uses the rest")]
 #[path = "../cli/command.rs"]
 mod command;
+mod log_tailing;
 
 use std::process::Stdio;
 use std::time::Duration;

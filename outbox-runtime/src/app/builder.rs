@@ -244,6 +244,8 @@ impl<DB: Backend> App<DB> {
     #[cfg(feature = "testing")]
     pub(crate) fn for_tests(mut self, broker: impl Broker + 'static) -> (Outbox<DB>, Self) {
         (self.with_relay, self.debezium_slot) = (true, None);
+        #[cfg(feature = "postgres-wal")]
+        self.relay_options.wal.take();
         self.consumer_options = self.consumer_options.for_tests();
         (self.outbox.clone(), self.broker(broker))
     }

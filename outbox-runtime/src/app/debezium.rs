@@ -26,7 +26,7 @@ pub(super) async fn check<DB: Backend>(
     if !replication.is_published {
         let table = outbox.names().qualified("outbox_message");
         problems.push(Problem::new(format!(
-            "no publication covers inserts into {table}; run `CREATE PUBLICATION outbox FOR TABLE \
+            "no publication covers inserts into {table} with their payloads; run `CREATE PUBLICATION outbox FOR TABLE \
              {table} WITH (publish = 'insert')` and name it in Debezium's `publication.name`"
         )));
     }

@@ -18,6 +18,7 @@
 //!
 //! `leases.rs` shares the shards among relays, and `parking.rs` stores and retries messages that can't be
 //! published. `source.rs` decides whether the relay publishes the rows that it reads, or Debezium does.
+//! `wal.rs` wakes the reader when the write-ahead log has a commit of another writer.
 //!
 //! # Several relays
 //!
@@ -121,6 +122,8 @@ mod shard_limit;
 mod shards;
 mod size_limits;
 mod source;
+#[cfg(feature = "postgres-wal")]
+mod wal;
 
 use std::fmt;
 use std::pin::pin;
@@ -145,6 +148,8 @@ use crate::store::{Backend, Role};
 use crate::unit_of_work::{Outbox, dead_connection};
 
 pub use crate::policy::circuit_breaker::Circuit;
+#[cfg(feature = "postgres-wal")]
+pub use crate::store::WalOptions;
 pub use crate::store::{Backlog, OldestPending};
 pub use counters::RelayCounts;
 pub use options::RelayOptions;
@@ -263,6 +268,8 @@ impl<DB: Backend> Relay<DB> {
             counters: self.counters.clone(),
             is_log_changed: AtomicBool::default(),
         };
+        #[cfg(feature = "postgres-wal")]
+        let _follower = wal::start(&context);
         let engine = Engine::new(
             context,
             lease,

@@ -11,6 +11,8 @@ use crate::error::options_error::{OptionsError, check_min, check_range};
 use crate::fault::Timers;
 use crate::policy::backoff::Backoff;
 use crate::policy::retry::RetryPolicy;
+#[cfg(feature = "postgres-wal")]
+use crate::store::WalOptions;
 
 /// Options of a [`Relay`](super::Relay). The defaults suit a service with one to ten instances.
 ///
@@ -47,6 +49,8 @@ pub struct RelayOptions {
     pub(super) backlog_interval: Duration,
     retry: RetryPolicy,
     retry_by_event: HashMap<String, RetryPolicy>,
+    #[cfg(feature = "postgres-wal")]
+    pub(crate) wal: Option<WalOptions>,
 }
 
 const BATCH_SIZE: usize = 500;
@@ -77,6 +81,8 @@ impl Default for RelayOptions {
             backlog_interval: Duration::from_secs(10),
             retry: RetryPolicy::default(),
             retry_by_event: HashMap::new(),
+            #[cfg(feature = "postgres-wal")]
+            wal: None,
         }
     }
 }
@@ -150,6 +156,17 @@ impl RelayOptions {
     /// `max`.
     pub fn poll_interval(mut self, min: Duration, max: Duration) -> Self {
         (self.poll_min, self.poll_max) = (min.min(LONGEST), max.min(LONGEST));
+        self
+    }
+
+    /// Follows the write-ahead log of PostgreSQL, and reads the outbox after each commit to it. Default: off.
+    ///
+    /// Events of triggers and of writers that send no notification are then published within milliseconds. It needs
+    /// `wal_level = logical`, a role with `REPLICATION`, and a publication. While something is missing, the health names
+    /// the remedy, and the relay polls. Its replication slot is temporary, so a stopped relay retains no log.
+    #[cfg(feature = "postgres-wal")]
+    pub fn wake_from_wal(mut self, options: WalOptions) -> Self {
+        self.wal = Some(options);
         self
     }
 
@@ -236,6 +253,10 @@ impl RelayOptions {
                 self.backlog_interval,
                 MIN_BACKLOG_INTERVAL,
             ),
+            #[cfg(feature = "postgres-wal")]
+            self.wal.as_ref().and_then(WalOptions::check_publication),
+            #[cfg(feature = "postgres-wal")]
+            self.wal.as_ref().and_then(WalOptions::check_url),
         ];
         OptionsError::from_checks("relay", checks)
     }

@@ -69,6 +69,8 @@ mod testing;
 mod transaction;
 mod typed_id;
 mod value;
+#[cfg(feature = "postgres-wal")]
+mod wal;
 mod write;
 mod writers;
 
@@ -119,6 +121,8 @@ pub use parking::requests::{
 };
 pub(crate) use parking::requests::{RELAY, own_lane};
 pub use persist::{Change, CustomPersistence, Persist, RowLock, Stores};
+#[cfg(feature = "postgres-wal")]
+pub use postgres::wal::{WalError, WalMessage, WalOptions, WalStream};
 pub(crate) use relay::RowCollector;
 pub use relay::{
     Backlog, JournalEntry, LogRead, LogRequest, LogRow, OldestPending, PassedIds, RelayStore,
@@ -141,6 +145,8 @@ pub use stored_message::{LogContent, Unreadable};
 pub use testing::PendingEvent;
 pub use transaction::{ServerState, TransactionStore};
 pub use value::Value;
+#[cfg(feature = "postgres-wal")]
+pub use wal::{SlotState, WalSetup, WalStore};
 pub use write::{Due, EventRow, RowWrite, ScheduledRow, SharedColumns, WriteBatch, WriteStore};
 pub(crate) use write::{REPEATED_KEY, WriteStep, key_taken};
 pub use writers::{Snapshot, Writers, Xid};

@@ -444,6 +444,12 @@ pub trait RelayStore: Dialect {
         names: &Names,
         signals: &Signals,
     ) -> impl Future<Output = sqlx::Error> + Send;
+
+    /// The operations for following the write-ahead log, if the database has them.
+    #[cfg(feature = "postgres-wal")]
+    fn wal() -> Option<&'static dyn super::WalStore<Self>> {
+        None
+    }
 }
 
 impl<DB: Dialect> Store<DB> {

@@ -24,11 +24,6 @@ pub(crate) trait Recipe: Sync {
     /// Finds the program. The error says what is missing.
     fn find(&self) -> Result<PathBuf>;
 
-    /// Whether [`Setup::tls`] and [`Setup::credentials`] are supported.
-    fn supports_tls(&self) -> bool {
-        true
-    }
-
     /// Creates the data before the first start.
     fn prepare(&self, _site: &Instance) -> Result<()> {
         Ok(())

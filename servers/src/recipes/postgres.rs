@@ -1,7 +1,7 @@
 //! PostgreSQL.
 
-use std::fs;
-use std::os::unix::fs::chown;
+use std::fs::{self, Permissions};
+use std::os::unix::fs::{PermissionsExt, chown};
 use std::os::unix::process::CommandExt;
 use std::path::PathBuf;
 use std::process::Command;
@@ -46,15 +46,16 @@ impl Recipe for Postgres {
             .context("programs `postgres` and `initdb` not found")
     }
 
-    fn supports_tls(&self) -> bool {
-        false
-    }
-
     fn prepare(&self, instance: &Instance) -> Result<()> {
         let owner = owner()?;
         if let Some((user, group)) = owner {
             chown(&instance.folder, Some(user), Some(group))?;
         }
+        let credentials = instance.setup.credentials.as_ref();
+        let (user, method) = match credentials {
+            Some((user, _)) => (user.as_str(), "scram-sha-256"),
+            None => ("postgres", "trust"),
+        };
         let mut command;
         if let Some(port) = instance.setup.primary {
             command = Command::new(instance.tool("pg_basebackup"));
@@ -63,14 +64,33 @@ impl Recipe for Postgres {
                 .args(["--checkpoint=fast", "--write-recovery-conf"]);
         } else {
             command = Command::new(instance.program.with_file_name("initdb"));
-            command.args(["--auth=trust", "--encoding=UTF8", "--no-locale"]);
+            command.args(["--encoding=UTF8", "--no-locale"]);
+            command.arg(format!("--auth={method}"));
+            if let Some((_, password)) = credentials {
+                command
+                    .arg("--pwfile")
+                    .arg(instance.write("password", password)?);
+            }
         }
         run_as(&mut command, owner);
         command
             .current_dir(&instance.folder)
-            .args(["--username=postgres", "--no-sync", "--pgdata"])
+            .args(["--username", user, "--no-sync", "--pgdata"])
             .arg(data(instance));
-        capture(&mut command).map(drop)
+        capture(&mut command)?;
+        if let Some(certificates) = &instance.certificates {
+            // PostgreSQL refuses a key that other users can read.
+            fs::set_permissions(&certificates.key, Permissions::from_mode(0o600))?;
+            let (user, group) = owner.unzip();
+            chown(&certificates.key, user, group)?;
+            let client = match instance.setup.client_certificate {
+                true => "clientcert=verify-ca",
+                false => "",
+            };
+            let rule = format!("hostssl all all 127.0.0.1/32 {method} {client}\n");
+            instance.write("data/pg_hba.conf", &rule)?;
+        }
+        Ok(())
     }
 
     fn launch(&self, instance: &Instance, processes: &mut Vec<Process>) -> Result<()> {
@@ -87,7 +107,24 @@ impl Recipe for Postgres {
         command
             .args(["-p", &instance.port.to_string()])
             .args(["-clisten_addresses=127.0.0.1", "-cunix_socket_directories="])
-            .args(settings);
+            .args(settings)
+            .args(
+                instance
+                    .setup
+                    .settings
+                    .lines()
+                    .map(|line| format!("-c{line}")),
+            );
+        if let Some(certificates) = &instance.certificates {
+            command.arg("-cssl=on");
+            for (name, file) in [
+                ("ca", &certificates.ca),
+                ("cert", &certificates.certificate),
+                ("key", &certificates.key),
+            ] {
+                command.arg(format!("-cssl_{name}_file={}", file.display()));
+            }
+        }
         processes.push(instance.spawn(command, "postgres")?);
         Ok(())
     }
@@ -96,7 +133,9 @@ impl Recipe for Postgres {
     fn is_ready(&self, instance: &Instance) -> bool {
         // Length, protocol version 3.0, user.
         let login = b"\0\0\0\x17\0\x03\0\0user\0postgres\0\0";
-        ports::request(instance.port, login, |answer| !answer.is_empty()).starts_with(b"R")
+        let answer = ports::request(instance.port, login, |answer| !answer.is_empty());
+        // A server that accepts only TLS refuses the login with this code.
+        answer.starts_with(b"R") || answer.windows(6).any(|field| field == b"C28000")
     }
 
     fn url(&self, instance: &Instance) -> String {

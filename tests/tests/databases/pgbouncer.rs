@@ -8,13 +8,18 @@ use std::process::Stdio;
 use outbox_runtime::App;
 use outbox_runtime::broker::InProcessBroker;
 use outbox_runtime::prelude::*;
-use outbox_servers::command;
+use outbox_runtime::relay::WalOptions;
+use outbox_servers::{Setup, command};
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, postgres, quick};
+use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, postgres, quick};
 use sqlx::postgres::{PgConnectOptions, PgPoolOptions};
 use sqlx::{ConnectOptions, PgPool, Postgres};
 use tempfile::TempDir;
 use tokio::process::{Child, Command};
+
+use crate::log_tailing::support::{
+    SLOTS, assert_publishes, reason_with, start_prepared, tailing, wait_for_stream,
+};
 
 typed_id! { pub struct PageId(i64); }
 
@@ -158,6 +163,37 @@ async fn an_app_works_in_transaction_mode_with_prepared_statements() {
     );
     let settings = "pool_mode = transaction\nmax_prepared_statements = 100";
     works_with(program, settings).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PgBouncer"]
+async fn log_tailing_works_through_a_pooler_or_names_it() {
+    const FORWARDS_REPLICATION: (u32, u32) = (1, 23);
+    let (program, version) = installed().await;
+    let (_server, fixture) = start_prepared(Setup::default()).await;
+    for ignored in ["", ",replication"] {
+        let settings = format!(
+            "pool_mode = session\ndefault_pool_size = 50\nignore_startup_parameters = extra_float_digits{ignored}"
+        );
+        let pooler = PgBouncer::start(program.clone(), &fixture.url, &settings);
+        let outbox = Outbox::new("test", pooler.pool().await);
+        let publisher = RecordingPublisher::new();
+        let relay = RunningRelay::start_with(&outbox, &publisher, tailing());
+        if version < FORWARDS_REPLICATION {
+            reason_with(&relay.health, "`--wal-url` to PostgreSQL itself").await;
+        } else {
+            wait_for_stream(&fixture, &relay.health).await;
+        }
+        relay.stop().await;
+        fixture.wait_for(SLOTS, 0).await;
+
+        let direct = tailing().wake_from_wal(WalOptions::new().url(&fixture.url));
+        let relay = RunningRelay::start_with(&outbox, &publisher, direct);
+        wait_for_stream(&fixture, &relay.health).await;
+        assert_publishes(&fixture, &publisher).await;
+        relay.stop().await;
+        fixture.wait_for(SLOTS, 0).await;
+    }
 }
 
 /// Many units of work at once, each with its effect once.

@@ -12,6 +12,8 @@ use outbox_servers::{Kind, POSTGRES_VERSIONS, Server, Setup};
 use outbox_tests::{Fixture, RecordingPublisher, RunningRelay};
 use sqlx::{PgPool, Postgres};
 
+use crate::log_tailing::support::{PUBLISH_ALL_COLUMNS, tailing};
+use crate::log_tailing::survives_a_dropped_publication;
 use crate::notes::{NoteId, NoteTaken, app, create_notes, problems, take_note, wait_for_filed};
 
 /// Starts a server of this version.
@@ -67,6 +69,15 @@ async fn events_are_published_and_handled(version: u32) {
     relays_and_parks(&fixture).await;
     handles_and_parks(&fixture).await;
     removes(&fixture).await;
+    follows_the_log(&fixture).await;
+}
+
+async fn follows_the_log(fixture: &Fixture<Postgres>) {
+    fixture.run_sql(PUBLISH_ALL_COLUMNS).await;
+    let publisher = RecordingPublisher::new();
+    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, tailing());
+    survives_a_dropped_publication(fixture, &publisher, &relay).await;
+    relay.stop().await;
 }
 
 /// A message that the broker refuses is parked, and published once an operator says so.

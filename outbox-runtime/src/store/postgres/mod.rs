@@ -15,4 +15,6 @@ mod relay;
 mod retention;
 mod schedule;
 mod user_tables;
+#[cfg(feature = "postgres-wal")]
+pub(super) mod wal;
 mod write;

@@ -149,6 +149,11 @@ impl RelayStore for Postgres {
         let _ = tokio::time::timeout(Duration::from_secs(5), own.close()).await;
         error
     }
+
+    #[cfg(feature = "postgres-wal")]
+    fn wal() -> Option<&'static dyn crate::store::WalStore<Self>> {
+        Some(&super::wal::PostgresWal)
+    }
 }
 
 async fn listen_on(own: &Pool<Postgres>, names: &Names, signals: &Signals) -> sqlx::Error {

@@ -39,7 +39,7 @@ pub(super) fn steps(workspace: &Workspace, policy: Policy, report: &mut Report) 
             "outbox-cli",
             "--each-feature",
         ]);
-        hack.args(["--include-features", "sqlite,postgres"]);
+        hack.args(["--include-features", "sqlite,postgres,postgres-wal"]);
         outcome_of(hack.args(DENY_WARNINGS).current_dir(&workspace.root))
     })?;
     // In a build of the workspace, other packages enable the databases.

@@ -12,6 +12,8 @@ SELECT
         JOIN pg_namespace AS namespace ON namespace.nspname = published.schemaname
         JOIN pg_class AS class ON class.relnamespace = namespace.oid AND class.relname = published.tablename
         WHERE publication.pubinsert AND class.oid = to_regclass($2)
+          -- A publication that only wakes relays has no payloads. PostgreSQL 14 has no `attnames`.
+          AND coalesce(to_jsonb(published) -> 'attnames' ? 'payload', true)
     ),
     left(pg_walfile_name(pg_current_wal_lsn()), 8),
     coalesce((SELECT total_txns FROM pg_stat_replication_slots WHERE slot_name = $1), 0)

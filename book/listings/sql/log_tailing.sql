@@ -1,0 +1,3 @@
+-- ANCHOR: publication
+CREATE PUBLICATION outbox_wake FOR TABLE outbox_message (id) WITH (publish = 'insert');
+-- ANCHOR_END: publication

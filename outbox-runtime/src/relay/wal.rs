@@ -1,0 +1,285 @@
+//! Wakes the relay when the write-ahead log has a commit to the outbox.
+//!
+//! It only sends [`Signal::Events`]. The relay reads the table and polls as it does without it, so a failure here delays
+//! events and can't lose any. Each connection has a temporary slot of its own.
+
+use std::convert::Infallible;
+use std::pin::pin;
+use std::time::Duration;
+
+use tokio::sync::mpsc;
+use tokio::time::{Instant, sleep, timeout};
+use tokio_util::task::AbortOnDropHandle;
+use tracing::Instrument;
+use uuid::Uuid;
+
+use super::context::Context;
+use crate::error::error_text;
+use crate::health::HealthHandle;
+use crate::policy::backoff::Backoff;
+use crate::store::{
+    Backend, Error, Signal, SlotState, Snapshot, WalError, WalMessage, WalOptions, WalSetup,
+    WalStore, WalStream, Xid,
+};
+use crate::unit_of_work::Outbox;
+
+const PROBLEM: &str = "the relay does not follow the write-ahead log, and only polls";
+const SLOT_WAITS: &str = "its replication slot waits for open transactions; end those with the oldest `backend_xid` \
+                          in `pg_stat_activity`, and those in `pg_prepared_xacts`";
+
+/// Number of heartbeats and of checks of the setup in one `lease`.
+const CHECKS_PER_LEASE: u32 = 3;
+/// The server waits this many times as long for the relay as the relay waits for the server.
+const SERVER_PATIENCE: u32 = 4;
+/// The pauses between the queries whether commits are visible.
+const MIN_VISIBILITY_PAUSE: Duration = Duration::from_millis(10);
+const MAX_VISIBILITY_PAUSE: Duration = Duration::from_millis(100);
+/// Maximum number of commits that wait for such a query. Further ones are signalled only once.
+const MAX_UNCHECKED: usize = 4_096;
+
+/// Follows the log, if the options say so, until the handle is dropped.
+pub(super) fn start<DB: Backend>(context: &Context<DB>) -> Option<AbortOnDropHandle<()>> {
+    let options = context.options.wal.clone()?;
+    let Some(store) = DB::wal() else {
+        report(&context.health, &WalError::Unsupported.to_string());
+        return None;
+    };
+    let follower = WalFollower {
+        store,
+        options,
+        outbox: context.outbox.clone(),
+        health: context.health.clone(),
+        backoff: context.options.backoff,
+        interval: context.options.lease / CHECKS_PER_LEASE,
+        timeout: context.options.lease_duration(),
+        slot: String::new(),
+        problem: None,
+    };
+    let task = follower.run(context.instance).in_current_span();
+    Some(AbortOnDropHandle::new(tokio::spawn(task)))
+}
+
+fn report(health: &HealthHandle, reason: &str) {
+    tracing::warn!(%reason, "{PROBLEM}");
+    health.degrade(PROBLEM, format!("{PROBLEM}: {reason}"));
+}
+
+struct WalFollower<DB: Backend> {
+    store: &'static dyn WalStore<DB>,
+    options: WalOptions,
+    outbox: Outbox<DB>,
+    health: HealthHandle,
+    backoff: Backoff,
+    /// The time between two heartbeats, and between two checks of the setup.
+    interval: Duration,
+    /// A connection that is silent for this time is dead.
+    timeout: Duration,
+    /// The name of the current slot.
+    slot: String,
+    /// The problem in the health.
+    problem: Option<String>,
+}
+
+impl<DB: Backend> WalFollower<DB> {
+    /// Reconnects after each failure.
+    async fn run(mut self, instance: Uuid) {
+        let mut failures = 0_u32;
+        for attempt in 1_u64.. {
+            // The server may still have the slot of a dead connection.
+            self.slot = format!("outbox_wake_{}_{attempt}", instance.simple());
+            let start = Instant::now();
+            let Err(error) = self.follow().await;
+            if self.problem.is_none() && start.elapsed() > self.backoff.max() {
+                failures = 0;
+            }
+            failures = failures.saturating_add(1);
+            self.degrade(error.to_string());
+            sleep(self.backoff.delay(failures)).await;
+        }
+    }
+
+    /// Follows the log with one connection.
+    async fn follow(&mut self) -> Result<Infallible, WalError> {
+        let setup = self.read_setup().await.map_err(unreadable)?;
+        require_settings(&setup)?;
+        let (pool, patience) = (self.outbox.pool(), self.timeout * SERVER_PATIENCE);
+        let connect = self.store.connect(pool, &self.options, &setup, patience);
+        let mut stream = self.in_time(connect).await?;
+        self.create_slot(&mut stream).await?;
+        require_unchanged(&setup, &self.read_setup().await.map_err(unreadable)?)?;
+        self.in_time(stream.start(&self.slot)).await?;
+
+        tracing::info!(slot = self.slot, "the relay follows the write-ahead log");
+        self.problem = None;
+        self.health.recover(PROBLEM);
+        // The stream does not have earlier commits.
+        self.signal();
+        let (commits, unchecked) = mpsc::channel(MAX_UNCHECKED);
+        tokio::select! {
+            result = self.receive(&mut stream, commits) => result,
+            result = self.watch_setup(&setup) => result,
+            never = self.signal_when_visible(unchecked) => Ok(never),
+        }
+    }
+
+    /// Waits as long as the slot waits for open transactions. Only the pool can see that, because the replication
+    /// connection is silent.
+    async fn create_slot(&mut self, stream: &mut WalStream) -> Result<(), WalError> {
+        let slot = self.slot.clone();
+        let mut created = pin!(stream.create_slot(&slot));
+        let mut last_seen = Instant::now();
+        while last_seen.elapsed() < self.timeout {
+            let check = async {
+                sleep(self.interval).await;
+                self.read_setup().await
+            };
+            let setup = tokio::select! {
+                result = &mut created => return result,
+                setup = check => setup,
+            };
+            if setup.is_ok_and(|setup| setup.slot == SlotState::Waiting) {
+                last_seen = Instant::now();
+                self.degrade(SLOT_WAITS.to_owned());
+            }
+        }
+        Err(WalError::Timeout(self.timeout))
+    }
+
+    /// Signals commits, and confirms the stream with each heartbeat.
+    async fn receive(
+        &self,
+        stream: &mut WalStream,
+        commits: mpsc::Sender<Xid>,
+    ) -> Result<Infallible, WalError> {
+        let mut heartbeat = pin!(sleep(self.interval));
+        let mut last_message = Instant::now();
+        loop {
+            tokio::select! {
+                message = stream.receive() => {
+                    last_message = Instant::now();
+                    match message? {
+                        WalMessage::Commit(transaction) => {
+                            self.signal();
+                            let _full = commits.try_send(transaction);
+                        }
+                        WalMessage::ReplyRequested => self.in_time(stream.confirm(false)).await?,
+                        WalMessage::Other => {}
+                    }
+                }
+                () = &mut heartbeat => {
+                    if last_message.elapsed() >= self.timeout {
+                        return Err(WalError::Timeout(self.timeout));
+                    }
+                    self.in_time(stream.confirm(true)).await?;
+                    heartbeat.as_mut().reset(Instant::now() + self.interval);
+                }
+            }
+        }
+    }
+
+    /// The stream does not report that the publication has lost the table, or that the pool has another server.
+    async fn watch_setup(&self, first: &WalSetup) -> Result<Infallible, WalError> {
+        loop {
+            sleep(self.interval).await;
+            // A busy pool is no reason to end a stream that works.
+            if let Ok(setup) = self.read_setup().await {
+                require_unchanged(first, &setup)?;
+            }
+        }
+    }
+
+    /// Signals commits again when they are visible. The log has a commit before that: for a moment, or for as long as
+    /// the commit waits for a synchronous standby.
+    async fn signal_when_visible(&self, mut commits: mpsc::Receiver<Xid>) -> Infallible {
+        let mut invisible = Vec::new();
+        let mut pause = MIN_VISIBILITY_PAUSE;
+        loop {
+            if invisible.is_empty() {
+                invisible.extend(commits.recv().await);
+            }
+            sleep(pause).await;
+            while let Ok(transaction) = commits.try_recv() {
+                invisible.push(transaction);
+            }
+            let before = invisible.len();
+            match self.read_snapshot().await {
+                Ok(Some(snapshot)) => invisible.retain(|&xid| snapshot.is_in_progress(xid)),
+                // Polling finds their rows.
+                Ok(None) | Err(_) => invisible.clear(),
+            }
+            if invisible.len() < before {
+                self.signal();
+                pause = MIN_VISIBILITY_PAUSE;
+            } else {
+                pause = (pause * 2).min(MAX_VISIBILITY_PAUSE);
+            }
+        }
+    }
+
+    async fn read_setup(&self) -> Result<WalSetup, Error> {
+        const READING: &str = "reading the settings of replication";
+        let read = async {
+            let mut connection = self.outbox.connection().await?;
+            let (names, options) = (self.outbox.names(), &self.options);
+            let read = self
+                .store
+                .setup(&mut connection, names, options, &self.slot);
+            read.await.map_err(Error::database(READING))
+        };
+        self.outbox.in_time(self.timeout, READING, read).await
+    }
+
+    async fn read_snapshot(&self) -> Result<Option<Snapshot>, Error> {
+        const QUERYING: &str = "querying open transactions";
+        let query = async {
+            let mut connection = self.outbox.connection().await?;
+            let query = self.store.snapshot(&mut connection);
+            query.await.map_err(Error::database(QUERYING))
+        };
+        self.outbox.in_time(self.timeout, QUERYING, query).await
+    }
+
+    async fn in_time<T>(
+        &self,
+        step: impl Future<Output = Result<T, WalError>>,
+    ) -> Result<T, WalError> {
+        let result = timeout(self.timeout, step).await;
+        result.unwrap_or(Err(WalError::Timeout(self.timeout)))
+    }
+
+    /// Each relay has its own stream, so other processes are not notified.
+    fn signal(&self) {
+        self.outbox.inner.signals.send(Signal::Events);
+    }
+
+    /// Logs a problem only when it changes, because a missing setting can last for days.
+    fn degrade(&mut self, reason: String) {
+        if self.problem.as_ref() != Some(&reason) {
+            report(&self.health, &reason);
+            self.problem = Some(reason);
+        }
+    }
+}
+
+fn unreadable(error: Error) -> WalError {
+    WalError::Setup(vec![error_text::of_error(&error)])
+}
+
+fn require_settings(setup: &WalSetup) -> Result<(), WalError> {
+    match setup.problems.is_empty() {
+        true => Ok(()),
+        false => Err(WalError::Setup(setup.problems.clone())),
+    }
+}
+
+/// Checks that a stream that began with `first` still has the commits of the outbox.
+fn require_unchanged(first: &WalSetup, setup: &WalSetup) -> Result<(), WalError> {
+    require_settings(setup)?;
+    if setup.slot == SlotState::Missing {
+        return Err(WalError::OtherDatabase);
+    }
+    match setup.table == first.table {
+        true => Ok(()),
+        false => Err(WalError::TableReplaced),
+    }
+}

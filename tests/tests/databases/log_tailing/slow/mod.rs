@@ -1,0 +1,3 @@
+mod connections;
+mod setup;
+mod stream;

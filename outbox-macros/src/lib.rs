@@ -295,12 +295,22 @@ pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `shared_key` | Events of other types are meant to have the same key, so that only the first one has an effect. | off |
 /// | `versions = 1..=2` | The schema versions that this handler accepts. Another handler can accept the others. | all that the event's type can decode |
 /// | `timeout = "30s"` | The timeout of an attempt, with the unit `ms`, `s`, `m`, `h` or `d`. Then the handler is cancelled, and the message is retried. `timeout = none` turns it off. | 5 minutes |
+/// | `sequence(of = "{event.device_id}", late = skip)` | Checks the order of the messages of each stream, see below. Needs the feature `sequences`. | no check |
+/// | `expires_after = "10m"` | Skips a message that is older, by the database's clock. Needs the feature `sequences`. | no limit |
 /// | `after = charge` | An [external call](macro@external_call) that is made first. Its `Answer` can be the third argument. | none |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
 /// Placeholders of the key: `{message_id}`, `{correlation_id}`, `{causation_id}`,
 /// `{aggregate_id}`, `{aggregate_type}`, `{event_type}`, `{schema_version}`, `{sequence}`, and fields of
 /// the event such as `{event.order_id}` or `{event.address.city}`. Write `{{` and `}}` for literal braces.
+///
+/// | key in `sequence(..)` | meaning | default |
+/// |---|---|---|
+/// | `of = "{event.device_id}"` | The stream of a message, with the placeholders of a key. | required |
+/// | `late = skip` | What happens to a message whose number is not above that of its stream: `skip` or `dead_letter`. | required |
+/// | `number = event.entry` | The integer field with the message's number. | the aggregate's sequence |
+/// | `gap = wait` | A message is parked until the number before it has committed. Needs `number`. | gaps are allowed |
+/// | `first = 1` | The number with which a stream starts. Needs `gap`. | the first that arrives |
 ///
 /// The arguments are the event in its envelope, the unit of work, and any number of `State`s, which
 /// `App::state` sets. The database is a concrete type, or the only type parameter of the function; then

@@ -12,6 +12,7 @@ mod key;
 mod root_traits;
 mod saga;
 mod saga_checks;
+mod sequence;
 mod signature;
 mod transaction_end;
 
@@ -77,6 +78,7 @@ pub use self::saga_checks::{
     AddFieldOrCorrelateAttribute, CorrelationField, DeclaredEvent, MethodsOf, NotAnEvent,
     WithoutMethods, upcast_state,
 };
+pub use self::sequence::*;
 pub use self::signature::{
     CallOutput, CheckedType, EventArgument, HandlerOutput, StateArgument, StateValue,
     UnitOfWorkArgument, has_stores_bound,

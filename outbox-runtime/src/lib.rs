@@ -12,6 +12,7 @@
 //! | store children and value objects | [`macro@entity`] and [`macro@value_object`] |
 //! | answer a repeated request once | [`Outbox::begin_once`]; `axum`, with the feature of that name, has extractors |
 //! | handle events | [`macro@idempotent_handler`], [`Envelope`] and [`State`] |
+//! | skip late events, or wait for missing ones | `sequence` of [`macro@idempotent_handler`], and `sequences` for operators, with the feature of that name |
 //! | call a payment provider or another system | [`macro@external_call`], and [`external_calls`] for operators |
 //! | coordinate several steps, with timeouts and compensations | [`macro@saga`], and [`mod@saga`] for operators |
 //! | run the relay and the handlers | [`App`] |
@@ -94,6 +95,8 @@ pub use domain::{
 };
 pub use error::{options_error::OptionsError, problem::Problem};
 pub use handler::{Answer, Call, CallError, Classify, FailureKind, HandlerError, Lookup, State};
+#[cfg(feature = "sequences")]
+pub use operator::sequences;
 pub use operator::{dead_letters, external_calls, incidents, inspect, operations, republish};
 pub use outbox_macros::{
     aggregate, domain_event, entity, external_call, idempotent_handler, saga, value_object,

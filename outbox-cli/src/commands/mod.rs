@@ -12,6 +12,7 @@ mod reconcile;
 mod relay;
 mod republish;
 mod sagas;
+mod sequences;
 mod status;
 mod trace;
 
@@ -37,6 +38,9 @@ pub(crate) enum Command {
     /// List external calls with an unknown result, and settle them
     #[command(subcommand)]
     Calls(calls::Command),
+    /// List the streams of handlers with `sequence`, and move one
+    #[command(subcommand)]
+    Sequences(sequences::Command),
     /// List consumers, and end one that was removed
     #[command(subcommand)]
     Consumers(consumers::Command),
@@ -74,6 +78,7 @@ impl Command {
             Self::Messages(command) => command.run(session).await,
             Self::Sagas(command) => command.run(session).await,
             Self::Calls(command) => command.run(session).await,
+            Self::Sequences(command) => command.run(session).await,
             Self::Consumers(command) => command.run(session).await,
             Self::Reconcile(args) => args.run(session).await,
             Self::Republish(args) => args.run(session).await,

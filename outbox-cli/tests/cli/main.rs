@@ -15,5 +15,6 @@ mod order;
 mod released;
 mod repairs;
 mod replay;
+mod sequences;
 mod setup;
 mod status;

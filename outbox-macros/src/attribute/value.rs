@@ -102,6 +102,20 @@ text,
         Some(start..=end)
     }
 
+    /// The tokens in `key(...)`.
+    pub(crate) fn list(&self, diagnostics: &Diagnostics) -> Option<TokenStream> {
+        if let Value::List(group) = &self.value {
+            return Some(group.stream());
+        }
+        if !self.is_misspelled {
+            diagnostics.error(
+                self,
+                format!("invalid `{}`; write `{}`", self.key, self.example),
+            );
+        }
+        None
+    }
+
     /// The types in `key(A, B)`.
     fn types(&self, diagnostics: &Diagnostics) -> Vec<Type> {
         if !matches!(self.value, Value::List(_)) && !self.is_misspelled {

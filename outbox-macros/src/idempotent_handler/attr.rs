@@ -11,6 +11,8 @@ use crate::attribute::{Arguments, Syntax};
 use crate::diagnostics::Diagnostics;
 use crate::runtime_path::RuntimePath;
 
+use super::check::Check;
+
 const SYNTAX: Syntax = Syntax {
     attribute: "idempotent_handler",
     keys: &[
@@ -21,6 +23,8 @@ const SYNTAX: Syntax = Syntax {
         "after = charge",
         "renamed_from = \"old-name\"",
         "shared_key",
+        "sequence(of = \"{aggregate_id}\", late = skip)",
+        "expires_after = \"10m\"",
         "crate = \"::outbox_runtime\"",
     ],
     misplaced: &[
@@ -52,6 +56,7 @@ pub(super) struct HandlerAttribute {
     pub(super) timeout: Option<Duration>,
     pub(super) after: Option<Path>,
     pub(super) is_after_missing: bool,
+    pub(super) check: Option<Check>,
     pub(super) runtime: RuntimePath,
 }
 
@@ -80,6 +85,7 @@ impl HandlerAttribute {
                 argument.assigned(diagnostics, "the function of an external call")
             }),
             is_after_missing: arguments.is_missing("after"),
+            check: Check::read(&arguments, diagnostics),
             runtime: RuntimePath::resolve(string("crate").as_ref(), diagnostics),
         }
     }

@@ -1,14 +1,16 @@
 //! The generated code around a handler.
 
+use std::time::Duration;
+
 use proc_macro2::TokenStream;
 use quote::{ToTokens, quote, quote_spanned};
-use syn::Type;
 use syn::spanned::Spanned;
+use syn::{LitStr, Type};
 
 use crate::item::{error_span, unraw};
 use crate::output::{register, required_states, state_argument};
 use crate::runtime_path::RuntimePath;
-use crate::template::{access, fill};
+use crate::template::{Template, access, fill};
 
 use super::after;
 use super::model::{Database, Handler};
@@ -37,30 +39,9 @@ pub(super) fn expand(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
 }
 
 fn key(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
-    let event = &handler.signature.event;
-    let reads_event = handler
-        .template
-        .placeholders()
-        .any(|path| path.first().is_some_and(|first| first == "event"));
-    let open = reads_event.then(|| {
-        let span = error_span(event.span());
-        let runtime = runtime.at(span);
-        let decode = quote_spanned!(span=> <#event as #runtime::DomainEvent>::decode);
-        quote_spanned!(span=> let event = #runtime::open(message, #decode)?;)
-    });
-    let text = fill(
-        &handler.template,
-        &handler.literal,
-        runtime,
-        |path| match path.split_first() {
-            Some((first, rest)) if first == "event" => {
-                let fields = access(rest, &handler.literal);
-                quote!(&event.event #fields)
-            }
-            Some((first, _)) => metadata(first),
-            None => TokenStream::new(),
-        },
-    );
+    let open =
+        reads_event(&handler.template).then(|| open_event(&handler.signature.event, runtime));
+    let text = fill_from_message(&handler.template, &handler.literal, runtime);
     quote! {
         fn __key(
             message: &#runtime::Message,
@@ -69,6 +50,49 @@ fn key(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
             let key = #text;
             key.map_err(#runtime::HandlerError::permanent)
         }
+    }
+}
+
+pub(super) fn reads_event(template: &Template) -> bool {
+    template
+        .placeholders()
+        .any(|path| path.first().is_some_and(|first| first == "event"))
+}
+
+/// Decodes `message` into the variable `event`.
+pub(super) fn open_event(event: &Type, runtime: &RuntimePath) -> TokenStream {
+    let span = error_span(event.span());
+    let runtime = runtime.at(span);
+    let decode = quote_spanned!(span=> <#event as #runtime::DomainEvent>::decode);
+    quote_spanned!(span=> let event = #runtime::open(message, #decode)?;)
+}
+
+/// Fills a template from the variables `message` and `event`.
+pub(super) fn fill_from_message(
+    template: &Template,
+    literal: &LitStr,
+    runtime: &RuntimePath,
+) -> TokenStream {
+    fill(template, literal, runtime, |path| {
+        match path.split_first() {
+            Some((first, rest)) if first == "event" => {
+                let fields = access(rest, literal);
+                quote!(&event.event #fields)
+            }
+            Some((first, _)) => metadata(first),
+            None => TokenStream::new(),
+        }
+    })
+}
+
+/// An expression of the type `Option<Duration>`.
+pub(super) fn optional_duration(duration: Option<Duration>) -> TokenStream {
+    match duration {
+        Some(duration) => {
+            let (seconds, nanos) = (duration.as_secs(), duration.subsec_nanos());
+            quote!(::core::option::Option::Some(::core::time::Duration::new(#seconds, #nanos)))
+        }
+        None => quote!(::core::option::Option::None),
     }
 }
 
@@ -196,13 +220,7 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
         }
         None => default_versions(event, runtime),
     };
-    let timeout = match handler.timeout {
-        Some(limit) => {
-            let (seconds, nanos) = (limit.as_secs(), limit.subsec_nanos());
-            quote!(::core::option::Option::Some(::core::time::Duration::new(#seconds, #nanos)))
-        }
-        None => quote!(::core::option::Option::None),
-    };
+    let timeout = optional_duration(handler.timeout);
     let span = error_span(event.span());
     let at_event = runtime.at(span);
     let event_type = quote_spanned!(span=> <#event as #at_event::DomainEvent>::NAME);
@@ -214,13 +232,17 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
         }
         None => quote!(::core::option::Option::None),
     };
+    let check = handler
+        .check
+        .iter()
+        .map(|check| check.expand(event, runtime));
     let entries = match &signature.database {
         Database::Concrete(database) => {
             let span = error_span(database.span());
             let runtime = runtime.at(span);
-            quote_spanned!(span=> &[&#runtime::HandlerEntry::<#database> { call: __handle }])
+            quote_spanned!(span=> &[&#runtime::HandlerEntry::<#database> { call: __handle } #(, #check)*])
         }
-        Database::Generic(..) => quote!(#runtime::handler_entries!(__handle)),
+        Database::Generic(..) => quote!(#runtime::handler_entries!(__handle #(, #check)*)),
     };
     register(
         runtime,

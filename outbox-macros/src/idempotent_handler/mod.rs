@@ -4,6 +4,7 @@ pub(crate) mod after;
 mod attr;
 mod body;
 mod bounds;
+mod check;
 mod expand;
 mod function;
 mod model;

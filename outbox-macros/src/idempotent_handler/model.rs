@@ -8,6 +8,8 @@ use syn::{Generics, Ident, LitStr, Path, Type};
 
 use crate::template::Template;
 
+use super::check::Check;
+
 /// A valid handler.
 pub(super) struct Handler {
     pub(super) ident: Ident,
@@ -24,6 +26,8 @@ pub(super) struct Handler {
     pub(super) timeout: Option<Duration>,
     /// The external call.
     pub(super) after: Option<Path>,
+    /// The arguments `sequence` and `expires_after`.
+    pub(super) check: Option<Check>,
     pub(super) signature: Signature,
 }
 

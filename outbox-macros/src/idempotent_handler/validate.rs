@@ -33,7 +33,7 @@ pub(super) fn validate(
     let template = attribute
         .key
         .as_ref()
-        .map(|literal| (literal.clone(), key(literal, diagnostics)));
+        .map(|literal| (literal.clone(), key(literal, "{message_id}", diagnostics)));
     let Item::Fn(function) = item else {
         diagnostics.error(
             head(item),
@@ -73,6 +73,9 @@ pub(super) fn validate(
         );
     }
     let (literal, template) = template?;
+    if let Some(check) = &attribute.check {
+        check.validate_key(&literal, &template, diagnostics);
+    }
     Some(Handler {
         ident: name.clone(),
         consumer,
@@ -84,12 +87,14 @@ pub(super) fn validate(
         versions: attribute.versions.clone(),
         timeout: attribute.timeout,
         after: attribute.after.clone(),
+        check: attribute.check.clone(),
         signature: signature?,
     })
 }
 
-fn key(literal: &LitStr, diagnostics: &Diagnostics) -> Template {
-    let template = Template::read(literal, "{message_id}", diagnostics);
+/// Reads a template with the placeholders of a key. `example` is a suitable one.
+pub(super) fn key(literal: &LitStr, example: &str, diagnostics: &Diagnostics) -> Template {
+    let template = Template::read(literal, example, diagnostics);
     for path in template.placeholders() {
         let text = path.join(".");
         match path {

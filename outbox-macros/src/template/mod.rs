@@ -15,13 +15,13 @@ use crate::diagnostics::Diagnostics;
 pub(crate) use expand::{access, fill, member};
 
 /// A parsed template.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Template {
     pub(crate) parts: Vec<Part>,
 }
 
 /// A part of a template.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Part {
     Literal(String),
     /// The segments of a path such as `event.address.city`.

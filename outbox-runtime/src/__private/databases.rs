@@ -2,11 +2,11 @@
 //!
 //! Each has a type, and a macro that replaces a handler's entry with `()` if the database's feature is disabled.
 
-/// The entries of a handler that is generic over its database, one for each database.
+/// The entries of a handler that is generic over its database, one for each database, and the check of its messages.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __handler_entries {
-    ($call:ident) => {
+    ($call:ident $(, $check:expr)?) => {
         &[
             $crate::__with_sqlite!(&$crate::__private::HandlerEntry::<
                 $crate::__private::MaybeSqlite,
@@ -18,6 +18,7 @@ macro_rules! __handler_entries {
             > {
                 call: $call::<$crate::__private::MaybePostgres>,
             }),
+            $($check,)?
         ]
     };
 }

@@ -441,17 +441,17 @@ impl<DB: Backend> App<DB> {
         if self.with_consumers {
             problems.extend(self.check_handlers(handlers));
         }
-        let in_database = self.check_database(group).await;
+        let in_database = self.check_database(group.and(handlers.as_ref().ok())).await;
         problems.extend(in_database.map_err(AppError::Database)?);
         problems.sort_by_key(Problem::location);
         Ok(problems)
     }
 
-    async fn check_database(&self, group: Option<&str>) -> Result<Vec<Problem>, Error> {
+    async fn check_database(&self, own: Option<&Handlers<DB>>) -> Result<Vec<Problem>, Error> {
         if !DB::keeps_prepared_statements(self.outbox.pool()).await? {
             return Ok(vec![Problem::new(NO_PREPARED_STATEMENTS)]);
         }
-        let mut problems = checks::check_tables_of_outbox(&self.outbox, group).await?;
+        let mut problems = checks::check_tables_of_outbox(&self.outbox, own).await?;
         if problems.is_empty() && (self.with_relay || self.debezium_slot.is_some()) {
             problems = checks::check_settings(&self.outbox).await?;
             if let Some(slot) = &self.debezium_slot {

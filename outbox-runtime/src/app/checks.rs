@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use crate::error::problem::Problem;
 use crate::handler::{AggregateRegistration, EventRegistration};
-use crate::inbox::read_consumer_list;
+use crate::inbox::{Handlers, read_consumer_list};
 use crate::store::{Backend, Error};
 use crate::unit_of_work::Outbox;
 
@@ -36,21 +36,23 @@ pub(super) fn check_names() -> Vec<Problem> {
     problems
 }
 
-/// Checks the migrations of the outbox tables. If this program has the consumer `group`, it also checks that the
+/// Checks the migrations of the outbox tables. If this program consumes with `handlers`, it also checks that the
 /// tables do not belong to the consumers of another service.
 ///
 /// # Errors
 /// If the database can't be read.
 pub(super) async fn check_tables_of_outbox<DB: Backend>(
     outbox: &Outbox<DB>,
-    group: Option<&str>,
+    handlers: Option<&Handlers<DB>>,
 ) -> Result<Vec<Problem>, Error> {
     let checked = async {
         outbox.check_migrations().await?;
-        match group {
-            Some(group) => read_consumer_list(outbox, group).await.map(drop),
-            None => Ok(()),
-        }
+        let Some(handlers) = handlers else {
+            return Ok(());
+        };
+        #[cfg(feature = "sequences")]
+        crate::inbox::check_sequence_table(outbox, handlers).await?;
+        read_consumer_list(outbox, &handlers.group).await.map(drop)
     };
     match checked.await {
         Ok(()) => Ok(Vec::new()),

@@ -23,7 +23,7 @@ impl Metadata {
     /// an event that arrives as usual.
     ///
     /// A republished event arrives after newer events of its aggregate. A handler that depends on their
-    /// order can compare the [`sequence`](super::AggregateRef::sequence) with its own state.
+    /// order can let the runtime check it, with `sequence` in [its attribute](crate::idempotent_handler).
     pub fn republished_for(&self) -> Option<&str> {
         self.header(REPUBLISHED_FOR)
     }

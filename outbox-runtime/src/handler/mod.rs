@@ -5,6 +5,8 @@ mod decoder;
 mod failure;
 mod handled_events;
 mod registration;
+#[cfg(feature = "sequences")]
+mod sequence;
 mod state;
 
 pub use crate::store::AggregateRegistration;
@@ -18,4 +20,6 @@ pub use failure::{Classify, FailureKind, HandlerError};
 pub use registration::{
     EventRegistration, HandlerCall, HandlerEntry, HandlerRegistration, KeyTemplate,
 };
+#[cfg(feature = "sequences")]
+pub use sequence::{MessageCheck, SequenceRule, StreamNumber, StreamPosition};
 pub use state::{State, StateRequirement, States};

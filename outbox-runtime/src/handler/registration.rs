@@ -35,7 +35,7 @@ pub struct HandlerRegistration {
     pub template: Option<KeyTemplate>,
     /// Returns the states that the handler needs.
     pub states: fn() -> Vec<StateRequirement>,
-    /// A [`HandlerEntry`] for each database that the handler supports.
+    /// A [`HandlerEntry`] for each database that the handler supports, and the check of its messages if it has one.
     pub entries: &'static [&'static (dyn Any + Send + Sync)],
     /// The path of the function.
     pub function: &'static str,

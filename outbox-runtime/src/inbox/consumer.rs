@@ -216,6 +216,8 @@ impl<DB: Backend> Consumer<DB> {
         loop {
             let registered = async {
                 self.outbox.check_migrations().await?;
+                #[cfg(feature = "sequences")]
+                super::check_sequence_table(&self.outbox, handlers).await?;
                 announce(&self.outbox, handlers).await
             };
             let registered = self

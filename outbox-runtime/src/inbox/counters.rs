@@ -5,8 +5,8 @@ use crate::handler::HandlerRegistration;
 use crate::lock::lock;
 use crate::store::ConsumerNames;
 use crate::telemetry::metrics::{
-    BATCH_MESSAGES, DUPLICATES, HANDLER_DURATION, HANDLER_RETRIES, INBOX_DEAD, INBOX_PARKED,
-    Metric, Metrics, UNHANDLED, UNREADABLE,
+    BATCH_MESSAGES, DUPLICATES, EXPIRED, HANDLER_DURATION, HANDLER_RETRIES, INBOX_DEAD,
+    INBOX_PARKED, LATE, Metric, Metrics, UNHANDLED, UNREADABLE,
 };
 
 /// Counters of a [`Consumer`](super::Consumer) since its start.
@@ -21,6 +21,10 @@ pub struct ConsumerCounts {
     pub handled: u64,
     /// Redeliveries of messages that were handled before or are being handled.
     pub duplicates: u64,
+    /// Messages that were skipped because their stream had passed them, see `sequence` of the handler's attribute.
+    pub late: u64,
+    /// Messages that were skipped because they were older than the `expires_after` of their handler.
+    pub expired: u64,
     /// Attempts that failed and were rolled back.
     pub failed_attempts: u64,
     /// Messages that were parked because they failed, wait behind one that failed, arrived while their consumer was
@@ -80,6 +84,16 @@ impl Counters {
     pub(super) fn duplicate(&self, consumer: &str) {
         lock(&self.counts).duplicates += 1;
         self.add(&DUPLICATES, consumer);
+    }
+
+    pub(super) fn late(&self, consumer: &str) {
+        lock(&self.counts).late += 1;
+        self.add(&LATE, consumer);
+    }
+
+    pub(super) fn expired(&self, consumer: &str) {
+        lock(&self.counts).expired += 1;
+        self.add(&EXPIRED, consumer);
     }
 
     /// Records an attempt to handle a message. The metrics table lists the values of `outcome`.

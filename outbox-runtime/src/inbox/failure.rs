@@ -37,12 +37,17 @@ pub(super) struct Failure {
     pub(super) is_in_doubt: bool,
     /// The program could not decode the event. Another release may be able to.
     pub(super) is_undecodable: bool,
-    /// No program of the service has the handler any more, or the message is too late for its saga.
+    /// No program of the service has the handler any more, or the message is too late for its saga or its stream. It
+    /// is a dead letter that blocks no other message.
     pub(super) is_ended: bool,
     /// The message has crashed the process, so it is not retried, whatever the retry policy.
     pub(super) is_crash: bool,
-    /// No message of the saga can be handled now. So it keeps its place in the lane, whatever the retry policy.
-    pub(super) blocks_saga: bool,
+    /// No message of the saga can be handled now, or the message waits in the lane of its number. So it keeps its place
+    /// in the lane, whatever the retry policy.
+    pub(super) keeps_lane: bool,
+    /// The message waits for the number before it.
+    #[cfg(feature = "sequences")]
+    pub(super) early: Option<Box<super::sequence::EarlyMessage>>,
     /// The error with its causes.
     pub(super) reason: String,
 }
@@ -57,7 +62,7 @@ impl Failure {
                 error.refusal(),
                 Some(Refusal::Undecodable | Refusal::UnreadableSaga)
             ),
-            blocks_saga: matches!(
+            keeps_lane: matches!(
                 error.refusal(),
                 Some(Refusal::TooEarly | Refusal::UnreadableSaga)
             ),
@@ -139,7 +144,9 @@ impl Failure {
             is_undecodable: false,
             is_ended: false,
             is_crash: false,
-            blocks_saga: false,
+            keeps_lane: false,
+            #[cfg(feature = "sequences")]
+            early: None,
             reason: with_causes(error),
         }
     }

@@ -15,6 +15,7 @@
 //! | `pipeline/` | takes a message from its delivery to its acknowledgement |
 //! | `attempt/` | one transaction: claim the message, call the handler, commit, record the result |
 //! | `parking/` | stores a message that can't be handled now, and decides when it is retried |
+//! | `sequence/` | checks whether a message is late, early or expired |
 //! | `incidents/` | notices that the database or the broker has lost something |
 //! | `limits/` | limits how many messages, handlers and external calls run at the same time |
 //! | `handlers/` | the handlers of this program, and the consumers of all programs |
@@ -29,6 +30,7 @@ mod attempt;
 mod consumer;
 mod context;
 mod counters;
+mod effect;
 mod engine;
 mod error;
 mod failure;
@@ -43,6 +45,8 @@ mod parking;
 mod pipeline;
 mod retry;
 mod sagas;
+#[cfg(feature = "sequences")]
+mod sequence;
 mod subscription;
 mod tasks;
 
@@ -52,6 +56,8 @@ pub use counters::ConsumerCounts;
 pub use error::ConsumerError;
 pub(crate) use handlers::{Handlers, Selection};
 pub use options::{ConsumerOptions, OnUnhandled};
+#[cfg(feature = "sequences")]
+pub(crate) use sequence::check_sequence_table;
 pub(crate) use subscription::{SUBSCRIPTION, read_consumer_list, register_program};
 
 #[doc(hidden)]

@@ -18,3 +18,5 @@ mod purge;
 mod reader;
 pub mod republish;
 pub(crate) mod sagas;
+#[cfg(feature = "sequences")]
+pub mod sequences;

@@ -20,6 +20,8 @@ pub use super::purge::PurgeError;
 use super::reader::Reader;
 use super::republish::{RepublishError, RepublishRequest, Republished};
 use super::sagas::{SagaAction, SagaDetails, SagaReport, SagaSummary, SagasError};
+#[cfg(feature = "sequences")]
+use super::sequences::{SequencesError, StreamChange, StreamFilter, StreamSummary};
 use crate::broker::{Publisher, Routing};
 use crate::error::options_error::OptionsError;
 use crate::health::HealthHandle;
@@ -162,6 +164,24 @@ pub trait Operations: Reader + Debug + Send + Sync {
         action: &SagaAction,
         mode: Mode,
     ) -> Result<SagaReport, SagasError>;
+
+    /// See [`Sequences::list`](crate::sequences::Sequences::list).
+    #[cfg(feature = "sequences")]
+    async fn list_sequences(
+        &self,
+        filter: &StreamFilter,
+        limit: u32,
+    ) -> Result<Vec<StreamSummary>, SequencesError>;
+
+    /// See [`Sequences::set`](crate::sequences::Sequences::set).
+    #[cfg(feature = "sequences")]
+    async fn set_sequence(
+        &self,
+        consumer: &str,
+        stream: &str,
+        number: i64,
+        mode: Mode,
+    ) -> Result<StreamChange, SequencesError>;
 
     /// See [`Incidents::resolve`](crate::incidents::Incidents::resolve).
     async fn resolve_incident(
@@ -333,6 +353,28 @@ impl<DB: Backend> Operations for Outbox<DB> {
         mode: Mode,
     ) -> Result<SagaReport, SagasError> {
         self.sagas().change(saga, id, action, mode).await
+    }
+
+    #[cfg(feature = "sequences")]
+    async fn list_sequences(
+        &self,
+        filter: &StreamFilter,
+        limit: u32,
+    ) -> Result<Vec<StreamSummary>, SequencesError> {
+        self.sequences().list(filter, limit).await
+    }
+
+    #[cfg(feature = "sequences")]
+    async fn set_sequence(
+        &self,
+        consumer: &str,
+        stream: &str,
+        number: i64,
+        mode: Mode,
+    ) -> Result<StreamChange, SequencesError> {
+        self.sequences()
+            .change(consumer, stream, number, mode)
+            .await
     }
 
     async fn resolve_incident(

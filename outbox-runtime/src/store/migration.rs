@@ -11,6 +11,9 @@ const UPGRADE: i64 = 8;
 /// The migration that only `begin_once` needs.
 pub(crate) const REQUESTS_MIGRATION: i64 = 13;
 
+/// The migration that only handlers with `sequence` need.
+pub(crate) const SEQUENCES_MIGRATION: i64 = 14;
+
 /// A migration of the outbox tables.
 ///
 /// Apply migrations with `Outbox::migrate`, or add their SQL to your own migrations. Each one records itself in
@@ -176,7 +179,7 @@ impl<DB: MigrationStore> Store<DB> {
         let applied = self.read_applied(pool).await?;
         let is_needed = |version| match version {
             UPGRADE => applied.is_format_1,
-            REQUESTS_MIGRATION => false,
+            REQUESTS_MIGRATION | SEQUENCES_MIGRATION => false,
             _ => true,
         };
         let mut versions = DB::MIGRATIONS.iter().map(|one| one.0);
@@ -187,6 +190,22 @@ impl<DB: MigrationStore> Store<DB> {
             });
         }
         Ok(applied)
+    }
+
+    /// Checks that an optional migration is applied.
+    ///
+    /// # Errors
+    /// [`Error::NotMigrated`], and those of [`read_applied`](Self::read_applied).
+    #[cfg(feature = "sequences")]
+    pub(crate) async fn require_migration(
+        &self,
+        pool: &Pool<DB>,
+        needed: i64,
+    ) -> Result<(), Error> {
+        match self.read_applied(pool).await?.newest {
+            found if found < needed => Err(Error::NotMigrated { found, needed }),
+            _ => Ok(()),
+        }
     }
 
     /// `known` is the newest migration of this program.

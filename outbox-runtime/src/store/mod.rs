@@ -59,6 +59,8 @@ mod saga_backlog;
 mod saga_row;
 mod sagas;
 mod schedule;
+#[cfg(feature = "sequences")]
+mod sequences;
 mod signal;
 mod statement;
 mod status;
@@ -103,6 +105,8 @@ pub use mapping::{
     Output, Table, TableMapping, UniqueKey, ValueObject, ValueObjectRow, load_mapped,
 };
 pub(crate) use mapping::{MissedKey, table_of};
+#[cfg(feature = "sequences")]
+pub(crate) use migration::SEQUENCES_MIGRATION;
 pub use migration::{Applied, Migration, MigrationStore};
 pub(crate) use migration::{REQUESTS_MIGRATION, missing_migrations};
 pub(crate) use millis::{delay_millis, from_millis, millis_of_time, time_of_millis};
@@ -130,7 +134,7 @@ pub use relay::{
 };
 pub use render::{Names, NamesError};
 pub use republish::{EventCriteria, EventRequest, EventsToCopy, FoundEvent};
-pub(crate) use requests::{AnswerRow, REQUEST_TABLE, RequestRow};
+pub(crate) use requests::{AnswerRow, RequestRow};
 pub use retention::{RemovalRequest, RemovalResult, RetentionStore, RetentionTable};
 pub use row::Row;
 pub use saga_backlog::{InstanceLag, ReadyRequest, ReadyTimeout};
@@ -138,6 +142,8 @@ pub(crate) use saga_row::{EncodedEvent, PIVOT, SagaProgress, StoredTimeout, saga
 pub use saga_row::{SagaRow, SagaStatus};
 pub use sagas::{HistoryRow, SagaFilter, SagaKind};
 pub use schedule::{MovedEvents, ScheduleStore};
+#[cfg(feature = "sequences")]
+pub(crate) use sequences::{NumberedMessage, StreamKey, StreamRequest, StreamRow};
 pub use signal::{ListeningGuard, Signal, Signals};
 pub(crate) use status::{FindingRow, InstanceRow, RateRow, created_objects};
 pub use stored_message::{LogContent, Unreadable};

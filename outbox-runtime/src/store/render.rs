@@ -1,5 +1,5 @@
 /// The tables and other objects of an outbox. SQL files contain these names without schema and prefix.
-const OBJECTS: [&str; 37] = [
+const OBJECTS: [&str; 38] = [
     "outbox_migration",
     "outbox_lease",
     "outbox_lease_ended",
@@ -17,6 +17,7 @@ const OBJECTS: [&str; 37] = [
     "inbox_attempt",
     "inbox_call",
     "inbox_saga",
+    "inbox_sequence",
     "inbox_group",
     "inbox_consumer",
     "inbox_partition",

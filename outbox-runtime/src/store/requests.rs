@@ -5,7 +5,7 @@ use uuid::Uuid;
 use super::{Dialect, SqlResult, Store, Value};
 
 /// The table. Its migration is optional, so it can be missing.
-pub(crate) const REQUEST_TABLE: &str = "outbox_request";
+const REQUEST_TABLE: &str = "outbox_request";
 
 /// What identifies a request in the database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

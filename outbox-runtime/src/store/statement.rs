@@ -5,17 +5,17 @@ use super::query::Statement;
 /// Declares a struct with a [`Statement`] for each name, and a macro that creates it from the files in the folder
 /// `sql/` beside its caller. So a missing file is a compile error.
 macro_rules! statements {
-    ($(#[$attribute:meta])* $visibility:vis struct $type:ident, $include:ident; $($name:ident)*) => {
+    ($(#[$attribute:meta])* $visibility:vis struct $type:ident, $include:ident; $($(#[$cfg:meta])* $name:ident)*) => {
         $(#[$attribute])*
         $visibility struct $type<DB> {
-            $(pub(super) $name: Statement<DB>,)*
+            $($(#[$cfg])* pub(super) $name: Statement<DB>,)*
         }
 
         #[allow(unused_macros, reason = "a build can have no database")]
         macro_rules! $include {
             ($names:expr) => {
                 $type {
-                    $($name: Statement::new($names, include_str!(concat!("sql/", stringify!($name), ".sql"))),)*
+                    $($(#[$cfg])* $name: Statement::new($names, include_str!(concat!("sql/", stringify!($name), ".sql"))),)*
                 }
             };
         }
@@ -49,6 +49,13 @@ statements! {
     status_instances status_rates status_shards testing_advance_calls testing_advance_retries
     testing_advance_sagas testing_advance_scheduled testing_calls_due testing_pending_events testing_retries_due
     payload_page
+    #[cfg(feature = "sequences")] sequence_advance
+    #[cfg(feature = "sequences")] sequence_early
+    #[cfg(feature = "sequences")] sequence_list
+    #[cfg(feature = "sequences")] sequence_lock
+    #[cfg(feature = "sequences")] sequence_parked
+    #[cfg(feature = "sequences")] sequence_set
+    #[cfg(feature = "sequences")] sequence_wake
 }
 
 pub(super) use {include_statements, statements};

@@ -2,6 +2,7 @@
 
 mod commands;
 mod crates;
+mod late_events;
 mod lost_events;
 mod personal_data;
 mod read_models;

@@ -3,9 +3,10 @@ use tokio::time::Instant;
 use tracing::{Instrument, debug};
 
 use super::claim::Origin;
-use super::record::{Attempt, Effect, count_delivered};
+use super::record::{Attempt, count_delivered};
 use super::steps::{Attempts, catch_panics};
 use crate::error::error_text;
+use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
 use crate::inbox::keys::KeyedMessage;
 use crate::inbox::limits::{HandlerSlot, OpenTransaction, return_to_pool};
@@ -149,9 +150,8 @@ impl<'a, DB: Backend> Batch<'a, DB> {
         // The batch commits after all handlers.
         let progress = CommitProgress::default();
         let handle = Box::pin(async {
-            let (unit_of_work, _) = caller.call(transaction, item.keyed, origin).await?;
-            let effect = Effect::of(&unit_of_work);
-            Ok((effect, unit_of_work.into_transaction().await?))
+            let called = caller.call(transaction, item.keyed, origin).await?;
+            Ok((called.effect, called.unit_of_work.into_transaction().await?))
         });
         let handle = catch_panics(caller.limit_time(handle, item.keyed, process, &progress));
         handle.instrument(item.attempt.span.clone()).await

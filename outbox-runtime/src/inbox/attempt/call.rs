@@ -14,9 +14,12 @@ use crate::error::error_text;
 use crate::fault::{self, Point};
 use crate::handler::HandlerCall;
 use crate::inbox::context::Context;
+use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
 use crate::inbox::keys::KeyedMessage;
 use crate::inbox::limits::Limits;
+#[cfg(feature = "sequences")]
+use crate::inbox::sequence;
 use crate::store::{Backend, Error};
 use crate::unit_of_work::{
     CommitProgress, Notes, UnitOfWork, WriteTransaction, fault_point, scoped,
@@ -33,6 +36,13 @@ pub(super) struct HandlerCaller<DB: Backend> {
     running: RunningHandlers,
 }
 
+/// An attempt that only lacks its commit.
+pub(super) struct Called<DB: Backend> {
+    pub(super) unit_of_work: UnitOfWork<'static, DB>,
+    pub(super) notes: Notes,
+    pub(super) effect: Effect,
+}
+
 impl<DB: Backend> HandlerCaller<DB> {
     pub(super) fn new(
         context: &Arc<Context<DB>>,
@@ -47,13 +57,14 @@ impl<DB: Backend> HandlerCaller<DB> {
         }
     }
 
-    /// Calls the handler in a transaction that has claimed the message. The caller commits.
+    /// Calls the handler in a transaction that has claimed the message, unless it is late, early or expired. The caller
+    /// commits.
     pub(super) async fn call(
         &self,
         mut transaction: WriteTransaction<DB>,
         keyed: KeyedMessage<'_, DB>,
         origin: Origin<'_>,
-    ) -> Result<(UnitOfWork<'static, DB>, Notes), Failure> {
+    ) -> Result<Called<DB>, Failure> {
         let (handler, message) = (keyed.handler, keyed.message);
         fault_point(Point::BeforeHandle, Error::database("handling a message")).await?;
         check_republished(&self.context, &mut transaction, keyed).await?;
@@ -72,6 +83,16 @@ impl<DB: Backend> HandlerCaller<DB> {
             Origin::Delivered { .. } => (None, None),
             Origin::Parked { lane, answer } => (Some(lane), answer),
         };
+        #[cfg(feature = "sequences")]
+        if let Some(effect) =
+            sequence::check(&self.context, &mut unit_of_work, keyed, parked_in).await?
+        {
+            return Ok(Called {
+                unit_of_work,
+                notes: Notes::default(),
+                effect,
+            });
+        }
         let call = HandlerCall {
             message,
             answer,
@@ -94,7 +115,11 @@ impl<DB: Backend> HandlerCaller<DB> {
         if let Some(forgotten) = notes.forgotten.filter(|_| !unit_of_work.has_parked()) {
             forgotten.warn();
         }
-        Ok((unit_of_work, notes))
+        Ok(Called {
+            effect: Effect::of(&unit_of_work),
+            unit_of_work,
+            notes,
+        })
     }
 
     /// Runs a handler in its transaction, and cancels it at its timeout. `process` is the server process of the

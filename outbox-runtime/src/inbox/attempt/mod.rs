@@ -22,6 +22,7 @@ pub(crate) use self::batch::Batch;
 pub(crate) use self::claim::Source;
 pub(crate) use self::crashes::{CrashWatch, RunGuard, crashed};
 pub(crate) use self::loops::Loops;
-pub(crate) use self::record::{Effect, count_delivered};
+pub(crate) use self::record::count_delivered;
 pub(crate) use self::republished::check_republished;
 pub(crate) use self::steps::Attempts;
+pub(crate) use super::effect::Effect;

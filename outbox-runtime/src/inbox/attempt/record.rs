@@ -8,6 +8,7 @@ use crate::coordination::incidents::Replay;
 use crate::domain::Message;
 use crate::error::error_text;
 use crate::inbox::context::Context;
+use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::incidents::RecentCommits;
@@ -15,37 +16,6 @@ use crate::inbox::limits::HandlerSlot;
 use crate::store::Backend;
 use crate::telemetry::metrics::HANDLE_DELAY;
 use crate::telemetry::spans;
-use crate::unit_of_work::UnitOfWork;
-
-/// The result of a successful attempt.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Effect {
-    /// The handler has committed.
-    Committed,
-    /// The message was handled before.
-    Duplicate,
-    /// The message waits behind a parked one of its lane, or in the lane of its saga.
-    Parked,
-}
-
-impl Effect {
-    /// The effect of a handler that has returned.
-    pub(super) fn of<DB: Backend>(unit_of_work: &UnitOfWork<'_, DB>) -> Self {
-        match unit_of_work.has_parked() {
-            true => Self::Parked,
-            false => Self::Committed,
-        }
-    }
-
-    /// The value for spans and metrics.
-    const fn name(self) -> &'static str {
-        match self {
-            Self::Committed => "committed",
-            Self::Duplicate => "duplicate",
-            Self::Parked => "parked",
-        }
-    }
-}
 
 /// An attempt that has begun.
 pub(super) struct Attempt<'a, DB: Backend> {
@@ -103,6 +73,7 @@ impl<DB: Backend> Recorder<DB> {
                     self.commits.add_parked(handler, message, key);
                 }
             }
+            Effect::Late | Effect::Expired => self.commits.add_handled(handler, message),
             Effect::Duplicate => {}
         }
         let outcome = effect.name();
@@ -165,6 +136,8 @@ pub(crate) fn count_delivered<DB: Backend>(
                 delay.record_since(published_at);
             }
         }
+        Effect::Late => counters.late(consumer),
+        Effect::Expired => counters.expired(consumer),
         Effect::Parked => {
             counters.parked(consumer);
             context.parked.notify_one();

@@ -5,13 +5,14 @@ use futures_util::FutureExt;
 use tokio::time::Instant;
 use tracing::Instrument;
 
-use super::call::HandlerCaller;
+use super::call::{Called, HandlerCaller};
 use super::claim::{Claimed, Claims, Origin, Source};
 use super::crashes::CrashWatch;
 use super::loops::Loops;
-use super::record::{Attempt, Effect, Recorder};
+use super::record::{Attempt, Recorder};
 use crate::domain::Message;
 use crate::inbox::context::Context;
+use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::incidents::{RecentCommits, ReplayCheck};
@@ -19,9 +20,7 @@ use crate::inbox::keys::KeyedMessage;
 use crate::inbox::limits::{HandlerSlot, Limits};
 use crate::inbox::parking::Parking;
 use crate::store::{Backend, ClaimResult, ConsumerList, Error, MessageToPark, ParkResult};
-use crate::unit_of_work::{
-    AfterCommit, CommitProgress, Notes, UnitOfWork, WriteTransaction, dead_connection,
-};
+use crate::unit_of_work::{AfterCommit, CommitProgress, WriteTransaction, dead_connection};
 
 /// Makes attempts with delivered and parked messages.
 pub(crate) struct Attempts<DB: Backend> {
@@ -82,8 +81,8 @@ impl<DB: Backend> Attempts<DB> {
                 ClaimResult::First { process } => {
                     let progress = CommitProgress::default();
                     let handle = Box::pin(async {
-                        let (unit_of_work, notes) = caller.call(transaction, keyed, origin).await?;
-                        self.commit(unit_of_work, notes, origin, &progress).await
+                        let called = caller.call(transaction, keyed, origin).await?;
+                        self.commit(called, origin, &progress).await
                     });
                     return caller.limit_time(handle, keyed, process, &progress).await;
                 }
@@ -113,17 +112,16 @@ impl<DB: Backend> Attempts<DB> {
     /// Commits the unit of work of a handler, and keeps its connection if another message waits for one.
     async fn commit(
         &self,
-        unit_of_work: UnitOfWork<'static, DB>,
-        mut notes: Notes,
+        called: Called<DB>,
         origin: Origin<'_>,
         progress: &CommitProgress,
     ) -> Result<Effect, Failure> {
-        let (effect, connections) = (Effect::of(&unit_of_work), &self.limits.connections);
+        let (mut notes, connections) = (called.notes, &self.limits.connections);
         let after = match origin {
             Origin::Delivered { connected_at } => connections.after_commit(connected_at),
             Origin::Parked { .. } => AfterCommit::ReturnConnection,
         };
-        let next = unit_of_work.commit_then(after, progress).await;
+        let next = called.unit_of_work.commit_then(after, progress).await;
         let next = next.map_err(|error| {
             notes.add_error(&error);
             Failure::of_commit(error).with_notes(&notes)
@@ -131,7 +129,7 @@ impl<DB: Backend> Attempts<DB> {
         if let (Some(next), Origin::Delivered { connected_at }) = (next, origin) {
             connections.keep(next, connected_at).await;
         }
-        Ok(effect)
+        Ok(called.effect)
     }
 
     /// Parks a message behind another one of its lane.

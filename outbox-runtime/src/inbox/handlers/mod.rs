@@ -139,7 +139,7 @@ impl<DB: Backend> Handlers<DB> {
         self.by_event.is_empty()
     }
 
-    fn registrations(&self) -> impl Iterator<Item = &'static HandlerRegistration> {
+    pub(super) fn registrations(&self) -> impl Iterator<Item = &'static HandlerRegistration> {
         let handlers = self.by_event.values().flatten();
         handlers.map(|handler| handler.registration)
     }

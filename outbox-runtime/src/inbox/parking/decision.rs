@@ -104,7 +104,7 @@ pub(super) fn next_lane(
 ) -> Option<String> {
     let own_lane = own_lane(metadata.message_id);
     let continues = failure.is_ended || needs_own_lane(policy, metadata, parked);
-    (continues && !failure.blocks_saga && own_lane != lane).then_some(own_lane)
+    (continues && !failure.keeps_lane && own_lane != lane).then_some(own_lane)
 }
 
 /// A failure after which the message is a dead letter.
@@ -209,7 +209,7 @@ mod tests {
         assert!(moves(&republished("shop", "mail").metadata, &transient()));
         let mut ended = Failure::ended("mail", &metadata);
         assert!(moves(&metadata, &ended));
-        ended.blocks_saga = true;
+        ended.keeps_lane = true;
         assert!(!moves(&metadata, &ended));
     }
 }

@@ -32,7 +32,7 @@ pub(crate) struct Parking<DB: Backend> {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum StoredFailure {
     Stored,
-    /// The message is no longer parked, or was requeued.
+    /// The message is no longer parked, was requeued, or is no longer early.
     MessageGone,
 }
 
@@ -118,7 +118,7 @@ impl<DB: Backend> Parking<DB> {
             .is_some_and(|failure| needs_own_lane(policy, metadata, failure));
         let lane = is_alone.then(|| own_lane(metadata.message_id));
         let to_park = MessageToPark {
-            lane: lane.as_deref(),
+            lane: to_park.lane.or(lane.as_deref()),
             ..to_park
         };
         let store = context.store();
@@ -201,8 +201,22 @@ impl<DB: Backend> Parking<DB> {
         failure: &Failure,
     ) -> Result<StoredFailure, Error> {
         let failed = self.failed_retry(lane, taken, failure).await;
-        let transaction = self.limits.connections.begin_checked().await?;
-        self.commit_failure(transaction, lane, taken, &failed).await
+        let mut transaction = self.limits.connections.begin_checked().await?;
+        let stored = self.record_failure(&mut transaction, &failed).await?;
+        #[cfg(feature = "sequences")]
+        if let (Some(early), StoredFailure::Stored) = (&failure.early, stored)
+            && early
+                .can_run(&mut transaction, self.context.store(), &lane.consumer)
+                .await?
+        {
+            // The message stays due.
+            return transaction
+                .rollback()
+                .await
+                .map(|()| StoredFailure::MessageGone);
+        }
+        transaction.commit().await?;
+        Ok(self.report_failure(stored, lane, taken, &failed))
     }
 
     /// Like [`store_failure`](Self::store_failure), as the end of the caller's transaction.
@@ -213,13 +227,36 @@ impl<DB: Backend> Parking<DB> {
         taken: &TakenMessage,
         failed: &FailedRetry,
     ) -> Result<StoredFailure, Error> {
+        let stored = self.record_failure(&mut transaction, failed).await?;
+        transaction.commit().await?;
+        Ok(self.report_failure(stored, lane, taken, failed))
+    }
+
+    async fn record_failure(
+        &self,
+        transaction: &mut WriteTransaction<DB>,
+        failed: &FailedRetry,
+    ) -> Result<StoredFailure, Error> {
         let store = self.context.store();
         let recorded = DB::record_failed_retries(transaction.connection(), store, &[failed])
             .await
             .map_err(Error::database("recording a failed attempt"))?;
-        transaction.commit().await?;
-        if recorded == 0 {
-            return Ok(StoredFailure::MessageGone);
+        Ok(match recorded {
+            0 => StoredFailure::MessageGone,
+            _ => StoredFailure::Stored,
+        })
+    }
+
+    /// Counts a committed failure, and wakes the other releases that try the message.
+    fn report_failure(
+        &self,
+        stored: StoredFailure,
+        lane: &DueLane,
+        taken: &TakenMessage,
+        failed: &FailedRetry,
+    ) -> StoredFailure {
+        if stored == StoredFailure::MessageGone {
+            return stored;
         }
         // The failure of the other release was already counted as a dead letter.
         if taken.failed_release.is_none() {
@@ -228,7 +265,7 @@ impl<DB: Backend> Parking<DB> {
         if waits_for_release(&failed.failure) {
             self.context.outbox.signal(Signal::Parked);
         }
-        Ok(StoredFailure::Stored)
+        stored
     }
 
     fn count_failure(&self, consumer: &str, failure: &ParkedFailure) {

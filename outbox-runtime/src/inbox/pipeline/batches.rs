@@ -19,6 +19,8 @@ use crate::inbox::handlers::Handler;
 use crate::inbox::keys::KeyedMessage;
 use crate::inbox::limits::{HandlerSlot, Limits, Permit};
 use crate::inbox::parking::AttemptHistory;
+#[cfg(feature = "sequences")]
+use crate::inbox::sequence::batch_order;
 use crate::store::Backend;
 
 /// Selects the messages that share a transaction.
@@ -121,6 +123,8 @@ impl<DB: Backend> Batches<DB> {
             // The keys begin with the saga's id. So all batches lock sagas in the same order, and don't deadlock.
             together.sort_unstable_by(|one, other| one.key.cmp(&other.key));
         }
+        #[cfg(feature = "sequences")]
+        together.sort_by_cached_key(|one| batch_order(one.handler, &one.lane.current.message));
         Split {
             together,
             alone,

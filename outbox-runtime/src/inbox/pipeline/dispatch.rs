@@ -13,7 +13,7 @@ use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::limits::{HandlerSlot, Limits};
 use crate::inbox::parking::{AfterFailure, AttemptHistory, Parking};
-use crate::store::{Backend, MessageToPark, ParkResult};
+use crate::store::{Backend, MessageToPark, ParkResult, own_lane};
 
 /// Lets one recipient either handle or park a delivered message.
 ///
@@ -147,7 +147,13 @@ impl<DB: Backend> Dispatcher<DB> {
         }
         let key = handler.key(message).ok();
         let parked = parking.apply_retry_policy(consumer, &failure, None).await;
-        let to_park = MessageToPark::failed(consumer, key.as_deref(), message, &parked);
+        let lane = failure
+            .is_ended
+            .then(|| own_lane(message.metadata.message_id));
+        let to_park = MessageToPark {
+            lane: lane.as_deref(),
+            ..MessageToPark::failed(consumer, key.as_deref(), message, &parked)
+        };
         match self.park(to_park, *history).await {
             Outcome::NotParked(reason) => {
                 Outcome::NotParked(format!("{}; {reason}", failure.reason))

@@ -85,8 +85,11 @@ impl<DB: Backend> LaneRetries<DB> {
     ///
     /// Removing a message from the lane, its inbox row and its effect are one transaction. If even the failure can't be
     /// stored, it returns an error, and the message is still due. It also stays due in a stalled or paused consumer.
-    async fn retry_lane(&self, lane: DueLane, is_calling: &AtomicBool) -> Result<(), Error> {
-        let mut conflicts = 0;
+    ///
+    /// After the lane of a number, it continues with that of the next one. A stream would otherwise advance only once
+    /// for each query of the retry task.
+    async fn retry_lane(&self, mut lane: DueLane, is_calling: &AtomicBool) -> Result<(), Error> {
+        let (mut conflicts, mut is_successor) = (0, false);
         while let Some((slot, permit)) = self.limits.acquire(&lane.consumer).await {
             let Some(slot) = slot.and_then(HandlerSlot::for_retry) else {
                 self.limits.connections.return_unused().await;
@@ -99,9 +102,13 @@ impl<DB: Backend> LaneRetries<DB> {
                     if !self.remove_lane(transaction, &lane).await? {
                         // Another transaction is parking a message in it.
                         self.wait_for_others(slot, permit).await;
+                    } else if let Some(next) = lane_after(&lane.lane) {
+                        (lane.lane, is_successor) = (next, true);
+                        continue;
                     }
                     return Ok(());
                 }
+                TakeResult::Busy if is_successor => return transaction.rollback().await,
                 TakeResult::Busy => {
                     debug!(lane = lane.lane, "another instance handles the lane");
                     transaction.rollback().await?;
@@ -205,7 +212,9 @@ impl<DB: Backend> LaneRetries<DB> {
         match effect {
             Effect::Committed => self.context.counters.handled(),
             Effect::Duplicate => self.context.counters.duplicate(&retry.lane.consumer),
-            // It has moved to the lane of its saga.
+            Effect::Late => self.context.counters.late(&retry.lane.consumer),
+            Effect::Expired => self.context.counters.expired(&retry.lane.consumer),
+            // It has moved to the lane of its saga or of its number.
             Effect::Parked => {}
         }
         *retry.conflicts = 0;
@@ -325,4 +334,15 @@ impl<DB: Backend> LaneRetries<DB> {
         transaction.commit().await?;
         Ok(!gone.is_empty())
     }
+}
+
+/// The lane of the next number of a stream.
+#[cfg(feature = "sequences")]
+fn lane_after(lane: &str) -> Option<String> {
+    crate::store::StreamKey::lane_after(lane)
+}
+
+#[cfg(not(feature = "sequences"))]
+const fn lane_after(_: &str) -> Option<String> {
+    None
 }

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::Finding;
 use crate::domain::SHARDS;
-use crate::store::{Backend, Error, FindingRow, REQUEST_TABLE, created_objects, from_millis};
+use crate::store::{Backend, Error, FindingRow, created_objects, from_millis};
 use crate::unit_of_work::Outbox;
 
 /// A larger difference between the clocks is a finding.
@@ -122,18 +122,9 @@ impl<DB: Backend> Outbox<DB> {
 
     async fn check_schema(&self, missing: &[String]) -> Result<Option<Finding>, Error> {
         let migrate = format!("outbox migrate --service {}", self.service());
-        let is_optional = |name: &String| {
-            let name = name.strip_prefix(self.names().prefix());
-            name.is_some_and(|name| name.starts_with(REQUEST_TABLE))
-        };
         let (code, problem, remedy) = match self.check_migrations().await {
             Ok(()) if missing.is_empty() => return self.check_shards().await,
-            Ok(())
-                if missing.iter().all(is_optional)
-                    && !self.missing_migrations().await?.is_empty() =>
-            {
-                return self.check_shards().await;
-            }
+            Ok(()) if self.are_optional(missing).await? => return self.check_shards().await,
             Ok(()) => (
                 "missing_objects",
                 format!("missing tables or indexes: {}", missing.join(", ")),
@@ -171,6 +162,13 @@ impl<DB: Backend> Outbox<DB> {
         Ok(Some(Finding::critical(code, problem, remedy)))
     }
 
+    /// Whether these objects belong to migrations that are not applied. Those are optional if the program can start.
+    async fn are_optional(&self, objects: &[String]) -> Result<bool, Error> {
+        let migrations = self.missing_migrations().await?;
+        let is_pending = |name: &String| migrations.iter().any(|one| creates(&one.sql, name));
+        Ok(objects.iter().all(is_pending))
+    }
+
     async fn check_shards(&self) -> Result<Option<Finding>, Error> {
         let mut connection = self.connection().await?;
         let shards = self.inner.store.list_shards(&mut connection).await;
@@ -189,6 +187,12 @@ impl<DB: Backend> Outbox<DB> {
 /// Whether operators can work on tables at this older migration. Only apps, relays and incidents need the later ones.
 pub(crate) const fn supports_operators(migration: i64) -> bool {
     matches!(migration, 1 | 8 | 9 | 11)
+}
+
+/// Whether the SQL of a migration creates the object with this name.
+fn creates(sql: &str, name: &str) -> bool {
+    let mut statements = sql.lines().filter(|line| line.starts_with("CREATE "));
+    statements.any(|line| line.split([' ', '"']).any(|word| word == name))
 }
 
 fn finding((is_critical, code, problem, remedy): FindingRow) -> Finding {

@@ -23,7 +23,7 @@
 //!
 //! An event is *passed* if the consumer lacks it, but has handled or parked a later event of its aggregate. A request
 //! after its compensation is an example. [`Republished::passed`] counts them, and [`Republish::skip_passed`] leaves them
-//! out.
+//! out. Don't use it for a handler with `gap = wait`, whose stream waits for them.
 
 mod error;
 mod plan;

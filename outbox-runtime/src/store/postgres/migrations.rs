@@ -15,6 +15,11 @@ impl MigrationStore for Postgres {
         (11, "attempts", include_str!("migrations/0011_attempts.sql")),
         (12, "routing", include_str!("migrations/0012_routing.sql")),
         (13, "requests", include_str!("migrations/0013_requests.sql")),
+        (
+            14,
+            "sequences",
+            include_str!("migrations/0014_sequences.sql"),
+        ),
     ];
 
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade.sql");

@@ -102,7 +102,7 @@ metrics! {
     RELAY_PARKED_ROWS: Gauge of Count, "outbox_relay_parked_messages" ["state"],
         "Sampled: parked messages of the relay, counted up to 1,000; state: retrying, waiting, dead";
     HANDLER_DURATION: Histogram of Seconds, "outbox_inbox_handler_duration_seconds" ["consumer" "event_type" "outcome"],
-        "Duration of an attempt to handle a message, including its transaction; outcome: committed, duplicate, parked (behind another message), version_conflict, transient, permanent. A panic is transient. In a batch, it is the duration of the whole batch. Batches that are rolled back are not counted";
+        "Duration of an attempt to handle a message, including its transaction; outcome: committed, duplicate, parked (behind another message, or early), late, expired, version_conflict, transient, permanent. A panic is transient. In a batch, it is the duration of the whole batch. Batches that are rolled back are not counted";
     RUNNING_HANDLERS: Gauge of Count, "outbox_inbox_running_handlers" ["consumer"],
         "Handlers that are running in this instance";
     INBOX_CIRCUIT_STATE: Gauge of Count, "outbox_inbox_circuit_state" ["consumer"],
@@ -113,10 +113,14 @@ metrics! {
         "Number of messages in a batch, if batches are enabled; outcome: committed, rolled_back (the messages are then handled one by one)";
     DUPLICATES: Counter of Count, "outbox_inbox_duplicates_total" ["consumer"],
         "Duplicate deliveries. They have no second effect";
+    LATE: Counter of Count, "outbox_inbox_late_total" ["consumer"],
+        "Messages that were skipped because their stream had passed them, for handlers with `late = skip`";
+    EXPIRED: Counter of Count, "outbox_inbox_expired_total" ["consumer"],
+        "Messages that were skipped because they were older than the `expires_after` of their handler";
     HANDLER_RETRIES: Counter of Count, "outbox_inbox_retries_total" ["consumer"],
         "Failed attempts after which the message will be retried";
     INBOX_PARKED: Counter of Count, "outbox_inbox_parked_total" ["consumer"],
-        "Messages that were parked for a consumer: failed ones and those behind them, those that arrived while it was paused or stalled, those for another program, and those that need an external call";
+        "Messages that were parked for a consumer: failed ones and those behind them, those that arrived while it was paused or stalled, those for another program, early ones, and those that need an external call";
     INBOX_DEAD: Counter of Count, "outbox_inbox_dead_total" ["consumer"],
         "Messages that became dead letters in the inbox";
     LOOP_MESSAGES: Counter of Count, "outbox_inbox_loop_messages_total" ["consumer" "event_type"],

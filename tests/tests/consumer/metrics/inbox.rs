@@ -15,6 +15,7 @@ in_one_thread!(
     handled_messages,
     running_handlers,
     handled_batches,
+    skipped_messages,
     failed_messages,
     external_calls,
     sagas,
@@ -22,6 +23,39 @@ in_one_thread!(
     events_without_a_handler,
     messages_that_the_broker_removed
 );
+
+#[domain_event(version = 1)]
+struct Measured;
+
+#[idempotent_handler(
+    consumer = "gauge",
+    key = "{message_id}",
+    sequence(of = "{aggregate_id}", late = skip),
+    expires_after = "1h"
+)]
+async fn gauge<DB: Backend>(_: Envelope<Measured>, _: &mut UnitOfWork<'_, DB>) -> Result<()> {
+    Ok(())
+}
+
+pub async fn skipped_messages<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let recording = Recording::start();
+    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let running = Running::start(consumer(&fixture, &subscriber, &script, &["gauge"]));
+    for (sequence, hours) in [(3, 2), (4, 0), (1, 4), (2, 3)] {
+        let mut message = message(&Measured, "meter-1", sequence);
+        message.metadata.occurred_at -= time::Duration::hours(hours);
+        acknowledged(&subscriber, &message).await;
+    }
+    running.stop().await.unwrap();
+    let figures = recording.figures();
+    assert_eq!(figures.count("inbox_late_total", "consumer=gauge"), 2);
+    assert_eq!(figures.count("inbox_expired_total", "consumer=gauge"), 1);
+    for (outcome, attempts) in [("committed", 1), ("late", 2), ("expired", 1)] {
+        let labels = format!("consumer=gauge,event_type=Measured,outcome={outcome}");
+        let durations = figures.values("inbox_handler_duration_seconds", &labels);
+        assert_eq!(durations.len(), attempts);
+    }
+}
 
 pub async fn handled_messages<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {
     let recording = Recording::start();

@@ -19,6 +19,7 @@ macro_rules! every_name_is_emitted {
         relay::scheduled_events($fixture).await;
         inbox::handled_messages($fixture).await;
         inbox::handled_batches($fixture).await;
+        inbox::skipped_messages($fixture).await;
         inbox::failed_messages($fixture).await;
         inbox::handler_loops($fixture).await;
         inbox::events_without_a_handler($fixture).await;

@@ -1,0 +1,209 @@
+//! The checks of handlers with `sequence` or `expires_after`. They run in the transaction of an attempt, between the
+//! claim and the call. `rules.rs` has the decisions, without I/O.
+//!
+//! An early message moves to a lane that is named after its stream and its number. In the lane of its aggregate, the
+//! missing message would be parked behind it. It is retried like a failed message, and its predecessor makes it due.
+//!
+//! No wake-up is lost, because the row of the stream is locked by each transaction that advances the stream, parks an
+//! early message, or delays its retry.
+
+mod rules;
+
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::time::Duration;
+
+use time::OffsetDateTime;
+
+use self::rules::{Obstacle, Position, has_expired};
+use super::context::Context;
+use super::effect::Effect;
+use super::failure::Failure;
+use super::handlers::{Handler, Handlers};
+use super::keys::KeyedMessage;
+use crate::domain::Message;
+use crate::handler::{FailureKind, SequenceRule};
+use crate::store::{
+    Backend, Error, MessageToPark, ParkResult, ParkedFailure, SEQUENCES_MIGRATION, Store, StreamKey,
+};
+use crate::unit_of_work::{Outbox, UnitOfWork, WriteTransaction};
+
+const CHECKING: &str = "checking the sequence of a message";
+
+/// A parked message that is still early.
+#[derive(Debug)]
+pub(super) struct EarlyMessage {
+    stream: String,
+    number: i64,
+}
+
+/// The result of the check of a sequence.
+enum Turn {
+    /// The stream has advanced to the message, at this time of the database.
+    Taken(OffsetDateTime),
+    /// The attempt commits without the handler.
+    Refused(Effect),
+}
+
+/// Checks a claimed message. Returns the effect of its attempt if the handler must not be called. `parked_in` is the
+/// lane from which the message was taken.
+pub(super) async fn check<DB: Backend>(
+    context: &Context<DB>,
+    unit_of_work: &mut UnitOfWork<'static, DB>,
+    keyed: KeyedMessage<'_, DB>,
+    parked_in: Option<&str>,
+) -> Result<Option<Effect>, Failure> {
+    let Some(check) = keyed.handler.registration.check() else {
+        return Ok(None);
+    };
+    let checked = Box::pin(async {
+        // An expired message advances its stream too. Otherwise, it would leave a gap.
+        let now = match &check.sequence {
+            Some(rule) => match take_turn(context, unit_of_work, keyed, rule, parked_in).await? {
+                Turn::Taken(now) => now,
+                Turn::Refused(effect) => return Ok(Some(effect)),
+            },
+            None => {
+                let (connection, store) = unit_of_work.store().await?;
+                let now = store.current_time(connection).await;
+                now.map_err(Error::database("checking the age of a message"))?
+            }
+        };
+        let occurred_at = keyed.message.metadata.occurred_at;
+        let is_expired = |limit| has_expired(occurred_at, limit, now);
+        Ok(check
+            .expires_after
+            .is_some_and(is_expired)
+            .then_some(Effect::Expired))
+    });
+    checked.await
+}
+
+async fn take_turn<DB: Backend>(
+    context: &Context<DB>,
+    unit_of_work: &mut UnitOfWork<'static, DB>,
+    keyed: KeyedMessage<'_, DB>,
+    rule: &SequenceRule,
+    parked_in: Option<&str>,
+) -> Result<Turn, Failure> {
+    let position = Position::of(rule, keyed.message)?;
+    let (numbered, number) = (position.numbered(rule), position.number);
+    let key = StreamKey {
+        consumer: keyed.handler.registration.consumer,
+        stream: &position.stream,
+    };
+    let (connection, store) = unit_of_work.store().await?;
+    let advanced = store.advance_stream(connection, key, numbered).await;
+    if let Some(advanced) = advanced.map_err(Error::database(CHECKING))? {
+        if advanced.has_early {
+            let woken = store.wake_stream(connection, key, number).await;
+            if woken.map_err(Error::database(CHECKING))? {
+                unit_of_work.signal_parked_after_commit();
+            }
+        }
+        return Ok(Turn::Taken(advanced.now));
+    }
+    let row = store.lock_stream(connection, key).await;
+    let row = row.map_err(Error::database(CHECKING))?.unwrap_or_default();
+    let obstacle = Obstacle::of(numbered, &row);
+    let reason = obstacle.describe(number);
+    match obstacle {
+        Obstacle::Late { .. } if rule.skips_late => Ok(Turn::Refused(Effect::Late)),
+        Obstacle::Late { .. } | Obstacle::Restarted { .. } => Err(Failure {
+            is_ended: true,
+            ..Failure::refused(reason)
+        }),
+        Obstacle::OtherCounter => Err(Failure::refused(reason)),
+        Obstacle::Early { .. } if parked_in == Some(&key.lane(number)) => Err(Failure {
+            kind: FailureKind::Transient,
+            keeps_lane: true,
+            early: Some(Box::new(EarlyMessage {
+                stream: position.stream,
+                number,
+            })),
+            ..Failure::refused(reason)
+        }),
+        Obstacle::Early { .. } => {
+            let parked = park_early(context, connection, keyed, (key, number), reason).await;
+            let effect = parked.map_err(Error::database("parking an early message"))?;
+            Ok(Turn::Refused(effect))
+        }
+    }
+}
+
+/// Replaces the inbox row of a message by a parked message in the lane of its number.
+async fn park_early<DB: Backend>(
+    context: &Context<DB>,
+    connection: &mut DB::Connection,
+    keyed: KeyedMessage<'_, DB>,
+    (key, number): (StreamKey<'_>, i64),
+    cause: String,
+) -> Result<Effect, sqlx::Error> {
+    let (store, options) = (context.store(), &context.options);
+    store.expect_early(connection, key, number).await?;
+    store.unclaim(connection, key.consumer, keyed.key).await?;
+    let policy = options.policy(key.consumer);
+    let delay = policy.retry_after(false, 1, Duration::ZERO, options.backoff);
+    let failure = ParkedFailure {
+        cause,
+        // Only a retry makes it a dead letter, and counts that.
+        retry_after: Some(delay.unwrap_or_default()),
+        failed_release: None,
+    };
+    let lane = key.lane(number);
+    let to_park = MessageToPark {
+        lane: Some(&lane),
+        ..MessageToPark::failed(key.consumer, Some(keyed.key), keyed.message, &failure)
+    };
+    Ok(match DB::park_message(connection, store, to_park).await? {
+        ParkResult::First | ParkResult::Behind => Effect::Parked,
+        ParkResult::AlreadyParked | ParkResult::AlreadyHandled => Effect::Duplicate,
+    })
+}
+
+impl EarlyMessage {
+    /// Whether its predecessor has committed since its attempt. That one has not woken it, because it was due.
+    ///
+    /// Call it in the transaction that delays the next retry, after the lane is locked.
+    pub(super) async fn can_run<DB: Backend>(
+        &self,
+        transaction: &mut WriteTransaction<DB>,
+        store: &Store<DB>,
+        consumer: &str,
+    ) -> Result<bool, Error> {
+        let stream = &self.stream;
+        let key = StreamKey { consumer, stream };
+        let last = store.expect_early(transaction.connection(), key, self.number);
+        let last = last.await.map_err(Error::database(CHECKING))?;
+        Ok(last.is_some_and(|last| self.number <= last.saturating_add(1)))
+    }
+}
+
+/// The stream and the number of a message. Batches are sorted by them, so that they lock streams in the same order, and
+/// park no message whose predecessor they have.
+pub(super) fn batch_order<DB: Backend>(
+    handler: Handler<DB>,
+    message: &Message,
+) -> Option<(String, i64)> {
+    let rule = handler.registration.sequence()?;
+    // The attempt reports a failure or a panic.
+    let position = catch_unwind(AssertUnwindSafe(|| Position::of(rule, message)));
+    let position = position.ok()?.ok()?;
+    Some((position.stream, position.number))
+}
+
+/// Checks that the table of streams exists, if a handler needs it.
+///
+/// # Errors
+/// [`Error::NotMigrated`], or an error of the database.
+pub(crate) async fn check_sequence_table<DB: Backend>(
+    outbox: &Outbox<DB>,
+    handlers: &Handlers<DB>,
+) -> Result<(), Error> {
+    if handlers.registrations().all(|one| one.sequence().is_none()) {
+        return Ok(());
+    }
+    let store = &outbox.inner.store;
+    store
+        .require_migration(outbox.pool(), SEQUENCES_MIGRATION)
+        .await
+}

@@ -1,0 +1,310 @@
+//! Lists and moves the streams of handlers with `sequence`. Start with [`Sequences`].
+
+use serde::Serialize;
+use time::OffsetDateTime;
+
+use super::mode::Mode;
+use super::note::Note;
+use crate::store::{
+    Backend, ConsumerNames, Error, NoteRow, SEQUENCES_MIGRATION, Signal, StreamKey, StreamRequest,
+};
+use crate::unit_of_work::Outbox;
+
+/// Maximum number of streams in a list, and of the parked messages that are counted for each.
+pub const MAX_LIMIT: u32 = 1_000;
+
+const READING: &str = "reading the streams of consumers";
+const SETTING: &str = "setting the number of a stream";
+
+/// Lists and moves streams, from [`Outbox::sequences`].
+///
+/// ```
+/// # use outbox_runtime::prelude::*;
+/// use outbox_runtime::dead_letters::Note;
+///
+/// async fn pass_entry<DB: Backend>(outbox: &Outbox<DB>) -> Result<(), Box<dyn std::error::Error>> {
+///     let note = Note::new("ada", "entry 3 was booked by hand")?;
+///     let change = outbox.sequences().set("ledger.book", "account-7", 3, note).await?;
+///     println!("{} message(s) continue", change.next);
+///     Ok(())
+/// }
+/// ```
+#[derive(Debug)]
+pub struct Sequences<DB: Backend> {
+    outbox: Outbox<DB>,
+}
+
+/// Selects streams. All conditions must hold. Default: all streams.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[must_use]
+pub struct StreamFilter {
+    consumer: Option<String>,
+    stream: Option<String>,
+    is_waiting: bool,
+    after: Option<(String, String)>,
+}
+
+/// A stream of a consumer.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct StreamSummary {
+    /// The consumer's name.
+    pub consumer: String,
+    /// The text of the template `of`. Its values are percent-encoded.
+    pub stream: String,
+    /// The last number. `None` while the stream waits for its first one.
+    pub number: Option<i64>,
+    /// When the number was last changed, by the database's clock.
+    #[serde(with = "time::serde::rfc3339")]
+    pub changed_at: OffsetDateTime,
+    /// The number of parked messages that came early, up to [`MAX_LIMIT`].
+    pub waiting: u64,
+    /// The lowest number of these messages.
+    pub first_waiting: Option<i64>,
+}
+
+/// The change of a stream's number.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct StreamChange {
+    /// The consumer's name.
+    pub consumer: String,
+    /// The stream.
+    pub stream: String,
+    /// Its number before the change.
+    pub previous: Option<i64>,
+    /// Its number after the change.
+    pub number: i64,
+    /// The number of waiting messages that the stream passes. They are late, so their handler is not called.
+    pub passed: u64,
+    /// The number of waiting messages that have the next number. They continue.
+    pub next: u64,
+}
+
+/// An error when listing or moving streams.
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum SequencesError {
+    /// The limit is out of range.
+    #[error("`limit` must be between 1 and {MAX_LIMIT}, got {0}")]
+    Limit(u32),
+    /// The consumer has received no message of the stream.
+    #[error(
+        "unknown stream {stream:?} of the consumer {consumer:?}; copy both from the list of streams, where values are \
+         percent-encoded"
+    )]
+    NotFound {
+        /// The consumer's name.
+        consumer: String,
+        /// The stream.
+        stream: String,
+    },
+    /// The database failed, or lacks the migration.
+    #[error(transparent)]
+    Store(#[from] Error),
+}
+
+impl StreamFilter {
+    /// Selects all streams.
+    pub fn new() -> Self {
+        Self::default()
+    }
+
+    /// Selects the streams of this consumer.
+    pub fn consumer(mut self, name: impl Into<String>) -> Self {
+        self.consumer = Some(name.into());
+        self
+    }
+
+    /// Selects the streams with this name.
+    pub fn stream(mut self, name: impl Into<String>) -> Self {
+        self.stream = Some(name.into());
+        self
+    }
+
+    /// Selects the streams with parked messages that came early.
+    pub const fn waiting(mut self) -> Self {
+        self.is_waiting = true;
+        self
+    }
+
+    /// Selects the streams that follow this one in the list, for the next page.
+    pub fn after(mut self, consumer: impl Into<String>, stream: impl Into<String>) -> Self {
+        self.after = Some((consumer.into(), stream.into()));
+        self
+    }
+}
+
+impl<DB: Backend> Outbox<DB> {
+    /// Lists and moves the streams of handlers with `sequence`.
+    pub fn sequences(&self) -> Sequences<DB> {
+        Sequences {
+            outbox: self.clone(),
+        }
+    }
+}
+
+impl<DB: Backend> Sequences<DB> {
+    /// Lists up to `limit` streams, 1 to 1,000, by consumer and name.
+    ///
+    /// # Errors
+    /// [`SequencesError`] if the limit is invalid, the migration is missing, or the database fails.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it changes nothing.
+    pub async fn list(
+        &self,
+        filter: &StreamFilter,
+        limit: u32,
+    ) -> Result<Vec<StreamSummary>, SequencesError> {
+        if !(1..=MAX_LIMIT).contains(&limit) {
+            return Err(SequencesError::Limit(limit));
+        }
+        let names = self.consumer_names().await?;
+        let request = StreamRequest {
+            consumer: filter.consumer.as_deref().map(|name| names.stored(name)),
+            stream: filter.stream.as_deref(),
+            only_waiting: filter.is_waiting,
+            after: filter.after.as_ref().map(|(consumer, stream)| StreamKey {
+                consumer: names.stored(consumer),
+                stream,
+            }),
+            most: limit,
+            most_parked: MAX_LIMIT,
+        };
+        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
+        let rows = store.list_streams(&mut connection, request).await;
+        let rows = rows.map_err(Error::database(READING))?.into_iter();
+        let streams =
+            rows.map(
+                |(consumer, stream, number, changed_at, waiting, lane)| StreamSummary {
+                    consumer: names.shown(&consumer).to_owned(),
+                    stream,
+                    number,
+                    changed_at,
+                    waiting: waiting.unsigned_abs(),
+                    first_waiting: lane.as_deref().and_then(StreamKey::number_of),
+                },
+            );
+        Ok(streams.collect())
+    }
+
+    /// Reports what [`set`](Self::set) would do.
+    ///
+    /// # Errors
+    /// The errors of [`set`](Self::set).
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it changes nothing.
+    pub async fn dry_run(
+        &self,
+        consumer: &str,
+        stream: &str,
+        number: i64,
+    ) -> Result<StreamChange, SequencesError> {
+        self.change(consumer, stream, number, Mode::DryRun).await
+    }
+
+    /// Sets the last number of a stream, wakes the messages that are then no longer early, and stores the note. It
+    /// waits for a running handler of the stream.
+    ///
+    /// Messages up to `number` are late afterwards. The next message can come from any aggregate.
+    ///
+    /// # Errors
+    /// [`SequencesError`] if the stream is unknown, the migration is missing, or the database fails.
+    ///
+    /// # Cancel safety
+    /// A cancelled call has its whole effect or none.
+    pub async fn set(
+        &self,
+        consumer: &str,
+        stream: &str,
+        number: i64,
+        note: Note,
+    ) -> Result<StreamChange, SequencesError> {
+        self.change(consumer, stream, number, Mode::Apply(note))
+            .await
+    }
+
+    pub(super) async fn change(
+        &self,
+        consumer: &str,
+        stream: &str,
+        number: i64,
+        mode: Mode,
+    ) -> Result<StreamChange, SequencesError> {
+        let (outbox, store) = (&self.outbox, &self.outbox.inner.store);
+        let filter = StreamFilter::new().consumer(consumer).stream(stream);
+        let Some(found) = self.list(&filter, 1).await?.pop() else {
+            return Err(SequencesError::NotFound {
+                consumer: consumer.to_owned(),
+                stream: stream.to_owned(),
+            });
+        };
+        let names = self.consumer_names().await?;
+        let consumer = names.stored(consumer);
+        let key = StreamKey { consumer, stream };
+        let report = |previous, (passed, next): (i64, i64)| StreamChange {
+            consumer: found.consumer.clone(),
+            stream: stream.to_owned(),
+            previous,
+            number,
+            passed: passed.unsigned_abs(),
+            next: next.unsigned_abs(),
+        };
+        let Mode::Apply(note) = mode else {
+            let mut connection = outbox.connection().await?;
+            let early = store.count_early(&mut connection, key, number).await;
+            return Ok(report(
+                found.number,
+                early.map_err(Error::database(READING))?,
+            ));
+        };
+        let mut transaction = outbox.begin_write().await?;
+        let connection = transaction.connection();
+        let set = async {
+            let previous = store
+                .lock_stream(connection, key)
+                .await?
+                .and_then(|row| row.number);
+            let change = report(previous, store.count_early(connection, key, number).await?);
+            store.set_stream(connection, key, number).await?;
+            store.wake_stream(connection, key, number).await?;
+            let reason = change.reason(&note);
+            let note = NoteRow {
+                reason: &reason,
+                ..note.row(outbox.inner.clock.new_id())
+            };
+            store
+                .add_note(connection, "set_sequence", &change.consumer, note)
+                .await?;
+            Ok(change)
+        };
+        let change = set.await.map_err(Error::database(SETTING))?;
+        transaction.commit().await?;
+        outbox.signal_now(Signal::Parked).await;
+        Ok(change)
+    }
+
+    /// Checks the migration, and reads the names of renamed consumers.
+    async fn consumer_names(&self) -> Result<ConsumerNames, Error> {
+        let (outbox, store) = (&self.outbox, &self.outbox.inner.store);
+        store
+            .require_migration(outbox.pool(), SEQUENCES_MIGRATION)
+            .await?;
+        let mut connection = outbox.connection().await?;
+        let list = store.consumer_list(&mut connection).await;
+        Ok(list.map_err(Error::database(READING))?.names)
+    }
+}
+
+impl StreamChange {
+    /// The reason for the audit, which has no columns for the stream and its numbers.
+    fn reason(&self, note: &Note) -> String {
+        let (stream, number, reason) = (&self.stream, self.number, note.reason());
+        match self.previous {
+            Some(previous) => format!("stream {stream} from {previous} to {number}: {reason}"),
+            None => format!("stream {stream} to {number}: {reason}"),
+        }
+    }
+}

@@ -1,0 +1,4 @@
+-- Counts the messages of the consumer ?1 in the lanes from ?2 to ?3, and in those after ?3 up to ?4.
+SELECT count(*) FILTER (WHERE lane <= ?3), count(*) FILTER (WHERE lane > ?3)
+FROM outbox_parked_message
+WHERE consumer = ?1 AND lane BETWEEN ?2 AND ?4

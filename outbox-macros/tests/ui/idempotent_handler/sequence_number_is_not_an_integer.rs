@@ -8,7 +8,7 @@ pub struct Booked {
     pub entry: i64,
 }
 
-#[idempotent_handler(key = "{message_id}", sequence(of = "{event.account}", late = skip, number = event.account))]
+#[idempotent_handler(key = "{message_id}", sequence(of = "{aggregate_id}", late = skip, number = event.account))]
 async fn book(_event: Envelope<Booked>, _uow: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
     Ok(())
 }

@@ -2,7 +2,7 @@
 
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, bank, on_both_databases};
 
 use crate::command::{CONFIRMED, assert_fields, outbox};
 
@@ -24,6 +24,7 @@ async fn book<DB: Backend>(_: Envelope<EntryBooked>, _: &mut UnitOfWork<'_, DB>)
 }
 
 async fn a_gap_is_listed_and_passed<DB: TestDatabase>(fixture: Fixture<DB>) {
+    fixture.run_sql(bank::SCHEMA).await;
     let app = App::new(fixture.outbox.clone()).select_consumers(|name| name == "ledger");
     let app = TestApp::start(app).await.unwrap();
     for (account, entry) in [("a b", 1), ("a b", 3), ("a b", 4), ("c", 1)] {

@@ -1,7 +1,10 @@
 //! Each order of a stream's events, with each event delivered twice. Each order has a stream of its own.
 
+use std::time::Duration;
+
 use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::{Message, MessageId};
+use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase, on_both_databases};
 use time::OffsetDateTime;
 use uuid::Uuid;
@@ -72,7 +75,12 @@ impl Orders {
         consumer: &str,
         is_ordered: bool,
     ) {
-        fixture.wait_for(PARKED, 0).await;
+        // The limit of a wait applies to each step, so that the speed of the machine does not matter.
+        let parked = || fixture.number("SELECT count(*) FROM outbox_parked_message");
+        while let left @ 1.. = parked().await {
+            eventually!(parked().await < left, "{left} messages stay parked");
+            tokio::time::sleep(Duration::from_millis(100)).await;
+        }
         let effects = effects(fixture).await;
         assert_eq!(effects.len(), self.orders.len());
         for (stream, order) in self.orders.iter().enumerate() {

@@ -41,13 +41,14 @@ async fn join(env: &BrokerEnv<Nats>) -> Member {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs NATS and PostgreSQL"]
 async fn no_slot_remains_after_sigterm_or_sigkill_on_nats() {
-    let server = start(Setup::default().credentials("ada", "secret/ä")).await;
+    let server = start(Setup::default()).await;
     let (fixture, env) = (postgres_on(server.url()).await, BrokerEnv::shared());
     fixture.run_sql(PUBLICATION).await;
     let mut member = join(&env).await;
 
     let mut with_url = command(&fixture.url, &relay(&env));
-    with_url.env("OUTBOX_WAL_URL", format!("{}\n", fixture.url));
+    let url = fixture.url.replace("postgres@", "postgres:secret@");
+    with_url.env("OUTBOX_WAL_URL", format!("{url}\n"));
     with_url.env("RUST_LOG", "debug").stderr(Stdio::piped());
     let mut running = with_url.spawn().unwrap();
     let mut stderr = running.stderr.take().unwrap();

@@ -177,8 +177,9 @@ impl Report for Changed {
             );
         }
         if previous.is_some_and(|previous| *number < previous) {
+            text.line("A message whose key is in the inbox stays a duplicate.");
             text.line(
-                "A message whose key is in the inbox stays a duplicate. Dead letters of late messages need a requeue.",
+                "Dead letters need a requeue. Discard those that are older than a handled message, or they replace its state.",
             );
         }
     }

@@ -90,8 +90,8 @@ pub enum SequencesError {
     Limit(u32),
     /// The consumer has received no message of the stream.
     #[error(
-        "unknown stream {stream:?} of the consumer {consumer:?}; copy both from the list of streams, where values are \
-         percent-encoded"
+        "unknown stream {stream:?} of the consumer {consumer:?}; copy both from `outbox sequences list`, where values \
+         are percent-encoded"
     )]
     NotFound {
         /// The consumer's name.

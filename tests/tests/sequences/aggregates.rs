@@ -172,10 +172,14 @@ async fn an_id_that_is_used_again_is_not_skipped<DB: TestDatabase + Stores<Devic
     fixture.run_sql("DELETE FROM devices").await;
     // Times are compared in milliseconds.
     tokio::time::sleep(Duration::from_millis(2)).await;
-    service.change(|device| device.switch(ON)).await;
-    let messages = service.published(3).await;
-    assert_eq!(sequences(&messages), [1, 2, 1]);
+    for state in [ON, ON, OFF] {
+        service.change(|device| device.switch(state)).await;
+    }
+    let messages = service.published(5).await;
+    assert_eq!(sequences(&messages), [1, 2, 1, 2, 3]);
     service.instance.deliver(messages).await;
+    // The last one is above the number of the stream, and waits too.
+    assert_eq!(applied(fixture).await, [ON, OFF]);
     assert_eq!(fixture.number(DEAD).await, 1);
     assert_causes(
         fixture,
@@ -190,7 +194,7 @@ async fn an_id_that_is_used_again_is_not_skipped<DB: TestDatabase + Stores<Devic
         .unwrap();
     assert_eq!(fixture.requeue(ParkedFilter::new()).await, 1);
     fixture.wait_for(PARKED, 0).await;
-    assert_eq!(applied(fixture).await, [ON, OFF, ON]);
+    assert_eq!(applied(fixture).await, [ON, OFF, ON, ON, OFF]);
     assert_eq!(service.stop().await.late, 0);
 }
 

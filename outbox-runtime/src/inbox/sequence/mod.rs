@@ -108,11 +108,12 @@ async fn take_turn<DB: Backend>(
     let reason = obstacle.describe(number);
     match obstacle {
         Obstacle::Late { .. } if rule.skips_late => Ok(Turn::Refused(Effect::Late)),
-        Obstacle::Late { .. } | Obstacle::Restarted { .. } => Err(Failure {
+        Obstacle::Late { .. } => Err(Failure {
             is_ended: true,
             ..Failure::refused(reason)
         }),
-        Obstacle::OtherCounter => Err(Failure::refused(reason)),
+        // The later events of the aggregate wait. Otherwise, they would take effect before this one is requeued.
+        Obstacle::Restarted { .. } | Obstacle::OtherCounter => Err(Failure::refused(reason)),
         Obstacle::Early { .. } if parked_in == Some(&key.lane(number)) => Err(Failure {
             kind: FailureKind::Transient,
             keeps_lane: true,

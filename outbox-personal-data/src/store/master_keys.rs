@@ -39,14 +39,14 @@ pub enum MasterKeyError {
         source: io::Error,
     },
     /// The text as a whole is invalid.
-    #[error("the text of the master keys {problem}; create a key with `openssl rand -base64 32`")]
+    #[error("the text of the master keys {problem}; a key is 32 bytes as base64 or hex")]
     #[non_exhaustive]
     InvalidText {
         /// The cause.
         problem: &'static str,
     },
     /// One key is invalid.
-    #[error("master key number {number} {problem}; create a key with `openssl rand -base64 32`")]
+    #[error("master key number {number} {problem}; a key is 32 bytes as base64 or hex")]
     #[non_exhaustive]
     InvalidKey {
         /// The position in the list, from 1.
@@ -59,7 +59,7 @@ pub enum MasterKeyError {
 /// The secrets that wrap the keys in a [`KeyStore`](crate::KeyStore), newest first.
 ///
 /// A key is 32 random bytes as base64 or hex, from `openssl rand -base64 32` or `openssl rand -hex 32`. Commas or line
-/// breaks separate several. Quotes, whitespace, a byte order mark and lines that begin with `#` are ignored. The text
+/// breaks separate several. Quotes, whitespace, a byte order mark and comments after `#` are ignored. The text
 /// has at most 16 KiB.
 ///
 /// `Debug` shows only the ids.

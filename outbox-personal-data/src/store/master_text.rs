@@ -19,7 +19,7 @@ pub(super) fn entries(text: &str) -> impl Iterator<Item = &str> {
     let is_blank = |one: char| one.is_whitespace() || one == '\u{feff}';
     let is_separator = move |one: char| is_blank(one) || ",\"'“”‘’".contains(one);
     text.split(['\n', '\r'])
-        .filter(move |line| !line.trim_start_matches(is_blank).starts_with('#'))
+        .map(|line| line.split_once('#').map_or(line, |(keys, _comment)| keys))
         .flat_map(move |line| line.split(is_separator))
         .filter(|entry| !entry.is_empty())
 }

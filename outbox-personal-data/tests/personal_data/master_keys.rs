@@ -33,6 +33,7 @@ fn each_spelling_gives_the_same_key() {
                 ("“", "”"),
                 ("\u{feff}", ",\n\n"),
                 ("\u{feff}# since March\r\n", ""),
+                ("", " # since March"),
             ] {
                 let saved = format!("{before}{text}{after}");
                 let keys = MasterKeys::parse(&saved).expect(&saved);

@@ -117,7 +117,12 @@ impl Needs {
             );
         }
         let violation = |(writer, Difference { path, mismatch }): (&str, Difference)| {
-            let remedy = format!("publish what the consumer reads; or {deploy}");
+            let remedy = match mismatch {
+                Mismatch::NeverWritten => {
+                    "publish the field; or remove or rename it in the consumer, and copy its `needs.json`".to_owned()
+                }
+                _ => format!("publish what the consumer reads; or {deploy}"),
+            };
             Violation::new(
                 Rule::Consumers,
                 event.id(),

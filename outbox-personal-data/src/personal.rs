@@ -156,18 +156,27 @@ impl<T> sqlx::postgres::PgHasArrayType for Personal<T> {
     }
 }
 
-/// A string with the format `personal-data`, whatever `T` is.
+/// A string with the format `personal-data`. Its definition `plaintext` is the schema of `T`.
 #[cfg(feature = "schemars")]
-impl<T> schemars::JsonSchema for Personal<T> {
+impl<T: schemars::JsonSchema> schemars::JsonSchema for Personal<T> {
     fn inline_schema() -> bool {
         true
     }
 
     fn schema_name() -> std::borrow::Cow<'static, str> {
-        "Personal".into()
+        format!("Personal_{}", T::schema_name()).into()
     }
 
-    fn json_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
-        schemars::json_schema!({ "type": "string", "format": "personal-data" })
+    fn schema_id() -> std::borrow::Cow<'static, str> {
+        format!("outbox_personal_data::Personal<{}>", T::schema_id()).into()
+    }
+
+    fn json_schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
+        // The transforms of schemars reach definitions, but not the content of other keywords.
+        schemars::json_schema!({
+            "type": "string",
+            "format": "personal-data",
+            "definitions": { "plaintext": generator.subschema_for::<T>() },
+        })
     }
 }

@@ -176,6 +176,7 @@ impl Comparison<'_> {
             Variant {
                 kind: Kind::Object(object),
                 opaque: written.opaque.clone(),
+                plaintext: None,
             }
         };
         Some(
@@ -239,7 +240,8 @@ impl Comparison<'_> {
             (Kind::Text(format, one), Kind::Text(other_format, other))
                 if is_within(one, other) && (other_format.is_none() || format == other_format) =>
             {
-                Vec::new()
+                let plaintexts = written.plaintext.zip(read.plaintext);
+                plaintexts.map_or_else(Vec::new, |(one, other)| self.nodes(one, other))
             }
             (Kind::List(one), Kind::List(other)) => self.lists(one, other, &written.kind),
             (Kind::Object(one), Kind::Object(other)) => self.objects(one, other),

@@ -15,6 +15,9 @@ use serde_json::{Map, Value, json};
 pub(crate) use self::compare::compare;
 pub(crate) use self::difference::{Difference, Mismatch};
 
+/// The format of a `Personal<T>` of `outbox-personal-data`.
+const ENCRYPTED: &str = "personal-data";
+
 /// Keywords that don't restrict values.
 const ANNOTATIONS: &[&str] = &[
     "title",

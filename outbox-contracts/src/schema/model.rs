@@ -26,6 +26,8 @@ pub(super) struct Variant {
     pub(super) kind: Kind,
     /// Keywords whose meaning is unknown here. They can only be equal or not.
     pub(super) opaque: Vec<(String, Value)>,
+    /// What an encrypted string contains.
+    pub(super) plaintext: Option<Node>,
 }
 
 #[derive(Clone)]

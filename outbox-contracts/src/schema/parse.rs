@@ -8,8 +8,8 @@ use std::ops::RangeInclusive;
 
 use serde_json::{Map, Value};
 
-use super::ANNOTATIONS;
 use super::model::{Field, Kind, List, Model, Node, Object, Variant};
+use super::{ANNOTATIONS, ENCRYPTED};
 
 const MAX_DEPTH: usize = 128;
 const MAX_VARIANTS: usize = 10_000;
@@ -159,6 +159,10 @@ impl<'a> Parser<'a> {
                 .flat_map(|name| self.kinds(name, all))
                 .collect(),
         };
+        let plaintext = (all.get("definitions"))
+            .find_map(|definitions| definitions.get("plaintext"))
+            .filter(|_| all.format() == Some(ENCRYPTED))
+            .map(|schema| self.node([schema]));
         let variant = |kind: Kind| {
             let mut opaque = unknown.clone();
             let mut add = |name: &'static str| {
@@ -178,7 +182,11 @@ impl<'a> Parser<'a> {
                 Kind::Constant(Value::Null) => opaque.clear(),
                 _ => {}
             }
-            Variant { kind, opaque }
+            Variant {
+                plaintext: plaintext.filter(|_| matches!(kind, Kind::Text(..))),
+                kind,
+                opaque,
+            }
         };
         kinds.into_iter().map(variant).collect()
     }

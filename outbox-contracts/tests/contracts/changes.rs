@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::num::{NonZeroI32, NonZeroU32};
 
 use outbox_contracts::{ContractError, Rule};
+use outbox_personal_data::Personal;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -86,6 +87,22 @@ fn verdict(old: &Type, new: &Type) -> Option<Vec<String>> {
         }
         Err(error) => panic!("{error}"),
     }
+}
+
+/// The ciphertexts of all types look alike, so only the schemas show these changes.
+#[test]
+fn changes_within_encrypted_values_are_found() {
+    fn encrypted<T: Payload + JsonSchema>() -> Type {
+        let text = format!("pd1.{}.{}", "0".repeat(32), "A".repeat(139));
+        of::<One<Option<Personal<T>>>>(&json!({ "a": text }).to_string())
+    }
+    let (without, with) = (encrypted::<One<i32>>(), encrypted::<Two<Option<String>>>());
+    assert_eq!(verdict(&without, &with), None);
+    assert_eq!(verdict(&with, &without).unwrap(), ["a.b"]);
+    let fields = verdict(&encrypted::<String>(), &encrypted::<u32>()).unwrap();
+    assert!(fields.iter().all(|field| field == "a"), "{fields:?}");
+    let pair = encrypted::<(i32, String)>();
+    assert_eq!(verdict(&pair, &pair), None);
 }
 
 /// Each change, with the field that it breaks.

@@ -169,12 +169,12 @@ async fn nothing_prints_a_value() {
 }
 
 #[test]
-fn the_schema_is_a_string_whatever_the_type() {
-    struct WithoutSchema;
-    let schema = schemars::schema_for!(Vec<Personal<WithoutSchema>>);
+fn the_schema_is_a_string_with_the_schema_of_its_plaintext() {
+    let schema = schemars::schema_for!(Vec<Personal<bool>>);
+    let definitions = json!({ "plaintext": { "type": "boolean" } });
     assert_eq!(
         schema.get("items"),
-        Some(&json!({ "type": "string", "format": "personal-data" }))
+        Some(&json!({ "type": "string", "format": "personal-data", "definitions": definitions }))
     );
 }
 

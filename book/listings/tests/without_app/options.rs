@@ -71,6 +71,7 @@ fn value_of(code: &str, field: &str) -> String {
 fn check_defaults(section: &str, defaults: &impl Debug) {
     let code = format!("{defaults:#?}")
         .replace(",\n    poll_max:", "")
+        .replace(" wal:", " wake_from_wal:")
         .replace("poll_min", "poll_interval")
         .replace("failed_calls", "circuit_breaker")
         .replace("retry_by_event", "retry_event");

@@ -13,7 +13,7 @@ use super::relay::wait_for_owners;
 use crate::measure::{Bench, Comparison, Goal, side};
 use crate::postgres::{Database, Server, script};
 
-/// The time between two rows. Polling slows down while there are none.
+/// The time between two rows. The poll interval grows during it.
 const PAUSE: Duration = Duration::from_millis(250);
 
 const SETUP: &str = "

@@ -51,7 +51,7 @@ const EXAMPLES: &str = "\
 Examples:
   export OUTBOX_DATABASE=\"ordering=postgres://db/ordering payment=postgres://db/payment\"
   outbox status                       Is anything stuck?
-  outbox trace CORRELATION_ID         What happened to this order?
+  outbox trace ORDER_ID               What happened to this order?
   outbox messages causes              Why do messages fail?
   outbox messages requeue 17 --service payment --reason \"fixed in 1.4\"
   outbox audit                        Who did what?

@@ -3,6 +3,7 @@ mod calls;
 mod check;
 mod consumers;
 mod contracts;
+mod events;
 mod incidents;
 mod manuals;
 mod messages;
@@ -29,6 +30,9 @@ pub(crate) enum Command {
     Status(status::Args),
     /// Show what happened to one order or other business process, and where it is stuck
     Trace(trace::Args),
+    /// List pending, published and scheduled events, and show the relay's activity
+    #[command(subcommand)]
+    Events(events::Command),
     /// See why messages failed, and requeue or discard them
     #[command(subcommand)]
     Messages(messages::Command),
@@ -75,6 +79,7 @@ impl Command {
         match self {
             Self::Status(args) => args.run(session).await,
             Self::Trace(args) => args.run(session).await,
+            Self::Events(command) => command.run(session).await,
             Self::Messages(command) => command.run(session).await,
             Self::Sagas(command) => command.run(session).await,
             Self::Calls(command) => command.run(session).await,

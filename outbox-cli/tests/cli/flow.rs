@@ -114,12 +114,12 @@ async fn a_trace_shows_timeouts_and_operators_as_causes<DB: TestDatabase>(fixtur
     let (app, url) = (start(&fixture, "kite.saga").await, &fixture.url);
     order(&fixture, 1).await;
     app.handle_all().await.unwrap();
-    outbox(url, "trace red")
+    outbox(url, "trace red --grace 1h")
         .await
-        .check(1, &["late due at", "outbox trace order-1"]);
+        .check(0, &["late due at", "by saga id. Correlation id: order-1"]);
     outbox(url, "trace blue")
         .await
-        .check(1, &["No events found", "--aggregate-id"]);
+        .check(1, &["No events found", "outbox events list"]);
     for action in ["fire kite.saga red late", "compensate kite.saga red"] {
         outbox(url, &format!("sagas {action} {CONFIRMED}"))
             .await
@@ -148,7 +148,7 @@ async fn a_trace_shows_timeouts_and_operators_as_causes<DB: TestDatabase>(fixtur
     assert_eq!(depths(&trace), json!([0, 1, 1, 2, 1, 2]));
     assert_fields(
         &trace,
-        "correlation_id is_truncated sagas steps unreachable",
+        "correlation_id found_by is_truncated other_processes problems sagas search_limits steps unreachable",
     );
     assert_fields(
         &trace["steps"][0],
@@ -187,6 +187,7 @@ async fn a_trace_names_what_is_stuck<DB: TestDatabase>(fixture: Fixture<DB>) {
             &format!("{settle}--service default"),
         ],
     );
+    assert_eq!(text.stdout.matches("messages requeue").count(), 1);
     // This event has the same key, so it shares the call.
     order(&fixture, 1).await;
     eventually!(are_dead(4).await);

@@ -9,12 +9,15 @@
 mod command;
 mod contracts;
 mod errors;
+mod find;
 mod flow;
+mod large_tables;
 mod messages;
 mod order;
 mod released;
 mod repairs;
 mod replay;
+mod rows;
 mod sequences;
 mod setup;
 mod status;

@@ -61,6 +61,7 @@ impl Classify for Error {
             | Self::IdChanged { .. }
             | Self::LoadedTwice { .. }
             | Self::RepeatedId { .. }
+            | Self::OutOfRange { .. }
             | Self::Mapping { .. }
             | Self::NotInserted { .. }
             | Self::CommitOutcomeUnknown { .. }

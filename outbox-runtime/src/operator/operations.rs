@@ -3,6 +3,7 @@
 use std::fmt::Debug;
 use std::pin::Pin;
 use std::sync::Arc;
+use std::time::Duration;
 
 use async_trait::async_trait;
 use time::OffsetDateTime;
@@ -13,6 +14,7 @@ use super::dead_letters::{
 };
 use super::external_calls::{ExternalCallsError, Settlement, SettlementReport, UnsettledCall};
 use super::incidents::{IncidentError, IncidentKind, Resolution, Resolved};
+use super::inspect::{ActivityPoint, EventCursor, EventFilter, EventPage};
 use super::inspect::{DatabaseCheck, Services, Status, supports_operators};
 pub use super::mode::Mode;
 use super::note::Note;
@@ -83,6 +85,17 @@ pub trait Operations: Reader + Debug + Send + Sync {
 
     /// See [`Outbox::check_database`].
     async fn check_database(&self) -> Result<DatabaseCheck, Error>;
+
+    /// See [`Outbox::list_events`].
+    async fn list_events(
+        &self,
+        filter: &EventFilter,
+        after: Option<&EventCursor>,
+        limit: u32,
+    ) -> Result<EventPage, Error>;
+
+    /// See [`Outbox::activity`].
+    async fn activity(&self, window: Duration, points: u32) -> Result<Vec<ActivityPoint>, Error>;
 
     /// See [`Outbox::audit`].
     async fn audit(
@@ -257,6 +270,19 @@ impl<DB: Backend> Operations for Outbox<DB> {
         Outbox::check_database(self).await
     }
 
+    async fn list_events(
+        &self,
+        filter: &EventFilter,
+        after: Option<&EventCursor>,
+        limit: u32,
+    ) -> Result<EventPage, Error> {
+        Outbox::list_events(self, filter, after, limit).await
+    }
+
+    async fn activity(&self, window: Duration, points: u32) -> Result<Vec<ActivityPoint>, Error> {
+        Outbox::activity(self, window, points).await
+    }
+
     async fn audit(
         &self,
         since: OffsetDateTime,
@@ -299,12 +325,10 @@ impl<DB: Backend> Operations for Outbox<DB> {
         progress: &mut (dyn FnMut(Totals) + Send),
     ) -> Result<Totals, DeadLetterError> {
         let mut run = Run::new(self, action, selection, mode).chunk_size(CHUNK);
-        let mut totals = Totals::default();
         while let Some(chunk) = run.next_chunk().await? {
-            totals = chunk.so_far;
-            progress(totals.clone());
+            progress(chunk.so_far);
         }
-        Ok(totals)
+        Ok(run.into_totals())
     }
 
     async fn list_calls(

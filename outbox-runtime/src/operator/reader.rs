@@ -7,10 +7,11 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::dead_letters::{Page, ParkedFilter, ParkedState};
+use super::inspect::{EventSearch, FoundEvents};
 use super::sagas::SagaDetails;
 use crate::domain::{Message, Shard};
 use crate::store::{
-    Backend, CallRow, Claim, Error, FlowEvent, LogContent, LogRequest, Receipt, ShardSet,
+    Backend, CallRow, Claim, Error, FlowEvent, LogContent, LogRequest, Probe, Receipt, ShardSet,
     Subscription,
 };
 #[cfg(feature = "contracts")]
@@ -58,7 +59,12 @@ pub(crate) trait Reader: Debug + Send + Sync {
     async fn calls_of_messages(&self, ids: &[Uuid]) -> Result<Vec<CallRow>>;
     async fn is_handled(&self, claim: Claim<'_>) -> Result<bool>;
     async fn message(&self, position: i64) -> Result<Option<Box<Message>>>;
-    async fn parked(&self, correlation_id: &str, limit: u32) -> Result<Page>;
+    /// Lists the parked messages of a filter, in all states.
+    async fn parked(&self, filter: ParkedFilter, limit: u32) -> Result<Page>;
+    async fn search_events(&self, search: EventSearch<'_>) -> Result<FoundEvents>;
+    async fn event_row(&self, is_scheduled: bool, id: i64) -> Result<Option<FlowEvent>>;
+    /// The id of an event that occurred near a time in Unix milliseconds.
+    async fn position_at(&self, time: i64) -> Result<i64>;
     /// Returns a saga, and the id of the message that started it.
     async fn saga(&self, key: &str) -> Result<Option<(SagaDetails, Uuid)>>;
     /// The consumer group that uses the inbox.
@@ -149,11 +155,22 @@ impl<DB: Backend> Reader for Outbox<DB> {
         })
     }
 
-    async fn parked(&self, correlation_id: &str, limit: u32) -> Result<Page> {
-        let filter = ParkedFilter::new()
-            .states(ParkedState::ALL)
-            .correlation_id(correlation_id);
+    async fn parked(&self, filter: ParkedFilter, limit: u32) -> Result<Page> {
+        let filter = filter.states(ParkedState::ALL);
         Ok(self.dead_letters().list(&filter, None, limit).await?)
+    }
+
+    async fn search_events(&self, search: EventSearch<'_>) -> Result<FoundEvents> {
+        Ok(search.run(self).await?)
+    }
+
+    async fn event_row(&self, is_scheduled: bool, id: i64) -> Result<Option<FlowEvent>> {
+        Ok(read!(self, event_rows(is_scheduled, &[id]))?.pop())
+    }
+
+    async fn position_at(&self, time: i64) -> Result<i64> {
+        let ids = read!(self, ids_at(Probe::EventUpTo, &[time]))?;
+        Ok(ids.first().copied().unwrap_or_default())
     }
 
     async fn saga(&self, key: &str) -> Result<Option<(SagaDetails, Uuid)>> {

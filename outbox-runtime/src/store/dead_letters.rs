@@ -63,12 +63,14 @@ impl<DB: Dialect> Store<DB> {
         self.sql.now.query().one(connection).await
     }
 
-    /// Returns ascending positions above `after`, each with the id of its message. A lane can be empty.
+    /// Returns ascending positions above `after`, each with the id of its message. A lane can be empty. A lookup without
+    /// an index ends at `scan_up_to`.
     pub(crate) async fn parked_candidates(
         &self,
         connection: &mut DB::Connection,
         lookup: ParkedLookup<'_>,
         after: i64,
+        scan_up_to: i64,
         limit: i64,
     ) -> SqlResult<Vec<(i64, Option<i64>)>> {
         let criteria = lookup.criteria;
@@ -84,8 +86,25 @@ impl<DB: Dialect> Store<DB> {
             .bind(criteria.cause_id.map(CauseId::number))
             .bind(criteria.older_than)
             .bind(criteria.newer_than)
-            .bind(criteria.is_discarded());
+            .bind(criteria.is_discarded())
+            .bind(scan_up_to);
         query.all(connection).await
+    }
+
+    /// Returns the id of the message that is `rows` messages after `after`; `None` if there are fewer.
+    pub(crate) async fn parked_window(
+        &self,
+        connection: &mut DB::Connection,
+        after: i64,
+        rows: i64,
+    ) -> SqlResult<Option<i64>> {
+        let lookup = ParkedLookup {
+            name: "window",
+            text: None,
+            criteria: &Criteria::default(),
+        };
+        let found = self.parked_candidates(connection, lookup, after, i64::MAX, rows);
+        Ok(found.await?.first().map(|&(id, _)| id))
     }
 
     /// Returns the next group of failed lanes. `after` has the first three columns of the previous one.

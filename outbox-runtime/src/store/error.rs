@@ -425,6 +425,16 @@ pub enum Error {
         /// The problem and its remedy.
         reason: String,
     },
+    /// An argument of an operator's query is too small or too large.
+    #[error("{parameter} must be between 1 and {max}, got {value}")]
+    OutOfRange {
+        /// The name of the argument.
+        parameter: &'static str,
+        /// The invalid value.
+        value: u64,
+        /// The maximum.
+        max: u64,
+    },
     /// The connection leads to a standby, or its transactions are read-only.
     #[error("the database is a standby or read-only; connect to the primary server")]
     ReadOnly,
@@ -445,6 +455,17 @@ pub enum Error {
         #[source]
         source: sqlx::Error,
     },
+}
+
+impl Error {
+    pub(crate) fn check_range(parameter: &'static str, value: u64, max: u64) -> Result<(), Self> {
+        let error = Self::OutOfRange {
+            parameter,
+            value,
+            max,
+        };
+        (1..=max).contains(&value).then_some(()).ok_or(error)
+    }
 }
 
 /// The names of the events. The business keys are left out, because they can be personal data.

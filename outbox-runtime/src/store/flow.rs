@@ -15,6 +15,8 @@ pub struct FlowEvent {
     pub(crate) shard: Shard,
     pub(crate) message_id: MessageId,
     pub(crate) event_type: String,
+    pub(crate) aggregate_type: Option<String>,
+    pub(crate) aggregate_id: Option<String>,
     pub(crate) correlation_id: Option<String>,
     pub(crate) causation_id: Option<String>,
     pub(crate) occurred_at: OffsetDateTime,
@@ -132,11 +134,14 @@ impl FromRow for FlowEvent {
         let aggregate = aggregate_type.as_deref().zip(aggregate_id.as_deref());
         let (correlation_id, causation_id) = (row.read_lossy()?, row.read_lossy()?);
         let (at, now, due_at): (i64, i64, Option<i64>) = row.read()?;
+        let shard = shard.unwrap_or_else(|| shard_of(aggregate, message_id));
         Ok(Self {
             position,
-            shard: shard.unwrap_or_else(|| shard_of(aggregate, message_id)),
+            shard,
             message_id,
             event_type,
+            aggregate_type,
+            aggregate_id,
             correlation_id,
             causation_id,
             occurred_at: time_of_millis(at),

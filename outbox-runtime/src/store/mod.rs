@@ -21,6 +21,7 @@
 //!
 //! The tables of aggregates belong to the user. `mapping/` generates their SQL.
 
+mod activity;
 mod admin;
 mod backend;
 mod calls;
@@ -31,6 +32,7 @@ mod consumers;
 mod dead_letters;
 mod dialect;
 mod error;
+mod event_lookup;
 mod flow;
 mod history;
 mod inbox;
@@ -81,6 +83,7 @@ pub(crate) mod postgres;
 #[cfg(feature = "sqlite")]
 pub(crate) mod sqlite;
 
+pub(crate) use activity::{JournalInterval, Probe};
 pub use admin::{AdminStore, StoredColumn, StoredIndex, StoredTable};
 pub use backend::{Backend, Values};
 pub use calls::{CallRow, CallState};
@@ -93,6 +96,7 @@ pub use dead_letters::{DeadLetterStore, ParkedRequest};
 pub use dialect::{Dialect, Request, Response, Store};
 pub(crate) use error::{Cause, TRANSACTION_OVER, classify};
 pub use error::{ConflictMark, Error, ErrorClass, OnceError};
+pub(crate) use event_lookup::{EventConditions, EventLookup, EventSource};
 pub use flow::{FlowEvent, Receipt, Subscription};
 pub use history::{
     Anchor, HistoryStore, IncidentRow, LogState, RecentCommit, ShardState, StoredAnchor,

@@ -47,6 +47,18 @@ pub struct ParkedLookup<'a> {
     pub criteria: &'a Criteria,
 }
 
+impl ParkedLookup<'_> {
+    /// Whether it reads all messages, because no index has its condition.
+    pub(crate) fn is_scan(&self) -> bool {
+        matches!(self.name, "not_dead" | "cause" | "scan")
+    }
+
+    /// Whether it finds lanes. Their position is the message that failed, which can be above their first message.
+    pub(crate) fn is_of_lanes(&self) -> bool {
+        matches!(self.name, "cause_id" | "failed" | "dead" | "retrying")
+    }
+}
+
 impl Criteria {
     /// At least one lookup. Those without an index are last.
     pub(crate) fn lookups(&self) -> Vec<ParkedLookup<'_>> {

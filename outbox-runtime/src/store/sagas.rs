@@ -7,6 +7,9 @@ use uuid::Uuid;
 use super::millis::delay_millis;
 use super::{Dialect, NoteRow, SagaRow, SagaStatus, SqlResult, Store};
 
+/// Fewer overdue sagas are read by their deadline and sorted. More are found among the running ones.
+const FEW_OVERDUE: i64 = 10_000;
+
 /// Selects sagas. All conditions must hold. Default: all sagas.
 ///
 /// [`Sagas`](crate::saga::Sagas) has an example.
@@ -47,6 +50,16 @@ impl SagaFilter {
     pub fn older_than(mut self, age: Duration) -> Self {
         self.min_age = Some(delay_millis(age));
         self
+    }
+
+    /// The lowest key of the selected sagas, and one above all their keys. Keys are ASCII, and begin with the name and
+    /// `/`, unless a long name is replaced by a hash.
+    fn key_range(&self) -> (String, String) {
+        let prefix = self.saga.as_ref().map(|name| SagaRow::key_of(name, ""));
+        let prefix = prefix.and_then(Result::ok).filter(|key| key.len() <= 100);
+        let prefix = prefix.unwrap_or_default();
+        let end = format!("{prefix}\x7f");
+        (prefix, end)
     }
 }
 
@@ -187,6 +200,15 @@ impl<DB: Dialect> Store<DB> {
         after: &str,
         most: i64,
     ) -> SqlResult<Vec<SagaRow>> {
+        let (from, below) = filter.key_range();
+        let mut few_overdue = None;
+        if filter.is_overdue {
+            let mut counts = self.count_sagas(connection, FEW_OVERDUE).await?;
+            counts.retain(|(name, ..)| filter.saga.as_ref().is_none_or(|own| own == name));
+            if counts.iter().map(|(.., overdue)| overdue).sum::<i64>() < FEW_OVERDUE {
+                few_overdue = Some(Vec::from_iter(counts.into_iter().map(|(name, ..)| name)));
+            }
+        }
         let query = self
             .sql
             .saga_list
@@ -196,7 +218,10 @@ impl<DB: Dialect> Store<DB> {
             .bind(filter.is_overdue)
             .bind(filter.min_age)
             .bind(after)
-            .bind(most);
+            .bind(most)
+            .bind(&from)
+            .bind(&below)
+            .bind(few_overdue.as_deref());
         query.all(connection).await
     }
 

@@ -49,6 +49,7 @@ statements! {
     status_instances status_rates status_shards testing_advance_calls testing_advance_retries
     testing_advance_sagas testing_advance_scheduled testing_calls_due testing_pending_events testing_retries_due
     payload_page
+    activity_journal activity_probes event_ids event_index event_rows
     #[cfg(feature = "sequences")] sequence_advance
     #[cfg(feature = "sequences")] sequence_early
     #[cfg(feature = "sequences")] sequence_list

@@ -26,6 +26,7 @@ const MAX_AGE: Duration = Duration::from_secs(1_000 * 366 * 24 * 3_600);
 #[must_use]
 pub struct ParkedFilter {
     pub(crate) criteria: Criteria,
+    pub(super) is_bounded: bool,
 }
 
 impl Default for ParkedFilter {
@@ -42,6 +43,7 @@ impl ParkedFilter {
                 states: vec![ParkedState::Dead],
                 ..Criteria::default()
             },
+            is_bounded: false,
         }
     }
 
@@ -122,6 +124,16 @@ impl ParkedFilter {
     /// Messages whose last error has this fingerprint, see [`DeadLetters::causes`](super::DeadLetters::causes).
     pub fn cause_id(mut self, id: CauseId) -> Self {
         self.criteria.cause_id = Some(id);
+        self
+    }
+
+    /// Limits the work of a page, a preview and a dry run, for a tool that must answer quickly. Default: no limit.
+    ///
+    /// A search reads at most 100,000 messages for a condition without an index, and checks at most 10,000 for the other
+    /// conditions. A dry run ends after 1,000 messages. A result that ended early has `is_partial`. Counts, requeues and
+    /// discards cover all messages.
+    pub fn bounded(mut self) -> Self {
+        self.is_bounded = true;
         self
     }
 

@@ -83,6 +83,9 @@ pub struct Page {
     pub messages: Vec<ParkedMessage>,
     /// Pass it to [`DeadLetters::list`] to get the next page. `None` on the last page.
     pub next: Option<ParkedId>,
+    /// Whether a [bounded](ParkedFilter::bounded) search ended before the page was full. `next` continues it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_partial: bool,
     #[doc(hidden)]
     #[deprecated = "use `messages`"]
     #[serde(skip)]
@@ -101,7 +104,8 @@ impl<DB: Backend> Outbox<DB> {
 impl<DB: Backend> DeadLetters<DB> {
     /// Lists messages by id, starting after `after`. `limit` is the maximum number of messages, 1 to 1,000.
     ///
-    /// Messages that are parked or removed between two calls don't shift the pages.
+    /// Messages that are parked or removed between two calls don't shift the pages. A message that begins to match
+    /// after its page was read, such as one that was retrying and is dead, appears when you list from the start.
     ///
     /// # Errors
     /// [`DeadLetterError::Range`] or [`DeadLetterError::Nul`] if an argument is invalid, and
@@ -118,21 +122,21 @@ impl<DB: Backend> DeadLetters<DB> {
         check_range("limit", limit, MAX_PAGE)?;
         let after = after.map_or(i64::MIN, ParkedId::number);
         // One more message shows whether there is a next page.
-        let mut messages = Search::new(&self.outbox, filter, after)?
-            .list(limit + 1)
-            .await?;
+        let mut search = Search::new(&self.outbox, filter, after)?.bounded(filter.is_bounded);
+        let mut messages = search.list(limit + 1).await?;
         let wanted = usize::try_from(limit).unwrap_or(usize::MAX);
         let has_more = messages.len() > wanted;
         messages.truncate(wanted);
-        let next = messages
-            .last()
-            .filter(|_| has_more)
-            .map(|message| message.id);
+        let next = match has_more {
+            true => messages.last().map(|message| message.id),
+            false => search.stopped_at().map(ParkedId::new),
+        };
         #[allow(deprecated)]
         Ok(Page {
             letters: messages.clone(),
             messages,
             next,
+            is_partial: next.is_some() && !has_more,
         })
     }
 
@@ -144,7 +148,7 @@ impl<DB: Backend> DeadLetters<DB> {
     /// # Cancel safety
     /// Cancel safe: it only reads.
     pub async fn count(&self, filter: &ParkedFilter) -> Result<u64, DeadLetterError> {
-        let search = Search::new(&self.outbox, filter, i64::MIN)?;
+        let mut search = Search::new(&self.outbox, filter, i64::MIN)?;
         Ok(search.count(i64::MAX).await?)
     }
 

@@ -17,6 +17,9 @@ pub struct Preview {
     pub action: OperatorAction,
     /// The number of selected messages. Those of a filter are counted up to [`MAX_COUNT`].
     pub selected: u64,
+    /// Whether a [bounded](super::ParkedFilter::bounded) search ended early, so that the real run can select more.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_partial: bool,
     /// What would happen to the first 20.
     pub sample: Vec<Outcome>,
     /// The selection for the real run. A filter leaves out messages that are parked or become dead after the preview.
@@ -37,8 +40,8 @@ impl<DB: Backend> DeadLetters<DB> {
         action: OperatorAction,
         mut selection: Selection,
     ) -> Result<Preview, DeadLetterError> {
-        let selected = if let Some(ids) = &selection.ids {
-            ids.len() as u64
+        let (selected, is_partial) = if let Some(ids) = &selection.ids {
+            (ids.len() as u64, false)
         } else {
             let store = &self.outbox.inner.store;
             let now = store
@@ -46,19 +49,23 @@ impl<DB: Backend> DeadLetters<DB> {
                 .await
                 .map_err(Error::database(READING))?;
             selection.filter.criteria.as_of = Some(now);
-            Search::new(&self.outbox, &selection.filter, i64::MIN)?
-                .count(MAX_COUNT.into())
-                .await?
+            let filter = &selection.filter;
+            let mut search =
+                Search::new(&self.outbox, filter, i64::MIN)?.bounded(filter.is_bounded);
+            let count = search.count(MAX_COUNT.into()).await?;
+            let has_stopped = search.stopped_at().is_some();
+            (count, has_stopped && count < u64::from(MAX_COUNT))
         };
         let mut run = self.dry_run(action, selection.clone()).chunk_size(SAMPLE);
-        let sample = run
-            .next_chunk()
-            .await?
-            .map(|chunk| chunk.outcomes)
-            .unwrap_or_default();
+        let chunk = match selected {
+            0 => None,
+            _ => run.next_chunk().await?,
+        };
+        let sample = chunk.map(|chunk| chunk.outcomes).unwrap_or_default();
         Ok(Preview {
             action,
             selected,
+            is_partial,
             sample,
             selection,
         })

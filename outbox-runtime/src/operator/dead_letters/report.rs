@@ -153,6 +153,9 @@ pub struct Totals {
     pub refusals: Vec<RefusalCount>,
     /// The number of chunks, each of which is one transaction.
     pub chunks: u64,
+    /// Whether the dry run of a [bounded](super::ParkedFilter::bounded) filter ended early.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_partial: bool,
 }
 
 /// The number of messages that were refused for one reason.

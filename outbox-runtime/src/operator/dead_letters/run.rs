@@ -15,6 +15,8 @@ use crate::unit_of_work::{Outbox, WriteTransaction};
 /// Maximum number of messages in a chunk.
 const MAX_CHUNK: u32 = 1_000;
 const DEFAULT_CHUNK: u32 = 100;
+/// The dry run of a bounded filter ends after this number of messages.
+const MAX_BOUNDED: u64 = 1_000;
 /// Maximum number of waiting messages that a report lists.
 const MAX_BEHIND: i64 = 20;
 
@@ -142,14 +144,19 @@ impl<DB: Backend> Run<DB> {
         if let (Some(ids), i64::MIN) = (&mut self.selection.ids, self.position) {
             *ids = ParkedId::resolve_all(ids, &self.outbox).await?;
         }
-        let numbers = self.candidates().await?;
+        if self.totals.is_partial {
+            return Ok(None);
+        }
+        let (numbers, has_stopped) = self.candidates().await?;
         let Some(&last) = numbers.last() else {
+            self.totals.is_partial = has_stopped;
             return Ok(None);
         };
         // It can conflict with another transaction.
         let outcomes = self.outbox.retry(|| self.change(&numbers)).await?;
         self.position = last;
         self.totals.add(&outcomes);
+        self.totals.is_partial = has_stopped;
         #[allow(deprecated)]
         Ok(Some(ChunkReport {
             action: self.action,
@@ -173,18 +180,29 @@ impl<DB: Backend> Run<DB> {
         Ok(self.totals)
     }
 
-    /// The ids of the next chunk.
-    async fn candidates(&self) -> Result<Vec<i64>, DeadLetterError> {
+    pub(crate) fn into_totals(self) -> Totals {
+        self.totals
+    }
+
+    /// The ids of the next chunk, and whether a bounded dry run ends with them although more messages can match.
+    async fn candidates(&self) -> Result<(Vec<i64>, bool), DeadLetterError> {
+        let most = usize::try_from(self.chunk).unwrap_or(usize::MAX);
         if let Some(ids) = &self.selection.ids {
-            let most = usize::try_from(self.chunk).unwrap_or(usize::MAX);
             let ids = ids.iter().map(|id| id.number());
-            return Ok(ids.filter(|&id| id > self.position).take(most).collect());
+            let ids = ids.filter(|&id| id > self.position).take(most);
+            return Ok((ids.collect(), false));
         }
         let filter = &self.selection.filter;
-        let found = Search::new(&self.outbox, filter, self.position)?
-            .list(self.chunk)
-            .await?;
-        Ok(found.iter().map(|message| message.id.number()).collect())
+        let is_bounded = filter.is_bounded && self.mode == Mode::DryRun;
+        let mut search = Search::new(&self.outbox, filter, self.position)?.bounded(is_bounded);
+        if is_bounded && self.totals.done + self.totals.refused >= MAX_BOUNDED {
+            let has_more = !search.list(1).await?.is_empty();
+            return Ok((Vec::new(), has_more || search.stopped_at().is_some()));
+        }
+        let found = search.list(self.chunk).await?;
+        let ids: Vec<_> = found.iter().map(|message| message.id.number()).collect();
+        let has_stopped = ids.len() < most && search.stopped_at().is_some();
+        Ok((ids, has_stopped))
     }
 
     /// Processes a chunk in one transaction.

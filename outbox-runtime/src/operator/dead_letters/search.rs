@@ -8,6 +8,13 @@ use crate::unit_of_work::Outbox;
 
 /// Maximum number of candidates in a step.
 const MAX_STEP: u32 = 500;
+/// The number of lanes that a step reads beyond its end. If two instances park messages of a lane at the same moment,
+/// the lane can have the position of the second, although the first is the dead letter.
+const LOOK_AHEAD: u32 = 200;
+/// Maximum number of steps of a bounded search.
+const MAX_STEPS: u32 = 20;
+/// Maximum number of messages that a bounded search reads for a condition without an index.
+const MAX_SCANNED: i64 = 100_000;
 
 pub(super) struct Search<'a, DB: Backend> {
     outbox: &'a Outbox<DB>,
@@ -16,6 +23,10 @@ pub(super) struct Search<'a, DB: Backend> {
     after: Option<i64>,
     /// The number of candidates in the next step. A short page starts with few.
     step: u32,
+    /// `None` if the search is not bounded.
+    steps_left: Option<u32>,
+    /// The last id that lookups without an index read. `None` until one needs it.
+    scan_end: Option<i64>,
 }
 
 impl<'a, DB: Backend> Search<'a, DB> {
@@ -30,17 +41,32 @@ impl<'a, DB: Backend> Search<'a, DB> {
             criteria: filter.criteria.clone(),
             after: Some(after),
             step: MAX_STEP,
+            steps_left: None,
+            scan_end: None,
         })
     }
 
-    pub(super) async fn list(mut self, limit: u32) -> Result<Vec<ParkedMessage>, Error> {
+    pub(super) fn bounded(mut self, is_bounded: bool) -> Self {
+        self.steps_left = is_bounded.then_some(MAX_STEPS);
+        self
+    }
+
+    /// The position at which a bounded search has reached its limits.
+    pub(super) fn stopped_at(&self) -> Option<i64> {
+        self.after.filter(|_| self.steps_left == Some(0))
+    }
+
+    pub(super) async fn list(&mut self, limit: u32) -> Result<Vec<ParkedMessage>, Error> {
         let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
         let names = use_stored_name(self.outbox, &mut connection, &mut self.criteria).await;
         let names = names.map_err(Error::database(READING))?;
         self.step = limit.min(MAX_STEP);
         let (mut messages, mut limit) = (Vec::new(), i64::from(limit));
         while limit > 0
-            && let Some(ids) = self.next_candidates(&mut connection).await?
+            && let Some(ids) = self
+                .next_candidates(&mut connection)
+                .await
+                .map_err(Error::database(READING))?
         {
             let request = ParkedRequest {
                 limit,
@@ -60,13 +86,16 @@ impl<'a, DB: Backend> Search<'a, DB> {
         Ok(messages)
     }
 
-    pub(super) async fn count(mut self, ceiling: i64) -> Result<u64, Error> {
+    pub(super) async fn count(&mut self, ceiling: i64) -> Result<u64, Error> {
         let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
         let names = use_stored_name(self.outbox, &mut connection, &mut self.criteria).await;
         names.map_err(Error::database(READING))?;
         let mut count = 0;
         while count < ceiling
-            && let Some(ids) = self.next_candidates(&mut connection).await?
+            && let Some(ids) = self
+                .next_candidates(&mut connection)
+                .await
+                .map_err(Error::database(READING))?
         {
             let request = ParkedRequest {
                 limit: ceiling - count,
@@ -85,29 +114,45 @@ impl<'a, DB: Backend> Search<'a, DB> {
     async fn next_candidates(
         &mut self,
         connection: &mut DB::Connection,
-    ) -> Result<Option<Vec<i64>>, Error> {
-        let Some(after) = self.after else {
+    ) -> Result<Option<Vec<i64>>, sqlx::Error> {
+        let Some(after) = self.after.filter(|_| self.steps_left != Some(0)) else {
             return Ok(None);
         };
         let store = &self.outbox.inner.store;
-        let mut best = Vec::new();
+        let (mut best, mut furthest) = (Vec::new(), after);
         for lookup in self.criteria.lookups() {
-            let found = store
-                .parked_candidates(connection, lookup, after, self.step.into())
-                .await
-                .map_err(Error::database(READING))?;
-            if found.len() < self.step as usize {
-                (self.after, best) = (None, found);
+            let mut end = i64::MAX;
+            if lookup.is_scan() && self.steps_left.is_some() {
+                if self.scan_end.is_none() {
+                    let last = store.parked_window(connection, after, MAX_SCANNED).await?;
+                    self.scan_end = Some(last.unwrap_or(end));
+                }
+                end = self.scan_end.unwrap_or(end);
+            }
+            let limit = self.step + u32::from(lookup.is_of_lanes()) * LOOK_AHEAD;
+            let found = store.parked_candidates(connection, lookup, after, end, limit.into());
+            let found = found.await?;
+            let last = found.get(self.step.saturating_sub(1) as usize);
+            let reached = match last {
+                Some(&(position, _)) if found.len() >= limit as usize => position,
+                _ => end,
+            };
+            if reached > furthest {
+                (best, furthest) = (found, reached);
+            }
+            if furthest == i64::MAX {
                 break;
             }
-            let last = found.last().map(|&(position, _)| position);
-            if last > self.after {
-                (self.after, best) = (last, found);
-            }
         }
+        self.after = Some(furthest).filter(|&position| position < i64::MAX);
         self.step = MAX_STEP;
+        self.steps_left = match self.scan_end == Some(furthest) {
+            true => Some(0),
+            false => self.steps_left.map(|steps| steps.saturating_sub(1)),
+        };
         let ids = best.into_iter().filter_map(|(_, id)| id);
-        Ok(Some(ids.filter(|&id| id > after).collect()))
+        let ids = ids.filter(|&id| id > after && id <= furthest);
+        Ok(Some(ids.collect()))
     }
 }
 

@@ -3,21 +3,26 @@
 //! [`Outbox::status`](crate::Outbox::status) shows whether anything is stuck, and
 //! [`Outbox::check_database`](crate::Outbox::check_database) checks the setup.
 
+mod activity;
 mod check;
 mod consumers;
+mod events;
 mod finding;
 mod services;
 mod status;
 mod status_findings;
 
+pub use activity::ActivityPoint;
 pub(super) use check::supports_operators;
 pub use check::{DatabaseCheck, TableSize};
 pub use consumers::{ConsumerStatus, HandlerState, HandlerStatus, ParkedCounts};
+pub use events::{EventCursor, EventFilter, EventPage, EventSummary, SearchLimit};
+pub(super) use events::{EventSearch, FoundEvents};
 pub use finding::Finding;
 pub use services::{
-    ConsumerTotals, DeliveryState, EventDelivery, EventTotals, MissingEvent, PublishState,
-    Reconciliation, Repair, ServiceError, Services, Trace, TraceStep, TracedCall, TracedSaga,
-    UnreachableService,
+    ConsumerTotals, DeliveryState, EventDelivery, EventTotals, FoundBy, MissingEvent, ProblemKind,
+    PublishState, Reconciliation, Repair, ServiceError, Services, Trace, TraceProblem, TraceStep,
+    TracedCall, TracedSaga, UnreachableService,
 };
 #[cfg(feature = "contracts")]
 pub use services::{ContractCheck, ContractCheckError, PayloadCounts};

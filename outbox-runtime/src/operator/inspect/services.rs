@@ -1,12 +1,15 @@
 //! Follows events through the databases of several services.
 //!
 //! `delivery.rs` decides what became of an event at each consumer. `trace.rs` uses that for one business process, and
-//! `reconcile.rs` for a time range. `contracts.rs` checks a release against the databases.
+//! `reconcile.rs` for a time range. `locate.rs` finds the process of an id, and `problems.rs` where it is stuck.
+//! `contracts.rs` checks a release against the databases.
 
 #[cfg(feature = "contracts")]
 mod contracts;
 mod database;
 mod delivery;
+mod locate;
+mod problems;
 mod reconcile;
 mod repairs;
 mod trace;
@@ -21,6 +24,8 @@ pub use self::contracts::{ContractCheck, ContractCheckError, PayloadCounts};
 use self::database::Database;
 pub use self::database::ServiceError;
 pub use self::delivery::{DeliveryState, EventDelivery, PublishState, TracedCall};
+pub use self::locate::FoundBy;
+pub use self::problems::{ProblemKind, TraceProblem};
 pub use self::reconcile::{ConsumerTotals, EventTotals, MissingEvent, Reconciliation};
 pub use self::repairs::Repair;
 pub use self::trace::{Trace, TraceStep, TracedSaga};

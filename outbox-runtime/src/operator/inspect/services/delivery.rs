@@ -87,8 +87,19 @@ pub struct TracedCall {
 }
 
 impl PublishState {
+    /// The name in JSON.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Scheduled => "scheduled",
+            Self::Pending => "pending",
+            Self::Parked => "parked",
+            Self::Discarded => "discarded",
+            Self::Published => "published",
+        }
+    }
+
     /// Read the positions before the event. Otherwise, one that is parked in between counts as published.
-    pub(super) fn of(event: &FlowEvent, positions: &[(Shard, i64)]) -> Self {
+    pub(crate) fn of(event: &FlowEvent, positions: &[(Shard, i64)]) -> Self {
         let has_passed = |&(shard, position)| event.shard == shard && event.position <= position;
         match event.is_discarded {
             Some(true) => Self::Discarded,

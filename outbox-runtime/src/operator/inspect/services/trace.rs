@@ -7,9 +7,12 @@ use uuid::Uuid;
 
 use super::database::{Database, ServiceError};
 use super::delivery::{DeliveryState, EventDelivery, Inbox, PublishState, TracedCall};
+use super::locate::{FoundBy, Locator, Process};
 use super::{Services, UnreachableService};
 use crate::domain::MessageId;
 use crate::error::error_text;
+use crate::operator::dead_letters::ParkedFilter;
+use crate::operator::inspect::SearchLimit;
 use crate::operator::sagas::{SagaInput, SagaSummary};
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::store::{FlowEvent, ParkedMessage, ParkedState, SagaRow};
@@ -23,8 +26,14 @@ const MAX_SAGAS: usize = 20;
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Trace {
-    /// The requested id.
+    /// The correlation id of the process. If nothing was found, it is the requested id.
     pub correlation_id: String,
+    /// What kind of id was requested; `None` if nothing has it.
+    pub found_by: Option<FoundBy>,
+    /// Up to 20 other correlation ids of the aggregate or saga with the requested id, the newest first.
+    pub other_processes: Vec<String>,
+    /// The searches that did not cover all events.
+    pub search_limits: Vec<SearchLimit>,
     /// The tree, depth first: each step is followed by those that it caused, the oldest first.
     pub steps: Vec<TraceStep>,
     /// The sagas that received one of the events, or whose own id is the requested one.
@@ -82,19 +91,20 @@ pub struct TracedSaga {
 }
 
 impl Services {
-    /// Finds the events, parked messages, sagas and external calls with a correlation id.
+    /// Finds the events, parked messages, sagas and external calls of a business process.
     ///
-    /// A database that fails is left out, and named in [`Trace::unreachable`].
-    pub async fn trace(&self, correlation_id: &str) -> Trace {
+    /// `id` is a correlation id, a message id, or the id of an aggregate or a saga. Surrounding whitespace and the case
+    /// of a UUID don't matter. Of an aggregate's processes, it selects the newest one that is blocked by a parked
+    /// message, or else the newest one. [`Trace::problems`] shows what is stuck.
+    ///
+    /// Message ids and aggregate ids have no index by default; [`Trace::search_limits`] names what was left out. A
+    /// database that fails is left out, and named in [`Trace::unreachable`].
+    pub async fn trace(&self, id: &str) -> Trace {
         let mut databases: Vec<_> = self.databases.iter().collect();
         let mut unreachable = self.unreachable.clone();
         loop {
-            let tracer = Tracer {
-                correlation_id,
-                grace: self.grace,
-                ..Tracer::default()
-            };
-            match tracer.run(&databases).await {
+            let result = self.trace_in(&databases, id).await;
+            match result {
                 Ok(trace) => {
                     return Trace {
                         unreachable,
@@ -109,11 +119,38 @@ impl Services {
             }
         }
     }
+
+    async fn trace_in(&self, databases: &[&Database], id: &str) -> Result<Trace, ServiceError> {
+        let locator = Locator { databases };
+        let mut process = locator.find(id).await?;
+        let trace = Tracer::new(&process, self.grace).run(databases).await?;
+        // An event without a correlation id is published with its own id as that. So its row was not found by it.
+        let first = process.correlation_id.parse().ok();
+        let is_searched = process.found_by == Some(FoundBy::MessageId)
+            && process.matched_id == process.correlation_id;
+        let Some(first) = first.filter(|&id| !is_searched && trace.lacks_row_of(id)) else {
+            return Ok(trace);
+        };
+        let found = locator.find_message(first).await?;
+        process.messages.extend(found.messages);
+        process.limits.extend(found.limits);
+        Tracer::new(&process, self.grace).run(databases).await
+    }
+}
+
+impl Trace {
+    /// Whether a message is known only as a cause, or to consumers.
+    fn lacks_row_of(&self, id: MessageId) -> bool {
+        match self.steps.iter().find(|step| step.id == id) {
+            Some(step) => step.state.is_none(),
+            None => self.steps.iter().any(|step| step.cause() == Some(id)),
+        }
+    }
 }
 
 /// Collects a trace: first the messages of all services, then what each inbox knows about them.
-#[derive(Default)]
 struct Tracer<'a> {
+    process: &'a Process,
     correlation_id: &'a str,
     grace: Duration,
     steps: BTreeMap<MessageId, TraceStep>,
@@ -123,6 +160,18 @@ struct Tracer<'a> {
 }
 
 impl<'a> Tracer<'a> {
+    fn new(process: &'a Process, grace: Duration) -> Self {
+        Self {
+            process,
+            correlation_id: &process.correlation_id,
+            grace,
+            steps: BTreeMap::new(),
+            published: Vec::new(),
+            sagas: Vec::new(),
+            is_truncated: false,
+        }
+    }
+
     async fn run(mut self, databases: &[&'a Database]) -> Result<Trace, ServiceError> {
         for &database in databases {
             self.add_events(database).await?;
@@ -139,6 +188,9 @@ impl<'a> Tracer<'a> {
         }
         Ok(Trace {
             correlation_id: self.correlation_id.to_owned(),
+            found_by: self.process.found_by,
+            other_processes: self.process.other_processes.clone(),
+            search_limits: self.process.limits.clone(),
             steps: into_tree(self.steps),
             sagas: self.sagas,
             is_truncated: self.is_truncated,
@@ -153,7 +205,16 @@ impl<'a> Tracer<'a> {
             .await?;
         events.sort_by_key(|event| (event.occurred_at, event.position));
         self.is_truncated |= events.len() > MAX_EVENTS;
-        for event in events.into_iter().take(MAX_EVENTS) {
+        events.truncate(MAX_EVENTS);
+        for message in &self.process.messages {
+            if let Some((service, is_scheduled, id)) = &message.row
+                && *service == database.name
+            {
+                let event = database.read(|reader| reader.event_row(*is_scheduled, *id));
+                events.extend(event.await?);
+            }
+        }
+        for event in events {
             let is_late = event.age >= self.grace;
             let step = self.event(event.message_id, &event.event_type, event.occurred_at);
             step.causation_id.clone_from(&event.causation_id);
@@ -178,11 +239,18 @@ impl<'a> Tracer<'a> {
         &mut self,
         database: &Database,
     ) -> Result<Vec<ParkedMessage>, ServiceError> {
-        let page = database
-            .read(|reader| reader.parked(self.correlation_id, MAX_PARKED))
-            .await?;
-        self.is_truncated |= page.next.is_some();
-        for message in &page.messages {
+        let mut filters = vec![ParkedFilter::new().correlation_id(self.correlation_id)];
+        for message in &self.process.messages {
+            filters.push(ParkedFilter::new().message_id(message.id));
+        }
+        let mut messages = Vec::new();
+        for filter in filters {
+            let page = database.read(|reader| reader.parked(filter, MAX_PARKED));
+            let page = page.await?;
+            self.is_truncated |= page.next.is_some();
+            messages.extend(page.messages);
+        }
+        for message in &messages {
             let at = message.occurred_at.unwrap_or(message.parked_at);
             let step = self.event(message.message_id, &message.event_type, at);
             if message.consumer.is_none() {
@@ -190,7 +258,7 @@ impl<'a> Tracer<'a> {
                 step.parked = Some(message.clone());
             }
         }
-        Ok(page.messages)
+        Ok(messages)
     }
 
     /// Includes causes that are in no outbox. By default, the correlation id is the id of the first message.
@@ -235,7 +303,9 @@ impl<'a> Tracer<'a> {
         let mut keys = BTreeSet::new();
         let subscriptions = inbox.subscriptions.iter();
         for saga in subscriptions.filter(|one| one.event_type == TIMEOUT_EVENT) {
-            keys.extend(SagaRow::key_of(&saga.consumer, self.correlation_id).ok());
+            for id in [self.correlation_id, &self.process.matched_id] {
+                keys.extend(SagaRow::key_of(&saga.consumer, id).ok());
+            }
             let receipts = inbox.receipts.values().flatten();
             let own = receipts.filter(|receipt| receipt.consumer == saga.consumer);
             let parts = own.filter_map(|receipt| receipt.key.as_ref()?.split_once(':'));

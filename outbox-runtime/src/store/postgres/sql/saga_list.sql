@@ -1,5 +1,6 @@
 -- $1 saga, $2 status, $3 whether only overdue ones, $4 minimum age in milliseconds, $5 only keys above, $6 maximum
--- number. NULL selects all. The columns are those of saga_find.sql.
+-- number. NULL selects all. The keys are from $7 and below $8. With $9, the names of sagas that have few overdue ones,
+-- those are found by their deadline. The columns are those of saga_find.sql.
 WITH wanted (status) AS (VALUES ('not_started'), ('running'), ('completed'), ('compensated'))
 SELECT
     key, saga, id, status, state_version, state, progress,
@@ -9,7 +10,7 @@ SELECT
     version,
     floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint
 FROM inbox_saga
-WHERE key IN (
+WHERE key = ANY (ARRAY(
     SELECT found.key
     FROM wanted
     CROSS JOIN LATERAL (
@@ -18,12 +19,26 @@ WHERE key IN (
         WHERE own.status = wanted.status
             AND ($1::text IS NULL OR saga = $1)
             AND ($4::bigint IS NULL OR started_at <= statement_timestamp() - $4 * interval '1 millisecond')
-            AND key > $5
+            AND key > $5 AND key >= $7 AND key < $8
             AND (NOT $3 OR overdue_at <= statement_timestamp())
         ORDER BY own.key
         LIMIT $6
     ) AS found
-    WHERE ($2::text IS NULL OR wanted.status = $2) AND (NOT $3 OR wanted.status = 'running')
-)
+    WHERE ($2::text IS NULL OR wanted.status = $2) AND (NOT $3 OR wanted.status = 'running') AND $9::text[] IS NULL
+    UNION ALL
+    (
+        SELECT key
+        FROM (
+            SELECT key, started_at FROM inbox_saga
+            WHERE status = 'running' AND saga = ANY ($9) AND overdue_at <= statement_timestamp()
+            -- Keeps the planner from reading in the order of the keys.
+            OFFSET 0
+        ) AS overdue
+        WHERE key > $5 AND ($2 IS NULL OR $2 = 'running')
+            AND ($4 IS NULL OR started_at <= statement_timestamp() - $4 * interval '1 millisecond')
+        ORDER BY key
+        LIMIT $6
+    )
+))
 ORDER BY key
 LIMIT $6

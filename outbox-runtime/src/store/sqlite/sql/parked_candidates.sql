@@ -1,6 +1,6 @@
 -- Finds messages by one condition, see `ParkedLookup`: ?1 its name, ?2 only positions above, ?3 maximum number. Its
 -- values: ?4 text, ?5 message id, ?6 cause id, ?7 minimum age and ?8 maximum age in milliseconds, ?9 whether they
--- are discarded. Returns positions and ids.
+-- are discarded. Conditions without an index end at the id ?10. Returns positions and ids.
 SELECT id, id FROM outbox_parked_message WHERE ?1 = 'message_id' AND message_id = ?5 AND id > ?2
 UNION ALL
 SELECT id, id FROM (
@@ -55,13 +55,13 @@ FROM (
 UNION ALL
 SELECT parked_id, parked_id FROM (
     SELECT parked_id FROM outbox_parked_attempt
-    WHERE ?1 = 'cause' AND parked_id > ?2 AND instr(cause, ?4) > 0
+    WHERE ?1 = 'cause' AND parked_id > ?2 AND parked_id <= ?10 AND instr(cause, ?4) > 0
     ORDER BY parked_id LIMIT ?3
 ) AS found
 UNION ALL
 SELECT id, id FROM (
     SELECT id FROM outbox_parked_message
-    WHERE ?1 = 'scan' AND id > ?2
+    WHERE ?1 = 'scan' AND id > ?2 AND id <= ?10
         AND (?4 IS NULL OR aggregate_type = ?4)
         AND (?7 IS NULL OR parked_at <= CAST(unixepoch('subsec') * 1000 AS INTEGER) - ?7)
         AND (?8 IS NULL OR parked_at >= CAST(unixepoch('subsec') * 1000 AS INTEGER) - ?8)
@@ -71,11 +71,15 @@ SELECT id, id FROM (
 UNION ALL
 SELECT id, id FROM (
     SELECT id FROM outbox_parked_message AS parked
-    WHERE ?1 = 'not_dead' AND id > ?2 AND NOT EXISTS (
+    WHERE ?1 = 'not_dead' AND id > ?2 AND id <= ?10 AND NOT EXISTS (
         SELECT 1 FROM outbox_parked_lane
         WHERE failed_id = parked.id AND waits_for IN ('operator', 'other_release')
     )
     ORDER BY id LIMIT ?3
+) AS found
+UNION ALL
+SELECT id, id FROM (
+    SELECT id FROM outbox_parked_message WHERE ?1 = 'window' AND id > ?2 ORDER BY id LIMIT 1 OFFSET ?3 - 1
 ) AS found
 ORDER BY 1
 LIMIT ?3

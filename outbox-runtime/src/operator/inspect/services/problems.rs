@@ -1,0 +1,229 @@
+//! Decides what is stuck in a trace.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use serde::Serialize;
+
+use super::delivery::{DeliveryState, EventDelivery, PublishState};
+use super::repairs::Repair;
+use super::trace::{Trace, TraceStep};
+use crate::store::{CallState, ParkedMessage, ParkedState};
+
+/// A place where a business process is stuck, from [`Trace::problems`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct TraceProblem {
+    /// The index in [`Trace::steps`]; `None` for a saga.
+    pub step: Option<usize>,
+    /// The index in that step's [`deliveries`](TraceStep::deliveries); `None` unless a consumer has the problem.
+    pub delivery: Option<usize>,
+    /// The service in which it is stuck.
+    pub service: String,
+    /// The problem in one sentence. The text can change.
+    pub summary: String,
+    /// The kind of problem, with what a repair needs.
+    pub kind: ProblemKind,
+}
+
+/// Why a business process is stuck.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+#[allow(
+    clippy::large_enum_variant,
+    reason = "parked messages are the usual kind"
+)]
+pub enum ProblemKind {
+    /// A message is dead, retrying or waiting, at the relay or at a consumer. It has no unknown call.
+    Parked(ParkedMessage),
+    /// The step's message is parked, but the trace lacks the details. List the parked messages with its id.
+    ParkedUnlisted,
+    /// The event waits for a relay after the grace period.
+    NotPublished,
+    /// An external call may have had its effect. Settle it; a requeue does not help.
+    UnknownCall {
+        /// The id for settling it.
+        id: i64,
+    },
+    /// The event was published, but a consumer lacks it. [`Trace::repair`] has the events to republish.
+    NotReceived,
+    /// A saga runs longer than its `overdue_after`.
+    OverdueSaga {
+        /// The saga's name.
+        saga: String,
+        /// The saga's id.
+        id: String,
+    },
+}
+
+impl Trace {
+    /// What is stuck, in the order of the steps. Overdue sagas are last.
+    pub fn problems(&self) -> Vec<TraceProblem> {
+        let mut problems = Vec::new();
+        for (index, step) in self.steps.iter().enumerate() {
+            let mut add = |delivery, service: &str, (summary, kind)| {
+                problems.push(TraceProblem {
+                    step: Some(index),
+                    delivery,
+                    service: service.to_owned(),
+                    summary,
+                    kind,
+                });
+            };
+            let service = step.service.as_deref().unwrap_or_default();
+            if let Some(problem) = relay_problem(step, service) {
+                add(None, service, problem);
+            }
+            for (index, delivery) in step.deliveries.iter().enumerate() {
+                if let Some(problem) = delivery_problem(step, delivery) {
+                    add(Some(index), &delivery.service, problem);
+                }
+            }
+        }
+        for overdue in self.sagas.iter().filter(|saga| saga.summary.is_overdue) {
+            let (saga, id) = (overdue.summary.saga.clone(), overdue.summary.id.clone());
+            problems.push(TraceProblem {
+                step: None,
+                delivery: None,
+                service: overdue.service.clone(),
+                summary: format!("The saga {saga} {id} is overdue."),
+                kind: ProblemKind::OverdueSaga { saga, id },
+            });
+        }
+        problems
+    }
+
+    /// Whether an event is pending, or on its way to a consumer.
+    pub fn is_in_progress(&self) -> bool {
+        let is_in_flight = |delivery: &EventDelivery| delivery.state == DeliveryState::InFlight;
+        self.steps.iter().any(|step| {
+            step.state == Some(PublishState::Pending) || step.deliveries.iter().any(is_in_flight)
+        })
+    }
+
+    /// The republish for a problem of the kind [`NotReceived`](ProblemKind::NotReceived). It has all events of that
+    /// producer in this trace that the consumer lacks.
+    pub fn repair(&self, problem: &TraceProblem) -> Option<Repair> {
+        let step = self.steps.get(problem.step?)?;
+        let at = step.deliveries.get(problem.delivery?)?;
+        if problem.kind != ProblemKind::NotReceived {
+            return None;
+        }
+        let is_missing = |one: &EventDelivery| {
+            one.state == DeliveryState::Missing
+                && (&one.service, &one.consumer) == (&at.service, &at.consumer)
+        };
+        let steps = self.steps.iter().filter(|other| {
+            other.service == step.service && other.deliveries.iter().any(is_missing)
+        });
+        let positions = steps.clone().filter_map(|step| step.position);
+        let event_types: BTreeSet<_> = steps.map(|step| step.input.to_string()).collect();
+        Some(Repair {
+            producer: step.service.clone()?,
+            service: at.service.clone(),
+            group: at.group.clone(),
+            consumer: at.consumer.clone(),
+            event_types: event_types.into_iter().collect(),
+            positions: positions.clone().min()?..=positions.max()?,
+        })
+    }
+}
+
+impl EventDelivery {
+    /// The consumer and its service, such as "billing in payment".
+    pub fn recipient(&self) -> String {
+        match self.consumer.as_str() {
+            "" => format!("{} (no handler)", self.service),
+            consumer => format!("{consumer} in {}", self.service),
+        }
+    }
+
+    /// What became of the event of `step`, such as "handled after 12ms" or "dead, message 4". The text can change.
+    pub fn describe(&self, step: &TraceStep) -> String {
+        let state = match (self.state, &self.parked) {
+            (DeliveryState::Handled, _) => {
+                // The clocks of two databases can differ.
+                let delay = self.at.and_then(|at| (at - step.at).try_into().ok());
+                return format!("handled after {}", rounded(delay.unwrap_or_default()));
+            }
+            (_, Some(message)) => {
+                return format!("{}, message {}", message.state.as_str(), message.id);
+            }
+            (DeliveryState::Parked, _) => "parked",
+            (DeliveryState::Discarded, _) => "discarded",
+            (DeliveryState::Duplicate, _) => "duplicate of a handled message",
+            (DeliveryState::InFlight, _) => "not yet received",
+            (DeliveryState::RegisteredLater, _) => "not received; the consumer was added later",
+            (DeliveryState::KeyRemoved, _) => "unknown; retention has removed inbox keys",
+            (DeliveryState::Missing, _) => "missing",
+        };
+        state.to_owned()
+    }
+}
+
+fn relay_problem(step: &TraceStep, service: &str) -> Option<(String, ProblemKind)> {
+    let subject = format!("{} at the relay of {service}", step.input);
+    match (&step.parked, step.state) {
+        (Some(message), _) => parked_problem(&subject, message),
+        (None, Some(PublishState::Parked)) => Some(unlisted_problem(&subject)),
+        _ => step.is_late.then(|| {
+            let summary = format!("{} of {service} is not published.", step.input);
+            (summary, ProblemKind::NotPublished)
+        }),
+    }
+}
+
+fn delivery_problem(step: &TraceStep, delivery: &EventDelivery) -> Option<(String, ProblemKind)> {
+    let subject = format!("{} at {}", step.input, delivery.recipient());
+    let mut calls = delivery.calls.iter();
+    if let Some(call) = calls.find(|call| call.state == CallState::Unknown.as_str()) {
+        let summary = format!("{subject}: the result of {} is unknown.", call.name);
+        return Some((summary, ProblemKind::UnknownCall { id: call.id }));
+    }
+    match (&delivery.parked, delivery.state) {
+        (Some(message), _) => parked_problem(&subject, message),
+        (None, DeliveryState::Parked) => Some(unlisted_problem(&subject)),
+        (None, DeliveryState::Missing) => {
+            let summary = format!("{subject} was published, but not received.");
+            Some((summary, ProblemKind::NotReceived))
+        }
+        _ => None,
+    }
+}
+
+fn unlisted_problem(subject: &str) -> (String, ProblemKind) {
+    (format!("{subject} is parked."), ProblemKind::ParkedUnlisted)
+}
+
+fn parked_problem(subject: &str, message: &ParkedMessage) -> Option<(String, ProblemKind)> {
+    let state = match (message.state, message.waits_behind) {
+        (ParkedState::Discarded, _) => return None,
+        (ParkedState::Dead, _) => "is a dead letter".to_owned(),
+        (_, Some(first)) => format!("waits behind message {first}"),
+        _ if message.waits_for_program => format!(
+            "waits for a program that handles {} v{}",
+            message.event_type, message.schema_version
+        ),
+        (ParkedState::Retrying, _) => "has failed, and is retried".to_owned(),
+        _ if message.last_cause.is_some() => "was requeued, and is tried next".to_owned(),
+        _ => "waits for its first attempt".to_owned(),
+    };
+    let kind = ProblemKind::Parked(message.clone());
+    Some((format!("{subject} {state}."), kind))
+}
+
+/// A delay in its largest unit and the next one, such as "3h 20m".
+fn rounded(delay: Duration) -> String {
+    const UNITS: [(u64, &str); 4] = [(86_400, "d"), (3_600, "h"), (60, "m"), (1, "s")];
+    let seconds = delay.as_secs();
+    let mut units = UNITS.into_iter().skip_while(|&(size, _)| seconds < size);
+    match (units.next(), units.next()) {
+        (Some((large, name)), Some((small, next))) => {
+            let rest = seconds % large / small;
+            format!("{}{name} {rest}{next}", seconds / large)
+        }
+        (Some(_), None) => format!("{seconds}s"),
+        _ => format!("{}ms", delay.as_millis()),
+    }
+}

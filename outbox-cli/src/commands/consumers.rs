@@ -1,16 +1,23 @@
+mod pause;
+
 use anyhow::{Context, Result, ensure};
 use outbox_runtime::inspect::{ConsumerStatus, HandlerState, HandlerStatus, Status};
 use serde::Serialize;
 
 use crate::args::ChangeArgs;
 use crate::database::Database;
-use crate::output::{Report, Severity, Text, count, duration};
+use crate::output::{Report, Severity, Text, count, duration, time};
 use crate::session::Session;
 
 #[derive(clap::Subcommand)]
 pub(crate) enum Command {
     /// List the handlers of all programs and releases, and whether they run
     List,
+    /// Stop a consumer in all instances; its messages wait in order, and other consumers continue
+    #[command(after_help = pause::EXIT_CODES)]
+    Pause(pause::Args),
+    /// Let a paused consumer continue
+    Resume(pause::Args),
     /// End the handlers of a consumer that no instance has; their waiting messages become dead letters
     Forget(ForgetArgs),
 }
@@ -39,12 +46,16 @@ struct Forgotten<'a> {
     consumer: &'a str,
     handlers: Vec<HandlerStatus>,
     parked: u64,
+    #[serde(skip)]
+    is_paused: bool,
 }
 
 impl Command {
     pub(super) async fn run(self, session: &Session) -> Result<Severity> {
         match self {
             Self::List => session.print(&session.each(list).await?),
+            Self::Pause(args) => args.pause(session).await,
+            Self::Resume(args) => args.resume(session).await,
             Self::Forget(args) => args.forget(session).await,
         }
     }
@@ -80,6 +91,7 @@ impl ForgetArgs {
             consumer,
             handlers: found.handlers,
             parked: found.parked.total,
+            is_paused: found.paused.is_some(),
         };
         let Some(note) = session.confirm(&self.change, &report).await? else {
             return Ok(Severity::Ok);
@@ -107,9 +119,18 @@ impl Report for List<'_> {
         });
         text.table(["consumer", "event", "state", "last seen"], rows);
         for ConsumerStatus {
-            name, stored_name, ..
+            name,
+            stored_name,
+            paused,
+            ..
         } in &self.consumers
         {
+            if let Some(pause) = paused {
+                let (since, operator, reason) = (time(pause.since), &pause.operator, &pause.reason);
+                text.line(format!(
+                    "{name} is paused since {since} by {operator}: {reason}"
+                ));
+            }
             if let Some(stored_name) = stored_name {
                 text.line(format!(
                     "{name} was renamed. The tables call it {stored_name}."
@@ -141,6 +162,9 @@ impl Report for Forgotten<'_> {
             true => format!("It has {parked} parked message(s). Those that wait for these handlers become dead letters."),
             false => format!("Next: outbox messages causes --service {service}"),
         });
+        if self.is_paused {
+            text.line("It is paused, so its messages wait until `outbox consumers resume`.");
+        }
     }
 }
 

@@ -45,7 +45,7 @@ pub(crate) enum Command {
     /// List the streams of handlers with `sequence`, and move one
     #[command(subcommand)]
     Sequences(sequences::Command),
-    /// List consumers, and end one that was removed
+    /// List, pause and resume consumers, and end one that was removed
     #[command(subcommand)]
     Consumers(consumers::Command),
     /// Find events that were committed, but have not reached their consumers

@@ -16,8 +16,8 @@ use crate::session::Session;
 #[derive(clap::Args)]
 #[command(after_help = "Exit codes:
   0  no problems
-  1  dead, failing or stalled messages, unknown calls, overdue sagas, missing consumers, degraded or crashed
-     instances, more than --max-unread messages at the broker
+  1  dead, failing or stalled messages, unknown calls, overdue sagas, missing or paused consumers, degraded or
+     crashed instances, more than --max-unread messages at the broker
   2  a database or the broker can't be queried; events are pending without a relay, or longer than --max-age;
      an incident is open")]
 pub(crate) struct Args {
@@ -101,7 +101,7 @@ impl Report for Overview {
         text.line("");
         text.fields(self.numbers());
         let is_shown = |one: &&ConsumerStatus| {
-            one.state() != Some(HandlerState::Ended) || one.parked.total > 0
+            one.state() != Some(HandlerState::Ended) || one.parked.total > 0 || one.paused.is_some()
         };
         let rows: Vec<_> = consumers
             .iter()
@@ -197,7 +197,10 @@ fn consumer_row(consumer: &ConsumerStatus) -> [String; 4] {
     };
     [
         name.to_owned(),
-        or_dash(consumer.state().map(HandlerState::as_str)),
+        match &consumer.paused {
+            Some(pause) => format!("paused since {}", time(pause.since)),
+            None => or_dash(consumer.state().map(HandlerState::as_str)),
+        },
         format!("{:.2}/s", consumer.per_second),
         parked(&consumer.parked),
     ]

@@ -14,6 +14,7 @@ mod flow;
 mod large_tables;
 mod messages;
 mod order;
+mod pause;
 mod released;
 mod repairs;
 mod replay;

@@ -13,6 +13,7 @@ use super::engine::Engine;
 use super::error::ConsumerError;
 use super::handlers::{Handlers, KnownConsumers, Selection};
 use super::options::ConsumerOptions;
+use super::pause_gates::PauseGates;
 use super::subscription::{SubscriptionLag, announce, report_subscribed};
 use crate::broker::Subscriber;
 use crate::error::error_text;
@@ -258,6 +259,7 @@ impl<DB: Backend> Consumer<DB> {
             counters: self.counters.with_names(&handlers.names),
             states: Arc::clone(&self.states),
             consumers: Mutex::new(Arc::new(KnownConsumers::new(list, &handlers.keys()))),
+            gates: PauseGates::new(&handlers.consumer_names(), list),
             handlers,
             release: OnceCell::new_with(self.release.clone()),
             parked: Notify::new(),

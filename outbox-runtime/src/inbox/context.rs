@@ -6,6 +6,7 @@ use tokio_util::sync::CancellationToken;
 use super::counters::Counters;
 use super::handlers::{Handlers, KnownConsumers, hash_executable};
 use super::options::ConsumerOptions;
+use super::pause_gates::PauseGates;
 use crate::domain::Metadata;
 use crate::handler::States;
 use crate::health::HealthHandle;
@@ -22,6 +23,7 @@ pub(super) struct Context<DB: Backend> {
     pub(super) handlers: Handlers<DB>,
     pub(super) states: Arc<States>,
     pub(super) consumers: Mutex<Arc<KnownConsumers>>,
+    pub(super) gates: PauseGates,
     /// Identifies the release of this program.
     pub(super) release: OnceCell<String>,
     /// Notifies the retry task of parked messages.
@@ -42,7 +44,7 @@ impl<DB: Backend> Context<DB> {
 
     pub(super) fn use_consumers(&self, known: KnownConsumers) {
         *lock(&self.consumers) = Arc::new(known);
-        // The messages of ended consumers are due.
+        // The messages of ended and of resumed consumers are due.
         self.parked.notify_one();
     }
 

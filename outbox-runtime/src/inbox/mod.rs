@@ -5,7 +5,8 @@
 //! # The parts
 //!
 //! [`Consumer`] registers the handlers of the program, and starts an engine (`engine.rs`) that connects these parts.
-//! Each imports only from those below it. All share the context (`context.rs`).
+//! Each imports only from those below it. All share the context (`context.rs`), with the gates that stop a consumer
+//! while an operator has paused it (`pause_gates.rs`).
 //!
 //! | folder | job |
 //! |---|---|
@@ -42,6 +43,7 @@ mod keys;
 mod limits;
 mod options;
 mod parking;
+mod pause_gates;
 mod pipeline;
 mod retry;
 mod sagas;

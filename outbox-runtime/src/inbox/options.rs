@@ -197,7 +197,8 @@ impl ConsumerOptions {
     /// hours.
     ///
     /// The events can be in the outbox, at the broker, in any instance, or parked. The time counts from the deadline, or
-    /// from the end of an outage of this instance or its database. With 0, timeouts don't wait.
+    /// from the end of an outage of this instance or its database, or of an operator's pause of the saga. With 0,
+    /// timeouts don't wait.
     #[must_use]
     pub fn max_timeout_delay(mut self, delay: Duration) -> Self {
         self.max_timeout_delay = delay;

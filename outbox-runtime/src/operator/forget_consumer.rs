@@ -12,6 +12,8 @@ impl<DB: Backend> Outbox<DB> {
     /// are kept. So you can also end the handler of one event type that was removed from a consumer. A later release
     /// can have the consumer again.
     ///
+    /// A [pause](Self::pause_consumer) stays: the messages become dead letters when the consumer is resumed.
+    ///
     /// Returns `false` if there was nothing to end. Otherwise, the note is stored with the change.
     ///
     /// # Errors

@@ -14,6 +14,7 @@ pub mod inspect;
 mod mode;
 mod note;
 pub mod operations;
+mod pause;
 mod purge;
 mod reader;
 pub mod republish;

@@ -15,9 +15,11 @@ use super::dead_letters::{
 use super::external_calls::{ExternalCallsError, Settlement, SettlementReport, UnsettledCall};
 use super::incidents::{IncidentError, IncidentKind, Resolution, Resolved};
 use super::inspect::{ActivityPoint, EventCursor, EventFilter, EventPage};
+pub use super::inspect::Pause;
 use super::inspect::{DatabaseCheck, Services, Status, supports_operators};
 pub use super::mode::Mode;
 use super::note::Note;
+pub use super::pause::{PauseError, PauseReport};
 pub use super::purge::PurgeError;
 use super::reader::Reader;
 use super::republish::{RepublishError, RepublishRequest, Republished};
@@ -206,6 +208,12 @@ pub trait Operations: Reader + Debug + Send + Sync {
 
     /// See [`Outbox::forget_consumer`].
     async fn forget_consumer(&self, consumer: &str, note: Note) -> Result<bool, Error>;
+
+    /// See [`Outbox::pause_consumer`].
+    async fn pause_consumer(&self, consumer: &str, mode: Mode) -> Result<PauseReport, PauseError>;
+
+    /// See [`Outbox::resume_consumer`].
+    async fn resume_consumer(&self, consumer: &str, mode: Mode) -> Result<PauseReport, PauseError>;
 
     /// Publishes events again, see [`Outbox::republish`]. `progress` receives the totals after each chunk.
     ///
@@ -412,6 +420,14 @@ impl<DB: Backend> Operations for Outbox<DB> {
 
     async fn forget_consumer(&self, consumer: &str, note: Note) -> Result<bool, Error> {
         Outbox::forget_consumer(self, consumer, note).await
+    }
+
+    async fn pause_consumer(&self, consumer: &str, mode: Mode) -> Result<PauseReport, PauseError> {
+        Outbox::pause_consumer(self, consumer, mode).await
+    }
+
+    async fn resume_consumer(&self, consumer: &str, mode: Mode) -> Result<PauseReport, PauseError> {
+        Outbox::resume_consumer(self, consumer, mode).await
     }
 
     async fn republish(

@@ -1,9 +1,11 @@
 use std::cmp::Reverse;
 use std::time::Duration;
 
+use time::OffsetDateTime;
+
 use super::millis::from_millis;
 use super::row::{FromRow, RowReader};
-use super::{ConsumerNames, Dialect, SqlResult, Store, Value};
+use super::{ConsumerNames, Dialect, PauseRow, SqlResult, Store, Value};
 
 /// A row of `inbox_consumer` whose event type starts with this text has a new name of its consumer. It is stored as an
 /// ended handler, which all releases ignore.
@@ -50,6 +52,8 @@ pub struct ConsumerList {
     pub names: ConsumerNames,
     /// Whether an instance has a lease for consumers. It may have crashed.
     pub has_leases: bool,
+    /// The consumers that an operator has paused.
+    pub pauses: Vec<PauseRow>,
 }
 
 impl ConsumerList {
@@ -57,6 +61,11 @@ impl ConsumerList {
     pub fn has(&self, consumer: &str, event_type: &str) -> bool {
         self.current()
             .any(|handler| handler.key.consumer == consumer && handler.key.event_type == event_type)
+    }
+
+    /// The pause of the consumer with this stored name.
+    pub fn pause_of(&self, consumer: &str) -> Option<&PauseRow> {
+        self.pauses.iter().find(|pause| pause.consumer == consumer)
     }
 
     /// The handlers that were not ended.
@@ -129,8 +138,8 @@ impl<DB: Dialect> Store<DB> {
         query.run(connection).await
     }
 
-    /// Ends handlers that no running instance has and that were not seen for this time: those of one consumer, or all.
-    /// Returns whether there were any.
+    /// Ends handlers that no running instance has and that were not seen for this time: those of one consumer, or of all
+    /// that are not paused. Returns whether there were any.
     pub async fn end_handlers(
         &self,
         connection: &mut DB::Connection,
@@ -153,6 +162,7 @@ struct ListRow {
     list: ConsumerList,
     /// `None` in an empty list.
     handler: Option<RegisteredHandler>,
+    registered_at: Option<OffsetDateTime>,
 }
 
 impl FromRow for ListRow {
@@ -184,6 +194,7 @@ impl FromRow for ListRow {
                 ..ConsumerList::default()
             },
             handler: handler(),
+            registered_at: row.read_if_valid(),
         })
     }
 }
@@ -191,11 +202,16 @@ impl FromRow for ListRow {
 fn into_list(rows: Vec<ListRow>) -> ConsumerList {
     let mut list = rows.first().map(|row| row.list.clone()).unwrap_or_default();
     let is_name = |row: &RegisteredHandler| row.key.event_type.starts_with(NAME_ROW);
-    let (mut names, handlers): (Vec<_>, _) = rows
-        .into_iter()
-        .filter_map(|row| row.handler)
-        .partition(is_name);
-    list.handlers = handlers;
+    let mut names = Vec::new();
+    for row in rows {
+        let Some(handler) = row.handler else { continue };
+        let since = row.registered_at.unwrap_or(OffsetDateTime::UNIX_EPOCH);
+        match PauseRow::of(&handler, since) {
+            Some(pause) => list.pauses.push(pause),
+            None if is_name(&handler) => names.push(handler),
+            None => list.handlers.push(handler),
+        }
+    }
     names.sort_by_key(|row| Reverse(row.unseen_for));
     for RegisteredHandler { key, .. } in &names {
         let name = key.event_type.strip_prefix(NAME_ROW).unwrap_or_default();

@@ -53,7 +53,7 @@ pub struct HealthReport<'a> {
 pub struct UsedList {
     /// The number of the list.
     pub number: i64,
-    /// The ids of the instance's handlers.
+    /// The ids of the instance's handlers. A lease also has the marks of `pauses.rs` here.
     pub handlers: Vec<i64>,
 }
 

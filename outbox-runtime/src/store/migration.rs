@@ -196,7 +196,6 @@ impl<DB: MigrationStore> Store<DB> {
     ///
     /// # Errors
     /// [`Error::NotMigrated`], and those of [`read_applied`](Self::read_applied).
-    #[cfg(feature = "sequences")]
     pub(crate) async fn require_migration(
         &self,
         pool: &Pool<DB>,

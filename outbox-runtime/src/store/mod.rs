@@ -46,6 +46,7 @@ mod parked_lookup;
 mod parked_message;
 mod parked_summary;
 mod parking;
+mod pauses;
 #[cfg(feature = "contracts")]
 pub(crate) mod payloads;
 mod persist;
@@ -128,6 +129,8 @@ pub use parking::requests::{
     ParkResult, ParkedEvent, ParkedFailure, TakeResult, TakenMessage,
 };
 pub(crate) use parking::requests::{RELAY, own_lane};
+pub use pauses::PauseRow;
+pub(crate) use pauses::{FOLLOWS_PAUSES, PauseInstance};
 pub use persist::{Change, CustomPersistence, Persist, RowLock, Stores};
 #[cfg(feature = "postgres-wal")]
 pub use postgres::wal::{WalError, WalMessage, WalOptions, WalStream};

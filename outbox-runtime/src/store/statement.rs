@@ -48,6 +48,7 @@ statements! {
     saga_try_lock saga_undos saga_unpublished saga_wake scheduled_exists scheduled_next server_info
     status_instances status_rates status_shards testing_advance_calls testing_advance_retries
     testing_advance_sagas testing_advance_scheduled testing_calls_due testing_pending_events testing_retries_due
+    consumers_change pause_add pause_end pause_instances
     payload_page
     activity_journal activity_probes event_ids event_index event_rows
     #[cfg(feature = "sequences")] sequence_advance

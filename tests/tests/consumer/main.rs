@@ -23,6 +23,7 @@ mod metrics;
 mod outcomes;
 mod parking;
 mod partitions;
+mod pauses;
 mod postgres;
 mod renames;
 mod replays;

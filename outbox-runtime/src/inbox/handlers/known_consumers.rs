@@ -13,6 +13,8 @@ pub(crate) struct KnownConsumers {
     pub(crate) ended: Vec<(String, String)>,
     /// The consumers without any other handler. Any program makes their messages dead letters.
     pub(crate) ended_consumers: BTreeSet<String>,
+    /// The consumers that an operator has paused.
+    pub(crate) paused: BTreeSet<String>,
     pub(crate) names: ConsumerNames,
 }
 
@@ -40,6 +42,7 @@ impl KnownConsumers {
             by_event,
             ended: ended.into_iter().collect(),
             ended_consumers,
+            paused: list.pauses.iter().map(|one| one.consumer.clone()).collect(),
             names: list.names.clone(),
         }
     }

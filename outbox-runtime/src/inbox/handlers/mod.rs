@@ -2,6 +2,7 @@
 
 mod known_consumers;
 mod missing_handlers;
+mod paused_consumers;
 mod release;
 mod renames;
 
@@ -12,6 +13,7 @@ use tracing::warn;
 
 pub(crate) use self::known_consumers::KnownConsumers;
 pub(crate) use self::missing_handlers::{MissingHandlers, check_renamed, missing_consumers};
+pub(crate) use self::paused_consumers::PausedConsumers;
 pub(crate) use self::release::hash_executable;
 use self::renames::resolve_names;
 use super::failure::Failure;

@@ -72,7 +72,12 @@ impl<DB: Backend> Dispatcher<DB> {
         }
         let (consumer, id) = (handler.registration.consumer, message.metadata.message_id);
         let mut reserved = pending.slot.take();
-        let slot = match self.admit(handler, &mut reserved) {
+        let pass = self.context.gates.pass(consumer);
+        let admission = match &pass {
+            Some(_) => self.admit(handler, &mut reserved),
+            None => Admission::Park,
+        };
+        let slot = match admission {
             Admission::Run(slot) => slot,
             Admission::Park => return self.park_untried(handler, message, *history).await,
             Admission::WaitForSlot => return Outcome::NeedsSlot(consumer),
@@ -95,6 +100,7 @@ impl<DB: Backend> Dispatcher<DB> {
                 Err(failure) => self.after_failure(failure, handler, message, history).await,
             }
         };
+        drop(pass);
         crashes.end(guard).await;
         outcome
     }

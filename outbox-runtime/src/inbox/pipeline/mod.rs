@@ -189,7 +189,8 @@ impl<DB: Backend> Pipeline<DB> {
             };
             worker = token;
             let must_park = limits.consumers.of(queue.consumer).must_park();
-            match slot.filter(|_| !must_park) {
+            let pass = self.context.gates.pass(queue.consumer);
+            match slot.filter(|_| !must_park && pass.is_some()) {
                 // The future is large.
                 Some(slot) => Box::pin(self.process_batch(&queue, lanes, slot, permit)).await,
                 // The messages are parked.

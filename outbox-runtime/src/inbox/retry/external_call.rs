@@ -119,6 +119,10 @@ impl<DB: Backend> ExternalCalls<DB> {
         let Some(mut slot) = context.stop.run_until_cancelled(slot).await.flatten() else {
             return Ok(CallOutcome::NotMade);
         };
+        // An operator can pause the consumer during the wait for a slot.
+        let Some(_pass) = context.gates.pass(&lane.consumer) else {
+            return Ok(CallOutcome::NotMade);
+        };
         // With a stricter isolation level, two instances can conflict.
         let claim = outbox.retry(|| self.claim_call(lane, &pending));
         let Some(claimed) = outbox.unless_lost(CLAIMING, claim).await? else {

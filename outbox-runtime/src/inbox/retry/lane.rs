@@ -14,6 +14,7 @@ use crate::inbox::failure::{Failure, is_undecoded};
 use crate::inbox::incidents::ReplayCheck;
 use crate::inbox::limits::{HandlerSlot, Limits, Permit};
 use crate::inbox::parking::{Parking, StoredFailure};
+use crate::inbox::pause_gates::Pass;
 use crate::store::{Backend, DueLane, Error, Signal, TakeResult, TakenMessage};
 use crate::unit_of_work::{WriteTransaction, dead_connection};
 
@@ -91,7 +92,8 @@ impl<DB: Backend> LaneRetries<DB> {
     async fn retry_lane(&self, mut lane: DueLane, is_calling: &AtomicBool) -> Result<(), Error> {
         let (mut conflicts, mut is_successor) = (0, false);
         while let Some((slot, permit)) = self.limits.acquire(&lane.consumer).await {
-            let Some(slot) = slot.and_then(HandlerSlot::for_retry) else {
+            let pass = self.context.gates.pass(&lane.consumer);
+            let Some((slot, pass)) = slot.and_then(HandlerSlot::for_retry).zip(pass) else {
                 self.limits.connections.return_unused().await;
                 return Ok(());
             };
@@ -127,7 +129,7 @@ impl<DB: Backend> LaneRetries<DB> {
                 let stored = self.parking.store_failure(&lane, &taken, &crashed()).await;
                 stored.map(|_| Next::Stop)
             } else {
-                self.retry_message(retry, &mut guard, transaction, slot, permit)
+                self.retry_message(retry, &mut guard, transaction, slot, permit, pass)
                     .await
             };
             self.attempts.crashes.end(guard).await;
@@ -146,6 +148,7 @@ impl<DB: Backend> LaneRetries<DB> {
         mut transaction: WriteTransaction<DB>,
         mut slot: HandlerSlot<'_>,
         permit: Permit,
+        pass: Pass<'_>,
     ) -> Result<Next, Error> {
         let Retry { lane, taken, .. } = retry;
         let (context, message) = (&self.context, &taken.message);
@@ -175,7 +178,7 @@ impl<DB: Backend> LaneRetries<DB> {
                 }
                 Ok(Some(call)) => {
                     transaction.rollback().await?;
-                    drop((slot, permit));
+                    drop((slot, permit, pass));
                     guard.unlock();
                     retry.is_calling.store(true, Ordering::Relaxed);
                     let outcome = Box::pin(self.calls.make(lane, call)).await;

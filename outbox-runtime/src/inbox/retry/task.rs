@@ -30,8 +30,8 @@ const QUERYING: &str = "querying parked messages";
 /// Retries parked messages when they are due.
 ///
 /// It queries them after a message was parked, when the next one is due, and at least once in every
-/// [`poll_interval`](crate::inbox::ConsumerOptions::poll_interval). It leaves out stalled consumers. If a consumer is
-/// paused, a single message at a time is retried as a probe.
+/// [`poll_interval`](crate::inbox::ConsumerOptions::poll_interval). It leaves out stalled consumers, and those that an
+/// operator has paused. If its circuit breaker has paused a consumer, a single message at a time is retried as a probe.
 pub(crate) struct RetryTask<DB: Backend> {
     context: Arc<Context<DB>>,
     limits: Arc<Limits<DB>>,
@@ -143,7 +143,8 @@ impl<DB: Backend> RetryTask<DB> {
         let known = context.consumers();
         let ended = known.ended_consumers.iter().map(String::as_str);
         let (mut consumers, mut paused) = (Vec::new(), Vec::new());
-        for consumer in self.health.consumers.iter().copied().chain(ended) {
+        let all = self.health.consumers.iter().copied().chain(ended);
+        for consumer in all.filter(|&consumer| !known.paused.contains(consumer)) {
             match limits.of(consumer).retries() {
                 Retries::All if self.running.needs_lanes(consumer) => consumers.push(consumer),
                 Retries::All | Retries::None => {}
@@ -188,11 +189,22 @@ impl<DB: Backend> RetryTask<DB> {
         let max_age = self.context.options.poll_interval.saturating_mul(RECOUNT);
         let age = self.counted_at.map_or(Duration::MAX, |at| at.elapsed());
         if age >= max_age || (self.is_changed && age >= COUNT_INTERVAL) {
-            let summary = self
+            let mut summary = self
                 .context
                 .outbox
                 .parked_summary(MAX_HEALTHY_ATTEMPTS)
                 .await?;
+            let known = self.context.consumers();
+            for parked in &mut summary {
+                if parked
+                    .consumer
+                    .as_ref()
+                    .is_some_and(|name| known.paused.contains(name))
+                {
+                    // They wait for the operator, not for an instance.
+                    (parked.overdue, parked.unread) = (0, 0);
+                }
+            }
             report_calls(&self.context, &self.limits).await?;
             self.health.update(&summary);
             self.counted_at = Some(Instant::now());

@@ -94,13 +94,15 @@ impl SagaBacklog {
         self.waits.remove(saga);
     }
 
-    /// Returns the timeouts that can fire. The earliest one is due since `due_for` milliseconds.
+    /// Returns the timeouts that can fire. The earliest one is due since `due_for` milliseconds. A pause leaves a
+    /// backlog, so the time limit starts again at `resumed_at`.
     pub(super) async fn ready_timeouts<DB: Backend>(
         &mut self,
         outbox: &Outbox<DB>,
         saga: &'static str,
         event_types: &[&str],
         due_for: i64,
+        resumed_at: Option<Instant>,
     ) -> Result<Vec<Ready>, Error> {
         let (mut connection, store) = (outbox.connection().await?, &outbox.inner.store);
         let mut wait = self.waits.remove(saga).unwrap_or_default();
@@ -134,7 +136,8 @@ impl SagaBacklog {
         }
         let (limit, finished_until) = (self.options.max_timeout_delay, wait.finished_until);
         self.waits.insert(saga, wait);
-        let expired_until = match self.running_since.elapsed() >= limit {
+        let since = resumed_at.map_or(self.running_since, |at| at.max(self.running_since));
+        let expired_until = match since.elapsed() >= limit {
             true => now.saturating_sub(delay_millis(limit)),
             false => 0,
         };

@@ -90,6 +90,11 @@ impl<DB: Backend> SagaTask<DB> {
         }
         let mut result = Ok(());
         for saga in context.handlers.sagas() {
+            let known = context.consumers();
+            if known.paused.contains(saga) {
+                self.backlog.end_wait(saga);
+                continue;
+            }
             let wait = self.next_timeout(saga).await?.unwrap_or(i64::MAX);
             if wait > 0 {
                 self.backlog.end_wait(saga);
@@ -97,13 +102,13 @@ impl<DB: Backend> SagaTask<DB> {
                 continue;
             }
             pause = pause.min(BUSY_DELAY);
-            let known = context.consumers();
             let event_types = known.event_types_of(saga);
             let ready = self.backlog.ready_timeouts(
                 &context.outbox,
                 saga,
                 &event_types,
                 wait.saturating_neg(),
+                context.gates.resumed_at(saga),
             );
             for ready in ready.await? {
                 let _running = context.health.track_task("a timeout of a saga");

@@ -2,8 +2,8 @@
 //!
 //! An instance reads only until its lease expires. It measures this with its monotonic clock, from before it sent the
 //! last renewal. On SQLite, a renewal waits for the handlers that hold the write lock, so there is more time for it.
-//! With the lease, it reports the list of consumers that it uses (`registration.rs`), and its lag
-//! (`lag.rs`).
+//! With the lease, it reports the list of consumers that it uses (`registration.rs`), its lag (`lag.rs`), and
+//! the pauses that it confirms (`inbox/pause_gates.rs`).
 
 use std::time::Duration;
 
@@ -99,6 +99,7 @@ impl<'a, DB: Backend> InstanceLease<'a, DB> {
                 () = finished.notified() => {}
                 Ok(()) = freed.changed(), if self.partitions.all > 0 => self.next_renewal = Instant::now(),
                 Ok(()) = consumers.changed() => self.next_renewal = Instant::now(),
+                () = self.context.gates.stopped() => self.next_renewal = Instant::now(),
                 () = self.registration.switched() => {
                     self.registration.settle();
                     self.next_renewal = Instant::now();
@@ -173,8 +174,9 @@ impl<'a, DB: Backend> InstanceLease<'a, DB> {
         if self.next_renewal > Instant::now() {
             return Ok(());
         }
-        let used = self.registration.used().clone();
-        let list = used.number;
+        let mut used = self.registration.used().clone();
+        let (list, marks) = (used.number, self.context.gates.marks());
+        used.handlers.extend(&marks);
         self.lease.used_list = Some(used);
         self.lease.report.published = Some(self.lag.get());
         let renew = self.lease.renew(&self.context.health);
@@ -201,7 +203,7 @@ impl<'a, DB: Backend> InstanceLease<'a, DB> {
         let next_end = renewal.next_end.map(|end| Instant::now() + end);
         self.next_renewal = next_end.map_or(latest, |end| end.min(latest));
         self.registration.start_reading();
-        if self.registration.used().number != list {
+        if self.registration.used().number != list || self.context.gates.marks() != marks {
             self.next_renewal = Instant::now();
         }
         self.partitions

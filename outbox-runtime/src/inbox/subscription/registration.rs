@@ -26,7 +26,7 @@ use tracing::{info, warn};
 use super::event_filter::EventFilter;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::{
-    Handlers, KnownConsumers, MissingHandlers, check_renamed, missing_consumers,
+    Handlers, KnownConsumers, MissingHandlers, PausedConsumers, check_renamed, missing_consumers,
 };
 use crate::store::{Backend, ConsumerList, Error, HandlerKey, RegisteredHandler, Signal, UsedList};
 use crate::unit_of_work::Outbox;
@@ -58,6 +58,7 @@ pub(crate) struct Registration<'a, DB: Backend> {
     /// The subscriptions with former event types.
     former: Vec<TaskTracker>,
     missing: MissingHandlers,
+    paused: PausedConsumers,
     started_at: Instant,
     next_check: Instant,
 }
@@ -69,7 +70,13 @@ impl<'a, DB: Backend> Registration<'a, DB> {
         filter: &'a EventFilter,
         list: &ConsumerList,
     ) -> Self {
-        let now = Instant::now();
+        let (now, handlers) = (Instant::now(), &context.handlers);
+        let named = handlers
+            .consumer_names()
+            .into_iter()
+            .filter(|name| !name.is_empty());
+        let labels = named.map(|name| (name, handlers.names.shown(name).to_owned()));
+        let (health, metrics) = (context.health.clone(), context.outbox.metrics().clone());
         let mut registration = Self {
             context,
             filter,
@@ -79,6 +86,7 @@ impl<'a, DB: Backend> Registration<'a, DB> {
             used: UsedList::default(),
             former: Vec::new(),
             missing: MissingHandlers::new(context.health.clone()),
+            paused: PausedConsumers::new(health, metrics, labels.collect()),
             started_at: now,
             next_check: now + context.options.lease * CHECK_LEASES,
         };
@@ -151,7 +159,10 @@ impl<'a, DB: Backend> Registration<'a, DB> {
     fn adopt(&mut self, list: &ConsumerList) {
         let known = KnownConsumers::new(list, &self.own);
         self.event_types = known.event_types();
+        // Before the tasks learn of a resumed consumer.
+        self.context.gates.follow(list);
         self.context.use_consumers(known);
+        self.paused.update(list);
         let own = list
             .current()
             .filter(|handler| self.own.contains(&handler.key));
@@ -165,11 +176,12 @@ impl<'a, DB: Backend> Registration<'a, DB> {
         self.settle();
     }
 
-    /// Ends the handlers that no instance has had for a long time.
+    /// Ends the handlers that no instance has had for a long time. The messages of a paused consumer keep waiting.
     async fn end_unseen(&self, list: &ConsumerList) -> Result<(), Error> {
         let is_unseen =
             |handler: &&RegisteredHandler| !handler.is_running && handler.unseen_for >= MAX_UNSEEN;
         let unseen = list.current().filter(is_unseen);
+        let unseen = unseen.filter(|one| list.pause_of(&one.key.consumer).is_none());
         let unseen: BTreeSet<_> = unseen.map(|one| one.key.consumer.as_str()).collect();
         if self.started_at.elapsed() < MIN_UPTIME || unseen.is_empty() {
             return Ok(());

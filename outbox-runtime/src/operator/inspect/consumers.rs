@@ -1,8 +1,9 @@
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use serde::Serialize;
 
+use super::Pause;
 use crate::store::{ConsumerList, ParkedSummary, RateRow, RegisteredHandler};
 
 /// A consumer in the [`Status`](super::Status).
@@ -14,6 +15,9 @@ pub struct ConsumerStatus {
     /// Its name in the tables, if it was renamed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stored_name: Option<String>,
+    /// Its pause by an operator.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub paused: Option<Pause>,
     /// Handled messages per second, over the last minute at most.
     pub per_second: f64,
     /// Its parked messages.
@@ -34,7 +38,8 @@ pub struct ParkedCounts {
     pub retrying: u64,
     /// Retrying messages with at least three failed attempts.
     pub failing: u64,
-    /// Messages that have been due, or have waited for a program that reads them, for more than a minute.
+    /// Messages that have been due, or have waited for a program that reads them, for more than a minute. 0 while
+    /// the consumer is paused.
     pub stalled: u64,
 }
 
@@ -91,21 +96,28 @@ impl HandlerState {
     }
 }
 
-/// All consumers that are in the list or have parked messages, ordered by name.
+/// All consumers that are in the list or have parked messages, ordered by name. `pauses` has stored names.
 pub(super) fn consumers(
     list: &ConsumerList,
     parked: &[ParkedSummary],
     rates: &[RateRow],
+    pauses: &BTreeMap<&str, Pause>,
 ) -> Vec<ConsumerStatus> {
     let mut names: BTreeSet<_> = list.handlers.iter().map(|one| &one.key.consumer).collect();
     names.extend(parked.iter().filter_map(|one| one.consumer.as_ref()));
     let consumer = |name: &String| {
         let own = list.handlers.iter().filter(|one| one.key.consumer == *name);
+        let paused = pauses.get(name.as_str()).cloned();
+        let mut parked = parked_of(Some(name), parked);
+        if paused.is_some() {
+            parked.stalled = 0;
+        }
         ConsumerStatus {
             name: list.names.shown(name).to_owned(),
             stored_name: (list.names.shown(name) != name).then(|| name.clone()),
+            paused,
             per_second: rate_of(Some(name), rates),
-            parked: parked_of(Some(name), parked),
+            parked,
             handlers: own.map(|handler| describe(handler, list)).collect(),
         }
     };

@@ -8,6 +8,7 @@ mod check;
 mod consumers;
 mod events;
 mod finding;
+mod pause;
 mod services;
 mod status;
 mod status_findings;
@@ -19,6 +20,8 @@ pub use consumers::{ConsumerStatus, HandlerState, HandlerStatus, ParkedCounts};
 pub use events::{EventCursor, EventFilter, EventPage, EventSummary, SearchLimit};
 pub(super) use events::{EventSearch, FoundEvents};
 pub use finding::Finding;
+pub use pause::Pause;
+pub(super) use pause::{ignored_warning, older_releases};
 pub use services::{
     ConsumerTotals, DeliveryState, EventDelivery, EventTotals, FoundBy, MissingEvent, ProblemKind,
     PublishState, Reconciliation, Repair, ServiceError, Services, Trace, TraceProblem, TraceStep,

@@ -1,9 +1,11 @@
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use serde::Serialize;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
+use super::Pause;
 use super::consumers::{ConsumerStatus, HandlerState, ParkedCounts, consumers, parked_of, rate_of};
 use crate::broker::Subscription;
 use crate::operator::incidents::Incident;
@@ -160,6 +162,11 @@ impl<DB: Backend> Outbox<DB> {
         let instances = store.list_instances(connection).await?;
         let shards = store.list_shards(connection).await?;
         let list = store.consumer_list(connection).await?;
+        let mut pauses = BTreeMap::new();
+        for row in &list.pauses {
+            let pause = Pause::read(store, connection, row).await?;
+            pauses.insert(row.consumer.as_str(), pause);
+        }
         let parked = store.parked_summary(connection, FAILING).await?;
         let calls = store.unsettled_calls(connection, 0, most).await?;
         let sagas = store.count_sagas(connection, most).await?;
@@ -184,7 +191,7 @@ impl<DB: Backend> Outbox<DB> {
             },
             instances: instances.into_iter().map(instance).collect(),
             shards: shards.into_iter().map(shard).collect(),
-            consumers: consumers(&list, &parked, &rates),
+            consumers: consumers(&list, &parked, &rates, &pauses),
             group: list.group,
             calls: CallCounts {
                 running: calls(CallState::Running),

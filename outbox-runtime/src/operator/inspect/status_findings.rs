@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use super::{Finding, HandlerState, ParkedCounts, Status};
+use super::{ConsumerStatus, Finding, HandlerState, ParkedCounts, Status};
 use crate::coordination::incidents::RELAY_STOPPED;
 use crate::store::Role;
 
@@ -23,6 +23,7 @@ impl Status {
                 "" => "events without a handler",
                 name => name,
             };
+            findings.extend(self.pause_finding(consumer));
             findings.extend(self.parked_finding(whose, &consumer.parked));
         }
         if self.calls.unknown > 0 {
@@ -116,6 +117,30 @@ impl Status {
         })
     }
 
+    fn pause_finding(&self, consumer: &ConsumerStatus) -> Option<Finding> {
+        let (name, pause) = (&consumer.name, consumer.paused.as_ref()?);
+        let (operator, reason) = (&pause.operator, &pause.reason);
+        let waiting = count(consumer.parked.total);
+        let mut parts = vec![format!(
+            "{name} is paused by {operator} ({reason}), and {waiting} message(s) wait"
+        )];
+        parts.extend(pause.warnings());
+        // Without the `--`, the command would read a name with a leading `-` as an option.
+        let remedy = match name.starts_with('-') {
+            true => format!(
+                "{} -- {}",
+                self.command("consumers resume --reason TEXT"),
+                quoted(name)
+            ),
+            false => self.command(&format!("consumers resume {} --reason TEXT", quoted(name))),
+        };
+        Some(Finding::warning(
+            "consumer_paused",
+            parts.join("; "),
+            remedy,
+        ))
+    }
+
     /// Reports only the most urgent kind of parked messages.
     fn parked_finding(&self, whose: &str, parked: &ParkedCounts) -> Option<Finding> {
         let (code, messages, what) = match parked {
@@ -136,6 +161,15 @@ impl Status {
 
     fn command(&self, command: &str) -> String {
         format!("outbox {command} --service {}", self.service)
+    }
+}
+
+/// Quotes a name for a shell, if it needs that.
+fn quoted(name: &str) -> String {
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || "._-:/".contains(c);
+    match name.chars().all(is_plain) {
+        true => name.to_owned(),
+        false => format!("'{}'", name.replace('\'', r"'\''")),
     }
 }
 

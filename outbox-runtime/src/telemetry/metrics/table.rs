@@ -107,6 +107,8 @@ metrics! {
         "Handlers that are running in this instance";
     INBOX_CIRCUIT_STATE: Gauge of Count, "outbox_inbox_circuit_state" ["consumer"],
         "State of the consumer's circuit breaker in this instance: 0 closed, 1 half-open, 2 open (the consumer is paused)";
+    INBOX_PAUSED: Gauge of Count, "outbox_inbox_paused" ["consumer"],
+        "Whether an operator has paused the consumer: 1 paused, 0 not";
     HANDLE_DELAY: Histogram of Seconds, "outbox_inbox_published_to_handled_seconds" ["consumer" "event_type"],
         "Time from publishing a message to the commit of its handler, if the broker reports the time of publishing; without messages that were parked";
     BATCH_MESSAGES: Histogram of Count, "outbox_inbox_batch_messages" ["outcome"],

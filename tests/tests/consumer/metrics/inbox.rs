@@ -16,6 +16,7 @@ in_one_thread!(
     running_handlers,
     handled_batches,
     skipped_messages,
+    a_paused_consumer,
     failed_messages,
     external_calls,
     sagas,
@@ -55,6 +56,16 @@ pub async fn skipped_messages<DB: TestDatabase>(fixture: Fixture<DB>) {
         let durations = figures.values("inbox_handler_duration_seconds", &labels);
         assert_eq!(durations.len(), attempts);
     }
+}
+
+async fn a_paused_consumer<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let (recording, outbox, apply) = (Recording::start(), &fixture.outbox, crate::pauses::apply);
+    let (subscriber, script) = (MockSubscriber::new(), Script::default());
+    let _running = Running::start(consumer(&fixture, &subscriber, &script, &["gauge"]));
+    let paused = || recording.figures().gauge("inbox_paused", "consumer=gauge");
+    eventually!(paused() == Some(0.0));
+    outbox.pause_consumer("gauge", apply()).await.unwrap();
+    eventually!(paused() == Some(1.0));
 }
 
 pub async fn handled_messages<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {

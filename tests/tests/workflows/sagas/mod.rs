@@ -7,6 +7,7 @@ mod deadlines_on_nats;
 mod kills;
 mod kit;
 mod operators;
+mod pauses;
 mod races;
 mod releases;
 mod renames;

@@ -1,6 +1,7 @@
 -- Returns the list of consumers: the consumer group, the list's number, the oldest number that a running instance uses,
--- and a row for each handler with the milliseconds since an instance last had it. The last column is whether any
--- instance has a lease for consumers, expired or not. An empty list has one row. Returns no row if no group is registered.
+-- and a row for each handler with the milliseconds since an instance last had it. The last columns are whether any
+-- instance has a lease for consumers, expired or not, and when the row was added. An empty list has one row. Returns no
+-- row if no group is registered.
 SELECT
     service.consumer_group,
     service.consumer_list,
@@ -21,7 +22,8 @@ SELECT
         WHERE lease.role = 'consumer' AND lease.ends_at > clock_timestamp()
     )),
     coalesce(greatest(extract(epoch FROM clock_timestamp() - handler.seen_at) * 1000, 0), 0)::bigint,
-    EXISTS (SELECT FROM outbox_lease AS lease WHERE lease.role = 'consumer')
+    EXISTS (SELECT FROM outbox_lease AS lease WHERE lease.role = 'consumer'),
+    handler.registered_at
 -- The limit tells the planner that there is one row. Otherwise, it expects a large result and compiles the statement.
 FROM (SELECT consumer_group, consumer_list FROM inbox_group LIMIT 1) AS service
 LEFT JOIN inbox_consumer AS handler ON true

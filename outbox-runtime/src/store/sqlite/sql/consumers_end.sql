@@ -1,9 +1,9 @@
--- Ends handlers that no running instance has: ?1 consumer, or NULL for all, ?2 milliseconds since an instance last had
--- them. Returns whether there were any.
+-- Ends handlers that no running instance has: ?1 consumer, or NULL for all that are not paused, ?2 milliseconds since an
+-- instance last had them. Returns whether there were any.
 UPDATE inbox_consumer
 SET ended_at = CAST(unixepoch('subsec') * 1000 AS INTEGER)
 WHERE ended_at IS NULL
-    AND (?1 IS NULL OR consumer = ?1)
+    AND coalesce(consumer = ?1, consumer NOT IN (SELECT consumer FROM inbox_consumer WHERE event_type LIKE '@pause:%'))
     AND seen_at <= CAST(unixepoch('subsec') * 1000 AS INTEGER) - ?2
     AND NOT EXISTS (
         SELECT 1

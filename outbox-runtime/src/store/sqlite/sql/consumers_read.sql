@@ -1,6 +1,7 @@
 -- Returns the list of consumers: the consumer group, the list's number, the oldest number that a running instance uses,
--- and a row for each handler with the milliseconds since an instance last had it. The last column is whether any
--- instance has a lease for consumers, expired or not. An empty list has one row. Returns no row if no group is registered.
+-- and a row for each handler with the milliseconds since an instance last had it. The last columns are whether any
+-- instance has a lease for consumers, expired or not, and when the row was added. An empty list has one row. Returns no
+-- row if no group is registered.
 SELECT
     service.consumer_group,
     service.consumer_list,
@@ -22,7 +23,8 @@ SELECT
         WHERE lease.role = 'consumer' AND lease.ends_at > CAST(unixepoch('subsec') * 1000 AS INTEGER)
     ),
     coalesce(max(CAST(unixepoch('subsec') * 1000 AS INTEGER) - handler.seen_at, 0), 0),
-    EXISTS (SELECT 1 FROM outbox_lease AS lease WHERE lease.role = 'consumer')
+    EXISTS (SELECT 1 FROM outbox_lease AS lease WHERE lease.role = 'consumer'),
+    handler.registered_at
 FROM inbox_group AS service
 LEFT JOIN inbox_consumer AS handler ON true
 ORDER BY handler.id

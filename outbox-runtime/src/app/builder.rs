@@ -375,6 +375,7 @@ impl<DB: Backend> App<DB> {
             interval,
             outbox: self.outbox.clone(),
             consumers: handlers.as_ref().map(Handlers::labels).unwrap_or_default(),
+            subscriber: self.subscriber.clone().filter(|_| group.is_some()),
         });
         let outbox = self.outbox.clone();
         let consumer = self.subscriber.filter(|_| self.with_consumers).map(|from| {

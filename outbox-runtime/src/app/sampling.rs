@@ -1,58 +1,149 @@
+//! Samples the metrics that describe the whole service, from its tables and its broker.
+
 use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use tokio::time::{sleep, timeout};
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
-use crate::store::{Backend, Error, ParkedSummary};
-use crate::telemetry::metrics::{INBOX_PARKED_ROWS, RELAY_PARKED_ROWS};
+use crate::broker::{Subscriber, Subscription};
+use crate::error::error_text;
+use crate::lock::lock;
+use crate::operator::inspect::{ParkedCounts, Status};
+use crate::store::{Backend, Error};
+use crate::telemetry::metrics::{
+    FINDINGS, INBOX_PARKED_ROWS, OLDEST_DEAD, RELAY_PARKED_ROWS, SAMPLE_SUCCESS, UNREAD,
+};
 use crate::unit_of_work::Outbox;
 
 /// The default interval.
 pub(super) const INTERVAL: Duration = Duration::from_secs(15);
+/// The intervals between two samples of the broker. They cost more: some adapters open a connection for each.
+const BROKER_INTERVALS: u32 = 4;
+/// The time limit of a sample.
+const TIMEOUT: Duration = Duration::from_secs(15);
+/// The age from which a backlog is a finding. It is the default of `outbox status`.
+const MAX_BACKLOG_AGE: Duration = Duration::from_secs(300);
 /// The label of all consumers that this program does not have.
 const OTHER: &str = "(other)";
 
-/// Samples the numbers of parked messages for the metrics.
+/// Sets the sampled gauges regularly.
 pub(super) struct Sampler<DB: Backend> {
     pub(super) outbox: Outbox<DB>,
     pub(super) interval: Duration,
     /// The consumers of this program, and the empty name for events without a handler, each with its label.
     pub(super) consumers: BTreeMap<&'static str, &'static str>,
+    /// The broker of the consumers, if this instance runs them.
+    pub(super) subscriber: Option<Arc<dyn Subscriber>>,
 }
 
 impl<DB: Backend> Sampler<DB> {
-    /// Samples until `stop` is cancelled. It skips a sample that fails or times out.
+    /// Samples until `stop` is cancelled. A broker that hangs does not delay the samples of the database.
     pub(super) async fn run(self, stop: CancellationToken) {
+        let subscription = Mutex::new(None);
         let sampling = async {
-            loop {
-                match timeout(self.interval, self.sample()).await {
-                    Ok(Ok(())) => {}
-                    Ok(Err(error)) => debug!(%error, "can't sample metrics; skipping this sample"),
-                    Err(_) => debug!("sampling metrics timed out; skipping this sample"),
-                }
-                sleep(self.interval).await;
-            }
+            tokio::join!(
+                self.watch_database(&subscription),
+                self.watch_broker(&subscription)
+            )
         };
         stop.run_until_cancelled(sampling).await;
     }
 
-    /// Sets all gauges, so that those without messages return to 0.
-    async fn sample(&self) -> Result<(), Error> {
+    async fn watch_database(&self, subscription: &Mutex<Option<Subscription>>) {
+        let mut findings = BTreeMap::new();
+        loop {
+            if let Some((status, oldest_dead)) = self.sample("database", self.read()).await {
+                let metrics = self.outbox.metrics();
+                metrics.set(&OLDEST_DEAD, &[], oldest_dead.as_secs_f64());
+                self.report_findings(&status, &mut findings);
+                self.report_parked(&status);
+                *lock(subscription) = status.subscription();
+            }
+            sleep(self.interval).await;
+        }
+    }
+
+    async fn watch_broker(&self, subscription: &Mutex<Option<Subscription>>) {
+        let Some(subscriber) = &self.subscriber else {
+            return;
+        };
+        let mut was_known = false;
+        loop {
+            sleep(self.interval.saturating_mul(BROKER_INTERVALS)).await;
+            let Some(subscription) = lock(subscription).clone() else {
+                continue;
+            };
+            let unread = self.sample("broker", subscriber.unread(&subscription));
+            let unread = unread.await.flatten();
+            // A gauge can't be removed, and its last value would keep an alert firing.
+            if unread.is_some() || was_known {
+                let value = unread.map_or(f64::NAN, |messages| messages as f64);
+                self.outbox.metrics().set(&UNREAD, &[], value);
+            }
+            was_known = unread.is_some();
+        }
+    }
+
+    /// Runs a query with a time limit, and reports whether it has succeeded.
+    async fn sample<T, E: std::error::Error + 'static>(
+        &self,
+        source: &str,
+        query: impl Future<Output = Result<T, E>>,
+    ) -> Option<T> {
+        let result = match timeout(TIMEOUT, query).await {
+            Ok(result) => result.map_err(|error| error_text::of_error(&error)),
+            Err(_) => Err(format!("no answer within {TIMEOUT:?}")),
+        };
+        let success = f64::from(u8::from(result.is_ok()));
         let metrics = self.outbox.metrics();
-        let summary = self.outbox.parked_summary(u32::MAX).await?;
-        for (state, messages) in by_state(&summary, |consumer| consumer.is_none()) {
+        metrics.set(&SAMPLE_SUCCESS, &[("source", source)], success);
+        result
+            .inspect_err(
+                |reason| debug!(source, %reason, "can't sample metrics; skipping this sample"),
+            )
+            .ok()
+    }
+
+    /// Reads the status, and the age of the oldest dead letter.
+    async fn read(&self) -> Result<(Status, Duration), Error> {
+        let status = Box::pin(self.outbox.status()).await?;
+        let mut connection = self.outbox.connection().await?;
+        let store = &self.outbox.inner.store;
+        let oldest = store.oldest_dead_letter(&mut connection).await;
+        let oldest = oldest.map_err(Error::database("finding the oldest dead letter"))?;
+        Ok((status, oldest.unwrap_or_default()))
+    }
+
+    /// `counts` keeps the codes of earlier samples, so that their gauges return to 0.
+    fn report_findings(&self, status: &Status, counts: &mut BTreeMap<String, u32>) {
+        counts.values_mut().for_each(|count| *count = 0);
+        for finding in status.findings(MAX_BACKLOG_AGE) {
+            *counts.entry(finding.code).or_default() += 1;
+        }
+        let metrics = self.outbox.metrics();
+        for (code, count) in counts.iter() {
+            metrics.set(&FINDINGS, &[("code", code.as_str())], f64::from(*count));
+        }
+    }
+
+    /// Sets all gauges, so that those without messages return to 0.
+    fn report_parked(&self, status: &Status) {
+        let metrics = self.outbox.metrics();
+        for (state, messages) in by_state(&[&status.relay.parked]) {
             metrics.set(&RELAY_PARKED_ROWS, &[("state", state)], messages as f64);
         }
         for label in self.consumers.values().copied().chain([OTHER]) {
-            let has_label = |name: Option<&str>| name.is_some_and(|name| self.label(name) == label);
-            for (state, messages) in by_state(&summary, has_label) {
+            let consumers = status.consumers.iter();
+            let own = consumers
+                .filter(|one| self.label(one.stored_name.as_ref().unwrap_or(&one.name)) == label);
+            for (state, messages) in by_state(&Vec::from_iter(own.map(|one| &one.parked))) {
                 let labels = [("consumer", label), ("state", state)];
                 metrics.set(&INBOX_PARKED_ROWS, &labels, messages as f64);
             }
         }
-        Ok(())
     }
 
     fn label(&self, consumer: &str) -> &'static str {
@@ -60,18 +151,11 @@ impl<DB: Backend> Sampler<DB> {
     }
 }
 
-/// The number of messages in each state, of the consumers for which `is_included` returns `true`.
-fn by_state(
-    summary: &[ParkedSummary],
-    is_included: impl Fn(Option<&str>) -> bool,
-) -> [(&'static str, u64); 3] {
-    let sum = |messages: fn(&ParkedSummary) -> u64| -> u64 {
-        let included = summary.iter();
-        let included = included.filter(|parked| is_included(parked.consumer.as_deref()));
-        included.map(messages).sum()
-    };
+/// The number of messages in each state.
+fn by_state(all: &[&ParkedCounts]) -> [(&'static str, u64); 3] {
+    let sum = |messages: fn(&ParkedCounts) -> u64| all.iter().copied().map(messages).sum::<u64>();
     let waiting =
-        |parked: &ParkedSummary| parked.parked.saturating_sub(parked.dead + parked.retrying);
+        |parked: &ParkedCounts| parked.total.saturating_sub(parked.dead + parked.retrying);
     [
         ("retrying", sum(|parked| parked.retrying)),
         ("waiting", sum(waiting)),

@@ -154,6 +154,17 @@ impl<DB: ParkingStore> Store<DB> {
         query.all(connection).await
     }
 
+    /// The time since the oldest dead letter failed for the last time, among those that were parked first.
+    #[cfg(feature = "metrics")]
+    pub(crate) async fn oldest_dead_letter(
+        &self,
+        connection: &mut DB::Connection,
+    ) -> SqlResult<Option<std::time::Duration>> {
+        let query = self.sql.parked_oldest_dead.query().bind(MAX_COUNTED);
+        let millis: Option<i64> = query.one(connection).await?;
+        Ok(millis.map(super::from_millis))
+    }
+
     /// Lets a lane that is due wait for a program that can read its first message. Has no effect if another instance
     /// uses the lane.
     pub(crate) async fn wait_for_program(

@@ -51,6 +51,7 @@ statements! {
     consumers_change pause_add pause_end pause_instances
     payload_page
     activity_journal activity_probes event_ids event_index event_rows
+    #[cfg(feature = "metrics")] parked_oldest_dead
     #[cfg(feature = "sequences")] sequence_advance
     #[cfg(feature = "sequences")] sequence_early
     #[cfg(feature = "sequences")] sequence_list

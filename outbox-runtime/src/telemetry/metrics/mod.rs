@@ -23,8 +23,9 @@
 //!
 //! # Sampled metrics
 //!
-//! Metrics marked as "sampled" come from database queries. An [`App`](crate::app::App) counts parked messages
-//! every 15 s (see `App::metrics_interval`), up to 1,000 for each consumer. A relay samples its backlog at its
+//! Metrics marked as "sampled" come from database queries. An [`App`](crate::app::App) reads its status
+//! every 15 s (see `App::metrics_interval`), and asks the broker for the number of unread messages at four times that
+//! interval. A relay samples its backlog at its
 //! [`RelayOptions::backlog_interval`](crate::relay::RelayOptions::backlog_interval). All instances sample the
 //! same database, so use the maximum over instances and not the sum.
 //!

@@ -153,6 +153,14 @@ metrics! {
         "Time from the start of a saga to its end; status: completed, compensated";
     REMOVED: Counter of Count, "outbox_retention_removed_total" ["table"],
         "Rows that retention has deleted or archived; table: outbox, journal, inbox, calls, sagas, requests, discarded, notes";
+    OLDEST_DEAD: Gauge of Seconds, "outbox_oldest_dead_letter_age_seconds" [],
+        "Sampled: time since the oldest dead letter of the relay or a consumer failed for the last time, among the 1,000 that were parked first; 0 if there is none";
+    UNREAD: Gauge of Count, "outbox_inbox_unread_messages" [],
+        "Sampled: messages that wait at the broker for the service's consumer group, if the broker reports the number";
+    FINDINGS: Gauge of Count, "outbox_status_findings" ["code"],
+        "Sampled: findings of `outbox status` without `--broker`; code: that of the finding, such as dead_letters. A code appears with its first finding";
+    SAMPLE_SUCCESS: Gauge of Count, "outbox_sample_success" ["source"],
+        "1 if the last sample of this instance succeeded, and 0 if its sampled metrics are out of date; source: database, broker";
 }
 
 #[cfg(test)]

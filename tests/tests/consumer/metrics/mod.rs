@@ -6,6 +6,7 @@ mod inbox;
 mod recording;
 mod relay;
 mod sampled;
+mod status;
 mod table;
 mod work;
 

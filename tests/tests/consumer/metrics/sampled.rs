@@ -1,18 +1,18 @@
 use std::time::Duration;
 
 use outbox_runtime::app::App;
-use outbox_runtime::broker::InProcessBroker;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase, bank};
 
 use super::in_one_thread;
 use super::recording::{Figures, Recording};
+use super::status::CountingBroker;
 use crate::support::*;
 
 in_one_thread!(an_app_samples_the_backlog_of_its_tables);
 
-const WATCH: &str = "ledger.watch";
+pub const WATCH: &str = "ledger.watch";
 
 /// Does not take debts.
 #[idempotent_handler(consumer = "ledger.watch", key = "{message_id}")]
@@ -26,7 +26,7 @@ async fn watch<DB: Backend>(
     Ok(())
 }
 
-async fn pay<DB: TestDatabase>(fixture: &Fixture<DB>, cents: i64, times: usize) {
+pub async fn pay<DB: TestDatabase>(fixture: &Fixture<DB>, cents: i64, times: usize) {
     for _ in 0..times {
         let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
         uow.raise(paid("a", cents)).unwrap();
@@ -53,10 +53,12 @@ where
     let recording = Recording::start();
     open_accounts(&fixture, &["a"]).await;
     let quick = Duration::from_millis(100);
+    let broker = CountingBroker::new();
     let running = App::new(fixture.outbox.clone())
         .without_table_check::<bank::Account>()
         .without_table_check::<crate::batches::Sum>()
-        .broker(InProcessBroker::new())
+        .publisher(broker.publisher())
+        .subscriber(broker)
         .select_consumers(|consumer| consumer == WATCH)
         .consumer_options(options())
         .relay_options(outbox_tests::quick().backlog_interval(quick))
@@ -84,6 +86,8 @@ where
         figures.gauge(name, "consumer=ledger.watch,state=dead") == Some(1.0)
             && figures.gauge(name, "consumer=(other),state=dead") == Some(2.0)
             && figures.gauge(name, "consumer=(none),state=dead") == Some(1.0)
+            && figures.gauge("status_findings", "code=dead_letters") == Some(4.0)
+            && figures.gauge("inbox_unread_messages", "") == Some(7.0)
     })
     .await;
     assert_eq!(

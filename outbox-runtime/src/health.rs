@@ -9,6 +9,8 @@
 //! The reasons can contain host names and error texts, but no payloads. Show them only to operators.
 
 mod probes;
+#[cfg(feature = "axum")]
+mod services;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fmt;
@@ -20,6 +22,8 @@ use tokio::time::Instant;
 
 pub(crate) use probes::{DATABASE, Milestone};
 pub use probes::{Liveness, Readiness};
+#[cfg(feature = "axum")]
+pub(crate) use services::ServicesHealth;
 
 /// Maximum number of reasons in a text and in a probe's response.
 const MAX_REASONS: usize = 10;

@@ -131,6 +131,26 @@ pub(crate) fn with_apt(package: &str) -> Result<()> {
     run(&["install", "--yes", "--no-install-recommends", package])
 }
 
+/// Extracts the files of a Debian package into a new folder, without its dependencies and its scripts.
+pub(crate) fn unpack_debian(folder: &Path, package: &str) -> Result<()> {
+    // Renamed when it is complete.
+    let part = folder.with_extension("part");
+    for old in [folder, &part] {
+        let _none = fs::remove_dir_all(old);
+    }
+    fs::create_dir_all(&part)?;
+    let mut apt = Command::new("apt-get");
+    apt.args(["download", package]).current_dir(&part);
+    run_installer(apt)?;
+    let archive = part.read_dir()?.next();
+    let archive = archive.context("apt-get downloaded nothing")??.path();
+    let mut dpkg = Command::new("dpkg-deb");
+    dpkg.arg("--extract").arg(&archive).arg(&part);
+    run_installer(dpkg)?;
+    fs::remove_file(archive)?;
+    Ok(fs::rename(part, folder)?)
+}
+
 /// Installs prebuilt PyPI packages, named as arguments of pip, into the virtual environment `folder`.
 pub(crate) fn with_pip(folder: &Path, packages: &[&OsStr]) -> Result<()> {
     let create = || {

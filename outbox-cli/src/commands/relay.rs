@@ -1,9 +1,16 @@
-use std::io;
+mod log;
+mod options;
+#[cfg_attr(not(feature = "monitoring"), path = "relay/no_server.rs")]
+mod server;
+mod wal;
+
+use std::net::SocketAddr;
 use std::sync::Arc;
-use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
-use futures_util::future::try_join_all;
+use clap::builder::BoolishValueParser;
+use futures_util::FutureExt;
+use futures_util::future::{OptionFuture, try_join_all};
 use outbox_runtime::app::shutdown_signal;
 use outbox_runtime::broker::cloud_events::ContentMode;
 use outbox_runtime::broker::{Broker, BrokerOptions};
@@ -11,14 +18,17 @@ use outbox_runtime::health::HealthHandle;
 use outbox_runtime::operations::Operations;
 use outbox_runtime::relay::RelayOptions;
 use tracing::Instrument;
-use tracing_subscriber::EnvFilter;
 
+use self::log::LogFormat;
+use self::options::OptionArgs;
+use self::server::Server;
+use self::wal::WalArgs;
 use crate::args::BrokerArgs;
+use crate::database::Database;
 use crate::errors::explain;
 use crate::output::Severity;
 use crate::session::Session;
 
-const MIN_POLL: Duration = Duration::from_millis(10);
 const NO_BROKER: &str = "the relay needs a broker; pass `--broker URL`";
 
 #[derive(clap::Args)]
@@ -27,17 +37,18 @@ const NO_BROKER: &str = "the relay needs a broker; pass `--broker URL`";
 It deletes nothing; run `outbox purge` regularly."
 )]
 pub(crate) struct Args {
-    /// Maximum time between two reads, for writers that send no notification
-    #[arg(long, value_name = "TIME", default_value = "250ms", value_parser = humantime::parse_duration)]
-    poll_interval: Duration,
-    /// Maximum number of messages per second and database [default: no limit]
-    #[arg(long, value_name = "N")]
-    rate_limit: Option<u32>,
+    /// Serve /health, /health/live, /health/ready and /metrics, without authentication [default: off]
+    #[arg(long, value_name = "IP:PORT", env = "OUTBOX_RELAY_LISTEN", value_parser = parse_address)]
+    listen: Option<SocketAddr>,
+    /// The format of the log
+    #[arg(long, value_name = "FORMAT", env = "OUTBOX_RELAY_LOG_FORMAT")]
+    #[arg(default_value = "text")]
+    log_format: LogFormat,
     /// Publish CloudEvents in structured mode instead of binary mode
-    #[arg(long)]
+    #[arg(long, env = "OUTBOX_RELAY_STRUCTURED", value_parser = BoolishValueParser::new())]
     structured: bool,
     /// Do not create topics, streams or exchanges
-    #[arg(long)]
+    #[arg(long, env = "OUTBOX_RELAY_NO_DECLARE", value_parser = BoolishValueParser::new())]
     no_declare: bool,
     /// Allow another namespace, topic or number of partitions than the service has
     #[arg(long)]
@@ -45,90 +56,76 @@ pub(crate) struct Args {
     #[command(flatten)]
     broker: BrokerArgs,
     #[command(flatten)]
+    options: OptionArgs,
+    #[command(flatten)]
     wal: WalArgs,
 }
 
-#[derive(clap::Args)]
-#[command(next_help_heading = "Log tailing")]
-struct WalArgs {
-    /// Follow the write-ahead log of PostgreSQL, to publish new rows within milliseconds
-    #[arg(long)]
-    wake_from_wal: bool,
-    /// The URL for replication; implies --wake-from-wal [default: that of the database]
-    #[arg(
-        long,
-        value_name = "URL",
-        env = "OUTBOX_WAL_URL",
-        hide_env_values = true
-    )]
-    wal_url: Option<String>,
-    /// The publication of the outbox table; implies --wake-from-wal [default: outbox_wake]
-    #[arg(long, value_name = "NAME")]
-    wal_publication: Option<String>,
-}
-
-impl WalArgs {
-    /// An empty variable counts as not set.
-    fn url(&self) -> Option<&str> {
-        self.wal_url.as_deref().filter(|url| !url.trim().is_empty())
-    }
-
-    fn is_on(&self) -> bool {
-        self.wake_from_wal || self.url().is_some() || self.wal_publication.is_some()
-    }
-
-    #[cfg(feature = "postgres-wal")]
-    fn add_to(&self, options: RelayOptions) -> Result<RelayOptions> {
-        let mut wal = outbox_runtime::relay::WalOptions::new();
-        if let Some(url) = self.url() {
-            wal = wal.url(url);
-        }
-        if let Some(name) = &self.wal_publication {
-            wal = wal.publication(name);
-        }
-        Ok(options.wake_from_wal(wal))
-    }
-
-    #[cfg(not(feature = "postgres-wal"))]
-    fn add_to(&self, _: RelayOptions) -> Result<RelayOptions> {
-        anyhow::bail!(
-            "this build has no log tailing; install the command with `--features postgres-wal`"
-        )
-    }
+/// The relay of one database.
+struct Relay {
+    outbox: Arc<dyn Operations>,
+    broker: Arc<dyn Broker>,
+    health: HealthHandle,
 }
 
 impl Args {
     pub(super) async fn run(self, session: &Session) -> Result<Severity> {
+        // Before anything waits: the first process of a container ignores signals that have no handler.
+        let stop = shutdown_signal().shared();
         ensure!(self.broker.validate()?, NO_BROKER);
-        // Invalid options must not change the stored routing.
-        let options = self.options()?;
+        // Invalid options and a port in use must not change the stored routing.
+        let options = self.relay_options()?;
         let databases = session.databases()?;
         ensure!(
             self.wal.url().is_none() || databases.len() == 1,
             "`--wal-url` is for one database; run a relay for each, or use `--wake-from-wal` without a URL"
         );
-        let mut opened = Vec::new();
+        let server = OptionFuture::from(self.listen.map(Server::bind));
+        let server = server.await.transpose()?;
+        let relays = tokio::select! {
+            relays = self.open(databases) => relays?,
+            () = stop.clone() => return Ok(Severity::Ok),
+        };
+        self.log_format.install();
+        tracing::debug!("{options:?}");
+        let services = relays
+            .iter()
+            .map(|relay| (relay.outbox.service().to_owned(), relay.health.clone()));
+        let server = server.map(|server| server.start(services.collect()));
+        let serving = OptionFuture::from(server.transpose()?);
+        let relays = relays
+            .into_iter()
+            .map(|relay| relay.run(options.clone(), stop.clone()));
+        // The server answers until the last relay has stopped.
+        tokio::select! {
+            stopped = try_join_all(relays) => stopped.map(|_| Severity::Ok),
+            Some(never) = serving => match never {},
+        }
+    }
+
+    fn relay_options(&self) -> Result<RelayOptions> {
+        let mut options = self.options.to_options()?;
+        if self.wal.is_on() {
+            options = self.wal.add_to(options)?;
+        }
+        options.check()?;
+        Ok(options)
+    }
+
+    async fn open(&self, databases: &[Database]) -> Result<Vec<Relay>> {
+        let mut relays = Vec::new();
         for database in databases {
             let open = async {
                 let outbox = database.open().await?;
-                let broker = self.open_broker(&*outbox).await?;
-                anyhow::Ok((outbox, broker))
+                anyhow::Ok(Relay {
+                    broker: self.open_broker(&*outbox).await?,
+                    outbox,
+                    health: HealthHandle::new(),
+                })
             };
-            opened.push(open.await.with_context(|| database.name.clone())?);
+            relays.push(open.await.with_context(|| database.name.clone())?);
         }
-        let filter =
-            EnvFilter::try_from_default_env().unwrap_or_else(|_| "warn,outbox=info".into());
-        // A service that has mounted the command keeps its own subscriber.
-        let _ = tracing_subscriber::fmt()
-            .with_env_filter(filter)
-            .with_ansi(false)
-            .with_writer(io::stderr)
-            .try_init();
-        let relays = opened
-            .into_iter()
-            .map(|(outbox, broker)| Self::relay(outbox, broker, options.clone()));
-        try_join_all(relays).await?;
-        Ok(Severity::Ok)
+        Ok(relays)
     }
 
     /// Opens the broker with the routing of a service.
@@ -155,37 +152,27 @@ impl Args {
         }
         Ok(broker)
     }
+}
 
-    fn options(&self) -> Result<RelayOptions> {
-        let mut options =
-            RelayOptions::new().poll_interval(MIN_POLL.min(self.poll_interval), self.poll_interval);
-        if let Some(rate) = self.rate_limit {
-            options = options.rate_limit(rate, rate);
-        }
-        if self.wal.is_on() {
-            options = self.wal.add_to(options)?;
-        }
-        options.check()?;
-        Ok(options)
-    }
-
-    async fn relay(
-        outbox: Arc<dyn Operations>,
-        broker: Arc<dyn Broker>,
+impl Relay {
+    async fn run(
+        self,
         options: RelayOptions,
+        stop: impl Future<Output = ()> + Send + 'static,
     ) -> Result<()> {
-        let span = tracing::info_span!("relay", service = outbox.service());
+        let Self {
+            outbox,
+            broker,
+            health,
+        } = self;
+        // At this level, the span also names the service when only warnings or errors are logged.
+        let span = tracing::error_span!("relay", service = outbox.service());
         if let Some(routing) = broker.routing() {
             outbox.store_relay_routing(&routing).await?;
             tracing::info!(parent: &span, "publishing to {routing}");
         }
-        let check = tokio::spawn(log_problems(Arc::clone(&broker)).instrument(span.clone()));
-        let relay = outbox.run_relay(
-            broker,
-            options,
-            HealthHandle::new(),
-            Box::pin(shutdown_signal()),
-        );
+        let check = tokio::spawn(warn_if_unreachable(Arc::clone(&broker)).instrument(span.clone()));
+        let relay = outbox.run_relay(broker, options, health, Box::pin(stop));
         let result = relay.instrument(span).await;
         check.abort();
         Ok(result?)
@@ -193,13 +180,14 @@ impl Args {
 }
 
 /// The relay waits for an unreachable broker, but would report it only with the first event.
-async fn log_problems(broker: Arc<dyn Broker>) {
-    match broker.check().await {
-        Ok(check) => {
-            for finding in check.findings.iter().filter(|it| it.is_critical) {
-                tracing::error!("{}; {}", finding.problem, finding.remedy);
-            }
-        }
-        Err(error) => tracing::warn!("{}", explain(&error.into())),
+async fn warn_if_unreachable(broker: Arc<dyn Broker>) {
+    if let Err(error) = broker.check().await {
+        tracing::warn!("{}", explain(&error.into()));
     }
+}
+
+fn parse_address(text: &str) -> Result<SocketAddr, &'static str> {
+    text.trim().parse().map_err(|_| {
+        "use an IP address and a port: 127.0.0.1:9464 for this machine, or 0.0.0.0:9464 for all networks"
+    })
 }

@@ -8,6 +8,7 @@
 
 mod command;
 mod contracts;
+mod deploy;
 mod errors;
 mod find;
 mod flow;
@@ -15,6 +16,8 @@ mod large_tables;
 mod messages;
 mod order;
 mod pause;
+#[cfg(all(feature = "monitoring", feature = "nats"))]
+mod relay;
 mod released;
 mod repairs;
 mod replay;

@@ -10,6 +10,7 @@ pub(crate) mod compiled;
 mod database_check;
 mod debezium;
 mod error;
+mod relay_alone;
 mod routing;
 mod running;
 #[cfg(feature = "metrics")]

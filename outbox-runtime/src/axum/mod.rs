@@ -6,7 +6,8 @@
 //! | [`IdempotencyKey`](crate::IdempotencyKey) | `Idempotency-Key`, with or without quotes. It is required |
 //! | `Option<IdempotencyKey>` | the same, but optional |
 //!
-//! An invalid header is rejected with a [`HeaderError`]. [`health_router`] serves the probes.
+//! An invalid header is rejected with a [`HeaderError`]. [`health_router`] serves the probes, and
+//! [`services_health_router`] those of several services.
 //!
 //! ```
 //! use axum::Router;
@@ -24,4 +25,4 @@ mod headers;
 mod probes;
 
 pub use headers::HeaderError;
-pub use probes::health_router;
+pub use probes::{health_router, services_health_router};

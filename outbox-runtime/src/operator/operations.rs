@@ -29,7 +29,7 @@ use super::sequences::{SequencesError, StreamChange, StreamFilter, StreamSummary
 use crate::broker::{Publisher, Routing};
 use crate::error::options_error::OptionsError;
 use crate::health::HealthHandle;
-use crate::relay::{Relay, RelayOptions};
+use crate::relay::RelayOptions;
 use crate::retention::{Cleaner, Removed, Retention};
 use crate::store::{Backend, Error, Migration, SagaFilter};
 use crate::unit_of_work::Outbox;
@@ -254,7 +254,10 @@ pub trait Operations: Reader + Debug + Send + Sync {
     /// See [`Outbox::store_relay_routing`].
     async fn store_relay_routing(&self, routing: &Routing) -> Result<(), Error>;
 
-    /// Runs a relay until `shutdown` resolves, see [`Relay::run_until`].
+    /// Runs a relay until `shutdown` resolves, see [`Relay::run_until`](crate::relay::Relay::run_until).
+    ///
+    /// Like an [`App`](crate::App), it restarts the relay after a panic, checks the database and the broker's settings
+    /// for `health`, and samples metrics.
     async fn run_relay(
         &self,
         publisher: Arc<dyn Publisher>,
@@ -488,8 +491,7 @@ impl<DB: Backend> Operations for Outbox<DB> {
         health: HealthHandle,
         shutdown: Pin<Box<dyn Future<Output = ()> + Send>>,
     ) -> Result<(), OptionsError> {
-        let relay = Relay::new(self.clone(), publisher).with_options(options)?;
-        relay.with_health(health).run_until(shutdown).await;
-        Ok(())
+        self.run_relay_alone(publisher, options, health, shutdown)
+            .await
     }
 }

@@ -130,6 +130,10 @@ impl Needs {
             needs.require(false, "test(in_transaction_mode_with_prepared_statements)");
         }
         needs.require(JDK.find(policy, report)?, "test(/^debezium::/)");
+        let promtool = find_promtool(workspace, policy, report)?;
+        needs.require(promtool.is_some(), "test(/^deploy::slow::/)");
+        let variable = promtool.map(|file| ("OUTBOX_TEST_PROMTOOL", file));
+        needs.environment.extend(variable);
         for listed in &LISTED {
             needs.require(listed.find(workspace, policy, report)?, listed.tests);
             let (variable, path) = listed.variable;
@@ -240,6 +244,34 @@ impl Listed {
             },
         )
     }
+}
+
+/// Finds or installs it as a step.
+fn find_promtool(
+    workspace: &Workspace,
+    policy: Policy,
+    report: &mut Report,
+) -> Result<Option<PathBuf>> {
+    let folder = workspace.tools.join("prometheus");
+    let unpacked = folder.join("usr/bin/promtool");
+    let find =
+        || command::find("promtool").or_else(|| unpacked.is_file().then(|| unpacked.clone()));
+    report.step("find promtool", || {
+        if find().is_none() && !policy.no_install {
+            // In Debian 12, it is part of the server's package, whose installation starts a service.
+            let installed = install::with_apt("promtool")
+                .or_else(|_| install::unpack_debian(&folder, "prometheus"));
+            process::check_interrupted()?;
+            if let Err(error) = installed {
+                return Ok(Outcome::NotExercised(format!("{error:#}")));
+            }
+        }
+        Ok(match find() {
+            Some(file) => Outcome::Passed(file.display().to_string()),
+            None => Outcome::NotExercised("not installed".to_owned()),
+        })
+    })?;
+    Ok(find())
 }
 
 /// Whether this is the compiler whose messages the compile-fail tests expect.

@@ -1,0 +1,348 @@
+# Alerts for outbox-runtime. The book's page "Alerts and dashboard" explains the setup.
+#
+# Each instance reports the gauges of the whole database, so the rules take their maximum. They add up only counters.
+# The label `finding` is the code under which `outbox status` reports the same problem.
+# The external label `outbox_runbooks` is the URL of your copy of the runbooks. Default: their path in the repository.
+groups:
+  - name: outbox-monitoring
+    rules:
+      # It ends after a day, so that a removed service needs no change here.
+      - alert: OutboxMetricsMissing
+        expr: |
+          max by (service) (max_over_time(outbox_sample_success[1d]))
+            unless max by (service) (outbox_sample_success)
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.service }}: no instance reports metrics'
+          description: "Its other alerts can't fire. Check that the service runs and that Prometheus scrapes it."
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#metrics-missing'
+
+      - alert: OutboxNoMetrics
+        expr: absent_over_time(outbox_sample_success[1d])
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'No service reports outbox metrics'
+          description: 'No other alert of this file can fire. Check the scrape configuration.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#metrics-missing'
+
+      - alert: OutboxDatabaseFailed
+        expr: min by (service) (outbox_sample_success{source="database"}) == 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.service }}: an instance can't query its database"
+          description: 'Run `outbox check --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#database-down'
+
+      - alert: OutboxBrokerFailed
+        expr: min by (service) (outbox_sample_success{source="broker"}) == 0
+        for: 5m
+        labels:
+          severity: critical
+          finding: broker_failed
+        annotations:
+          summary: "{{ $labels.service }}: an instance can't query the broker"
+          description: 'Run `outbox status --broker URL --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#broker-down'
+
+  - name: outbox-instances
+    rules:
+      - alert: OutboxLeaseExpired
+        expr: max by (service) (outbox_status_findings{code="expired_lease"}) > 0
+        for: 2m
+        labels:
+          severity: warning
+          finding: expired_lease
+        annotations:
+          summary: '{{ $labels.service }}: an instance no longer renews its lease'
+          description: 'Run `outbox status --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#expired-lease'
+
+      # `for` is longer than the range, so a single pause fires no alert.
+      - alert: OutboxLeaseRenewedLate
+        expr: sum by (service) (increase(outbox_relay_lease_changes_total{change="renewed_late"}[10m])) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.service }}: a relay repeatedly renews its lease too late'
+          description: 'The process or its database pauses for longer than a lease.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#expired-lease'
+
+      - alert: OutboxDegraded
+        expr: max by (service) (outbox_status_findings{code="degraded"}) > 0
+        for: 10m
+        labels:
+          severity: warning
+          finding: degraded
+        annotations:
+          summary: '{{ $labels.service }}: an instance is degraded'
+          description: 'Run `outbox status --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#degraded-instance'
+
+  - name: outbox-relay
+    rules:
+      - alert: OutboxNoRelay
+        expr: max by (service) (outbox_status_findings{code="no_relay"}) > 0
+        for: 2m
+        labels:
+          severity: critical
+          finding: no_relay
+        annotations:
+          summary: '{{ $labels.service }}: events are pending, and no relay runs'
+          description: 'Start the service, or `outbox relay`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#backlog-grows'
+
+      # Objective: the delay of events.
+      - alert: OutboxOldBacklog
+        expr: max by (service) (outbox_relay_oldest_pending_age_seconds) > 300
+        for: 2m
+        labels:
+          severity: critical
+          finding: old_backlog
+        annotations:
+          summary: '{{ $labels.service }}: the oldest pending event is {{ $value | humanizeDuration }} old'
+          description: 'Run `outbox check --broker URL --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#backlog-grows'
+
+      - alert: OutboxRelayStopped
+        expr: max by (service) (outbox_status_findings{code="relay_stopped"}) > 0
+        for: 1m
+        labels:
+          severity: critical
+          finding: relay_stopped
+        annotations:
+          summary: '{{ $labels.service }}: a setting of the database has stopped the relay'
+          description: 'Run `outbox check --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#relay-stopped'
+
+      - alert: OutboxRelayCircuitOpen
+        expr: max by (service) (outbox_relay_circuit_state) > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.service }}: the broker accepts no messages from a relay'
+          description: 'Run `outbox status --broker URL --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#broker-down'
+
+      - alert: OutboxRelayDeadLetters
+        expr: max by (service) (outbox_relay_parked_messages{state="dead"}) > 0
+        for: 1m
+        labels:
+          severity: warning
+          finding: dead_letters
+        annotations:
+          summary: '{{ $labels.service }}: {{ $value }} event(s) could not be published and are dead'
+          description: 'Run `outbox messages causes --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#dead-letters-after-a-deployment'
+
+      # A counter appears with its first increment, which `increase` does not see. The second term finds it.
+      - alert: OutboxEventsWithoutConsumer
+        expr: |
+          sum by (service) (
+            increase(outbox_relay_without_subscription_total[1h]) > 0
+            or (outbox_relay_without_subscription_total unless last_over_time(outbox_relay_without_subscription_total[10m] offset 1h))
+          ) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.service }}: the broker drops events that no consumer has subscribed to'
+          description: 'Run `outbox status --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#events-without-a-consumer'
+
+  - name: outbox-incidents
+    rules:
+      - alert: OutboxReusedIds
+        expr: max by (service) (outbox_status_findings{code="reused_ids"}) > 0
+        for: 1m
+        labels:
+          severity: critical
+          finding: reused_ids
+        annotations:
+          summary: '{{ $labels.service }}: ids of the outbox are used again'
+          description: 'Run `outbox status --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#reused-ids'
+
+      - alert: OutboxReplacedSlot
+        expr: max by (service) (outbox_status_findings{code="replaced_slot"}) > 0
+        for: 1m
+        labels:
+          severity: critical
+          finding: replaced_slot
+        annotations:
+          summary: '{{ $labels.service }}: the replication slot may have missed events'
+          description: 'Run `outbox status --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#replaced-slot'
+
+      - alert: OutboxLostCommits
+        expr: max by (service) (outbox_status_findings{code="lost_commits"}) > 0
+        for: 1m
+        labels:
+          severity: critical
+          finding: lost_commits
+        annotations:
+          summary: '{{ $labels.service }}: the database may have lost commits of handlers'
+          description: 'Run `outbox status --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#lost-commits'
+
+      - alert: OutboxReplay
+        expr: max by (service) (outbox_status_findings{code="replay"}) > 0
+        for: 1m
+        labels:
+          severity: critical
+          finding: replay
+        annotations:
+          summary: '{{ $labels.service }}: the broker delivers old messages again'
+          description: 'Run `outbox status --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#replay'
+
+      # The second term is explained at OutboxEventsWithoutConsumer.
+      - alert: OutboxMessagesLost
+        expr: |
+          sum by (service, topic) (
+            increase(outbox_inbox_gaps_total[1h]) > 0
+            or (outbox_inbox_gaps_total unless last_over_time(outbox_inbox_gaps_total[10m] offset 1h))
+          ) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.service }}: the broker removed unread messages of {{ $labels.topic }}'
+          description: 'Run `outbox reconcile`. The alert ends after an hour, even without a repair.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#lost-messages'
+
+  - name: outbox-consumers
+    rules:
+      # A program reports the consumers of other programs as (other). That counts only if no consumer is named.
+      - alert: OutboxDeadLetters
+        expr: |
+          max by (service, consumer) (outbox_inbox_parked_messages{state="dead", consumer!="(other)"}) > 0
+            or on (service)
+          max by (service, consumer) (outbox_inbox_parked_messages{state="dead", consumer="(other)"}) > 0
+        for: 1m
+        labels:
+          severity: warning
+          finding: dead_letters
+        annotations:
+          summary: '{{ $labels.service }}: {{ $labels.consumer }} has {{ $value }} dead letter(s)'
+          description: 'Run `outbox messages causes --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#dead-letters-after-a-deployment'
+
+      # Objective: the repair time.
+      - alert: OutboxOldDeadLetter
+        expr: max by (service) (outbox_oldest_dead_letter_age_seconds) > 4 * 3600
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.service }}: a dead letter has waited for {{ $value | humanizeDuration }}'
+          description: 'Run `outbox messages causes --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#old-dead-letter'
+
+      - alert: OutboxMessagesFailing
+        expr: max by (service) (outbox_status_findings{code="failing"}) > 0
+        for: 10m
+        labels:
+          severity: warning
+          finding: failing
+        annotations:
+          summary: '{{ $labels.service }}: messages fail repeatedly'
+          description: 'Run `outbox messages causes --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#failing-messages'
+
+      - alert: OutboxConsumerCircuitOpen
+        expr: max by (service, consumer) (outbox_inbox_circuit_state) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.service }}: all messages of {{ $labels.consumer }} fail'
+          description: 'Run `outbox messages causes --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#failing-messages'
+
+      - alert: OutboxMessagesStalled
+        expr: max by (service) (outbox_status_findings{code="stalled"}) > 0
+        for: 10m
+        labels:
+          severity: warning
+          finding: stalled
+        annotations:
+          summary: '{{ $labels.service }}: parked messages wait for an instance'
+          description: 'Run `outbox messages list --state waiting,retrying --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#upgrade-rolled-back'
+
+      - alert: OutboxConsumerMissing
+        expr: max by (service) (outbox_status_findings{code="missing_consumer"}) > 0
+        for: 10m
+        labels:
+          severity: warning
+          finding: missing_consumer
+        annotations:
+          summary: '{{ $labels.service }}: handlers of a consumer run nowhere'
+          description: 'Run `outbox consumers list --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#consumer-removed'
+
+      # Objective: the delay of events.
+      - alert: OutboxConsumerBehind
+        expr: max by (service) (outbox_inbox_unread_messages) > 10000
+        for: 10m
+        labels:
+          severity: warning
+          finding: consumer_behind
+        annotations:
+          summary: '{{ $labels.service }}: {{ $value }} messages wait at the broker'
+          description: 'Run `outbox status --broker URL --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#consumer-behind'
+
+      # Some duplicates are normal. `for` is longer than the range, so the burst after a crash fires no alert.
+      - alert: OutboxDuplicateSurge
+        expr: |
+          sum by (service, consumer) (rate(outbox_inbox_duplicates_total[5m])) > 0.1
+            and
+          sum by (service, consumer) (rate(outbox_inbox_duplicates_total[5m]))
+            > 0.25 * sum by (service, consumer) (
+              rate(outbox_inbox_handler_duration_seconds_count{outcome=~"committed|duplicate"}[5m])
+            )
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.service }}: more than a quarter of the messages of {{ $labels.consumer }} are duplicates'
+          description: 'They have no second effect, but something keeps delivering them again.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#surge-of-duplicates'
+
+  - name: outbox-workflows
+    rules:
+      # Only instances that have the call or the saga report the first metric of these two rules.
+      - alert: OutboxUnknownCalls
+        expr: |
+          max by (service, call) (outbox_call_unsettled{state="unknown"}) > 0
+            or on (service)
+          max by (service) (outbox_status_findings{code="unknown_calls"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+          finding: unknown_calls
+        annotations:
+          summary: '{{ $labels.service }}: the result of {{ or $labels.call "an external call" }} is unknown'
+          description: 'Run `outbox calls list --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#unknown-call'
+
+      - alert: OutboxOverdueSagas
+        expr: |
+          max by (service, saga) (outbox_saga_overdue) > 0
+            or on (service)
+          max by (service) (outbox_status_findings{code="overdue_sagas"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+          finding: overdue_sagas
+        annotations:
+          summary: '{{ $labels.service }}: {{ or $labels.saga "a saga" }} is overdue'
+          description: 'Run `outbox sagas list --overdue --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#overdue-saga'

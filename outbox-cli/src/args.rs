@@ -1,5 +1,8 @@
 //! Arguments that several commands have.
 
+mod answer;
+mod times;
+
 use std::env;
 use std::num::NonZeroU16;
 use std::path::PathBuf;
@@ -8,9 +11,9 @@ use std::sync::Arc;
 use anyhow::{Context, Result};
 use outbox_runtime::broker::{self, Broker, BrokerOptions, Routing, Topics};
 use outbox_runtime::dead_letters::Note;
-use time::format_description::well_known::Rfc3339;
-use time::{OffsetDateTime, UtcOffset};
 
+pub(crate) use self::answer::{is_standard_input, read_answer};
+pub(crate) use self::times::{parse_duration, parse_end_time, parse_min_age, parse_time};
 use crate::database::Database;
 use crate::errors::in_time;
 
@@ -69,7 +72,7 @@ pub(crate) struct BrokerArgs {
     topic: Vec<String>,
     /// The number of partitions [default: that of the service]
     #[arg(long, value_name = "N", env = "OUTBOX_PARTITIONS")]
-    partitions: Option<NonZeroU16>,
+    partitions: Option<String>,
     /// A PEM file with the root certificate of the broker
     #[arg(long, value_name = "FILE")]
     root_certificate: Option<PathBuf>,
@@ -88,10 +91,10 @@ impl BrokerArgs {
         mut options: BrokerOptions,
         stored: Option<&Routing>,
     ) -> Result<Option<Arc<dyn Broker>>> {
-        let Some(url) = &self.broker else {
+        let Some(url) = setting(&self.broker) else {
             return Ok(None);
         };
-        let namespace = self.namespace.as_ref().or(stored.map(|it| &it.namespace));
+        let namespace = setting(&self.namespace).or(stored.map(|it| it.namespace.as_str()));
         let mut topics = namespace.map(Topics::new).transpose()?.unwrap_or_default();
         for (event_type, topic) in stored.into_iter().flat_map(|it| &it.topics) {
             topics = topics.topic(event_type, topic)?;
@@ -102,7 +105,13 @@ impl BrokerArgs {
                 .context("`--topic` must be EVENT_TYPE=TOPIC")?;
             topics = topics.topic(event_type, topic)?;
         }
-        if let Some(partitions) = self.partitions.or(stored.and_then(|it| it.partitions)) {
+        let partitions = setting(&self.partitions)
+            .map(str::parse::<NonZeroU16>)
+            .transpose();
+        let partitions = partitions
+            .ok()
+            .context("`--partitions` must be between 1 and 65535")?;
+        if let Some(partitions) = partitions.or(stored.and_then(|it| it.partitions)) {
             options = options.partitions(partitions);
         }
         if let Some(file) = &self.root_certificate {
@@ -116,7 +125,7 @@ impl BrokerArgs {
 
     /// Like [`open`](Self::open), for a command that only reads. It uses the routing that is stored in a database.
     pub(crate) async fn open_for(&self, database: &Database) -> Result<Option<Arc<dyn Broker>>> {
-        if self.broker.is_none() {
+        if setting(&self.broker).is_none() {
             return Ok(None);
         }
         let stored = in_time(database.connect().await?.stored_routing()).await?;
@@ -129,16 +138,21 @@ impl BrokerArgs {
     }
 }
 
-/// Parses a time, or an age such as `2h`.
-pub(crate) fn parse_time(text: &str) -> Result<OffsetDateTime, &'static str> {
-    let age = humantime::parse_duration(text)
-        .ok()
-        .and_then(|age| age.try_into().ok());
-    let parse = |text: &str| OffsetDateTime::parse(text, &Rfc3339).ok();
-    age.and_then(|age| OffsetDateTime::now_utc().checked_sub(age))
-        .or_else(|| parse(text))
-        .or_else(|| parse(&format!("{text}T00:00:00Z")))
-        .and_then(|time| time.checked_to_offset(UtcOffset::UTC))
-        .filter(|time| time.year() >= 1)
-        .ok_or("use an age such as 30m, 2h or 7d, a date, or a time such as 2026-01-31T08:00:00Z")
+/// Removes what files and editors add around a value: spaces, a byte order mark, and a pair of quotes.
+pub(crate) fn unquote(text: &str) -> &str {
+    let text = text.trim_matches(|c: char| c.is_whitespace() || c == '\u{feff}');
+    let pairs = [('"', '"'), ('\'', '\''), ('“', '”'), ('‘', '’')];
+    let inner = pairs.into_iter().find_map(|(opening, closing)| {
+        let inner = text.strip_prefix(opening)?.strip_suffix(closing)?;
+        (!inner.contains(closing)).then(|| inner.trim())
+    });
+    inner.unwrap_or(text)
+}
+
+/// The value of an option with a variable. An empty one counts as not set.
+fn setting(value: &Option<String>) -> Option<&str> {
+    value
+        .as_deref()
+        .map(unquote)
+        .filter(|text| !text.is_empty())
 }

@@ -1,5 +1,7 @@
 //! From `NAME=URL` to an outbox.
 
+mod entries;
+
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -13,6 +15,9 @@ use tokio::time::timeout;
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 const DEFAULT_NAME: &str = "default";
+const UNSUPPORTED: &str = "unsupported database URL; use postgres://USER@HOST/DATABASE, sqlite://FILE, or libpq's \
+                           `host=HOST dbname=DATABASE`, with single quotes around values that have spaces";
+const ENCODE: &str = "percent-encode the password: / as %2F, ? as %3F, # as %23, and % as %25";
 
 /// The database of one service. It is connected when it is first needed.
 pub(crate) struct Database {
@@ -24,16 +29,15 @@ pub(crate) struct Database {
 }
 
 impl Database {
-    /// Parses `NAME=URL` or `URL`. clap does not do it, because its errors would show the password.
-    pub(crate) fn parse(text: &str) -> Self {
-        let is_name = |name: &str| {
-            !name.is_empty()
-                && name
-                    .chars()
-                    .all(|c| c.is_alphanumeric() || "-_.".contains(c))
-        };
-        let named = text.split_once('=').filter(|(name, _)| is_name(name));
-        let (name, url) = named.unwrap_or((DEFAULT_NAME, text));
+    /// Parses one or more of `NAME=URL` and `URL`. clap does not do it, because its errors would show the password.
+    pub(crate) fn parse(text: &str) -> Vec<Self> {
+        let entries = entries::split(text).into_iter();
+        entries
+            .map(|(name, url)| Self::new(name.unwrap_or(DEFAULT_NAME), &url))
+            .collect()
+    }
+
+    fn new(name: &str, url: &str) -> Self {
         let (base, query) = url.split_once('?').unwrap_or((url, ""));
         let (mut schema, mut prefix, mut others) = (None, None, Vec::new());
         for parameter in query.split_terminator('&') {
@@ -60,13 +64,18 @@ impl Database {
         Self {
             name: outbox.service().to_owned(),
             outbox: outbox.into(),
-            ..Self::parse("")
+            ..Self::new("", "")
         }
     }
 
     /// Whether it is the outbox of the program that mounts the command.
     pub(crate) fn is_own(&self) -> bool {
         self.url.is_empty() && self.outbox.initialized()
+    }
+
+    /// The outbox, if it is connected.
+    pub(crate) fn connected(&self) -> Option<Arc<dyn Operations>> {
+        self.outbox.get().cloned()
     }
 
     /// Connects, and checks that this program knows the tables.
@@ -84,9 +93,15 @@ impl Database {
                 Some("sqlite") => self.connect_to::<sqlx::Sqlite>().await,
                 #[cfg(feature = "postgres")]
                 Some("postgres" | "postgresql") => self.connect_to::<sqlx::Postgres>().await,
-                _ => bail!(
-                    "unsupported database URL; use postgres://USER@HOST/DATABASE or sqlite://FILE"
-                ),
+                #[cfg(not(feature = "sqlite"))]
+                Some("sqlite") => {
+                    bail!("this build has no SQLite; install it with `--features sqlite`")
+                }
+                #[cfg(not(feature = "postgres"))]
+                Some("postgres" | "postgresql") => {
+                    bail!("this build has no PostgreSQL; install it with `--features postgres`")
+                }
+                _ => bail!(UNSUPPORTED),
             }
         };
         self.outbox.get_or_try_init(|| connect).await.cloned()
@@ -94,16 +109,17 @@ impl Database {
 
     async fn connect_to<DB: Backend>(&self) -> Result<Arc<dyn Operations>> {
         // The error of the parser can contain a part of the password.
-        let invalid = |_| {
-            anyhow!(
-                "invalid database URL; check its port and parameters, and percent-encode the password"
-            )
-        };
+        let invalid =
+            |_| anyhow!("invalid database URL; check its port and parameters, and {ENCODE}");
         let options: <DB::Connection as Connection>::Options = self.url.parse().map_err(invalid)?;
         // A pool would retry until its timeout, and hide the cause.
         let connection = timeout(CONNECT_TIMEOUT, options.connect())
             .await
             .unwrap_or(Err(sqlx::Error::PoolTimedOut));
+        if connection.is_err() && self.has_late_at_sign() {
+            // The error can name a part of the password as the host or the database.
+            bail!("can't connect, and the URL has an @ after its host; {ENCODE}");
+        }
         let _ = connection.context("can't connect")?.close().await;
         let pool = PoolOptions::new()
             .acquire_timeout(CONNECT_TIMEOUT)
@@ -114,5 +130,18 @@ impl Database {
             builder = builder.schema(schema);
         }
         Ok(builder.build()?.operations())
+    }
+
+    /// Whether the host may have ended within a password, at a character that is not encoded.
+    fn has_late_at_sign(&self) -> bool {
+        let rest = self
+            .url
+            .split_once("://")
+            .filter(|(scheme, _)| *scheme != "sqlite");
+        let parts = rest.and_then(|(_, rest)| rest.split_once(['/', '?', '#']));
+        parts.is_some_and(|(authority, rest)| {
+            let before_parameters = rest.split('=').next().unwrap_or_default();
+            authority.contains(':') && before_parameters.contains('@')
+        })
     }
 }

@@ -85,15 +85,16 @@ fn of_database(error: &sqlx::Error) -> Option<String> {
 /// The codes with five characters are PostgreSQL's, the others SQLite's.
 fn remedy(code: &str) -> &'static str {
     match code {
-        "28000" | "28P01" => "check the user and the password in the URL",
+        "28000" | "28P01" => {
+            "check the user and the password in the URL, where % is written as %25"
+        }
         "3D000" => "check the name of the database in the URL",
         "42501" => "use another user, or grant the privileges that `outbox check` lists",
         "25006" | "8" => "use the primary database, with the right to write",
         "53100" | "13" => "free some disk space, and repeat the command",
         "53300" | "57P03" | "5" => "try again later",
-        "14" | "26" => {
-            "check the path of the file and its permissions; `?mode=rwc` creates a new one"
-        }
+        "26" => "check that the path names an SQLite database",
+        "14" => "check the path of the file and its permissions; `?mode=rwc` creates a new one",
         _ => "run `outbox check`",
     }
 }

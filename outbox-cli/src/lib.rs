@@ -36,7 +36,9 @@ mod args;
 mod commands;
 mod database;
 mod errors;
+mod names;
 mod output;
+mod parser;
 mod services;
 mod session;
 
@@ -49,7 +51,7 @@ use self::session::{GlobalArgs, Session};
 
 const EXAMPLES: &str = "\
 Examples:
-  export OUTBOX_DATABASE=\"ordering=postgres://db/ordering payment=postgres://db/payment\"
+  export OUTBOX_DATABASE=\"shop=postgres://db/shop payment=postgres://db/payment\"
   outbox status                       Is anything stuck?
   outbox trace ORDER_ID               What happened to this order?
   outbox messages causes              Why do messages fail?
@@ -58,10 +60,13 @@ Examples:
 
 Exit codes: 0 success, 1 something needs attention, 2 failure.";
 
+/// The arguments of the command, as a parser or a subcommand for clap.
+pub struct Cli(Arguments);
+
 /// See why a message is stuck, and repair it
 #[derive(clap::Parser)]
 #[command(name = "outbox", version, after_help = EXAMPLES)]
-pub struct Cli {
+struct Arguments {
     #[command(flatten)]
     global: GlobalArgs,
     #[command(subcommand)]
@@ -83,8 +88,8 @@ impl Cli {
     }
 
     async fn execute(self, own: Option<AnyOutbox>) -> ExitCode {
-        let result = match Session::new(self.global, own.map(AnyOutbox::into_operations)) {
-            Ok(session) => Box::pin(self.command.run(&session)).await,
+        let result = match Session::new(self.0.global, own.map(AnyOutbox::into_operations)) {
+            Ok(session) => Box::pin(self.0.command.run(&session)).await,
             Err(error) => Err(error),
         };
         let severity = result.unwrap_or_else(|error| {

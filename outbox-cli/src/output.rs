@@ -1,16 +1,30 @@
-//! Text for people and JSON for scripts. Values from messages never reach the terminal with control characters.
+//! Text for people and JSON for scripts. All output passes this module, which hides passwords and escapes invisible
+//! characters.
 
-use std::fmt::{Display, Write as _};
+mod json;
+mod table;
+mod text;
+mod wrap;
+
+use std::fmt::Display;
 use std::io::{self, IsTerminal, Write};
 use std::time::Duration;
 
-use anstyle::{AnsiColor, Style};
 use anyhow::Result;
-use comfy_table::{Table, presets};
+use console::Term;
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 use outbox_runtime::inspect::Finding;
+use outbox_runtime::inspect::text::{hide_passwords, visible};
 use serde::Serialize;
 use time::{OffsetDateTime, UtcOffset};
+
+pub(crate) use self::text::Text;
+
+/// The width of a terminal that reports none, and of the help in a pipe.
+const DEFAULT_WIDTH: usize = 80;
+const MIN_WIDTH: usize = 20;
+/// `--show-payload` prints these fields as they are stored.
+const PAYLOAD_FIELDS: [&str; 3] = ["payload", "headers", "state"];
 
 /// How a command ends. The number is the exit code.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -41,116 +55,50 @@ pub(crate) trait Report: Serialize {
     }
 }
 
-/// Output for people. All methods escape their arguments. Colours are removed unless it is printed to a terminal.
-#[derive(Default)]
-pub(crate) struct Text(String);
+/// The text without passwords and invisible characters.
+pub(crate) fn safe(text: &str) -> String {
+    visible(&hide_passwords(text)).into_owned()
+}
 
-impl Text {
-    pub(crate) fn line(&mut self, line: impl Display) {
-        self.styled(Style::new(), line);
-    }
-
-    pub(crate) fn heading(&mut self, title: impl Display) {
-        if !self.0.is_empty() {
-            self.0.push('\n');
-        }
-        self.styled(Style::new().bold(), title);
-    }
-
-    /// A line in green, yellow or red.
-    pub(crate) fn verdict(&mut self, severity: Severity, line: impl Display) {
-        let colour = match severity {
-            Severity::Ok => AnsiColor::Green,
-            Severity::Warning => AnsiColor::Yellow,
-            Severity::Critical => AnsiColor::Red,
-        };
-        self.styled(colour.on_default(), line);
-    }
-
-    /// Prints each problem with its remedy. Without problems, it prints "OK".
-    pub(crate) fn findings(&mut self, findings: &[Finding]) {
-        if findings.is_empty() {
-            self.verdict(Severity::Ok, "OK: no problems found");
-        }
-        for finding in findings {
-            let (severity, label) = match finding.is_critical {
-                true => (Severity::Critical, "CRITICAL"),
-                false => (Severity::Warning, "WARNING"),
-            };
-            self.verdict(severity, format!("{label}: {}", finding.problem));
-            self.line(format!("  -> {}", finding.remedy));
-        }
-    }
-
-    /// Names and their values, one pair in each line.
-    pub(crate) fn fields<'a>(&mut self, fields: impl IntoIterator<Item = (&'a str, String)>) {
-        let rows = fields
-            .into_iter()
-            .map(|(name, value)| [format!("{name}:"), value]);
-        for line in align(rows) {
-            self.line(line);
-        }
-    }
-
-    /// A table, or "none" if it has no rows.
-    pub(crate) fn table<const N: usize>(
-        &mut self,
-        header: [&str; N],
-        rows: impl IntoIterator<Item = [String; N]>,
-    ) {
-        let lines = align([header.map(str::to_uppercase)].into_iter().chain(rows));
-        match lines.as_slice() {
-            [] | [_] => self.line("none"),
-            [header, rows @ ..] => {
-                self.styled(Style::new().dimmed(), header);
-                rows.iter().for_each(|row| self.line(row));
-            }
-        }
-    }
-
-    pub(crate) fn print(&self) -> Result<()> {
-        print(&self.0)
-    }
-
-    pub(crate) fn print_to_stderr(&self) {
-        anstream::eprint!("{}", self.0);
-    }
-
-    fn styled(&mut self, style: Style, line: impl Display) {
-        // Writing to a `String` never fails.
-        let _ = writeln!(self.0, "{style}{}{style:#}", escape(&line.to_string()));
+fn safe_field(name: &str, value: &str) -> String {
+    match PAYLOAD_FIELDS.contains(&name) {
+        true => visible(value).into_owned(),
+        false => safe(value),
     }
 }
 
-fn align<const N: usize>(rows: impl Iterator<Item = [String; N]>) -> Vec<String> {
-    let mut table = Table::new();
-    table
-        .load_style(presets::NOTHING)
-        .add_rows(rows.map(|row| row.map(|cell| escape(&cell))));
-    for column in table.column_iter_mut() {
-        column.set_padding((0, 2));
-    }
-    table
-        .lines()
-        .map(|line| line.trim_end().to_owned())
-        .collect()
-}
-
-/// Replaces control characters and those that change the direction of text by their escapes in JSON.
-fn escape(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    for c in text.chars() {
-        match c.is_control() || matches!(c, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}') {
-            true => escaped.push_str(&format!("\\u{:04x}", u32::from(c))),
-            false => escaped.push(c),
-        }
-    }
-    escaped
+/// Returns `None` for a pipe or a file.
+fn terminal_width(stream: &Term) -> Option<usize> {
+    let width = stream.size_checked().map(|(_, columns)| columns.into());
+    let width = width.or_else(|| std::env::var("COLUMNS").ok()?.parse().ok());
+    stream
+        .is_term()
+        .then(|| width.unwrap_or(DEFAULT_WIDTH).max(MIN_WIDTH))
 }
 
 /// Prints one line of JSON.
 pub(crate) fn print_json(value: &impl Serialize) -> Result<()> {
-    print(&(escape(&serde_json::to_string(value)?) + "\n"))
+    print(&json::line(value)?)
+}
+
+/// Prints the help, the version or an error of clap.
+///
+/// clap's feature `wrap_help` would not wrap errors, and adds dependencies to each program that mounts the command.
+pub(crate) fn print_usage(usage: &clap::Error) {
+    let width = match usage.use_stderr() {
+        true => terminal_width(&Term::stderr()).unwrap_or(usize::MAX),
+        false => terminal_width(&Term::stdout()).unwrap_or(DEFAULT_WIDTH),
+    };
+    let mut text = String::new();
+    for line in usage.render().ansi().to_string().lines() {
+        let indent = wrap::hanging_indent(line, width);
+        text += &(wrap::prose(line, indent, width).join("\n") + "\n");
+    }
+    // Nothing can report a failure.
+    let _ = match usage.use_stderr() {
+        true => anstream::stderr().write_all(text.as_bytes()),
+        false => anstream::stdout().write_all(text.as_bytes()),
+    };
 }
 
 /// Prints trusted text. A closed pipe, as after `| head`, is not an error.
@@ -163,17 +111,18 @@ pub(crate) fn print(text: &str) -> Result<()> {
 
 /// Prints a round of `--watch`. On a terminal, text replaces the last round. Returns `false` if the pipe is closed.
 pub(crate) fn redraw(report: &impl Report, json: bool) -> Result<bool> {
-    let mut text = Text::default();
-    if json {
-        text.line(serde_json::to_string(report)?);
+    let round = if json {
+        json::line(report)?
     } else {
+        let mut text = Text::default();
         report.write(&mut text);
         text.line("");
         if io::stdout().is_terminal() {
             io::stdout().write_all(b"\x1b[H\x1b[J")?;
         }
-    }
-    match anstream::stdout().write_all(text.0.as_bytes()) {
+        text.render(&Term::stdout())
+    };
+    match anstream::stdout().write_all(round.as_bytes()) {
         Err(error) if error.kind() != io::ErrorKind::BrokenPipe => Err(error.into()),
         result => Ok(result.is_ok()),
     }
@@ -183,6 +132,20 @@ pub(crate) fn print_error(error: &str) {
     let mut text = Text::default();
     text.verdict(Severity::Critical, format!("error: {error}"));
     text.print_to_stderr();
+}
+
+/// Prints a warning about the input. The standard output has only the result.
+pub(crate) fn warn(warning: impl Display) {
+    let mut text = Text::default();
+    text.verdict(Severity::Warning, format!("warning: {warning}"));
+    text.print_to_stderr();
+}
+
+/// Prints a question on the standard error, without a line break.
+pub(crate) fn print_prompt(question: &str) {
+    let mut text = Text::default();
+    text.line(question);
+    anstream::eprint!("{} ", text.render(&Term::stderr()).trim_end());
 }
 
 /// A progress bar on a terminal, or a counter if the total is unknown. It disappears when it is dropped.

@@ -4,6 +4,8 @@ use std::time::Duration;
 
 use anyhow::Result;
 use futures_util::future::join_all;
+pub(crate) use outbox_runtime::inspect::text::quote;
+use outbox_runtime::inspect::text::{command, option};
 use outbox_runtime::inspect::{Services, UnreachableService};
 
 use crate::database::Database;
@@ -16,7 +18,7 @@ pub(crate) const MAY_BE_DUPLICATE: &str = "It can also be a skipped duplicate: o
 #[derive(clap::Args)]
 pub(crate) struct ServicesArgs {
     /// The time that an event may need to reach a consumer; after it, the event counts as missing
-    #[arg(long, value_name = "AGE", default_value = "1m", value_parser = humantime::parse_duration)]
+    #[arg(long, value_name = "AGE", default_value = "1m", value_parser = crate::args::parse_duration)]
     grace: Duration,
 }
 
@@ -54,25 +56,21 @@ pub(crate) const fn severity(
     }
 }
 
-/// The command that republishes events of `producer` for a consumer of `service`.
+/// The dry run that republishes the selected events of `producer` for a consumer of `service`.
 pub(crate) fn republish_command(
     producer: &str,
     service: &str,
     group: &str,
     consumer: &str,
+    selection: &str,
 ) -> String {
-    let command = format!("outbox republish {} --service {producer}", quote(consumer));
-    match producer == service {
-        true => command,
-        false => format!("{command} --group {}", quote(group)),
+    let mut options = option("--service", producer);
+    if producer != service {
+        options = format!("{options} {}", option("--group", group));
     }
-}
-
-/// Quotes a value for a command that the operator copies into a shell.
-pub(crate) fn quote(value: &str) -> String {
-    let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_.:/".contains(c);
-    match !value.is_empty() && value.chars().all(is_plain) {
-        true => value.to_owned(),
-        false => format!("'{}'", value.replace('\'', r"'\''")),
-    }
+    command(
+        "republish",
+        &[consumer],
+        &format!("{options} {selection} --dry-run"),
+    )
 }

@@ -6,19 +6,21 @@ use std::sync::Arc;
 use anyhow::{Context, Result, bail, ensure};
 use futures_util::future::join_all;
 use outbox_runtime::dead_letters::Note;
+use outbox_runtime::inspect::NameKind;
 use outbox_runtime::operations::{Mode, Operations};
 use serde::Serialize;
 
 use crate::args::ChangeArgs;
 use crate::database::Database;
 use crate::errors::explain;
-use crate::output::{Report, Severity, Text, print_json};
+use crate::names::{did_you_mean, warn_if_unknown};
+use crate::output::{Report, Severity, Text, print_json, print_prompt};
 
 #[derive(clap::Args)]
 pub(crate) struct GlobalArgs {
-    /// The database of a service; repeat it, or separate several by spaces in the variable
+    /// The database of a service; repeat it, or separate several by spaces or lines in the variable
     ///
-    /// For example ordering=postgres://user@host/ordering or sqlite://shop.db. Use the service's name. If its tables have
+    /// For example ordering=postgres://user@host/ordering, sqlite://shop.db, or libpq's host=db dbname=shop. Use the service's name. If its tables have
     /// a schema or a prefix, add the parameter outbox_schema or outbox_prefix to the URL.
     #[arg(
         short,
@@ -67,12 +69,7 @@ struct Outcome<R> {
 impl Session {
     pub(crate) fn new(args: GlobalArgs, own: Option<Arc<dyn Operations>>) -> Result<Self> {
         let mut databases: Vec<_> = own.map(Database::of_service).into_iter().collect();
-        for database in args
-            .database
-            .iter()
-            .flat_map(|text| text.split_whitespace())
-            .map(Database::parse)
-        {
+        for database in args.database.iter().flat_map(|text| Database::parse(text)) {
             let name = &database.name;
             ensure!(
                 databases.iter().all(|other| other.name != *name),
@@ -87,11 +84,13 @@ impl Session {
         };
         if let Some(wanted) = args.service {
             let names = session.names()?;
+            let known = session.databases.iter().map(|one| one.name.as_str());
+            let near = did_you_mean(&wanted, known);
             let all = std::mem::take(&mut session.databases).into_iter();
             (session.databases, session.others) = all.partition(|database| database.name == wanted);
             ensure!(
                 !session.databases.is_empty(),
-                "unknown service `{wanted}`; use one of {names}"
+                "unknown service `{wanted}`; use one of {names}{near}"
             );
         }
         Ok(session)
@@ -137,6 +136,12 @@ impl Session {
         Ok(PerDatabase {
             databases: outcomes.collect(),
         })
+    }
+
+    /// Warns about names that the connected databases don't know. Call it if a filter has matched nothing.
+    pub(crate) async fn warn_if_unknown(&self, names: &[(NameKind, Option<&str>)]) {
+        let outboxes = Vec::from_iter(self.databases.iter().filter_map(Database::connected));
+        warn_if_unknown(&outboxes, names).await;
     }
 
     pub(crate) fn print(&self, report: &impl Report) -> Result<Severity> {
@@ -194,7 +199,7 @@ impl Session {
 
 /// Asks a question on the standard error. Fails unless the answer is yes.
 pub(crate) async fn ask(question: &str) -> Result<()> {
-    anstream::eprint!("{question} [y/N] ");
+    print_prompt(&format!("{question} [y/N]"));
     let answer = tokio::task::spawn_blocking(|| io::stdin().lines().next()).await?;
     let answer = answer
         .transpose()

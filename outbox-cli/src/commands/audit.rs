@@ -1,5 +1,6 @@
 use anyhow::Result;
 use outbox_runtime::dead_letters::{AuditEntry, MAX_COUNT};
+use outbox_runtime::inspect::NameKind;
 use serde::Serialize;
 use time::OffsetDateTime;
 
@@ -31,7 +32,13 @@ struct Audit {
 
 impl Args {
     pub(super) async fn run(self, session: &Session) -> Result<Severity> {
-        session.print(&session.each(|database| self.read(database)).await?)
+        let audits = session.each(|database| self.read(database)).await?;
+        if audits.reports().all(|(_, audit)| audit.runs.is_empty()) {
+            session
+                .warn_if_unknown(&[(NameKind::Operator, self.by.as_deref())])
+                .await;
+        }
+        session.print(&audits)
     }
 
     async fn read(&self, database: &Database) -> Result<Audit> {
@@ -73,6 +80,16 @@ impl Report for Audit {
 }
 
 fn subject(run: &AuditEntry) -> String {
+    if !run.calls.is_empty() {
+        let calls = run.calls.iter();
+        let calls = calls.map(|call| {
+            format!(
+                "call {} {} for {}",
+                call.id, call.name, call.idempotency_key
+            )
+        });
+        return Vec::from_iter(calls).join(", ");
+    }
     let consumers = match (run.consumers.first(), run.consumers.len()) {
         (None, _) => "-".to_owned(),
         (Some(name), 1) => name.clone(),

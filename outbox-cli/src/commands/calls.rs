@@ -1,12 +1,15 @@
-use anyhow::{Context, Result};
+use std::io::{self, IsTerminal};
+
+use anyhow::{Result, ensure};
 use outbox_runtime::external_calls::{
     ExternalCallsError, Settlement, SettlementReport, UnsettledCall,
 };
+use outbox_runtime::inspect::text::{option, shorten};
 use outbox_runtime::operations::Mode;
 use serde::Serialize;
-use serde_json::value::RawValue;
 
-use crate::args::ChangeArgs;
+use super::messages::MAX_ERROR;
+use crate::args::{ChangeArgs, is_standard_input, read_answer};
 use crate::database::Database;
 use crate::output::{Report, Severity, Text, duration, or_dash};
 use crate::session::Session;
@@ -30,8 +33,13 @@ pub(crate) enum Command {
 pub(crate) struct SettleArgs {
     /// The id from `outbox calls list`
     id: i64,
-    /// The call happened; its handler receives this answer
-    #[arg(long, value_name = "JSON", required_unless_present = "did_not_happen")]
+    /// The call happened; its handler receives this answer. @FILE reads a file, and - the standard input
+    #[arg(
+        long,
+        value_name = "JSON",
+        required_unless_present = "did_not_happen",
+        allow_negative_numbers = true
+    )]
     happened: Option<String>,
     /// The call had no effect; it is sent again with a new key
     #[arg(long, conflicts_with = "happened", requires = "attempts")]
@@ -44,7 +52,9 @@ pub(crate) struct SettleArgs {
 }
 
 #[derive(Serialize)]
-struct List {
+struct List<'a> {
+    #[serde(skip)]
+    service: &'a str,
     calls: Vec<UnsettledCall>,
     next: Option<i64>,
 }
@@ -70,13 +80,17 @@ impl Command {
     }
 }
 
-async fn list(database: &Database, after: Option<i64>, limit: u32) -> Result<List> {
+async fn list(database: &Database, after: Option<i64>, limit: u32) -> Result<List<'_>> {
     let calls = database.open().await?.list_calls(after, limit).await?;
     let next = calls
         .last()
         .filter(|_| calls.len() == limit as usize)
         .map(|call| call.id);
-    Ok(List { calls, next })
+    Ok(List {
+        service: &database.name,
+        calls,
+        next,
+    })
 }
 
 impl SettleArgs {
@@ -84,9 +98,14 @@ impl SettleArgs {
         let (outbox, id) = (&session.one().await?, self.id);
         let settlement = &match &self.happened {
             Some(answer) => {
-                let answer = RawValue::from_string(answer.clone()).ok();
+                let ChangeArgs { yes, dry_run, .. } = self.change;
+                ensure!(
+                    !is_standard_input(answer) || yes || dry_run || io::stdin().is_terminal(),
+                    "the standard input has the answer, so it can't confirm; pass `--yes` or `--dry-run`, or use `--happened @FILE`"
+                );
+                let answer = answer.clone();
                 Settlement::happened(
-                    &answer.context(r#"`--happened` must be JSON, such as '"receipt-17"'"#)?,
+                    &tokio::task::spawn_blocking(move || read_answer(&answer)).await??,
                 )?
             }
             None => {
@@ -112,7 +131,7 @@ impl SettleArgs {
     }
 }
 
-impl Report for List {
+impl Report for List<'_> {
     fn write(&self, text: &mut Text) {
         let row = |call: &UnsettledCall| {
             [
@@ -128,7 +147,7 @@ impl Report for List {
                 call.key.to_string(),
                 call.attempts.to_string(),
                 duration(call.age),
-                or_dash(call.last_cause.as_ref()),
+                shorten(&or_dash(call.last_cause.as_ref()), MAX_ERROR),
             ]
         };
         text.table(
@@ -145,7 +164,8 @@ impl Report for List {
             self.calls.iter().map(row),
         );
         if let Some(next) = self.next {
-            text.line(format!("There may be more; pass --after {next}."));
+            let service = option("--service", self.service);
+            text.line(format!("There may be more; pass --after {next} {service}"));
         }
     }
 }
@@ -163,5 +183,23 @@ impl Report for Settled {
             "{when}: {} for {} {effect}; {messages} message(s) continue.",
             call.name, call.idempotency_key
         ));
+        match (self.report.answer_fits, &self.report.expected_shape) {
+            (Some(false), Some(shape)) => {
+                text.verdict(Severity::Warning, "WARNING: your answer has another shape than the earlier answers to this call.");
+                text.line(format!("Expected shape: {shape}"));
+                text.line("If the handler can't decode it, its message stays a dead letter until you settle the call again.");
+            }
+            (None, _) if self.happened && self.dry_run => text.line(
+                "The answer is not checked, because this call has no earlier answers. It must be the JSON of the type that the call returns.",
+            ),
+            _ => {}
+        }
+    }
+
+    fn severity(&self) -> Severity {
+        match self.report.answer_fits {
+            Some(false) => Severity::Warning,
+            _ => Severity::Ok,
+        }
     }
 }

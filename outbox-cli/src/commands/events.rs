@@ -1,12 +1,13 @@
 use std::time::Duration;
 
 use anyhow::Result;
+use outbox_runtime::inspect::text::{command, option};
 use outbox_runtime::inspect::{
     ActivityPoint, EventCursor, EventFilter, EventPage, EventSummary, PublishState,
 };
 use serde::Serialize;
 
-use super::trace::{command, option, write_search_limit};
+use super::trace::write_search_limit;
 use crate::database::Database;
 use crate::output::{Report, Severity, Text, count, duration, or_dash, time};
 use crate::session::Session;
@@ -18,7 +19,7 @@ pub(crate) enum Command {
     /// Show estimates of backlog, delay and throughput over time
     Activity {
         /// The time to cover
-        #[arg(long, value_name = "AGE", default_value = "1h", value_parser = humantime::parse_duration)]
+        #[arg(long, value_name = "AGE", default_value = "1h", value_parser = crate::args::parse_duration)]
         window: Duration,
         /// The number of lines, up to 1,000
         #[arg(long, default_value_t = 12)]

@@ -1,3 +1,4 @@
+mod advice;
 mod change;
 mod filter;
 mod show;
@@ -7,12 +8,18 @@ use outbox_runtime::dead_letters::{
     Cause, Causes, MAX_COUNT, OperatorAction, Page, ParkedFilter, ParkedId, ParkedMessage,
     ParkedState,
 };
+use outbox_runtime::inspect::text::option;
+pub(super) use outbox_runtime::inspect::text::shorten;
 use serde::Serialize;
 
+pub(super) use self::advice::advice;
 use self::filter::FilterArgs;
 use crate::database::Database;
 use crate::output::{self, Report, Severity, Text, or_dash};
 use crate::session::Session;
+
+/// The maximum length of an error in a table.
+pub(super) const MAX_ERROR: usize = 160;
 
 #[derive(clap::Subcommand)]
 pub(crate) enum Command {
@@ -61,9 +68,18 @@ impl Command {
                 limit,
                 filter,
             } => {
+                let names = filter.names();
                 let filter = filter.build(&[ParkedState::Dead, ParkedState::Retrying]);
-                let pages = session.each(|database| list(database, &filter, after, limit));
-                session.print(&pages.await?)
+                let pages = session
+                    .each(|database| list(database, &filter, after, limit))
+                    .await?;
+                if pages
+                    .reports()
+                    .all(|(_, page)| page.result.messages.is_empty())
+                {
+                    session.warn_if_unknown(&names).await;
+                }
+                session.print(&pages)
             }
             Self::Show(args) => args.run(session).await,
             Self::Requeue(args) => args.run(session, OperatorAction::Requeue).await,
@@ -103,7 +119,7 @@ impl Report for OfService<'_, Causes> {
                 count(cause.dead),
                 count(cause.retrying),
                 consumer(cause.consumer.as_deref()),
-                shorten(&cause.example, 70),
+                shorten(&cause.example, MAX_ERROR),
             ]
         };
         text.table(
@@ -114,23 +130,20 @@ impl Report for OfService<'_, Causes> {
             text.line("There are more, possibly more frequent ones; increase --limit.");
         }
         if let Some(first) = result.causes.first() {
-            let filter = format!("--cause {} --service {service}", first.id);
-            let state = if first.dead == 0 {
-                " --state retrying"
-            } else {
-                ""
-            };
+            let (filter, of_service) = (
+                format!("--cause {}", first.id),
+                option("--service", service),
+            );
             text.line(format!(
-                "Example:     outbox messages show {} --service {service}",
+                "Example: outbox messages show {} {of_service}",
                 first.example_id
             ));
-            text.line(format!("All of them: outbox messages list {filter}"));
-            text.line(match first.is_of_invalid_messages() {
-                true => format!(
-                    "Ask the sender to publish them again. Then: outbox messages discard {filter} --dry-run"
-                ),
-                false => format!("After a fix: outbox messages requeue {filter}{state} --dry-run"),
-            });
+            text.line(format!(
+                "All of them: outbox messages list {filter} {of_service}"
+            ));
+            for line in advice(first.next_step(), &filter, service) {
+                text.line(line);
+            }
         }
     }
 }
@@ -138,6 +151,7 @@ impl Report for OfService<'_, Causes> {
 impl Report for OfService<'_, Page> {
     fn write(&self, text: &mut Text) {
         let Self { service, result } = self;
+        let service = option("--service", service);
         let row = |message: &ParkedMessage| {
             [
                 message.id.to_string(),
@@ -145,7 +159,7 @@ impl Report for OfService<'_, Page> {
                 consumer(message.consumer.as_deref()),
                 shorten(&message.event_type, 60),
                 shorten(&or_dash(message.correlation_id.as_ref()), 100),
-                shorten(&or_dash(message.last_cause.as_ref()), 40),
+                shorten(&or_dash(message.last_cause.as_ref()), MAX_ERROR),
             ]
         };
         text.table(
@@ -160,13 +174,11 @@ impl Report for OfService<'_, Page> {
             result.messages.iter().map(row),
         );
         if let Some(next) = result.next {
-            text.line(format!(
-                "There are more; pass --after {next} --service {service}."
-            ));
+            text.line(format!("There are more; pass --after {next} {service}"));
         }
         if let Some(first) = result.messages.first() {
             text.line(format!(
-                "Details: outbox messages show {} --service {service}",
+                "Details: outbox messages show {} {service}",
                 first.id
             ));
         }
@@ -184,17 +196,4 @@ pub(super) fn consumer(name: Option<&str>) -> String {
 
 fn count(number: u64) -> String {
     output::count(number, MAX_COUNT.into())
-}
-
-/// Cuts the middle, because an error ends with its root cause.
-pub(super) fn shorten(text: &str, width: usize) -> String {
-    let length = text.chars().count();
-    if length <= width {
-        return text.to_owned();
-    }
-    let (start, end) = (
-        text.chars().take(width / 3),
-        text.chars().skip(length - width * 2 / 3),
-    );
-    start.chain(['…']).chain(end).collect()
 }

@@ -14,10 +14,15 @@ use crate::session::Session;
 #[command(after_help = "Unpublished events, dead letters and running sagas always stay.")]
 pub(crate) struct Args {
     /// Only rows of at least this age, such as 30d
-    #[arg(long, value_name = "AGE", value_parser = humantime::parse_duration)]
+    #[arg(long, value_name = "AGE", value_parser = crate::args::parse_min_age)]
     older_than: Duration,
     /// What to remove; separate several by commas
-    #[arg(long, value_delimiter = ',', default_value = "outbox,journal")]
+    #[arg(
+        long,
+        value_delimiter = ',',
+        ignore_case = true,
+        default_value = "outbox,journal"
+    )]
     tables: Vec<Table>,
     /// Move the rows to the archive tables; this frees no space
     #[arg(long)]
@@ -26,7 +31,7 @@ pub(crate) struct Args {
     #[arg(long, value_name = "ROWS", default_value_t = 1_000)]
     chunk: u32,
     /// Pause between two transactions
-    #[arg(long, value_name = "TIME", default_value = "20ms", value_parser = humantime::parse_duration)]
+    #[arg(long, value_name = "TIME", default_value = "20ms", value_parser = crate::args::parse_duration)]
     pause: Duration,
     #[command(flatten)]
     change: ChangeArgs,

@@ -1,11 +1,12 @@
 use anyhow::{Result, ensure};
+use outbox_runtime::inspect::text::option;
 use outbox_runtime::inspect::{ConsumerTotals, EventTotals, MissingEvent, Reconciliation, Repair};
 use time::OffsetDateTime;
 
-use crate::args::parse_time;
+use crate::args::{parse_end_time, parse_time};
 use crate::output::{Report, Severity, Text, or_dash, progress, time};
 use crate::services::{
-    MAY_BE_DUPLICATE, ServicesArgs, quote, republish_command, severity, write_unreachable,
+    MAY_BE_DUPLICATE, ServicesArgs, republish_command, severity, write_unreachable,
 };
 use crate::session::Session;
 
@@ -15,7 +16,7 @@ pub(crate) struct Args {
     #[arg(long, value_name = "TIME", default_value = "24h", value_parser = parse_time)]
     since: OffsetDateTime,
     /// Only events before this time or age
-    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    #[arg(long, value_name = "TIME", value_parser = parse_end_time)]
     before: Option<OffsetDateTime>,
     #[command(flatten)]
     services: ServicesArgs,
@@ -75,7 +76,10 @@ fn write_totals(text: &mut Text, events: &EventTotals) {
         events.event_type, events.committed, events.published
     ));
     if late > 0 {
-        let line = format!("{late} not published in time: outbox status --service {service}");
+        let line = format!(
+            "{late} not published in time: outbox status {}",
+            option("--service", service)
+        );
         text.verdict(Severity::Warning, line);
     }
     if events.consumers.is_empty() {
@@ -106,8 +110,8 @@ fn write_totals(text: &mut Text, events: &EventTotals) {
     );
     for one in &events.consumers {
         let parked = format!(
-            "parked; see outbox messages causes --service {}",
-            one.service
+            "parked; see outbox messages causes {}",
+            option("--service", &one.service)
         );
         let notes = [
             (one.parked, parked.as_str()),
@@ -166,18 +170,18 @@ fn write_repair(text: &mut Text, report: &Reconciliation, repair: &Repair) {
         "Repair of {consumer} in {service}, with events from {producer}"
     ));
     text.line(format!(
-        "Is the consumer down or behind? outbox status --service {service} --broker URL"
+        "Is the consumer down or behind? outbox status {} --broker URL",
+        option("--service", service)
     ));
-    let types = event_types
-        .iter()
-        .map(|name| format!("--event-type {}", quote(name)));
-    text.line(format!(
-        "If not: {} {} --from {} --to {} --dry-run",
-        republish_command(producer, service, group, consumer),
-        Vec::from_iter(types).join(" "),
+    let types = event_types.iter().map(|name| option("--event-type", name));
+    let types = Vec::from_iter(types).join(" ");
+    let selection = format!(
+        "{types} --from {} --to {}",
         positions.start(),
         positions.end()
-    ));
+    );
+    let command = republish_command(producer, service, group, consumer, &selection);
+    text.line(format!("If not: {command}"));
     // The range of one type begins after its handler was added, but that of another one can begin earlier.
     let selected = report
         .events

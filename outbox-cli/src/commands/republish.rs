@@ -1,12 +1,14 @@
 use anyhow::{Context, Result, anyhow};
 use futures_util::future::join_all;
+use outbox_runtime::inspect::NameKind;
 use outbox_runtime::operations::Mode;
 use outbox_runtime::republish::{RepublishError, RepublishRequest, Republished};
 use serde::Serialize;
 use time::OffsetDateTime;
 
-use crate::args::{ChangeArgs, parse_time};
+use crate::args::{ChangeArgs, parse_end_time, parse_time};
 use crate::database::Database;
+use crate::names::{did_you_mean, warn_if_unknown};
 use crate::output::{Report, Severity, Text, or_dash, progress};
 use crate::session::Session;
 
@@ -34,7 +36,7 @@ pub(crate) struct Args {
     #[arg(long, value_name = "TIME", value_parser = parse_time)]
     since: Option<OffsetDateTime>,
     /// Only events before this time or age
-    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    #[arg(long, value_name = "TIME", value_parser = parse_end_time)]
     before: Option<OffsetDateTime>,
     /// The first log id; `outbox reconcile` prints it in the column `position`
     #[arg(long, value_name = "LOG_ID")]
@@ -83,6 +85,9 @@ impl Args {
             .await
             .map_err(with_remedy)?;
         drop(bar);
+        let outboxes = [std::slice::from_ref(&outbox), others.as_slice()].concat();
+        let names = self.names(planned);
+        warn_if_unknown(&outboxes, &names).await;
         let dry_run = self.report(true, planned);
         let Some(note) = session.confirm(&self.change, &dry_run).await? else {
             return Ok(dry_run.severity());
@@ -102,6 +107,30 @@ impl Args {
         let totals = totals.with_context(|| stopped(so_far))?;
         drop(bar);
         session.print(&self.report(false, totals))
+    }
+
+    /// The names that can be checked. One misspelt event type among several does not empty the result.
+    fn names(&self, planned: Republished) -> Vec<(NameKind, Option<&str>)> {
+        let is_checkable = self.group.is_some() && !planned.inbox_unknown;
+        let aggregate = self.aggregate_type.as_deref();
+        let mut names = vec![
+            (
+                NameKind::Consumer,
+                is_checkable.then_some(self.consumer.as_str()),
+            ),
+            (
+                NameKind::AggregateType,
+                aggregate.filter(|_| planned.events == 0),
+            ),
+        ];
+        if planned.events == 0 || self.event_type.len() > 1 {
+            names.extend(
+                self.event_type
+                    .iter()
+                    .map(|name| (NameKind::EventType, Some(name.as_str()))),
+            );
+        }
+        names
     }
 
     fn request(&self) -> RepublishRequest {
@@ -135,8 +164,9 @@ impl Args {
 fn with_remedy(error: RepublishError) -> anyhow::Error {
     match error {
         RepublishError::UnknownConsumer { consumer, known } => anyhow!(
-            "the service has no consumer `{consumer}` (known: {}); if it belongs to another service, pass `--group`",
-            or_dash((!known.is_empty()).then(|| known.join(", ")))
+            "the service has no consumer `{consumer}` (known: {}); if it belongs to another service, pass `--group`{}",
+            or_dash((!known.is_empty()).then(|| known.join(", "))),
+            did_you_mean(&consumer, known.iter().map(String::as_str))
         ),
         error => error.into(),
     }
@@ -175,15 +205,26 @@ fn write_passed(text: &mut Text, totals: Republished) {
         passed,
         skipped,
         inbox_unknown,
+        waits_for_gap,
         ..
     } = totals;
     let verb = if inbox_unknown { "may have" } else { "has" };
     let reason = format!("the consumer {verb} received later events of their aggregates");
-    if passed > 0 {
+    if waits_for_gap {
+        text.line(match skipped {
+            0 => format!("{passed} event(s) are older than messages that the consumer has. It waits for gaps in its streams, so it needs them."),
+            _ => "The consumer waits for gaps in its streams, which stay blocked without the skipped events.".to_owned(),
+        });
+    } else if passed > 0 {
+        let unless = if inbox_unknown {
+            ", but blocks a consumer with `gap = wait`"
+        } else {
+            ""
+        };
         text.verdict(
             Severity::Warning,
             format!(
-                "{passed} event(s) arrive out of order: {reason}. --skip-passed leaves them out."
+                "{passed} event(s) arrive out of order: {reason}. --skip-passed leaves them out{unless}."
             ),
         );
     }
@@ -225,12 +266,12 @@ impl Report for Change<'_> {
         }
         write_passed(text, self.totals);
         if !self.dry_run {
-            return text.line("Check that they arrive: outbox reconcile");
+            return text.line("Check that they arrive, with a time before the first one: outbox reconcile --since TIME");
         }
         if self.allow_repeated_effects {
             text.line("--allow-repeated-effects: only events whose inbox keys were removed are handled a second time.");
         }
-        if let Some(group) = self.group {
+        if let Some(group) = self.group.filter(|_| self.totals.inbox_unknown) {
             text.line(format!("The names are not checked: if the group {group} has no such consumer, nobody handles the events."));
         }
     }

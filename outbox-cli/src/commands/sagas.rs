@@ -3,6 +3,8 @@ use std::time::Duration;
 use anyhow::{Result, anyhow, ensure};
 use futures_util::future::join_all;
 use outbox_runtime::dead_letters::{ParkedMessage, ParkedState};
+use outbox_runtime::inspect::NameKind;
+use outbox_runtime::inspect::text::option;
 use outbox_runtime::operations::Mode;
 use outbox_runtime::saga::{
     HistoryEntry, SagaAction, SagaDetails, SagaFilter, SagaReport, SagaStatus, SagaSummary,
@@ -10,7 +12,7 @@ use outbox_runtime::saga::{
 };
 use serde::Serialize;
 
-use super::messages::{consumer, shorten};
+use super::messages::{MAX_ERROR, consumer, shorten};
 use crate::args::ChangeArgs;
 use crate::database::Database;
 use crate::errors::explain;
@@ -62,13 +64,13 @@ pub(crate) struct ListArgs {
     #[arg(long)]
     saga: Option<String>,
     /// Only sagas with this status
-    #[arg(long, default_value = "running")]
+    #[arg(long, default_value = "running", ignore_case = true)]
     status: Status,
     /// Only sagas that run longer than they should
     #[arg(long)]
     overdue: bool,
     /// Only sagas that started at least this long ago, such as 2h
-    #[arg(long, value_name = "AGE", value_parser = humantime::parse_duration)]
+    #[arg(long, value_name = "AGE", value_parser = crate::args::parse_min_age)]
     older_than: Option<Duration>,
     /// Maximum number of sagas of each database
     #[arg(long, default_value_t = 50)]
@@ -127,7 +129,15 @@ struct Change {
 impl Command {
     pub(super) async fn run(self, session: &Session) -> Result<Severity> {
         match self {
-            Self::List(args) => session.print(&session.each(|database| args.list(database)).await?),
+            Self::List(args) => {
+                let lists = session.each(|database| args.list(database)).await?;
+                if lists.reports().all(|(_, list)| list.sagas.is_empty()) {
+                    session
+                        .warn_if_unknown(&[(NameKind::Saga, args.saga.as_deref())])
+                        .await;
+                }
+                session.print(&lists)
+            }
             Self::Show { saga, show_payload } => saga.show(session, show_payload).await,
             Self::Complete { saga, change } => {
                 saga.change(session, &SagaAction::Complete, &change).await
@@ -212,6 +222,9 @@ impl SagaArgs {
                 message,
             }));
         }
+        if found.is_none() {
+            self.warn_if_unknown(session).await;
+        }
         let details = found.ok_or_else(|| match errors.is_empty() {
             true => anyhow!(SagasError::NotFound {
                 saga: self.saga.clone(),
@@ -226,6 +239,12 @@ impl SagaArgs {
             parked_events,
             errors,
         })
+    }
+
+    async fn warn_if_unknown(&self, session: &Session) {
+        session
+            .warn_if_unknown(&[(NameKind::Saga, Some(self.saga.as_str()))])
+            .await;
     }
 
     /// Returns the saga, if this database has it, and its events that are parked there.
@@ -256,7 +275,12 @@ impl SagaArgs {
                 report: outbox.change_saga(saga, id, action, mode).await?,
             })
         };
-        session.change(args, change).await
+        let result = session.change(args, change).await;
+        let error = result.as_ref().err().and_then(|error| error.downcast_ref());
+        if matches!(error, Some(SagasError::NotFound { .. })) {
+            self.warn_if_unknown(session).await;
+        }
+        result
     }
 }
 
@@ -326,7 +350,7 @@ impl Report for Details {
                     message.state.as_str().to_owned(),
                     consumer(message.consumer.as_deref()),
                     shorten(&message.event_type, 60),
-                    shorten(&or_dash(message.last_cause.as_ref()), 60),
+                    shorten(&or_dash(message.last_cause.as_ref()), MAX_ERROR),
                 ]
             };
             text.table(
@@ -338,7 +362,10 @@ impl Report for Details {
             let (event, id) = (shorten(&message.event_type, 60), message.id);
             text.verdict(
                 Severity::Warning,
-                format!("{event} is a dead letter: outbox messages show {id} --service {service}"),
+                format!(
+                    "{event} is a dead letter: outbox messages show {id} {}",
+                    option("--service", service)
+                ),
             );
         }
         for error in &self.errors {

@@ -1,4 +1,6 @@
 use anyhow::Result;
+use outbox_runtime::inspect::NameKind;
+use outbox_runtime::inspect::text::{option, quote};
 use outbox_runtime::operations::Mode;
 use outbox_runtime::sequences::{
     MAX_LIMIT, SequencesError, StreamChange, StreamFilter, StreamSummary,
@@ -53,6 +55,8 @@ pub(crate) struct SetArgs {
 
 #[derive(Serialize)]
 struct List {
+    #[serde(skip)]
+    service: String,
     streams: Vec<StreamSummary>,
     /// The consumer and the stream for `--after`.
     next: Option<(String, String)>,
@@ -68,7 +72,15 @@ struct Changed {
 impl Command {
     pub(super) async fn run(self, session: &Session) -> Result<Severity> {
         match self {
-            Self::List(args) => session.print(&session.each(|database| args.list(database)).await?),
+            Self::List(args) => {
+                let lists = session.each(|database| args.list(database)).await?;
+                if lists.reports().all(|(_, list)| list.streams.is_empty()) {
+                    session
+                        .warn_if_unknown(&[(NameKind::Consumer, args.consumer.as_deref())])
+                        .await;
+                }
+                session.print(&lists)
+            }
             Self::Set(args) => args.set(session).await,
         }
     }
@@ -98,7 +110,11 @@ impl ListArgs {
             .last()
             .filter(|_| streams.len() == self.limit as usize);
         let next = last.map(|last| (last.consumer.clone(), last.stream.clone()));
-        Ok(List { streams, next })
+        Ok(List {
+            service: database.name.clone(),
+            streams,
+            next,
+        })
     }
 }
 
@@ -111,7 +127,14 @@ impl SetArgs {
             let change = change.await.map_err(with_remedy)?;
             Ok(Changed { dry_run, change })
         };
-        session.change(&self.change, set).await
+        let result = session.change(&self.change, set).await;
+        let error = result.as_ref().err().and_then(|error| error.downcast_ref());
+        if matches!(error, Some(SequencesError::NotFound { .. })) {
+            session
+                .warn_if_unknown(&[(NameKind::Consumer, Some(self.consumer.as_str()))])
+                .await;
+        }
+        result
     }
 }
 
@@ -148,7 +171,10 @@ impl Report for List {
         );
         if let Some((consumer, stream)) = &self.next {
             text.line(format!(
-                "There may be more; pass --after {consumer} {stream}"
+                "There may be more; pass --after {} {} {}",
+                quote(consumer),
+                quote(stream),
+                option("--service", &self.service)
             ));
         }
     }
@@ -163,13 +189,23 @@ impl Report for Changed {
             number,
             passed,
             next,
+            later,
             ..
         } = &self.change;
         let when = if self.dry_run { "Dry run" } else { "Done" };
         text.line(format!(
-            "{when}: stream {stream} of {consumer} moves from {} to {number}; {next} waiting message(s) continue.",
+            "{when}: stream {stream} of {consumer} moves from {} to {number}.",
             previous.map_or("its start".to_owned(), |previous| previous.to_string())
         ));
+        let following = number.saturating_add(1);
+        match (*next, *later) {
+            (0, 0) => {}
+            (0, _) => text.line(format!("{later} message(s) keep waiting, because number {following} is missing.")),
+            (_, 0) => text.line(format!("{next} waiting message(s) continue.")),
+            _ => text.line(format!(
+                "{next} waiting message(s) with number {following} continue. {later} later one(s) follow, up to the next gap."
+            )),
+        }
         if *passed > 0 {
             text.verdict(
                 Severity::Warning,

@@ -25,10 +25,10 @@ pub(crate) struct Args {
     #[arg(short, long)]
     watch: bool,
     /// The pause between two rounds of --watch
-    #[arg(long, value_name = "TIME", default_value = "2s", value_parser = humantime::parse_duration)]
+    #[arg(long, value_name = "TIME", default_value = "2s", value_parser = crate::args::parse_duration)]
     interval: Duration,
     /// An older pending event is critical
-    #[arg(long, value_name = "AGE", default_value = "5m", value_parser = humantime::parse_duration)]
+    #[arg(long, value_name = "AGE", default_value = "5m", value_parser = crate::args::parse_duration)]
     max_age: Duration,
     /// With --broker, more unread messages of a consumer group are a warning
     #[arg(long, value_name = "N", default_value_t = 10_000)]

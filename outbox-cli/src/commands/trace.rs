@@ -1,5 +1,6 @@
 use anyhow::Result;
-use outbox_runtime::dead_letters::{ParkedMessage, ParkedState};
+use outbox_runtime::dead_letters::ParkedMessage;
+use outbox_runtime::inspect::text::{command, option, quote};
 use outbox_runtime::inspect::{
     FoundBy, ProblemKind, PublishState, Repair, SearchLimit, Trace, TraceProblem, TraceStep,
     TracedSaga,
@@ -7,10 +8,10 @@ use outbox_runtime::inspect::{
 use serde::Serialize;
 use time::{Date, UtcOffset};
 
-use super::messages::shorten;
+use super::messages::{self, shorten};
 use super::sagas::{status, timeouts};
 use crate::output::{Report, Severity, Text, or_dash, time};
-use crate::services::{MAY_BE_DUPLICATE, ServicesArgs, quote, severity, write_unreachable};
+use crate::services::{MAY_BE_DUPLICATE, ServicesArgs, republish_command, severity, write_unreachable};
 use crate::session::Session;
 
 /// Deeper steps have the same indent, so that the tree fits 80 columns.
@@ -96,7 +97,7 @@ pub(super) fn write_search_limit(text: &mut Text, limit: &SearchLimit) {
     text.line(&limit.problem);
     if let Some(sql) = &limit.create_index {
         text.line("An index covers all events, but each commit pays for it:");
-        text.line(format!("  {sql}"));
+        text.unwrapped(&format!("  {sql}"));
     }
 }
 
@@ -179,7 +180,7 @@ fn advice(trace: &Trace, problem: &TraceProblem) -> Vec<String> {
     let service = option("--service", &problem.service);
     let step = problem.step.and_then(|index| trace.steps.get(index));
     match &problem.kind {
-        ProblemKind::Parked(message) => parked_advice(message, &service),
+        ProblemKind::Parked(message) => parked_advice(message, &problem.service),
         ProblemKind::ParkedUnlisted => Vec::from_iter(step.map(|step| {
             let filter = format!("--message-id {} --state dead,retrying,waiting", step.id);
             format!("outbox messages list {filter} {service}")
@@ -212,53 +213,27 @@ fn advice(trace: &Trace, problem: &TraceProblem) -> Vec<String> {
 }
 
 fn parked_advice(message: &ParkedMessage, service: &str) -> Vec<String> {
-    let (id, mut advice) = (message.id, Vec::new());
+    let (step, mut lines) = (message.next_step(), Vec::new());
     if let Some(cause) = &message.last_cause {
-        advice.push(format!("Cause: {}", shorten(cause, MAX_CAUSE)));
+        lines.push(format!("Cause: {}", shorten(cause, MAX_CAUSE)));
     }
-    let first = message.waits_behind.unwrap_or(id);
-    advice.push(format!("Details: outbox messages show {first} {service}"));
-    match (message.state, message.next_attempt_at) {
-        (ParkedState::Dead, _) if message.is_invalid() => advice.extend([
-            "Ask the sender to publish it again. Then:".to_owned(),
-            format!("  outbox messages discard {id} {service} --reason TEXT"),
-        ]),
-        (ParkedState::Dead, _) => advice.push(format!(
-            "After the fix: outbox messages requeue {id} {service} --reason TEXT"
-        )),
-        (_, Some(at)) => advice.push(format!("Next attempt: {}", time(at))),
-        _ => {}
+    if message.waits_behind.is_none() {
+        let service = option("--service", service);
+        lines.push(format!("Details: outbox messages show {} {service}", message.id));
     }
-    advice
+    lines.extend(messages::advice(step, &message.id.to_string(), service));
+    lines.extend((message.next_attempt_at).map(|at| format!("Next attempt: {}", time(at))));
+    lines
 }
 
 fn republish(repair: &Repair) -> String {
-    let mut options = vec![option("--service", &repair.producer)];
-    if repair.producer != repair.service {
-        options.push(option("--group", &repair.group));
-    }
+    let mut options = Vec::new();
     let (first, last) = (repair.positions.start(), repair.positions.end());
     if first < last {
         let types = repair.event_types.iter();
         options.extend(types.map(|name| option("--event-type", name)));
     }
-    options.push(format!("--from {first} --to {last} --dry-run"));
-    command("republish", &[&repair.consumer], &options.join(" "))
-}
-
-/// Formats an option with any value: `--service shop`, or `--service=-shop`.
-pub(super) fn option(name: &str, value: &str) -> String {
-    let separator = if value.starts_with('-') { '=' } else { ' ' };
-    format!("{name}{separator}{}", quote(value))
-}
-
-/// Formats `outbox NAME VALUES OPTIONS` for any values. If one begins with `-`, they come last, after `--`.
-pub(super) fn command(name: &str, values: &[&str], options: &str) -> String {
-    let quoted = Vec::from_iter(values.iter().map(|value| quote(value))).join(" ");
-    let mut parts = match values.iter().any(|value| value.starts_with('-')) {
-        true => vec!["outbox", name, options, "--", &quoted],
-        false => vec!["outbox", name, &quoted, options],
-    };
-    parts.retain(|part| !part.is_empty());
-    parts.join(" ")
+    options.push(format!("--from {first} --to {last}"));
+    let Repair { producer, service, group, consumer, .. } = repair;
+    republish_command(producer, service, group, consumer, &options.join(" "))
 }

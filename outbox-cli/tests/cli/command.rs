@@ -2,6 +2,7 @@
 
 use std::process::Stdio;
 
+use outbox_tests::{Fixture, TestDatabase};
 use serde_json::Value;
 use tokio::io::AsyncWriteExt;
 use tokio::process::Command;
@@ -32,7 +33,16 @@ pub async fn outbox(databases: &str, args: &str) -> Output {
 }
 
 pub async fn outbox_with_input(databases: &str, args: &str, input: &str) -> Output {
-    let mut child = command(databases, args)
+    finish(&mut command(databases, args), input).await
+}
+
+/// Like [`outbox`], for arguments with spaces.
+pub async fn run(databases: &str, args: &[&str]) -> Output {
+    finish(command(databases, "").args(args), "").await
+}
+
+async fn finish(command: &mut Command, input: &str) -> Output {
+    let mut child = command
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
@@ -85,4 +95,21 @@ pub fn assert_fields(value: &Value, fields: &str) {
 pub fn with_parameter(url: &str, parameter: &str) -> String {
     let separator = if url.contains('?') { '&' } else { '?' };
     format!("{url}{separator}{parameter}")
+}
+
+/// Adds a call `card.charge`, which is unknown without an answer. Returns its id.
+pub async fn add_call<DB: TestDatabase>(fixture: &Fixture<DB>, answer: Option<&str>) -> i64 {
+    let (now, uuid) = match DB::NAME {
+        "SQLite" => ("0", "randomblob(16)"),
+        _ => ("now()", "gen_random_uuid()"),
+    };
+    let values = answer.map_or("'unknown', NULL".to_owned(), |json| {
+        format!("'answered', '{json}'")
+    });
+    let insert = format!(
+        "INSERT INTO inbox_call (name, consumer, idempotency_key, message_id, event_type, call_key, first_sent_at, state, answer)
+         VALUES ('card.charge', 'pay', 'order-' || (SELECT count(*) FROM inbox_call), {uuid}, 'E', {uuid}, {now}, {values})"
+    );
+    fixture.run_sql(&insert).await;
+    fixture.number("SELECT max(id) FROM inbox_call").await
 }

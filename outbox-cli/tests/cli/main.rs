@@ -18,6 +18,9 @@ mod order;
 mod pause;
 #[cfg(all(feature = "monitoring", feature = "nats"))]
 mod relay;
+mod hints;
+mod input;
+mod passwords;
 mod released;
 mod repairs;
 mod replay;
@@ -25,3 +28,4 @@ mod rows;
 mod sequences;
 mod setup;
 mod status;
+mod terminal;

@@ -2,12 +2,14 @@
 
 use std::time::Duration;
 
+use outbox_runtime::dead_letters::NextStep;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
 use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase, on_both_databases};
 
 use crate::command::{CONFIRMED, outbox, outbox_with_input};
+use crate::hints::expect_step;
 
 on_both_databases!(
     a_saga_changes_only_with_a_reason_and_a_confirmation,
@@ -189,6 +191,15 @@ async fn an_unknown_call_is_settled<DB: TestDatabase>(fixture: Fixture<DB>) {
         .check(0, &["hotel.book", "unknown", "connection reset"]);
     let id = fixture.number("SELECT id FROM inbox_call").await;
     let settle = async |flags: &str| outbox(url, &format!("calls settle {id} {flags}")).await;
+    expect_step(
+        &fixture,
+        NextStep::SettleCall(id),
+        &format!("outbox calls settle {id} "),
+    )
+    .await;
+    outbox(url, "messages requeue --all --dry-run")
+        .await
+        .check(0, &["A requeue does not settle it"]);
     settle("--did-not-happen --attempts 0 --dry-run")
         .await
         .check(2, &["has changed"]);
@@ -198,6 +209,11 @@ async fn an_unknown_call_is_settled<DB: TestDatabase>(fixture: Fixture<DB>) {
     settle(&format!("--happened room {CONFIRMED}"))
         .await
         .check(2, &["must be JSON"]);
+    settle(&format!("--happened 17 {CONFIRMED}"))
+        .await
+        .check(0, &["is not checked"]);
+    app.handle_all().await.unwrap_err();
+    expect_step(&fixture, NextStep::ReplaceAnswer(id), "Replace it").await;
     settle(&format!("--happened \"room\" {CONFIRMED}"))
         .await
         .check(0, &["Done"]);

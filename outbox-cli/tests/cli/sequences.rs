@@ -6,7 +6,10 @@ use outbox_tests::{Fixture, TestDatabase, bank, on_both_databases};
 
 use crate::command::{CONFIRMED, assert_fields, outbox};
 
-on_both_databases!(a_gap_is_listed_and_passed);
+on_both_databases!(
+    a_gap_is_listed_and_passed,
+    a_republish_for_a_stream_that_waits_suggests_no_skipping
+);
 
 #[domain_event(version = 1)]
 struct EntryBooked {
@@ -61,13 +64,24 @@ async fn a_gap_is_listed_and_passed<DB: TestDatabase>(fixture: Fixture<DB>) {
     run("sequences set ledger a%20b 3 --dry-run")
         .await
         .check(0, &["1 waiting message(s) become late"]);
-    run("sequences set ledger a%20b -1 --dry-run")
+    run("sequences set ledger a%20b -1 --dry-run").await.check(
+        0,
+        &[
+            "from 1 to -1",
+            "2 message(s) keep waiting",
+            "stays a duplicate",
+        ],
+    );
+    run("sequences set ledger a%20b 2 --dry-run")
         .await
-        .check(0, &["from 1 to -1", "stays a duplicate"]);
+        .check(0, &["1 waiting message(s) with number 3 continue. 1 later"]);
     let done = run(&format!("sequences set ledger a%20b 2 --json {CONFIRMED}"))
         .await
         .json();
-    assert_fields(&done, "consumer dry_run next number passed previous stream");
+    assert_fields(
+        &done,
+        "consumer dry_run later next number passed previous stream",
+    );
     fixture
         .wait_for("SELECT max(number) FROM inbox_sequence", 4)
         .await;
@@ -82,4 +96,35 @@ async fn a_gap_is_listed_and_passed<DB: TestDatabase>(fixture: Fixture<DB>) {
     run("sequences list")
         .await
         .check(2, &["needs 14; run `outbox migrate`"]);
+}
+
+async fn a_republish_for_a_stream_that_waits_suggests_no_skipping<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    fixture.run_sql(bank::SCHEMA).await;
+    let app = App::new(fixture.outbox.clone()).select_consumers(|name| name == "ledger");
+    let commit = |entry| {
+        format!(
+            r#"INSERT INTO outbox_message (event_type, aggregate_type, aggregate_id, payload)
+        VALUES ('EntryBooked', 'Account', 'a', '{{"account": "a", "entry": {entry}}}')"#
+        )
+    };
+    // The broker loses the first entry.
+    fixture.run_sql(&commit(1)).await;
+    fixture
+        .run_sql("UPDATE outbox_shard SET position = 1")
+        .await;
+    fixture.run_sql(&commit(2)).await;
+    let app = TestApp::start(app).await.unwrap();
+    fixture
+        .wait_for("SELECT count(*) FROM outbox_parked_message", 1)
+        .await;
+    app.shutdown().await.unwrap();
+    let plan = outbox(&fixture.url, "republish ledger --to 1 --dry-run").await;
+    assert!(
+        !plan
+            .check(0, &["so it needs them"])
+            .stdout
+            .contains("--skip-passed")
+    );
 }

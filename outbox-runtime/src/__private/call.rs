@@ -83,7 +83,7 @@ impl<T> AnswerCodec<T> {
         (self.decode)(json.unwrap_or_default())
             .map(Answer)
             .map_err(|error| {
-                HandlerError::undecodable(format!("can't decode the stored answer: {error}"))
+                HandlerError::undecodable(format!("{}: {error}", crate::store::UNDECODABLE_ANSWER))
             })
     }
 }

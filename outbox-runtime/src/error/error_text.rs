@@ -9,8 +9,10 @@ use time::error::ComponentRange;
 
 use crate::domain::InvalidValue;
 
-/// Maximum length of an error in logs and health reasons, in characters.
+/// Logs and health reasons keep this many characters of the start of a long error.
 const MAX_CHARS: usize = 300;
+/// They also keep its end, which has the root cause.
+const END_CHARS: usize = 100;
 /// Maximum length of the cause that is stored with a parked message.
 const MAX_CAUSE_BYTES: usize = 2_000;
 /// Shorter payloads, such as `{}`, are not removed from texts, because other texts can contain them by chance.
@@ -40,9 +42,14 @@ pub(crate) fn of_failure(error: &(dyn Error + 'static), payload: Option<&str>) -
 
 /// The cause to store with a parked message, without the message's payload.
 pub(crate) fn cause(text: &str, payload: Option<&str>) -> String {
-    let mut text = sanitize(&remove_payload(payload, text.to_owned()), usize::MAX);
-    text.truncate(text.floor_char_boundary(MAX_CAUSE_BYTES));
-    text
+    let text = sanitize(&remove_payload(payload, text.to_owned()), usize::MAX);
+    if text.len() <= MAX_CAUSE_BYTES {
+        return text;
+    }
+    let half = (MAX_CAUSE_BYTES - '…'.len_utf8()) / 2;
+    let start = text.get(..text.floor_char_boundary(half));
+    let end = text.get(text.ceil_char_boundary(text.len() - half)..);
+    [start, Some("…"), end].into_iter().flatten().collect()
 }
 
 /// The message of a panic.
@@ -154,7 +161,8 @@ fn remove_payload(payload: Option<&str>, text: String) -> String {
     }
 }
 
-/// Writes the text in one line of at most `max_chars`, without control characters and credentials.
+/// Writes the text in one line, without control characters and credentials. Of a long one, it keeps the first
+/// `max_chars` and the end.
 fn sanitize(text: &str, max_chars: usize) -> String {
     let mut words = text.split_whitespace().map(without_credentials);
     let mut line = words.next().unwrap_or_default();
@@ -162,12 +170,17 @@ fn sanitize(text: &str, max_chars: usize) -> String {
         line.push(' ');
         line.push_str(&word);
     }
-    let mut printable = line.chars().filter(|c| !c.is_control());
-    let mut short: String = printable.by_ref().take(max_chars).collect();
-    if printable.next().is_some() {
-        short.push('…');
+    line.retain(|c| !c.is_control());
+    let length = line.chars().count();
+    if length <= max_chars.saturating_add(END_CHARS) {
+        return line;
     }
-    short
+    let end = line.chars().skip(length - END_CHARS);
+    line.chars()
+        .take(max_chars)
+        .chain(['…'])
+        .chain(end)
+        .collect()
 }
 
 /// `amqp://user:password@host` becomes `amqp://host`.
@@ -201,7 +214,7 @@ mod tests {
     #[test]
     fn long_texts_are_truncated_between_characters() {
         let text = sanitize(&"é".repeat(1000), MAX_CHARS);
-        assert_eq!(text.chars().count(), MAX_CHARS + 1);
+        assert_eq!(text.chars().count(), MAX_CHARS + 1 + END_CHARS);
     }
 
     #[test]
@@ -222,7 +235,8 @@ mod tests {
     #[test]
     fn a_cause_has_a_limited_length_and_one_line() {
         assert_eq!(cause("a\nb\u{0}c \u{7f}", None), "a bc ");
-        assert_eq!(cause(&"é".repeat(3_000), None).len(), MAX_CAUSE_BYTES);
+        let long = cause(&format!("{}: disk full", "é".repeat(3_000)), None);
+        assert!(long.len() <= MAX_CAUSE_BYTES && long.ends_with("é: disk full"));
     }
 
     #[derive(Debug, thiserror::Error)]

@@ -4,12 +4,15 @@
 //! [`on_unknown`](macro@crate::external_call) allows no further request, its message becomes a dead letter. An operator
 //! then finds out at the provider what happened, and settles the call. That also requeues the message.
 
+mod shape;
+
 use std::fmt;
 use std::time::Duration;
 
 use serde::Serialize;
 use uuid::Uuid;
 
+use self::shape::Shape;
 use super::mode::Mode;
 use super::note::Note;
 use crate::domain::{InvalidValue, MessageId};
@@ -135,6 +138,14 @@ pub struct SettlementReport {
     pub call: UnsettledCall,
     /// The number of parked messages that continue; 0 if the message was discarded.
     pub messages: u64,
+    /// The types and field names of the provider's last 20 answers to calls with this name, such as
+    /// `{"amount": integer, "note"?: string or null}`. `None` if there are none.
+    pub expected_shape: Option<String>,
+    /// Whether the answer has the call's type or, in a program without its handler, the expected shape. `None` if
+    /// there is no answer, or nothing to compare it with.
+    ///
+    /// An answer that does not fit is stored too, because the earlier ones may lack a variant of the type.
+    pub answer_fits: Option<bool>,
 }
 
 /// An error when listing or settling external calls.
@@ -212,8 +223,8 @@ impl<DB: Backend> ExternalCalls<DB> {
 
     /// Settles a call whose result is unknown, requeues its messages, and stores the note.
     ///
-    /// The type of an answer is checked if this program has the call's handler. An operator's answer can be replaced
-    /// until its message is handled.
+    /// The type of an answer is checked if this program has the call's handler. Otherwise, read
+    /// [`SettlementReport::answer_fits`] of a dry run. An operator's answer can be replaced until its message is handled.
     ///
     /// # Errors
     /// [`ExternalCallsError`] if the call can't be settled now, if the answer is invalid, or if the database fails.
@@ -235,9 +246,10 @@ impl<DB: Backend> ExternalCalls<DB> {
         settlement: &Settlement,
         mode: Mode,
     ) -> Result<SettlementReport, ExternalCallsError> {
+        let shape = self.expected_shape(id).await?;
         let mut transaction = self.outbox.begin_write().await?;
         let (connection, store) = (transaction.connection(), &self.outbox.inner.store);
-        let report = self.plan(connection, id, settlement).await?;
+        let report = self.plan(connection, id, settlement, shape).await?;
         let Mode::Apply(note) = mode else {
             transaction.rollback().await?;
             return Ok(report);
@@ -262,19 +274,32 @@ impl<DB: Backend> ExternalCalls<DB> {
         Ok(report)
     }
 
+    /// It can read many rows, so it runs before the call is locked.
+    async fn expected_shape(&self, id: i64) -> Result<Option<Shape>, Error> {
+        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
+        let answers = store.earlier_answers(&mut connection, id).await;
+        Ok(Shape::of(&answers.map_err(Error::database(SETTLING))?))
+    }
+
     /// Checks the call, and settles it without a commit. Only these statements show which messages continue.
     async fn plan(
         &self,
         connection: &mut DB::Connection,
         id: i64,
         settlement: &Settlement,
+        shape: Option<Shape>,
     ) -> Result<SettlementReport, ExternalCallsError> {
         let (answer, store) = (settlement.answer.as_deref(), &self.outbox.inner.store);
         let mut row = match store.lock_call(connection, id).await {
             Err(sqlx::Error::RowNotFound) => return Err(ExternalCallsError::NotFound(id)),
             row => row.map_err(Error::database(SETTLING))?,
         };
-        check(&row, settlement)?;
+        let answer_fits = match check(&row, settlement)? {
+            true => Some(true),
+            false => shape.as_ref().zip(answer).map(|(shape, answer)| {
+                serde_json::from_str(answer).is_ok_and(|answer| shape.fits(&answer))
+            }),
+        };
         let mut messages = store
             .wake_messages(connection, id, true)
             .await
@@ -298,11 +323,17 @@ impl<DB: Backend> ExternalCalls<DB> {
             .update_call(connection, &row, answer)
             .await
             .map_err(Error::database(SETTLING))?;
-        Ok(SettlementReport { call, messages })
+        Ok(SettlementReport {
+            call,
+            messages,
+            expected_shape: shape.map(|shape| shape.to_string()),
+            answer_fits,
+        })
     }
 }
 
-fn check(row: &CallRow, settlement: &Settlement) -> Result<(), ExternalCallsError> {
+/// Returns whether the type of the answer was checked.
+fn check(row: &CallRow, settlement: &Settlement) -> Result<bool, ExternalCallsError> {
     let (id, wait, answer) = (row.id, row.lease, settlement.answer.as_deref());
     match row.state {
         _ if !wait.is_zero() => return Err(ExternalCallsError::InProgress { id, wait }),
@@ -317,9 +348,10 @@ fn check(row: &CallRow, settlement: &Settlement) -> Result<(), ExternalCallsErro
     let mut calls = HandlerRegistration::all().filter_map(|handler| handler.after);
     match calls.find(|call| call.name == row.name).zip(answer) {
         Some((call, answer)) => {
-            (call.check_answer)(answer).map_err(ExternalCallsError::InvalidAnswer)
+            (call.check_answer)(answer).map_err(ExternalCallsError::InvalidAnswer)?;
+            Ok(true)
         }
-        None => Ok(()),
+        None => Ok(false),
     }
 }
 

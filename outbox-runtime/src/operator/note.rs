@@ -1,5 +1,6 @@
 use uuid::Uuid;
 
+use super::inspect::text::hide_passwords;
 use crate::store::NoteRow;
 
 /// Maximum length of the operator's name, in bytes.
@@ -54,7 +55,8 @@ pub enum NoteError {
 }
 
 impl Note {
-    /// Creates a note. Spaces at the start and the end of both texts are removed.
+    /// Creates a note. Spaces at the start and the end of both texts are removed, and passwords are
+    /// [hidden](hide_passwords).
     ///
     /// # Errors
     /// [`NoteError`] if `operator` does not have 1 to 200 bytes, if `reason` does not have 1 to 2,000 bytes, or if one
@@ -87,7 +89,8 @@ impl Note {
 }
 
 fn check(what: &'static str, text: &str, most: usize) -> Result<String, NoteError> {
-    let text = text.trim();
+    let hidden = hide_passwords(text.trim());
+    let text = &*hidden;
     // `char::is_control` does not include Unicode's line and paragraph separators.
     let breaks_the_line = |c: char| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}');
     match text.len() {

@@ -1,5 +1,7 @@
 //! All operations of operators behind one trait, whatever the database. Start with [`Operations`].
 
+mod outbox;
+
 use std::fmt::Debug;
 use std::pin::Pin;
 use std::sync::Arc;
@@ -10,13 +12,13 @@ use time::OffsetDateTime;
 
 use super::dead_letters::{
     AuditEntry, Causes, DeadLetterError, OperatorAction, Page, ParkedDetails, ParkedFilter,
-    ParkedId, ParkedMessage, Preview, Run, Selection, Totals,
+    ParkedId, ParkedMessage, Preview, Selection, Totals,
 };
 use super::external_calls::{ExternalCallsError, Settlement, SettlementReport, UnsettledCall};
 use super::incidents::{IncidentError, IncidentKind, Resolution, Resolved};
 use super::inspect::{ActivityPoint, EventCursor, EventFilter, EventPage};
 pub use super::inspect::Pause;
-use super::inspect::{DatabaseCheck, Services, Status, supports_operators};
+use super::inspect::{DatabaseCheck, KnownNames, Services, Status};
 pub use super::mode::Mode;
 use super::note::Note;
 pub use super::pause::{PauseError, PauseReport};
@@ -30,12 +32,9 @@ use crate::broker::{Publisher, Routing};
 use crate::error::options_error::OptionsError;
 use crate::health::HealthHandle;
 use crate::relay::RelayOptions;
-use crate::retention::{Cleaner, Removed, Retention};
+use crate::retention::{Removed, Retention};
 use crate::store::{Backend, Error, Migration, SagaFilter};
 use crate::unit_of_work::Outbox;
-
-/// The number of messages that `change_messages` changes in one transaction.
-const CHUNK: u32 = 500;
 
 impl<DB: Backend> Outbox<DB> {
     /// Returns a handle to this outbox whose type does not name the database, for tools such as the `outbox` command.
@@ -98,6 +97,9 @@ pub trait Operations: Reader + Debug + Send + Sync {
 
     /// See [`Outbox::activity`].
     async fn activity(&self, window: Duration, points: u32) -> Result<Vec<ActivityPoint>, Error>;
+
+    /// See [`Outbox::known_names`].
+    async fn known_names(&self) -> Result<KnownNames, Error>;
 
     /// See [`Outbox::audit`].
     async fn audit(
@@ -227,7 +229,7 @@ pub trait Operations: Reader + Debug + Send + Sync {
         progress: &mut (dyn FnMut(Republished) + Send),
     ) -> Result<Republished, RepublishError>;
 
-    /// See [`Cleaner::purge`]. A dry run is an [estimate](Cleaner::preview).
+    /// See [`Cleaner::purge`](crate::retention::Cleaner::purge). A dry run is an [estimate](crate::retention::Cleaner::preview).
     async fn purge(
         &self,
         retention: Retention,
@@ -265,233 +267,4 @@ pub trait Operations: Reader + Debug + Send + Sync {
         health: HealthHandle,
         shutdown: Pin<Box<dyn Future<Output = ()> + Send>>,
     ) -> Result<(), OptionsError>;
-}
-
-#[async_trait]
-impl<DB: Backend> Operations for Outbox<DB> {
-    fn service(&self) -> &str {
-        Outbox::service(self)
-    }
-
-    async fn status(&self) -> Result<Status, Error> {
-        Outbox::status(self).await
-    }
-
-    async fn check_database(&self) -> Result<DatabaseCheck, Error> {
-        Outbox::check_database(self).await
-    }
-
-    async fn list_events(
-        &self,
-        filter: &EventFilter,
-        after: Option<&EventCursor>,
-        limit: u32,
-    ) -> Result<EventPage, Error> {
-        Outbox::list_events(self, filter, after, limit).await
-    }
-
-    async fn activity(&self, window: Duration, points: u32) -> Result<Vec<ActivityPoint>, Error> {
-        Outbox::activity(self, window, points).await
-    }
-
-    async fn audit(
-        &self,
-        since: OffsetDateTime,
-        operator: Option<&str>,
-        limit: u32,
-    ) -> Result<Vec<AuditEntry>, DeadLetterError> {
-        Outbox::audit(self, since, operator, limit).await
-    }
-
-    async fn message_causes(&self, limit: u32) -> Result<Causes, DeadLetterError> {
-        self.dead_letters().causes(limit).await
-    }
-
-    async fn list_messages(
-        &self,
-        filter: &ParkedFilter,
-        after: Option<ParkedId>,
-        limit: u32,
-    ) -> Result<Page, DeadLetterError> {
-        self.dead_letters().list(filter, after, limit).await
-    }
-
-    async fn show_message(&self, id: ParkedId) -> Result<Option<ParkedDetails>, DeadLetterError> {
-        self.dead_letters().show(id).await
-    }
-
-    async fn preview_messages(
-        &self,
-        action: OperatorAction,
-        selection: Selection,
-    ) -> Result<Preview, DeadLetterError> {
-        self.dead_letters().preview(action, selection).await
-    }
-
-    async fn change_messages(
-        &self,
-        action: OperatorAction,
-        selection: Selection,
-        mode: Mode,
-        progress: &mut (dyn FnMut(Totals) + Send),
-    ) -> Result<Totals, DeadLetterError> {
-        let mut run = Run::new(self, action, selection, mode).chunk_size(CHUNK);
-        while let Some(chunk) = run.next_chunk().await? {
-            progress(chunk.so_far);
-        }
-        Ok(run.into_totals())
-    }
-
-    async fn list_calls(
-        &self,
-        after: Option<i64>,
-        limit: u32,
-    ) -> Result<Vec<UnsettledCall>, ExternalCallsError> {
-        self.external_calls().list(after, limit).await
-    }
-
-    async fn settle_call(
-        &self,
-        id: i64,
-        settlement: &Settlement,
-        mode: Mode,
-    ) -> Result<SettlementReport, ExternalCallsError> {
-        self.external_calls().change(id, settlement, mode).await
-    }
-
-    async fn list_sagas(
-        &self,
-        filter: &SagaFilter,
-        after: Option<&SagaSummary>,
-        limit: u32,
-    ) -> Result<Vec<SagaSummary>, SagasError> {
-        self.sagas().list(filter, after, limit).await
-    }
-
-    async fn show_saga(&self, saga: &str, id: &str) -> Result<SagaDetails, SagasError> {
-        self.sagas().show(saga, id).await
-    }
-
-    async fn parked_saga_events(
-        &self,
-        saga: &str,
-        id: &str,
-    ) -> Result<Vec<ParkedMessage>, SagasError> {
-        self.sagas().parked_events(saga, id).await
-    }
-
-    async fn change_saga(
-        &self,
-        saga: &str,
-        id: &str,
-        action: &SagaAction,
-        mode: Mode,
-    ) -> Result<SagaReport, SagasError> {
-        self.sagas().change(saga, id, action, mode).await
-    }
-
-    #[cfg(feature = "sequences")]
-    async fn list_sequences(
-        &self,
-        filter: &StreamFilter,
-        limit: u32,
-    ) -> Result<Vec<StreamSummary>, SequencesError> {
-        self.sequences().list(filter, limit).await
-    }
-
-    #[cfg(feature = "sequences")]
-    async fn set_sequence(
-        &self,
-        consumer: &str,
-        stream: &str,
-        number: i64,
-        mode: Mode,
-    ) -> Result<StreamChange, SequencesError> {
-        self.sequences()
-            .change(consumer, stream, number, mode)
-            .await
-    }
-
-    async fn resolve_incident(
-        &self,
-        kind: IncidentKind,
-        resolution: Resolution,
-        mode: Mode,
-    ) -> Result<Resolved, IncidentError> {
-        self.incidents().change(kind, resolution, mode).await
-    }
-
-    async fn forget_consumer(&self, consumer: &str, note: Note) -> Result<bool, Error> {
-        Outbox::forget_consumer(self, consumer, note).await
-    }
-
-    async fn pause_consumer(&self, consumer: &str, mode: Mode) -> Result<PauseReport, PauseError> {
-        Outbox::pause_consumer(self, consumer, mode).await
-    }
-
-    async fn resume_consumer(&self, consumer: &str, mode: Mode) -> Result<PauseReport, PauseError> {
-        Outbox::resume_consumer(self, consumer, mode).await
-    }
-
-    async fn republish(
-        &self,
-        request: &mut RepublishRequest,
-        others: &[Arc<dyn Operations>],
-        mode: Mode,
-        progress: &mut (dyn FnMut(Republished) + Send),
-    ) -> Result<Republished, RepublishError> {
-        let inboxes = others
-            .iter()
-            .map(|other| Arc::clone(other) as Arc<dyn Reader>)
-            .collect();
-        request.change(self, inboxes, mode, progress).await
-    }
-
-    async fn purge(
-        &self,
-        retention: Retention,
-        mode: Mode,
-        progress: &mut (dyn FnMut(u64) + Send),
-    ) -> Result<Removed, PurgeError> {
-        let cleaner = Cleaner::new(self.clone(), retention)?;
-        Ok(cleaner.change(mode, progress).await?)
-    }
-
-    async fn check_tables(&self) -> Result<(), Error> {
-        match Outbox::check_migrations(self).await {
-            Err(Error::NotMigrated { found, .. }) if supports_operators(found) => Ok(()),
-            checked => checked,
-        }
-    }
-
-    async fn check_migrations(&self) -> Result<(), Error> {
-        Outbox::check_migrations(self).await
-    }
-
-    async fn missing_migrations(&self) -> Result<Vec<Migration>, Error> {
-        Outbox::missing_migrations(self).await
-    }
-
-    async fn migrate(&self) -> Result<(), Error> {
-        Outbox::migrate(self).await
-    }
-
-    async fn stored_routing(&self) -> Result<Option<Routing>, Error> {
-        Outbox::stored_routing(self).await
-    }
-
-    async fn store_relay_routing(&self, routing: &Routing) -> Result<(), Error> {
-        Outbox::store_relay_routing(self, routing).await
-    }
-
-    async fn run_relay(
-        &self,
-        publisher: Arc<dyn Publisher>,
-        options: RelayOptions,
-        health: HealthHandle,
-        shutdown: Pin<Box<dyn Future<Output = ()> + Send>>,
-    ) -> Result<(), OptionsError> {
-        self.run_relay_alone(publisher, options, health, shutdown)
-            .await
-    }
 }

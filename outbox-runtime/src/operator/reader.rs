@@ -69,6 +69,8 @@ pub(crate) trait Reader: Debug + Send + Sync {
     async fn saga(&self, key: &str) -> Result<Option<(SagaDetails, Uuid)>>;
     /// The consumer group that uses the inbox.
     async fn consumer_group(&self) -> Result<Option<String>, Error>;
+    /// Whether messages of the consumer wait for a missing number of their stream.
+    async fn waits_for_gap(&self, consumer: &str) -> Result<bool, Error>;
     /// Which of these messages the consumer has handled or parked.
     async fn received(&self, consumer: &str, ids: &[Uuid]) -> Result<Received, Error>;
     #[cfg(feature = "contracts")]
@@ -185,6 +187,22 @@ impl<DB: Backend> Reader for Outbox<DB> {
         let mut connection = self.connection().await?;
         let list = self.inner.store.consumer_list(&mut connection).await;
         Ok(list.map_err(Error::database(READING_INBOX))?.group)
+    }
+
+    #[cfg(feature = "sequences")]
+    async fn waits_for_gap(&self, consumer: &str) -> Result<bool, Error> {
+        use super::sequences::{SequencesError, StreamFilter};
+        let filter = StreamFilter::new().consumer(consumer).waiting();
+        match self.sequences().list(&filter, 1).await {
+            Err(SequencesError::Store(Error::NotMigrated { .. })) => Ok(false),
+            Err(SequencesError::Store(error)) => Err(error),
+            streams => Ok(streams.is_ok_and(|streams| !streams.is_empty())),
+        }
+    }
+
+    #[cfg(not(feature = "sequences"))]
+    async fn waits_for_gap(&self, _: &str) -> Result<bool, Error> {
+        Ok(false)
     }
 
     async fn received(&self, consumer: &str, ids: &[Uuid]) -> Result<Received, Error> {

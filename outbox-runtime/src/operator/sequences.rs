@@ -79,6 +79,8 @@ pub struct StreamChange {
     pub passed: u64,
     /// The number of waiting messages that have the next number. They continue.
     pub next: u64,
+    /// The number of waiting messages with higher numbers. They follow the next one, up to the first further gap.
+    pub later: u64,
 }
 
 /// An error when listing or moving streams.
@@ -244,13 +246,14 @@ impl<DB: Backend> Sequences<DB> {
         let names = self.consumer_names().await?;
         let consumer = names.stored(consumer);
         let key = StreamKey { consumer, stream };
-        let report = |previous, (passed, next): (i64, i64)| StreamChange {
+        let report = |previous, (passed, next, later): (i64, i64, i64)| StreamChange {
             consumer: found.consumer.clone(),
             stream: stream.to_owned(),
             previous,
             number,
             passed: passed.unsigned_abs(),
             next: next.unsigned_abs(),
+            later: later.unsigned_abs(),
         };
         let Mode::Apply(note) = mode else {
             let mut connection = outbox.connection().await?;

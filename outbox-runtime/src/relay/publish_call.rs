@@ -201,7 +201,7 @@ fn results_by_lane(
             {
                 let text = match unreadable.too_large {
                     Some(_) => unreadable.reason.to_string(),
-                    None => format!("the row is not a valid message: {}", unreadable.reason),
+                    None => format!("{}: {}", crate::store::INVALID_ROW, unreadable.reason),
                 };
                 published.error = Some(PublishError::permanent(text));
             }

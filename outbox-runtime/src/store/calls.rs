@@ -190,6 +190,16 @@ impl<DB: Dialect> Store<DB> {
         query.all(connection).await
     }
 
+    /// Returns the provider's newest answers to the calls with the name of this one.
+    pub(crate) async fn earlier_answers(
+        &self,
+        connection: &mut DB::Connection,
+        call: i64,
+    ) -> SqlResult<Vec<String>> {
+        let query = self.sql.call_answers.query().bind(call);
+        query.all(connection).await
+    }
+
     /// Stores an operator's note about a call.
     pub(crate) async fn note_call(
         &self,

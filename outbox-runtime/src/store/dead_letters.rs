@@ -5,10 +5,10 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::parked_message::{
-    FailedAttempt, OperatorAction, OperatorNote, ParkedContent, ParkedId, ParkedMessage,
+    FailedAttempt, OpenCall, OperatorAction, OperatorNote, ParkedContent, ParkedId, ParkedMessage,
 };
 use super::query::{Query, Statement};
-use super::row::{FromRow, RowReader};
+use super::row::{Column, FromRow, Row, RowReader};
 use super::{CauseId, Criteria, Dialect, NoteRow, ParkedLookup, RELAY, SqlResult, Store, Value};
 use crate::domain::MessageId;
 
@@ -156,6 +156,24 @@ impl<DB: Dialect> Store<DB> {
         Ok(subjects.into_iter().map(|subject| subject.0).collect())
     }
 
+    /// Returns id, name and idempotency key of the calls that a run has settled.
+    pub(crate) async fn audit_calls(
+        &self,
+        connection: &mut DB::Connection,
+        run: Uuid,
+    ) -> SqlResult<Vec<(i64, String, String)>> {
+        self.sql.audit_calls.query().bind(run).all(connection).await
+    }
+
+    /// Returns the kind and the text of the names in recent rows.
+    pub(crate) async fn recent_names(
+        &self,
+        connection: &mut DB::Connection,
+    ) -> SqlResult<Vec<(String, String)>> {
+        let names: Vec<RecentName> = self.sql.recent_names.query().all(connection).await?;
+        Ok(names.into_iter().map(|name| (name.0, name.1)).collect())
+    }
+
     /// Returns parked and discarded messages, ordered by id.
     pub(crate) async fn list_parked(
         &self,
@@ -277,6 +295,16 @@ impl FromRow for ParkedMessage {
             is_settled: row.read()?,
             waits_for_program: row.read()?,
             cause_id: row.read::<Option<_>>()?.map(CauseId),
+            call: row.read()?,
+        })
+    }
+}
+
+impl Column for OpenCall {
+    fn get(row: &dyn Row, column: usize) -> SqlResult<Self> {
+        Ok(match row.integer(column)? {
+            id @ ..0 => Self::Settled(id.saturating_neg()),
+            id => Self::Unknown(id),
         })
     }
 }
@@ -311,7 +339,10 @@ impl FromRow for ParkedContent {
 }
 
 /// The columns of `parked_next_cause.sql`.
-type CauseColumns = (i64, String, String, i64, i64, Option<String>);
+type CauseColumns = (i64, String, String, i64, i64, Example);
+
+/// The error and the call of a cause's example.
+type Example = (Option<String>, Option<OpenCall>);
 
 /// The columns of `audit_runs.sql`.
 type RunColumns = (Uuid, OffsetDateTime, String, String, String, Option<String>);
@@ -327,6 +358,15 @@ impl FromRow for Subject {
             event_type.unwrap_or_default(),
             row.read()?,
         )))
+    }
+}
+
+/// A row of `recent_names.sql`.
+struct RecentName(String, String);
+
+impl FromRow for RecentName {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self(row.read()?, row.read_lossy()?.unwrap_or_default()))
     }
 }
 

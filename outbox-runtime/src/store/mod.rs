@@ -121,7 +121,9 @@ pub use parked_message::{
     FailedAttempt, OperatorAction, OperatorNote, ParkedContent, ParkedDetails, ParkedId,
     ParkedMessage, ParkedState,
 };
-pub(crate) use parked_message::{UNDECODABLE, is_cause_of_invalid};
+pub(crate) use parked_message::{
+    INVALID_ROW, OpenCall, UNDECODABLE, UNDECODABLE_ANSWER, is_cause_of_invalid,
+};
 pub use parked_summary::{ParkedExample, ParkedSummary};
 pub use parking::ParkingStore;
 pub use parking::requests::{

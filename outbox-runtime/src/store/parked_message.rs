@@ -155,7 +155,25 @@ pub struct ParkedMessage {
     /// Whether the position of its shard has passed it, so that no relay reads it from the outbox again.
     #[serde(skip)]
     pub(crate) is_settled: bool,
+    /// Its external call, if that may need an operator.
+    #[serde(skip)]
+    pub(crate) call: Option<OpenCall>,
 }
+
+/// The id of an external call without an answer of its provider.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum OpenCall {
+    /// Its result is unknown.
+    Unknown(i64),
+    /// An operator has answered it.
+    Settled(i64),
+}
+
+/// The beginning of the cause of an invalid row of the outbox.
+pub(crate) const INVALID_ROW: &str = "the row is not a valid message";
+
+/// The cause if a handler can't read the answer of its external call.
+pub(crate) const UNDECODABLE_ANSWER: &str = "can't decode the stored answer";
 
 /// The beginning of the cause of an invalid message.
 pub(crate) const UNDECODABLE: &str = "the message could not be decoded";

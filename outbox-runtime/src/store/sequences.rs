@@ -168,19 +168,21 @@ impl<DB: Dialect> Store<DB> {
         Ok(query.count_changes(connection).await? > 0)
     }
 
-    /// Counts the messages that came early: those up to `number`, and those with the next one.
+    /// Counts the messages that came early: those up to `number`, those with the next one, and later ones.
     pub(crate) async fn count_early(
         &self,
         connection: &mut DB::Connection,
         key: StreamKey<'_>,
         number: i64,
-    ) -> SqlResult<(i64, i64)> {
-        let [first, own, next] = [i64::MIN, number, number.saturating_add(1)].map(|n| key.lane(n));
+    ) -> SqlResult<(i64, i64, i64)> {
+        let numbers = [i64::MIN, number, number.saturating_add(1), i64::MAX];
+        let [first, own, next, last] = numbers.map(|n| key.lane(n));
         let query = self.sql.sequence_parked.query().bind(key.consumer);
         query
             .bind(&first)
             .bind(&own)
             .bind(&next)
+            .bind(&last)
             .one(connection)
             .await
     }

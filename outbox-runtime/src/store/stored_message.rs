@@ -7,6 +7,10 @@ use uuid::Uuid;
 use crate::domain::{AggregateRef, Message, MessageId, Metadata, Shard, shard_of};
 use crate::error::error_text;
 
+/// The columns of [`StoredMessage`], in the order of the statements.
+const COLUMNS: &str = "message_id event_type schema_version aggregate_type aggregate_id sequence correlation_id \
+                       causation_id producer occurred_at traceparent tracestate headers payload";
+
 /// The content of a row of the outbox.
 #[derive(Debug)]
 pub enum LogContent {
@@ -19,14 +23,15 @@ pub enum LogContent {
 }
 
 impl LogContent {
-    /// Creates the content of a row with an invalid column.
+    /// Creates the content of a row with an invalid column. The message begins at the column `first`.
     pub(crate) fn unreadable(
         error: &sqlx::Error,
+        first: usize,
         event_type: Option<String>,
         aggregate: Option<(String, String)>,
     ) -> Self {
         Self::Unreadable(Box::new(Unreadable {
-            reason: error_text::with_causes(error),
+            reason: with_column_name(error, first),
             too_large: None,
             event_type,
             aggregate: aggregate.map(|(aggregate_type, aggregate_id)| AggregateRef {
@@ -86,6 +91,19 @@ impl LogContent {
             .as_ref()
             .map(|of| (&*of.aggregate_type, &*of.aggregate_id));
         shard_of(names, message_id)
+    }
+}
+
+/// The text of an error, with the name of its column instead of the index.
+fn with_column_name(error: &sqlx::Error, first: usize) -> String {
+    let text = error_text::with_causes(error);
+    let sqlx::Error::ColumnDecode { index, .. } = error else {
+        return text;
+    };
+    let offset = index.parse().ok().and_then(|n: usize| n.checked_sub(first));
+    match offset.and_then(|offset| COLUMNS.split(' ').nth(offset)) {
+        Some(name) => text.replacen(&format!("column {index}"), &format!("column `{name}`"), 1),
+        None => text,
     }
 }
 

@@ -1,7 +1,8 @@
 use anyhow::{Context, Result, ensure};
 use outbox_runtime::dead_letters::{
-    MAX_COUNT, OperatorAction, Outcome, ParkedId, ParkedState, Preview, Selection, Totals,
+    MAX_COUNT, NextStep, OperatorAction, Outcome, ParkedId, ParkedState, Preview, Selection, Totals,
 };
+use outbox_runtime::inspect::text::option;
 use outbox_runtime::operations::Mode;
 use serde::Serialize;
 
@@ -50,9 +51,9 @@ impl Args {
             );
             self.filter.build(&[ParkedState::Dead]).into()
         } else {
-            self.ids.into_iter().collect()
+            self.ids.iter().copied().collect()
         };
-        change(session, action, selection, &self.change).await
+        change(session, action, selection, &self).await
     }
 }
 
@@ -60,14 +61,17 @@ async fn change(
     session: &Session,
     action: OperatorAction,
     selection: Selection,
-    args: &ChangeArgs,
+    args: &Args,
 ) -> Result<Severity> {
     let outbox = session.one().await?;
     let planned = Planned {
         dry_run: true,
         preview: outbox.preview_messages(action, selection).await?,
     };
-    let Some(note) = session.confirm(args, &planned).await? else {
+    if planned.preview.selected == 0 {
+        session.warn_if_unknown(&args.filter.names()).await;
+    }
+    let Some(note) = session.confirm(&args.change, &planned).await? else {
         return Ok(planned.severity());
     };
     let Preview {
@@ -148,6 +152,20 @@ impl Report for Planned {
                 text.verdict(Severity::Warning, format!("{id} is refused: {refusal}"));
             }
         }
+        for outcome in sample.iter().filter(|one| one.is_done()) {
+            let step = outcome.message.as_ref().map(|message| message.next_step);
+            if let Some(NextStep::SettleCall(call)) = step {
+                let effect = match action {
+                    OperatorAction::Requeue => "A requeue does not settle it",
+                    OperatorAction::Discard => "If it happened, no handler receives its answer",
+                };
+                let id = outcome.id;
+                text.verdict(
+                    Severity::Warning,
+                    format!("The result of external call {call} of message {id} is unknown. {effect}; see `outbox calls settle --help`."),
+                );
+            }
+        }
         text.line(match action {
             OperatorAction::Requeue => {
                 "A requeued message is tried again now. If it succeeds, those behind it follow."
@@ -181,8 +199,8 @@ impl Report for OfService<'_, Changed> {
             );
         }
         text.line(format!(
-            "See the effect: outbox status --service {}",
-            self.service
+            "See the effect: outbox status {}",
+            option("--service", self.service)
         ));
     }
 

@@ -2,6 +2,7 @@ use std::time::Duration;
 
 use outbox_runtime::MessageId;
 use outbox_runtime::dead_letters::{CauseId, ParkedFilter, ParkedState};
+use outbox_runtime::inspect::NameKind;
 
 #[derive(clap::Args, Default, PartialEq)]
 #[command(next_help_heading = "Filters")]
@@ -34,15 +35,23 @@ pub(crate) struct FilterArgs {
     #[arg(long, value_name = "UUID")]
     message_id: Option<MessageId>,
     /// Only messages that were parked at least this long ago, such as 2h
-    #[arg(long, value_name = "AGE", value_parser = humantime::parse_duration)]
+    #[arg(long, value_name = "AGE", value_parser = crate::args::parse_min_age)]
     older_than: Option<Duration>,
     /// Only messages that were parked at most this long ago
-    #[arg(long, value_name = "AGE", value_parser = humantime::parse_duration)]
+    #[arg(long, value_name = "AGE", value_parser = crate::args::parse_duration)]
     newer_than: Option<Duration>,
 }
 
 impl FilterArgs {
-    pub(super) fn build(self, default_states: &[ParkedState]) -> ParkedFilter {
+    pub(super) fn names(&self) -> [(NameKind, Option<&str>); 3] {
+        [
+            (NameKind::Consumer, self.consumer.as_deref()),
+            (NameKind::EventType, self.event_type.as_deref()),
+            (NameKind::AggregateType, self.aggregate_type.as_deref()),
+        ]
+    }
+
+    pub(super) fn build(&self, default_states: &[ParkedState]) -> ParkedFilter {
         let states = if self.state.is_empty() {
             default_states
         } else {
@@ -50,12 +59,24 @@ impl FilterArgs {
         };
         let filter = ParkedFilter::new().states(states.iter().copied());
         let filter = with(filter, self.cause, ParkedFilter::cause_id);
-        let filter = with(filter, self.error_contains, ParkedFilter::cause);
-        let filter = with(filter, self.consumer, ParkedFilter::consumer);
-        let filter = with(filter, self.event_type, ParkedFilter::event_type);
-        let filter = with(filter, self.correlation_id, ParkedFilter::correlation_id);
-        let filter = with(filter, self.aggregate_type, ParkedFilter::aggregate_type);
-        let filter = with(filter, self.aggregate_id, ParkedFilter::aggregate_id);
+        let filter = with(filter, self.error_contains.clone(), ParkedFilter::cause);
+        let filter = with(filter, self.consumer.clone(), ParkedFilter::consumer);
+        let filter = with(filter, self.event_type.clone(), ParkedFilter::event_type);
+        let filter = with(
+            filter,
+            self.correlation_id.clone(),
+            ParkedFilter::correlation_id,
+        );
+        let filter = with(
+            filter,
+            self.aggregate_type.clone(),
+            ParkedFilter::aggregate_type,
+        );
+        let filter = with(
+            filter,
+            self.aggregate_id.clone(),
+            ParkedFilter::aggregate_id,
+        );
         let filter = with(filter, self.message_id, ParkedFilter::message_id);
         let filter = with(filter, self.older_than, ParkedFilter::older_than);
         with(filter, self.newer_than, ParkedFilter::newer_than)
@@ -71,7 +92,8 @@ fn with<T>(
 }
 
 fn parse_state(text: &str) -> Result<ParkedState, &'static str> {
-    serde_json::from_value(text.into()).map_err(|_| "use dead, retrying, waiting or discarded")
+    serde_json::from_value(text.trim().to_lowercase().into())
+        .map_err(|_| "use dead, retrying, waiting or discarded")
 }
 
 fn parse_cause(text: &str) -> Result<CauseId, &'static str> {

@@ -1,10 +1,10 @@
 use anyhow::{Context, Result};
-use outbox_runtime::dead_letters::{ParkedDetails, ParkedId, ParkedState, Refusal};
+use outbox_runtime::dead_letters::{ParkedDetails, ParkedId, Refusal};
 use serde::ser::Error as _;
 use serde::{Serialize, Serializer};
 use serde_json::Value;
 
-use super::{consumer, count};
+use super::{advice, consumer, count};
 use crate::output::{Report, Severity, Text, or_dash, time};
 use crate::session::Session;
 
@@ -79,22 +79,12 @@ impl Report for Shown<'_> {
             });
             text.table(["time", "by", "action", "reason"], notes);
         }
-        let (id, service) = (message.id, self.service);
-        if let Some(first) = message.waits_behind {
-            text.heading(format!(
-                "It waits for: outbox messages show {first} --service {service}"
-            ));
-        } else if message.waits_for_program {
-            text.heading("It waits for a program with a handler for this event type and version.");
-        } else if message.is_invalid() && message.state == ParkedState::Dead {
-            text.heading(format!(
-                "Ask the sender to publish it again. Then: outbox messages discard {id} --service {service} --dry-run"
-            ));
-        } else if matches!(message.state, ParkedState::Dead | ParkedState::Retrying) {
-            text.heading(format!(
-                "After a fix: outbox messages requeue {id} --service {service} --dry-run"
-            ));
+        let mut lines =
+            advice(message.next_step(), &message.id.to_string(), self.service).into_iter();
+        if let Some(first) = lines.next() {
+            text.heading(first);
         }
+        lines.for_each(|line| text.line(line));
     }
 }
 

@@ -15,7 +15,7 @@ const MIN_POLL: Duration = Duration::from_millis(10);
 pub(super) struct OptionArgs {
     /// Maximum time between two reads, for writers that send no notification
     #[arg(long, value_name = "TIME", env = "OUTBOX_RELAY_POLL_INTERVAL")]
-    #[arg(default_value = "250ms", value_parser = humantime::parse_duration)]
+    #[arg(default_value = "250ms", value_parser = crate::args::parse_duration)]
     poll_interval: Duration,
     /// Maximum number of messages per second and database [default: no limit]
     #[arg(long, value_name = "N", env = "OUTBOX_RELAY_RATE_LIMIT")]
@@ -49,15 +49,15 @@ pub(super) struct OptionArgs {
     max_held_bytes: usize,
     /// How long other relays wait for the shards of a crashed one
     #[arg(long, value_name = "TIME", env = "OUTBOX_RELAY_LEASE")]
-    #[arg(default_value = "15s", value_parser = humantime::parse_duration)]
+    #[arg(default_value = "15s", value_parser = crate::args::parse_duration)]
     lease: Duration,
     /// Timeout of a publish call
     #[arg(long, value_name = "TIME", env = "OUTBOX_RELAY_PUBLISH_TIMEOUT")]
-    #[arg(default_value = "10s", value_parser = humantime::parse_duration)]
+    #[arg(default_value = "10s", value_parser = crate::args::parse_duration)]
     publish_timeout: Duration,
     /// Maximum time that a graceful shutdown waits for running publish calls
     #[arg(long, value_name = "TIME", env = "OUTBOX_RELAY_SHUTDOWN_DEADLINE")]
-    #[arg(default_value = "10s", value_parser = humantime::parse_duration)]
+    #[arg(default_value = "10s", value_parser = crate::args::parse_duration)]
     shutdown_deadline: Duration,
     /// Number of consecutive failed calls that open the circuit
     #[arg(long, value_name = "N", env = "OUTBOX_RELAY_CIRCUIT_BREAKER")]
@@ -65,15 +65,15 @@ pub(super) struct OptionArgs {
     circuit_breaker: u32,
     /// Delay before the first retry; it doubles with each failure
     #[arg(long, value_name = "TIME", env = "OUTBOX_RELAY_BACKOFF_MIN")]
-    #[arg(default_value = "100ms", value_parser = humantime::parse_duration)]
+    #[arg(default_value = "100ms", value_parser = crate::args::parse_duration)]
     backoff_min: Duration,
     /// Maximum delay before a retry
     #[arg(long, value_name = "TIME", env = "OUTBOX_RELAY_BACKOFF_MAX")]
-    #[arg(default_value = "10s", value_parser = humantime::parse_duration)]
+    #[arg(default_value = "10s", value_parser = crate::args::parse_duration)]
     backoff_max: Duration,
     /// Time since its first failure after which a parked message is dead
     #[arg(long, value_name = "TIME", env = "OUTBOX_RELAY_RETRY_MAX_AGE")]
-    #[arg(default_value = "24h", value_parser = humantime::parse_duration)]
+    #[arg(default_value = "24h", value_parser = crate::args::parse_duration)]
     retry_max_age: Duration,
     /// Number of attempts after which a parked message is dead [default: no limit]
     #[arg(long, value_name = "N", env = "OUTBOX_RELAY_RETRY_MAX_ATTEMPTS")]
@@ -92,11 +92,11 @@ pub(super) struct OptionArgs {
     backlog_max_events: u32,
     /// An older pending event degrades the health
     #[arg(long, value_name = "TIME", env = "OUTBOX_RELAY_BACKLOG_MAX_AGE")]
-    #[arg(default_value = "5m", value_parser = humantime::parse_duration)]
+    #[arg(default_value = "5m", value_parser = crate::args::parse_duration)]
     backlog_max_age: Duration,
     /// Time between two measurements of the backlog
     #[arg(long, value_name = "TIME", env = "OUTBOX_RELAY_BACKLOG_INTERVAL")]
-    #[arg(default_value = "10s", value_parser = humantime::parse_duration)]
+    #[arg(default_value = "10s", value_parser = crate::args::parse_duration)]
     backlog_interval: Duration,
 }
 

@@ -59,7 +59,12 @@ impl IncidentKind {
 
     /// The commands that resolve it in this service.
     pub(crate) fn remedy(self, service: &str) -> String {
-        let command = |action| format!("`outbox incidents {action} {self} --service {service}`");
+        self.remedy_with(&format!("--service {service}"))
+    }
+
+    /// The commands that resolve it, each with these options.
+    pub(crate) fn remedy_with(self, options: &str) -> String {
+        let command = |action| format!("`outbox incidents {action} {self} {options}`");
         let (backfill, accept) = (command("backfill"), command("accept"));
         match self {
             Self::ReusedIds | Self::ReplacedSlot => {

@@ -34,6 +34,20 @@ pub struct AuditEntry {
     pub event_types: BTreeSet<String>,
     /// The id of the saga.
     pub saga_id: Option<String>,
+    /// The external calls that it has settled, until retention removes them.
+    pub calls: Vec<SettledCall>,
+}
+
+/// An external call in an [`AuditEntry`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct SettledCall {
+    /// The id of the call.
+    pub id: i64,
+    /// The name in `#[external_call]`.
+    pub name: String,
+    /// The handler's key, such as `order-17:charge`.
+    pub idempotency_key: String,
 }
 
 impl<DB: Backend> Outbox<DB> {
@@ -73,6 +87,16 @@ impl<DB: Backend> Outbox<DB> {
                     messages += notes.unsigned_abs();
                 }
             }
+            let mut calls = Vec::new();
+            if matches!(action.as_str(), "happened" | "did_not_happen") {
+                let rows = store.audit_calls(&mut connection, run).await;
+                let rows = rows.map_err(Error::database(READING))?.into_iter();
+                calls.extend(rows.map(|(id, name, idempotency_key)| SettledCall {
+                    id,
+                    name,
+                    idempotency_key,
+                }));
+            }
             entries.push(AuditEntry {
                 run,
                 at,
@@ -83,6 +107,7 @@ impl<DB: Backend> Outbox<DB> {
                 consumers,
                 event_types,
                 saga_id,
+                calls,
             });
         }
         Ok(entries)

@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use super::error::{DeadLetterError, READING, check_range};
 use super::messages::{DeadLetters, MAX_COUNT};
-use crate::store::{Backend, CauseId, Error, ParkedId, RELAY};
+use crate::store::{Backend, CauseId, Error, OpenCall, ParkedId, RELAY};
 
 /// The result of [`DeadLetters::causes`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -33,6 +33,8 @@ pub struct Cause {
     pub example_id: ParkedId,
     /// Its last error.
     pub example: String,
+    #[serde(skip)]
+    pub(super) call: Option<OpenCall>,
 }
 
 impl Cause {
@@ -60,7 +62,7 @@ impl<DB: Backend> DeadLetters<DB> {
                 .next_cause(&mut connection, &after, MAX_COUNT)
                 .await
                 .map_err(Error::database(READING))?;
-            let Some((id, consumer, waits_for, count, example_id, example)) = next else {
+            let Some((id, consumer, waits_for, count, example_id, (example, call))) = next else {
                 break false;
             };
             after = (id, consumer.clone(), waits_for.clone());
@@ -78,6 +80,7 @@ impl<DB: Backend> DeadLetters<DB> {
                 retrying: 0,
                 example_id: ParkedId::new(example_id),
                 example: example.unwrap_or_default(),
+                call,
             });
             match waits_for.as_str() {
                 "retry" => cause.retrying = count.unsigned_abs(),

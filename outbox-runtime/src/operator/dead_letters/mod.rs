@@ -39,6 +39,7 @@ mod causes;
 mod error;
 mod filter;
 mod messages;
+mod next_step;
 mod preview;
 mod report;
 mod run;
@@ -49,11 +50,12 @@ pub use crate::store::{
     CauseId, FailedAttempt, OperatorAction, OperatorNote, ParkedContent, ParkedDetails, ParkedId,
     ParkedMessage, ParkedState,
 };
-pub use audit::AuditEntry;
+pub use audit::{AuditEntry, SettledCall};
 pub use causes::{Cause, Causes};
 pub use error::DeadLetterError;
 pub use filter::ParkedFilter;
 pub use messages::{DeadLetters, MAX_COUNT, Page};
+pub use next_step::NextStep;
 pub use preview::Preview;
 pub use report::{ChunkReport, Outcome, Refusal, RefusalCount, Target, Totals};
 pub use run::{Run, Selection};

@@ -3,6 +3,7 @@ use std::mem::discriminant;
 
 use serde::Serialize;
 
+use super::next_step::NextStep;
 use crate::domain::MessageId;
 use crate::store::{OperatorAction, ParkedId, ParkedMessage, ParkedState};
 
@@ -85,6 +86,9 @@ pub struct Target {
     pub behind: u64,
     /// The first 20 of these messages.
     pub first_behind: Vec<ParkedId>,
+    /// If it is dead or retrying, what an operator should do about it.
+    #[serde(skip)]
+    pub next_step: NextStep,
 }
 
 impl Target {
@@ -93,6 +97,10 @@ impl Target {
         // dry run, and both have to report the same.
         let is_blocking = message.state != ParkedState::Waiting;
         Self {
+            next_step: match is_blocking {
+                true => message.next_step(),
+                false => NextStep::Nothing,
+            },
             message_id: message.message_id,
             event_type: message.event_type,
             aggregate_type: message.aggregate_type,
@@ -121,7 +129,7 @@ pub enum Refusal {
     #[error("it has not failed since it was parked or requeued; it is tried without a requeue")]
     NotFailed,
     /// It waits for another message of its lane.
-    #[error("it waits behind message {head}; requeue or discard that one")]
+    #[error("it waits behind message {head}; repair that one first")]
     Behind {
         /// The first message of its lane.
         head: ParkedId,

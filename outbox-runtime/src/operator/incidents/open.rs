@@ -4,6 +4,7 @@ use serde::Serialize;
 use time::OffsetDateTime;
 
 use crate::coordination::incidents::{IncidentKind, log_check, replay};
+use crate::operator::inspect::text::option;
 use crate::store::{Backend, from_millis};
 use crate::unit_of_work::Outbox;
 
@@ -25,7 +26,7 @@ impl Incident {
     pub(crate) fn remedy(&self, service: &str) -> String {
         match log_check::Verdict::Replaced.detail() == Some(&self.detail) {
             true => "start a relay".to_owned(),
-            false => self.kind.remedy(service),
+            false => self.kind.remedy_with(&option("--service", service)),
         }
     }
 }

@@ -5,6 +5,7 @@ use serde::Serialize;
 use super::error::IncidentError;
 use super::open::Incident;
 use crate::coordination::incidents::{IncidentKind, READING, Replay, Resolution};
+use crate::operator::inspect::text::option;
 use crate::operator::mode::Mode;
 use crate::operator::note::Note;
 use crate::store::{Backend, Error, NoteRow, Signal};
@@ -178,7 +179,7 @@ impl<DB: Backend> Incidents<DB> {
         );
         let is_decision = matches!(resolution, Resolution::Handle | Resolution::Drop);
         if is_decision != (kind == IncidentKind::Replay) {
-            let remedy = kind.remedy(self.outbox.service());
+            let remedy = kind.remedy_with(&option("--service", self.outbox.service()));
             return Err(IncidentError::WrongResolution { kind, remedy });
         }
         if is_decision {

@@ -3,6 +3,7 @@ use std::time::{Duration, SystemTime};
 use serde::Serialize;
 
 use super::Finding;
+use super::text::option;
 use crate::domain::SHARDS;
 use crate::store::{Backend, Error, FindingRow, created_objects, from_millis};
 use crate::unit_of_work::Outbox;
@@ -121,7 +122,7 @@ impl<DB: Backend> Outbox<DB> {
     }
 
     async fn check_schema(&self, missing: &[String]) -> Result<Option<Finding>, Error> {
-        let migrate = format!("outbox migrate --service {}", self.service());
+        let migrate = format!("outbox migrate {}", option("--service", self.service()));
         let (code, problem, remedy) = match self.check_migrations().await {
             Ok(()) if missing.is_empty() => return self.check_shards().await,
             Ok(()) if self.are_optional(missing).await? => return self.check_shards().await,

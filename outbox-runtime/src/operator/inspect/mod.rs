@@ -9,9 +9,11 @@ mod consumers;
 mod events;
 mod finding;
 mod pause;
+mod known_names;
 mod services;
 mod status;
 mod status_findings;
+pub mod text;
 
 pub use activity::ActivityPoint;
 pub(super) use check::supports_operators;
@@ -22,6 +24,7 @@ pub(super) use events::{EventSearch, FoundEvents};
 pub use finding::Finding;
 pub use pause::Pause;
 pub(super) use pause::{ignored_warning, older_releases};
+pub use known_names::{KnownNames, NameKind};
 pub use services::{
     ConsumerTotals, DeliveryState, EventDelivery, EventTotals, FoundBy, MissingEvent, ProblemKind,
     PublishState, Reconciliation, Repair, ServiceError, Services, Trace, TraceProblem, TraceStep,

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use super::text::{command, option};
 use super::{ConsumerStatus, Finding, HandlerState, ParkedCounts, Status};
-use crate::coordination::incidents::RELAY_STOPPED;
 use crate::store::Role;
 
 impl Status {
@@ -89,11 +89,7 @@ impl Status {
             "read its log; `outbox check` shows whether the database accepts writes",
         ));
         let degraded = reasons.into_iter().map(|(reason, processes)| {
-            let remedy = format!("read the log of {}", Vec::from_iter(processes).join(", "));
-            match reason.contains(RELAY_STOPPED) {
-                true => Finding::critical("relay_stopped", reason, remedy),
-                false => Finding::warning("degraded", reason, remedy),
-            }
+            Finding::of_health(reason, &Vec::from_iter(processes).join(", "))
         });
         expired.chain(degraded).collect()
     }
@@ -125,15 +121,8 @@ impl Status {
             "{name} is paused by {operator} ({reason}), and {waiting} message(s) wait"
         )];
         parts.extend(pause.warnings());
-        // Without the `--`, the command would read a name with a leading `-` as an option.
-        let remedy = match name.starts_with('-') {
-            true => format!(
-                "{} -- {}",
-                self.command("consumers resume --reason TEXT"),
-                quoted(name)
-            ),
-            false => self.command(&format!("consumers resume {} --reason TEXT", quoted(name))),
-        };
+        let options = format!("--reason TEXT {}", option("--service", &self.service));
+        let remedy = command("consumers resume", &[name], &options);
         Some(Finding::warning(
             "consumer_paused",
             parts.join("; "),
@@ -160,16 +149,7 @@ impl Status {
     }
 
     fn command(&self, command: &str) -> String {
-        format!("outbox {command} --service {}", self.service)
-    }
-}
-
-/// Quotes a name for a shell, if it needs that.
-fn quoted(name: &str) -> String {
-    let is_plain = |c: char| c.is_ascii_alphanumeric() || "._-:/".contains(c);
-    match name.chars().all(is_plain) {
-        true => name.to_owned(),
-        false => format!("'{}'", name.replace('\'', r"'\''")),
+        format!("outbox {command} {}", option("--service", &self.service))
     }
 }
 

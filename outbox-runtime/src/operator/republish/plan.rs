@@ -25,6 +25,7 @@ pub(super) struct Plan {
     /// The log ids of the passed events.
     pub(super) passed: BTreeSet<i64>,
     pub(super) inbox_unknown: bool,
+    pub(super) waits_for_gap: bool,
 }
 
 /// The log ids of the events that the consumer lacks, in their order, by aggregate.
@@ -53,6 +54,9 @@ impl<DB: Backend> Republish<DB> {
             }
         }
         plan.passed = self.find_passed(inbox, lacking).await?;
+        if let Some(inbox) = inbox.filter(|_| !plan.passed.is_empty()) {
+            plan.waits_for_gap = inbox.waits_for_gap(&self.consumer).await?;
+        }
         Ok(plan)
     }
 

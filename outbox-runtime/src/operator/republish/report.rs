@@ -30,6 +30,10 @@ pub struct Republished {
     /// Whether the consumer's inbox is unknown. No duplicates are counted then, and each event counts as passed if its
     /// aggregate has a later one.
     pub inbox_unknown: bool,
+    /// Whether events are passed, and messages of the consumer wait for a gap in their stream. It then needs these
+    /// events, so don't skip them. `false` if the inbox is unknown, or without the feature `sequences`.
+    #[serde(skip)]
+    pub waits_for_gap: bool,
     /// The log id of the last processed event: its id in `outbox_message`. To continue after an
     /// interruption, pass the ids after it to [`positions`](super::Republish::positions). `None` in a dry run.
     pub position: Option<i64>,
@@ -60,7 +64,7 @@ impl fmt::Display for Republished {
         } else {
             "has"
         };
-        if self.passed > 0 {
+        if self.passed > 0 && !self.waits_for_gap {
             write!(
                 f,
                 "; warning: {} arrive out of order, because their aggregate {verb} passed them at the consumer; \

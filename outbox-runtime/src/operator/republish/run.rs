@@ -215,6 +215,7 @@ impl<DB: Backend> Republish<DB> {
             passed: passed - skipped,
             skipped,
             inbox_unknown: plan.inbox_unknown,
+            waits_for_gap: plan.waits_for_gap,
             position: None,
             unsearched: after.abs_diff(start),
         })
@@ -305,6 +306,7 @@ impl<DB: Backend> Republish<DB> {
         (self.after, self.up_to) = self.existing_events().await?;
         if self.passed.is_none() {
             let plan = self.plan(self.after, self.up_to).await?;
+            self.so_far.waits_for_gap = plan.waits_for_gap;
             (self.passed, self.so_far.inbox_unknown) = (Some(plan.passed), plan.inbox_unknown);
         }
         let criteria = self.handled_events().await?;

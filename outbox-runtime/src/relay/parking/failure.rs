@@ -86,6 +86,11 @@ impl Parking {
             context.options.backoff,
         );
         let payload = item.payload();
+        let error: &(dyn std::error::Error + 'static) = match error {
+            // The broker has not seen this row.
+            PublishError::Permanent(reason) if item.content.is_err() => &**reason,
+            error => error,
+        };
         let cause = error_text::cause(&error_text::with_causes(error), payload);
         let reason = error_text::of_failure(error, payload);
         self.last_failure = Some(format!("row {} of the outbox: {reason}", item.id));

@@ -274,7 +274,7 @@ pub(super) fn read_message(row: &PgRow, first: usize) -> LogContent {
     let text = |offset: usize| row.try_get_unchecked(first + offset).ok().flatten();
     match read_columns(row, first) {
         Ok(stored) => stored.into_content(),
-        Err(error) => LogContent::unreadable(&error, text(1), text(3).zip(text(4))),
+        Err(error) => LogContent::unreadable(&error, first, text(1), text(3).zip(text(4))),
     }
 }
 

@@ -5,6 +5,7 @@ use sqlx::sqlite::{Sqlite, SqliteConnection, SqliteRow};
 use uuid::Uuid;
 
 use super::dialect::as_time;
+use crate::error::error_text::Reason;
 use crate::store::stored_message::StoredMessage;
 use crate::store::value::as_i64;
 use crate::store::{LogContent, LogRead, LogRequest, LogRow, RowCollector, SqlResult, Store};
@@ -101,6 +102,8 @@ pub(super) async fn read_measured(
     Ok(request.result(rows?, last))
 }
 
+const OUT_OF_RANGE: &str = "`occurred_at` must be in Unix milliseconds, up to the year 9999";
+
 fn read_row(row: &SqliteRow) -> SqlResult<LogRow> {
     let id = row.try_get(0)?;
     let shard: Option<i16> = row.try_get(1)?;
@@ -122,7 +125,7 @@ pub(super) fn read_message(row: &SqliteRow, first: usize) -> LogContent {
     let text = |offset: usize| row.try_get(first + offset).ok().flatten();
     match read_columns(row, first) {
         Ok(stored) => stored.into_content(),
-        Err(error) => LogContent::unreadable(&error, text(1), text(3).zip(text(4))),
+        Err(error) => LogContent::unreadable(&error, first, text(1), text(3).zip(text(4))),
     }
 }
 
@@ -137,7 +140,8 @@ pub(super) fn read_columns(row: &SqliteRow, first: usize) -> SqlResult<StoredMes
         correlation_id: row.try_get(first + 6)?,
         causation_id: row.try_get(first + 7)?,
         producer: row.try_get(first + 8)?,
-        occurred_at: as_time(row.try_get(first + 9)?)?,
+        occurred_at: as_time(row.try_get(first + 9)?)
+            .map_err(|_| sqlx::Error::Decode(Reason(OUT_OF_RANGE.to_owned()).into()))?,
         traceparent: row.try_get(first + 10)?,
         tracestate: row.try_get(first + 11)?,
         headers: row.try_get(first + 12)?,

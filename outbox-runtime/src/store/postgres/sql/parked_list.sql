@@ -44,7 +44,13 @@ SELECT
         WHERE lane.consumer = '@relay' AND lane.lane = parked.lane
     ), 0),
     coalesce(parked.waits_for = 'program', false),
-    parked.cause_id
+    parked.cause_id,
+    -- The id of its external call if the result is unknown, and negative if an operator has answered it.
+    (
+        SELECT CASE WHEN made.state = 'settled' THEN -made.id ELSE made.id END
+        FROM outbox_parked_message AS own JOIN inbox_call AS made ON made.id = own.call_id
+        WHERE own.id = parked.id AND made.state IN ('running', 'unknown', 'settled')
+    )
 FROM outbox_parked AS parked
 WHERE parked.id = ANY ($1::bigint[])
     AND parked.state = ANY ($4::text[])

@@ -1,4 +1,7 @@
--- Counts the messages of the consumer $1 in the lanes from $2 to $3, and in those after $3 up to $4.
-SELECT count(*) FILTER (WHERE lane <= $3), count(*) FILTER (WHERE lane > $3)
+-- Counts the messages of the consumer $1 in the lanes from $2 to $3, after $3 up to $4, and after $4 up to $5.
+SELECT
+    count(*) FILTER (WHERE lane <= $3),
+    count(*) FILTER (WHERE lane > $3 AND lane <= $4),
+    count(*) FILTER (WHERE lane > $4)
 FROM outbox_parked_message
-WHERE consumer = $1 AND lane BETWEEN $2 AND $4
+WHERE consumer = $1 AND lane BETWEEN $2 AND $5

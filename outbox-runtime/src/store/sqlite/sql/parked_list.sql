@@ -41,7 +41,13 @@ SELECT
         WHERE lane.consumer = '@relay' AND lane.lane = parked.lane
     ), 0),
     coalesce(parked.waits_for = 'program', false),
-    parked.cause_id
+    parked.cause_id,
+    -- The id of its external call if the result is unknown, and negative if an operator has answered it.
+    (
+        SELECT CASE WHEN made.state = 'settled' THEN -made.id ELSE made.id END
+        FROM outbox_parked_message AS own JOIN inbox_call AS made ON made.id = own.call_id
+        WHERE own.id = parked.id AND made.state IN ('running', 'unknown', 'settled')
+    )
 FROM outbox_parked AS parked
 WHERE parked.id IN (SELECT value FROM json_each(?1))
     AND parked.state IN (SELECT value FROM json_each(?4))

@@ -13,7 +13,13 @@ SELECT
         ) AS counted
     ),
     first.failed_id,
-    (SELECT parked.last_cause FROM outbox_parked AS parked WHERE parked.id = first.failed_id)
+    (SELECT parked.last_cause FROM outbox_parked AS parked WHERE parked.id = first.failed_id),
+    -- The id of its external call if the result is unknown, and negative if an operator has answered it.
+    (
+        SELECT CASE WHEN made.state = 'settled' THEN -made.id ELSE made.id END
+        FROM outbox_parked_message AS own JOIN inbox_call AS made ON made.id = own.call_id
+        WHERE own.id = first.failed_id AND made.state IN ('running', 'unknown', 'settled')
+    )
 FROM (
     SELECT cause_id, consumer, waits_for, failed_id FROM outbox_parked_lane
     -- With `>`, SQLite would read all rows of the previous group.

@@ -1,0 +1,49 @@
+use outbox_runtime::dead_letters::NextStep;
+use outbox_runtime::inspect::text::option;
+
+/// The lines that explain a next step. `messages` are the arguments that select the messages: an id or a filter.
+pub(in crate::commands) fn advice(step: NextStep, messages: &str, service: &str) -> Vec<String> {
+    let service = option("--service", service);
+    let change = |action| format!("outbox messages {action} {messages} {service} --dry-run");
+    let settle = |call| format!("outbox calls settle {call} {service} --happened JSON --dry-run");
+    match step {
+        NextStep::Requeue => vec![format!("After a fix: {}", change("requeue"))],
+        NextStep::SettleCall(call) => vec![
+            format!("The result of external call {call} is unknown."),
+            format!("Find its key, and ask the provider: outbox calls list {service}"),
+            format!("If it happened: {}", settle(call)),
+            format!(
+                "If not: outbox calls settle {call} {service} --did-not-happen --attempts N --dry-run"
+            ),
+        ],
+        NextStep::ReplaceAnswer(call) => vec![format!(
+            "The handler can't decode the operator's answer. Replace it: {}",
+            settle(call)
+        )],
+        NextStep::FixRowOrDiscard => vec![
+            "The writer has stored an invalid row, which the broker has not seen. Fix the writer."
+                .to_owned(),
+            format!(
+                "Correct the copy in outbox_parked_message. Then: {}",
+                change("requeue")
+            ),
+            format!("Or give up on the event: {}", change("discard")),
+        ],
+        NextStep::ResendAndDiscard => vec![format!(
+            "Ask the sender to publish a valid event. Then: {}",
+            change("discard")
+        )],
+        NextStep::WaitsBehind(first) => {
+            vec![format!(
+                "It waits for: outbox messages show {first} {service}"
+            )]
+        }
+        NextStep::DeployHandler => {
+            vec![
+                "It waits for a program with a handler for this event type and version.".to_owned(),
+            ]
+        }
+        NextStep::Retrying => vec!["Retries continue, so fixing the cause is enough.".to_owned()],
+        _ => Vec::new(),
+    }
+}

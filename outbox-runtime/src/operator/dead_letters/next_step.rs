@@ -1,0 +1,71 @@
+use super::causes::Cause;
+use crate::store::{
+    INVALID_ROW, OpenCall, ParkedId, ParkedMessage, ParkedState, UNDECODABLE_ANSWER,
+    is_cause_of_invalid,
+};
+
+/// What an operator should do about a parked message.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum NextStep {
+    /// Fix the cause, and requeue it.
+    Requeue,
+    /// Ask the provider about the external call with this id, and [settle](crate::external_calls) it. That requeues
+    /// the message.
+    SettleCall(i64),
+    /// Its handler can't decode the answer that an operator gave to the call with this id. Settle the call again.
+    ReplaceAnswer(i64),
+    /// Its writer has stored an invalid row in the outbox. Correct the copy in `outbox_parked_message` and requeue it,
+    /// or discard it.
+    FixRowOrDiscard,
+    /// It was not a valid event when it arrived. Ask the sender to publish it again, and discard it.
+    ResendAndDiscard,
+    /// Repair this message, which is the first of its lane.
+    WaitsBehind(ParkedId),
+    /// Start a program with a handler for its event type and version.
+    DeployHandler,
+    /// It has failed, and is retried without an operator.
+    Retrying,
+    /// It is discarded, or is tried next.
+    Nothing,
+}
+
+impl NextStep {
+    fn of_dead(consumer: Option<&str>, cause: &str, call: Option<OpenCall>) -> Self {
+        match call {
+            Some(OpenCall::Unknown(id)) => Self::SettleCall(id),
+            Some(OpenCall::Settled(id)) if cause.contains(UNDECODABLE_ANSWER) => {
+                Self::ReplaceAnswer(id)
+            }
+            _ if is_cause_of_invalid(consumer, cause) => Self::ResendAndDiscard,
+            // Older releases have stored a text before it.
+            _ if consumer.is_none() && cause.contains(INVALID_ROW) => Self::FixRowOrDiscard,
+            _ => Self::Requeue,
+        }
+    }
+}
+
+impl ParkedMessage {
+    /// What an operator should do about it.
+    pub fn next_step(&self) -> NextStep {
+        let cause = self.last_cause.as_deref().unwrap_or_default();
+        match (self.state, self.waits_behind) {
+            (ParkedState::Discarded, _) => NextStep::Nothing,
+            (_, Some(first)) => NextStep::WaitsBehind(first),
+            _ if self.waits_for_program => NextStep::DeployHandler,
+            (ParkedState::Dead, _) => NextStep::of_dead(self.consumer.as_deref(), cause, self.call),
+            (ParkedState::Retrying, _) => NextStep::Retrying,
+            (ParkedState::Waiting, _) => NextStep::Nothing,
+        }
+    }
+}
+
+impl Cause {
+    /// What an operator should do about its example. The id of a call is that of the example.
+    pub fn next_step(&self) -> NextStep {
+        match self.dead {
+            0 => NextStep::Retrying,
+            _ => NextStep::of_dead(self.consumer.as_deref(), &self.example, self.call),
+        }
+    }
+}

@@ -552,6 +552,32 @@ tests:
         eval_time: 6m
         exp_samples: []
 
+  - name: a consumer stays paused, also one that no instance runs
+    interval: 1m
+    input_series:
+      - series: 'outbox_inbox_paused{service="shop", instance="a", consumer="mail"}'
+        values: 1x30 0
+      - series: 'outbox_inbox_paused{service="shop", instance="b", consumer="mail"}'
+        values: 1x30 0
+      - series: 'outbox_status_findings{service="shop", instance="a", code="consumer_paused"}'
+        values: 1x30 0
+      - series: 'outbox_status_findings{service="stopped", instance="a", code="consumer_paused"}'
+        values: 1x30 0
+      - series: 'outbox_inbox_paused{service="brief", instance="a", consumer="mail"}'
+        values: 1x29 0+0x1
+    promql_expr_test:
+      - expr: sum without (alertname, alertstate, severity, finding) (ALERTS{alertname="OutboxConsumerPaused", alertstate="firing"})
+        eval_time: 29m
+        exp_samples: []
+      - expr: sum without (alertname, alertstate, severity, finding) (ALERTS{alertname="OutboxConsumerPaused", alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - { labels: '{service="shop", consumer="mail"}', value: 1 }
+          - { labels: '{service="stopped"}', value: 1 }
+      - expr: sum without (alertname, alertstate, severity, finding) (ALERTS{alertname="OutboxConsumerPaused", alertstate="firing"})
+        eval_time: 31m
+        exp_samples: []
+
   - name: messages wait at the broker; the numbers of two instances are not added
     interval: 1m
     input_series:

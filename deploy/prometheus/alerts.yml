@@ -287,6 +287,21 @@ groups:
           description: 'Run `outbox consumers list --service {{ $labels.service }}`.'
           runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#consumer-removed'
 
+      # Only instances that run the consumer report the first metric.
+      - alert: OutboxConsumerPaused
+        expr: |
+          max by (service, consumer) (outbox_inbox_paused) > 0
+            or on (service)
+          max by (service) (outbox_status_findings{code="consumer_paused"}) > 0
+        for: 30m
+        labels:
+          severity: warning
+          finding: consumer_paused
+        annotations:
+          summary: '{{ $labels.service }}: {{ or $labels.consumer "a consumer" }} is still paused'
+          description: 'Run `outbox status --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#paused-consumer'
+
       # Objective: the delay of events.
       - alert: OutboxConsumerBehind
         expr: max by (service) (outbox_inbox_unread_messages) > 10000

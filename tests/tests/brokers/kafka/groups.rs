@@ -261,10 +261,10 @@ async fn a_member_with_a_full_buffer_continues_after_a_broker_restart() {
     let messages: Vec<_> = (1..=20).map(|n| event("Happened", "1", n)).collect();
     published(&broker, &messages).await;
     let mut held = Vec::new();
-    while let Some(delivery) = member.next_within(Duration::from_secs(1)).await {
-        held.push(delivery);
+    for _ in 0..4 {
+        held.push(member.next().await);
     }
-    assert_eq!(held.len(), 4);
+    assert!(member.next_within(Duration::from_secs(1)).await.is_none());
     env.server().stop();
     env.server().run().unwrap();
     for delivery in held {

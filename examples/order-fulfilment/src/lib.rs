@@ -25,6 +25,7 @@
 
 mod context;
 mod ids;
+pub mod incident;
 pub mod inventory;
 pub mod order_file;
 pub mod order_placer;

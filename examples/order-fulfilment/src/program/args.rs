@@ -55,6 +55,10 @@ pub(crate) struct Args {
     #[arg(long, value_name = "SECONDS", default_value_t = 60, value_parser = clap::value_parser!(u64).range(1..=86_400))]
     pub(crate) timeout: u64,
 
+    /// Run the contexts as three services in which some orders are stuck, and serve the web console
+    #[arg(long, exclusive = true)]
+    pub(crate) console: bool,
+
     /// Run only the payment server, with this book; the program starts itself with this option
     #[arg(long, value_name = "FILE", hide = true)]
     pub(crate) serve_payments: Option<PathBuf>,

@@ -1,6 +1,7 @@
 //! The program that runs the three contexts in one process.
 
 mod args;
+mod console;
 mod database;
 mod duplicating_broker;
 mod payment_process;

@@ -33,6 +33,10 @@ pub(crate) async fn run(args: Args) -> anyhow::Result<bool> {
         payment_process::serve(book, args.credit_cents).await?;
         return Ok(true);
     }
+    if args.console {
+        super::console::run().await?;
+        return Ok(true);
+    }
     let order_file = match &args.orders {
         Some(path) => order_file::read(path)?,
         None => order_file::parse("the included sample", order_file::SAMPLE.as_bytes())?,

@@ -9,6 +9,7 @@
 
 mod bad_input;
 mod balanced;
+mod console;
 mod contracts;
 mod kill_restart;
 mod one_process;

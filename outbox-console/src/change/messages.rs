@@ -1,0 +1,139 @@
+use maud::{Markup, html};
+use outbox_runtime::dead_letters::{MAX_COUNT, Note, OperatorAction, Outcome, Selection, Totals};
+use outbox_runtime::operations::Mode;
+use time::OffsetDateTime;
+
+use super::progress::Progress;
+use super::{Change, Plan};
+use crate::failure::{Failure, Result};
+use crate::html::parts::{Tone, notice, table};
+use crate::html::values::{consumer, count, number, or_dash, parked_state, short};
+use crate::link::{Link, Page, Params};
+use crate::pages::messages::{filter, is_of_filter};
+use crate::service::Outbox;
+
+/// The parameters beside those of the filter.
+const OWN: [&str; 6] = ["service", "action", "id", "process", "as_of", "total"];
+
+pub(super) struct ChangeMessages {
+    action: OperatorAction,
+    selection: Selection,
+    /// Whether it is limited to the messages of a dry run.
+    is_planned: bool,
+    total: Option<u64>,
+}
+
+impl ChangeMessages {
+    pub(super) fn parse(action: OperatorAction, params: &Params) -> Result<Self> {
+        // A misspelt condition would select more messages.
+        if let Some(name) = params.names().find(|it| !OWN.contains(it) && !is_of_filter(it)) {
+            return Err(Failure::invalid(format!("unknown parameter `{name}`")));
+        }
+        let as_of = params.parse("as_of")?;
+        let as_of = as_of.and_then(|nanos| OffsetDateTime::from_unix_timestamp_nanos(nanos).ok());
+        let (selection, is_planned) = match (params.get("id"), as_of) {
+            (Some(_), _) => (Selection::from_iter([params.parse_required("id")?]), true),
+            (None, Some(time)) => (filter(params)?.as_of(time).into(), true),
+            (None, None) => (filter(params)?.into(), false),
+        };
+        Ok(Self {
+            action,
+            selection,
+            is_planned,
+            total: params.parse("total")?,
+        })
+    }
+}
+
+impl Change for ChangeMessages {
+    fn verb(&self) -> &'static str {
+        match self.action {
+            OperatorAction::Requeue => "Requeue",
+            OperatorAction::Discard => "Discard",
+        }
+    }
+
+    fn is_final(&self) -> bool {
+        self.action == OperatorAction::Discard
+    }
+
+    fn page(&self, service: &str) -> Link {
+        Page::Failures.of(service)
+    }
+
+    async fn plan(&self, outbox: &Outbox, here: Link) -> Result<Plan> {
+        let preview = outbox.preview_messages(self.action, self.selection.clone());
+        let preview = preview.await?;
+        let (selected, sample) = (preview.selected, &preview.sample);
+        let is_sample = selected > sample.len() as u64;
+        let columns = ["Message", "State", "Consumer", "Aggregate", "Behind it", "Result"];
+        let description = html! {
+            @if selected > 0 {
+                p {
+                    strong { (self.verb()) " " (count(selected)) " message(s). " }
+                    @match self.action {
+                        OperatorAction::Requeue => "A requeued message is tried again. If it succeeds, those behind it follow.",
+                        OperatorAction::Discard => "A discarded message can't be requeued. Those behind it continue without it.",
+                    }
+                }
+            }
+            (table(columns, sample.iter().map(|it| self.row(it)), "No message was found."))
+            @if preview.is_partial {
+                (notice(Tone::Warn, "The dry run has searched only a part of the messages. The change applies to all that match."))
+            }
+            @if is_sample { p.muted { "Only the first " (sample.len()) " are shown and checked." } }
+        };
+        let as_of = preview.as_of.map(OffsetDateTime::unix_timestamp_nanos);
+        let total = (selected < MAX_COUNT.into() && !preview.is_partial).then_some(selected);
+        let confirm = here.with_some("as_of", as_of).with_some("total", total);
+        let has_effect = is_sample || preview.is_partial || sample.iter().any(Outcome::is_done);
+        Ok(Plan::new(description, has_effect.then_some(confirm)))
+    }
+
+    async fn apply(&self, outbox: &Outbox, note: Note, progress: &Progress) -> Result<Markup> {
+        if !self.is_planned {
+            return Err(Failure::invalid("nothing was changed; open the dry run first"));
+        }
+        let mut done = 0;
+        let mut show = |totals: Totals| {
+            done = totals.done;
+            progress.set(totals.done + totals.refused, self.total);
+        };
+        let (selection, mode) = (self.selection.clone(), Mode::Apply(note));
+        let totals = outbox.change_messages(self.action, selection, mode, &mut show);
+        let totals = totals.await.map_err(|error| {
+            let Failure { status, message } = error.into();
+            Failure::new(status, format!("stopped after {done} message(s): {message}"))
+        })?;
+        Ok(html! {
+            p { (number(totals.done)) " message(s) " (self.result()) "." }
+            @for refusal in &totals.refusals {
+                (notice(Tone::Warn, format!("{} refused: {}", number(refusal.messages), refusal.first)))
+            }
+        })
+    }
+}
+
+impl ChangeMessages {
+    const fn result(&self) -> &'static str {
+        match self.action {
+            OperatorAction::Requeue => "requeued",
+            OperatorAction::Discard => "discarded",
+        }
+    }
+
+    fn row(&self, outcome: &Outcome) -> [Markup; 6] {
+        let message = outcome.message.as_ref();
+        [
+            html! { (or_dash(message.map(|it| short(&it.event_type)))) small { "message " (outcome.id) } },
+            or_dash(message.map(|it| parked_state(it.state))),
+            or_dash(message.map(|it| short(consumer(it.consumer.as_deref())))),
+            or_dash(message.and_then(|it| it.aggregate_id.as_deref()).map(short)),
+            or_dash(message.map(|it| count(it.behind))),
+            match outcome.refusal {
+                Some(refusal) => html! { strong { "refused: " } (refusal) },
+                None => html! { "would be " (self.result()) },
+            },
+        ]
+    }
+}

@@ -1,0 +1,59 @@
+use axum::http::StatusCode;
+use outbox_runtime::Error;
+use outbox_runtime::dead_letters::DeadLetterError;
+use outbox_runtime::external_calls::ExternalCallsError;
+use outbox_runtime::inspect::text;
+use outbox_runtime::operations::PauseError;
+use outbox_runtime::saga::SagasError;
+
+pub(crate) type Result<T, E = Failure> = std::result::Result<T, E>;
+
+/// Why a page, or the part of one service, can't be shown.
+#[derive(Debug, Clone)]
+pub(crate) struct Failure {
+    pub(crate) status: StatusCode,
+    pub(crate) message: String,
+}
+
+impl Failure {
+    pub(crate) fn new(status: StatusCode, message: impl Into<String>) -> Self {
+        Self {
+            status,
+            message: message.into(),
+        }
+    }
+
+    pub(crate) fn invalid(message: impl Into<String>) -> Self {
+        Self::new(StatusCode::BAD_REQUEST, message)
+    }
+
+    pub(crate) fn not_found(message: impl Into<String>) -> Self {
+        Self::new(StatusCode::NOT_FOUND, message)
+    }
+
+    pub(crate) fn forbidden(message: impl Into<String>) -> Self {
+        Self::new(StatusCode::FORBIDDEN, message)
+    }
+}
+
+impl From<Error> for Failure {
+    fn from(error: Error) -> Self {
+        Self::new(StatusCode::SERVICE_UNAVAILABLE, text::of_error(&error))
+    }
+}
+
+/// An operation either fails in the database, or refuses the request.
+macro_rules! from_operation {
+    ($($error:ident),+) => {$(
+        impl From<$error> for Failure {
+            fn from(error: $error) -> Self {
+                match error {
+                    $error::Store(error) => error.into(),
+                    error => Self::new(StatusCode::UNPROCESSABLE_ENTITY, text::of_error(&error)),
+                }
+            }
+        }
+    )+};
+}
+
+from_operation!(DeadLetterError, ExternalCallsError, PauseError, SagasError);

@@ -1,0 +1,175 @@
+//! A business process as a picture: a column for each service, and an arrow from each event to its consumers.
+//!
+//! The picture is a table, so it needs no positions in style attributes, which the content security policy forbids.
+//! On a phone, it becomes a list.
+
+use maud::{Markup, html};
+use outbox_runtime::dead_letters::NextStep;
+use outbox_runtime::inspect::{
+    DeliveryState, EventDelivery, ProblemKind, PublishState, Trace, TraceProblem, TraceStep, text,
+};
+
+use super::parts::{Tone, badge};
+use super::values::{consumer, message_link, short};
+
+/// The column of events that are in none of the outboxes.
+const ELSEWHERE: &str = "(not in an outbox)";
+
+pub(crate) fn flow(trace: &Trace, problems: &[TraceProblem]) -> Markup {
+    let mut columns = Vec::new();
+    for step in &trace.steps {
+        let consumers = step.deliveries.iter().map(|it| it.service.as_str());
+        for service in [origin(step)].into_iter().chain(consumers) {
+            if !columns.contains(&service) {
+                columns.push(service);
+            }
+        }
+    }
+    let picture = Picture {
+        trace,
+        problems,
+        columns,
+    };
+    html! {
+        div.scroll {
+            table.flow {
+                thead { tr { @for service in &picture.columns { th scope="col" { (service) } } } }
+                @for (index, step) in trace.steps.iter().enumerate() { tbody { (picture.step(index, step)) } }
+            }
+        }
+    }
+}
+
+/// Whether a message only waits for its turn, as after a requeue or before its external call.
+pub(crate) fn is_tried_next(problem: &TraceProblem) -> bool {
+    matches!(&problem.kind, ProblemKind::Parked(message) if message.next_step() == NextStep::Nothing)
+}
+
+fn is_stuck(problem: Option<&TraceProblem>) -> bool {
+    problem.is_some_and(|problem| !is_tried_next(problem))
+}
+
+fn marker(problem: Option<&TraceProblem>) -> Markup {
+    html! {
+        @if is_stuck(problem) { (badge(Tone::Bad, "Stuck here")) } @else if problem.is_some() { (badge(Tone::Warn, "Waits here")) }
+    }
+}
+
+fn origin(step: &TraceStep) -> &str {
+    step.service.as_deref().unwrap_or(ELSEWHERE)
+}
+
+struct Picture<'a> {
+    trace: &'a Trace,
+    problems: &'a [TraceProblem],
+    columns: Vec<&'a str>,
+}
+
+impl Picture<'_> {
+    fn column(&self, service: &str) -> usize {
+        let found = self.columns.iter().position(|own| *own == service);
+        found.unwrap_or_default()
+    }
+
+    /// The event and its first consumer in another service share a row. Each other consumer has its own.
+    fn step(&self, index: usize, step: &TraceStep) -> Markup {
+        let from = self.column(origin(step));
+        let mut deliveries = Vec::from_iter(step.deliveries.iter().enumerate());
+        // A consumer in the event's own column would hide the line to later ones.
+        deliveries.sort_by_key(|(_, delivery)| self.column(&delivery.service) == from);
+        let node = |(place, delivery): &(usize, &EventDelivery)| {
+            let problem = self.problem(index, Some(*place));
+            let column = self.column(&delivery.service);
+            (column, delivery_node(step, delivery, problem))
+        };
+        let mut nodes = deliveries.iter().map(node).peekable();
+        let first = nodes.next_if(|(column, _)| *column != from);
+        let event = self.event_node(index, step);
+        html! {
+            (self.row(from, Some(event), first, nodes.peek().is_some()))
+            @while let Some(node) = nodes.next() { (self.row(from, None, Some(node), nodes.peek().is_some())) }
+        }
+    }
+
+    /// `continues` says whether the line goes on to the next row.
+    fn row(
+        &self,
+        from: usize,
+        event: Option<Markup>,
+        delivery: Option<(usize, Markup)>,
+        continues: bool,
+    ) -> Markup {
+        let to = delivery.as_ref().map_or(from, |(column, _)| *column);
+        html! {
+            tr.leftward[to < from] {
+                @for column in 0..self.columns.len() {
+                    @let is_origin = column == from;
+                    td.up[is_origin && event.is_none()]
+                        .down[is_origin && continues]
+                        .left[from.min(to) < column && column <= from.max(to)]
+                        .right[from.min(to) <= column && column < from.max(to)] {
+                        @if let Some(event) = event.as_ref().filter(|_| is_origin) { (event) }
+                        @if let Some((_, node)) = delivery.as_ref().filter(|_| column == to) { (node) }
+                    }
+                }
+            }
+        }
+    }
+
+    fn problem(&self, step: usize, delivery: Option<usize>) -> Option<&TraceProblem> {
+        let mut problems = self.problems.iter();
+        problems.find(|problem| problem.step == Some(step) && problem.delivery == delivery)
+    }
+
+    fn event_node(&self, index: usize, step: &TraceStep) -> Markup {
+        let (problem, steps) = (self.problem(index, None), &self.trace.steps);
+        let start = steps.iter().map(|step| step.at).min().unwrap_or(step.at);
+        let offset = (step.at - start).try_into().unwrap_or_default();
+        // The steps are a tree, depth first. The cause is named only if it is not the step above.
+        let before = steps.iter().take(index).rev().enumerate();
+        let mut ancestors = before.filter(|(_, other)| other.depth < step.depth);
+        let cause = ancestors.next().filter(|(distance, _)| *distance > 0);
+        html! {
+            div.node.event.stuck[is_stuck(problem)] {
+                (marker(problem))
+                span.service { (origin(step)) }
+                strong { (short(&step.input.to_string())) }
+                small {
+                    time datetime=(text::time(step.at)) title=(text::time(step.at)) { "+" (text::duration(offset)) }
+                    @if let Some((_, cause)) = cause { " · caused by " (short(&cause.input.to_string())) }
+                    @match (step.state, step.due_at) {
+                        (Some(PublishState::Published) | None, _) => {},
+                        (Some(PublishState::Scheduled), Some(at)) => { " · scheduled for " (text::time(at)) },
+                        _ => { " · not published" },
+                    }
+                    @for name in &step.republished_for { " · republished for " (name) }
+                }
+                @if let Some(message) = &step.parked {
+                    small { a href=(message_link(origin(step), message.id)) { (message.state.as_str()) ", message " (message.id) } }
+                }
+            }
+        }
+    }
+}
+
+fn delivery_node(step: &TraceStep, delivery: &EventDelivery, problem: Option<&TraceProblem>) -> Markup {
+    let is_done = matches!(
+        delivery.state,
+        DeliveryState::Handled | DeliveryState::Duplicate
+    );
+    html! {
+        div.node.delivery.done[is_done].stuck[is_stuck(problem)] {
+            (marker(problem))
+            span.service { (delivery.service) }
+            strong { (short(consumer(Some(&delivery.consumer)))) }
+            small {
+                @if let Some(message) = &delivery.parked {
+                    a href=(message_link(&delivery.service, message.id)) { (delivery.describe(step)) }
+                } @else {
+                    (delivery.describe(step))
+                }
+            }
+            @for call in &delivery.calls { small { "call " (call.name) ": " (call.state) } }
+        }
+    }
+}

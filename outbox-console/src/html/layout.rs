@@ -1,0 +1,119 @@
+//! The frame around each page.
+
+use axum::http::StatusCode;
+use axum::response::{Html, IntoResponse, Response};
+use maud::{DOCTYPE, Markup, html};
+use outbox_runtime::inspect::text::visible;
+
+use super::parts;
+use crate::access::Access;
+use crate::failure::Failure;
+use crate::link::Page;
+
+pub(crate) const STYLE: &str = include_str!("style.css");
+pub(crate) const ICON: &str = include_str!("icon.svg");
+/// The end of each page.
+pub(crate) const END: &str = "</main></body></html>";
+
+/// The entries of the menu, each with the pages that belong to it.
+const MENU: [(&str, Page, &[Page]); 8] = [
+    ("Overview", Page::Overview, &[]),
+    ("Failures", Page::Failures, &[Page::Messages, Page::Message]),
+    ("Events", Page::Events, &[]),
+    ("Consumers", Page::Consumers, &[]),
+    ("Relays", Page::Relays, &[]),
+    ("Sagas", Page::Sagas, &[Page::Saga]),
+    ("Calls", Page::Calls, &[]),
+    ("Audit", Page::Audit, &[]),
+];
+
+/// The content of a page.
+pub(crate) struct View {
+    pub(crate) title: String,
+    pub(crate) body: Markup,
+    pub(crate) status: StatusCode,
+    /// The seconds after which the browser loads the page again.
+    pub(crate) refresh: Option<u32>,
+    /// Links beside the title.
+    pub(crate) tools: Markup,
+}
+
+impl View {
+    pub(crate) fn new(title: impl Into<String>, body: Markup) -> Self {
+        Self {
+            title: title.into(),
+            body,
+            status: StatusCode::OK,
+            refresh: None,
+            tools: html! {},
+        }
+    }
+
+    pub(crate) fn of_failure(failure: &Failure) -> Self {
+        let title = failure.status.canonical_reason().unwrap_or("Error");
+        Self {
+            status: failure.status,
+            ..Self::new(title, parts::failure(failure))
+        }
+    }
+
+    pub(crate) fn respond(self, access: &Access, page: Option<Page>) -> Response {
+        (self.status, Html(self.begin(access, page) + END)).into_response()
+    }
+
+    /// The page without its [`END`], so that more can follow.
+    pub(crate) fn begin(&self, access: &Access, page: Option<Page>) -> String {
+        let mut text = finish(&html! {
+            (DOCTYPE)
+            html lang="en" {
+                head {
+                    meta charset="utf-8";
+                    meta name="viewport" content="width=device-width, initial-scale=1";
+                    @if let Some(seconds) = self.refresh {
+                        meta http-equiv="refresh" content=(seconds);
+                    }
+                    title { (self.title) " · outbox" }
+                    link rel="stylesheet" href="style.css";
+                    link rel="icon" href="icon.svg";
+                }
+                body {
+                    a.skip href="#main" { "Skip to the content" }
+                    (header(access, page))
+                    main #main {
+                        div.title { h1 { (self.title) } div.tools { (self.tools) } }
+                        (self.body)
+                    }
+                }
+            }
+        });
+        text.truncate(text.len() - END.len());
+        text
+    }
+}
+
+/// Turns markup into the text of a response.
+pub(crate) fn finish(markup: &Markup) -> String {
+    visible(&markup.0).into_owned()
+}
+
+fn header(access: &Access, page: Option<Page>) -> Markup {
+    html! {
+        header {
+            div.bar {
+                a.brand href=(Page::Overview.link()) { img src="icon.svg" alt="" width="24" height="24"; "outbox" }
+                form role="search" action=(Page::Process.link()) {
+                    input type="search" name="id" required aria-label="Id of an order, a message or a saga"
+                        placeholder="Find an order, message or saga by id" autocapitalize="off" spellcheck="false";
+                    button { "Find" }
+                }
+                span.user { (access.operator.as_deref().unwrap_or("view only")) }
+            }
+            nav aria-label="Pages" {
+                @for (name, own, others) in MENU {
+                    @let is_current = page.is_some_and(|page| page == own || others.contains(&page));
+                    a href=(own.link()) aria-current=[is_current.then_some("page")] { (name) }
+                }
+            }
+        }
+    }
+}

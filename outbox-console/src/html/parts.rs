@@ -1,0 +1,188 @@
+//! Badges, tables, cards and forms.
+
+use maud::{Markup, Render, html};
+use outbox_runtime::inspect::SearchLimit;
+
+use crate::failure::{Failure, Result};
+use crate::link::{Link, Page};
+use crate::request::Request;
+
+/// The characters of a payload that a page shows.
+const MAX_PAYLOAD_CHARS: usize = 65_536;
+
+/// A colour. A text always says the same.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Tone {
+    Plain,
+    Good,
+    Warn,
+    Bad,
+}
+
+impl Render for Tone {
+    fn render_to(&self, html: &mut String) {
+        html.push_str(match self {
+            Self::Plain => "plain",
+            Self::Good => "good",
+            Self::Warn => "warn",
+            Self::Bad => "bad",
+        });
+    }
+}
+
+pub(crate) fn badge(tone: Tone, text: &str) -> Markup {
+    html! { span.badge.(tone) { (text) } }
+}
+
+pub(crate) fn notice(tone: Tone, content: impl Render) -> Markup {
+    html! { div.notice.(tone) { (content) } }
+}
+
+pub(crate) fn failure(failure: &Failure) -> Markup {
+    html! { div.notice.bad role="alert" { (sentence(&failure.message)) } }
+}
+
+pub(crate) fn search_limit(limit: &SearchLimit) -> Markup {
+    let text = html! {
+        strong { (limit.service) } " · " (limit.problem)
+        @if let Some(sql) = &limit.create_index { p.muted { "To search all, create an index: " code { (sql) } } }
+    };
+    notice(Tone::Plain, text)
+}
+
+/// Shows what is between backticks as code.
+pub(crate) fn with_code(text: &str) -> Markup {
+    html! {
+        @for (index, part) in text.split('`').enumerate() {
+            @if index % 2 == 1 { code { (part) } } @else { (part) }
+        }
+    }
+}
+
+/// Errors begin with a small letter.
+fn sentence(text: &str) -> Markup {
+    let mut chars = text.chars();
+    let first = chars.next().map(|first| first.to_ascii_uppercase());
+    with_code(&String::from_iter(first.into_iter().chain(chars)))
+}
+
+/// A table, or the text `empty`. On a phone, each row is a block in which the cells have labels.
+pub(crate) fn table<const N: usize>(
+    columns: [&str; N],
+    rows: impl IntoIterator<Item = [Markup; N]>,
+    empty: &str,
+) -> Markup {
+    let rows = Vec::from_iter(rows);
+    html! {
+        @if rows.is_empty() {
+            p.empty { (empty) }
+        } @else {
+            table.list {
+                thead { tr { @for column in columns {
+                    @if column.is_empty() { td {} } @else { th scope="col" { (column) } }
+                } } }
+                tbody { @for row in rows {
+                    tr { @for (column, cell) in columns.iter().zip(row) { td data-label=(column) { div { (cell) } } } }
+                } }
+            }
+        }
+    }
+}
+
+pub(crate) fn fields<'a>(fields: impl IntoIterator<Item = (&'a str, Markup)>) -> Markup {
+    html! { dl.fields { @for (name, value) in fields { div { dt { (name) } dd { (value) } } } } }
+}
+
+pub(crate) fn card(title: &str, content: impl Render) -> Markup {
+    html! { section.card { h2 { (title) } (content) } }
+}
+
+/// A card for each service, with its result or its failure.
+pub(crate) fn cards<T>(
+    results: &[(&str, Result<T>)],
+    render: impl Fn(&str, &T) -> Markup,
+) -> Markup {
+    html! {
+        @for (service, result) in results {
+            (card(service, result.as_ref().map_or_else(failure, |result| render(service, result))))
+        }
+    }
+}
+
+/// The link to the dry run of a change, if the user may make it.
+pub(crate) fn action(request: &Request, label: &str, link: &Link) -> Markup {
+    html! { @if request.may_operate() { a.button href=(link) { (label) "…" } } }
+}
+
+pub(crate) fn change(service: &str, action: &str) -> Link {
+    Page::Change.of(service).with("action", action)
+}
+
+/// Links that set a parameter of the page, and return to its first rows.
+pub(crate) fn tabs<'a>(
+    request: &Request,
+    name: &str,
+    current: &str,
+    values: impl IntoIterator<Item = &'a str>,
+) -> Markup {
+    html! {
+        nav.tabs aria-label=(name) {
+            @for value in values {
+                a href=(request.link().without("after").with(name, value))
+                    aria-current=[(value == current).then_some("true")] { (value.replace('_', " ")) }
+            }
+        }
+    }
+}
+
+pub(crate) fn service_tabs(request: &Request, current: &str) -> Markup {
+    let names = request.services.iter().map(|service| service.name.as_str());
+    html! { @if request.services.len() > 1 { (tabs(request, "service", current, names)) } }
+}
+
+/// A form with a field for each parameter of `inputs`. It keeps the parameters of `kept`.
+pub(crate) fn filter(request: &Request, inputs: &[(&str, &str)], kept: &[&str]) -> Markup {
+    html! {
+        form.filter action=(request.page.link()) {
+            @for name in kept {
+                @if let Some(value) = request.params.get(name) { input type="hidden" name=(name) value=(value); }
+            }
+            @for (name, label) in inputs {
+                label { (label) input name=(name) value=[request.params.get(name)] autocapitalize="off" spellcheck="false"; }
+            }
+            button { "Filter" }
+        }
+    }
+}
+
+pub(crate) fn next_page(link: Option<Link>) -> Markup {
+    html! { @if let Some(link) = link { p.more { a.button href=(link) rel="next" { "Next page" } } } }
+}
+
+/// A payload or a state, if the user may see it. It is folded, so that a shared screen does not show it.
+pub(crate) fn payload(request: &Request, label: &str, json: &str) -> Markup {
+    let end = json.char_indices().nth(MAX_PAYLOAD_CHARS);
+    let (shown, rest) = json.split_at(end.map_or(json.len(), |(at, _)| at));
+    html! {
+        @if request.access.sees_payloads {
+            details {
+                summary { (label) }
+                pre { @for line in shown.lines() { (line) br; } }
+                @if !rest.is_empty() {
+                    p.muted { "This is only the beginning. The command shows all of it with " code { "--show-payload" } "." }
+                }
+            }
+        } @else {
+            p.muted { (label) ": hidden for your role." }
+        }
+    }
+}
+
+/// The link that turns the refresh of a page on or off.
+pub(crate) fn refresh_switch(request: &Request, is_on: bool) -> Markup {
+    let (value, label) = match is_on {
+        true => ("off", "Stop refreshing"),
+        false => ("on", "Keep refreshing"),
+    };
+    html! { a.button href=(request.link().with("refresh", value)) { (label) } }
+}

@@ -1,0 +1,72 @@
+//! Numbers, times and names.
+
+use maud::{Markup, html};
+use outbox_runtime::dead_letters::{MAX_COUNT, ParkedId, ParkedState};
+use outbox_runtime::inspect::{Status, text};
+use time::OffsetDateTime;
+
+use super::parts::{Tone, badge};
+use crate::link::{Link, Page};
+
+/// The characters of an error or a name in a list.
+const MAX_CHARS: usize = 200;
+
+/// A count of messages, which has a ceiling.
+pub(crate) fn count(number: u64) -> String {
+    text::count(number, MAX_COUNT.into())
+}
+
+/// A count of the status, which has a lower ceiling.
+pub(crate) fn status_count(number: u64) -> String {
+    text::count(number, Status::MAX_COUNTED)
+}
+
+pub(crate) fn number(number: u64) -> String {
+    text::count(number, u64::MAX)
+}
+
+pub(crate) fn rate(per_second: f64) -> String {
+    match per_second {
+        ..10.0 => format!("{per_second:.1}/s"),
+        _ => format!("{}/s", number(per_second.round() as u64)),
+    }
+}
+
+pub(crate) fn time(at: OffsetDateTime) -> Markup {
+    let text = text::time(at);
+    html! { time datetime=(text) { (text.replace('T', " ").replace('Z', " UTC")) } }
+}
+
+pub(crate) fn short(text: &str) -> String {
+    text::shorten(text, MAX_CHARS)
+}
+
+pub(crate) fn or_dash(value: Option<impl maud::Render>) -> Markup {
+    html! { @if let Some(value) = value { (value) } @else { span.muted { "–" } } }
+}
+
+pub(crate) fn consumer(name: Option<&str>) -> &str {
+    match name {
+        None => "(relay)",
+        Some("") => "(no handler)",
+        Some(name) => name,
+    }
+}
+
+pub(crate) fn parked_state(state: ParkedState) -> Markup {
+    let tone = match state {
+        ParkedState::Dead => Tone::Bad,
+        ParkedState::Retrying => Tone::Warn,
+        ParkedState::Waiting | ParkedState::Discarded => Tone::Plain,
+    };
+    badge(tone, state.as_str())
+}
+
+pub(crate) fn message_link(service: &str, id: ParkedId) -> Link {
+    Page::Message.of(service).with("id", id)
+}
+
+/// An id that leads to its business process.
+pub(crate) fn process(id: &str) -> Markup {
+    html! { @if !id.is_empty() { a href=(Page::Process.link().with("id", id)) { (short(id)) } } }
+}

@@ -1,0 +1,79 @@
+use maud::{Markup, html};
+use outbox_runtime::inspect::{ConsumerStatus, HandlerState, HandlerStatus, Status};
+
+use super::messages::of_consumer;
+use crate::failure::Result;
+use crate::html::layout::View;
+use crate::html::parts::{self, Tone, action, badge, table};
+use crate::html::values::{consumer, rate, short, status_count, time};
+use crate::link::Page;
+use crate::request::Request;
+
+pub(crate) async fn show(request: &Request) -> Result<View> {
+    let services = request.each(|outbox| async move { Ok(outbox.status().await?) });
+    let body = parts::cards(&services.await?, |service, status: &Status| {
+        let rows = status.consumers.iter().map(|it| row(request, service, it));
+        let columns = ["Consumer", "State", "Handled", "Parked", "Dead", ""];
+        table(columns, rows, "No consumer has started.")
+    });
+    Ok(View::new("Consumers", body))
+}
+
+fn row(request: &Request, service: &str, status: &ConsumerStatus) -> [Markup; 6] {
+    let list = |state: &str, messages| {
+        let link = Page::Messages.of(service).with("state", state);
+        html! { @if messages > 0 { a href=(of_consumer(link, Some(&status.name))) { (status_count(messages)) } } @else { "0" } }
+    };
+    let change = |label, name| {
+        let link = parts::change(service, name).with("consumer", &status.name);
+        action(request, label, &link)
+    };
+    [
+        html! {
+            strong { (short(consumer(Some(&status.name)))) }
+            small { (Vec::from_iter(status.handlers.iter().map(handler)).join(", ")) }
+        },
+        html! {
+            @if let Some(pause) = &status.paused {
+                (badge(Tone::Warn, "paused"))
+                small { "by " (pause.operator) " at " (time(pause.since)) ": " (pause.reason) }
+                @if !pause.unconfirmed.is_empty() { small { strong { "Not yet stopped in " (pause.unconfirmed.join(", ")) } } }
+                @if !pause.ignored_by.is_empty() { small { strong { "An older release ignores it in " (pause.ignored_by.join(", ")) } } }
+            } @else if let Some(state) = status.state() {
+                (badge(tone(state), state.as_str()))
+            }
+        },
+        html! { (rate(status.per_second)) },
+        list("parked", status.parked.total),
+        list("dead", status.parked.dead),
+        html! {
+            div.actions {
+                @if status.paused.is_some() {
+                    (change("Resume", "resume"))
+                } @else if status.state().is_some_and(|state| state != HandlerState::Ended) {
+                    (change("Pause", "pause"))
+                }
+            }
+        },
+    ]
+}
+
+const fn tone(state: HandlerState) -> Tone {
+    match state {
+        HandlerState::Running => Tone::Good,
+        HandlerState::Missing => Tone::Bad,
+        _ => Tone::Plain,
+    }
+}
+
+fn handler(handler: &HandlerStatus) -> String {
+    let name = short(&handler.event_type);
+    let event = match handler.versions {
+        (oldest, newest) if oldest == newest => format!("{name} v{newest}"),
+        (oldest, newest) => format!("{name} v{oldest}-{newest}"),
+    };
+    match handler.state {
+        HandlerState::Running => event,
+        state => format!("{event} ({})", state.as_str()),
+    }
+}

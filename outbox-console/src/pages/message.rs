@@ -1,0 +1,141 @@
+use maud::{Markup, html};
+use outbox_runtime::dead_letters::{NextStep, ParkedDetails, ParkedMessage, ParkedState, Refusal};
+
+use super::messages::of_consumer;
+use crate::failure::{Failure, Result};
+use crate::html::layout::View;
+use crate::html::parts::{self, Tone, action, card, table};
+use crate::html::values::{
+    consumer, count, message_link, number, or_dash, parked_state, process, short, time,
+};
+use crate::link::Page;
+use crate::request::Request;
+
+pub(crate) async fn show(request: &Request) -> Result<View> {
+    let (service, id) = (request.service()?, request.params.parse_required("id")?);
+    let details = service.read(|outbox| async move { Ok(outbox.show_message(id).await?) });
+    let details = details.await?;
+    let details = details.ok_or_else(|| Failure::not_found(Refusal::NotFound.to_string()))?;
+    let (service, message, content) = (service.name.as_str(), &details.message, &details.content);
+    let attempts = details.failed_attempts.iter().rev().map(|one| {
+        let cause = html! { span.error { (one.cause) } };
+        [html! { (one.attempt) }, time(one.failed_at), cause]
+    });
+    let notes = details.notes.iter().map(|note| {
+        let [operator, action, reason] =
+            [&note.operator, note.action.as_str(), &note.reason].map(|text| html! { (text) });
+        [time(note.noted_at), operator, action, reason]
+    });
+    let tone = match message.state {
+        ParkedState::Dead => Tone::Bad,
+        ParkedState::Retrying => Tone::Warn,
+        ParkedState::Waiting | ParkedState::Discarded => Tone::Plain,
+    };
+    let body = html! {
+        (next_step(request, tone, &html! { strong { "This message is " (message.state.as_str()) "." } }, service, message))
+        section.card { (fields(service, &details)) }
+        (card("Failed attempts", table(["Attempt", "Time", "Error"], attempts, "No attempt has failed.")))
+        (card("Content", html! {
+            (parts::payload(request, &format!("Payload, {} bytes", number(message.payload_bytes)), &content.payload))
+            @if let Some(headers) = &content.headers { (parts::payload(request, "Headers", headers)) }
+        }))
+        @if !details.notes.is_empty() { (card("Notes of operators", table(["Time", "By", "Action", "Reason"], notes, ""))) }
+    };
+    let title = format!("{}, message {id} of {service}", short(&message.event_type));
+    Ok(View::new(title, body))
+}
+
+fn fields(service: &str, details: &ParkedDetails) -> Markup {
+    let message = &details.message;
+    let aggregate = (message.aggregate_type.as_ref()).zip(message.aggregate_id.as_ref());
+    let aggregate = aggregate.map(|(kind, id)| html! { (short(kind)) " " (process(id)) });
+    let cause = message.cause_id.map(|id| {
+        let link = Page::Messages.of(service).with("state", "parked");
+        let link = of_consumer(link.with("cause", id), message.consumer.as_deref());
+        html! { a href=(link) { "All messages with the cause " (id) } }
+    });
+    let behind = html! {
+        (count(message.behind))
+        @if let Some(&next) = details.first_behind.first() { ", first " a href=(message_link(service, next)) { "message " (next) } }
+    };
+    parts::fields([
+        ("State", parked_state(message.state)),
+        ("Consumer", html! { (short(consumer(message.consumer.as_deref()))) }),
+        ("Business process", or_dash(message.correlation_id.as_deref().map(process))),
+        ("Event", html! { (short(&message.event_type)) " v" (message.schema_version) }),
+        ("Aggregate", or_dash(aggregate)),
+        ("Producer", or_dash(message.producer.as_deref().map(short))),
+        ("Message id", process(&message.message_id.to_string())),
+        ("Parked", time(message.parked_at)),
+        ("Next attempt", or_dash(message.next_attempt_at.map(time))),
+        ("Cause", or_dash(cause)),
+        ("Waiting behind it", behind),
+    ])
+}
+
+/// A notice with the last error of a message, its next step, and the changes that fit.
+pub(super) fn next_step(
+    request: &Request,
+    tone: Tone,
+    heading: &Markup,
+    service: &str,
+    message: &ParkedMessage,
+) -> Markup {
+    let process = (request.params.get("id")).filter(|_| request.page == Page::Process);
+    let change = |label, name| {
+        let link = parts::change(service, name).with("id", message.id);
+        action(request, label, &link.with_some("process", process))
+    };
+    let step = message.next_step();
+    html! {
+        div.notice.problem.(tone) {
+            div {
+                (heading)
+                @if let Some(cause) = &message.last_cause { p.error { (cause) } }
+                p.muted { (advice(step, message)) }
+            }
+            div.actions {
+                @if request.page != Page::Message { a.button href=(message_link(service, message.id)) { "Details" } }
+                @match step {
+                    NextStep::WaitsBehind(first) => { a.button href=(message_link(service, first)) { "See message " (first) } },
+                    NextStep::Nothing | NextStep::DeployHandler => {},
+                    step => (repairs(request, service, step, change)),
+                }
+            }
+        }
+    }
+}
+
+/// The links for a failed message, or for all of a cause. `change` makes the link of an action.
+pub(super) fn repairs(
+    request: &Request,
+    service: &str,
+    step: NextStep,
+    change: impl Fn(&'static str, &'static str) -> Markup,
+) -> Markup {
+    html! {
+        @match step {
+            NextStep::SettleCall(_) => { a.button href=(Page::Calls.of(service)) { "See the calls" } },
+            NextStep::ReplaceAnswer(id) => (action(request, "Replace the answer", &parts::change(service, "happened").with("id", id))),
+            NextStep::ResendAndDiscard => (change("Discard", "discard")),
+            _ => { (change("Requeue", "requeue")) (change("Discard", "discard")) },
+        }
+    }
+}
+
+fn advice(step: NextStep, message: &ParkedMessage) -> &'static str {
+    match step {
+        NextStep::Requeue => "Fix the cause, and then requeue it.",
+        NextStep::SettleCall(_) => "The result of its external call is unknown. Settle the call.",
+        NextStep::ReplaceAnswer(_) => "Its handler can't decode the answer of an operator.",
+        NextStep::FixRowOrDiscard => {
+            "Its row is invalid. Correct it in outbox_parked_message and requeue it, or discard it."
+        }
+        NextStep::ResendAndDiscard => "Ask the sender to publish it again, and then discard it.",
+        NextStep::WaitsBehind(_) => "It waits behind an earlier message of its aggregate.",
+        NextStep::DeployHandler => "It waits for a program with a handler for its type and version.",
+        NextStep::Retrying => "It is retried without an operator.",
+        _ if message.state == ParkedState::Discarded => "It is not tried again.",
+        _ => "It is tried next.",
+    }
+}

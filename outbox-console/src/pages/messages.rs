@@ -1,0 +1,127 @@
+use maud::{Markup, html};
+use outbox_runtime::dead_letters::{ParkedFilter, ParkedMessage, ParkedState};
+
+use super::ROWS;
+use crate::failure::Result;
+use crate::html::layout::View;
+use crate::html::parts::{self, action, table};
+use crate::html::values::{consumer, count, message_link, or_dash, parked_state, process, short, time};
+use crate::link::{Link, Page, Params};
+use crate::request::Request;
+
+const STATES: [(&str, &[ParkedState]); 5] = [
+    ("dead", &[ParkedState::Dead]),
+    ("retrying", &[ParkedState::Retrying]),
+    ("waiting", &[ParkedState::Waiting]),
+    (
+        "parked",
+        &[ParkedState::Dead, ParkedState::Retrying, ParkedState::Waiting],
+    ),
+    ("discarded", &[ParkedState::Discarded]),
+];
+const INPUTS: [(&str, &str); 5] = [
+    ("consumer", "Consumer"),
+    ("event_type", "Event type"),
+    ("aggregate_id", "Aggregate id"),
+    ("error", "Error contains"),
+    ("cause", "Cause id"),
+];
+/// The values of `consumer` that are no name.
+const RELAY: &str = "(relay)";
+const NO_HANDLER: &str = "(no handler)";
+
+/// Selects the messages of a consumer, or of the relay.
+pub(super) fn of_consumer(link: Link, name: Option<&str>) -> Link {
+    link.with("consumer", consumer(name))
+}
+
+/// Whether a parameter belongs to the [`filter`].
+pub(crate) fn is_of_filter(name: &str) -> bool {
+    name == "state" || INPUTS.iter().any(|(own, _)| *own == name)
+}
+
+/// The list and its changes use this filter, so "all" means what the list shows.
+pub(crate) fn filter(params: &Params) -> Result<ParkedFilter> {
+    let (_, states) = params.choice("state", STATES)?;
+    let mut filter = ParkedFilter::new().states(states.iter().copied()).bounded();
+    filter = match params.typed("consumer") {
+        None => filter,
+        Some(RELAY) => filter.relay(),
+        Some(NO_HANDLER) => filter.consumer(""),
+        Some(name) => filter.consumer(name),
+    };
+    if let Some(name) = params.typed("event_type") {
+        filter = filter.event_type(name);
+    }
+    if let Some(id) = params.typed("aggregate_id") {
+        filter = filter.aggregate_id(id);
+    }
+    if let Some(text) = params.typed("error") {
+        filter = filter.cause(text);
+    }
+    if let Some(id) = params.parse("cause")? {
+        filter = filter.cause_id(id);
+    }
+    Ok(filter)
+}
+
+pub(crate) async fn show(request: &Request) -> Result<View> {
+    let (service, params) = (request.service()?, &request.params);
+    let (filter, after) = (filter(params)?, params.parse("after")?);
+    let (state, _) = params.choice("state", STATES)?;
+    let page = service
+        .read(|outbox| async move { Ok(outbox.list_messages(&filter, after, ROWS).await?) })
+        .await?;
+    let all = |name: &str| {
+        let link = request.link().without("after").with("state", state);
+        let link = link.with("service", &service.name).with("action", name);
+        Link {
+            page: Page::Change,
+            ..link
+        }
+    };
+    let messages = page.messages.iter();
+    let body = html! {
+        section.card {
+            (parts::filter(request, &INPUTS, &["service", "state"]))
+            (list(messages.map(|message| (service.name.as_str(), message))))
+            @if page.is_partial { (parts::notice(Tone::Plain, "Later messages were not searched; the next page continues with them.")) }
+            (parts::next_page(page.next.map(|id| request.link().with("after", id))))
+            @if (page.is_partial || !page.messages.is_empty()) && state != "discarded" {
+                div.actions {
+                    (action(request, "Requeue all that match", &all("requeue")))
+                    (action(request, "Discard all that match", &all("discard")))
+                }
+            }
+        }
+    };
+    Ok(View {
+        tools: html! {
+            (parts::service_tabs(request, &service.name))
+            (parts::tabs(request, "state", state, STATES.map(|(name, _)| name)))
+        },
+        ..View::new(format!("Parked messages of {}", service.name), body)
+    })
+}
+
+/// A table of messages, each with the name of its service.
+pub(super) fn list<'a>(messages: impl Iterator<Item = (&'a str, &'a ParkedMessage)>) -> Markup {
+    let row = |(service, message): (&str, &ParkedMessage)| {
+        [
+            html! {
+                a href=(message_link(service, message.id)) { (short(&message.event_type)) }
+                small { "message " (message.id) }
+            },
+            html! {
+                (parked_state(message.state))
+                @if message.behind > 0 { small { (count(message.behind)) " behind it" } }
+            },
+            html! { (short(consumer(message.consumer.as_deref()))) },
+            or_dash(message.correlation_id.as_deref().map(process)),
+            time(message.parked_at),
+            html! { span.error { (or_dash(message.last_cause.as_deref().map(short))) } },
+        ]
+    };
+    let columns = ["Event", "State", "Consumer", "Process", "Parked", "Error"];
+    table(columns, messages.map(row), "No message was found. Names and ids must match exactly.")
+}

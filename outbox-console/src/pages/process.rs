@@ -1,0 +1,114 @@
+use maud::{Markup, html};
+use outbox_runtime::inspect::{FoundBy, ProblemKind, Services, Trace, TraceProblem};
+
+use super::{message, sagas};
+use crate::failure::{Failure, Result};
+use crate::html::flow::{flow, is_tried_next};
+use crate::html::layout::View;
+use crate::html::parts::{self, Tone, card, notice, with_code};
+use crate::html::values::{process, short, time};
+use crate::link::Page;
+use crate::request::Request;
+use crate::service::in_time;
+
+const MAX_PROBLEMS: usize = 10;
+const REFRESH_SECONDS: u32 = 2;
+
+pub(crate) async fn show(request: &Request) -> Result<View> {
+    let id = request.params.get("id").filter(|id| !id.trim().is_empty());
+    let id = id.ok_or_else(|| Failure::invalid("type an id into the search field"))?;
+    let mut services = Services::new();
+    for (name, outbox) in request.each(|outbox| async { Ok(outbox) }).await? {
+        match outbox {
+            Ok(outbox) => services.add_operations(name, outbox),
+            Err(failure) => services.add_unreachable(name, failure.message),
+        }
+    }
+    let trace = in_time(async { Ok(services.trace(id).await) }).await?;
+    let problems = trace.problems();
+    let is_moving = problems.iter().all(is_tried_next) && (trace.is_in_progress() || !problems.is_empty());
+    let choices = [("", is_moving), ("on", true), ("off", false)];
+    let (_, refreshes) = request.params.choice("refresh", choices)?;
+    let sagas = (trace.sagas.iter()).map(|saga| (saga.service.as_str(), &saga.summary));
+    let body = html! {
+        @for service in &trace.unreachable {
+            (notice(Tone::Bad, html! { strong { "Incomplete without " (service.service) ": " } (with_code(&service.error)) }))
+        }
+        @if trace.is_truncated { (notice(Tone::Warn, "Incomplete: too many messages belong to this id.")) }
+        @for problem in problems.iter().take(MAX_PROBLEMS) { (show_problem(request, problem)) }
+        @if problems.len() > MAX_PROBLEMS { p { "The picture marks all " (problems.len()) " problems." } }
+        @if problems.is_empty() { (verdict(&trace)) }
+        @for limit in &trace.search_limits { (parts::search_limit(limit)) }
+        @if let Some(first) = trace.steps.iter().map(|step| step.at).min() {
+            section.card { p.muted { (found_by(&trace)) "It began at " (time(first)) "." } (flow(&trace, &problems)) }
+        }
+        @if !trace.sagas.is_empty() { (card("Sagas", sagas::summaries(sagas))) }
+        @if !trace.other_processes.is_empty() {
+            (card("Other processes of this aggregate", html! { ul { @for id in &trace.other_processes { li { (process(id)) } } } }))
+        }
+    };
+    Ok(View {
+        refresh: refreshes.then_some(REFRESH_SECONDS),
+        tools: parts::refresh_switch(request, refreshes),
+        ..View::new(short(trace.correlation_id.trim()), body)
+    })
+}
+
+const fn found_by(trace: &Trace) -> &'static str {
+    match trace.found_by {
+        Some(FoundBy::MessageId) => "This is the process of the message. ",
+        Some(FoundBy::AggregateId) => "This is a process of the aggregate. ",
+        Some(FoundBy::SagaId) => "This is the process of the saga. ",
+        _ => "",
+    }
+}
+
+fn verdict(trace: &Trace) -> Markup {
+    if trace.steps.is_empty() {
+        let text = "No event was found. Search for a whole correlation id, message id, or id of an aggregate or a \
+                    saga. Events that retention has removed are not shown.";
+        notice(Tone::Warn, text)
+    } else if trace.is_in_progress() {
+        notice(Tone::Plain, html! { strong { "In progress." } })
+    } else if trace.unreachable.is_empty() && !trace.is_truncated {
+        let text = html! { strong { "Nothing is stuck" } " in these databases." };
+        notice(Tone::Good, text)
+    } else {
+        html! {}
+    }
+}
+
+fn show_problem(request: &Request, problem: &TraceProblem) -> Markup {
+    let (service, heading) = (&problem.service, html! { strong { (problem.summary) } });
+    let (label, link) = match &problem.kind {
+        ProblemKind::Parked(parked) => {
+            let tone = if is_tried_next(problem) { Tone::Warn } else { Tone::Bad };
+            return message::next_step(request, tone, &heading, service, parked);
+        }
+        ProblemKind::ParkedUnlisted => {
+            let link = Page::Messages.of(service).with("state", "parked");
+            ("See the messages", link)
+        }
+        ProblemKind::NotPublished => ("See the relays", Page::Relays.of(service)),
+        ProblemKind::UnknownCall { id } => {
+            let link = Page::Calls.of(service).with("after", id.saturating_sub(1));
+            ("See the call", link)
+        }
+        ProblemKind::OverdueSaga { saga, id } => ("See the saga", sagas::link(service, saga, id)),
+        _ => ("See the consumers", Page::Consumers.of(service)),
+    };
+    html! {
+        div.notice.problem.bad {
+            div {
+                (heading)
+                @if matches!(problem.kind, ProblemKind::NotReceived) {
+                    p.muted {
+                        "The consumer is down or behind, or the broker has lost the event. "
+                        code { "outbox trace" } " prints the command that republishes it."
+                    }
+                }
+            }
+            a.button href=(link) { (label) }
+        }
+    }
+}

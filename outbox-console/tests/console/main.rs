@@ -1,0 +1,15 @@
+//! The console over HTTP, on real databases. The tests in `slow` use Chromium.
+#![allow(
+    clippy::unwrap_used,
+    clippy::panic,
+    clippy::indexing_slicing,
+    unreachable_pub
+)]
+
+mod access;
+mod changes;
+mod local;
+mod pages;
+mod scene;
+mod site;
+mod slow;

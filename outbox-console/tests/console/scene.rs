@@ -1,0 +1,146 @@
+//! A service with a dead letter, a saga and an unknown call.
+
+use std::time::Duration;
+
+use order_fulfilment::inventory::Stock;
+use order_fulfilment::ordering::Order;
+use order_fulfilment::payment::Account;
+use outbox_console::Console;
+use outbox_runtime::dead_letters::Note;
+use outbox_runtime::operations::Mode;
+use outbox_runtime::prelude::*;
+use outbox_runtime::saga::SagaAction;
+use outbox_runtime::testing::TestApp;
+use outbox_tests::{Fixture, TestDatabase};
+
+use crate::site::Site;
+
+/// It would leave an attribute or an element, add an element, and reverse the text after it.
+pub const MARKUP: &str = "\"'></title></textarea><i class=injected>&lt;\u{202e}x";
+/// How a page must show it.
+pub const ESCAPED: &str =
+    "&quot;'&gt;&lt;/title&gt;&lt;/textarea&gt;&lt;i class=injected&gt;&amp;lt;\\u202ex";
+/// A part of each payload, and of the state of each saga.
+pub const SECRET: &str = "card-4711";
+
+#[domain_event(version = 1)]
+pub struct TripBooked {
+    trip: String,
+    card: String,
+}
+
+#[domain_event(version = 1)]
+pub struct TripCancelled {
+    pub trip: String,
+}
+
+#[idempotent_handler(consumer = "trip.tickets", key = "{event.trip}")]
+async fn print_ticket<DB: Backend>(
+    event: Envelope<TripBooked>,
+    _: &mut UnitOfWork<'_, DB>,
+) -> Result<(), HandlerError> {
+    let error = format!("the printer has no paper for {}", event.trip);
+    Err(HandlerError::permanent(error))
+}
+
+#[external_call(name = "hotel.book", on_unknown = operator)]
+async fn book_hotel(event: &TripBooked, _: &Call) -> Result<String, CallError> {
+    let error = format!("connection reset while booking {}", event.trip);
+    Err(CallError::unknown(error))
+}
+
+#[idempotent_handler(consumer = "trip.hotel", key = "{event.trip}", after = book_hotel)]
+async fn hotel_booked<DB: Backend>(
+    _: Envelope<TripBooked>,
+    uow: &mut UnitOfWork<'_, DB>,
+    Answer(trip): Answer<String>,
+) -> Result<()> {
+    uow.raise(TripCancelled { trip })
+}
+
+#[saga(id = String, events(TripCancelled))]
+struct Trip {
+    card: String,
+}
+
+#[saga(consumer = "trip.saga", correlate = trip)]
+impl Trip {
+    fn booked(event: &TripBooked, saga: &mut SagaContext<Self>) -> Self {
+        saga.on_compensate(TripCancelled { trip: saga.id() });
+        saga.schedule(Self::OVER, Duration::from_secs(3600));
+        let card = event.card.clone();
+        Self { card }
+    }
+
+    #[timeout]
+    fn over(&mut self, _: &mut SagaContext<Self>) -> Next {
+        Next::Complete
+    }
+}
+
+pub struct Scene<DB: TestDatabase> {
+    pub fixture: Fixture<DB>,
+    pub app: TestApp<DB>,
+    pub site: Site,
+}
+
+impl<DB: TestDatabase> Scene<DB> {
+    /// Runs the consumers whose names begin with `prefix`.
+    pub async fn start(fixture: Fixture<DB>, prefix: &'static str) -> Self {
+        let app = App::new(fixture.outbox.clone())
+            .select_consumers(move |name| name.starts_with(prefix))
+            .without_table_check::<outbox_tests::bank::Account>()
+            .without_table_check::<Order>()
+            .without_table_check::<Stock>()
+            .without_table_check::<Account>();
+        Self {
+            app: TestApp::start(app).await.unwrap(),
+            site: Site::start(Console::new(&fixture.outbox)).await,
+            fixture,
+        }
+    }
+
+    /// [`MARKUP`] is in each kind of stored text.
+    pub async fn with_markup(fixture: Fixture<DB>) -> Self {
+        let scene = Self::start(fixture, "trip.").await;
+        scene.book(MARKUP).await;
+        let (outbox, note) = (scene.fixture.outbox.operations(), Note::new(MARKUP, MARKUP));
+        let (note, action) = (note.unwrap(), SagaAction::Complete);
+        scene.book(&format!("{MARKUP}2")).await;
+        let mode = Mode::Apply(note.clone());
+        let done = outbox.change_saga("trip.saga", MARKUP, &action, mode).await;
+        done.unwrap();
+        let paused = outbox.pause_consumer("trip.saga", Mode::Apply(note)).await;
+        paused.unwrap();
+        let text = MARKUP.replace('\'', "''");
+        let sql = format!(
+            "UPDATE outbox_parked_message SET event_type = '{text}', aggregate_type = '{text}', aggregate_id = '{text}', \
+             producer = '{text}' WHERE id = 1;
+             UPDATE outbox_message SET event_type = '{text}', aggregate_type = '{text}', aggregate_id = '{text}' WHERE id = 1;
+             UPDATE inbox_call SET name = '{text}' WHERE id = 1;
+             UPDATE outbox_lease SET process = '{text}'"
+        );
+        scene.fixture.run_sql(&sql).await;
+        scene
+    }
+
+    /// The trip is also the correlation id.
+    pub async fn book(&self, trip: &str) {
+        let context = MessageContext::new().correlation_id(trip);
+        let mut uow = self.fixture.outbox.begin(context).await.unwrap();
+        let (trip, card) = (trip.to_owned(), SECRET.to_owned());
+        uow.raise(TripBooked { trip, card }).unwrap();
+        uow.commit().await.unwrap();
+        self.app.handle_all().await.unwrap();
+    }
+
+    /// The link to a change of this service.
+    pub fn change(&self, query: &str) -> String {
+        format!("change?service={}&{query}", self.fixture.outbox.service())
+    }
+
+    pub async fn notes(&self) -> i64 {
+        let sql = "SELECT count(*) FROM outbox_operator_note";
+        self.fixture.number(sql).await
+    }
+}

@@ -111,7 +111,9 @@ impl LocalServer {
 /// Leaves out the token.
 impl fmt::Debug for LocalServer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        (f.debug_struct("LocalServer").field("listener", &self.listener)).finish_non_exhaustive()
+        (f.debug_struct("LocalServer")
+            .field("listener", &self.listener))
+        .finish_non_exhaustive()
     }
 }
 

@@ -159,9 +159,19 @@ async fn execute(outbox: &Outbox<Sqlite>, sql: &'static str) -> anyhow::Result<(
 
 async fn wait_for_dead_letters(outbox: &Outbox<Sqlite>, expected: usize) -> anyhow::Result<()> {
     let (deadline, dead) = (Instant::now() + TIMEOUT, ParkedFilter::new());
-    while outbox.dead_letters().list(&dead, None, 10).await?.messages.len() < expected {
+    while outbox
+        .dead_letters()
+        .list(&dead, None, 10)
+        .await?
+        .messages
+        .len()
+        < expected
+    {
         let service = outbox.service();
-        ensure!(Instant::now() < deadline, "the orders have not failed in {service}");
+        ensure!(
+            Instant::now() < deadline,
+            "the orders have not failed in {service}"
+        );
         sleep(Duration::from_millis(50)).await;
     }
     Ok(())

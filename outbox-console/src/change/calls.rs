@@ -56,7 +56,9 @@ impl SettleCall {
                 })?
             }
             CallResult::DidNotHappen(attempts) => {
-                let calls = outbox.list_calls(Some(self.id.saturating_sub(1)), 1).await?;
+                let calls = outbox
+                    .list_calls(Some(self.id.saturating_sub(1)), 1)
+                    .await?;
                 let call = calls.into_iter().find(|call| call.id == self.id);
                 let mut call = call.ok_or(ExternalCallsError::NotFound(self.id))?;
                 call.attempts = *attempts;

@@ -31,7 +31,9 @@ impl PauseConsumer {
 
     fn describe(&self, report: &PauseReport) -> Markup {
         let effect = match (self.pauses, report.changed) {
-            (true, true) => "pauses on all instances. Its messages wait in order, and other consumers continue.",
+            (true, true) => {
+                "pauses on all instances. Its messages wait in order, and other consumers continue."
+            }
             (true, false) => "is already paused.",
             (false, true) => "resumes, and handles its messages in order.",
             (false, false) => "is not paused.",
@@ -61,7 +63,10 @@ impl Change for PauseConsumer {
 
     async fn plan(&self, outbox: &Outbox, here: Link) -> Result<Plan> {
         let report = self.run(outbox, Mode::DryRun).await?;
-        Ok(Plan::new(self.describe(&report), report.changed.then_some(here)))
+        Ok(Plan::new(
+            self.describe(&report),
+            report.changed.then_some(here),
+        ))
     }
 
     async fn apply(&self, outbox: &Outbox, note: Note, _: &Progress) -> Result<Markup> {

@@ -26,7 +26,10 @@ pub(super) struct ChangeMessages {
 impl ChangeMessages {
     pub(super) fn parse(action: OperatorAction, params: &Params) -> Result<Self> {
         // A misspelt condition would select more messages.
-        if let Some(name) = params.names().find(|it| !OWN.contains(it) && !is_of_filter(it)) {
+        if let Some(name) = params
+            .names()
+            .find(|it| !OWN.contains(it) && !is_of_filter(it))
+        {
             return Err(Failure::invalid(format!("unknown parameter `{name}`")));
         }
         let as_of = params.parse("as_of")?;
@@ -66,7 +69,14 @@ impl Change for ChangeMessages {
         let preview = preview.await?;
         let (selected, sample) = (preview.selected, &preview.sample);
         let is_sample = selected > sample.len() as u64;
-        let columns = ["Message", "State", "Consumer", "Aggregate", "Behind it", "Result"];
+        let columns = [
+            "Message",
+            "State",
+            "Consumer",
+            "Aggregate",
+            "Behind it",
+            "Result",
+        ];
         let description = html! {
             @if selected > 0 {
                 p {
@@ -92,7 +102,9 @@ impl Change for ChangeMessages {
 
     async fn apply(&self, outbox: &Outbox, note: Note, progress: &Progress) -> Result<Markup> {
         if !self.is_planned {
-            return Err(Failure::invalid("nothing was changed; open the dry run first"));
+            return Err(Failure::invalid(
+                "nothing was changed; open the dry run first",
+            ));
         }
         let mut done = 0;
         let mut show = |totals: Totals| {
@@ -103,7 +115,10 @@ impl Change for ChangeMessages {
         let totals = outbox.change_messages(self.action, selection, mode, &mut show);
         let totals = totals.await.map_err(|error| {
             let Failure { status, message } = error.into();
-            Failure::new(status, format!("stopped after {done} message(s): {message}"))
+            Failure::new(
+                status,
+                format!("stopped after {done} message(s): {message}"),
+            )
         })?;
         Ok(html! {
             p { (number(totals.done)) " message(s) " (self.result()) "." }

@@ -97,7 +97,9 @@ pub(crate) async fn respond(
         }
         "happened" => step.run(SettleCall::happened(params, form)?).await,
         "did_not_happen" => step.run(SettleCall::did_not_happen(params)?).await,
-        _ => Err(Failure::invalid("unknown action; follow a link of the console")),
+        _ => Err(Failure::invalid(
+            "unknown action; follow a link of the console",
+        )),
     }
 }
 
@@ -139,7 +141,11 @@ impl Step<'_> {
         let (change, here) = (&change, request.link());
         let plan = service.read(|outbox| async move { change.plan(&outbox, here).await });
         let plan = plan.await?;
-        let style = if change.is_final() { "danger" } else { "primary" };
+        let style = if change.is_final() {
+            "danger"
+        } else {
+            "primary"
+        };
         let body = html! {
             @if let Some(failure) = &refusal { (parts::failure(failure)) }
             (card("Dry run", &plan.description))

@@ -72,7 +72,9 @@ where
     });
     if let Some(result) = wait(&mut task).await {
         let view = View {
-            status: result.as_ref().map_or_else(|it| it.status, |_| StatusCode::OK),
+            status: result
+                .as_ref()
+                .map_or_else(|it| it.status, |_| StatusCode::OK),
             ..View::new(title, outcome(&result, &back))
         };
         return view.respond(&request.access, None);

@@ -152,7 +152,11 @@ impl Picture<'_> {
     }
 }
 
-fn delivery_node(step: &TraceStep, delivery: &EventDelivery, problem: Option<&TraceProblem>) -> Markup {
+fn delivery_node(
+    step: &TraceStep,
+    delivery: &EventDelivery,
+    problem: Option<&TraceProblem>,
+) -> Markup {
     let is_done = matches!(
         delivery.state,
         DeliveryState::Handled | DeliveryState::Duplicate

@@ -17,7 +17,10 @@ const MAX_RUNS: u32 = 50;
 
 pub(crate) async fn show(request: &Request) -> Result<View> {
     let (name, period) = request.params.choice("period", PERIODS)?;
-    let (since, by) = (OffsetDateTime::now_utc() - period, request.params.typed("by"));
+    let (since, by) = (
+        OffsetDateTime::now_utc() - period,
+        request.params.typed("by"),
+    );
     let runs = request.each(|outbox| async move { Ok(outbox.audit(since, by, MAX_RUNS).await?) });
     let cards = parts::cards(&runs.await?, |_, runs: &Vec<_>| {
         let columns = ["Time", "By", "Action", "About", "Reason"];
@@ -28,7 +31,8 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
             }
         }
     });
-    let body = html! { (parts::filter(request, &[("by", "Operator")], &["service", "period"])) (cards) };
+    let body =
+        html! { (parts::filter(request, &[("by", "Operator")], &["service", "period"])) (cards) };
     Ok(View {
         tools: parts::tabs(request, "period", name, PERIODS.map(|(name, _)| name)),
         ..View::new("Audit", body)

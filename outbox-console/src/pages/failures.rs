@@ -33,7 +33,13 @@ fn row(request: &Request, service: &str, cause: &Cause) -> [Markup; 5] {
     let list = |state, messages| {
         html! { @if messages > 0 { a href=(select(Page::Messages.of(service), state)) { (count(messages)) } } @else { "0" } }
     };
-    let repair = |label, name| action(request, label, &select(parts::change(service, name), "dead"));
+    let repair = |label, name| {
+        action(
+            request,
+            label,
+            &select(parts::change(service, name), "dead"),
+        )
+    };
     [
         html! { a.error href=(message_link(service, cause.example_id)) { (short(&cause.example)) } },
         html! { (short(consumer(cause.consumer.as_deref()))) },

@@ -60,9 +60,18 @@ fn fields(service: &str, details: &ParkedDetails) -> Markup {
     };
     parts::fields([
         ("State", parked_state(message.state)),
-        ("Consumer", html! { (short(consumer(message.consumer.as_deref()))) }),
-        ("Business process", or_dash(message.correlation_id.as_deref().map(process))),
-        ("Event", html! { (short(&message.event_type)) " v" (message.schema_version) }),
+        (
+            "Consumer",
+            html! { (short(consumer(message.consumer.as_deref()))) },
+        ),
+        (
+            "Business process",
+            or_dash(message.correlation_id.as_deref().map(process)),
+        ),
+        (
+            "Event",
+            html! { (short(&message.event_type)) " v" (message.schema_version) },
+        ),
         ("Aggregate", or_dash(aggregate)),
         ("Producer", or_dash(message.producer.as_deref().map(short))),
         ("Message id", process(&message.message_id.to_string())),
@@ -133,7 +142,9 @@ fn advice(step: NextStep, message: &ParkedMessage) -> &'static str {
         }
         NextStep::ResendAndDiscard => "Ask the sender to publish it again, and then discard it.",
         NextStep::WaitsBehind(_) => "It waits behind an earlier message of its aggregate.",
-        NextStep::DeployHandler => "It waits for a program with a handler for its type and version.",
+        NextStep::DeployHandler => {
+            "It waits for a program with a handler for its type and version."
+        }
         NextStep::Retrying => "It is retried without an operator.",
         _ if message.state == ParkedState::Discarded => "It is not tried again.",
         _ => "It is tried next.",

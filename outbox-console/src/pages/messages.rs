@@ -5,7 +5,9 @@ use super::ROWS;
 use crate::failure::Result;
 use crate::html::layout::View;
 use crate::html::parts::{self, action, table};
-use crate::html::values::{consumer, count, message_link, or_dash, parked_state, process, short, time};
+use crate::html::values::{
+    consumer, count, message_link, or_dash, parked_state, process, short, time,
+};
 use crate::link::{Link, Page, Params};
 use crate::request::Request;
 
@@ -15,7 +17,11 @@ const STATES: [(&str, &[ParkedState]); 5] = [
     ("waiting", &[ParkedState::Waiting]),
     (
         "parked",
-        &[ParkedState::Dead, ParkedState::Retrying, ParkedState::Waiting],
+        &[
+            ParkedState::Dead,
+            ParkedState::Retrying,
+            ParkedState::Waiting,
+        ],
     ),
     ("discarded", &[ParkedState::Discarded]),
 ];
@@ -123,5 +129,9 @@ pub(super) fn list<'a>(messages: impl Iterator<Item = (&'a str, &'a ParkedMessag
         ]
     };
     let columns = ["Event", "State", "Consumer", "Process", "Parked", "Error"];
-    table(columns, messages.map(row), "No message was found. Names and ids must match exactly.")
+    table(
+        columns,
+        messages.map(row),
+        "No message was found. Names and ids must match exactly.",
+    )
 }

@@ -91,7 +91,10 @@ fn page_of(service: &str, code: &str) -> Option<(&'static str, Link)> {
     let at = |page: Page| page.of(service);
     Some(match code {
         "dead_letters" | "failing" => ("See the causes", at(Page::Failures)),
-        "stalled" => ("See the messages", at(Page::Messages).with("state", "parked")),
+        "stalled" => (
+            "See the messages",
+            at(Page::Messages).with("state", "parked"),
+        ),
         "unknown_calls" => ("See the calls", at(Page::Calls)),
         "overdue_sagas" => ("See the sagas", at(Page::Sagas).with("status", "overdue")),
         "missing_consumer" | "consumer_paused" => ("See the consumers", at(Page::Consumers)),

@@ -26,7 +26,8 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     }
     let trace = in_time(async { Ok(services.trace(id).await) }).await?;
     let problems = trace.problems();
-    let is_moving = problems.iter().all(is_tried_next) && (trace.is_in_progress() || !problems.is_empty());
+    let is_moving =
+        problems.iter().all(is_tried_next) && (trace.is_in_progress() || !problems.is_empty());
     let choices = [("", is_moving), ("on", true), ("off", false)];
     let (_, refreshes) = request.params.choice("refresh", choices)?;
     let sagas = (trace.sagas.iter()).map(|saga| (saga.service.as_str(), &saga.summary));
@@ -82,7 +83,11 @@ fn show_problem(request: &Request, problem: &TraceProblem) -> Markup {
     let (service, heading) = (&problem.service, html! { strong { (problem.summary) } });
     let (label, link) = match &problem.kind {
         ProblemKind::Parked(parked) => {
-            let tone = if is_tried_next(problem) { Tone::Warn } else { Tone::Bad };
+            let tone = if is_tried_next(problem) {
+                Tone::Warn
+            } else {
+                Tone::Bad
+            };
             return message::next_step(request, tone, &heading, service, parked);
         }
         ProblemKind::ParkedUnlisted => {

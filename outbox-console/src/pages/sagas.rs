@@ -60,9 +60,14 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     }
     let parked = futures_util::future::join_all(parked).await;
     let saga = &details.summary;
-    let change = |action| parts::change(&service.name, action).with("saga", name).with("id", id);
+    let change = |action| {
+        parts::change(&service.name, action)
+            .with("saga", name)
+            .with("id", id)
+    };
     let history = details.history.iter();
-    let history = history.map(|entry| [time(entry.at), html! { (short(&entry.input.to_string())) }]);
+    let history =
+        history.map(|entry| [time(entry.at), html! { (short(&entry.input.to_string())) }]);
     let body = html! {
         section.card {
             (fields(saga))
@@ -113,7 +118,10 @@ pub(super) fn summaries<'a>(sagas: impl Iterator<Item = (&'a str, &'a SagaSummar
 pub(crate) fn fields(saga: &SagaSummary) -> Markup {
     let compensations = Some(saga.compensations.join(", ")).filter(|it| !it.is_empty());
     parts::fields([
-        ("Status", html! { (status(saga)) @if saga.is_past_pivot { " past its pivot" } }),
+        (
+            "Status",
+            html! { (status(saga)) @if saga.is_past_pivot { " past its pivot" } },
+        ),
         ("Started", time(saga.started_at)),
         ("Ended", or_dash(saga.ended_at.map(time))),
         ("Business process", process(&saga.correlation_id)),

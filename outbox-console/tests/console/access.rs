@@ -16,7 +16,10 @@ async fn each_role_is_enforced_on_each_route() {
             for role in ["nobody", "support", "viewer"] {
                 site.post_as(role, &target, &fields).await.check(403, &[]);
             }
-            changes.extend(link.split('&').find_map(|it| it.strip_prefix("action=").map(str::to_owned)));
+            changes.extend(
+                link.split('&')
+                    .find_map(|it| it.strip_prefix("action=").map(str::to_owned)),
+            );
         }
         let refused = site.get_as("nobody", &link).await;
         assert_eq!((refused.status, refused.html.len()), (403, 36), "{link}");
@@ -48,7 +51,11 @@ async fn only_a_form_of_the_console_makes_a_change() {
     let (site, link) = (&scene.site, scene.change("action=discard&id=1"));
     let form = |headers: &[(&str, &str)]| {
         let form = site.form("operator", &link, &[("reason", "test")]);
-        send(headers.iter().fold(form, |form, (name, value)| form.header(*name, *value)))
+        send(
+            headers
+                .iter()
+                .fold(form, |form, (name, value)| form.header(*name, *value)),
+        )
     };
     let other_port = format!("{}0", site.origin);
     for headers in [
@@ -63,7 +70,9 @@ async fn only_a_form_of_the_console_makes_a_change() {
     }
     let by_link = site.get(&format!("{link}&reason=test")).await;
     by_link.check(400, &["Unknown parameter"]);
-    let by_put = client().put(site.url("operator", &link)).body("reason=test");
+    let by_put = client()
+        .put(site.url("operator", &link))
+        .body("reason=test");
     send(by_put).await.check(405, &[]);
     let large = site.post(&link, &[("reason", &"a".repeat(1 << 20))]).await;
     large.check(400, &["1 MiB"]);
@@ -73,7 +82,9 @@ async fn only_a_form_of_the_console_makes_a_change() {
         ("origin", "http://tools.example"),
         ("x-forwarded-host", "tools.example"),
     ];
-    form(&behind_a_proxy).await.check(200, &["1 message(s) discarded"]);
+    form(&behind_a_proxy)
+        .await
+        .check(200, &["1 message(s) discarded"]);
     let again = form(&[("origin", &site.origin)]).await;
     again.check(200, &["discarded before"]);
     assert_eq!(scene.notes().await, 1);

@@ -26,15 +26,21 @@ async fn all_means_the_filter_at_the_time_of_the_dry_run<DB: TestDatabase>(fixtu
     scene.book("oslo-3").await;
 
     let reason = [("reason", "ticket 17")];
-    site.post(&link, &reason).await.check(400, &["open the dry run"]);
+    site.post(&link, &reason)
+        .await
+        .check(400, &["open the dry run"]);
     let empty = site.post(&target, &[("reason", " ")]).await;
     empty.check(400, &["must not be empty", "Discard 3 message(s)"]);
     assert_eq!(scene.notes().await, 0);
 
-    site.post(&target, &reason).await.check(200, &["2 message(s) discarded"]);
+    site.post(&target, &reason)
+        .await
+        .check(200, &["2 message(s) discarded"]);
     let sql = "SELECT correlation_id FROM outbox_parked WHERE state = 'dead' ORDER BY id";
     assert_eq!(scene.fixture.texts(sql).await, ["rome-1", "oslo-3"]);
-    site.get("audit").await.check(200, &["ada", "ticket 17", "2 × TripBooked"]);
+    site.get("audit")
+        .await
+        .check(200, &["ada", "ticket 17", "2 × TripBooked"]);
 }
 
 async fn sagas_calls_and_consumers_change_with_a_note<DB: TestDatabase>(fixture: Fixture<DB>) {
@@ -46,7 +52,9 @@ async fn sagas_calls_and_consumers_change_with_a_note<DB: TestDatabase>(fixture:
     assert_eq!(process.html.matches("action=requeue").count(), 1);
 
     let saga = scene.change("action=compensate&saga=trip.saga&id=a");
-    site.confirm(&saga).await.check(200, &["It raises TripCancelled"]);
+    site.confirm(&saga)
+        .await
+        .check(200, &["It raises TripCancelled"]);
     site.get(&saga).await.check(422, &["only a running saga"]);
 
     let call = site.get("calls").await.link("action=happened");
@@ -54,9 +62,13 @@ async fn sagas_calls_and_consumers_change_with_a_note<DB: TestDatabase>(fixture:
     typed.check(200, &["must be JSON", ">room 7</textarea>"]);
     let typed = site.post(&call, &[("answer", "7")]).await;
     typed.check(200, &["Invalid answer"]);
-    let dry_run = site.post(&call, &[("answer", "\"room\u{200b} 7\"\r\n")]).await;
+    let dry_run = site
+        .post(&call, &[("answer", "\"room\u{200b} 7\"\r\n")])
+        .await;
     let checked = dry_run.values("name=\"checked\" value=\"").next().unwrap();
-    let done = site.post(&call, &[("checked", &checked), ("reason", "found")]).await;
+    let done = site
+        .post(&call, &[("checked", &checked), ("reason", "found")])
+        .await;
     done.check(200, &["1 message(s) continue"]);
     scene.app.handle_all().await.unwrap();
     let events = scene.app.published::<TripCancelled>().unwrap();
@@ -82,7 +94,11 @@ async fn a_slow_change_shows_progress_and_outlives_its_page() {
         let lock = other.begin_with("BEGIN IMMEDIATE").await.unwrap();
         let link = scene.change(&format!("action=discard&id={id}"));
         let form = scene.site.form("operator", &link, &[("reason", "test")]);
-        let mut response = form.header("origin", &scene.site.origin).send().await.unwrap();
+        let mut response = form
+            .header("origin", &scene.site.origin)
+            .send()
+            .await
+            .unwrap();
         let mut text = Vec::new();
         while !String::from_utf8_lossy(&text).contains("<progress") {
             text.extend(response.chunk().await.unwrap().unwrap());

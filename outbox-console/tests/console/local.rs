@@ -17,13 +17,25 @@ async fn only_its_token_on_a_loopback_name_has_access() {
     assert!(matches!(in_use, Err(LocalServerError::Bind { .. })));
     tokio::spawn(server.run_until(std::future::pending()));
 
-    let get = |link: &str, host: &str| send(client().get(url.join(link).unwrap()).header("host", host));
-    get("overview", "localhost:9").await.check(200, &["No problems"]);
+    let get =
+        |link: &str, host: &str| send(client().get(url.join(link).unwrap()).header("host", host));
+    get("overview", "localhost:9")
+        .await
+        .check(200, &["No problems"]);
     get("overview", "[::1]:9").await.check(200, &[]);
-    for host in ["other.example", "localhost.other.example", "127.0.0.1.other.example:9"] {
+    for host in [
+        "other.example",
+        "localhost.other.example",
+        "127.0.0.1.other.example:9",
+    ] {
         get("overview", host).await.check(403, &[]);
     }
-    for link in ["/", "/overview", "/x/style.css", &format!("/{other_token}/overview")] {
+    for link in [
+        "/",
+        "/overview",
+        "/x/style.css",
+        &format!("/{other_token}/overview"),
+    ] {
         get(link, "localhost").await.check(403, &[]);
     }
 }

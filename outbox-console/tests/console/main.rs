@@ -9,6 +9,7 @@
 mod access;
 mod changes;
 mod local;
+mod mount;
 mod pages;
 mod scene;
 mod site;

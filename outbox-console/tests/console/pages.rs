@@ -13,8 +13,7 @@ on_both_databases!(
     bad_parameters_name_their_cause
 );
 
-pub const PAGES: &str =
-    "audit calls change consumers events failures icon.svg message messages overview process relays saga sagas style.css";
+pub const PAGES: &str = "audit calls change consumers events failures icon.svg message messages overview process relays saga sagas style.css";
 
 async fn each_link_works_and_each_stored_text_stays_text<DB: TestDatabase>(fixture: Fixture<DB>) {
     let scene = Scene::with_markup(fixture).await;
@@ -44,7 +43,11 @@ async fn bad_parameters_name_their_cause<DB: TestDatabase>(fixture: Fixture<DB>)
     let site = Site::start(Console::new(&fixture.outbox)).await;
     for (link, status, text) in [
         ("nothing", 404, "no such page"),
-        ("overview?service=%3Cx%3E", 404, "&lt;x&gt;</code>; use one of"),
+        (
+            "overview?service=%3Cx%3E",
+            404,
+            "&lt;x&gt;</code>; use one of",
+        ),
         ("overview?window=3y", 400, "must be one of 15m, 1h"),
         ("message", 400, "is missing"),
         ("message?id=99999999999999999999", 400, "is invalid"),
@@ -78,7 +81,10 @@ async fn a_database_that_fails_is_a_problem_and_hides_no_other() {
     assert_eq!(overview.html.matches(">Critical<").count(), 2);
     assert!(!overview.html.contains("No problems"));
     let process = site.get("process?id=a").await;
-    process.check(200, &["Incomplete without away", "Incomplete without closed"]);
+    process.check(
+        200,
+        &["Incomplete without away", "Incomplete without closed"],
+    );
     site.get("messages?service=closed").await.check(503, &[]);
 }
 

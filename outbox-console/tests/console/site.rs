@@ -23,6 +23,14 @@ pub struct Page {
     pub html: String,
 }
 
+/// Returns the origin of the server.
+pub async fn serve(router: Router) -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let origin = format!("http://{}", listener.local_addr().unwrap());
+    tokio::spawn(axum::serve(listener, router).into_future());
+    origin
+}
+
 pub fn client() -> reqwest::Client {
     let builder = reqwest::Client::builder().no_proxy();
     (builder.redirect(reqwest::redirect::Policy::none()).build()).unwrap()
@@ -51,9 +59,7 @@ impl Site {
             }
         });
         let router = Router::new().nest_service("/tools/{role}/outbox", console.into_router());
-        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let origin = format!("http://{}", listener.local_addr().unwrap());
-        tokio::spawn(axum::serve(listener, router).into_future());
+        let origin = serve(router).await;
         Self { origin }
     }
 

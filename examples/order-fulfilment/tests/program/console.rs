@@ -18,7 +18,11 @@ fn one_command_serves_the_incident_and_leaves_no_files() {
     output.read_line(&mut url).unwrap();
     let (host, token) = url.trim()["http://".len()..].split_once('/').unwrap();
     let (mut server, mut page) = (TcpStream::connect(host).unwrap(), String::new());
-    write!(server, "GET /{token}failures HTTP/1.0\r\nHost: {host}\r\n\r\n").unwrap();
+    write!(
+        server,
+        "GET /{token}failures HTTP/1.0\r\nHost: {host}\r\n\r\n"
+    )
+    .unwrap();
     server.read_to_string(&mut page).unwrap();
     let interrupt = ["-c", "kill -INT $0", &program.id().to_string()];
     Command::new("sh").args(interrupt).status().unwrap();

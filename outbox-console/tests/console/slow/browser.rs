@@ -82,8 +82,10 @@ impl Browser {
 
     pub async fn emulate(&self, width: u32, scheme: &str) {
         let size = json!({"width": width, "height": 500, "deviceScaleFactor": 1, "mobile": false});
-        self.devtools("Emulation.setDeviceMetricsOverride", size).await;
-        self.devtools("Emulation.setScrollbarsHidden", json!({"hidden": true})).await;
+        self.devtools("Emulation.setDeviceMetricsOverride", size)
+            .await;
+        self.devtools("Emulation.setScrollbarsHidden", json!({"hidden": true}))
+            .await;
         let media = json!({"features": [{"name": "prefers-color-scheme", "value": scheme}]});
         self.devtools("Emulation.setEmulatedMedia", media).await;
     }
@@ -95,16 +97,24 @@ impl Browser {
     /// Evaluates an expression. The result is null while the page is replaced.
     pub async fn eval(&self, expression: &str) -> Value {
         let body = json!({"script": format!("return {expression}"), "args": []});
-        self.try_call("/execute/sync", body).await.unwrap_or_default()
+        self.try_call("/execute/sync", body)
+            .await
+            .unwrap_or_default()
     }
 
     pub async fn text(&self) -> String {
-        let text = self.eval("document.readyState == 'complete' && document.body.innerText").await;
+        let text = self
+            .eval("document.readyState == 'complete' && document.body.innerText")
+            .await;
         text.as_str().unwrap_or_default().to_owned()
     }
 
     pub async fn wait_for(&self, text: &str) {
-        eventually!(self.text().await.contains(text), "no {text:?} in {}", self.text().await);
+        eventually!(
+            self.text().await.contains(text),
+            "no {text:?} in {}",
+            self.text().await
+        );
     }
 
     pub async fn press(&self, keys: &str) {
@@ -140,6 +150,10 @@ impl Browser {
         let params = json!({"captureBeyondViewport": true});
         let image = self.devtools("Page.captureScreenshot", params).await;
         let image = BASE64_STANDARD.decode(image["data"].as_str().unwrap());
-        fs::write(Path::new(&folder).join(format!("{name}.png")), image.unwrap()).unwrap();
+        fs::write(
+            Path::new(&folder).join(format!("{name}.png")),
+            image.unwrap(),
+        )
+        .unwrap();
     }
 }

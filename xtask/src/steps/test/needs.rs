@@ -40,6 +40,16 @@ const JDK: Debian = Debian {
     is_installed: || command::find("javac").is_some(),
 };
 
+/// It depends on Chromium.
+const CHROMEDRIVER: Debian = Debian {
+    package: "chromium-driver",
+    is_installed: || {
+        command::find("chromedriver")
+            .and(command::find("chromium"))
+            .is_some()
+    },
+};
+
 /// What the build of Kafka's client needs.
 const BUILD_LIBRARIES: [Debian; 4] = [
     Debian {
@@ -134,6 +144,7 @@ impl Needs {
         needs.require(promtool.is_some(), "test(/^deploy::slow::/)");
         let variable = promtool.map(|file| ("OUTBOX_TEST_PROMTOOL", file));
         needs.environment.extend(variable);
+        needs.require(CHROMEDRIVER.find(policy, report)?, "test(chromium_)");
         for listed in &LISTED {
             needs.require(listed.find(workspace, policy, report)?, listed.tests);
             let (variable, path) = listed.variable;

@@ -2,6 +2,7 @@ mod brokers;
 mod children;
 mod commit;
 mod compile;
+mod console;
 mod failover;
 mod inbox;
 mod latency;
@@ -42,6 +43,7 @@ const ALL: &[Section] = sections! {
     "memory", "the memory of a relay", memory::run;
     "inbox", "handle messages and duplicates", inbox::run;
     "saga", "the steps of sagas", saga::run;
+    "console", "the pages of the web console on large tables", console::run;
     "sqlite", "commit, publish and handle on SQLite", sqlite::run;
     "publish", "publish a backlog to brokers", brokers::publish;
     "consume", "receive from brokers", brokers::consume;

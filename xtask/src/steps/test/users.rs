@@ -13,9 +13,10 @@ use crate::tidy::list_files;
 use crate::workspace::Workspace;
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-const PACKAGES: [&str; 5] = [
+const PACKAGES: [&str; 6] = [
     "outbox-macros",
     "outbox-runtime",
+    "outbox-console",
     "outbox-cli",
     "outbox-personal-data",
     "outbox-contracts",

@@ -19,8 +19,13 @@ async fn error_of(url: &str, options: BrokerOptions) -> String {
 }
 
 async fn error_of_broker(broker: &KafkaBroker) -> String {
-    let results = broker.publish(&[event("Happened", "1", 1)]).await;
-    let published = results[0].as_ref().unwrap_err().to_string();
+    let mut published;
+    // A call can run out of time before it sends anything. The relay then calls again.
+    eventually!({
+        let mut results = broker.publish(&[event("Happened", "1", 1)]).await;
+        published = results.remove(0).unwrap_err();
+        !matches!(published, outbox_runtime::broker::PublishError::Withheld)
+    });
     let subscribing = broker.subscribe(Subscription::new("group", ["Happened"]));
     let Err(subscribed) = subscribing.await else {
         panic!("nobody is let in");

@@ -36,21 +36,19 @@ pub(crate) struct ChangeArgs {
 
 impl ChangeArgs {
     pub(crate) fn note(&self) -> Result<Note> {
-        let user = || {
-            env::var("SUDO_USER")
-                .ok()
-                .or_else(|| whoami::username().ok())
-        };
-        let operator = self
-            .by
-            .clone()
-            .or_else(user)
-            .context("the system's user has no name; pass `--by NAME`")?;
+        let operator = operator_name(self.by.as_deref())?;
         Ok(Note::new(
             &operator,
             self.reason.as_deref().unwrap_or_default(),
         )?)
     }
+}
+
+/// The value of `--by`, or the system's user.
+pub(crate) fn operator_name(by: Option<&str>) -> Result<String> {
+    let user = || env::var("SUDO_USER").or_else(|_| whoami::username()).ok();
+    let name = by.map(str::to_owned).or_else(user);
+    name.context("the system's user has no name; pass `--by NAME`")
 }
 
 #[derive(clap::Args)]

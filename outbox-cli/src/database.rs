@@ -20,6 +20,7 @@ const UNSUPPORTED: &str = "unsupported database URL; use postgres://USER@HOST/DA
 const ENCODE: &str = "percent-encode the password: / as %2F, ? as %3F, # as %23, and % as %25";
 
 /// The database of one service. It is connected when it is first needed.
+#[derive(Clone)]
 pub(crate) struct Database {
     pub(crate) name: String,
     url: String,

@@ -56,6 +56,7 @@ Examples:
   outbox trace ORDER_ID               What happened to this order?
   outbox messages causes              Why do messages fail?
   outbox messages requeue 17 --service payment --reason \"fixed in 1.4\"
+  outbox console                      All of this in a browser
   outbox audit                        Who did what?
 
 Exit codes: 0 success, 1 something needs attention, 2 failure.";

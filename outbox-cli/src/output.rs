@@ -14,9 +14,9 @@ use anyhow::Result;
 use console::Term;
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 use outbox_runtime::inspect::Finding;
+pub(crate) use outbox_runtime::inspect::text::{count, duration, time};
 use outbox_runtime::inspect::text::{hide_passwords, visible};
 use serde::Serialize;
-use time::{OffsetDateTime, UtcOffset};
 
 pub(crate) use self::text::Text;
 
@@ -166,35 +166,6 @@ pub(crate) fn progress(doing: &'static str, total: Option<u64>) -> ProgressBar {
     bar.enable_steady_tick(Duration::from_millis(100));
     bar.with_message(doing)
         .with_finish(ProgressFinish::AndClear)
-}
-
-/// A time in UTC, as `--since` accepts it.
-pub(crate) fn time(at: OffsetDateTime) -> String {
-    let at = at.checked_to_offset(UtcOffset::UTC).unwrap_or(at);
-    format!(
-        "{}T{:02}:{:02}:{:02}Z",
-        at.date(),
-        at.hour(),
-        at.minute(),
-        at.second()
-    )
-}
-
-/// A duration with at most two units, such as "3h 20m".
-pub(crate) fn duration(duration: Duration) -> String {
-    match duration.as_secs() {
-        0 => format!("{}ms", duration.as_millis()),
-        s @ ..60 => format!("{s}s"),
-        s @ ..3_600 => format!("{}m {}s", s / 60, s % 60),
-        s @ ..86_400 => format!("{}h {}m", s / 3_600, s / 60 % 60),
-        s => format!("{}d {}h", s / 86_400, s / 3_600 % 24),
-    }
-}
-
-/// A number that was counted up to `ceiling`, such as "10,000+".
-pub(crate) fn count(number: u64, ceiling: u64) -> String {
-    let more = if number >= ceiling { "+" } else { "" };
-    format!("{}{more}", indicatif::HumanCount(number))
 }
 
 pub(crate) fn or_dash(value: Option<impl Display>) -> String {

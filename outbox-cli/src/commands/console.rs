@@ -56,7 +56,9 @@ impl Args {
         let access = match self.read_only {
             true => Access::view(),
             // An invalid name would otherwise fail at the first change.
-            false => Access::operate(Note::new(&operator_name(self.by.as_deref())?, "-")?.operator()),
+            false => {
+                Access::operate(Note::new(&operator_name(self.by.as_deref())?, "-")?.operator())
+            }
         };
         Ok(match self.show_payload {
             true => access,
@@ -67,7 +69,7 @@ impl Args {
 
 impl Report for Started<'_> {
     fn write(&self, text: &mut Text) {
-        text.line(self.url);
+        text.unwrapped(self.url);
         text.line("Open this URL in a browser. Ctrl-C stops the console.");
     }
 }

@@ -1,6 +1,8 @@
 mod audit;
 mod calls;
 mod check;
+#[cfg(feature = "console")]
+mod console;
 mod consumers;
 mod contracts;
 mod events;
@@ -33,6 +35,9 @@ pub(crate) enum Command {
     /// List pending, published and scheduled events, and show the relay's activity
     #[command(subcommand)]
     Events(events::Command),
+    /// Serve the web console for these databases
+    #[cfg(feature = "console")]
+    Console(console::Args),
     /// See why messages failed, and requeue or discard them
     #[command(subcommand)]
     Messages(messages::Command),
@@ -80,6 +85,8 @@ impl Command {
             Self::Status(args) => args.run(session).await,
             Self::Trace(args) => args.run(session).await,
             Self::Events(command) => command.run(session).await,
+            #[cfg(feature = "console")]
+            Self::Console(args) => args.run(session).await,
             Self::Messages(command) => command.run(session).await,
             Self::Sagas(command) => command.run(session).await,
             Self::Calls(command) => command.run(session).await,

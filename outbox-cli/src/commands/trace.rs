@@ -11,7 +11,9 @@ use time::{Date, UtcOffset};
 use super::messages::{self, shorten};
 use super::sagas::{status, timeouts};
 use crate::output::{Report, Severity, Text, or_dash, time};
-use crate::services::{MAY_BE_DUPLICATE, ServicesArgs, republish_command, severity, write_unreachable};
+use crate::services::{
+    MAY_BE_DUPLICATE, ServicesArgs, republish_command, severity, write_unreachable,
+};
 use crate::session::Session;
 
 /// Deeper steps have the same indent, so that the tree fits 80 columns.
@@ -205,6 +207,14 @@ fn advice(trace: &Trace, problem: &TraceProblem) -> Vec<String> {
             advice
         }
         ProblemKind::OverdueSaga { saga, id } => vec![command("sagas show", &[saga, id], &service)],
+        ProblemKind::Paused { consumer } => {
+            let resume = command(
+                "consumers resume",
+                &[consumer],
+                &format!("{service} --dry-run"),
+            );
+            vec![format!("See who paused it, and why: {resume}")]
+        }
         ProblemKind::NotPublished => vec![format!(
             "Check the relay and the broker: outbox status {service}"
         )],
@@ -219,7 +229,10 @@ fn parked_advice(message: &ParkedMessage, service: &str) -> Vec<String> {
     }
     if message.waits_behind.is_none() {
         let service = option("--service", service);
-        lines.push(format!("Details: outbox messages show {} {service}", message.id));
+        lines.push(format!(
+            "Details: outbox messages show {} {service}",
+            message.id
+        ));
     }
     lines.extend(messages::advice(step, &message.id.to_string(), service));
     lines.extend((message.next_attempt_at).map(|at| format!("Next attempt: {}", time(at))));
@@ -234,6 +247,12 @@ fn republish(repair: &Repair) -> String {
         options.extend(types.map(|name| option("--event-type", name)));
     }
     options.push(format!("--from {first} --to {last}"));
-    let Repair { producer, service, group, consumer, .. } = repair;
+    let Repair {
+        producer,
+        service,
+        group,
+        consumer,
+        ..
+    } = repair;
     republish_command(producer, service, group, consumer, &options.join(" "))
 }

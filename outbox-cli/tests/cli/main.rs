@@ -7,20 +7,22 @@
 )]
 
 mod command;
+#[cfg(feature = "console")]
+mod console;
 mod contracts;
 mod deploy;
 mod errors;
 mod find;
 mod flow;
+mod hints;
+mod input;
 mod large_tables;
 mod messages;
 mod order;
+mod passwords;
 mod pause;
 #[cfg(all(feature = "monitoring", feature = "nats"))]
 mod relay;
-mod hints;
-mod input;
-mod passwords;
 mod released;
 mod repairs;
 mod replay;

@@ -1,6 +1,6 @@
 use maud::{Markup, html};
 use outbox_runtime::dead_letters::Note;
-use outbox_runtime::operations::{Mode, PauseReport};
+use outbox_runtime::operations::{Mode, Pause, PauseReport};
 
 use super::progress::Progress;
 use super::{Change, Plan};
@@ -30,7 +30,10 @@ impl PauseConsumer {
     }
 
     fn describe(&self, report: &PauseReport) -> Markup {
+        let is_confirmed = report.paused.as_ref().is_some_and(Pause::is_confirmed);
         let effect = match (self.pauses, report.changed) {
+            (true, _) if !report.dry_run && !is_confirmed => "has not stopped in all instances.",
+            (true, true) if !report.dry_run => "has stopped in all instances.",
             (true, true) => {
                 "pauses on all instances. Its messages wait in order, and other consumers continue."
             }
@@ -39,7 +42,7 @@ impl PauseConsumer {
             (false, false) => "is not paused.",
         };
         html! {
-            p { strong { (report.consumer) } " " (effect) " It has " (status_count(report.waiting)) " waiting message(s)." }
+            p { strong { (report.consumer) } " " (effect) " It has " (status_count(report.waiting)) " parked message(s)." }
             @for warning in &report.warnings { (notice(Tone::Warn, with_code(warning))) }
         }
     }

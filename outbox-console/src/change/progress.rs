@@ -106,7 +106,7 @@ fn outcome(result: &Result<Markup>, back: &Link) -> Markup {
     html! {
         div {
             @match result {
-                Ok(description) => (parts::card("Done", description)),
+                Ok(description) => (parts::card("Result", description)),
                 Err(failure) => (parts::failure(failure)),
             }
             a.button href=(back) autofocus { "See the effect" }

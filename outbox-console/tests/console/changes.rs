@@ -77,8 +77,17 @@ async fn sagas_calls_and_consumers_change_with_a_note<DB: TestDatabase>(fixture:
 
     for (action, state) in [("pause", ">paused<"), ("resume", ">running<")] {
         let link = scene.change(&format!("action={action}&consumer=trip.hotel"));
-        site.confirm(&link).await.check(200, &["Done"]);
+        site.confirm(&link).await.check(200, &["Result"]);
         site.get("consumers").await.check(200, &[state]);
+        if action == "pause" {
+            scene.commit("b").await;
+            eventually!(
+                site.get("process?id=b")
+                    .await
+                    .html
+                    .contains("an operator has paused")
+            );
+        }
         assert!(!site.get(&link).await.html.contains("method=\"post\""));
     }
     let sql = "SELECT count(*) FROM outbox_operator_note WHERE operator = 'ada'";

@@ -124,14 +124,18 @@ impl<DB: TestDatabase> Scene<DB> {
         scene
     }
 
-    /// The trip is also the correlation id.
     pub async fn book(&self, trip: &str) {
+        self.commit(trip).await;
+        self.app.handle_all().await.unwrap();
+    }
+
+    /// The trip is also the correlation id.
+    pub async fn commit(&self, trip: &str) {
         let context = MessageContext::new().correlation_id(trip);
         let mut uow = self.fixture.outbox.begin(context).await.unwrap();
         let (trip, card) = (trip.to_owned(), SECRET.to_owned());
         uow.raise(TripBooked { trip, card }).unwrap();
         uow.commit().await.unwrap();
-        self.app.handle_all().await.unwrap();
     }
 
     /// The link to a change of this service.

@@ -16,8 +16,8 @@ use super::dead_letters::{
 };
 use super::external_calls::{ExternalCallsError, Settlement, SettlementReport, UnsettledCall};
 use super::incidents::{IncidentError, IncidentKind, Resolution, Resolved};
-use super::inspect::{ActivityPoint, EventCursor, EventFilter, EventPage};
 pub use super::inspect::Pause;
+use super::inspect::{ActivityPoint, EventCursor, EventFilter, EventPage};
 use super::inspect::{DatabaseCheck, KnownNames, Services, Status};
 pub use super::mode::Mode;
 use super::note::Note;

@@ -10,12 +10,12 @@ use super::dead_letters::{Page, ParkedFilter, ParkedState};
 use super::inspect::{EventSearch, FoundEvents};
 use super::sagas::SagaDetails;
 use crate::domain::{Message, Shard};
-use crate::store::{
-    Backend, CallRow, Claim, Error, FlowEvent, LogContent, LogRequest, Probe, Receipt, ShardSet,
-    Subscription,
-};
 #[cfg(feature = "contracts")]
-use crate::store::{ConsumerList, payloads::StoredPayload};
+use crate::store::payloads::StoredPayload;
+use crate::store::{
+    Backend, CallRow, Claim, ConsumerList, Error, FlowEvent, LogContent, LogRequest, Probe,
+    Receipt, ShardSet, Subscription,
+};
 use crate::unit_of_work::Outbox;
 
 const READING_INBOX: &str = "reading the consumer's inbox";
@@ -73,7 +73,6 @@ pub(crate) trait Reader: Debug + Send + Sync {
     async fn waits_for_gap(&self, consumer: &str) -> Result<bool, Error>;
     /// Which of these messages the consumer has handled or parked.
     async fn received(&self, consumer: &str, ids: &[Uuid]) -> Result<Received, Error>;
-    #[cfg(feature = "contracts")]
     async fn consumer_list(&self) -> Result<ConsumerList>;
     #[cfg(feature = "contracts")]
     async fn payload_page(&self, table: &str, before: i64) -> Result<Vec<StoredPayload>>;
@@ -229,7 +228,6 @@ impl<DB: Backend> Reader for Outbox<DB> {
         Ok(received)
     }
 
-    #[cfg(feature = "contracts")]
     async fn consumer_list(&self) -> Result<ConsumerList> {
         read!(self, consumer_list())
     }

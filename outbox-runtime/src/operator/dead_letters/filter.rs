@@ -1,5 +1,7 @@
 use std::time::Duration;
 
+use time::OffsetDateTime;
+
 use super::error::DeadLetterError;
 use crate::domain::MessageId;
 use crate::store::{CauseId, Criteria, ParkedState, RELAY};
@@ -124,6 +126,12 @@ impl ParkedFilter {
     /// Messages whose last error has this fingerprint, see [`DeadLetters::causes`](super::DeadLetters::causes).
     pub fn cause_id(mut self, id: CauseId) -> Self {
         self.criteria.cause_id = Some(id);
+        self
+    }
+
+    /// Leaves out messages that were parked or became dead after the [time of a preview](super::Preview::as_of).
+    pub const fn as_of(mut self, time: OffsetDateTime) -> Self {
+        self.criteria.as_of = Some(time);
         self
     }
 

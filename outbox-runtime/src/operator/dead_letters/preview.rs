@@ -1,4 +1,5 @@
 use serde::Serialize;
+use time::OffsetDateTime;
 
 use super::error::{DeadLetterError, READING};
 use super::messages::{DeadLetters, MAX_COUNT};
@@ -25,6 +26,10 @@ pub struct Preview {
     /// The selection for the real run. A filter leaves out messages that are parked or become dead after the preview.
     #[serde(skip)]
     pub selection: Selection,
+    /// For a filter, the database's time of the preview. With [`as_of`](super::ParkedFilter::as_of), another process
+    /// can make the same selection.
+    #[serde(skip)]
+    pub as_of: Option<OffsetDateTime>,
 }
 
 impl<DB: Backend> DeadLetters<DB> {
@@ -67,6 +72,7 @@ impl<DB: Backend> DeadLetters<DB> {
             selected,
             is_partial,
             sample,
+            as_of: selection.filter.criteria.as_of,
             selection,
         })
     }

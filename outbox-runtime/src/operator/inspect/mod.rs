@@ -8,8 +8,8 @@ mod check;
 mod consumers;
 mod events;
 mod finding;
-mod pause;
 mod known_names;
+mod pause;
 mod services;
 mod status;
 mod status_findings;
@@ -22,9 +22,9 @@ pub use consumers::{ConsumerStatus, HandlerState, HandlerStatus, ParkedCounts};
 pub use events::{EventCursor, EventFilter, EventPage, EventSummary, SearchLimit};
 pub(super) use events::{EventSearch, FoundEvents};
 pub use finding::Finding;
+pub use known_names::{KnownNames, NameKind};
 pub use pause::Pause;
 pub(super) use pause::{ignored_warning, older_releases};
-pub use known_names::{KnownNames, NameKind};
 pub use services::{
     ConsumerTotals, DeliveryState, EventDelivery, EventTotals, FoundBy, MissingEvent, ProblemKind,
     PublishState, Reconciliation, Repair, ServiceError, Services, Trace, TraceProblem, TraceStep,

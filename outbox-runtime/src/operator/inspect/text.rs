@@ -2,12 +2,14 @@
 
 mod passwords;
 mod shell;
+mod values;
 
 use std::borrow::Cow;
 use std::fmt::Write as _;
 
 pub use self::passwords::hide_passwords;
 pub use self::shell::{command, option, quote};
+pub use self::values::{count, duration, time};
 
 /// Whether a character has no glyph, or changes how other characters are shown.
 ///
@@ -64,6 +66,11 @@ pub fn shorten(text: &str, max_chars: usize) -> String {
         text.chars().skip(length - end),
     );
     start.chain(['…']).chain(end).collect()
+}
+
+/// An error with its causes, without passwords and without the values that a database or a decoder has rejected.
+pub fn of_error(error: &(dyn std::error::Error + 'static)) -> String {
+    hide_passwords(&crate::error::error_text::with_causes(error)).into_owned()
 }
 
 /// Returns the known names that differ least from `name`: at most three, and only plausible misspellings.

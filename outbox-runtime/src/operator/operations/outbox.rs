@@ -7,11 +7,17 @@ use std::time::Duration;
 use async_trait::async_trait;
 use time::OffsetDateTime;
 
+use super::Operations;
+use crate::broker::{Publisher, Routing};
+use crate::error::options_error::OptionsError;
+use crate::health::HealthHandle;
 use crate::operator::dead_letters::{
     AuditEntry, Causes, DeadLetterError, OperatorAction, Page, ParkedDetails, ParkedFilter,
     ParkedId, ParkedMessage, Preview, Run, Selection, Totals,
 };
-use crate::operator::external_calls::{ExternalCallsError, Settlement, SettlementReport, UnsettledCall};
+use crate::operator::external_calls::{
+    ExternalCallsError, Settlement, SettlementReport, UnsettledCall,
+};
 use crate::operator::incidents::{IncidentError, IncidentKind, Resolution, Resolved};
 use crate::operator::inspect::{ActivityPoint, EventCursor, EventFilter, EventPage};
 use crate::operator::inspect::{DatabaseCheck, KnownNames, Status, supports_operators};
@@ -24,10 +30,6 @@ use crate::operator::republish::{RepublishError, RepublishRequest, Republished};
 use crate::operator::sagas::{SagaAction, SagaDetails, SagaReport, SagaSummary, SagasError};
 #[cfg(feature = "sequences")]
 use crate::operator::sequences::{SequencesError, StreamChange, StreamFilter, StreamSummary};
-use super::Operations;
-use crate::broker::{Publisher, Routing};
-use crate::error::options_error::OptionsError;
-use crate::health::HealthHandle;
 use crate::relay::RelayOptions;
 use crate::retention::{Cleaner, Removed, Retention};
 use crate::store::{Backend, Error, Migration, SagaFilter};

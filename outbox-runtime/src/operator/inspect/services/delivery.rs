@@ -68,6 +68,9 @@ pub struct EventDelivery {
     pub at: Option<OffsetDateTime>,
     /// Whether the consumer may have skipped it as a duplicate. Only a program with the handler can compute its key.
     pub may_be_duplicate: bool,
+    /// Whether it is parked, and an operator has paused the consumer.
+    #[serde(skip)]
+    pub(super) is_paused: bool,
     /// The parked or discarded message.
     pub parked: Option<ParkedMessage>,
     /// The external calls for the event.
@@ -245,6 +248,7 @@ impl<'a> Inbox<'a> {
             state,
             at: None,
             may_be_duplicate: false,
+            is_paused: false,
             parked: None,
             calls: Vec::new(),
         }

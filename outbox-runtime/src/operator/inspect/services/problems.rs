@@ -1,13 +1,13 @@
 //! Decides what is stuck in a trace.
 
 use std::collections::BTreeSet;
-use std::time::Duration;
 
 use serde::Serialize;
 
 use super::delivery::{DeliveryState, EventDelivery, PublishState};
 use super::repairs::Repair;
 use super::trace::{Trace, TraceStep};
+use crate::operator::inspect::text::duration;
 use crate::store::{CallState, ParkedMessage, ParkedState};
 
 /// A place where a business process is stuck, from [`Trace::problems`].
@@ -39,6 +39,11 @@ pub enum ProblemKind {
     Parked(ParkedMessage),
     /// The step's message is parked, but the trace lacks the details. List the parked messages with its id.
     ParkedUnlisted,
+    /// The message waits, because an operator has paused its consumer.
+    Paused {
+        /// The consumer's name.
+        consumer: String,
+    },
     /// The event waits for a relay after the grace period.
     NotPublished,
     /// An external call may have had its effect. Settle it; a requeue does not help.
@@ -145,7 +150,7 @@ impl EventDelivery {
             (DeliveryState::Handled, _) => {
                 // The clocks of two databases can differ.
                 let delay = self.at.and_then(|at| (at - step.at).try_into().ok());
-                return format!("handled after {}", rounded(delay.unwrap_or_default()));
+                return format!("handled after {}", duration(delay.unwrap_or_default()));
             }
             (_, Some(message)) => {
                 return format!("{}, message {}", message.state.as_str(), message.id);
@@ -181,6 +186,12 @@ fn delivery_problem(step: &TraceStep, delivery: &EventDelivery) -> Option<(Strin
         let summary = format!("{subject}: the result of {} is unknown.", call.name);
         return Some((summary, ProblemKind::UnknownCall { id: call.id }));
     }
+    let is_dead = |message: &ParkedMessage| message.state == ParkedState::Dead;
+    if delivery.is_paused && !delivery.parked.as_ref().is_some_and(is_dead) {
+        let summary = format!("{subject} waits, because an operator has paused the consumer.");
+        let consumer = delivery.consumer.clone();
+        return Some((summary, ProblemKind::Paused { consumer }));
+    }
     match (&delivery.parked, delivery.state) {
         (Some(message), _) => parked_problem(&subject, message),
         (None, DeliveryState::Parked) => Some(unlisted_problem(&subject)),
@@ -211,19 +222,4 @@ fn parked_problem(subject: &str, message: &ParkedMessage) -> Option<(String, Pro
     };
     let kind = ProblemKind::Parked(message.clone());
     Some((format!("{subject} {state}."), kind))
-}
-
-/// A delay in its largest unit and the next one, such as "3h 20m".
-fn rounded(delay: Duration) -> String {
-    const UNITS: [(u64, &str); 4] = [(86_400, "d"), (3_600, "h"), (60, "m"), (1, "s")];
-    let seconds = delay.as_secs();
-    let mut units = UNITS.into_iter().skip_while(|&(size, _)| seconds < size);
-    match (units.next(), units.next()) {
-        (Some((large, name)), Some((small, next))) => {
-            let rest = seconds % large / small;
-            format!("{}{name} {rest}{next}", seconds / large)
-        }
-        (Some(_), None) => format!("{seconds}s"),
-        _ => format!("{}ms", delay.as_millis()),
-    }
 }

@@ -332,6 +332,7 @@ impl<'a> Tracer<'a> {
                 step.service = Some(inbox.database.name.clone());
             }
         }
+        let list = inbox.database.read(|reader| reader.consumer_list()).await?;
         for (&id, step) in &mut self.steps {
             for mut delivery in inbox.received(id) {
                 let consumer = &delivery.consumer;
@@ -341,6 +342,8 @@ impl<'a> Tracer<'a> {
                         && one.consumer.as_ref() == Some(consumer)
                         && (one.state == ParkedState::Discarded) == is_discarded
                 });
+                delivery.is_paused = delivery.state == DeliveryState::Parked
+                    && list.pause_of(list.names.stored(consumer)).is_some();
                 delivery.parked = message.cloned();
                 delivery.calls = calls
                     .iter()

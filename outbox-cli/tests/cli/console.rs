@@ -1,0 +1,51 @@
+//! `outbox console`. The tests of `outbox-console` cover its pages.
+
+use std::process::Stdio;
+
+use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
+use tokio::net::TcpStream;
+
+use crate::command::command;
+
+async fn get(url: &str, page: &str) -> String {
+    let (host, token) = url["http://".len()..].split_once('/').unwrap();
+    let (mut server, mut response) = (TcpStream::connect(host).await.unwrap(), String::new());
+    let request = format!("GET /{token}{page} HTTP/1.0\r\nHost: {host}\r\n\r\n");
+    server.write_all(request.as_bytes()).await.unwrap();
+    server.read_to_string(&mut response).await.unwrap();
+    response
+}
+
+#[tokio::test]
+async fn the_flags_set_the_access_and_a_missing_database_is_a_problem() {
+    let (fixture, folder) = (outbox_tests::sqlite().await, tempfile::tempdir().unwrap());
+    let parked = "INSERT INTO outbox_parked_lane (consumer, lane, waits_for) VALUES ('mail', 'a', 'operator');
+        INSERT INTO outbox_parked_message (consumer, lane, message_id, event_type, schema_version, occurred_at, payload)
+        VALUES ('mail', 'a', randomblob(16), 'Sent', 1, 0, '\"card-4711\"')";
+    fixture.run_sql(parked).await;
+    let missing = folder.path().join("missing.db");
+    let databases = format!("shop={} other=sqlite://{}", fixture.url, missing.display());
+    for (flags, may_change, sees_payload) in [
+        ("--by ada", true, false),
+        ("--read-only --show-payload", false, true),
+    ] {
+        let mut console = command(&databases, &format!("console {flags}"));
+        let mut console = console.stdout(Stdio::piped()).spawn().unwrap();
+        let mut lines = BufReader::new(console.stdout.take().unwrap()).lines();
+        let url = lines.next_line().await.unwrap().unwrap();
+        let overview = get(&url, "overview").await;
+        assert!(
+            overview.contains("check the path of the file"),
+            "{overview}"
+        );
+        assert!(overview.contains("<h2>shop</h2><dl"), "{overview}");
+        let message = get(&url, "message?id=1").await;
+        assert_eq!(message.contains("card-4711"), sees_payload, "{message}");
+        let change = get(&url, "change?service=shop&action=discard&id=1").await;
+        assert_eq!(
+            change.contains("with your name, ada"),
+            may_change,
+            "{change}"
+        );
+    }
+}

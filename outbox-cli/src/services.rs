@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use anyhow::Result;
 use futures_util::future::join_all;
-pub(crate) use outbox_runtime::inspect::text::quote;
 use outbox_runtime::inspect::text::{command, option};
 use outbox_runtime::inspect::{Services, UnreachableService};
 

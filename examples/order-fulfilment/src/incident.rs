@@ -51,8 +51,8 @@ impl Incident {
 
     /// Starts the services in an empty folder, and returns when the orders are stuck.
     pub async fn stage(folder: &Path) -> anyhow::Result<Self> {
-        let server = PaymentServer::bind("127.0.0.1:0", &folder.join("payments.jsonl"), i64::MAX);
-        let server = server.await?;
+        let book = folder.join("payments.jsonl");
+        let server = PaymentServer::bind("127.0.0.1:0", &book, i64::MAX).await?;
         let payments = PaymentClient::new(server.address()?.to_string());
         let mut payment_server = JoinSet::new();
         payment_server.spawn(server.run());

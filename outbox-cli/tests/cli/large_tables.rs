@@ -67,6 +67,7 @@ async fn no_page_skips_a_message_that_was_parked_together_with_another<DB: TestD
 async fn only_the_dry_run_of_a_bounded_filter_ends_early<DB: TestDatabase>(fixture: Fixture<DB>) {
     fixture.run_sql(&events::<DB>(1_001)).await;
     park(&fixture, "mail", "true").await;
+    fixture.run_sql("ANALYZE").await;
     let (outbox, filter) = (fixture.outbox.operations(), ParkedFilter::new().bounded());
     let (action, mut ignore) = (OperatorAction::Requeue, |_| {});
     let plan = outbox.change_messages(action, filter.clone().into(), Mode::DryRun, &mut ignore);

@@ -1,5 +1,7 @@
 use maud::{Markup, html};
-use outbox_runtime::dead_letters::{MAX_COUNT, Note, OperatorAction, Outcome, Selection, Totals};
+use outbox_runtime::dead_letters::{
+    MAX_COUNT, Note, OperatorAction, Outcome, ParkedId, Selection, Totals,
+};
 use outbox_runtime::operations::Mode;
 use time::OffsetDateTime;
 
@@ -35,7 +37,7 @@ impl ChangeMessages {
         let as_of = params.parse("as_of")?;
         let as_of = as_of.and_then(|nanos| OffsetDateTime::from_unix_timestamp_nanos(nanos).ok());
         let (selection, is_planned) = match (params.get("id"), as_of) {
-            (Some(_), _) => (Selection::from_iter([params.parse_required("id")?]), true),
+            (Some(_), _) => (params.parse_required::<ParkedId>("id")?.into(), true),
             (None, Some(time)) => (filter(params)?.as_of(time).into(), true),
             (None, None) => (filter(params)?.into(), false),
         };

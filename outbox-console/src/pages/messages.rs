@@ -4,7 +4,7 @@ use outbox_runtime::dead_letters::{ParkedFilter, ParkedMessage, ParkedState};
 use super::ROWS;
 use crate::failure::Result;
 use crate::html::layout::View;
-use crate::html::parts::{self, action, table};
+use crate::html::parts::{self, Tone, action, table};
 use crate::html::values::{
     consumer, count, message_link, or_dash, parked_state, process, short, time,
 };

@@ -163,7 +163,7 @@ async fn a_misspelt_name_gets_a_warning_and_the_same_result<DB: TestDatabase>(
             0,
             "`OrderPlaced`?",
         ),
-        ("sagas show fulfil1ment 1", 2, "`fulfilment`?"),
+        ("sagas show fulfilments 1", 2, "`fulfilment`?"),
         ("status --service shpo", 2, "`shop`?"),
     ] {
         outbox(url, arguments).await.check(code, &[nearest]);

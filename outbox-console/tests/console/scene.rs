@@ -58,6 +58,7 @@ async fn hotel_booked<DB: Backend>(
     uow.raise(TripCancelled { trip })
 }
 
+/// It also tests that a crate can have a saga although its dependency has one.
 #[saga(id = String, events(TripCancelled))]
 struct Trip {
     card: String,

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use proc_macro2::{TokenStream, TokenTree};
 use quote::{ToTokens, quote, quote_spanned};
-use syn::Ident;
 use syn::spanned::Spanned;
+use syn::{Ident, Type};
 
 use crate::item::{checked, error_span, unraw};
 use crate::output::register;
@@ -22,7 +22,10 @@ pub(super) fn expand(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
     let constants = constants(saga, runtime);
     let registration = registration(saga, attribute);
     let timeouts = saga.timeouts.iter().map(|timeout| &timeout.method);
-    let events = saga.events.iter().map(|event| on_event(event, attribute));
+    let events = saga
+        .events
+        .iter()
+        .map(|event| on_event(ty, event, attribute));
     let handlers = saga
         .events
         .iter()
@@ -39,8 +42,9 @@ pub(super) fn expand(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
         const _: () = {
             type __State = #state;
 
+            // An `impl` for `__State` would conflict with those of all sagas in dependent crates.
             #[automatically_derived]
-            impl #runtime::Saga for __State {
+            impl #runtime::Saga for #ty where __State: #runtime::SagaState {
                 const REGISTRATION: #runtime::SagaRegistration = #registration;
                 const TIMEOUTS: &'static [#runtime::TimeoutMethod<Self>] =
                     &[#(|__state, __saga| Self::#timeouts(__state, __saga)),*];
@@ -138,7 +142,7 @@ fn registration(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
     }
 }
 
-fn on_event(event: &Event, attribute: &SagaAttribute) -> TokenStream {
+fn on_event(saga: &Type, event: &Event, attribute: &SagaAttribute) -> TokenStream {
     let ty = &event.ty;
     let span = error_span(ty.span());
     let runtime = &attribute.runtime.at(span);
@@ -156,7 +160,7 @@ fn on_event(event: &Event, attribute: &SagaAttribute) -> TokenStream {
     let correlate = correlate(event, attribute.correlate.clone(), runtime);
     quote_spanned! {span=>
         #[automatically_derived]
-        impl #runtime::On<#ty> for __State {
+        impl #runtime::On<#ty> for #saga where __State: #runtime::SagaState {
             const METHOD: ::core::option::Option<#runtime::Method<Self, #ty>> = #method;
             const AFTER_END: ::core::option::Option<#runtime::AfterEndMethod<Self, #ty>> = #after_end;
             #correlate

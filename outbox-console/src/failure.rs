@@ -19,7 +19,7 @@ impl Failure {
     pub(crate) fn new(status: StatusCode, message: impl Into<String>) -> Self {
         Self {
             status,
-            message: message.into(),
+            message: text::hide_passwords(&message.into()).into_owned(),
         }
     }
 

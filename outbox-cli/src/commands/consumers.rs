@@ -1,11 +1,13 @@
 mod pause;
 
 use anyhow::{Context, Result, ensure};
+use outbox_runtime::inspect::text::option;
 use outbox_runtime::inspect::{ConsumerStatus, HandlerState, HandlerStatus, Status};
 use serde::Serialize;
 
 use crate::args::ChangeArgs;
 use crate::database::Database;
+use crate::names::did_you_mean;
 use crate::output::{Report, Severity, Text, count, duration, time};
 use crate::session::Session;
 
@@ -74,15 +76,16 @@ impl ForgetArgs {
     async fn forget(&self, session: &Session) -> Result<Severity> {
         let outbox = session.one().await?;
         let (consumer, service) = (&self.consumer, outbox.service());
-        let list = format!("see `outbox consumers list --service {service}`");
+        let list = format!(
+            "see `outbox consumers list {}`",
+            option("--service", service)
+        );
         let nothing = format!("all handlers of `{consumer}` are running or already ended; {list}");
-        let mut found = outbox
-            .status()
-            .await?
-            .consumers
-            .into_iter()
-            .find(|one| one.name == *consumer)
-            .with_context(|| format!("unknown consumer `{consumer}`; {list}"))?;
+        let all = outbox.status().await?.consumers;
+        let near = did_you_mean(consumer, all.iter().map(|one| one.name.as_str()));
+        let found = all.into_iter().find(|one| one.name == *consumer);
+        let mut found =
+            found.with_context(|| format!("unknown consumer `{consumer}`; {list}{near}"))?;
         found.handlers.retain(|one| one.state.can_be_ended());
         ensure!(!found.handlers.is_empty(), nothing);
         let mut report = Forgotten {
@@ -144,8 +147,8 @@ impl Report for List<'_> {
         {
             text.line("Messages wait for missing handlers. Start their program. If a handler was removed on purpose:");
             text.line(format!(
-                "  outbox consumers forget CONSUMER --service {} --dry-run",
-                self.service
+                "  outbox consumers forget CONSUMER {} --dry-run",
+                option("--service", self.service)
             ));
         }
     }
@@ -160,7 +163,7 @@ impl Report for Forgotten<'_> {
         let parked = count(self.parked, Status::MAX_COUNTED);
         text.line(match self.dry_run {
             true => format!("It has {parked} parked message(s). Those that wait for these handlers become dead letters."),
-            false => format!("Next: outbox messages causes --service {service}"),
+            false => format!("Next: outbox messages causes {}", option("--service", service)),
         });
         if self.is_paused {
             text.line("It is paused, so its messages wait until `outbox consumers resume`.");

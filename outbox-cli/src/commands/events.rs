@@ -3,7 +3,7 @@ use std::time::Duration;
 use anyhow::Result;
 use outbox_runtime::inspect::text::{command, option};
 use outbox_runtime::inspect::{
-    ActivityPoint, EventCursor, EventFilter, EventPage, EventSummary, PublishState,
+    ActivityPoint, EventCursor, EventFilter, EventPage, EventSummary, NameKind, PublishState,
 };
 use serde::Serialize;
 
@@ -65,7 +65,14 @@ struct Activity {
 impl Command {
     pub(super) async fn run(self, session: &Session) -> Result<Severity> {
         match self {
-            Self::List(args) => session.print(&session.each(|one| args.list(one)).await?),
+            Self::List(args) => {
+                let lists = session.each(|one| args.list(one)).await?;
+                if lists.reports().all(|(_, list)| list.page.events.is_empty()) {
+                    let name = (NameKind::EventType, args.event_type.as_deref());
+                    session.warn_if_unknown(&[name]).await;
+                }
+                session.print(&lists)
+            }
             Self::Activity { window, points } => {
                 let activity = session.each(|database| activity(database, window, points));
                 session.print(&activity.await?)

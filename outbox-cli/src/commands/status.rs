@@ -16,10 +16,8 @@ use crate::session::Session;
 #[derive(clap::Args)]
 #[command(after_help = "Exit codes:
   0  no problems
-  1  dead, failing or stalled messages, unknown calls, overdue sagas, missing or paused consumers, degraded or
-     crashed instances, more than --max-unread messages at the broker
-  2  a database or the broker can't be queried; events are pending without a relay, or longer than --max-age;
-     an incident is open")]
+  1  dead, failing or stalled messages, unknown calls, overdue sagas, missing or paused consumers, degraded or crashed instances, more than --max-unread messages at the broker
+  2  a database or the broker can't be queried; events are pending without a relay, or longer than --max-age; an incident is open")]
 pub(crate) struct Args {
     /// Repeat until Ctrl-C
     #[arg(short, long)]

@@ -147,6 +147,6 @@ fn advice(step: NextStep, message: &ParkedMessage) -> &'static str {
         }
         NextStep::Retrying => "It is retried without an operator.",
         _ if message.state == ParkedState::Discarded => "It is not tried again.",
-        _ => "It is tried next.",
+        _ => "It is tried next, unless its consumer is paused.",
     }
 }

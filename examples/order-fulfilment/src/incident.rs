@@ -72,8 +72,8 @@ impl Incident {
         execute(&inventory, include_str!("../sql/incident/stocktaking.sql")).await?;
         execute(&payment, include_str!("../sql/incident/frozen_account.sql")).await?;
         OrderPlacer::new(0).place_all(&ordering, &orders).await?;
-        wait_for_dead_letters(&inventory, 3).await?;
-        wait_for_dead_letters(&payment, 1).await?;
+        wait_for_dead_letters(&inventory, "stocktaking", 3).await?;
+        wait_for_dead_letters(&payment, "fraud check", 1).await?;
         for outbox in [&inventory, &payment] {
             execute(outbox, include_str!("../sql/incident/end.sql")).await?;
         }
@@ -127,11 +127,11 @@ async fn run(
     broker: &InProcessBroker,
     payments: &PaymentClient,
 ) -> anyhow::Result<RunningApp> {
-    // Short delays, so that the incident is ready soon.
+    // A service would retry for a day.
     let delay = Duration::from_millis(200);
     let consuming = ConsumerOptions::new()
         .backoff(Backoff::new(delay / 2, delay))
-        .retry(RetryPolicy::new().permanent_attempts(3))
+        .retry(RetryPolicy::new().max_attempts(6))
         .poll_interval(delay);
     let app = App::new(outbox.clone())
         .broker(broker.clone())
@@ -157,8 +157,12 @@ async fn execute(outbox: &Outbox<Sqlite>, sql: &'static str) -> anyhow::Result<(
     Ok(())
 }
 
-async fn wait_for_dead_letters(outbox: &Outbox<Sqlite>, expected: usize) -> anyhow::Result<()> {
-    let (deadline, dead) = (Instant::now() + TIMEOUT, ParkedFilter::new());
+async fn wait_for_dead_letters(
+    outbox: &Outbox<Sqlite>,
+    cause: &str,
+    expected: usize,
+) -> anyhow::Result<()> {
+    let (deadline, dead) = (Instant::now() + TIMEOUT, ParkedFilter::new().cause(cause));
     while outbox
         .dead_letters()
         .list(&dead, None, 10)

@@ -38,3 +38,28 @@ mod shop;
 pub use context::BoundedContext;
 pub use ids::{CustomerId, OrderId, Sku};
 pub use shop::{Limits, ShopDb};
+
+/// Another crate can have its own saga beside [`ordering::Fulfilment`].
+///
+/// ```
+/// use order_fulfilment::OrderId;
+/// use order_fulfilment::ordering::{Fulfilment, OrderPlaced};
+/// use outbox_runtime::prelude::*;
+/// use outbox_runtime::saga::Saga;
+///
+/// #[saga(id = OrderId)]
+/// struct Reminder {}
+///
+/// #[saga(consumer = "reminder", correlate = order_id)]
+/// impl Reminder {
+///     fn placed(_: &OrderPlaced, _: &mut SagaContext<Self>) -> Self {
+///         Self {}
+///     }
+/// }
+///
+/// fn main() {
+///     assert_ne!(Reminder::REGISTRATION.name, Fulfilment::REGISTRATION.name);
+/// }
+/// ```
+#[cfg(doctest)]
+struct SagasInTwoCrates;

@@ -70,7 +70,7 @@ async fn sagas_calls_and_consumers_change_with_a_note<DB: TestDatabase>(fixture:
         .post(&call, &[("checked", &checked), ("reason", "found")])
         .await;
     done.check(200, &["1 message(s) continue"]);
-    scene.app.handle_all().await.unwrap();
+    eventually!(scene.app.published::<TripCancelled>().unwrap().len() == 2);
     let events = scene.app.published::<TripCancelled>().unwrap();
     let trips = Vec::from_iter(events.iter().map(|event| event.trip.as_str()));
     assert_eq!(trips, ["a", "room\u{200b} 7"]);

@@ -35,7 +35,7 @@ async fn each_link_works_and_each_stored_text_stays_text<DB: TestDatabase>(fixtu
     assert_eq!(Vec::from_iter(all).join(" "), PAGES);
     assert_eq!(
         Vec::from_iter(with_text).join(" "),
-        "audit calls change consumers events failures message messages process relays saga sagas"
+        "audit calls change consumers events failures message messages overview process relays saga sagas"
     );
 }
 
@@ -104,8 +104,9 @@ async fn the_prefix_leads_to_the_overview_with_and_without_a_slash() {
 async fn pages_of_a_list_have_each_row_once() {
     let scene = Scene::start(outbox_tests::sqlite().await, "trip.").await;
     for trip in 0..51 {
-        scene.book(&format!("trip {trip}")).await;
+        scene.commit(&format!("trip {trip}")).await;
     }
+    scene.wait_for_trips(51).await;
     for (list, row, rows) in [
         ("messages", "message?", 102),
         ("sagas", "saga?", 51),

@@ -2,9 +2,6 @@
 
 use std::time::Duration;
 
-use order_fulfilment::inventory::Stock;
-use order_fulfilment::ordering::Order;
-use order_fulfilment::payment::Account;
 use outbox_console::Console;
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::operations::Mode;
@@ -22,6 +19,7 @@ pub const ESCAPED: &str =
     "&quot;'&gt;&lt;/title&gt;&lt;/textarea&gt;&lt;i class=injected&gt;&amp;lt;\\u202ex";
 /// A part of each payload, and of the state of each saga.
 pub const SECRET: &str = "card-4711";
+const RESULTS: &str = "SELECT (SELECT count(*) FROM outbox_parked WHERE state = 'dead') + (SELECT count(*) FROM inbox_saga)";
 
 #[domain_event(version = 1)]
 pub struct TripBooked {
@@ -43,7 +41,7 @@ async fn print_ticket<DB: Backend>(
     Err(HandlerError::permanent(error))
 }
 
-#[external_call(name = "hotel.book", on_unknown = operator)]
+#[external_call(name = "hotel.book", timeout = "100ms", on_unknown = operator)]
 async fn book_hotel(event: &TripBooked, _: &Call) -> Result<String, CallError> {
     let error = format!("connection reset while booking {}", event.trip);
     Err(CallError::unknown(error))
@@ -58,7 +56,6 @@ async fn hotel_booked<DB: Backend>(
     uow.raise(TripCancelled { trip })
 }
 
-/// It also tests that a crate can have a saga although its dependency has one.
 #[saga(id = String, events(TripCancelled))]
 struct Trip {
     card: String,
@@ -83,20 +80,19 @@ pub struct Scene<DB: TestDatabase> {
     pub fixture: Fixture<DB>,
     pub app: TestApp<DB>,
     pub site: Site,
+    consumers: i64,
 }
 
 impl<DB: TestDatabase> Scene<DB> {
-    /// Runs the consumers whose names begin with `prefix`.
+    /// Runs the consumers whose names begin with `prefix`: one, or all three with `trip.`.
     pub async fn start(fixture: Fixture<DB>, prefix: &'static str) -> Self {
         let app = App::new(fixture.outbox.clone())
             .select_consumers(move |name| name.starts_with(prefix))
-            .without_table_check::<outbox_tests::bank::Account>()
-            .without_table_check::<Order>()
-            .without_table_check::<Stock>()
-            .without_table_check::<Account>();
+            .without_table_check::<outbox_tests::bank::Account>();
         Self {
             app: TestApp::start(app).await.unwrap(),
             site: Site::start(Console::new(&fixture.outbox)).await,
+            consumers: if prefix == "trip." { 3 } else { 1 },
             fixture,
         }
     }
@@ -125,9 +121,17 @@ impl<DB: TestDatabase> Scene<DB> {
         scene
     }
 
+    /// Commits a trip, and waits for its dead letters and its saga.
     pub async fn book(&self, trip: &str) {
+        let before = self.fixture.number(RESULTS).await;
         self.commit(trip).await;
-        self.app.handle_all().await.unwrap();
+        let after = before + self.consumers;
+        self.fixture.wait_for(RESULTS, after).await;
+    }
+
+    /// Waits until each consumer has a dead letter or a saga for each trip.
+    pub async fn wait_for_trips(&self, trips: i64) {
+        self.fixture.wait_for(RESULTS, trips * self.consumers).await;
     }
 
     /// The trip is also the correlation id.

@@ -1,4 +1,4 @@
-//! Headless Chromium, through the few commands of WebDriver that the tests need.
+//! Headless Chromium, through the few commands of WebDriver that the tests need. `order-fulfilment` uses it too.
 
 use std::path::Path;
 use std::{env, fs};
@@ -8,14 +8,13 @@ use outbox_test_support::eventually;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use crate::site::{client, send};
-
 /// The variable with a folder for screenshots.
 const SCREENSHOTS: &str = "OUTBOX_TEST_SCREENSHOTS";
 pub const TAB: &str = "\u{e004}";
 pub const ENTER: &str = "\u{e007}";
 
 pub struct Browser {
+    client: reqwest::Client,
     session: String,
     _driver: Process,
     _folder: TempDir,
@@ -52,6 +51,7 @@ impl Browser {
             "goog:loggingPrefs": {"browser": "WARNING"},
         }}});
         let mut browser = Self {
+            client: reqwest::Client::builder().no_proxy().build().unwrap(),
             session: format!("http://127.0.0.1:{}/session", port().unwrap()),
             _driver: driver,
             _folder: folder,
@@ -63,11 +63,12 @@ impl Browser {
     }
 
     async fn try_call(&self, path: &str, body: Value) -> Result<Value, String> {
-        let request = client().post(format!("{}{path}", self.session));
-        let response = send(request.body(body.to_string())).await;
-        match response.status {
-            200 => Ok(serde_json::from_str::<Value>(&response.html).unwrap()["value"].take()),
-            _ => Err(response.html),
+        let request = self.client.post(format!("{}{path}", self.session));
+        let response = request.body(body.to_string()).send().await.unwrap();
+        let (status, text) = (response.status(), response.text().await.unwrap());
+        match status.is_success() {
+            true => Ok(serde_json::from_str::<Value>(&text).unwrap()["value"].take()),
+            false => Err(text),
         }
     }
 

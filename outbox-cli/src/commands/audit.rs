@@ -73,7 +73,7 @@ impl Report for Audit {
             true => text.line("There are more; increase --limit."),
             false => text.line(format!(
                 "For changes before {}, pass an earlier --since.",
-                self.since.date()
+                time(self.since)
             )),
         }
     }

@@ -215,6 +215,16 @@ async fn relay<B: TestBroker, DB: TestDatabase>(fixture: Fixture<DB>) {
             .collect();
         assert_eq!(payloads, expected);
     }
+
+    // The broker never sees this row, so the cause does not name it.
+    let invalid = "INSERT INTO outbox_message (event_type, payload) VALUES ('', '{}')";
+    fixture.run_sql(invalid).await;
+    let dead = "SELECT count(*) FROM outbox_parked WHERE state = 'dead'";
+    fixture.wait_for(dead, 1).await;
+    assert_eq!(
+        fixture.texts("SELECT last_cause FROM outbox_parked").await,
+        ["the event type is empty; set it in the row of the outbox"]
+    );
     terminate(relay).await;
     assert_eq!(
         fixture

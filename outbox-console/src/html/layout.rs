@@ -103,7 +103,7 @@ fn header(access: &Access, page: Option<Page>) -> Markup {
                 a.brand href=(Page::Overview.link()) { img src="icon.svg" alt="" width="24" height="24"; "outbox" }
                 form role="search" action=(Page::Process.link()) {
                     input type="search" name="id" required aria-label="Id of an order, a message or a saga"
-                        placeholder="Find an order, message or saga by id" autocapitalize="off" spellcheck="false";
+                        placeholder="Id of an order, message or saga" autocapitalize="off" spellcheck="false";
                     button { "Find" }
                 }
                 span.user { (access.operator.as_deref().unwrap_or("view only")) }

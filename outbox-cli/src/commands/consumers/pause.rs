@@ -92,6 +92,9 @@ impl Report for Resumed {
         });
         write_pause(text, report);
         write_details(text, report);
+        if report.changed && !report.dry_run && report.waiting > 0 {
+            text.line("Running instances handle those that have waited, in order.");
+        }
     }
 }
 

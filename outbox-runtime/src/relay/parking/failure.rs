@@ -2,6 +2,8 @@ use tokio::time::Instant;
 
 use super::state::Parking;
 use crate::broker::PublishError;
+#[cfg(feature = "cloud-events")]
+use crate::broker::cloud_events::CloudEventError;
 use crate::error::error_text;
 use crate::relay::context::Context;
 use crate::relay::item::{Item, Key};
@@ -89,6 +91,8 @@ impl Parking {
         let error: &(dyn std::error::Error + 'static) = match error {
             // The broker has not seen this row.
             PublishError::Permanent(reason) if item.content.is_err() => &**reason,
+            #[cfg(feature = "cloud-events")]
+            PublishError::Permanent(reason) if reason.is::<CloudEventError>() => &**reason,
             error => error,
         };
         let cause = error_text::cause(&error_text::with_causes(error), payload);

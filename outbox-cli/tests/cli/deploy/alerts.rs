@@ -17,9 +17,10 @@ pub fn finding_codes() -> BTreeSet<String> {
     let incidents = read("outbox-runtime/src/coordination/incidents/mod.rs");
     let names = between(&incidents, "fn as_str", "\n    }")[0];
     codes.extend(names.split('"').filter(is_code).map(str::to_owned));
-    let command = read("outbox-cli/src/commands/status.rs");
-    for start in ["Finding::warning(", "Finding::critical("] {
-        let findings = command.split(start).skip(1);
+    let others = read("outbox-cli/src/commands/status.rs")
+        + &read("outbox-runtime/src/operator/inspect/finding.rs");
+    for start in ["::warning(", "::critical("] {
+        let findings = others.split(start).skip(1);
         codes.extend(findings.map(|rest| between(rest, "\"", "\"")[0].to_owned()));
     }
     codes

@@ -41,6 +41,10 @@ struct Cli {
     #[arg(long, value_name = "FILE")]
     page: Option<PathBuf>,
 
+    /// Fail if a ratio is worse than in this page of the book by more than its spread
+    #[arg(long, value_name = "FILE", conflicts_with = "page")]
+    compare: Option<PathBuf>,
+
     /// The PostgreSQL server. The benchmarks create databases on it
     #[arg(long, value_name = "URL", env = "OUTBOX_TEST_POSTGRES_URL")]
     postgres: String,
@@ -80,6 +84,9 @@ async fn main() -> Result<()> {
     let met = all.iter().filter(|comparison| comparison.is_met()).count();
     let goals = format!("{met} of {} goals are met.", all.len());
     println!("\n{goals}");
+    if let Some(file) = cli.compare {
+        page::compare(&file, &all)?;
+    }
     match cli.page {
         Some(file) => page::write(&file, &bench, &format!("{goals}\n\n{}", print(&all))),
         None => Ok(()),

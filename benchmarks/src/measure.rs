@@ -211,7 +211,7 @@ pub(crate) struct Comparison {
 }
 
 impl Comparison {
-    fn new(
+    pub(crate) fn new(
         what: String,
         against: String,
         unit: &'static str,
@@ -236,6 +236,25 @@ impl Comparison {
             ratio,
             spread,
             goal,
+        })
+    }
+
+    /// Whether this is the row with these first two cells.
+    pub(crate) fn is_row(&self, what: &str, against: &str) -> bool {
+        self.what == what && self.against == against
+    }
+
+    /// Describes the change if the ratio is worse than `before` by more than the wider of both spreads.
+    pub(crate) fn fall(&self, before: f64, (low, high): (f64, f64)) -> Option<String> {
+        let loss = match self.goal {
+            Goal::AtLeast(_) => before - self.ratio,
+            Goal::AtMost(_) => self.ratio - before,
+        };
+        // The table has two decimals.
+        let noise = (high - low).max(self.spread.1 - self.spread.0).max(0.01);
+        let (what, against, ratio) = (&self.what, &self.against, self.ratio);
+        (loss > noise).then(|| {
+            format!("{what}, compared with {against}: {ratio:.2}, was {before:.2}; the spread is {noise:.2}")
         })
     }
 

@@ -154,6 +154,10 @@ pub(crate) struct BenchOptions {
     #[arg(long, conflicts_with = "only")]
     pub(crate) write: bool,
 
+    /// Name each ratio that is worse than in the book by more than its spread, and then fail
+    #[arg(long, conflicts_with = "write")]
+    pub(crate) compare: bool,
+
     /// Skip the comparison with other crates, which takes long to build
     #[arg(long)]
     pub(crate) no_peers: bool,

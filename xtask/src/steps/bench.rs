@@ -17,7 +17,7 @@ const ON_BROKERS: [&str; 4] = ["publish", "consume", "end-to-end", "failover"];
 
 /// Builds the benchmarks, starts servers and runs the benchmarks.
 ///
-/// A missed goal is only reported. A wrong result is a failure.
+/// A missed goal is only reported. A wrong result is a failure, and with `--compare` a ratio that fell.
 pub(crate) fn run(workspace: &Workspace, options: &BenchOptions) -> Result<bool> {
     let policy = Policy {
         require_all: true,
@@ -67,10 +67,12 @@ pub(crate) fn run(workspace: &Workspace, options: &BenchOptions) -> Result<bool>
     if options.quick {
         command.arg("--quick");
     }
+    let page = workspace.root.join("book/src/performance.md");
     if options.write {
-        command
-            .arg("--page")
-            .arg(workspace.root.join("book/src/performance.md"));
+        command.arg("--page").arg(&page);
+    }
+    if options.compare {
+        command.arg("--compare").arg(&page);
     }
     servers.set_environment(&mut command);
     let status = process::run(&mut command)?;

@@ -318,6 +318,10 @@ pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// `Box<dyn Error + Send + Sync>`. Implement `Classify` for it to distinguish permanent failures from
 /// transient ones. Tests can call the function directly.
 ///
+/// With a slice such as `events: &[Envelope<OrderPaid>]` as its first argument, the handler gets up to 100 new messages
+/// in one call, at most one of each aggregate. If it fails or raises an event, the call is rolled back, and it gets each
+/// message alone. It can't have `after`, `sequence` or `expires_after`.
+///
 /// The envelope, the unit of work and the result can be type aliases. The runtime commits when the handler
 /// returns `Ok(())`.
 #[proc_macro_attribute]

@@ -38,9 +38,9 @@ pub use crate::domain::{
 };
 pub use crate::handler::EventDecoder;
 pub use crate::handler::{
-    AggregateRegistration, Call, CallError, CallRegistration, EventRegistration, HandlerCall,
-    HandlerEntry, HandlerError, HandlerRegistration, KeyTemplate, Lookup, OnUnknown, Request,
-    RequestError, RequestResult, State, StateRequirement, States,
+    AggregateRegistration, BatchCall, BatchEntry, Call, CallError, CallRegistration,
+    EventRegistration, HandlerCall, HandlerEntry, HandlerError, HandlerRegistration, KeyTemplate,
+    Lookup, OnUnknown, Request, RequestError, RequestResult, State, StateRequirement, States,
 };
 pub use crate::saga::SagaContext;
 pub use crate::saga::definition::{
@@ -62,7 +62,7 @@ pub use self::columns::{
     ColumnValue, Columns, JsonValue, add_embedded, add_json, add_value, key_values,
 };
 pub use self::databases::{MaybePostgres, MaybeSqlite};
-pub use self::decode::{RaisedBy, UpcastFrom, open, upcast};
+pub use self::decode::{RaisedBy, UpcastFrom, open, open_all, upcast};
 pub use self::failure::{HandlerFailure, KindKnown, KindOf, KindUnknown, failed};
 #[allow(deprecated)]
 pub use self::fields::{

@@ -24,6 +24,7 @@ use crate::postgres::create_accounts;
 pub(crate) const ACCOUNTS: i64 = 10_000;
 
 const CONSUMER: &str = "bench.on-postgres";
+const SLICES: &str = "bench.slices";
 
 pub(crate) const INSERT: &str =
     "INSERT INTO inbox_message (consumer, idempotency_key, message_id, event_type)
@@ -51,6 +52,30 @@ async fn deposit(event: Envelope<Deposited>, uow: &mut UnitOfWork<'_, Postgres>)
     Ok(())
 }
 
+/// [`UPDATE`] for all messages of a batch.
+#[idempotent_handler(consumer = "bench.slices", key = "{message_id}")]
+async fn deposit_all(
+    events: &[Envelope<Deposited>],
+    uow: &mut UnitOfWork<'_, Postgres>,
+) -> Result<()> {
+    let sql = "UPDATE accounts SET balance_cents = balance_cents + new.cents, version = new.version
+               FROM unnest($1::bigint[], $2::bigint[], $3::bigint[]) AS new (cents, version, id)
+               WHERE accounts.id = new.id AND accounts.version = new.version - 1";
+    let (cents, sequences, ids): (Vec<_>, Vec<_>, Vec<_>) = (events.iter())
+        .map(|event| {
+            let sequence = event.metadata.aggregate.as_ref().map(|one| one.sequence);
+            (event.amount_cents, sequence, *event.account_id.as_inner())
+        })
+        .collect();
+    let update = sqlx::query(sql).bind(cents).bind(sequences).bind(ids);
+    let updated = update.execute(uow.connection().await?).await?;
+    ensure!(
+        updated.rows_affected() == events.len() as u64,
+        "not the next message of its account"
+    );
+    Ok(())
+}
+
 pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     let database = bench.server.database("inbox").await?;
     let mut results = Vec::new();
@@ -68,10 +93,10 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
             .clone()
             .batch(100)
             .prefetch((workers * 100).max(256));
-        let ours = async |options: &ConsumerOptions| {
+        let ours = async |consumer, options: &ConsumerOptions| {
             create_accounts(outbox.pool(), 0..ACCOUNTS, 0).await?;
-            let first = handle(outbox, CONSUMER, options, messages).await?;
-            let again = handle(outbox, CONSUMER, options, messages).await?;
+            let first = handle(outbox, consumer, options, messages).await?;
+            let again = handle(outbox, consumer, options, messages).await?;
             check(outbox.pool(), messages.len()).await?;
             let count = messages.len() as f64;
             anyhow::Ok([count / first, first * 1e6 / count, again * 1e6 / count])
@@ -80,8 +105,9 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
             side("BEGIN, INSERT ON CONFLICT, UPDATE, COMMIT", || {
                 by_hand(outbox.pool(), workers, messages)
             }),
-            side("ours", || ours(&options)),
-            side("ours, in batches", || ours(&batches)),
+            side("ours", || ours(CONSUMER, &options)),
+            side("ours, in batches", || ours(CONSUMER, &batches)),
+            side("ours, with slices", || ours(SLICES, &batches)),
         ];
         let measured = bench.measure(sides).await?;
         let mut add = |name: &str, against: &str, unit, goal, figures| -> Result<()> {
@@ -103,6 +129,13 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
             "messages/s",
             Goal::AtLeast(5.0),
             [(2, 0), (0, 0)],
+        )?;
+        add(
+            "handle slices with one statement",
+            statements,
+            "messages/s",
+            Goal::AtLeast(10.0),
+            [(3, 0), (0, 0)],
         )?;
         if concurrency < 32 {
             add(

@@ -119,7 +119,16 @@ fn call(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
     let event_span = error_span(event.span());
     let at_event = runtime.at(event_span);
     let decode = quote_spanned!(event_span=> <#event as #at_event::DomainEvent>::decode);
-    let open = quote_spanned!(event_span=> #at_event::open(__call.message, #decode)?);
+    let (open, first) = match signature.takes_batch {
+        true => (
+            quote_spanned!(event_span=> #at_event::open_all(&__call.messages, #decode)?),
+            quote_spanned!(error_span(ident.span())=> &__event),
+        ),
+        false => (
+            quote_spanned!(event_span=> #at_event::open(__call.message, #decode)?),
+            quote_spanned!(error_span(ident.span())=> __event),
+        ),
+    };
     let states = signature.states.iter().map(|state| {
         let states = quote_spanned!(error_span(state.span())=> __call.states);
         state_argument(state, &states, runtime)
@@ -160,17 +169,22 @@ fn call(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
             #[allow(unused_imports)]
             use #runtime::{KindUnknown as _, KindKnown as _};
             let __event = #open;
-            let __outcome = #ident(__event, __call.unit_of_work, #(#answer,)* #(#states),*).await;
+            let __outcome = #ident(#first, __call.unit_of_work, #(#answer,)* #(#states),*).await;
             #outcome
         })
     };
+    let output =
+        quote!(#runtime::BoxFuture<'call, ::core::result::Result<(), #runtime::HandlerError>>);
+    if !signature.takes_batch {
+        return quote! {
+            fn __handle<'call, #generics>(__call: #argument) -> #output #bounds { #body }
+        };
+    }
+    let batch = quote_spanned!(database_span=> #at_database::BatchCall<'call, #database>);
     quote! {
-        fn __handle<'call, #generics>(
-            __call: #argument,
-        ) -> #runtime::BoxFuture<'call, ::core::result::Result<(), #runtime::HandlerError>>
-        #bounds
-        {
-            #body
+        fn __handle_all<'call, #generics>(__call: #batch) -> #output #bounds { #body }
+        fn __handle<'call, #generics>(__call: #argument) -> #output #bounds {
+            __handle_all(#runtime::BatchCall::alone(__call))
         }
     }
 }
@@ -240,7 +254,13 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
         Database::Concrete(database) => {
             let span = error_span(database.span());
             let runtime = runtime.at(span);
-            quote_spanned!(span=> &[&#runtime::HandlerEntry::<#database> { call: __handle } #(, #check)*])
+            let batch = signature.takes_batch.then(
+                || quote_spanned!(span=> , &#runtime::BatchEntry::<#database> { call: __handle_all }),
+            );
+            quote_spanned!(span=> &[&#runtime::HandlerEntry::<#database> { call: __handle } #batch #(, #check)*])
+        }
+        Database::Generic(..) if signature.takes_batch => {
+            quote!(#runtime::handler_entries!(HandlerEntry = __handle, BatchEntry = __handle_all))
         }
         Database::Generic(..) => quote!(#runtime::handler_entries!(__handle #(, #check)*)),
     };

@@ -35,6 +35,8 @@ pub(super) struct Handler {
 pub(super) struct Signature {
     /// The type inside `Envelope<...>`.
     pub(super) event: Type,
+    /// Whether the first argument is a slice of envelopes.
+    pub(super) takes_batch: bool,
     pub(super) database: Database,
     /// The type inside `Answer<...>`.
     pub(super) answer: Option<Type>,

@@ -3,7 +3,7 @@
 use proc_macro2::{Ident, TokenStream, TokenTree};
 use quote::{ToTokens, quote, quote_spanned};
 use syn::spanned::Spanned;
-use syn::{FnArg, GenericParam, PathSegment, ReturnType, Type, TypeParam};
+use syn::{FnArg, GenericParam, PathSegment, ReturnType, Type, TypeParam, parse_quote};
 
 use crate::diagnostics::Diagnostics;
 use crate::item::behind_alias;
@@ -42,6 +42,13 @@ pub(super) fn read(
             FnArg::Receiver(_) => None,
         })
         .collect();
+    let element = arguments
+        .first()
+        .and_then(|first| batch_element(first, diagnostics));
+    let takes_batch = element.is_some();
+    if let (Some(first), Some(element)) = (arguments.first_mut(), &element) {
+        *first = element;
+    }
     let answer = arguments.get(2).and_then(|ty| inner_type(ty, "Answer"));
     if answer.is_some() {
         arguments.remove(2);
@@ -73,11 +80,32 @@ pub(super) fn read(
     });
     Some(Signature {
         event: event?,
+        takes_batch,
         database: database?,
         answer,
         states,
         output: output?,
     })
+}
+
+/// The envelope, if the type is a list of them. Only `&[Envelope<E>]` is valid.
+fn batch_element(ty: &Type, diagnostics: &Diagnostics) -> Option<Type> {
+    let is_shared = matches!(ty, Type::Reference(reference) if reference.mutability.is_none());
+    let element = match referent(ty) {
+        Type::Slice(slice) => (*slice.elem).clone(),
+        other => inner_type(other, "Vec")?,
+    };
+    let is_slice = is_shared && matches!(referent(ty), Type::Slice(_));
+    if !is_slice || inner_type(&element, "Envelope").is_none() {
+        let event = inner_type(&element, "Envelope").unwrap_or(element);
+        let name = text(&event);
+        diagnostics.error(
+            ty,
+            format!("a batch must be a slice of envelopes; write `events: &[Envelope<{name}>]`"),
+        );
+        return Some(parse_quote!(Envelope<#event>));
+    }
+    Some(element)
 }
 
 /// The type parameter of the function; further generic parameters are errors.

@@ -1,5 +1,6 @@
 //! Checks a handler and reports errors.
 
+use quote::ToTokens;
 use syn::{Item, LitStr};
 
 use crate::diagnostics::Diagnostics;
@@ -63,6 +64,9 @@ pub(super) fn validate(
     {
         diagnostics.error(answer, "an answer needs an external call; add its function to the attribute, such as `after = charge`");
     }
+    if signature.as_ref().is_some_and(|read| read.takes_batch) {
+        check_batch(attribute, diagnostics);
+    }
     let consumer = attribute.consumer.as_ref();
     let consumer = consumer.map_or_else(|| unraw(name), LitStr::value);
     let mut former_names = attribute.renamed_from.iter();
@@ -90,6 +94,20 @@ pub(super) fn validate(
         check: attribute.check.clone(),
         signature: signature?,
     })
+}
+
+/// Reports an argument that applies to one message at a time.
+fn check_batch(attribute: &HandlerAttribute, diagnostics: &Diagnostics) {
+    let (tokens, name) = match (&attribute.after, &attribute.check) {
+        (Some(after), None) => (after.to_token_stream(), "after".to_owned()),
+        (None, Some(check)) => (check.key.to_token_stream(), check.key.to_string()),
+        // Both together have their own error.
+        _ => return,
+    };
+    diagnostics.error(
+        tokens,
+        format!("`{name}` needs a handler of single messages; remove it, or take one `Envelope` instead of a slice"),
+    );
 }
 
 /// Reads a template with the placeholders of a key. `example` is a suitable one.

@@ -2,24 +2,26 @@
 //!
 //! Each has a type, and a macro that replaces a handler's entry with `()` if the database's feature is disabled.
 
-/// The entries of a handler that is generic over its database, one for each database, and the check of its messages.
+/// The entries of a handler that is generic over its database: each kind of entry for each database, and the check of
+/// its messages.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __handler_entries {
-    ($call:ident $(, $check:expr)?) => {
+    ($($entry:ident = $call:ident),+ $(; $check:expr)?) => {
         &[
-            $crate::__with_sqlite!(&$crate::__private::HandlerEntry::<
-                $crate::__private::MaybeSqlite,
-            > {
-                call: $call::<$crate::__private::MaybeSqlite>,
-            }),
-            $crate::__with_postgres!(&$crate::__private::HandlerEntry::<
-                $crate::__private::MaybePostgres,
-            > {
-                call: $call::<$crate::__private::MaybePostgres>,
-            }),
+            $(
+                $crate::__with_sqlite!(&$crate::__private::$entry::<$crate::__private::MaybeSqlite> {
+                    call: $call::<$crate::__private::MaybeSqlite>,
+                }),
+                $crate::__with_postgres!(&$crate::__private::$entry::<$crate::__private::MaybePostgres> {
+                    call: $call::<$crate::__private::MaybePostgres>,
+                }),
+            )+
             $($check,)?
         ]
+    };
+    ($call:ident $(, $check:expr)?) => {
+        $crate::__handler_entries!(HandlerEntry = $call $(; $check)?)
     };
 }
 

@@ -19,6 +19,17 @@ pub fn open<E>(message: &Message, decode: Decode<E>) -> Result<Envelope<E>, Hand
     })
 }
 
+/// Decodes the events of a batch.
+///
+/// # Errors
+/// Those of [`open`].
+pub fn open_all<E>(
+    messages: &[&Message],
+    decode: Decode<E>,
+) -> Result<Vec<Envelope<E>>, HandlerError> {
+    messages.iter().map(|one| open(one, decode)).collect()
+}
+
 /// A newer version of the event `Old`.
 #[diagnostic::on_unimplemented(
     message = "`{Old}` can't be converted to `{Self}`",

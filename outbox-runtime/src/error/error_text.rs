@@ -154,7 +154,8 @@ fn of_database(error: &dyn DatabaseError) -> String {
     }
 }
 
-fn remove_payload(payload: Option<&str>, text: String) -> String {
+/// Replaces a message's payload in a text. Call it before the text is shortened.
+pub(crate) fn remove_payload(payload: Option<&str>, text: String) -> String {
     match payload.filter(|payload| payload.len() >= MIN_PAYLOAD_BYTES) {
         Some(payload) => text.replace(payload, "(payload)"),
         None => text,

@@ -1,5 +1,6 @@
 //! Registration of handlers, their external calls, their states and their errors.
 
+mod batch;
 mod call;
 mod decoder;
 mod failure;
@@ -10,6 +11,7 @@ mod sequence;
 mod state;
 
 pub use crate::store::AggregateRegistration;
+pub use batch::{BatchCall, BatchEntry};
 pub use call::{
     Answer, Call, CallError, CallRegistration, Lookup, OnUnknown, Request, RequestError,
     RequestResult,

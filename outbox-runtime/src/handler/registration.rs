@@ -35,7 +35,8 @@ pub struct HandlerRegistration {
     pub template: Option<KeyTemplate>,
     /// Returns the states that the handler needs.
     pub states: fn() -> Vec<StateRequirement>,
-    /// A [`HandlerEntry`] for each database that the handler supports, and the check of its messages if it has one.
+    /// A [`HandlerEntry`] for each database that the handler supports. Also its batch entries, or the check of its
+    /// messages.
     pub entries: &'static [&'static (dyn Any + Send + Sync)],
     /// The path of the function.
     pub function: &'static str,

@@ -52,7 +52,7 @@ const MIN_PREFETCH_BYTES: usize = 1 << 10;
 pub struct ConsumerOptions {
     group: Option<String>,
     concurrency: Option<usize>,
-    pub(super) batch: usize,
+    pub(super) batch: Option<usize>,
     pub(super) prefetch: usize,
     pub(super) prefetch_bytes: usize,
     pub(super) backoff: Backoff,
@@ -78,7 +78,7 @@ impl ConsumerOptions {
         Self {
             group: None,
             concurrency: None,
-            batch: 1,
+            batch: None,
             prefetch: 256,
             prefetch_bytes: 64 << 20,
             backoff: Backoff::default(),
@@ -118,7 +118,8 @@ impl ConsumerOptions {
         self
     }
 
-    /// Maximum number of messages that are handled in one transaction. Default: 1. Minimum: 1.
+    /// Maximum number of messages that are handled in one transaction. Default: 100 for a handler that takes a
+    /// slice of envelopes, and 1 for others. Minimum: 1.
     ///
     /// A batch contains messages of one consumer and different aggregates. It does not wait for more messages. It saves
     /// most of the database's work for a message, above all the commit. If a handler or the commit fails, the whole
@@ -134,7 +135,7 @@ impl ConsumerOptions {
     /// - If it ends the transaction with its own SQL, which is not allowed, it ends it for all of them.
     #[must_use]
     pub fn batch(mut self, messages: usize) -> Self {
-        self.batch = messages;
+        self.batch = Some(messages);
         self
     }
 
@@ -278,7 +279,7 @@ impl ConsumerOptions {
         let checks = [
             is_empty.then(|| "`group` must not be empty".to_owned()),
             check_min("concurrency", self.concurrency.unwrap_or(1), 1),
-            check_min("batch", self.batch, 1),
+            check_min("batch", self.batch.unwrap_or(1), 1),
             check_min("prefetch", self.prefetch, 1),
             check_min("prefetch_bytes", self.prefetch_bytes, MIN_PREFETCH_BYTES),
             check_min("poll_interval", self.poll_interval, MIN_TIME),
@@ -297,7 +298,7 @@ impl ConsumerOptions {
         let bytes = MIN_PREFETCH_BYTES..=usize::MAX;
         Self {
             concurrency: self.concurrency.map(|value| count("concurrency", value)),
-            batch: count("batch", self.batch),
+            batch: self.batch.map(|value| count("batch", value)),
             prefetch: count("prefetch", self.prefetch),
             prefetch_bytes: clamp("prefetch_bytes", self.prefetch_bytes, bytes),
             poll_interval: time("poll_interval", self.poll_interval),

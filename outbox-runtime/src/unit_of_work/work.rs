@@ -136,6 +136,11 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
         }
     }
 
+    /// Whether an event was raised or scheduled.
+    pub(crate) fn has_events(&self) -> bool {
+        self.stage.events() > 0 || self.has_scheduled
+    }
+
     /// The context of the events.
     pub fn context(&self) -> &MessageContext {
         &self.context

@@ -76,6 +76,23 @@ async fn set_name(
 }
 // ANCHOR_END: handlers
 
+// ANCHOR: batch
+#[idempotent_handler(consumer = "account-sums", key = "{message_id}")]
+async fn add_deposits(
+    events: &[Envelope<Deposited>],
+    uow: &mut UnitOfWork<'_, Sqlite>,
+) -> Result<(), BoxError> {
+    let mut sql =
+        sqlx::QueryBuilder::new("INSERT INTO account_list_v2 AS list (account_id, cents) ");
+    sql.push_values(events, |mut row, event| {
+        row.push_bind(event.account_id).push_bind(event.cents);
+    });
+    sql.push(" ON CONFLICT (account_id) DO UPDATE SET cents = list.cents + excluded.cents");
+    sql.build().execute(uow.connection().await?).await?;
+    Ok(())
+}
+// ANCHOR_END: batch
+
 // ANCHOR: rebuild
 async fn rebuild(outbox: &Outbox<Sqlite>) -> Result<(), BoxError> {
     let note = Note::new("ada", "fill account_list_v2")?;
@@ -183,5 +200,19 @@ async fn the_same_consumer_rebuilds_nothing_and_the_report_says_so() -> TestResu
         .await?
         .to_string();
     assert!(text.contains("`with_inbox_of` counts"), "{text}");
+    Ok(())
+}
+
+#[tokio::test]
+async fn a_batch_handler_adds_each_deposit_once() -> TestResult {
+    let outbox = outbox().await?;
+    let app = start(&outbox, "account-sums").await?;
+    for account_id in [1, 2, 3, 1, 2, 1] {
+        change(&outbox, account_id, "ada").await?;
+    }
+    app.handle_all().await?;
+    let sums =
+        sqlx::query_scalar::<_, i64>("SELECT cents FROM account_list_v2 ORDER BY account_id");
+    assert_eq!(sums.fetch_all(outbox.pool()).await?, [3, 2, 1]);
     Ok(())
 }

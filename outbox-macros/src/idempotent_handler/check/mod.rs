@@ -37,7 +37,7 @@ mod keyword {
 #[derive(Clone)]
 pub(super) struct Check {
     /// The key of one of the arguments, for errors.
-    key: Ident,
+    pub(super) key: Ident,
     sequence: Option<Sequence>,
     expires_after: Option<Duration>,
 }

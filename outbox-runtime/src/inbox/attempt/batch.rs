@@ -1,3 +1,5 @@
+use std::ptr;
+
 use time::OffsetDateTime;
 use tokio::time::Instant;
 use tracing::{Instrument, debug};
@@ -6,6 +8,7 @@ use super::claim::Origin;
 use super::record::{Attempt, count_delivered};
 use super::steps::{Attempts, catch_panics};
 use crate::error::error_text;
+use crate::handler::BatchEntry;
 use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
 use crate::inbox::keys::KeyedMessage;
@@ -25,6 +28,13 @@ struct Item<'a, DB: Backend> {
     lane: String,
     published_at: Option<OffsetDateTime>,
     attempt: Attempt<'a, DB>,
+}
+
+/// The new messages of a batch handler, in the order of their delivery.
+struct Slice<'a, DB: Backend> {
+    entry: &'static BatchEntry<DB>,
+    first: &'a Item<'a, DB>,
+    messages: Vec<KeyedMessage<'a, DB>>,
 }
 
 impl<'a, DB: Backend> Batch<'a, DB> {
@@ -76,7 +86,7 @@ impl<'a, DB: Backend> Batch<'a, DB> {
         }
     }
 
-    /// Claims all messages, calls the handler for each of them, and commits.
+    /// Claims all messages, calls their handlers, and commits.
     async fn handle(&self, slot: &HandlerSlot<'_>) -> Result<Vec<Effect>, Failure> {
         let (attempts, claims) = (self.attempts, &self.attempts.claims);
         let (open, results) = catch_panics(self.claim()).await?;
@@ -91,9 +101,14 @@ impl<'a, DB: Backend> Batch<'a, DB> {
         let start = Instant::now();
         let mut written = WrittenChanges::default();
         let mut effects = Vec::with_capacity(self.items.len());
+        let (mut slices, mut server_process) = (Vec::new(), None);
         for (item, result) in self.items.iter().zip(results) {
             let keyed = item.keyed;
             let effect = match claims.verify(&mut transaction, keyed, result).await? {
+                ClaimResult::First { process } if Slice::add(&mut slices, item) => {
+                    server_process = process;
+                    Effect::Committed
+                }
                 ClaimResult::First { process } => {
                     let origin = Origin::Delivered { connected_at };
                     let called = self.call(transaction, item, origin, process).await;
@@ -108,6 +123,14 @@ impl<'a, DB: Backend> Batch<'a, DB> {
                 ClaimResult::LaneParked => attempts.park_behind(&mut transaction, keyed).await?,
             };
             effects.push(effect);
+        }
+        // The messages are of different aggregates, so those of a slice can follow the others.
+        for slice in &slices {
+            let called = self.call_with_all(transaction, slice, server_process).await;
+            slot.handler_ended();
+            let (next, changes) = called.map_err(|failure| slice.redact(failure))?;
+            transaction = next;
+            written.add(changes);
         }
         self.commit(transaction, connected_at, &written, start)
             .await?;
@@ -157,6 +180,23 @@ impl<'a, DB: Backend> Batch<'a, DB> {
         handle.instrument(item.attempt.span.clone()).await
     }
 
+    /// Like [`call`](Self::call), for a batch handler. Its span and its reports name the first message.
+    async fn call_with_all(
+        &self,
+        transaction: WriteTransaction<DB>,
+        slice: &Slice<'_, DB>,
+        process: Option<i32>,
+    ) -> Result<(WriteTransaction<DB>, WrittenChanges), Failure> {
+        let (caller, first) = (&self.attempts.caller, slice.first.keyed);
+        let progress = CommitProgress::default();
+        let handle = Box::pin(async {
+            let called = caller.call_with_all(transaction, slice.entry, &slice.messages, first);
+            Ok(called.await?.into_transaction().await?)
+        });
+        let handle = catch_panics(caller.limit_time(handle, first, process, &progress));
+        handle.instrument(slice.first.attempt.span.clone()).await
+    }
+
     /// Commits, and keeps the connection if another message waits for one. `start` is when the first handler began.
     async fn commit(
         &self,
@@ -180,6 +220,35 @@ impl<'a, DB: Backend> Batch<'a, DB> {
         let outcome = committed.as_ref().map_or("transient", |()| "committed");
         outbox.record_commit(outcome, start.elapsed());
         committed.map_err(Failure::of_commit)
+    }
+}
+
+impl<'a, DB: Backend> Slice<'a, DB> {
+    /// Adds a message to the slice of its handler. Returns `false` if the handler takes a single envelope.
+    fn add(slices: &mut Vec<Self>, item: &'a Item<'a, DB>) -> bool {
+        let handler = item.keyed.handler.registration;
+        let is_own = |slice: &&mut Self| ptr::eq(slice.first.keyed.handler.registration, handler);
+        if let Some(slice) = slices.iter_mut().find(is_own) {
+            slice.messages.push(item.keyed);
+        } else if let Some(entry) = handler.batch_entry() {
+            slices.push(Self {
+                entry,
+                first: item,
+                messages: vec![item.keyed],
+            });
+        } else {
+            return false;
+        }
+        true
+    }
+
+    /// Removes all payloads from a failure.
+    fn redact(&self, mut failure: Failure) -> Failure {
+        for keyed in &self.messages {
+            let payload = Some(keyed.message.payload.as_str());
+            failure.reason = error_text::remove_payload(payload, failure.reason);
+        }
+        failure
     }
 }
 

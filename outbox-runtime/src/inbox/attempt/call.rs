@@ -9,10 +9,10 @@ use super::claim::Origin;
 use super::loops::Loops;
 use super::republished::check_republished;
 use super::running_handlers::RunningHandlers;
-use crate::domain::{CHAIN_HEADER, HandledMessage};
+use crate::domain::{CHAIN_HEADER, HandledMessage, MessageContext};
 use crate::error::error_text;
 use crate::fault::{self, Point};
-use crate::handler::HandlerCall;
+use crate::handler::{BatchCall, BatchEntry, HandlerCall, HandlerError};
 use crate::inbox::context::Context;
 use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
@@ -27,6 +27,9 @@ use crate::unit_of_work::{
 
 /// Timeout for ending the server process of a cancelled handler.
 const END_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// Why the messages of a batch handler are handled one by one.
+const NEEDS_CAUSE: &str = "the handler has raised an event, which needs one message as its cause";
 
 /// Calls the user's handlers, and limits their time.
 pub(super) struct HandlerCaller<DB: Backend> {
@@ -100,17 +103,7 @@ impl<DB: Backend> HandlerCaller<DB> {
             unit_of_work: &mut unit_of_work,
             states: &self.context.states,
         };
-        let message_id = message.metadata.message_id.as_uuid();
-        let notes = {
-            let mut scope = pin!(scoped(fault::with_steps(
-                message_id,
-                (handler.entry.call)(call)
-            )));
-            let result = scope.as_mut().await;
-            let notes = Notes::of(scope);
-            result.map_err(|error| Failure::of_handler(&error).with_notes(&notes))?;
-            notes
-        };
+        let notes = run(keyed, (handler.entry.call)(call)).await?;
         // A saga parks the message after its step has failed.
         if let Some(forgotten) = notes.forgotten.filter(|_| !unit_of_work.has_parked()) {
             forgotten.warn();
@@ -120,6 +113,37 @@ impl<DB: Backend> HandlerCaller<DB> {
             unit_of_work,
             notes,
         })
+    }
+
+    /// Calls a batch handler once with all its messages, in a transaction that has claimed them. The caller commits.
+    pub(super) async fn call_with_all(
+        &self,
+        mut transaction: WriteTransaction<DB>,
+        entry: &BatchEntry<DB>,
+        all: &[KeyedMessage<'_, DB>],
+        first: KeyedMessage<'_, DB>,
+    ) -> Result<UnitOfWork<'static, DB>, Failure> {
+        fault_point(Point::BeforeHandle, Error::database("handling a message")).await?;
+        for &keyed in all {
+            check_republished(&self.context, &mut transaction, keyed).await?;
+        }
+        // The headers of one message, such as its tenant, must not apply to the others.
+        let outbox = &self.context.outbox;
+        let mut unit_of_work = outbox.begin_within(transaction, MessageContext::new());
+        let call = BatchCall {
+            messages: all.iter().map(|keyed| keyed.message).collect(),
+            unit_of_work: &mut unit_of_work,
+            states: &self.context.states,
+        };
+        let notes = run(first, (entry.call)(call)).await?;
+        if unit_of_work.has_events() {
+            unit_of_work.rollback().await?;
+            return Err(Failure::refused(NEEDS_CAUSE));
+        }
+        if let Some(forgotten) = notes.forgotten {
+            forgotten.warn();
+        }
+        Ok(unit_of_work)
     }
 
     /// Runs a handler in its transaction, and cancels it at its timeout. `process` is the server process of the
@@ -181,4 +205,17 @@ impl<DB: Backend> HandlerCaller<DB> {
             "can't end the database connection of a timed out handler; the retry waits for its statement"
         );
     }
+}
+
+/// Runs the user's function, and returns what its units of work have noted.
+async fn run<DB: Backend, F: Future<Output = Result<(), HandlerError>>>(
+    keyed: KeyedMessage<'_, DB>,
+    handler: F,
+) -> Result<Notes, Failure> {
+    let message_id = keyed.message.metadata.message_id.as_uuid();
+    let mut scope = pin!(scoped(fault::with_steps(message_id, handler)));
+    let result = scope.as_mut().await;
+    let notes = Notes::of(scope);
+    result.map_err(|error| Failure::of_handler(&error).with_notes(&notes))?;
+    Ok(notes)
 }

@@ -13,6 +13,7 @@ use time::OffsetDateTime;
 
 use super::batch_queue::BatchQueue;
 use super::lanes::{OpenLane, ReceivedMessage};
+use crate::handler::HandlerRegistration;
 use crate::inbox::attempt::{Attempts, Batch};
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
@@ -23,11 +24,14 @@ use crate::inbox::parking::AttemptHistory;
 use crate::inbox::sequence::batch_order;
 use crate::store::Backend;
 
+/// The default size for handlers that take a slice of envelopes.
+const DEFAULT_SIZE: usize = 100;
+
 /// Selects the messages that share a transaction.
 pub(super) struct Batches<DB: Backend> {
     context: Arc<Context<DB>>,
     attempts: Arc<Attempts<DB>>,
-    /// A queue for each consumer, by its name. Empty if batches are off.
+    /// A queue for each consumer with batches, by its name.
     queues: BTreeMap<&'static str, Arc<BatchQueue>>,
 }
 
@@ -61,10 +65,13 @@ impl<DB: Backend> Batches<DB> {
         attempts: &Arc<Attempts<DB>>,
     ) -> Self {
         let options = &context.options;
-        let size = limits.consumers.batch_size(options.batch, options.prefetch);
+        let wanted = options.batch.unwrap_or(DEFAULT_SIZE);
+        let size = limits.consumers.batch_size(wanted, options.prefetch);
         let queue = |name| Arc::new(BatchQueue::new(name, size, limits.concurrency));
-        let names = context.handlers.consumer_names().into_iter();
-        let names = names.filter(|_| options.batch > 1);
+        let handlers = context.handlers.registrations();
+        let names = handlers
+            .filter(|handler| has_batches(context, handler))
+            .map(|handler| handler.consumer);
         Self {
             context: Arc::clone(context),
             attempts: Arc::clone(attempts),
@@ -88,8 +95,7 @@ impl<DB: Backend> Batches<DB> {
         }
         let mut handlers = self.context.handlers.accepting(&received.message.metadata);
         let next = handlers.nth(received.finished_handlers);
-        // A message that needs an external call is parked.
-        next.filter(|handler| handler.registration.after.is_none())
+        next.filter(|handler| has_batches(&self.context, handler.registration))
     }
 
     /// Forms a batch from the current messages of these lanes.
@@ -157,6 +163,14 @@ impl<DB: Backend> Batches<DB> {
                 BatchOutcome::Failed(lanes, AttemptHistory::after_batch(&failure))
             }
         }
+    }
+}
+
+fn has_batches<DB: Backend>(context: &Context<DB>, handler: &HandlerRegistration) -> bool {
+    match context.options.batch {
+        // A message that needs an external call is parked.
+        Some(size) => size > 1 && handler.after.is_none(),
+        None => handler.batch_entry::<DB>().is_some(),
     }
 }
 

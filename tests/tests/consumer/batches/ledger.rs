@@ -2,6 +2,9 @@ use super::*;
 
 pub const SUM: &str = "batch.sum";
 pub const COUNT: &str = "batch.count";
+/// Takes slices, and raises no event.
+pub const SLICES: &str = "batch.slices";
+pub const SLICES_WITH_EVENTS: &str = "batch.slices-with-events";
 pub const ONCE_AN_ACCOUNT: &str = "batch.once";
 
 /// A consumer's row changed.
@@ -58,6 +61,7 @@ struct Inner {
     faulty: u32,
     dice: fastrand::Rng,
     out_of_order: Vec<String>,
+    slices: Vec<Vec<MessageId>>,
 }
 
 impl Ledger {
@@ -120,6 +124,11 @@ impl Ledger {
         self.0.lock().unwrap().gate = None;
     }
 
+    /// The messages of each call with a slice since the last time.
+    pub fn take_slices(&self) -> Vec<Vec<MessageId>> {
+        std::mem::take(&mut self.0.lock().unwrap().slices)
+    }
+
     async fn play(&self, metadata: &Metadata) -> Result<(), SumError> {
         let gate = {
             let mut inner = self.0.lock().unwrap();
@@ -153,6 +162,18 @@ impl Ledger {
         messages: &[Message],
         consumers: i64,
     ) {
+        self.has_sums(fixture, messages, consumers).await;
+        let count = i64::try_from(messages.len()).unwrap();
+        assert_eq!(fixture.events().await, consumers * count);
+    }
+
+    /// Like [`balances`](Self::balances), without the events.
+    pub async fn has_sums<DB: LedgerDb>(
+        &self,
+        fixture: &Fixture<DB>,
+        messages: &[Message],
+        consumers: i64,
+    ) {
         assert_eq!(self.0.lock().unwrap().out_of_order, Vec::<String>::new());
         let count = i64::try_from(messages.len()).unwrap();
         let totals = "SELECT CAST(coalesce(sum(total), 0) AS bigint) FROM sums";
@@ -160,7 +181,6 @@ impl Ledger {
         let changes = "SELECT CAST(coalesce(sum(version), 0) AS bigint) FROM sums";
         assert_eq!(fixture.number(changes).await, consumers * count);
         assert_eq!(crate::support::inbox(fixture).await, consumers * count);
-        assert_eq!(fixture.events().await, consumers * count);
     }
 }
 
@@ -185,9 +205,12 @@ async fn add<DB: Stores<Sum>>(
             .push(format!("{id}: {out_of_order}"));
         return Err(out_of_order);
     }
+    let summed = (consumer != SLICES).then(|| Summed {
+        lane: AccountId::from(lane),
+    });
     match known {
         Some(mut sum) => {
-            sum.add(found, lane);
+            sum.add(found, summed);
             uow.save(&mut sum).await?;
         }
         None => {
@@ -197,7 +220,7 @@ async fn add<DB: Stores<Sum>>(
                 last_sequence: 0,
                 root: AggregateRoot::default(),
             };
-            sum.add(found, lane);
+            sum.add(found, summed);
             uow.add(&mut sum).await?;
         }
     }
@@ -205,12 +228,12 @@ async fn add<DB: Stores<Sum>>(
 }
 
 impl Sum {
-    fn add(&mut self, sequence: i64, lane: String) {
+    fn add(&mut self, sequence: i64, event: Option<Summed>) {
         self.total += 1;
         self.last_sequence = sequence;
-        self.raise(Summed {
-            lane: AccountId::from(lane),
-        });
+        if let Some(event) = event {
+            self.raise(event);
+        }
     }
 }
 
@@ -230,6 +253,41 @@ async fn count<DB: Stores<Sum>>(
     State(ledger): State<Ledger>,
 ) -> Result<(), SumError> {
     add(COUNT, &event, uow, &ledger).await
+}
+
+#[idempotent_handler(consumer = "batch.slices", key = "{message_id}")]
+async fn slices<DB: Stores<Sum>>(
+    events: &[Envelope<Paid>],
+    uow: &mut UnitOfWork<'_, DB>,
+    State(ledger): State<Ledger>,
+) -> Result<(), SumError> {
+    let ids = events.iter().map(|event| event.metadata.message_id);
+    ledger.0.lock().unwrap().slices.push(ids.collect());
+    for event in events {
+        add(SLICES, event, uow, &ledger).await?;
+    }
+    Ok(())
+}
+
+/// The consumer's handler of single messages.
+#[idempotent_handler(consumer = "batch.slices", key = "{message_id}")]
+async fn beside_slices<DB: Backend>(
+    _: Envelope<Summed>,
+    _: &mut UnitOfWork<'_, DB>,
+) -> Result<(), SumError> {
+    Ok(())
+}
+
+#[idempotent_handler(consumer = "batch.slices-with-events", key = "{message_id}")]
+async fn slices_with_events<DB: Stores<Sum>>(
+    events: &[Envelope<Paid>],
+    uow: &mut UnitOfWork<'_, DB>,
+    State(ledger): State<Ledger>,
+) -> Result<(), SumError> {
+    for event in events {
+        add(SLICES_WITH_EVENTS, event, uow, &ledger).await?;
+    }
+    Ok(())
 }
 
 #[idempotent_handler(consumer = "batch.once", key = "{event.account}")]

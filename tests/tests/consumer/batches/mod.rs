@@ -21,6 +21,7 @@ mod faulty;
 mod ledger;
 #[cfg(feature = "postgres")]
 mod on_a_server;
+mod slices;
 
 pub use ledger::Sum;
 

@@ -20,6 +20,15 @@ async fn rows(
     Ok(())
 }
 
+#[idempotent_handler(consumer = "batch.all-rows", key = "{message_id}")]
+async fn all_rows(events: &[Envelope<Paid>], uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
+    let sql = "UPDATE rows SET n = n + cardinality(array_positions($1, id))";
+    let ids = Vec::from_iter(events.iter().map(|event| event.cents));
+    let update = sqlx::query(sql).bind(ids);
+    update.execute(uow.connection().await?).await?;
+    Ok(())
+}
+
 /// Takes no notice of a statement that fails.
 #[idempotent_handler(consumer = "batch.careless", key = "{message_id}")]
 async fn careless(
@@ -108,6 +117,8 @@ async fn a_message_costs_few_round_trips_and_in_a_batch_only_its_own() {
         (1, "batch.rows", 3 * 100),
         // The UPDATE. There is a claim and a commit for fifty.
         (50, "batch.rows", 100),
+        // A claim, an UPDATE and a commit for fifty.
+        (50, "batch.all-rows", 3 * 2),
         // The claim, the load, the write with its event, the commit.
         (1, SUM, 4 * 100),
         // The load and the write.

@@ -1,0 +1,23 @@
+use outbox_runtime::prelude::*;
+
+#[domain_event(version = 1)]
+pub struct OrderPaid {
+    pub order_id: i64,
+}
+
+#[idempotent_handler(key = "{message_id}")]
+async fn list(_: Vec<Envelope<OrderPaid>>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
+    Ok(())
+}
+
+#[idempotent_handler(key = "{message_id}")]
+async fn count(_: &[OrderPaid], _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
+    Ok(())
+}
+
+#[idempotent_handler(key = "{message_id}", expires_after = "10m")]
+async fn show(_: &[Envelope<OrderPaid>], _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
+    Ok(())
+}
+
+fn main() {}

@@ -19,7 +19,12 @@ pub fn finding_codes() -> BTreeSet<String> {
     codes.extend(names.split('"').filter(is_code).map(str::to_owned));
     let others = read("outbox-cli/src/commands/status.rs")
         + &read("outbox-runtime/src/operator/inspect/finding.rs");
-    for start in ["::warning(", "::critical("] {
+    for start in [
+        "Finding::warning(",
+        "Finding::critical(",
+        "=> Self::warning(",
+        "=> Self::critical(",
+    ] {
         let findings = others.split(start).skip(1);
         codes.extend(findings.map(|rest| between(rest, "\"", "\"")[0].to_owned()));
     }

@@ -17,11 +17,11 @@ on_both_databases!(
 );
 
 #[domain_event(version = 1)]
-struct LabelWanted {}
+struct BadgeWanted {}
 
-#[idempotent_handler(consumer = "labels", renamed_from = "stickers", key = "{message_id}")]
+#[idempotent_handler(consumer = "badges", renamed_from = "stickers", key = "{message_id}")]
 async fn print_label<DB: Backend>(
-    _: Envelope<LabelWanted>,
+    _: Envelope<BadgeWanted>,
     _: &mut UnitOfWork<'_, DB>,
 ) -> Result<()> {
     Ok(())
@@ -32,22 +32,22 @@ async fn a_pause_is_shown_until_the_consumer_is_resumed<DB: TestDatabase>(fixtur
     let run = async |args: &str| outbox(url, args).await;
     let app = App::new(fixture.outbox.clone())
         .without_table_check::<outbox_tests::bank::Account>()
-        .select_consumers(|name| name == "labels")
+        .select_consumers(|name| name == "badges")
         // On SQLite, an instance notices the change when it renews its lease.
         .consumer_options(consumer_options().lease(Duration::from_secs(3)))
         .broker(InProcessBroker::new());
     let app = app.start().await.unwrap();
     app.started().await;
-    run("consumers pause label --dry-run")
+    run("consumers pause badge --dry-run")
         .await
-        .check(2, &["unknown consumer `label`; use one of labels"]);
-    outbox_with_input(url, "consumers pause labels --reason test", "n\n")
+        .check(2, &["unknown consumer `badge`; use one of badges"]);
+    outbox_with_input(url, "consumers pause badges --reason test", "n\n")
         .await
-        .check(2, &["Dry run: pause labels", "not confirmed"]);
-    run("consumers resume labels --dry-run")
+        .check(2, &["Dry run: pause badges", "not confirmed"]);
+    run("consumers resume badges --dry-run")
         .await
         .check(0, &["is not paused"]);
-    let done = run(&format!("consumers pause labels --json {CONFIRMED}")).await;
+    let done = run(&format!("consumers pause badges --json {CONFIRMED}")).await;
     let done = done.json();
     assert_fields(
         &done,
@@ -60,25 +60,25 @@ async fn a_pause_is_shown_until_the_consumer_is_resumed<DB: TestDatabase>(fixtur
     // The former name is the same consumer.
     eventually!({
         let again = run("consumers pause stickers --yes --reason again").await;
-        let parts = ["labels is already paused", "has stopped in all 1 running"];
+        let parts = ["badges is already paused", "has stopped in all 1 running"];
         again.code == 0 && parts.iter().all(|part| again.stdout.contains(part))
     });
 
     let context = MessageContext::new().correlation_id("order-1");
     let mut uow = fixture.outbox.begin(context).await.unwrap();
-    uow.raise(LabelWanted {}).unwrap();
+    uow.raise(BadgeWanted {}).unwrap();
     uow.commit().await.unwrap();
     let parked = "SELECT count(*) FROM outbox_parked WHERE state = 'waiting'";
     fixture.wait_for(parked, 1).await;
-    let problem = "labels is paused by ada (ticket-17), and 1 message(s) wait";
-    let remedy = "outbox consumers resume labels --reason TEXT --service shop";
+    let problem = "badges is paused by ada (ticket-17), and 1 message(s) wait";
+    let remedy = "outbox consumers resume badges --reason TEXT --service shop";
     run("status").await.check(1, &["paused since"]);
     let status = run("status --json").await.json();
     let finding = &status["databases"][0]["findings"][0];
     assert_eq!(finding["code"], "consumer_paused");
     assert_eq!(finding["problem"], problem);
     assert_eq!(finding["remedy"], remedy);
-    run("consumers list").await.check(0, &["labels is paused"]);
+    run("consumers list").await.check(0, &["badges is paused"]);
     let health = app.health();
     assert!(!health.get().is_healthy());
     assert!(health.readiness().is_ready() && health.liveness().is_alive());
@@ -87,7 +87,7 @@ async fn a_pause_is_shown_until_the_consumer_is_resumed<DB: TestDatabase>(fixtur
         let totals = &report["events"][0]["consumers"][0];
         totals["parked"] == 1 && totals["missing"] == 0
     });
-    run("audit").await.check(0, &["pause_consumer", "labels"]);
+    run("audit").await.check(0, &["pause_consumer", "badges"]);
 
     // Retention removes neither the pause nor its messages.
     let retention = Retention::for_age(Duration::ZERO).dead_letters(Keep::for_age(Duration::ZERO));
@@ -97,9 +97,9 @@ async fn a_pause_is_shown_until_the_consumer_is_resumed<DB: TestDatabase>(fixtur
         .purge(retention, purge, &mut |_| ())
         .await
         .unwrap();
-    run(&format!("consumers resume labels {CONFIRMED}"))
+    run(&format!("consumers resume badges {CONFIRMED}"))
         .await
-        .check(0, &["by ada: ticket-17", "Done: labels is resumed"]);
+        .check(0, &["by ada: ticket-17", "Done: badges is resumed"]);
     fixture
         .wait_for("SELECT count(*) FROM inbox_message", 1)
         .await;

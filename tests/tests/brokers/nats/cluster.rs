@@ -1,5 +1,6 @@
 //! Three servers, with a relay and a consumer that have the default options.
 
+use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
 use async_nats::jetstream::stream::ClusterInfo;
@@ -30,23 +31,31 @@ async fn leader(jetstream: &Context) -> Option<usize> {
     Some(id - 1)
 }
 
-/// Whether the stream and the consumers of all partitions have three current replicas.
-async fn is_replicated(jetstream: &Context) -> bool {
+/// The names of those among the stream and its consumers that have three current replicas.
+async fn replicated(jetstream: &Context) -> Vec<String> {
     let has_three = |cluster: Option<&ClusterInfo>| {
         cluster.is_some_and(|it| it.replicas.iter().filter(|peer| peer.current).count() == 2)
     };
     let Ok(stream) = jetstream.get_stream(STREAM).await else {
-        return false;
+        return Vec::new();
     };
     let consumers: Vec<_> = stream.consumers().try_collect().await.unwrap_or_default();
-    let replicated = consumers.iter().filter(|it| has_three(it.cluster.as_ref()));
-    has_three(stream.cached_info().cluster.as_ref()) && replicated.count() >= 16
+    let consumers = consumers.into_iter().map(|it| (it.name, it.cluster));
+    let all = consumers.chain([(STREAM.to_owned(), stream.cached_info().cluster.clone())]);
+    let all = all.filter(|(_, cluster)| has_three(cluster.as_ref()));
+    all.map(|(name, _)| name).collect()
 }
 
 /// Kills or pauses the stream's leader under load. All events are handled before it returns.
 async fn fail_leader(cluster: &mut Cluster, load: &Load, is_killed: bool) {
     let jetstream = connect(cluster, 0).await;
-    eventually!(is_replicated(&jetstream).await);
+    // Under load, a replica is current only between two writes, so all are rarely current at the same moment.
+    let mut caught_up = BTreeSet::new();
+    eventually!({
+        caught_up.extend(replicated(&jetstream).await);
+        // The stream, and the consumers of all partitions.
+        caught_up.contains(STREAM) && caught_up.len() > 16
+    });
     let mut found;
     eventually!({
         found = leader(&jetstream).await;

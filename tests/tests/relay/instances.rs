@@ -1,7 +1,10 @@
 //! What the relay promises when several instances share the work.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
+use outbox_runtime::__private::shard_of;
+use outbox_runtime::MessageId;
 use outbox_runtime::broker::PublishError;
 use outbox_runtime::fault::Timers;
 use outbox_runtime::relay::RelayOptions;
@@ -52,16 +55,33 @@ async fn shared_among<DB: TestDatabase>(fixture: &Fixture<DB>, instances: i64) {
     );
 }
 
+/// Names of aggregates, each in another shard. A shard has one position. So the next owner of a shard with several
+/// aggregates repeats the events of one that were published before older events of another.
+fn in_own_shards(aggregates: usize) -> Vec<String> {
+    assert!(aggregates <= 64);
+    let (mut names, no_id) = (BTreeMap::new(), MessageId::from_uuid(uuid::Uuid::nil()));
+    for name in (0..).map(|n| format!("a{n}")) {
+        if names.len() == aggregates {
+            break;
+        }
+        names.insert(shard_of(Some(("Thing", &name)), no_id), name);
+    }
+    names.into_values().collect()
+}
+
+/// More than 64 aggregates share their shards.
 async fn write<DB: TestDatabase>(
     fixture: &Fixture<DB>,
     aggregates: usize,
     sequences: std::ops::RangeInclusive<i64>,
 ) {
+    let names = match aggregates {
+        ..=64 => in_own_shards(aggregates),
+        _ => (0..aggregates).map(|n| format!("a{n}")).collect(),
+    };
     for sequence in sequences {
-        let all: Vec<String> = (0..aggregates)
-            .map(|n| insert_events(&format!("a{n}"), [sequence]))
-            .collect();
-        fixture.run_sql(&all.join(";")).await;
+        let all = names.iter().map(|name| insert_events(name, [sequence]));
+        fixture.run_sql(&all.collect::<Vec<_>>().join(";")).await;
     }
 }
 
@@ -69,23 +89,23 @@ async fn share_and_transfer_the_shards<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::new();
     let first = RunningRelay::start_with(&fixture.outbox, &publisher, long_lease());
     shared_among(&fixture, 1).await;
-    write(&fixture, 100, 1..=5).await;
+    write(&fixture, 64, 1..=5).await;
     let second = RunningRelay::start_with(&fixture.outbox, &publisher, long_lease());
     let third = RunningRelay::start_with(&fixture.outbox, &publisher, long_lease());
-    write(&fixture, 100, 6..=10).await;
+    write(&fixture, 64, 6..=10).await;
     shared_among(&fixture, 3).await;
-    write(&fixture, 100, 11..=15).await;
+    write(&fixture, 64, 11..=15).await;
     first.stop().await;
-    write(&fixture, 100, 16..=20).await;
+    write(&fixture, 64, 16..=20).await;
     shared_among(&fixture, 2).await;
-    publisher.wait_for(2000).await;
+    publisher.wait_for(1280).await;
     second.stop().await;
     third.stop().await;
-    publisher.assert_complete(100, 20);
+    publisher.assert_complete(64, 20);
     assert_eq!(publisher.overlaps(), 0);
     assert_eq!(
         publisher.taken().len(),
-        2000,
+        1280,
         "a hand-over in good order repeats nothing"
     );
     // A position may be below the end of the log where what follows is another shard's.
@@ -119,13 +139,13 @@ async fn take_over_from_one_that_crashed<DB: TestDatabase>(fixture: Fixture<DB>)
     let first = RunningRelay::start_with(&fixture.outbox, &publisher, expiring_lease());
     let second = RunningRelay::start_with(&fixture.outbox, &publisher, long_lease());
     shared_among(&fixture, 2).await;
-    write(&fixture, 50, 1..=20).await;
+    write(&fixture, 100, 1..=10).await;
     publisher.wait_for(200).await;
     first.crash().await;
     publisher.wait_for(1000).await;
     shared_among(&fixture, 1).await;
     second.stop().await;
-    publisher.assert_complete(50, 20);
+    publisher.assert_complete(100, 10);
 }
 
 async fn keep_order_while_instances_join_and_leave<DB: TestDatabase>(fixture: Fixture<DB>) {
@@ -133,7 +153,7 @@ async fn keep_order_while_instances_join_and_leave<DB: TestDatabase>(fixture: Fi
     let mut relays: Vec<RunningRelay> = Vec::new();
     for round in 0..12_i64 {
         let first = round * 5 + 1;
-        write(&fixture, 40, first..=first + 4).await;
+        write(&fixture, 80, first..=first + 4).await;
         relays.push(RunningRelay::start_with(
             &fixture.outbox,
             &publisher,
@@ -150,9 +170,9 @@ async fn keep_order_while_instances_join_and_leave<DB: TestDatabase>(fixture: Fi
         }
     }
     let relay = RunningRelay::replace_all(relays, &fixture.outbox, &publisher).await;
-    publisher.wait_for(2400).await;
+    publisher.wait_for(4800).await;
     relay.stop().await;
-    publisher.assert_complete(40, 60);
+    publisher.assert_complete(80, 60);
 }
 
 async fn a_former_owner_moves_nothing<DB: TestDatabase>(fixture: Fixture<DB>) {
@@ -203,7 +223,7 @@ async fn a_call_that_outlives_a_lease_is_not_repeated<DB: TestDatabase>(fixture:
 
 /// One relay reaches the database, but not the broker.
 async fn release_their_shards_if_only_others_can_publish<DB: TestDatabase>(fixture: Fixture<DB>) {
-    const AGGREGATES: usize = 300;
+    const AGGREGATES: usize = 64;
     let publisher = RecordingPublisher::new();
     let disconnected = publisher.other_connection();
     disconnected.set_connected(false);
@@ -251,19 +271,19 @@ async fn keep_their_shards_if_no_relay_can_publish<DB: TestDatabase>(fixture: Fi
     shared_among(&fixture, 2).await;
     let epochs = "SELECT CAST(sum(epoch) AS bigint) FROM outbox_shard";
     let before = fixture.number(epochs).await;
-    write(&fixture, 100, 1..=3).await;
+    write(&fixture, 64, 1..=3).await;
     for relay in &relays {
         relay.wait_until_open().await;
     }
     fixture.wait_for_renewals(12).await;
     assert_eq!(fixture.number(epochs).await, before);
     publisher.accept();
-    publisher.wait_for(300).await;
+    publisher.wait_for(192).await;
     for relay in relays {
         relay.stop().await;
     }
-    publisher.assert_complete(100, 3);
-    assert_eq!(publisher.taken().len(), 300);
+    publisher.assert_complete(64, 3);
+    assert_eq!(publisher.taken().len(), 192);
 }
 
 /// Otherwise, another relay could claim the shard between the check of its owner and the insert.

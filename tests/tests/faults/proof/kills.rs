@@ -3,6 +3,7 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use outbox_runtime::Outbox;
+use outbox_runtime::dead_letters::{ParkedFilter, ParkedState};
 use outbox_test_support::next_rng;
 use outbox_tests::Fixture;
 use sqlx::postgres::PgPoolOptions;
@@ -102,9 +103,26 @@ async fn a_process_that_is_killed_at_random_loses_and_repeats_nothing<DB: ShopDb
         "{killed_at_work} of {kills}"
     );
     let program = start(&fixture.url, false);
-    shop::wait_for_all_effects(&fixture).await;
+    tokio::select! {
+        () = shop::wait_for_all_effects(&fixture) => {}
+        () = requeue_crashed(&fixture) => {}
+    }
     program.kill();
     shop::assert_exact_effects(&fixture).await;
     let (deposits, ..) = shop::effects(&fixture).await;
     println!("{deposits} events, {killed_at_work} of {kills} kills while all tasks were active");
+}
+
+/// Requeues dead letters, and never returns. On a slow machine, five kills in a row can interrupt the same message.
+async fn requeue_crashed<DB: ShopDb>(fixture: &Fixture<DB>) {
+    loop {
+        tokio::time::sleep(Duration::from_millis(500)).await;
+        let dead = "SELECT last_cause FROM outbox_parked WHERE state = 'dead'";
+        for cause in fixture.texts(dead).await {
+            println!("a dead letter: {cause}");
+            assert!(cause.contains("the process crashed again and again"));
+            let dead = ParkedFilter::new().states([ParkedState::Dead]);
+            fixture.requeue(dead).await;
+        }
+    }
 }

@@ -1,4 +1,4 @@
-//! A member of a consumer group. One thread makes all calls of librdkafka's consumer.
+//! A member of a consumer group. One thread makes all calls that change librdkafka's consumer.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -10,11 +10,13 @@ use rdkafka::consumer::{CommitMode, Consumer, StreamConsumer};
 use rdkafka::error::{KafkaError, KafkaResult, RDKafkaErrorCode};
 use rdkafka::message::{BorrowedMessage, Message as _};
 use rdkafka::topic_partition_list::TopicPartitionList;
+use tokio::task::{JoinHandle, spawn_blocking};
 use tokio::time::{Instant, sleep_until, timeout_at};
 use tracing::{debug, info, warn};
 
 use super::assignment::{Assignment, TopicPartition};
 use super::checkpoint::{Checkpoint, Position};
+use super::config::SOCKET_TIMEOUT;
 use super::context::Context;
 use super::problems::Activity;
 use super::{lost_ends, record, topology};
@@ -46,7 +48,7 @@ const SEEK_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A member of a consumer group.
 pub(super) struct Member {
-    pub(super) consumer: StreamConsumer<Context>,
+    pub(super) consumer: Arc<StreamConsumer<Context>>,
     pub(super) assignment: Arc<Assignment>,
     pub(super) decoder: Decoder,
     /// The names of our topics.
@@ -67,7 +69,7 @@ impl Member {
     /// needs its own thread, because calls of librdkafka may block.
     pub(super) async fn run(self) {
         let _guard = EndGuard(&self.assignment);
-        let mut is_paused = false;
+        let (mut is_paused, mut waking) = (false, None);
         let mut committed_at = Instant::now();
         let (mut broker_checked_at, mut topics_checked_at) = (committed_at, committed_at);
         let mut skipped_at = committed_at;
@@ -92,6 +94,9 @@ impl Member {
             }
             if is_paused {
                 is_paused = !self.has_room(self.prefetch / 4) || !self.pause(false);
+                if !is_paused && waking.as_ref().is_none_or(JoinHandle::is_finished) {
+                    waking = Some(self.wake_fetchers());
+                }
             } else if !self.wait_for_room().await {
                 is_paused = self.pause(true);
             }
@@ -277,6 +282,17 @@ impl Member {
             debug!(%error, is_to_pause, "can't pause or resume partitions");
         }
         done.is_ok()
+    }
+
+    /// Resuming does not wake librdkafka's threads for the brokers, which sleep for up to a second. A request to each
+    /// leader does. It runs in another thread, so that a silent leader delays no other partition.
+    fn wake_fetchers(&self) -> JoinHandle<KafkaResult<()>> {
+        let consumer = Arc::clone(&self.consumer);
+        spawn_blocking(move || {
+            let mut all = consumer.assignment()?;
+            all.set_all_offsets(Offset::End)?;
+            consumer.offsets_for_times(all, SOCKET_TIMEOUT).map(drop)
+        })
     }
 
     /// Ends the subscription for errors that librdkafka does not recover from, and records the others.

@@ -161,7 +161,7 @@ fn join(
     let topics: Vec<&str> = own.iter().chain(&foreign).map(String::as_str).collect();
     consumer.subscribe(&topics).map_err(explain)?;
     let member = Member {
-        consumer,
+        consumer: Arc::new(consumer),
         assignment: Arc::clone(&assignment),
         decoder: Decoder::new(Binding::KAFKA, subscription, &options.foreign),
         own,

@@ -42,6 +42,8 @@ pub use crate::deprecated::cloud_events::{binary, structured};
 pub use decoding::{Decoded, Decoder};
 #[cfg(feature = "nats")]
 pub(crate) use message_ids::derived_id;
+#[cfg(feature = "nats")]
+pub(crate) use writing::encode_with;
 pub use writing::{CloudEventError, Encoded, encode};
 
 /// The media type of a CloudEvent in JSON.

@@ -46,6 +46,9 @@ pub enum CloudEventError {
 /// The source of a message without a producer, because an empty URI reference is not allowed.
 const NO_PRODUCER: &str = "/";
 
+/// The capacity of lists of attributes, so that they don't grow.
+const MAX_ATTRIBUTES: usize = 19;
+
 type Attributes<'a> = Vec<(&'static str, Cow<'a, str>)>;
 
 /// A CloudEvent as the parts of a broker's message.
@@ -82,26 +85,34 @@ pub fn encode(
     mode: ContentMode,
     binding: Binding,
 ) -> Result<Encoded<'_>, CloudEventError> {
+    let mut headers = Vec::with_capacity(MAX_ATTRIBUTES);
+    let add = |name, value| headers.push(([binding.prefix, name].concat(), value));
+    let (content_type, body) = encode_with(message, mode, binding, add)?;
+    Ok(Encoded {
+        content_type,
+        headers,
+        body,
+    })
+}
+
+/// Like [`encode`], but passes each header to `add`, without its prefix. Returns the content type and the body.
+pub(crate) fn encode_with<'a>(
+    message: &'a Message,
+    mode: ContentMode,
+    binding: Binding,
+    mut add: impl FnMut(&'static str, Cow<'a, str>),
+) -> Result<(&'static str, Cow<'a, str>), CloudEventError> {
     let attributes = attributes(message)?;
     if mode == ContentMode::Structured {
-        return Ok(Encoded {
-            content_type: STRUCTURED,
-            headers: Vec::new(),
-            body: structured(message, attributes)?.into(),
-        });
+        return Ok((STRUCTURED, structured(message, attributes)?.into()));
     }
-    let headers = attributes.into_iter().map(|(name, value)| {
-        let value = match binding.is_percent_encoded {
-            true => percent_encoded(value),
-            false => value,
-        };
-        ([binding.prefix, name].concat(), value)
-    });
-    Ok(Encoded {
-        content_type: JSON,
-        headers: headers.collect(),
-        body: message.payload.as_str().into(),
-    })
+    for (name, value) in attributes {
+        match binding.is_percent_encoded {
+            true => add(name, percent_encoded(value)),
+            false => add(name, value),
+        }
+    }
+    Ok((JSON, message.payload.as_str().into()))
 }
 
 fn percent_encoded(value: Cow<'_, str>) -> Cow<'_, str> {
@@ -144,14 +155,15 @@ fn attributes(message: &Message) -> Result<Attributes<'_>, CloudEventError> {
     }
     let time = metadata.occurred_at.format(&Rfc3339);
     let source = source(&metadata.producer);
-    let mut attributes: Attributes<'_> = vec![
+    let mut attributes: Attributes<'_> = Vec::with_capacity(MAX_ATTRIBUTES);
+    attributes.extend([
         ("specversion", "1.0".into()),
         ("id", metadata.message_id.to_string().into()),
         ("type", metadata.event_type.as_str().into()),
         ("time", time.map_err(CloudEventError::Time)?.into()),
         ("schemaversion", metadata.schema_version.to_string().into()),
         ("correlationid", metadata.correlation_id.as_str().into()),
-    ];
+    ]);
     if source != metadata.producer || source == NO_PRODUCER {
         attributes.push(("producer", metadata.producer.as_str().into()));
     }

@@ -9,8 +9,8 @@ use std::collections::HashMap;
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 
-use async_nats::HeaderMap;
 use async_nats::jetstream::stream::RetentionPolicy;
+use async_nats::{HeaderMap, HeaderName};
 
 use super::connection::Connection;
 use super::names::partition_of;
@@ -19,11 +19,14 @@ use crate::broker::BoxError;
 use crate::lock::lock;
 
 /// The header with the sequence number of the publisher's previous message in the partition.
-const PREVIOUS: &str = "Outbox-Previous";
+const PREVIOUS: HeaderName = HeaderName::from_static("Outbox-Previous");
 /// The header of a message that was sent while an earlier one of its partition was not confirmed yet.
-const FOLLOWS: &str = "Outbox-Follows";
+const FOLLOWS: HeaderName = HeaderName::from_static("Outbox-Follows");
 /// The headers of messages that were sourced or republished from another stream, which has other sequence numbers.
-const COPIED: [&str; 2] = ["Nats-Stream-Source", "Nats-Sequence"];
+const COPIED: [HeaderName; 2] = [
+    HeaderName::from_static("Nats-Stream-Source"),
+    HeaderName::from_static("Nats-Sequence"),
+];
 
 /// The messages that were sent to each partition.
 #[derive(Debug, Default)]
@@ -77,7 +80,7 @@ pub(super) fn previous(headers: Option<&HeaderMap>) -> Option<u64> {
 
 /// The headers, if they are about this stream.
 fn own(headers: Option<&HeaderMap>) -> Option<&HeaderMap> {
-    headers.filter(|headers| COPIED.iter().all(|name| headers.get(*name).is_none()))
+    headers.filter(|headers| COPIED.into_iter().all(|name| headers.get(name).is_none()))
 }
 
 /// The highest sequence number that the group has received in a partition. For a new group, the one before its start.
@@ -201,7 +204,7 @@ mod tests {
         assert_eq!(previous(Some(&headers)), None);
         headers.insert(PREVIOUS, "17");
         assert_eq!(previous(Some(&headers)), Some(17));
-        headers.insert(COPIED[0], "other 1");
+        headers.insert("Nats-Stream-Source", "other 1");
         assert_eq!(previous(Some(&headers)), None);
     }
 }

@@ -1,7 +1,8 @@
+use std::borrow::Cow;
 use std::error::Error;
 use std::sync::Arc;
 
-use async_nats::header::{HeaderMap, HeaderName, NATS_MESSAGE_ID};
+use async_nats::header::{HeaderMap, HeaderName, IntoHeaderName, NATS_MESSAGE_ID};
 use async_nats::jetstream::context::{PublishError as NatsError, PublishErrorKind};
 use async_nats::jetstream::publish::PublishAck;
 use async_nats::jetstream::{self, ErrorCode};
@@ -14,7 +15,7 @@ use super::connection::Connection;
 use super::gaps::InFlight;
 use super::{NatsBroker, names, stream, topology};
 use crate::broker::PublishError;
-use crate::broker::cloud_events::{Binding, encode};
+use crate::broker::cloud_events::{Binding, encode_with};
 use crate::domain::{Message, Metadata};
 use crate::lock::lock;
 
@@ -30,20 +31,18 @@ pub(super) struct Outgoing {
 
 impl Outgoing {
     pub(super) fn new(broker: &NatsBroker, message: &Message) -> Result<Self, PublishError> {
-        let encoded = encode(message, broker.options.content_mode, Binding::NATS);
-        let encoded = encoded.map_err(PublishError::permanent)?;
         let mut headers = HeaderMap::new();
+        let add = |name, value: Cow<'_, str>| headers.insert(header_name(name), value.into_owned());
+        let encoded = encode_with(message, broker.options.content_mode, Binding::NATS, add);
+        let (content_type, body) = encoded.map_err(PublishError::permanent)?;
         headers.insert(NATS_MESSAGE_ID, message_id(&message.metadata));
-        headers.insert(CONTENT_TYPE, encoded.content_type);
-        for (name, value) in encoded.headers {
-            headers.insert(name, value.into_owned());
-        }
+        headers.insert(CONTENT_TYPE, content_type);
         let subject = names::subject(&broker.options, message);
         Ok(Self {
             in_flight: broker.last_sent.start(&subject, &mut headers),
             subject,
             headers,
-            body: Bytes::from(encoded.body.into_owned()),
+            body: Bytes::from(body.into_owned()),
         })
     }
 
@@ -92,7 +91,8 @@ async fn publish_without_limit(
     let mut sent = Outgoing::new(broker, message)?.send(&connection).await;
     let is_missing = |error: &NatsError| matches!(error.kind(), PublishErrorKind::StreamNotFound);
     if options.declare && sent.as_ref().is_err_and(is_missing) {
-        let stream = topology::stream_of(broker, &connection, topic).await;
+        // Rare steps are boxed, because each message in flight has this future.
+        let stream = Box::pin(topology::stream_of(broker, &connection, topic)).await;
         stream.map_err(PublishError::transient)?;
         sent = Outgoing::new(broker, message)?.send(&connection).await;
     }
@@ -135,7 +135,7 @@ pub(super) async fn check_stream(
         return Ok(());
     }
     // Without our stream, the consumers are elsewhere.
-    let found = stream::find(connection, &own).await;
+    let found = Box::pin(stream::find(connection, &own)).await;
     let found = found.map_err(PublishError::transient)?;
     if found.is_some_and(|own| !stream::has_sources(&own.cached_info().config)) {
         return Err(PublishError::destination_missing(format!(
@@ -145,6 +145,22 @@ pub(super) async fn check_stream(
     }
     lock(&broker.other_streams).insert(confirmed);
     Ok(())
+}
+
+/// The header of a CloudEvents attribute. The usual ones need no allocation.
+fn header_name(attribute: &str) -> HeaderName {
+    macro_rules! with_constants {
+        ($($name:literal)+) => {
+            match attribute {
+                $($name => const { HeaderName::from_static(concat!("ce-", $name)) },)+
+                _ => [Binding::NATS.prefix, attribute].concat().into_header_name(),
+            }
+        };
+    }
+    with_constants! {
+        "specversion" "id" "type" "time" "schemaversion" "correlationid" "causationid" "source"
+        "aggregatetype" "aggregateid" "aggregatesequence" "subject" "partitionkey" "traceparent"
+    }
 }
 
 /// The id by which the stream recognises duplicates. A republished event is not one.

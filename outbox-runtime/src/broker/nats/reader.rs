@@ -281,8 +281,11 @@ impl Reader {
         let named_by = (sequence, message.subject.as_str());
         match (missing, unnamed) {
             _ if stream.source.is_foreign() => Ok(false),
-            (Some(missing), _) => is_gap(connection, &stream.name, missing, named_by).await,
-            (None, Some(unnamed)) => is_removed(connection, &stream.name, unnamed).await,
+            // Boxed, because few messages need these large futures.
+            (Some(missing), _) => {
+                Box::pin(is_gap(connection, &stream.name, missing, named_by)).await
+            }
+            (None, Some(unnamed)) => Box::pin(is_removed(connection, &stream.name, unnamed)).await,
             (None, None) => Ok(false),
         }
     }

@@ -88,7 +88,9 @@ impl<DB: Backend> Drop for Connection<DB> {
             return self.inner.close_on_drop();
         }
         if let Ok(runtime) = Handle::try_current() {
-            let (returning, pool) = (self.inner.return_to_pool(), Arc::clone(&self.pool));
+            // The future is large, and spawning copies it several times.
+            let returning = Box::pin(self.inner.return_to_pool());
+            let pool = Arc::clone(&self.pool);
             runtime.spawn(async move {
                 // Dropping the future closes the connection.
                 if timeout(ANSWER_TIMEOUT, returning).await.is_err() {
@@ -141,7 +143,8 @@ impl<DB: Backend> Outbox<DB> {
         let mut replaced = 0;
         loop {
             let mut connection = Connection {
-                inner: self.pool().acquire().await?,
+                // The future of the pool has 8 kB. Each caller would contain it, and copy it when it moves.
+                inner: Box::pin(self.pool().acquire()).await?,
                 pool: Arc::clone(&self.inner.pool_state),
                 generation,
                 has_transaction: false,

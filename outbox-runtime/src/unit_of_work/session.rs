@@ -103,7 +103,7 @@ impl<DB: Backend> Outbox<DB> {
         statement: &'static str,
     ) -> Result<WriteTransaction<DB>, Error> {
         let permit = self.write_permit().await?;
-        // The future of the pool is large. All callers would contain it, even if they already have a transaction.
+        // Otherwise, all callers would contain this future, even if they already have a transaction.
         let transaction = Box::pin(async {
             let mut connection = self.acquire().await?;
             connection.begin(statement).await?;

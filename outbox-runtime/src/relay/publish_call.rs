@@ -64,9 +64,10 @@ pub(super) async fn publish(
 ) -> Vec<PublishResult> {
     let count = batch.iter().map(|lane| lane.items.len()).sum();
     let mut messages = Vec::with_capacity(count);
+    let mut sent = Vec::with_capacity(count);
     let mut keys = Vec::with_capacity(batch.len());
     for LaneBatch { key, items } in batch {
-        let mut sent = Vec::with_capacity(items.len());
+        let first = sent.len();
         let mut kept = Vec::new();
         for item in items {
             match item.content {
@@ -77,13 +78,15 @@ pub(super) async fn publish(
                 content => kept.push(Item { content, ..item }),
             }
         }
-        keys.push(Sent { key, sent, kept });
+        let count = sent.len() - first;
+        keys.push(Sent { key, count, kept });
     }
     let results = match messages.is_empty() {
         true => Vec::new(),
         false => {
-            let sent = keys.iter().flat_map(|key| &key.sent);
-            let attempts = sent.map(|&(_, _, earlier)| earlier.failed.saturating_add(1));
+            let attempts = sent
+                .iter()
+                .map(|&(_, _, earlier)| earlier.failed.saturating_add(1));
             let spans = PublishSpans::open(&messages, attempts);
             let call = call_publisher(&*publisher, &messages, limit);
             let results = call.instrument(spans.around(&messages)).await;
@@ -93,14 +96,14 @@ pub(super) async fn publish(
             results
         }
     };
-    results_by_lane(keys, messages, results, &metrics)
+    results_by_lane(keys, sent, messages, results, &metrics)
 }
 
 /// The messages of one lane in a call.
 struct Sent {
     key: Key,
-    /// Id, epoch and earlier attempts of the messages that go to the publisher.
-    sent: Vec<(i64, i64, Attempts)>,
+    /// The number of messages that go to the publisher.
+    count: usize,
     /// An invalid message and the messages behind it.
     kept: Vec<Item>,
 }
@@ -160,23 +163,25 @@ async fn publish_with_faults(
     }
 }
 
+/// `sent` has the id, the epoch and the earlier attempts of each message.
 fn results_by_lane(
     keys: Vec<Sent>,
+    sent: Vec<(i64, i64, Attempts)>,
     messages: Vec<Message>,
     results: Vec<Result<(), PublishError>>,
     metrics: &Metrics,
 ) -> Vec<PublishResult> {
     let delay = metrics.series(&PUBLISH_DELAY, &[]);
-    let mut answered = messages.into_iter().zip(results);
+    let mut answered = sent.into_iter().zip(messages.into_iter().zip(results));
     keys.into_iter()
-        .map(|Sent { key, sent, kept }| {
+        .map(|Sent { key, count, kept }| {
             let mut published = PublishResult {
                 key,
-                accepted: Vec::with_capacity(sent.len()),
+                accepted: Vec::with_capacity(count),
                 rest: Vec::new(),
                 error: None,
             };
-            for ((id, epoch, attempts), (message, result)) in sent.into_iter().zip(&mut answered) {
+            for ((id, epoch, attempts), (message, result)) in answered.by_ref().take(count) {
                 match result {
                     Ok(()) | Err(PublishError::NoSubscription) if published.rest.is_empty() => {
                         // A republished event has the time of the original.

@@ -170,12 +170,17 @@ pub(crate) async fn handle<DB: Backend>(
         .start()
         .await?;
     app.started().await;
-    let started = Instant::now();
-    // It returns when the consumer has acknowledged all messages.
-    for result in broker.publish(messages).await {
-        result?;
-    }
-    let seconds = started.elapsed().as_secs_f64();
+    let messages = messages.to_vec();
+    // In a task, like the calls of a relay. Otherwise, each acknowledgement would wake the main thread.
+    let publish = tokio::spawn(async move {
+        let started = Instant::now();
+        // It returns when the consumer has acknowledged all messages.
+        for result in broker.publish(&messages).await {
+            result?;
+        }
+        anyhow::Ok(started.elapsed().as_secs_f64())
+    });
+    let seconds = publish.await??;
     let counts = app.counts().consumers;
     ensure!(counts.failed_attempts == 0, "attempts failed: {counts:?}");
     app.shutdown().await?;

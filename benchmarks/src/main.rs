@@ -14,7 +14,7 @@ mod sections;
 use std::path::PathBuf;
 use std::time::Instant;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use clap::Parser as _;
 
 use crate::measure::{Bench, Scale, print};
@@ -27,7 +27,7 @@ struct Cli {
     #[arg(long, value_name = "SECTION")]
     only: Vec<String>,
 
-    /// Use smaller tables and two short rounds instead of five
+    /// Use smaller tables and one or two short rounds
     #[arg(long)]
     quick: bool,
 
@@ -68,12 +68,19 @@ async fn main() -> Result<()> {
     if let Some(arguments) = cli.memory {
         return sections::memory::relay(&bench, &arguments).await;
     }
-    let mut all = Vec::new();
+    let (mut all, mut failed) = (Vec::new(), Vec::new());
     for section in sections::select(&cli.only)? {
         let started = Instant::now();
         let comparisons = (section.run)(&bench).await;
         bench.progress.set_message("");
-        let comparisons = comparisons.map_err(|error| error.context(section.name))?;
+        let comparisons = match comparisons {
+            Ok(comparisons) => comparisons,
+            Err(error) => {
+                eprintln!("\n{}: {error:#}", section.name);
+                failed.push(section.name);
+                continue;
+            }
+        };
         // After each section, so that an interrupted run has printed its first results.
         println!(
             "\n{}: {} ({} s)\n{}",
@@ -85,6 +92,11 @@ async fn main() -> Result<()> {
         all.extend(comparisons);
     }
     bench.progress.finish_and_clear();
+    ensure!(
+        failed.is_empty(),
+        "these sections failed, so nothing was compared or written: {}",
+        failed.join(", ")
+    );
     let met = all.iter().filter(|comparison| comparison.is_met()).count();
     let goals = format!("{met} of {} goals are met.", all.len());
     println!("\n{goals}");

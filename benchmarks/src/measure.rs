@@ -90,10 +90,10 @@ impl Bench {
         }
     }
 
-    /// Like [`measure`](Self::measure), without warm-up and with one round in a quick run: for sides
-    /// that take long to prepare.
+    /// Like [`measure`](Self::measure), for sides that take long: without warm-up, and in three rounds, or one in a
+    /// quick run.
     pub(crate) async fn measure_slow(&self, sides: Vec<Side<'_>>) -> Result<Measured> {
-        let end = if self.scale == Scale::Full { 6 } else { 2 };
+        let end = if self.scale == Scale::Full { 4 } else { 2 };
         self.run(1..end, sides).await
     }
 

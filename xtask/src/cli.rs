@@ -145,8 +145,7 @@ pub(crate) struct BenchOptions {
     #[arg(long, value_name = "SECTION")]
     pub(crate) only: Vec<String>,
 
-    /// Use smaller tables, and two short rounds instead of five. Takes minutes, with less exact
-    /// results
+    /// Use smaller tables, and one or two short rounds. The results are less exact
     #[arg(long)]
     pub(crate) quick: bool,
 

@@ -22,7 +22,7 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
         eprintln!("skipped: the compiler takes minutes");
         return Ok(Vec::new());
     }
-    let count = bench.rows(50, 10).unsigned_abs() as usize;
+    let count = bench.rows(20, 10).unsigned_abs() as usize;
     let folder = tempfile::tempdir()?;
     let ours = &Package::write(folder.path(), "with_attributes", ATTRIBUTES, count)?;
     let theirs = &Package::write(folder.path(), "by_hand", BY_HAND, count)?;

@@ -202,7 +202,7 @@ pub(crate) async fn snapshot(bench: &Bench) -> Result<Vec<Comparison>> {
     /// Rows of a statement, and how many rows the relay may be behind.
     const ROWS: i64 = 1_000;
     const BEHIND: i64 = 20_000;
-    let time = bench.time(30_000, 5_000);
+    let time = bench.time(20_000, 5_000);
     let run = async |holds_snapshot| {
         let database = bench.server.database("snapshot").await?;
         let outbox = database.outbox(6).await?;

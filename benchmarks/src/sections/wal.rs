@@ -41,7 +41,7 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
         side("log tailing", || rows(database, pool, count, true)),
         side("polling alone", || rows(database, pool, count, false)),
     ];
-    let measured = bench.measure(sides).await?;
+    let measured = bench.measure_slow(sides).await?;
     let compare = |(figure, name): (usize, &str)| {
         let what = format!(
             "from the start of a trigger's commit to its publication, 4 rows/s, log tailing, {name}"

@@ -143,7 +143,7 @@ impl<DB: Backend> Outbox<DB> {
         let mut replaced = 0;
         loop {
             let mut connection = Connection {
-                // The future of the pool has 8 kB. Each caller would contain it, and copy it when it moves.
+                // The pool's future is 8 kB. Each caller would contain it, and copy it when it moves.
                 inner: Box::pin(self.pool().acquire()).await?,
                 pool: Arc::clone(&self.inner.pool_state),
                 generation,

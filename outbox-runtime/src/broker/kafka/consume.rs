@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use futures_util::FutureExt;
+use futures_util::{FutureExt, StreamExt};
 use rdkafka::Offset;
 use rdkafka::consumer::{CommitMode, Consumer, StreamConsumer};
 use rdkafka::error::{KafkaError, KafkaResult, RDKafkaErrorCode};
@@ -16,7 +16,6 @@ use tracing::{debug, info, warn};
 
 use super::assignment::{Assignment, TopicPartition};
 use super::checkpoint::{Checkpoint, Position};
-use super::config::SOCKET_TIMEOUT;
 use super::context::Context;
 use super::problems::Activity;
 use super::{lost_ends, record, topology};
@@ -58,6 +57,8 @@ pub(super) struct Member {
     pub(super) foreign: Vec<String>,
     /// The largest number of unfinished messages.
     pub(super) prefetch: usize,
+    /// The timeout of a fetch, and so of a request behind it. A request that times out closes its connection.
+    pub(super) fetch_timeout: Duration,
     /// Tells the next member that the broker has rejected the session timeout.
     pub(super) needs_long_session: Arc<AtomicBool>,
 }
@@ -123,6 +124,12 @@ impl Member {
             self.commit(CommitMode::Sync);
         }
         self.finish_joining().await;
+        if let Some(waking) = waking.filter(|waking| !waking.is_finished()) {
+            // Dropping the consumer would leave the group, but the request still holds it.
+            self.consumer.unsubscribe();
+            // Polling revokes the partitions. Received messages are discarded.
+            self.consumer.stream().take_until(waking).count().await;
+        }
     }
 
     /// Waits until the member has joined. librdkafka can't leave a group that it is still joining, and
@@ -284,14 +291,14 @@ impl Member {
         done.is_ok()
     }
 
-    /// Resuming does not wake librdkafka's threads for the brokers, which sleep for up to a second. A request to each
-    /// leader does. It runs in another thread, so that a silent leader delays no other partition.
+    /// Wakes librdkafka's broker threads with a request to each leader. After resuming, they would sleep for up to a
+    /// second. It runs in another thread, so that a silent leader does not block the member.
     fn wake_fetchers(&self) -> JoinHandle<KafkaResult<()>> {
-        let consumer = Arc::clone(&self.consumer);
+        let (consumer, timeout) = (Arc::clone(&self.consumer), self.fetch_timeout);
         spawn_blocking(move || {
             let mut all = consumer.assignment()?;
             all.set_all_offsets(Offset::End)?;
-            consumer.offsets_for_times(all, SOCKET_TIMEOUT).map(drop)
+            consumer.offsets_for_times(all, timeout).map(drop)
         })
     }
 

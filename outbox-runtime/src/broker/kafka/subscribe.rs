@@ -160,6 +160,9 @@ fn join(
     let foreign: Vec<String> = options.foreign.iter().map(|it| it.name.clone()).collect();
     let topics: Vec<&str> = own.iter().chain(&foreign).map(String::as_str).collect();
     consumer.subscribe(&topics).map_err(explain)?;
+    let native = config.create_native_config().map_err(explain)?;
+    let millis = |name| Ok::<u64, BoxError>(native.get(name)?.parse()?);
+    let fetch_millis = millis("fetch.wait.max.ms")? + millis("socket.timeout.ms")?;
     let member = Member {
         consumer: Arc::new(consumer),
         assignment: Arc::clone(&assignment),
@@ -168,6 +171,7 @@ fn join(
         unreadable: unreadable.clone(),
         foreign,
         prefetch: options.prefetch,
+        fetch_timeout: Duration::from_millis(fetch_millis),
         needs_long_session,
     };
     let (running, left) = channel::<()>();

@@ -1,6 +1,7 @@
 //! Members that come and go, and what a group has committed.
 
 use std::collections::{BTreeMap, HashSet};
+use std::num::NonZeroU16;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -249,6 +250,39 @@ async fn a_member_with_a_full_buffer_stays_in_its_group() {
         delivery.ack().await.unwrap();
     }
     assert_eq!(sequences, (1..=20).collect::<Vec<_>>());
+}
+
+/// After a pause, it sends a request to each leader. Here, that waits for minutes behind a fetch.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs Kafka"]
+async fn a_member_that_has_resumed_leaves_although_its_leader_is_silent() {
+    let env = BrokerEnv::<Kafka>::shared();
+    let options = || env.options().partitions(NonZeroU16::MIN).prefetch(4);
+    let usual = env.broker_with(options());
+    let messages: Vec<_> = (1..=4).map(|n| event("Happened", "1", n)).collect();
+    published(&usual, &messages).await;
+    let mut patient = KafkaBroker::new(&env.url, options()).unwrap();
+    for name in ["fetch.wait.max.ms", "session.timeout.ms"] {
+        patient = patient.set(name, "200000").unwrap();
+    }
+    let patient: Arc<dyn Broker> = Arc::new(patient);
+    let mut first = Member::join(&patient, "group", &["Happened"]).await;
+    let mut held = Vec::new();
+    for _ in 0..4 {
+        held.push(first.next().await);
+    }
+    assert!(first.next_within(Duration::from_secs(1)).await.is_none());
+    for delivery in held.drain(..3) {
+        delivery.ack().await.unwrap();
+    }
+    let topic = plain::events(&env.topics);
+    eventually!({
+        let committed = plain::committed(&env.url, &group(&env), &topic, 1).await;
+        committed.iter().any(|(_, offset)| *offset == 3)
+    });
+    drop(first);
+    let mut second = Member::join(&usual, "group", &["Happened"]).await;
+    assert_eq!(second.take().await.metadata.aggregate.unwrap().sequence, 4);
 }
 
 /// Its partitions were paused when the broker went.

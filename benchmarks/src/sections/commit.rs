@@ -175,9 +175,10 @@ pub(crate) async fn wakeup(bench: &Bench) -> Result<Vec<Comparison>> {
         let relay = Relay::new(database.outbox(4).await?, NoopBroker::default());
         let stop = CancellationToken::new();
         let stopped = stop.clone().cancelled_owned();
+        let stop = stop.drop_guard();
         let running = tokio::spawn(async move { relay.run_until(stopped).await });
         let rate = round(&outbox, Method::Ours, 1, time).await?;
-        stop.cancel();
+        drop(stop);
         running.await?;
         anyhow::Ok(rate)
     };

@@ -74,6 +74,7 @@ async fn commits(database: &Database, pool: &PgPool, count: usize, same: bool) -
     let relay = Relay::new(relay_outbox, times.clone());
     let stop = CancellationToken::new();
     let stopped = stop.clone().cancelled_owned();
+    let stop = stop.drop_guard();
     let running = tokio::spawn(async move { relay.run_until(stopped).await });
     wait_for_owners(pool, 1).await?;
     let commit = |index| {
@@ -91,7 +92,7 @@ async fn commits(database: &Database, pool: &PgPool, count: usize, same: bool) -
         }
     };
     times.run(Duration::from_secs(1) / RATE, commit).await?;
-    stop.cancel();
+    drop(stop);
     running.await?;
     times.percentiles(WARM_UP)
 }

@@ -65,6 +65,7 @@ async fn rows(database: &Database, pool: &PgPool, count: usize, tails: bool) -> 
     let relay = Relay::new(database.outbox(4).await?, times.clone()).with_options(options)?;
     let stop = CancellationToken::new();
     let stopped = stop.clone().cancelled_owned();
+    let stop = stop.drop_guard();
     let running = tokio::spawn(async move { relay.run_until(stopped).await });
     wait_for_owners(pool, 1).await?;
     wait_for_streams(pool, tails.into()).await?;
@@ -79,7 +80,7 @@ async fn rows(database: &Database, pool: &PgPool, count: usize, tails: bool) -> 
         }
     };
     times.run(PAUSE, insert).await?;
-    stop.cancel();
+    drop(stop);
     running.await?;
     times.percentiles(0)
 }

@@ -53,11 +53,15 @@ async fn lock(fixture: &Fixture<Postgres>, table: &str) -> PgConnection {
     connection
 }
 
-/// One text for each statement of the service that waits for a lock.
+/// The id of each transaction that waits for the lock of a table.
+///
+/// In `pg_stat_activity`, a session's wait is newer than its other columns, so they can describe an earlier statement
+/// or be NULL.
 async fn blocked(fixture: &Fixture<Postgres>) -> Vec<String> {
-    let sql =
-        format!("SELECT pid || ' ' || query_start FROM {SESSIONS} AND wait_event_type = 'Lock'");
-    fixture.texts(&sql).await
+    let sql = "SELECT virtualtransaction FROM pg_locks
+        JOIN pg_database ON pg_database.oid = database
+        WHERE datname = current_database() AND locktype = 'relation' AND NOT granted";
+    fixture.texts(sql).await
 }
 
 /// Commits an event that has no handler.
@@ -92,7 +96,7 @@ async fn a_lock_on_the_journal_leaves_the_pool_to_commits_and_handlers() {
     // The lock timeout ends them on the server, too.
     eventually!({
         let waiting = blocked(&fixture).await;
-        seen.iter().any(|statement| !waiting.contains(statement))
+        seen.iter().any(|id| !waiting.contains(id))
     });
     take_note(&outbox, 2).await;
     wait_for_filed(&fixture, 2).await;

@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
 use time::OffsetDateTime;
+use tracing::{info, warn};
 
 use super::batch_queue::BatchQueue;
 use super::lanes::{OpenLane, ReceivedMessage};
@@ -19,6 +20,7 @@ use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::KeyedMessage;
 use crate::inbox::limits::{HandlerSlot, Limits, Permit};
+use crate::inbox::options::ConsumerOptions;
 use crate::inbox::parking::AttemptHistory;
 #[cfg(feature = "sequences")]
 use crate::inbox::sequence::batch_order;
@@ -72,10 +74,14 @@ impl<DB: Backend> Batches<DB> {
         let names = handlers
             .filter(|handler| has_batches(context, handler))
             .map(|handler| handler.consumer);
+        let queues: BTreeMap<_, _> = names.map(|name| (name, queue(name))).collect();
+        if !queues.is_empty() {
+            report_size(options, wanted, size.min(options.prefetch));
+        }
         Self {
             context: Arc::clone(context),
             attempts: Arc::clone(attempts),
-            queues: names.map(|name| (name, queue(name))).collect(),
+            queues,
         }
     }
 
@@ -163,6 +169,21 @@ impl<DB: Backend> Batches<DB> {
                 BatchOutcome::Failed(lanes, AttemptHistory::after_batch(&failure))
             }
         }
+    }
+}
+
+/// Logs if `prefetch` limits the size of batches. It is a warning if the user has set the size.
+fn report_size(options: &ConsumerOptions, wanted: usize, size: usize) {
+    if size >= wanted {
+        return;
+    }
+    let text = format!(
+        "`prefetch` is {}, which limits a batch to {size} messages instead of {wanted}; raise `prefetch`",
+        options.prefetch
+    );
+    match options.batch {
+        Some(_) => warn!("{text}"),
+        None => info!("{text}"),
     }
 }
 

@@ -1,5 +1,5 @@
 use outbox_test_support::eventually;
-use outbox_tests::{RoundTrips, postgres};
+use outbox_tests::{Log, RoundTrips, postgres};
 use sqlx::Postgres;
 use sqlx::postgres::PgPoolOptions;
 
@@ -243,4 +243,38 @@ async fn connections_that_are_killed_in_batches_lose_and_repeat_no_effect() {
         "nothing was killed midway: {counts:?}"
     );
     ledger.balances(&fixture, &messages, 2).await;
+}
+
+/// Only the log of the current thread is recorded.
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_size_that_the_prefetch_lowers_is_logged() {
+    let fixture = postgres().await;
+    let ledger = Ledger::open(&fixture).await;
+    let (log, _guard) = Log::record();
+    let options = || options().concurrency(4).prefetch(200);
+    let cases: [(_, &[_], _); 5] = [
+        (options(), &[SLICES, SUM], Some(("INFO", 50, 100))),
+        (options().batch(60), &[SUM, COUNT], Some(("WARN", 50, 60))),
+        (options().batch(300), &[SLICES], Some(("WARN", 200, 300))),
+        (options().prefetch(400), &[SLICES, SUM], None),
+        (options(), &[SUM, COUNT], None),
+    ];
+    for (number, (options, consumers, expected)) in cases.into_iter().enumerate() {
+        log.clear();
+        let (subscriber, running) = ledger.consume(&fixture, options, consumers);
+        let first = message(&paid("a", 1), &format!("lane-{number}"), 1);
+        all_acknowledged(&subscriber, &[first]).await;
+        running.stop().await.unwrap();
+        let text = log.text();
+        let lines = Vec::from_iter(text.lines().filter(|line| line.contains("`prefetch`")));
+        assert_eq!(lines.len(), usize::from(expected.is_some()), "{text}");
+        if let Some((level, size, wanted)) = expected {
+            let limit = format!("limits a batch to {size} messages instead of {wanted}");
+            assert!(
+                lines[0].contains(level) && lines[0].contains(&limit),
+                "{text}"
+            );
+        }
+    }
 }

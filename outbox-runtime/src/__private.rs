@@ -80,7 +80,7 @@ pub use self::saga_checks::{
 };
 pub use self::sequence::*;
 pub use self::signature::{
-    CallOutput, CheckedType, EventArgument, HandlerOutput, StateArgument, StateValue,
+    BatchElement, CallOutput, CheckedType, EventArgument, HandlerOutput, StateArgument, StateValue,
     UnitOfWorkArgument, has_stores_bound,
 };
 pub use self::transaction_end::TransactionEnd;

@@ -33,6 +33,10 @@ const SYNTAX: Syntax = Syntax {
             "write the event as the first argument: `event: Envelope<OrderPaid>`",
         ),
         ("version", "write a range: `versions = 1..=2`"),
+        (
+            "batch",
+            "take `events: &[Envelope<OrderPaid>]`, and set the size with `ConsumerOptions::batch`",
+        ),
         ("name", "write `consumer = \"...\"` to name the handler"),
         (
             "state",

@@ -49,6 +49,10 @@ pub(super) fn read(
     if let (Some(first), Some(element)) = (arguments.first_mut(), &element) {
         *first = element;
     }
+    let bound = match takes_batch {
+        true => "BatchElement",
+        false => "EventArgument",
+    };
     let answer = arguments.get(2).and_then(|ty| inner_type(ty, "Answer"));
     if answer.is_some() {
         arguments.remove(2);
@@ -63,7 +67,7 @@ pub(super) fn read(
         );
         arguments.remove(2);
     }
-    let (event, database, states) = split(signature, &arguments, runtime, diagnostics)?;
+    let (event, database, states) = split(signature, &arguments, bound, runtime, diagnostics)?;
     for ty in event.iter().chain(&database).chain(&states) {
         reject_impl_trait(ty, "a handler", diagnostics);
     }
@@ -88,7 +92,7 @@ pub(super) fn read(
     })
 }
 
-/// The envelope, if the type is a list of them. Only `&[Envelope<E>]` is valid.
+/// The envelope, if the type is a list of them. Only `&[Envelope<E>]` is valid, also with an alias of the envelope.
 fn batch_element(ty: &Type, diagnostics: &Diagnostics) -> Option<Type> {
     let is_shared = matches!(ty, Type::Reference(reference) if reference.mutability.is_none());
     let element = match referent(ty) {
@@ -96,8 +100,9 @@ fn batch_element(ty: &Type, diagnostics: &Diagnostics) -> Option<Type> {
         other => inner_type(other, "Vec")?,
     };
     let is_slice = is_shared && matches!(referent(ty), Type::Slice(_));
-    if !is_slice || inner_type(&element, "Envelope").is_none() {
-        let event = inner_type(&element, "Envelope").unwrap_or(element);
+    if !is_slice || last_segment(&element).is_none() {
+        let element = referent(&element);
+        let event = inner_type(element, "Envelope").unwrap_or_else(|| element.clone());
         let name = text(&event);
         diagnostics.error(
             ty,
@@ -189,9 +194,11 @@ fn output(signature: &syn::Signature, diagnostics: &Diagnostics) -> Option<Type>
 /// The types of the event, the database and the states; `None` for an invalid one.
 type Split = (Option<Type>, Option<Type>, Vec<Type>);
 
+/// `bound` is the runtime's trait that finds the event behind an alias.
 fn split(
     signature: &syn::Signature,
     arguments: &[&Type],
+    bound: &str,
     runtime: &RuntimePath,
     diagnostics: &Diagnostics,
 ) -> Option<Split> {
@@ -220,7 +227,7 @@ fn split(
         );
         return None;
     }
-    let event = event(first, runtime, diagnostics);
+    let event = event(first, bound, runtime, diagnostics);
     let database =
         database_of_alias(second, signature, runtime).or_else(|| database(second, diagnostics));
     let states = rest
@@ -230,9 +237,9 @@ fn split(
     Some((event, database, states))
 }
 
-fn event(ty: &Type, runtime: &RuntimePath, diagnostics: &Diagnostics) -> Option<Type> {
+fn event(ty: &Type, bound: &str, runtime: &RuntimePath, diagnostics: &Diagnostics) -> Option<Type> {
     if last_segment(ty).is_some_and(|last| last.ident != "Envelope" || last.arguments.is_none()) {
-        return Some(behind_alias(ty, "EventArgument", runtime));
+        return Some(behind_alias(ty, bound, runtime));
     }
     let event = envelope(ty)
         .map(type_arguments)

@@ -37,6 +37,23 @@ impl<E> EventArgument for Envelope<E> {
     type Inner = E;
 }
 
+/// The element of a slice in the first argument of a handler.
+#[diagnostic::on_unimplemented(
+    message = "a batch must be a slice of envelopes; write `events: &[Envelope<{Self}>]`",
+    label = "not an `Envelope`"
+)]
+pub trait BatchElement {
+    /// For [`CheckedType`].
+    const CHECK: u32 = 0;
+    /// The event.
+    type Inner;
+}
+
+#[diagnostic::do_not_recommend]
+impl<E> BatchElement for Envelope<E> {
+    type Inner = E;
+}
+
 /// The second argument of a handler.
 #[diagnostic::on_unimplemented(
     message = "the second argument must be the unit of work; write `uow: &mut UnitOfWork<'_, DB>` with your database",

@@ -41,6 +41,11 @@ async fn generic<DB: Stores<StoredReceipt>>(
     uow.get::<Receipt>(&event.order_id).await.map(drop)
 }
 
+#[idempotent_handler(consumer = "aliases.slice", key = "{event.order_id}")]
+async fn slice(_: &[PaidEnvelope], _: &mut SqliteUow<'_>) -> Outcome {
+    Ok(())
+}
+
 #[external_call(name = "aliases.charge", on_unknown = ask(find_charge))]
 async fn charge(event: &Paid, _: &Call, _: State<u8>) -> Called<i64> {
     Ok(event.order_id)
@@ -66,6 +71,7 @@ fn aliases_select_the_event_and_the_database() {
     for (consumer, on_sqlite, on_postgres) in [
         ("aliases.concrete", true, false),
         ("aliases.generic", true, true),
+        ("aliases.slice", true, false),
         ("aliases.borrowed", false, true),
     ] {
         let handler = handler(consumer);

@@ -20,4 +20,14 @@ async fn show(_: &[Envelope<OrderPaid>], _: &mut UnitOfWork<'_, sqlx::Sqlite>) -
     Ok(())
 }
 
+#[idempotent_handler(key = "{message_id}")]
+async fn borrow(_: &[&Envelope<OrderPaid>], _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
+    Ok(())
+}
+
+#[idempotent_handler(key = "{message_id}", batch = 50)]
+async fn sized(_: &[Envelope<OrderPaid>], _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
+    Ok(())
+}
+
 fn main() {}

@@ -33,7 +33,8 @@ async fn commit_publish_and_handle_are_spans_with_all_ids<DB: ShopDb>(fixture: F
         .instrument(info_span!("request"))
         .await;
     fixture.wait_for("SELECT count(*) FROM invoices", 1).await;
-    eventually!(spans_of(&correlation).len() == 5);
+    // A span is recorded when it begins, and the shutdown can fail a publish that has not ended.
+    eventually!(running.counts().relay.published == 2);
     stop(running).await;
 
     let spans = spans_of(&correlation);

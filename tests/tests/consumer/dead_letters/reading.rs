@@ -219,7 +219,7 @@ async fn a_message_is_shown_whole_and_byte_for_byte<DB: TestDatabase>(fixture: F
         );
         assert_eq!(before.notes, []);
         assert!(
-            !format!("{before:?}").contains("1.50"),
+            !format!("{before:?}").contains("secret"),
             "no payload in a Debug text"
         );
         let json = serde_json::to_value(&before).unwrap();
@@ -232,7 +232,7 @@ async fn a_message_is_shown_whole_and_byte_for_byte<DB: TestDatabase>(fixture: F
                 .await
                 .unwrap(),
         );
-        assert!(!listed.unwrap().contains("1.50"), "no payload in a list");
+        assert!(!listed.unwrap().contains("secret"), "no payload in a list");
 
         dead_letters.requeue(id, note()).finish().await.unwrap();
         dead_letters.discard(id, note()).finish().await.unwrap();

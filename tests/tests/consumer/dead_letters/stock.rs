@@ -10,7 +10,7 @@ use outbox_tests::{Fixture, TestDatabase};
 use uuid::Uuid;
 
 /// JSON whose bytes any reformatting would change.
-pub const PAYLOAD: &str = r#"{"n": 1.50,  "z":"é", "a":[1 ,2]}"#;
+pub const PAYLOAD: &str = r#"{"n": 1.50,  "z":"é secret", "a":[1 ,2]}"#;
 
 /// A parked row.
 #[derive(Debug, Clone)]

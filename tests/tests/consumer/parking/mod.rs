@@ -216,7 +216,7 @@ where
 {
     open_accounts(&fixture, &["a"]).await;
     let (subscriber, script) = (MockSubscriber::new(), Script::default());
-    let message = message(&paid("a", 4711), "order-1", 1);
+    let message = message(&paid("a", 4_711_081_547_110), "order-1", 1);
     let said = format!(
         "no\r\n room\u{1b}[31m for {} at https://me:s3cret@bank/x",
         message.payload
@@ -235,7 +235,7 @@ where
     let degraded = health.wait_for(|health| !health.is_healthy()).await;
     let degraded = degraded.to_string();
     assert!(degraded.contains("(payload)"), "{degraded}");
-    assert!(!degraded.contains("4711"), "{degraded}");
+    assert!(!degraded.contains("4711081547110"), "{degraded}");
 }
 
 async fn a_lane_can_continue_without_its_dead_letter<DB>(fixture: Fixture<DB>)

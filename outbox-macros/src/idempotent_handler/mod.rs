@@ -2,6 +2,7 @@
 
 pub(crate) mod after;
 mod attr;
+mod batch;
 mod body;
 mod bounds;
 mod check;
@@ -37,8 +38,11 @@ pub(crate) fn idempotent_handler(arguments: TokenStream, tokens: TokenStream) ->
             **generics = function.sig.generics.clone();
         }
     }
-    let item = match &item {
-        Item::Fn(function) => function::with_generics(function),
+    let item = match &mut item {
+        Item::Fn(function) => {
+            batch::borrow_slice(function);
+            function::with_generics(function)
+        }
         other => other.to_token_stream(),
     };
     output::assemble(

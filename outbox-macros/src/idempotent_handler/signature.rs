@@ -3,7 +3,7 @@
 use proc_macro2::{Ident, TokenStream, TokenTree};
 use quote::{ToTokens, quote, quote_spanned};
 use syn::spanned::Spanned;
-use syn::{FnArg, GenericParam, PathSegment, ReturnType, Type, TypeParam, parse_quote};
+use syn::{FnArg, GenericParam, PathSegment, ReturnType, Type, TypeParam};
 
 use crate::diagnostics::Diagnostics;
 use crate::item::behind_alias;
@@ -13,6 +13,7 @@ use crate::item::function::{
 };
 use crate::runtime_path::RuntimePath;
 
+use super::batch;
 use super::model::{Database, Signature};
 
 const EXAMPLE: &str = "async fn reserve(event: Envelope<OrderPaid>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()>";
@@ -44,7 +45,7 @@ pub(super) fn read(
         .collect();
     let element = arguments
         .first()
-        .and_then(|first| batch_element(first, diagnostics));
+        .and_then(|first| batch::element(first, diagnostics));
     let takes_batch = element.is_some();
     if let (Some(first), Some(element)) = (arguments.first_mut(), &element) {
         *first = element;
@@ -90,27 +91,6 @@ pub(super) fn read(
         states,
         output: output?,
     })
-}
-
-/// The envelope, if the type is a list of them. Only `&[Envelope<E>]` is valid, also with an alias of the envelope.
-fn batch_element(ty: &Type, diagnostics: &Diagnostics) -> Option<Type> {
-    let is_shared = matches!(ty, Type::Reference(reference) if reference.mutability.is_none());
-    let element = match referent(ty) {
-        Type::Slice(slice) => (*slice.elem).clone(),
-        other => inner_type(other, "Vec")?,
-    };
-    let is_slice = is_shared && matches!(referent(ty), Type::Slice(_));
-    if !is_slice || last_segment(&element).is_none() {
-        let element = referent(&element);
-        let event = inner_type(element, "Envelope").unwrap_or_else(|| element.clone());
-        let name = text(&event);
-        diagnostics.error(
-            ty,
-            format!("a batch must be a slice of envelopes; write `events: &[Envelope<{name}>]`"),
-        );
-        return Some(parse_quote!(Envelope<#event>));
-    }
-    Some(element)
 }
 
 /// The type parameter of the function; further generic parameters are errors.
@@ -239,7 +219,8 @@ fn split(
 
 fn event(ty: &Type, bound: &str, runtime: &RuntimePath, diagnostics: &Diagnostics) -> Option<Type> {
     if last_segment(ty).is_some_and(|last| last.ident != "Envelope" || last.arguments.is_none()) {
-        return Some(behind_alias(ty, bound, runtime));
+        let alias = Type::Verbatim(with_static_lifetimes(ty));
+        return Some(behind_alias(&alias, bound, runtime));
     }
     let event = envelope(ty)
         .map(type_arguments)
@@ -253,10 +234,12 @@ fn event(ty: &Type, bound: &str, runtime: &RuntimePath, diagnostics: &Diagnostic
                 event @ Type::Path(_) if envelope(event).is_none() => text(event),
                 _ => "OrderPaid".to_owned(),
             };
-            diagnostics.error(
-                ty,
-                format!("the first argument must be the event; write `event: Envelope<{name}>`"),
-            );
+            let mut message =
+                format!("the first argument must be the event; write `event: Envelope<{name}>`");
+            if last_segment(referent(ty)).is_some_and(|last| last.ident != "Envelope") {
+                message.push_str(", or for a batch `&[Envelope<..>]` without an alias");
+            }
+            diagnostics.error(ty, message);
             None
         }
         event => event,

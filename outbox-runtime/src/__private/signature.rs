@@ -23,7 +23,8 @@ impl<T, const CHECK: u32> Identity<CHECK> for T {
 /// The first argument of a handler.
 #[diagnostic::on_unimplemented(
     message = "the first argument must be the event; write `event: Envelope<{Self}>`",
-    label = "not an `Envelope`"
+    label = "not an `Envelope`",
+    note = "for a batch, write `&[Envelope<..>]` without an alias"
 )]
 pub trait EventArgument {
     /// For [`CheckedType`].

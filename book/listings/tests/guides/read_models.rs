@@ -5,8 +5,9 @@ use std::time::Duration;
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
+use outbox_runtime::testing::envelope;
 use outbox_test_support::eventually;
-use sqlx::Sqlite;
+use sqlx::{Postgres, Sqlite};
 
 use crate::{BoxError, TestResult, outbox, start};
 
@@ -92,6 +93,24 @@ async fn add_deposits(
     Ok(())
 }
 // ANCHOR_END: batch
+
+// ANCHOR: arrays
+#[idempotent_handler(consumer = "balances", key = "{message_id}")]
+async fn add_to_balances(
+    events: &[Envelope<Deposited>],
+    uow: &mut UnitOfWork<'_, Postgres>,
+) -> Result<(), BoxError> {
+    let sql = "INSERT INTO account_list_v2 AS list (account_id, cents)
+               SELECT id, sum(cents) FROM unnest($1::bigint[], $2::bigint[]) AS deposit (id, cents)
+               GROUP BY id ORDER BY id
+               ON CONFLICT (account_id) DO UPDATE SET cents = list.cents + excluded.cents";
+    let ids: Vec<_> = events.iter().map(|event| event.account_id).collect();
+    let cents: Vec<_> = events.iter().map(|event| event.cents).collect();
+    let query = sqlx::query(sql).bind(ids).bind(cents);
+    query.execute(uow.connection().await?).await?;
+    Ok(())
+}
+// ANCHOR_END: arrays
 
 // ANCHOR: rebuild
 async fn rebuild(outbox: &Outbox<Sqlite>) -> Result<(), BoxError> {
@@ -214,5 +233,22 @@ async fn a_batch_handler_adds_each_deposit_once() -> TestResult {
     let sums =
         sqlx::query_scalar::<_, i64>("SELECT cents FROM account_list_v2 ORDER BY account_id");
     assert_eq!(sums.fetch_all(outbox.pool()).await?, [3, 2, 1]);
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_batch_adds_several_deposits_to_one_row_on_postgres() -> TestResult {
+    let outbox = Outbox::new("shop", book_listings::postgres("balances", TABLES).await);
+    outbox.migrate().await?;
+    let deposit = |(account_id, cents)| envelope(Deposited { account_id, cents });
+    for batch in [[(2, 1), (1, 2), (2, 4)], [(1, 8), (1, 16), (3, 32)]] {
+        let mut uow = outbox.begin(MessageContext::new()).await?;
+        add_to_balances(&batch.map(deposit), &mut uow).await?;
+        uow.commit().await?;
+    }
+    let sums =
+        sqlx::query_scalar::<_, i64>("SELECT cents FROM account_list_v2 ORDER BY account_id");
+    assert_eq!(sums.fetch_all(outbox.pool()).await?, [26, 5, 32]);
     Ok(())
 }

@@ -18,8 +18,13 @@ type Mock = MockCluster<'static, DefaultProducerContext>;
 
 const TOPIC: &str = "mock.events";
 
-/// A cluster with one broker and the topic, and our adapter.
+/// For tests that wait for timeouts. They must repeat a call, because a slow one withholds messages.
 fn mock() -> (Mock, String, KafkaBroker) {
+    mock_with(Duration::from_secs(2))
+}
+
+/// A cluster with one broker and the topic, and our adapter.
+fn mock_with(confirm_within: Duration) -> (Mock, String, KafkaBroker) {
     // It must come before the first client, and the mock cluster is one.
     let _ = plain::config("kafka://unused");
     let mock = MockCluster::new(1).unwrap();
@@ -27,7 +32,7 @@ fn mock() -> (Mock, String, KafkaBroker) {
     let url = format!("kafka://{}", mock.bootstrap_servers());
     let options = BrokerOptions::new()
         .topics(Topics::new("mock").unwrap())
-        .confirm_within(Duration::from_secs(2))
+        .confirm_within(confirm_within)
         // It can't make topics by its protocol.
         .declare(false);
     let broker = KafkaBroker::new(&url, options).unwrap();
@@ -105,7 +110,7 @@ async fn a_thousand_events_of_one_aggregate_are_in_order_in_spite_of_errors() {
 /// Those that shared its request were refused with it, and are sent again alone.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_rejection_for_size_affects_only_one_message() {
-    let (mock, url, broker) = mock();
+    let (mock, url, broker) = mock_with(plain::PATIENCE);
     publish_all(&broker, vec![event("Happened", "warm", 1)]).await;
     // The first answer may be to several; then each is asked for alone, and one refused.
     let refused = RDKafkaRespErr::RD_KAFKA_RESP_ERR_MSG_SIZE_TOO_LARGE;
@@ -142,7 +147,7 @@ async fn a_rejection_for_size_affects_only_one_message() {
 /// does not know the producer yet.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn nothing_is_stored_behind_a_rejection_in_a_partition_without_earlier_messages() {
-    let (mock, url, broker) = mock();
+    let (mock, url, broker) = mock_with(plain::PATIENCE);
     // Together, the messages would need several requests.
     let broker = broker.set("batch.size", "8000").unwrap();
     // The key 2 belongs to partition 0, and the key 1 to partition 3.

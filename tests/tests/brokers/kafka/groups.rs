@@ -292,8 +292,7 @@ async fn a_member_with_a_full_buffer_continues_after_a_broker_restart() {
     let mut env = BrokerEnv::<Kafka>::private();
     let broker = env.broker_with(env.options().prefetch(4));
     let mut member = Member::join(&broker, "group", &["Happened"]).await;
-    let messages: Vec<_> = (1..=20).map(|n| event("Happened", "1", n)).collect();
-    published(&broker, &messages).await;
+    crate::sequences::publish(&broker, "1", 1..=20).await;
     let mut held = Vec::new();
     for _ in 0..4 {
         held.push(member.next().await);

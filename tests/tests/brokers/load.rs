@@ -20,6 +20,8 @@ use crate::handling::Happened;
 
 /// Enough for each primary of a cluster to get some.
 const AGGREGATES: i64 = 20;
+/// The ids from this one on cover all 16 partitions. NATS 2.9 may never restore a replica of an idle consumer.
+const FIRST_ID: i64 = 8;
 
 /// The writer waits at this number of unhandled events, so that a slow machine can catch up.
 const MAX_BACKLOG: i64 = 100;
@@ -178,7 +180,7 @@ async fn write(
     last: Arc<AtomicI64>,
 ) {
     for sequence in (1..).take_while(|it| *it <= last.load(Ordering::SeqCst)) {
-        for aggregate in 0..AGGREGATES {
+        for aggregate in FIRST_ID..FIRST_ID + AGGREGATES {
             let insert = insert_events(&aggregate.to_string(), [sequence]);
             producer
                 .run_sql(&insert.replace("\"n\"", "\"sequence\""))

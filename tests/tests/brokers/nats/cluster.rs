@@ -51,11 +51,14 @@ async fn fail_leader(cluster: &mut Cluster, load: &Load, is_killed: bool) {
     let jetstream = connect(cluster, 0).await;
     // Under load, a replica is current only between two writes, so all are rarely current at the same moment.
     let mut caught_up = BTreeSet::new();
-    eventually!({
-        caught_up.extend(replicated(&jetstream).await);
-        // The stream, and the consumers of all partitions.
-        caught_up.contains(STREAM) && caught_up.len() > 16
-    });
+    eventually!(
+        {
+            caught_up.extend(replicated(&jetstream).await);
+            // The stream, and the consumers of all partitions.
+            caught_up.contains(STREAM) && caught_up.len() > 16
+        },
+        "only these have caught up: {caught_up:?}"
+    );
     let mut found;
     eventually!({
         found = leader(&jetstream).await;

@@ -9,8 +9,8 @@ use sqlx::Pool;
 /// A database with queries for tests.
 #[async_trait]
 pub trait TestDatabase: Backend {
-    /// SQL that makes parking a message take some milliseconds.
-    const SLOW_PARKING: &'static str;
+    /// A pool for the same database, on which parking a message takes 5 ms.
+    async fn with_slow_parking(pool: &Pool<Self>) -> Pool<Self>;
 
     /// Creates a database without tables. Returns its pool and its URL.
     async fn create() -> (Pool<Self>, String);

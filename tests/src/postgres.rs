@@ -40,11 +40,15 @@ async fn create_on(server: &str) -> (Pool<Postgres>, String) {
 
 #[async_trait]
 impl TestDatabase for Postgres {
-    const SLOW_PARKING: &'static str = "
-        CREATE FUNCTION slowly() RETURNS trigger LANGUAGE plpgsql
-        AS $$ BEGIN PERFORM pg_sleep(0.005); RETURN NEW; END $$;
-        CREATE TRIGGER slowly BEFORE INSERT ON outbox_parked_message
-        FOR EACH ROW EXECUTE FUNCTION slowly()";
+    async fn with_slow_parking(pool: &Pool<Self>) -> Pool<Self> {
+        let trigger = "
+            CREATE FUNCTION slowly() RETURNS trigger LANGUAGE plpgsql
+            AS $$ BEGIN PERFORM pg_sleep(0.005); RETURN NEW; END $$;
+            CREATE TRIGGER slowly BEFORE INSERT ON outbox_parked_message
+            FOR EACH ROW EXECUTE FUNCTION slowly()";
+        Self::run_sql(pool, trigger).await;
+        pool.clone()
+    }
 
     async fn create() -> (Pool<Self>, String) {
         create_on(&outbox_test_support::postgres_url()).await

@@ -3,6 +3,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 use outbox_runtime::MessageContext;
 use outbox_runtime::testing::sqlite_pool;
+use sqlx::sqlite::SqliteOperation;
 use sqlx::{AssertSqlSafe, Pool, Sqlite};
 use tokio::task::JoinSet;
 
@@ -35,17 +36,22 @@ impl Fixture<Sqlite> {
 
 #[async_trait]
 impl TestDatabase for Sqlite {
-    // SQLite has no sleep function, so the trigger counts rows.
-    const SLOW_PARKING: &'static str = "
-        CREATE TRIGGER slowly BEFORE INSERT ON outbox_parked_message
-        BEGIN
-            SELECT count(*) FROM (
-                WITH RECURSIVE step (n) AS (
-                    SELECT 1 UNION ALL SELECT n + 1 FROM step WHERE n < 15000
-                )
-                SELECT n FROM step
-            );
-        END";
+    // SQL can't sleep here, and a trigger that computes would take much longer on a busy machine.
+    async fn with_slow_parking(pool: &Pool<Self>) -> Pool<Self> {
+        let options = pool.options().clone().after_connect(|connection, _| {
+            Box::pin(async {
+                connection.lock_handle().await?.set_update_hook(|row| {
+                    if row.operation == SqliteOperation::Insert
+                        && row.table == "outbox_parked_message"
+                    {
+                        std::thread::sleep(Duration::from_millis(5));
+                    }
+                });
+                Ok(())
+            })
+        });
+        options.connect_lazy_with((*pool.connect_options()).clone())
+    }
 
     async fn create() -> (Pool<Self>, String) {
         let pool = sqlite_pool().await.expect("the file opens");

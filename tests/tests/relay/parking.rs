@@ -6,12 +6,12 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use outbox_runtime::Message;
 use outbox_runtime::backoff::Backoff;
 use outbox_runtime::broker::PublishError;
 use outbox_runtime::dead_letters::{Note, ParkedFilter};
 use outbox_runtime::relay::RelayOptions;
 use outbox_runtime::retry::{OnDead, RetryPolicy};
+use outbox_runtime::{Message, Outbox};
 use outbox_test_support::eventually;
 use outbox_tests::{
     Fixture, RecordingPublisher, RunningRelay, TestDatabase, expiring, insert_events,
@@ -543,11 +543,11 @@ async fn an_invalid_row_is_a_dead_letter_in_the_order_of_its_aggregate<DB: TestD
 async fn parking_that_times_out_continues_in_smaller_chunks<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    fixture.run_sql(DB::SLOW_PARKING).await;
+    let outbox = Outbox::new("test", DB::with_slow_parking(&fixture.pool).await);
     let publisher = refusing(1);
     let options = expiring(Duration::from_millis(900));
     fixture.run_sql(&insert_events("bad", 1..=300)).await;
-    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, options);
+    let relay = RunningRelay::start_with(&outbox, &publisher, options);
     fixture.wait_for(POSITION, 300).await;
     assert_eq!(fixture.number(PARKED).await, 300);
     publisher.accept();
@@ -562,7 +562,7 @@ async fn parking_that_times_out_continues_in_smaller_chunks<DB: TestDatabase>(
 async fn a_relay_that_stops_on_a_slow_disk_parks_what_it_holds<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    fixture.run_sql(DB::SLOW_PARKING).await;
+    let outbox = Outbox::new("test", DB::with_slow_parking(&fixture.pool).await);
     let publisher = RecordingPublisher::new();
     let (offer, mut offered) = tokio::sync::watch::channel(false);
     publisher.respond_with(move |_| {
@@ -571,7 +571,7 @@ async fn a_relay_that_stops_on_a_slow_disk_parks_what_it_holds<DB: TestDatabase>
     });
     let options = expiring(Duration::from_millis(900)).shutdown_deadline(Duration::from_secs(40));
     fixture.run_sql(&insert_events("bad", 1..=300)).await;
-    let relay = RunningRelay::start_with(&fixture.outbox, &publisher, options);
+    let relay = RunningRelay::start_with(&outbox, &publisher, options);
     offered.wait_for(|&offered| offered).await.unwrap();
     relay.stop().await;
     assert_eq!(fixture.number(PARKED).await, 300);

@@ -10,12 +10,15 @@ use sqlx::postgres::PgPoolOptions;
 use sqlx::sqlite::SqlitePoolOptions;
 
 use crate::proof::shop::{self, LOAD, ShopDb};
-use crate::proof::writers::open_accounts;
+use crate::proof::writers::{Load, open_accounts};
 
 /// The URL of the database for [`child_process`].
 const DATABASE: &str = "OUTBOX_PROOF_DATABASE";
-/// Set if [`child_process`] must write.
-const WRITES: &str = "OUTBOX_PROOF_WRITES";
+/// The number of writers in [`child_process`].
+const WRITERS: &str = "OUTBOX_PROOF_WRITERS";
+/// From this number of unhandled deposits on, a process has one writer. Writers start at once, but handlers wait for
+/// the leases of the killed process, so the backlog grows with each kill.
+const LARGE_BACKLOG: i64 = 400;
 const KILLS: usize = 20;
 /// Minimum number of kills while writers, relay and handlers were all active, even on a slow
 /// machine.
@@ -40,8 +43,9 @@ async fn child_process() {
 
 async fn run<DB: ShopDb>(outbox: Outbox<DB>) {
     let _app = shop::start_app(&outbox).await;
-    if env::var_os(WRITES).is_some() {
-        LOAD.run(&outbox, &mut next_rng()).await;
+    let writers = env::var(WRITERS).unwrap().parse().unwrap();
+    if writers > 0 {
+        Load { writers, ..LOAD }.run(&outbox, &mut next_rng()).await;
     }
     std::future::pending().await
 }
@@ -67,17 +71,15 @@ impl Drop for Program {
     }
 }
 
-fn start(url: &str, writes: bool) -> Program {
+fn start(url: &str, writers: usize) -> Program {
     let mut command = Command::new(env::current_exe().unwrap());
     command
         .args(["--ignored", "--exact", "proof::kills::child_process"])
         .env(DATABASE, url)
+        .env(WRITERS, writers.to_string())
         .env(outbox_test_support::SEED, next_rng().u64(..).to_string())
         .stdin(Stdio::null())
         .stdout(Stdio::null());
-    if writes {
-        command.env(WRITES, "yes");
-    }
     Program(command.spawn().unwrap())
 }
 
@@ -94,7 +96,8 @@ async fn a_process_that_is_killed_at_random_loses_and_repeats_nothing<DB: ShopDb
         let have_all_worked = |(deposits, mirrored, audited)| {
             deposits > before.0 && mirrored > before.1 && audited > before.2
         };
-        let program = start(&fixture.url, true);
+        let is_behind = before.0 - before.2 >= LARGE_BACKLOG;
+        let program = start(&fixture.url, if is_behind { 1 } else { LOAD.writers });
         if kills > KILLS {
             // On a busy machine, the start alone takes longer than the random time.
             eventually!(have_all_worked(shop::effects(&fixture).await));
@@ -109,7 +112,7 @@ async fn a_process_that_is_killed_at_random_loses_and_repeats_nothing<DB: ShopDb
         killed_at_work >= MIN_KILLS_AT_WORK,
         "{killed_at_work} of {kills}"
     );
-    let program = start(&fixture.url, false);
+    let program = start(&fixture.url, 0);
     tokio::select! {
         () = shop::wait_for_all_effects(&fixture) => {}
         () = requeue_crashed(&fixture) => {}

@@ -85,6 +85,15 @@ impl Load {
     }
 
     pub async fn start_in(url: &str, topics: Topics) -> Self {
+        Self::start_from(url, topics, FIRST_ID).await
+    }
+
+    /// Sends nothing to some partitions.
+    pub async fn start_with_idle_partitions(url: &str) -> Self {
+        Self::start_from(url, Topics::default(), 0).await
+    }
+
+    async fn start_from(url: &str, topics: Topics, first_id: i64) -> Self {
         let (producer, consumer) = (Arc::new(sqlite().await), Arc::new(database().await));
         let broker = || open(url, BrokerOptions::new().topics(topics.clone())).unwrap();
         let relay = Arc::new(Relay::new(producer.outbox.clone(), broker()));
@@ -102,6 +111,7 @@ impl Load {
         tasks.spawn(async move { handlers.run_until(pending()).await.unwrap() });
         tasks.spawn(write(
             [&producer, &consumer].map(Arc::clone),
+            first_id,
             Arc::clone(&committed),
             Arc::clone(&last),
         ));
@@ -176,11 +186,12 @@ async fn print_changes(name: &str, health: HealthHandle) {
 
 async fn write(
     [producer, consumer]: [Arc<Fixture<Sqlite>>; 2],
+    first_id: i64,
     committed: Arc<AtomicI64>,
     last: Arc<AtomicI64>,
 ) {
     for sequence in (1..).take_while(|it| *it <= last.load(Ordering::SeqCst)) {
-        for aggregate in FIRST_ID..FIRST_ID + AGGREGATES {
+        for aggregate in first_id..first_id + AGGREGATES {
             let insert = insert_events(&aggregate.to_string(), [sequence]);
             producer
                 .run_sql(&insert.replace("\"n\"", "\"sequence\""))

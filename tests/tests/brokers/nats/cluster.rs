@@ -119,3 +119,28 @@ async fn a_cluster_of_two_servers_works_and_is_reported() {
     assert_eq!(findings.len(), 1, "{findings:?}");
     assert!(findings[0].problem.contains("replica"), "{findings:?}");
 }
+
+/// Version 2.9 may never restore a replica of an idle consumer.
+mod current {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs NATS"]
+    async fn idle_partitions_keep_their_quorum_when_one_leader_fails_after_another() {
+        let mut cluster = block_in_place(|| Cluster::start(Kind::Nats, 3)).unwrap();
+        let load = Load::start_with_idle_partitions(&cluster.url()).await;
+        let jetstream = connect(&mut cluster, 0).await;
+        eventually!(has_idle_consumer(&jetstream).await);
+        fail_leader(&mut cluster, &load, true).await;
+        fail_leader(&mut cluster, &load, false).await;
+        load.finish().await;
+    }
+
+    async fn has_idle_consumer(jetstream: &Context) -> bool {
+        let Ok(stream) = jetstream.get_stream(STREAM).await else {
+            return false;
+        };
+        let consumers: Vec<_> = stream.consumers().try_collect().await.unwrap_or_default();
+        (consumers.iter()).any(|it| it.delivered.consumer_sequence == 0)
+    }
+}

@@ -47,6 +47,7 @@ pub mod app;
 pub mod axum;
 pub mod broker;
 mod clock;
+mod cooperative;
 mod coordination;
 mod deprecated;
 // `domain`, `handler` and `store` are public for programs of the first release. For rustdoc they are private, because

@@ -6,6 +6,7 @@ use futures_util::future::join_all;
 use tokio::time::Instant;
 
 use super::error::PublishError;
+use crate::cooperative::Cooperative;
 use crate::domain::Message;
 
 /// Publishes the messages of an ordering key one after another, and the keys concurrently.
@@ -61,7 +62,7 @@ where
         }
         results
     });
-    in_order(messages.len(), join_all(lanes).await)
+    in_order(messages.len(), join_all(lanes.map(Cooperative::new)).await)
 }
 
 /// Sorts the results of lanes by the index of the message. A message without a result was withheld.

@@ -14,12 +14,13 @@ const LAYERS: &[(&str, &str)] = &[
     ("error", "domain"),
     ("clock", ""),
     ("lock", ""),
+    ("cooperative", ""),
     ("policy", "domain"),
     ("fault", "lock"),
     ("telemetry", "domain clock"),
     ("health", "domain"),
     ("store", "domain error lock"),
-    ("broker", "domain error clock lock"),
+    ("broker", "domain error clock lock cooperative"),
     ("unit_of_work", "domain telemetry clock lock fault store"),
     ("handler", "domain error store unit_of_work"),
     ("axum", "domain health unit_of_work"),
@@ -35,7 +36,8 @@ const LAYERS: &[(&str, &str)] = &[
     ),
     (
         "inbox",
-        "domain error telemetry clock lock policy fault store broker health unit_of_work coordination handler saga",
+        "domain error telemetry clock lock cooperative policy fault store broker health unit_of_work coordination \
+         handler saga",
     ),
     (
         "operator",

@@ -1,8 +1,12 @@
 #![allow(clippy::unwrap_used)]
 
+use std::cell::Cell;
 use std::collections::BTreeMap;
+use std::future::poll_fn;
+use std::pin::pin;
 
 use time::OffsetDateTime;
+use tokio::task::coop::consume_budget;
 use tokio::time::sleep;
 use uuid::Uuid;
 
@@ -75,4 +79,25 @@ async fn a_failure_withholds_the_later_messages_of_its_key() {
     };
     let results = publish_in_lanes(&messages, Duration::MAX, publish).await;
     assert_eq!(outcomes(&results), "!+!-++");
+}
+
+#[tokio::test]
+async fn thousands_of_keys_are_polled_about_once_and_let_other_tasks_run() {
+    let messages = vec![message(None); 5_000];
+    let polls = Cell::new(0);
+    let publish = async |_: &Message| {
+        // Like sending to one of tokio's channels.
+        let mut sending = pin!(consume_budget());
+        let counted = poll_fn(|context| {
+            polls.set(polls.get() + 1);
+            sending.as_mut().poll(context)
+        });
+        counted.await;
+        Ok(())
+    };
+    let other_task = tokio::spawn(async {});
+    let results = publish_in_lanes(&messages, Duration::MAX, publish).await;
+    assert_eq!(outcomes(&results), "+".repeat(5_000));
+    assert!(polls.get() < 5_500, "{} polls", polls.get());
+    assert!(other_task.is_finished());
 }

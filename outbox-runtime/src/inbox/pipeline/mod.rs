@@ -36,6 +36,7 @@ use super::limits::{HandlerSlot, Limits, Permit, PrefetchSlot};
 use super::parking::{AttemptHistory, Parking};
 use super::tasks::Tasks;
 use crate::broker::Delivery;
+use crate::cooperative::Cooperative;
 use crate::error::error_text;
 use crate::fault::{self, Point};
 use crate::store::Backend;
@@ -177,7 +178,7 @@ impl<DB: Backend> Pipeline<DB> {
     async fn acknowledge(&self, deliveries: Vec<PendingAck>) {
         let limit = self.context.options.broker_timeout;
         let acks = deliveries.into_iter().map(|delivery| ack(delivery, limit));
-        join_all(acks).await;
+        join_all(acks.map(Cooperative::new)).await;
     }
 
     /// Handles batches until the queue is empty or the consumer stops.

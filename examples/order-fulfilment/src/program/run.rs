@@ -171,6 +171,8 @@ impl Program {
         let mut interval = POLL_INTERVAL;
         loop {
             tokio::time::sleep(interval).await;
+            // Read first. Otherwise, the progress could lack an order that is placed during the query.
+            let are_all_placed = placer.is_done();
             let query_start = Instant::now();
             let now = progress(pool).await?;
             interval = POLL_INTERVAL.max(query_start.elapsed() * POLL_BACKOFF);
@@ -183,7 +185,7 @@ impl Program {
             let restarted = relay.restart_if_due(finished, total).await?;
             if restarted {
                 self.bars.print_line("the relay was killed and restarted");
-            } else if placer.is_done() && now.is_drained() {
+            } else if are_all_placed && now.is_drained() {
                 return Ok(End::Drained);
             }
             if now != last {

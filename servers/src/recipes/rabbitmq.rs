@@ -109,10 +109,9 @@ impl Recipe for RabbitMq {
             // The script then becomes the server instead of waiting for it.
             .env("RABBITMQ_ALLOW_INPUT", "1")
             // One scheduler is enough and leaves the processors to the tests.
-            .env(
-                "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS",
-                format!("+S 1:1 -noinput -args_file {}", arguments.display()),
-            );
+            .env("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", "+S 1:1 -noinput")
+            // These come first. Later arguments run after the boot, and clients can connect a second before its end.
+            .env("ERL_AFLAGS", format!("-args_file {}", arguments.display()));
         for (variable, file) in [
             ("RABBITMQ_MNESIA_BASE", "mnesia"),
             ("RABBITMQ_LOG_BASE", "log"),

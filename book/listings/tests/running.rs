@@ -8,7 +8,7 @@ use book_listings::SqliteFile;
 use outbox_runtime::Message;
 use outbox_runtime::app::AppError;
 use outbox_runtime::backoff::Backoff;
-use outbox_runtime::broker::{PublishError, Publisher};
+use outbox_runtime::broker::{PublishError, Publisher, publish_in_lanes};
 use outbox_runtime::inbox::{ConsumerOptions, OnUnhandled};
 use outbox_runtime::prelude::*;
 use outbox_runtime::relay::RelayOptions;
@@ -152,11 +152,8 @@ struct WebHook {
 #[async_trait::async_trait]
 impl Publisher for WebHook {
     async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
-        let mut results = Vec::with_capacity(messages.len());
-        for message in messages {
-            results.push(self.send(message).await);
-        }
-        results
+        let start_within = Duration::from_secs(4);
+        publish_in_lanes(messages, start_within, |message| self.send(message)).await
     }
 }
 

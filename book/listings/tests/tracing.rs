@@ -23,6 +23,7 @@ fn trace_to(exporter: impl SpanExporter + 'static) -> SdkTracerProvider {
     let layer = tracing_opentelemetry::layer().with_tracer(provider.tracer("ordering"));
     let subscriber = tracing_subscriber::registry()
         .with(LevelFilter::INFO)
+        .with(tracing_subscriber::fmt::layer()) // prints the log
         .with(layer);
     tracing::subscriber::set_global_default(subscriber).expect("no other subscriber is set");
     provider

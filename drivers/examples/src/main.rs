@@ -22,6 +22,7 @@ async fn issue(event: Envelope<OrderPlaced>, uow: &mut UnitOfWork<'_, Postgres>)
 
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn std::error::Error>> {
+    // Call `tracing_subscriber::fmt::init()` here, or a handler's error prints nothing.
     let mut options = sea_orm::ConnectOptions::new(std::env::var("DATABASE_URL")?);
     options.sqlx_logging(false); // SeaORM would log each statement of the relay
     let db = Database::connect(options).await?;

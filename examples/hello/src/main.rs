@@ -28,6 +28,11 @@ async fn confirm(event: Envelope<OrderPlaced>, uow: &mut UnitOfWork<'_, Sqlite>)
 
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn std::error::Error>> {
+    // Without a log subscriber, a handler's error prints nothing.
+    tracing_subscriber::fmt()
+        .with_writer(std::io::stderr)
+        .init();
+
     let pool = SqlitePool::connect("sqlite:hello.db?mode=rwc").await?;
     sqlx::raw_sql(TABLE).execute(&pool).await?;
     let outbox = Outbox::new("shop", pool);

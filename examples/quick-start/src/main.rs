@@ -133,6 +133,11 @@ const TABLES: &str = "
 
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn std::error::Error>> {
+    // Without a log subscriber, a handler's error prints nothing.
+    tracing_subscriber::fmt()
+        .with_writer(std::io::stderr)
+        .init();
+
     let options = SqliteConnectOptions::new()
         .filename("quick-start.db")
         .create_if_missing(true)

@@ -21,7 +21,7 @@ fn the_readme_names_the_required_versions() {
     let (readme, workspace) = (read("README.md"), read("Cargo.toml"));
     let rust = concat!("Rust ", env!("CARGO_PKG_RUST_VERSION"), " or newer");
     assert!(readme.contains(rust), "{rust} is missing");
-    for name in ["sqlx", "tokio"] {
+    for name in ["sqlx", "tokio", "tracing-subscriber"] {
         let (shown, required) = (version(&readme, name), version(&workspace, name));
         assert!(required.starts_with(shown), "{name} {required}");
     }

@@ -204,10 +204,9 @@ async fn finished_rows_are_removed() -> Result<(), Box<dyn std::error::Error>> {
     outbox.migrate().await?;
     // ANCHOR: retention
     let day = Duration::from_secs(24 * 3600);
-    let retention = Retention::new()
+    let retention = Retention::for_age(30 * day)
         .outbox(Keep::for_age(7 * day).at_least(10_000))
-        .journal(Keep::for_age(7 * day))
-        .inbox(Keep::for_age(30 * day));
+        .journal(Keep::for_age(7 * day));
     // ANCHOR_END: retention
     let removed = Cleaner::new(outbox, retention)?.clean_once().await?;
     assert_eq!(removed, Removed::default());

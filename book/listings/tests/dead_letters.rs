@@ -162,9 +162,8 @@ async fn a_removed_consumer_is_forgotten() -> TestResult {
 fn discarded_messages_are_deleted_by_age() {
     let day = Duration::from_secs(24 * 3600);
     // ANCHOR: retention
-    let retention = Retention::new()
-        .dead_letters(Keep::for_age(90 * day).at_least(1_000))
-        .archive();
+    let discarded = Keep::for_age(90 * day).at_least(1_000);
+    let retention = Retention::for_age(30 * day).dead_letters(discarded);
     // ANCHOR_END: retention
     assert!(retention.check().is_ok());
 }

@@ -37,7 +37,8 @@ const REGISTRATION: &str = "registration of the consumers";
 /// attempt, the message is a dead letter, which waits for an operator and degrades the health. See
 /// [`RetryPolicy`](crate::retry::RetryPolicy).
 ///
-/// A handler that hangs or fails does not stop the other consumers of the program. If messages of five aggregates fail
+/// While a handler hangs or fails, the other consumers of the program usually continue. One that hangs delays its
+/// aggregate for all of them, and its partition once the broker's prefetch is full. If messages of five aggregates fail
 /// one after another, their consumer is paused until a probe succeeds.
 ///
 /// Programs and releases with different handlers can run side by side. A consumer parks the messages of a handler that

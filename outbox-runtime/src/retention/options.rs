@@ -52,10 +52,9 @@ impl Keep {
 /// use outbox_runtime::retention::{Keep, Retention};
 ///
 /// let day = Duration::from_secs(24 * 3600);
-/// let retention = Retention::new()
+/// let retention = Retention::for_age(30 * day)
 ///     .outbox(Keep::for_age(7 * day))
 ///     .journal(Keep::for_age(7 * day))
-///     .inbox(Keep::for_age(30 * day))
 ///     .dead_letters(Keep::for_age(90 * day));
 /// assert!(retention.check().is_ok());
 /// ```

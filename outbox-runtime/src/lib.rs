@@ -50,7 +50,7 @@ mod clock;
 mod cooperative;
 mod coordination;
 mod deprecated;
-// `domain`, `handler` and `store` are public for programs of the first release. For rustdoc they are private, because
+// `domain`, `handler` and `store` are public for programs of version 0.1.0. For rustdoc they are private, because
 // its JSON leaves out the items of a hidden module, even if they are exported elsewhere.
 #[cfg(not(doc))]
 #[doc(hidden)]

@@ -172,7 +172,7 @@ impl<DB: Backend> App<DB> {
     }
 
     /// Sets which finished rows to delete or archive. Default: published events, journal entries, inbox keys and
-    /// keys of requests after 30 days, or none in a database that was upgraded from format 1.
+    /// keys of requests after 30 days, or none in a database that was upgraded from version 0.1.0.
     ///
     /// One instance of the service at a time does the work, even one without a relay or consumers. So use the same
     /// retention in all processes of a service. To keep all rows, call [`keep_everything`](Self::keep_everything).

@@ -1,4 +1,4 @@
-//! The names of the first release, commit 35444fc. All items are deprecated and hidden from the documentation.
+//! The names of version 0.1.0. All items are deprecated and hidden from the documentation.
 //!
 //! Other modules export the types under their old paths. Fields and methods of traits can't be defined here, so they
 //! are in their structs and traits. `book/src/upgrading.md` lists what could not be kept.

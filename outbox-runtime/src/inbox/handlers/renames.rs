@@ -34,7 +34,7 @@ fn resolve(
         let all = former.iter().chain([&name]);
         let all: Vec<_> = all.map(|name| list.names.stored(name)).collect();
         let known: BTreeSet<_> = all.iter().copied().filter(is_known).collect();
-        // Without an entry in the list, the inbox can still have keys of the first release. A rollback also needs the
+        // Without an entry in the list, the inbox can still have keys of version 0.1.0. A rollback also needs the
         // former name.
         let stored = known.first().or(all.first()).copied().unwrap_or(name);
         if let Some(other) = known

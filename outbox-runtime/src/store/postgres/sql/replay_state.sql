@@ -8,7 +8,7 @@ SELECT
             SELECT 1 FROM inbox_consumer AS own
             WHERE own.consumer = $1 AND own.event_type = $2 AND own.registered_at <= known.removed_until
         )
-        -- After an upgrade from the first release, the keys are older than the list.
+        -- After an upgrade from version 0.1.0, the keys are older than the list.
         OR NOT EXISTS (SELECT 1 FROM inbox_consumer AS other WHERE other.registered_at <= known.removed_until)
     ),
     (SELECT last_seen FROM outbox_incident WHERE kind = $3)

@@ -356,7 +356,7 @@ pub enum Error {
     },
     /// The outbox tables have format 1, and can't be upgraded while instances of version 0.1.0 use them.
     #[error(
-        "the outbox tables can't be upgraded, because instances of the old release hold {leases} lease(s); stop all \
+        "the outbox tables can't be upgraded, because instances of version 0.1.0 hold {leases} lease(s); stop all \
          instances, also those without a lease, which can't be detected, and try again"
     )]
     OldInstances {

@@ -65,8 +65,10 @@ struct Partition {
     offsets: OffsetTracker,
     /// Whether the client has to seek back to a message that was not acknowledged.
     must_seek: bool,
-    /// The last committed position.
+    /// The position of the last commit, which may have failed.
     committed: Option<Position>,
+    /// The offset that the broker had confirmed at the last check, if it was not the position.
+    lagging_at: Option<i64>,
     /// The committed position at whose checkpoint the client has started, until the first message arrives.
     unverified: Option<Position>,
     /// The offset at which the client wanted to read, although the broker did not have it.
@@ -343,16 +345,22 @@ impl Assignment {
         partitions.any(|partition| partition.uncommitted().is_some())
     }
 
-    /// Records that the commit for these partitions failed.
-    pub(super) fn not_committed(&self, keys: impl IntoIterator<Item = TopicPartition>) {
-        let mut state = self.lock();
-        for key in keys {
-            if let Some(partition) = state.partitions.get_mut(&key) {
+    /// Requests another commit for each partition whose position is not the offset that the broker has `confirmed`.
+    /// Returns whether such a partition has made no progress since the last check.
+    pub(super) fn check_commits(&self, confirmed: impl Fn(&TopicPartition) -> Option<i64>) -> bool {
+        let mut is_stuck = false;
+        for (key, partition) in &mut self.lock().partitions {
+            let position = partition.offsets.position();
+            let lagging_at = position.and_then(|it| confirmed(key).filter(|at| *at != it.offset));
+            if lagging_at.is_some() {
                 partition.committed = None;
+                // A commit may be in flight, so one check shows no failure.
+                is_stuck |= lagging_at == partition.lagging_at;
             }
+            partition.lagging_at = lagging_at;
         }
-        drop(state);
         self.changed.notify_one();
+        is_stuck
     }
 
     /// Whether fewer messages than the limit are unfinished. If not, [`changed`](Self::changed) returns

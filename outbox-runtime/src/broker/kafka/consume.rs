@@ -263,6 +263,7 @@ impl Member {
         }
     }
 
+    /// If the commit fails, [`Assignment::check_commits`] requests another one.
     fn commit(&self, mode: CommitMode) {
         let positions = self.assignment.uncommitted();
         if positions.is_empty() {
@@ -271,8 +272,6 @@ impl Member {
         let committed = self.consumer.commit(&list_of(&positions), mode);
         if let Err(error) = committed {
             debug!(%error, "can't commit offsets");
-            let keys = positions.into_iter().map(|(key, _)| key);
-            self.assignment.not_committed(keys);
         }
     }
 

@@ -13,6 +13,7 @@ use tracing::{debug, info};
 
 use super::assignment::{Assignment, TopicPartition};
 use super::config::Config;
+use super::problems::Activity;
 use super::statistics::Statistics;
 use super::token::Tokens;
 use crate::broker::BrokerError;
@@ -24,6 +25,8 @@ use crate::lock::lock;
 pub(super) struct Context {
     password: Option<Arc<str>>,
     connection_error: Arc<Mutex<Option<String>>>,
+    /// Why the last commit of offsets failed.
+    commit_error: Arc<Mutex<Option<String>>>,
     tokens: Option<Arc<Tokens>>,
     /// The runtime for the token callback.
     runtime: Option<Handle>,
@@ -36,6 +39,7 @@ impl Context {
         Self {
             password: config.password().map(Into::into),
             connection_error: Arc::default(),
+            commit_error: Arc::default(),
             tokens: config.tokens.clone(),
             runtime: Handle::try_current().ok(),
             assignment: Arc::default(),
@@ -66,13 +70,34 @@ impl Context {
             None => text.to_owned(),
         }
     }
+
+    /// Repeats the commits that the broker has not confirmed, and reports those that keep failing.
+    fn check_commits(&self, statistics: &Statistics) {
+        let confirmed = |key: &TopicPartition| statistics.committed_offset(key);
+        // Commits wait or fail during a rebalance, which has its own tolerance.
+        let is_stuck = !statistics.is_joining() && self.assignment.check_commits(confirmed);
+        let mut cause = lock(&self.commit_error);
+        let error = if is_stuck {
+            let cause = cause.as_deref().unwrap_or("no confirmation");
+            Some(format!(
+                "can't commit offsets: {cause}; check the group's coordinator and its log"
+            ))
+        } else {
+            *cause = None;
+            None
+        };
+        drop(cause);
+        self.assignment
+            .problems
+            .observe(Activity::Committing, error);
+    }
 }
 
 impl ClientContext for Context {
     const ENABLE_REFRESH_OAUTH_TOKEN: bool = true;
 
-    /// Forwards the log at level debug, because errors are also returned. Detects recreated topics and removed
-    /// messages, which librdkafka reports only here.
+    /// Forwards the log at level debug, because errors are also returned. Detects recreated topics, removed messages
+    /// and the cause of a failed commit, which librdkafka reports only here.
     fn log(&self, level: RDKafkaLogLevel, fac: &str, log_message: &str) {
         let text = self.without_password(log_message);
         debug!(?level, fac, text, "librdkafka");
@@ -88,6 +113,9 @@ impl ClientContext for Context {
         if let Some((partition, offset)) = out_of_range(log_message) {
             self.assignment.out_of_range(&partition, offset);
         }
+        if fac == "COMMITFAIL" {
+            *lock(&self.commit_error) = commit_error(&text).map(str::to_owned);
+        }
     }
 
     fn stats_raw(&self, json: &[u8]) {
@@ -97,6 +125,7 @@ impl ClientContext for Context {
                     let error = error.map(|error| self.explain(error));
                     self.assignment.problems.observe(activity, error);
                 }
+                self.check_commits(&statistics);
             }
             Err(error) => debug!(%error, "can't decode the statistics of librdkafka"),
         }
@@ -149,6 +178,14 @@ fn out_of_range(text: &str) -> Option<(TopicPartition, i64)> {
     }
     let key = (topic.to_owned(), partition.parse().ok()?);
     Some((key, offset.parse().ok()?))
+}
+
+/// The error in librdkafka's log entry about a failed commit, without the partitions that follow it.
+fn commit_error(text: &str) -> Option<&str> {
+    let (_, rest) = text.split_once(" in join-state ")?;
+    let (_state, rest) = rest.split_once(": ")?;
+    let (error, _topic) = rest.split('[').next()?.rsplit_once(": ")?;
+    Some(error)
 }
 
 #[cfg(test)]

@@ -10,10 +10,9 @@ use super::checkpoint::Position;
 use super::config::SOCKET_TIMEOUT;
 use super::consume::list_of;
 use super::context::Context;
-use super::problems::Activity;
 use crate::broker::BrokerError;
 
-/// Handles rebalances and the results of commits, in the member's thread.
+/// Handles rebalances, in the member's thread.
 impl ConsumerContext for Context {
     fn pre_rebalance(&self, consumer: &BaseConsumer<Self>, rebalance: &Rebalance<'_>) {
         match rebalance {
@@ -49,19 +48,6 @@ impl ConsumerContext for Context {
         {
             let error = BrokerError::new("resuming partitions", error);
             self.assignment.fail(error);
-        }
-    }
-
-    fn commit_callback(&self, result: KafkaResult<()>, offsets: &TopicPartitionList) {
-        let error = result.as_ref().err();
-        let error = error.map(|error| format!("can't commit offsets: {error}"));
-        self.assignment
-            .problems
-            .observe(Activity::Committing, error);
-        if let Err(error) = result {
-            debug!(%error, "the commit of offsets failed");
-            let keys = offsets.to_topic_map().into_keys();
-            self.assignment.not_committed(keys);
         }
     }
 }

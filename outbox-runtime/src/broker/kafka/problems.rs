@@ -28,7 +28,9 @@ impl Activity {
         Duration::from_secs(match self {
             Self::Receiving => 2,
             // Kafka replaces a failed broker after 9 s.
-            Self::FindingCoordinator | Self::ReachingLeaders | Self::Committing => 15,
+            Self::FindingCoordinator | Self::ReachingLeaders => 15,
+            // The same time, because a failure is first observed after 2 s.
+            Self::Committing => 13,
             // A rebalance waits 30 s for a member.
             Self::Joining => 45,
         })

@@ -1,11 +1,13 @@
 //! The state of a consumer, from librdkafka's statistics.
 //!
-//! librdkafka returns no error while a partition has no leader, or a group no coordinator.
+//! librdkafka returns no error while a partition has no leader, or a group no coordinator. rdkafka does not report the
+//! result of an asynchronous commit: it never calls `commit_callback` for one.
 
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
+use super::assignment::TopicPartition;
 use super::problems::Activity;
 
 /// The value of `statistics.interval.ms`.
@@ -42,6 +44,8 @@ struct Partition {
     broker: i32,
     /// Whether it is assigned to this member.
     desired: bool,
+    /// The offset of the last successful commit. Negative before the first.
+    committed_offset: i64,
 }
 
 #[derive(Deserialize)]
@@ -58,7 +62,7 @@ impl Statistics {
              __consumer_offsets run, at least `offsets.topic.replication.factor` of them"
                 .to_owned()
         });
-        let joining = (self.cgrp.join_state != "steady").then(|| {
+        let joining = self.is_joining().then(|| {
             "can't join the consumer group; check the broker's log and the other members".to_owned()
         });
         [
@@ -66,6 +70,15 @@ impl Statistics {
             (Activity::Joining, joining),
             (Activity::ReachingLeaders, self.unreadable_partition()),
         ]
+    }
+
+    pub(super) fn is_joining(&self) -> bool {
+        self.cgrp.join_state != "steady"
+    }
+
+    pub(super) fn committed_offset(&self, (topic, partition): &TopicPartition) -> Option<i64> {
+        let partitions = &self.topics.get(topic)?.partitions;
+        Some(partitions.get(&partition.to_string())?.committed_offset)
     }
 
     fn unreadable_partition(&self) -> Option<String> {

@@ -14,9 +14,9 @@ use rdkafka::types::{RDKafkaApiKey, RDKafkaRespErr};
 
 use super::plain;
 
-type Mock = MockCluster<'static, DefaultProducerContext>;
+pub type Mock = MockCluster<'static, DefaultProducerContext>;
 
-const TOPIC: &str = "mock.events";
+pub const TOPIC: &str = "mock.events";
 
 /// For tests that wait for timeouts. They must repeat a call, because a slow one withholds messages.
 fn mock() -> (Mock, String, KafkaBroker) {
@@ -24,7 +24,7 @@ fn mock() -> (Mock, String, KafkaBroker) {
 }
 
 /// A cluster with one broker and the topic, and our adapter.
-fn mock_with(confirm_within: Duration) -> (Mock, String, KafkaBroker) {
+pub fn mock_with(confirm_within: Duration) -> (Mock, String, KafkaBroker) {
     // It must come before the first client, and the mock cluster is one.
     let _ = plain::config("kafka://unused");
     let mock = MockCluster::new(1).unwrap();
@@ -60,7 +60,7 @@ fn sequences(records: &[OwnedMessage], key: &str) -> Vec<i64> {
 }
 
 /// Offers all until all are taken, as a relay does. How many offers failed.
-async fn publish_all(broker: &KafkaBroker, mut messages: Vec<Message>) -> usize {
+pub async fn publish_all(broker: &KafkaBroker, mut messages: Vec<Message>) -> usize {
     let (mut failed, mut last) = (0, String::new());
     while !messages.is_empty() {
         let mut results = broker.publish(&messages).await.into_iter();

@@ -1,5 +1,6 @@
 //! The suite of brokers against Kafka, and what only that has.
 
+mod callbacks;
 mod cluster;
 mod faults;
 mod gaps;

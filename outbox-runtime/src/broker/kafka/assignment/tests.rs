@@ -65,8 +65,19 @@ async fn offsets_are_committed_once_and_again_after_a_failure() {
     assert!(assignment.finish(&tags[0]));
     assert_eq!(offsets(assignment.uncommitted()), [(key(0), 7)]);
     assert_eq!(offsets(assignment.uncommitted()), []);
-    assignment.not_committed([key(0)]);
-    assert_eq!(offsets(assignment.uncommitted()), [(key(0), 7)]);
+    // The last 6 is an older commit that librdkafka has retried after the newer one.
+    for (confirmed, is_stuck) in [
+        (5, false),
+        (5, true),
+        (6, false),
+        (7, false),
+        (7, false),
+        (6, false),
+    ] {
+        assert_eq!(assignment.check_commits(|_| Some(confirmed)), is_stuck);
+        let repeated = Vec::from_iter((confirmed != 7).then_some((key(0), 7)));
+        assert_eq!(offsets(assignment.uncommitted()), repeated);
+    }
 }
 
 #[tokio::test]

@@ -26,7 +26,7 @@ fn with_account(limits: &str) -> Env {
 }
 
 /// A server whose only user may not publish to this subject.
-fn with_denied(subject: &str) -> Env {
+pub fn with_denied(subject: &str) -> Env {
     let permissions = format!("permissions {{ publish {{ deny: [\"{subject}\"] }} }}");
     let user =
         format!("authorization {{ users: [{{ user: shop, password: word, {permissions} }}] }}");

@@ -1,6 +1,7 @@
 //! The suite of brokers against NATS JetStream, and what only that has.
 
 mod batches;
+mod callbacks;
 mod cluster;
 mod consuming;
 mod current;

@@ -1,11 +1,15 @@
 //! What RabbitMQ says to a publisher.
 
 use std::collections::BTreeMap;
+use std::fs;
+use std::os::unix::fs::PermissionsExt;
 use std::time::Duration;
 
 use lapin::options::{
-    BasicGetOptions, ConfirmSelectOptions, ExchangeDeleteOptions, QueueDeleteOptions,
+    BasicGetOptions, ConfirmSelectOptions, ExchangeDeleteOptions, QueueBindOptions,
+    QueueDeclareOptions, QueueDeleteOptions,
 };
+use lapin::types::{AMQPValue, FieldTable};
 use outbox_runtime::broker::{ContentMode, PublishError, Publisher, QueueType, RabbitMqBroker};
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::relay::Relay;
@@ -293,9 +297,19 @@ async fn a_message_above_the_servers_limit_is_refused_alone() {
 #[tokio::test]
 #[ignore = "needs RabbitMQ"]
 async fn a_server_that_is_short_of_memory_is_reported_and_readers_continue() {
+    // The server raises its limit when this file is deleted.
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let path = file.path().display();
+    let arguments = format!(
+        "-eval \"spawn(fun Wait() -> case filelib:is_file('{path}') of true -> timer:sleep(50), Wait(); \
+         false -> vm_memory_monitor:set_vm_memory_high_watermark(0.9) end end)\""
+    );
+    fs::write(&file, arguments).unwrap();
+    // The server may run as another user.
+    fs::set_permissions(&file, fs::Permissions::from_mode(0o644)).unwrap();
     let setup = Setup::default().environment(
         "RABBITMQ_SERVER_START_ARGS",
-        "-rabbit vm_memory_high_watermark 0.0001",
+        format!("-rabbit vm_memory_high_watermark 0.0001 -args_file {path}"),
     );
     let env = BrokerEnv::<RabbitMq>::with(setup);
     let options = env.options().confirm_within(Duration::from_millis(300));
@@ -316,6 +330,35 @@ async fn a_server_that_is_short_of_memory_is_reported_and_readers_continue() {
         "the server is short of memory"
     );
     let _another = read_all(&rabbit(&env), &["Happened"]).await;
+    drop(file);
+    eventually!(broker.publish(&[event("Happened", "1", 1)]).await[0].is_ok());
+}
+
+#[tokio::test]
+#[ignore = "needs RabbitMQ"]
+async fn a_message_that_a_full_queue_rejects_can_be_retried() {
+    let env = BrokerEnv::<RabbitMq>::shared();
+    let broker = rabbit(&env);
+    let _reader = read_all(&broker, &["Happened"]).await;
+    let (_connection, channel) = channel(&env).await;
+    let queue = || format!("{}.full", exchange(&env)).into();
+    let mut arguments = FieldTable::default();
+    arguments.insert("x-max-length".into(), AMQPValue::LongInt(1));
+    let overflow = AMQPValue::LongString("reject-publish".into());
+    arguments.insert("x-overflow".into(), overflow);
+    let declared = channel.queue_declare(queue(), QueueDeclareOptions::durable(), arguments);
+    declared.await.unwrap();
+    let (options, none) = (QueueBindOptions::default(), FieldTable::default());
+    let bound = channel.queue_bind(queue(), exchange(&env).into(), "#".into(), options, none);
+    bound.await.unwrap();
+    publish(&broker, &[event("Happened", "1", 1)]).await;
+    let second = [event("Happened", "1", 2)];
+    let error = broker.publish(&second).await.remove(0).unwrap_err();
+    assert!(error.is_transient(), "{error}");
+    assert!(error.to_string().contains("a queue rejected"), "{error}");
+    let deleted = channel.queue_delete(queue(), QueueDeleteOptions::default());
+    deleted.await.unwrap();
+    publish(&broker, &second).await;
 }
 
 #[tokio::test]

@@ -2,7 +2,7 @@
 
 use outbox_runtime::broker::{RedisBroker, Subscriber};
 use outbox_servers::Setup;
-use outbox_test_support::eventually;
+use outbox_test_support::{PATIENCE, eventually};
 use outbox_tests::brokers::Redis;
 use outbox_tests::brokers::suite::{BrokerEnv, event};
 
@@ -99,4 +99,17 @@ async fn only_one_acknowledgement_waits_for_a_paused_server() {
     first.ack().await.unwrap_err();
     let error = second.ack().await.unwrap_err().to_string();
     assert!(error.contains("not sent"), "{error}");
+}
+
+#[tokio::test]
+#[ignore = "needs Redis"]
+async fn an_idle_connection_that_the_server_closes_fails_no_message() {
+    let env = BrokerEnv::<Redis>::private();
+    let broker = RedisBroker::new(&env.url, env.options().confirm_within(PATIENCE / 4)).unwrap();
+    publish_range(&broker, 1..=1).await;
+    let closed: u32 = reported(&env.url, &["CLIENT", "KILL", "TYPE", "normal"]).await;
+    assert!(closed > 0);
+    // The runtime has one thread, so the client reads the end of its connection during this round trip.
+    let _: String = reported(&env.url, &["PING"]).await;
+    publish_range(&broker, 2..=2).await;
 }

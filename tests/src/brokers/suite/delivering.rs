@@ -233,7 +233,7 @@ pub async fn a_slow_member_holds_no_more_than_its_prefetch<B: TestBroker>() {
     let mut member = Member::join(&broker, "group", &["Happened"]).await;
     let messages: Vec<_> = (1..=40).map(|n| event("Happened", "1", n)).collect();
     publish(&broker, &messages).await;
-    let mut held = Vec::new();
+    let mut held = vec![member.next().await];
     while let Some(delivery) = member.next_within(Duration::from_secs(2)).await {
         held.push(delivery);
     }

@@ -1,5 +1,8 @@
+use std::hash::{DefaultHasher, Hash, Hasher};
+
 use async_trait::async_trait;
-use sqlx::postgres::{PgConnectOptions, PgPoolOptions};
+use outbox_runtime::Outbox;
+use sqlx::postgres::{PgConnectOptions, PgConnection, PgPoolOptions};
 use sqlx::{AssertSqlSafe, ConnectOptions, Connection, Pool, Postgres};
 use uuid::Uuid;
 
@@ -7,26 +10,38 @@ use crate::{Fixture, TestDatabase};
 
 /// Creates a database on the shared server. A test that calls it has `#[ignore = "needs PostgreSQL"]`.
 pub async fn postgres() -> Fixture<Postgres> {
-    postgres_on(&outbox_test_support::postgres_url()).await
+    let server = outbox_test_support::postgres_url();
+    let (pool, url) = create_on(&server, Tables::Migrated).await;
+    Fixture::new(pool, url).await
 }
 
 /// Creates a database on the server with this URL.
 pub async fn postgres_on(server: &str) -> Fixture<Postgres> {
-    let (pool, url) = create_on(server).await;
+    let (pool, url) = create_on(server, Tables::None).await;
     Fixture::new(pool, url).await
 }
 
-async fn create_on(server: &str) -> (Pool<Postgres>, String) {
+enum Tables {
+    None,
+    Migrated,
+}
+
+async fn create_on(server: &str, tables: Tables) -> (Pool<Postgres>, String) {
     let options: PgConnectOptions = server.parse().expect("a PostgreSQL URL");
     let name = format!("outbox_test_{}", Uuid::new_v4().simple());
     let mut connection = options
         .connect()
         .await
         .expect("the server accepts connections");
-    sqlx::query(AssertSqlSafe(format!("CREATE DATABASE {name}")))
-        .execute(&mut connection)
-        .await
-        .expect("the server creates the database");
+    let template = match tables {
+        Tables::None => "template1".to_owned(),
+        Tables::Migrated => migrated_template(&mut connection, &options).await,
+    };
+    execute(
+        &mut connection,
+        &format!("CREATE DATABASE {name} TEMPLATE {template}"),
+    )
+    .await;
     connection.close().await.expect("the connection closes");
     let options = options.database(&name);
     let url = options.to_url_lossy().to_string();
@@ -36,6 +51,45 @@ async fn create_on(server: &str) -> (Pool<Postgres>, String) {
         .await
         .expect("the database accepts connections");
     (pool, url)
+}
+
+/// The name of a database with all migrations, which the first caller creates. Copying it is faster than migrating.
+async fn migrated_template(connection: &mut PgConnection, options: &PgConnectOptions) -> String {
+    let draft = format!("outbox_test_{}", Uuid::new_v4().simple());
+    let pool = PgPoolOptions::new().connect_lazy_with(options.clone().database(&draft));
+    let outbox = Outbox::<Postgres>::new("test", pool.clone());
+    // A server can outlive a change of the migrations.
+    let mut hasher = DefaultHasher::new();
+    for migration in outbox.migrations() {
+        migration.sql.hash(&mut hasher);
+    }
+    let name = format!("outbox_template_{:x}", hasher.finish());
+    execute(connection, "SELECT pg_advisory_lock(0)").await;
+    let find = sqlx::query("SELECT FROM pg_database WHERE datname = $1").bind(&name);
+    if find
+        .fetch_optional(&mut *connection)
+        .await
+        .expect("the server lists its databases")
+        .is_none()
+    {
+        execute(connection, &format!("CREATE DATABASE {draft}")).await;
+        outbox.migrate().await.expect("the migration succeeds");
+        pool.close().await;
+        execute(
+            connection,
+            &format!("ALTER DATABASE {draft} RENAME TO {name}"),
+        )
+        .await;
+    }
+    execute(connection, "SELECT pg_advisory_unlock(0)").await;
+    name
+}
+
+async fn execute(connection: &mut PgConnection, sql: &str) {
+    sqlx::query(AssertSqlSafe(sql))
+        .execute(connection)
+        .await
+        .expect(sql);
 }
 
 #[async_trait]
@@ -51,7 +105,7 @@ impl TestDatabase for Postgres {
     }
 
     async fn create() -> (Pool<Self>, String) {
-        create_on(&outbox_test_support::postgres_url()).await
+        create_on(&outbox_test_support::postgres_url(), Tables::None).await
     }
 
     async fn run_sql(pool: &Pool<Self>, sql: &str) {

@@ -18,7 +18,9 @@ pub(super) struct Postgres;
 
 /// `fsync` and `full_page_writes` only protect against a power failure, which no test server survives.
 /// `synchronous_commit` stays on, so a killed server loses no committed transaction.
-const SETTINGS: [&str; 6] = [
+/// Autovacuum would visit the database of each finished test every minute.
+const SETTINGS: [&str; 7] = [
+    "-cautovacuum=off",
     "-cwal_level=logical",
     "-cmax_connections=250",
     "-cmax_wal_senders=20",

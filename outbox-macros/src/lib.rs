@@ -4,6 +4,9 @@
 //! checks the item and returns a model (`model.rs`), and `expand.rs` generates the code. All errors of
 //! an item are reported at once, each on the user's token.
 
+// The examples need the runtime, so `tests/compile/` runs them.
+#![cfg(not(doctest))]
+
 use proc_macro::TokenStream;
 
 mod aggregate;

@@ -22,6 +22,12 @@ impl Release {
         postgres: include_str!("../released/280930b/postgres.sql"),
     };
 
+    /// Version 0.1.2.
+    pub const FORMAT_3: Self = Self {
+        sqlite: include_str!("../released/43c6339b/sqlite.sql"),
+        postgres: include_str!("../released/43c6339b/postgres.sql"),
+    };
+
     /// Restores a copy, and does not migrate it.
     pub async fn restore<DB: TestDatabase>(self) -> Fixture<DB> {
         self.restore_as(&Names::default()).await

@@ -2,9 +2,11 @@
 
 use std::path::PathBuf;
 
-use clap::{Args, Parser, Subcommand, value_parser};
+use clap::{Args, Parser, Subcommand, ValueEnum, value_parser};
 use outbox_servers::Kind;
 use serde::Serialize;
+
+use crate::steps::test::Part;
 
 /// The tasks of this workspace.
 #[derive(Debug, Parser)]
@@ -23,6 +25,8 @@ pub(crate) enum Task {
     Ci,
     /// Checks the architecture rules, such as which module may import which
     Tidy,
+    /// Compares the API, the flags and the routes with the lists of what is released
+    Lists(ListsOptions),
     /// Builds the book and checks its listings and links
     Book(BookOptions),
     /// Runs the fault matrix: each fault on each database and broker, and counts lost and duplicated messages
@@ -52,18 +56,43 @@ pub(crate) struct Policy {
 #[derive(Debug, Default, Args)]
 pub(crate) struct TestOptions {
     /// Run only tests that need no server and little time. Installs nothing
-    #[arg(long, conflicts_with_all = ["full", "require_all"])]
+    #[arg(long, conflicts_with_all = ["full", "part", "require_all"])]
     pub(crate) quick: bool,
 
     /// Also test clusters, server versions, TLS, other languages, each feature alone and the installation, with a random seed
     #[arg(long)]
     pub(crate) full: bool,
 
+    /// Run only this part of `--full`. Repeatable
+    #[arg(long, requires = "full", value_delimiter = ',')]
+    pub(crate) part: Vec<Part>,
+
     #[command(flatten)]
     pub(crate) policy: Policy,
 
     /// Run only tests whose name contains one of these words, and skip all other checks
     pub(crate) filter: Vec<String>,
+}
+
+impl TestOptions {
+    /// The parts of `--full` that run.
+    pub(crate) fn parts(&self) -> &[Part] {
+        match self.full && self.part.is_empty() {
+            true => Part::value_variants(),
+            false => &self.part,
+        }
+    }
+
+    pub(crate) fn runs(&self, part: Part) -> bool {
+        self.parts().contains(&part)
+    }
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct ListsOptions {
+    /// Add new items to the lists. No item is removed
+    #[arg(long)]
+    pub(crate) write: bool,
 }
 
 #[derive(Debug, Args)]

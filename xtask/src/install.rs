@@ -4,6 +4,7 @@ use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use anyhow::{Context, Result, bail, ensure};
 use outbox_servers::command;
@@ -127,7 +128,11 @@ pub(crate) fn with_apt(package: &str) -> Result<()> {
         command.args(arguments);
         run_installer(command)
     };
-    run(&["update"])?;
+    static IS_UPDATED: AtomicBool = AtomicBool::new(false);
+    if !IS_UPDATED.load(Ordering::Relaxed) {
+        run(&["update"])?;
+        IS_UPDATED.store(true, Ordering::Relaxed);
+    }
     run(&["install", "--yes", "--no-install-recommends", package])
 }
 

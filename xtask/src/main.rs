@@ -40,6 +40,7 @@ fn run(task: Task) -> anyhow::Result<bool> {
         Task::Test(options) => steps::test::run(&workspace, &options),
         Task::Ci => steps::ci::run(&workspace),
         Task::Tidy => tidy::run(&workspace),
+        Task::Lists(options) => steps::test::lists(&workspace, options.write),
         Task::Book(options) => steps::book::run(&workspace, &options),
         Task::Faults(options) => steps::faults::matrix(&workspace, &options),
         Task::Soak(options) => steps::faults::soak(&workspace, &options),

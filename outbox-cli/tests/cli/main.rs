@@ -13,6 +13,7 @@ mod contracts;
 mod deploy;
 mod errors;
 mod find;
+mod flags;
 mod flow;
 mod hints;
 mod input;

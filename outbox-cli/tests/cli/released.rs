@@ -4,8 +4,6 @@ use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::Write;
 
-use clap::CommandFactory;
-use outbox_cli::Cli;
 use outbox_tests::{Fixture, Release, TestDatabase};
 use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
 use serde_json::Value;
@@ -13,39 +11,17 @@ use sqlx::{Postgres, Sqlite};
 
 use crate::command::{command, outbox};
 
-/// Each line has a command, a colon, and its flags or the paths in its JSON.
-const FLAGS: &str = include_str!("../../../tests/released/280930b/command-flags.txt");
-const FIELDS: &str = include_str!("../../../tests/released/280930b/command-fields.txt");
-
-#[test]
-fn all_released_flags_exist() {
-    let mut cli = Cli::command();
-    cli.build();
-    for (path, flags) in FLAGS.lines().map(|line| line.split_once(": ").unwrap()) {
-        let mut command = &cli;
-        for name in path.split(' ').skip(1) {
-            command = command
-                .find_subcommand(name)
-                .unwrap_or_else(|| panic!("{path} is missing"));
-        }
-        let mut found = BTreeSet::new();
-        for argument in command.get_arguments() {
-            let aliases = argument.get_all_aliases().unwrap_or_default();
-            found.extend(
-                argument
-                    .get_long()
-                    .into_iter()
-                    .chain(aliases)
-                    .map(|name| format!("--{name}")),
-            );
-            found.extend(argument.get_short().map(|letter| format!("-{letter}")));
-            found.extend(argument.get_env().map(|name| name.display().to_string()));
-        }
-        for flag in flags.split(' ') {
-            assert!(found.contains(flag), "{path} lacks {flag}");
-        }
-    }
-}
+/// Each line has a command, a colon, and the paths in its JSON for the release's SQLite database.
+const FIELDS: [(Release, &str); 2] = [
+    (
+        Release::FORMAT_2,
+        include_str!("../../../tests/released/280930b/command-fields.txt"),
+    ),
+    (
+        Release::FORMAT_3,
+        include_str!("../../../tests/released/43c6339b/command-fields.txt"),
+    ),
+];
 
 /// Adds the paths of a value and of all values in it.
 fn add_paths(value: &Value, path: &str, paths: &mut BTreeSet<String>) {
@@ -67,8 +43,13 @@ fn add_paths(value: &Value, path: &str, paths: &mut BTreeSet<String>) {
 
 #[tokio::test]
 async fn all_released_json_fields_exist() {
-    let fixture = Release::FORMAT_2.restore::<Sqlite>().await;
-    for (arguments, fields) in FIELDS.lines().map(|line| line.split_once(": ").unwrap()) {
+    for (release, list) in FIELDS {
+        assert_fields(&release.restore().await, list).await;
+    }
+}
+
+async fn assert_fields(fixture: &Fixture<Sqlite>, list: &str) {
+    for (arguments, fields) in list.lines().map(|line| line.split_once(": ").unwrap()) {
         let output = outbox(
             &format!("shop={}", fixture.url),
             &format!("{arguments} --json"),

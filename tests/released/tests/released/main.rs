@@ -22,6 +22,7 @@ macro_rules! on_both_databases {
 
 mod checksums;
 mod deprecated;
+mod lists;
 mod programs;
 mod refusals;
 mod upgrade;

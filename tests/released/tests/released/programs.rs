@@ -7,6 +7,7 @@ use tokio::process::Command;
 on_both_databases!(
     the_first_program_drains_its_database,
     the_second_program_drains_its_database,
+    the_third_program_drains_its_database,
     only_an_upgraded_database_keeps_everything_by_default,
 );
 
@@ -92,6 +93,18 @@ async fn the_second_program_drains_its_database<DB: TestDatabase>() {
             "14 from 1"
         ]
     );
+}
+
+async fn the_third_program_drains_its_database<DB: TestDatabase>() {
+    let fixture = Release::FORMAT_3.restore::<DB>().await;
+    if DB::NAME == "SQLite" {
+        let url = format!("{}.keys?mode=rwc", fixture.url);
+        let keys = sqlx::SqlitePool::connect(&url).await.unwrap();
+        sqlx::Sqlite::run_sql(&keys, include_str!("../../43c6339b/keys.sqlite.sql")).await;
+        keys.close().await;
+    }
+    // The program compares what is stored, decrypted and handled with exact lists.
+    run(env!("CARGO_BIN_EXE_v3_program"), &["read", &fixture.url]).await;
 }
 
 async fn only_an_upgraded_database_keeps_everything_by_default<DB: TestDatabase>() {

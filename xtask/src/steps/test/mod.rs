@@ -10,6 +10,7 @@ mod fault_points;
 mod features;
 mod invariants;
 pub(super) mod needs;
+mod parts;
 mod quick;
 mod users;
 
@@ -19,9 +20,10 @@ use std::{env, thread};
 
 use anyhow::{Context, Result, ensure};
 use outbox_servers::{Kind, Setup};
-use outbox_test_support::SEED;
+use outbox_test_support::{SEED, released};
 
 use self::needs::Needs;
+pub(crate) use self::parts::Part;
 use super::{book, demo, outcome_of};
 use crate::cli::TestOptions;
 use crate::install::CARGO_NEXTEST;
@@ -35,12 +37,32 @@ use crate::workspace::{Workspace, command};
 const THREADS: &str = "NEXTEST_TEST_THREADS";
 /// The exit code of nextest if it has selected no test.
 const NO_TESTS: i32 = 4;
+/// The tests that compare the code with a list in `tests/released/lists/`.
+const LIST_TESTS: &str =
+    "(binary(=released) or binary(=cli)) and test(/^(checksums|flags|lists)::/)";
 
 pub(crate) fn run(workspace: &Workspace, options: &TestOptions) -> Result<bool> {
     let mut report = Report::new(options.policy.require_all);
     match options.quick {
         true => quick::steps(workspace, &options.filter, &mut report)?,
         false => steps(workspace, options, &mut report)?,
+    }
+    Ok(report.finish())
+}
+
+/// `cargo xtask lists`. `extends` adds new items to the lists.
+pub(crate) fn lists(workspace: &Workspace, extends: bool) -> Result<bool> {
+    let (mut report, options) = (Report::new(true), &TestOptions::default());
+    needs::find_build_libraries(options.policy, &mut report)?;
+    if build(workspace, options, &mut report)? {
+        report.step("the released API", || {
+            api::compare(workspace, packages(options), extends)
+        })?;
+        report.step("the other lists", || {
+            let mut tests = nextest(workspace, options, "run")?;
+            tests.envs(extends.then_some((released::EXTEND, "1")));
+            outcome_of(tests.args(["--filterset", LIST_TESTS]))
+        })?;
     }
     Ok(report.finish())
 }
@@ -53,46 +75,78 @@ pub(super) fn steps(
 ) -> Result<()> {
     let (policy, everything) = (options.policy, options.filter.is_empty());
     let seed = seed(options.full)?;
-    if everything {
+    let has_core = everything && (!options.full || options.runs(Part::Core));
+    let tests = match options.full {
+        true => parts::tests_of(options.parts()),
+        false => Some("all()".to_owned()),
+    };
+    ensure!(
+        everything || tests.is_some(),
+        "this part can't select tests by name; run it without a name"
+    );
+    if has_core {
         tidy::step(workspace, report)?;
     }
-    if !build(workspace, options, report)? {
+    needs::find_build_libraries(policy, report)?;
+    if (tests.is_some() || options.runs(Part::Current)) && !build(workspace, options, report)? {
         return Ok(());
     }
-    if everything {
+    if has_core {
         report.step("each invariant has its tests", || {
             let mut list = nextest(workspace, options, "list")?;
             invariants::check(workspace, list.args(["--run-ignored", "all"]))
         })?;
     }
-    run_tests(workspace, options, seed, report)?;
+    if let Some(tests) = tests {
+        run_tests(workspace, options, &tests, seed, report)?;
+    }
+    if has_core {
+        check_docs_and_api(workspace, options, seed, report)?;
+    }
     if !everything {
         return Ok(());
     }
-    if options.full {
-        let mut tests = nextest_with(workspace, options, "run", "current")?;
-        tests.args(["--run-ignored", "all"]);
-        current::steps(workspace, policy, tests.env(SEED, seed.to_string()), report)?;
-    }
-    report.step("documentation tests", || {
-        let mut cargo = workspace.cargo();
-        outcome_of(cargo.args(["test", "--doc"]).args(packages(options)))
-    })?;
-    report.step("the released API", || {
-        api::compare(workspace, packages(options))
-    })?;
-    let brokers: &[Kind] = match options.full {
-        true => &[Kind::Nats, Kind::Kafka, Kind::RabbitMq, Kind::Redis],
-        false => &[Kind::Nats],
-    };
-    demo::steps(workspace, policy, brokers, seed, report)?;
-    book::step(workspace, policy, report)?;
-    if options.full {
-        features::steps(workspace, policy, report)?;
-        users::steps(workspace, report)?;
-        drivers::steps(workspace, policy, report)?;
+    for part in options.parts() {
+        match part {
+            Part::Core | Part::Faults | Part::Macros | Part::Benchmarks => {}
+            Part::Brokers => {
+                let brokers = [Kind::Nats, Kind::Kafka, Kind::RabbitMq, Kind::Redis];
+                demo::steps(workspace, policy, &brokers, seed, report)?;
+            }
+            Part::Current => {
+                let mut tests = nextest_with(workspace, options, "run", "current")?;
+                tests.args(["--run-ignored", "all"]);
+                current::steps(workspace, policy, tests.env(SEED, seed.to_string()), report)?;
+            }
+            Part::Features => features::steps(workspace, policy, report)?,
+            Part::Users => users::steps(workspace, report)?,
+            Part::Drivers => drivers::steps(workspace, policy, report)?,
+        }
     }
     Ok(())
+}
+
+/// None of these steps needs more than one core, so the API is listed beside the others.
+fn check_docs_and_api(
+    workspace: &Workspace,
+    options: &TestOptions,
+    seed: u64,
+    report: &mut Report,
+) -> Result<()> {
+    thread::scope(|scope| {
+        let api = scope.spawn(|| api::compare(workspace, packages(options), false));
+        if !options.full {
+            demo::steps(workspace, options.policy, &[Kind::Nats], seed, report)?;
+        }
+        report.step("documentation tests", || {
+            let mut cargo = workspace.cargo();
+            outcome_of(cargo.args(["test", "--doc"]).args(packages(options)))
+        })?;
+        report.step("the released API", || {
+            api.join().ok().context("the check panicked")?
+        })
+    })?;
+    book::step(workspace, options.policy, report)
 }
 
 /// The number of tests that run in parallel. Most of them wait for a server or a timer most of the time.
@@ -113,7 +167,6 @@ fn seed(is_random: bool) -> Result<u64> {
 
 /// Builds the tests, and installs the servers at the same time. Returns whether the tests can run.
 fn build(workspace: &Workspace, options: &TestOptions, report: &mut Report) -> Result<bool> {
-    needs::find_build_libraries(options.policy, report)?;
     let mut cargo = workspace.cargo();
     let name = if workspace.is_linted {
         // `--all-targets` would also compile each library and program without tests a second time, as a benchmark.
@@ -133,9 +186,11 @@ fn build(workspace: &Workspace, options: &TestOptions, report: &mut Report) -> R
     })
 }
 
+/// `tests` is a filter of nextest.
 fn run_tests(
     workspace: &Workspace,
     options: &TestOptions,
+    tests: &str,
     seed: u64,
     report: &mut Report,
 ) -> Result<()> {
@@ -151,7 +206,7 @@ fn run_tests(
     report.step(&format!("tests, with {SEED}={seed}"), || {
         let mut command = nextest(workspace, options, "run")?;
         servers.set_environment(&mut command);
-        needs.apply(&mut command);
+        needs.apply(&mut command, tests);
         let status = process::run(command.env(SEED, seed.to_string()).args(&options.filter))?;
         ensure!(
             status.code() != Some(NO_TESTS),

@@ -8,6 +8,7 @@ use std::process::Command;
 use anyhow::Result;
 use outbox_servers::{ASYNCAPI, DEBEZIUM, Kind, POSTGRES_VERSIONS, PYTHON, Server, command};
 
+use super::Part;
 use crate::cli::{Policy, TestOptions};
 use crate::install::{self, CARGO_NEXTEST, MDBOOK};
 use crate::report::{Outcome, Report};
@@ -79,6 +80,7 @@ struct Listed {
     variable: (&'static str, &'static str),
     /// The tests that need the packages, as a filter of nextest.
     tests: &'static str,
+    parts: &'static [Part],
 }
 
 const LISTED: [Listed; 4] = [
@@ -88,6 +90,7 @@ const LISTED: [Listed; 4] = [
         install: install::with_npm,
         variable: (ASYNCAPI, "node_modules"),
         tests: "test(/^asyncapi::slow::/)",
+        parts: &[Part::Core],
     },
     Listed {
         folder: "interop",
@@ -95,6 +98,7 @@ const LISTED: [Listed; 4] = [
         install: install_python,
         variable: (PYTHON, "bin/python"),
         tests: "test(/^interop::/)",
+        parts: &[Part::Core, Part::Brokers],
     },
     Listed {
         folder: "debezium",
@@ -102,6 +106,7 @@ const LISTED: [Listed; 4] = [
         install: install_python,
         variable: (DEBEZIUM, ""),
         tests: "test(/^debezium::/)",
+        parts: &[Part::Brokers],
     },
     Listed {
         folder: "postgres",
@@ -109,6 +114,7 @@ const LISTED: [Listed; 4] = [
         install: install_postgres,
         variable: (POSTGRES_VERSIONS, "node_modules"),
         tests: "binary(databases) and test(/^servers::/)",
+        parts: &[Part::Core],
     },
 ];
 
@@ -130,22 +136,28 @@ impl Needs {
     ) -> Result<Self> {
         let (mut needs, policy) = (Self::default(), options.policy);
         needs.require(LIBFAKETIME.find(policy, report)?, "test(with_libfaketime)");
-        if !options.full {
-            return Ok(needs);
+        if options.runs(Part::Macros) {
+            needs.require(find_compiler(report)?, "test(mistakes_are_compile_errors)");
         }
-        needs.require(find_compiler(report)?, "test(mistakes_are_compile_errors)");
-        needs.require(PGBOUNCER.find(policy, report)?, "test(/^pgbouncer::/)");
-        if !pgbouncer_keeps_statements() {
-            println!("skipping the test of prepared statements, which needs PgBouncer 1.21");
-            needs.require(false, "test(in_transaction_mode_with_prepared_statements)");
+        if options.runs(Part::Core) {
+            needs.require(PGBOUNCER.find(policy, report)?, "test(/^pgbouncer::/)");
+            if !pgbouncer_keeps_statements() {
+                println!("skipping the test of prepared statements, which needs PgBouncer 1.21");
+                needs.require(false, "test(in_transaction_mode_with_prepared_statements)");
+            }
+            let promtool = find_promtool(workspace, policy, report)?;
+            needs.require(promtool.is_some(), "test(/^deploy::slow::/)");
+            let variable = promtool.map(|file| ("OUTBOX_TEST_PROMTOOL", file));
+            needs.environment.extend(variable);
+            needs.require(CHROMEDRIVER.find(policy, report)?, "test(chromium_)");
         }
-        needs.require(JDK.find(policy, report)?, "test(/^debezium::/)");
-        let promtool = find_promtool(workspace, policy, report)?;
-        needs.require(promtool.is_some(), "test(/^deploy::slow::/)");
-        let variable = promtool.map(|file| ("OUTBOX_TEST_PROMTOOL", file));
-        needs.environment.extend(variable);
-        needs.require(CHROMEDRIVER.find(policy, report)?, "test(chromium_)");
-        for listed in &LISTED {
+        if options.runs(Part::Brokers) {
+            needs.require(JDK.find(policy, report)?, "test(/^debezium::/)");
+        }
+        for listed in LISTED
+            .iter()
+            .filter(|one| one.parts.iter().any(|part| options.runs(*part)))
+        {
             needs.require(listed.find(workspace, policy, report)?, listed.tests);
             let (variable, path) = listed.variable;
             let path = workspace.tools.join(listed.folder).join(path);
@@ -166,7 +178,7 @@ impl Needs {
     }
 
     /// Adds the environment and the selection of tests to `nextest run`.
-    pub(super) fn apply(self, nextest: &mut Command) {
+    pub(super) fn apply(self, nextest: &mut Command, tests: &str) {
         nextest.envs(self.environment);
         if let Some(url) = self.postgres_url {
             // For `#[sqlx::test]`.
@@ -177,10 +189,11 @@ impl Needs {
                 "PostgreSQL is missing, so all tests that need a server or a tool are skipped"
             );
         }
-        if !self.left_out.is_empty() {
-            let filter = format!("not (({}))", self.left_out.join(") or ("));
-            nextest.args(["--filterset", &filter]);
-        }
+        let left_out = self.left_out.iter().map(|one| format!(" and not ({one})"));
+        nextest.args([
+            "--filterset",
+            &format!("({tests}){}", String::from_iter(left_out)),
+        ]);
     }
 
     fn require(&mut self, is_found: bool, tests: &str) {
@@ -198,6 +211,7 @@ pub(super) fn install_ahead(workspace: &Workspace, policy: Policy) {
     for kind in Kind::ALL {
         let _reported_later = servers::find_or_install(kind, workspace, policy);
     }
+    let _reported_later = LIBFAKETIME.find(policy, &mut Report::new(false).quiet(true));
 }
 
 /// Finds or installs the libraries and tools for the build of Kafka's client.
@@ -287,7 +301,7 @@ fn find_promtool(
 
 /// Whether this is the compiler whose messages the compile-fail tests expect.
 fn find_compiler(report: &mut Report) -> Result<bool> {
-    let wanted = include_str!("../../../../outbox-macros/tests/compiler.txt").trim();
+    let wanted = include_str!("../../../../tests/compile/tests/compiler.txt").trim();
     report.step("find the compiler of the compile-fail tests", || {
         let version = process::capture(Command::new("rustc").arg("--version"))?;
         Ok(match version.starts_with(wanted) {

@@ -25,7 +25,7 @@ const PACKAGES: [&str; 6] = [
 const SOURCE: &str = r#"git = "<URL of this repository>""#;
 
 /// The releases, each with the changes to its examples and listings that `book/src/upgrading.md` requires.
-const RELEASES: [(&str, &[[&str; 3]]); 2] = [
+const RELEASES: [(&str, &[[&str; 3]]); 3] = [
     (
         "35444fc",
         &[[
@@ -35,6 +35,7 @@ const RELEASES: [(&str, &[[&str; 3]]); 2] = [
         ]],
     ),
     ("280930b", &[]),
+    ("43c6339b", &[]),
 ];
 
 struct User<'a> {
@@ -207,16 +208,7 @@ impl User<'_> {
         let (root, folder) = (&self.workspace.root, self.folder(commit));
         let archive = folder.with_extension("tar");
         let mut git = Command::new("git");
-        git.args([
-            "-c",
-            "safe.directory=*",
-            "archive",
-            commit,
-            "Cargo.toml",
-            "book",
-            "examples",
-            "servers",
-        ]);
+        git.args(["-c", "safe.directory=*", "archive", commit]);
         if process::capture(git.arg("--output").arg(&archive).current_dir(root)).is_err() {
             return Ok(Outcome::NotExercised(format!(
                 "the clone lacks the commit {commit}"

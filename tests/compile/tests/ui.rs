@@ -1,7 +1,7 @@
 //! Compile-fail tests of the attributes: each error is on the user's token and says what to do.
 //!
 //! The expected errors of `ui/<attribute>/<mistake>.rs` are in the `.stderr` file next to it. After you have
-//! changed messages, `TRYBUILD=overwrite cargo test -p outbox-macros --test ui -- --ignored` updates these files.
+//! changed messages, `TRYBUILD=overwrite cargo test -p outbox-compile-tests --test ui -- --ignored` updates these files.
 //! Review the difference before you commit it.
 
 #![allow(clippy::expect_used)]
@@ -33,7 +33,8 @@ fn mistakes_are_compile_errors() {
 fn the_table_of_errors_in_the_book_matches_the_compiler() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let expected = compiler_output(&root.join("tests/ui"));
-    let page = fs::read_to_string(root.join("../book/src/attributes/errors.md")).expect("the page");
+    let page =
+        fs::read_to_string(root.join("../../book/src/attributes/errors.md")).expect("the page");
     let mut attribute = String::new();
     let mut rows = 0;
     for line in page.lines() {

@@ -1,7 +1,29 @@
 //! The rules for forwarded events.
 
+use time::OffsetDateTime;
+use time::format_description::well_known::Rfc3339;
+
 use super::envelope::{AggregateRef, MessageId, Metadata};
 use super::key::KeyWriter;
+
+/// The header of a forwarded event with the time of its first source, in RFC 3339.
+pub(crate) const SOURCE_TIME_HEADER: &str = "outboxsourcetime";
+
+impl Metadata {
+    /// When the fact occurred: `occurred_at`, or for a forwarded event that of its first source.
+    pub(crate) fn source_time(&self) -> OffsetDateTime {
+        let header = self.headers.get(SOURCE_TIME_HEADER);
+        header
+            .and_then(|text| OffsetDateTime::parse(text, &Rfc3339).ok())
+            .and_then(|time| time.checked_to_offset(time::UtcOffset::UTC))
+            .unwrap_or(self.occurred_at)
+    }
+
+    /// The value of [`SOURCE_TIME_HEADER`] for the event that replaces this one. `None` before the year 0.
+    pub(crate) fn source_time_header(&self) -> Option<String> {
+        self.source_time().format(&Rfc3339).ok()
+    }
+}
 
 /// Why [`UnitOfWork::forward`](crate::UnitOfWork::forward) has refused an event.
 ///

@@ -3,6 +3,7 @@
 use super::chain::CHAIN_HEADER;
 use super::context::{ContextError, MessageContext, check_header};
 use super::envelope::Metadata;
+use super::forward::SOURCE_TIME_HEADER;
 use super::republished::REPUBLISH_HEADERS;
 
 /// The header with the id of a replay and the publish time in Unix milliseconds. `replay_held.sql` counts it.
@@ -10,7 +11,8 @@ pub(crate) const REPLAY_HEADER: &str = "outboxreplay";
 
 /// Whether the runtime sets this header. It describes one message, and would be wrong on another.
 pub(crate) fn is_reserved_header(name: &str) -> bool {
-    REPUBLISH_HEADERS.contains(&name) || [CHAIN_HEADER, REPLAY_HEADER].contains(&name)
+    REPUBLISH_HEADERS.contains(&name)
+        || [CHAIN_HEADER, REPLAY_HEADER, SOURCE_TIME_HEADER].contains(&name)
 }
 
 /// The names of the headers that the events of a handler inherit from its message.

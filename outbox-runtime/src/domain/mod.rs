@@ -24,7 +24,7 @@ pub use context::{ContextError, MessageContext};
 pub use envelope::{AggregateRef, Envelope, Message, MessageId, Metadata};
 pub use event::{AnyEvent, DecodeError, DomainEvent, EncodeError};
 pub use forward::ForwardError;
-pub(crate) use forward::HandledMessage;
+pub(crate) use forward::{HandledMessage, SOURCE_TIME_HEADER};
 pub(crate) use headers::{PropagatedHeaders, REPLAY_HEADER, is_reserved_header};
 pub use invalid_value::InvalidValue;
 pub(crate) use key::has_no_values;

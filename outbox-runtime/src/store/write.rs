@@ -11,7 +11,7 @@ use super::persist::Change;
 use super::{
     AnswerRow, ConflictMark, Dialect, Error, MissedKey, SqlResult, Store, Table, TableMapping,
 };
-use crate::domain::{CHAIN_HEADER, MessageId, Shard};
+use crate::domain::{CHAIN_HEADER, MessageId, SOURCE_TIME_HEADER, Shard};
 
 /// Number of arguments after which a statement ends. PostgreSQL's limit is 65,535, and one more write must fit.
 pub(super) const MAX_ARGUMENTS: usize = 30_000;
@@ -134,6 +134,8 @@ pub struct EventRow {
     pub business_key: Option<String>,
     /// The event as JSON text.
     pub payload: String,
+    /// The header that only a forwarded event has.
+    pub(crate) source_time: Option<String>,
 }
 
 /// The end of the key of a rescheduled event whose business key is already in the outbox. A template can't contain a
@@ -178,6 +180,14 @@ pub struct SharedColumns {
 }
 
 impl SharedColumns {
+    /// The headers of a forwarded event as JSON text. `None` for other events.
+    pub(super) fn forwarded_headers(&self, event: &EventRow) -> Option<String> {
+        let time = event.source_time.clone()?;
+        let mut headers = self.headers.clone();
+        headers.insert(SOURCE_TIME_HEADER.to_owned(), time);
+        headers_json(&headers)
+    }
+
     /// The headers of scheduled events as JSON text. Such an event starts a new chain, so that a handler that repeats at
     /// an interval does not count as a loop.
     pub(super) fn scheduled_headers(&self) -> Option<String> {

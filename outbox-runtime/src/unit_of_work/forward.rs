@@ -9,6 +9,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// The events that one consumer forwards for one aggregate arrive in the order in which it handles their sources.
     /// They have the id and the sequence of the source. Their aggregate type is the consumer's first name, a slash and
     /// the source's type, such as `ordering.publish/Order`. If the source has no aggregate, neither has the event.
+    /// For `sequence` and `expires_after` of its handlers, the event is as old as its source.
     ///
     /// A handler can forward one event. Like its other events, it has the
     /// [propagated headers](crate::OutboxBuilder::propagate_headers).
@@ -42,7 +43,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             let message_id = handled.id;
             return Err(ForwardError::AlreadyForwarded { message_id }.into());
         }
-        self.stage.forward(&event, aggregate)?;
+        let source_time = source.metadata.source_time_header();
+        self.stage.forward(&event, aggregate, source_time)?;
         self.step.tracker.changed(E::NAME);
         self.step.finish();
         Ok(())

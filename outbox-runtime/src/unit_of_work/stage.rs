@@ -195,12 +195,13 @@ impl<DB: Backend> Stage<DB> {
         &mut self,
         event: &dyn AnyEvent,
         aggregate: Option<AggregateRef>,
+        source_time: Option<String>,
     ) -> Result<(), Error> {
         let aggregate =
             aggregate.map(|of| (of.aggregate_type.into(), of.aggregate_id, of.sequence));
         let row = self.event_row(EncodedEvent::new(event)?, aggregate);
         self.forwarded = Some(self.batch.events.len());
-        self.batch.events.push(row);
+        self.batch.events.push(EventRow { source_time, ..row });
         Ok(())
     }
 
@@ -322,6 +323,7 @@ impl<DB: Backend> Stage<DB> {
             schema_version: event.schema_version,
             business_key: event.business_key,
             payload: event.payload,
+            source_time: None,
             aggregate,
         };
         if self.batch.shared.correlation_id.is_empty() {

@@ -40,6 +40,7 @@ pub fn headers<E: DomainEvent, DB: Backend>(app: &TestApp<DB>) -> Vec<String> {
     let describe = |event: Envelope<E>| {
         let headers = event.metadata.headers.iter();
         let headers: Vec<_> = headers
+            .filter(|(name, _)| *name != "outboxsourcetime")
             .map(|(name, value)| format!("{name}={value}"))
             .collect();
         headers.join(" ")

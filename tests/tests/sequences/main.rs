@@ -9,6 +9,7 @@
 )]
 
 mod aggregates;
+mod forwarded;
 mod gaps;
 mod kills;
 mod late;

@@ -68,7 +68,7 @@ pub(super) async fn check<DB: Backend>(
                 now.map_err(Error::database("checking the age of a message"))?
             }
         };
-        let occurred_at = keyed.message.metadata.occurred_at;
+        let occurred_at = keyed.message.metadata.source_time();
         let is_expired = |limit| has_expired(occurred_at, limit, now);
         Ok(check
             .expires_after

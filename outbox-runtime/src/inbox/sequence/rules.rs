@@ -43,7 +43,7 @@ impl Position {
             stream: position.stream,
             number,
             aggregate,
-            occurred_at: message.metadata.occurred_at,
+            occurred_at: message.metadata.source_time(),
         })
     }
 

@@ -237,7 +237,11 @@ impl<'a> Columns<'a> {
             InsertOf::Scheduled | InsertOf::Rescheduled => shared.scheduled_headers(),
             InsertOf::Events | InsertOf::KeyedEvents => headers_json(&shared.headers),
         };
-        self.add_shared("headers", headers)
+        if all().all(|e| e.source_time.is_none()) {
+            return self.add_shared("headers", headers);
+        }
+        let headers = all().map(|e| shared.forwarded_headers(e).or_else(|| headers.clone()));
+        self.add("headers", is_one, headers)
     }
 
     /// Adds a column: one argument if all events have the same value, otherwise an array.

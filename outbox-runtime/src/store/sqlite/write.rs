@@ -279,7 +279,7 @@ fn bind_event(
     arguments.add(shared.producer.as_str())?;
     arguments.add(shared.traceparent.as_deref())?;
     arguments.add(shared.tracestate.as_deref())?;
-    arguments.add(headers)?;
+    arguments.add(shared.forwarded_headers(event).as_deref().or(headers))?;
     Ok(())
 }
 

@@ -13,5 +13,6 @@ mod headers;
 mod kills;
 #[cfg(feature = "postgres")]
 mod on_postgres;
+mod rejections;
 mod steps;
 mod tables;

@@ -13,6 +13,7 @@ mod scope;
 mod tasks;
 mod tracker;
 
+pub(super) use report::Forgotten;
 pub(super) use scope::note_error;
 pub(crate) use scope::{Notes, scoped};
 pub(super) use tasks::transaction_committed;

@@ -8,7 +8,7 @@ use crate::lock::lock;
 /// What was logged, and whether as a warning.
 static LOGGED: Mutex<BTreeSet<(Forgotten, bool)>> = Mutex::new(BTreeSet::new());
 
-/// A change that was dropped.
+/// A call that the program has probably forgotten.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
 pub(crate) enum Forgotten {
     /// Has the type of the aggregate's first event.
@@ -23,6 +23,12 @@ pub(crate) enum Forgotten {
          `rollback` if this is intended"
     )]
     Commit(&'static str),
+    /// Has the operation.
+    #[error(
+        "the request `{0}` commits an `Err` as its answer, and its changes too; call `reject` instead of `commit` to \
+         store only the answer"
+    )]
+    Reject(&'static str),
 }
 
 impl Forgotten {

@@ -44,6 +44,10 @@ impl Tracker {
         }
     }
 
+    pub(crate) const fn has_written(&self) -> bool {
+        self.has_written
+    }
+
     /// Returns the aggregate that a load by id has found, or records the miss.
     pub(crate) fn found<A: Aggregate>(&mut self, id: &A::Id, found: Vec<A>) -> Option<A> {
         if found.is_empty() {

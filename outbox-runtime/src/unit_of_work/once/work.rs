@@ -1,6 +1,7 @@
 use std::fmt;
 use std::marker::PhantomData;
 use std::ops::{Deref, DerefMut};
+use std::time::Duration;
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -9,6 +10,7 @@ use super::claim::Claim;
 use super::request::OnceRequest;
 use crate::domain::{InvalidValue, MessageContext};
 use crate::store::{AnswerRow, Backend, Error, OnceError, RequestRow, storable};
+use crate::unit_of_work::forgotten::Forgotten;
 use crate::unit_of_work::session::Session;
 use crate::unit_of_work::{Outbox, UnitOfWork};
 
@@ -32,6 +34,7 @@ pub enum Once<DB: Backend, A> {
 pub struct OnceUnitOfWork<DB: Backend, A> {
     inner: UnitOfWork<'static, DB>,
     request: Option<RequestRow>,
+    max_wait: Duration,
     answer: PhantomData<fn(A) -> A>,
 }
 
@@ -82,9 +85,19 @@ impl<DB: Backend> Outbox<DB> {
         context: MessageContext,
         request: &OnceRequest,
     ) -> Result<Once<DB, A>, Error> {
+        self.begin_request(context, request.row, request.max_wait)
+            .await
+    }
+
+    async fn begin_request<A: DeserializeOwned>(
+        &self,
+        context: MessageContext,
+        request: Option<RequestRow>,
+        max_wait: Duration,
+    ) -> Result<Once<DB, A>, Error> {
         let mut inner = self.begin(context).await?;
-        if let Some(row) = request.row {
-            let claim = Box::pin(self.claim_request(row, request.max_wait));
+        if let Some(row) = request {
+            let claim = Box::pin(self.claim_request(row, max_wait));
             match self.unless_lost("beginning a request", claim).await? {
                 Claim::New(transaction) => inner.session = Session::Transaction(transaction),
                 Claim::Done(json) => {
@@ -97,7 +110,8 @@ impl<DB: Backend> Outbox<DB> {
         }
         Ok(Once::New(OnceUnitOfWork {
             inner,
-            request: request.row,
+            request,
+            max_wait,
             answer: PhantomData,
         }))
     }
@@ -106,7 +120,8 @@ impl<DB: Backend> Outbox<DB> {
 impl<DB: Backend, A: Serialize + DeserializeOwned> OnceUnitOfWork<DB, A> {
     /// Commits the key, the answer, and all changes and events in one transaction. Returns the answer.
     ///
-    /// The answer is stored as JSON of at most 256 KiB.
+    /// The answer is stored as JSON of at most 256 KiB. An `Err` commits the changes too, and logs a warning. To store
+    /// an answer without them, use [`reject`](Self::reject).
     ///
     /// # Errors
     /// [`OnceError::Encode`], [`OnceError::AnswerTooLarge`] or [`Error::Unstorable`] if the answer can't be stored and
@@ -123,11 +138,36 @@ impl<DB: Backend, A: Serialize + DeserializeOwned> OnceUnitOfWork<DB, A> {
                 return Err(Error::MustRollBack);
             }
             let json = encode(request.operation, &answer)?;
+            if json.starts_with(r#"{"Err":"#) && self.inner.step.tracker.has_written() {
+                Forgotten::Reject(request.operation).warn();
+            }
             self.inner.stage.answer(AnswerRow { request, json });
             self.inner.step.finish();
         }
         self.inner.commit().await?;
         Ok(answer)
+    }
+
+    /// Rolls back all changes and events, and stores only the answer, so that each repetition gets the same rejection.
+    /// It also works after a failed operation, such as a violated constraint.
+    ///
+    /// Send the returned answer to the client. The rollback frees the key for a moment. If a concurrent duplicate is
+    /// executed then, its answer is the stored one, and both get it.
+    ///
+    /// # Errors
+    /// The errors of [`Outbox::begin_once`] and [`commit`](Self::commit). The changes are rolled back in each case.
+    ///
+    /// # Cancel safety
+    /// After a cancelled call, the changes are rolled back, and the answer may or may not be stored.
+    pub async fn reject(self, answer: A) -> Result<A, Error> {
+        let outbox = self.inner.outbox.clone();
+        // A savepoint would keep the key, but would cost each request a round trip.
+        self.inner.rollback().await?;
+        let begun = outbox.begin_request(MessageContext::new(), self.request, self.max_wait);
+        match begun.await? {
+            Once::New(empty) => empty.commit(answer).await,
+            Once::Done(stored) => Ok(stored),
+        }
     }
 
     /// Rolls everything back, and frees the key.

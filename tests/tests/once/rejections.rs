@@ -1,0 +1,89 @@
+//! Answers that are stored without the changes of their request.
+
+use futures_util::future::join_all;
+use outbox_runtime::prelude::*;
+use outbox_runtime::{Once, OnceRequest};
+use outbox_tests::bank::BankDb;
+use outbox_tests::{Fixture, Log, on_both_databases};
+
+use crate::steps::{add_cent, begin_new, create_account, request, stored};
+
+on_both_databases!(
+    a_rejection_stores_only_its_answer,
+    a_request_can_be_rejected_after_a_failure,
+    duplicates_get_the_same_rejection,
+);
+
+type Answer = Result<(), usize>;
+
+/// Writes a change, stages another one, and then finds that it must not.
+async fn transfer<DB: BankDb>(uow: &mut UnitOfWork<'_, DB>, reason: usize) -> Result<Answer> {
+    add_cent(uow).await?;
+    uow.connection().await?;
+    add_cent(uow).await?;
+    Ok(Err(reason))
+}
+
+async fn execute<DB: BankDb>(
+    outbox: &Outbox<DB>,
+    request: OnceRequest,
+    input: usize,
+) -> Result<Answer> {
+    // ANCHOR: reject
+    match outbox.begin_once(MessageContext::new(), &request).await? {
+        Once::Done(answer) => Ok(answer),
+        Once::New(mut uow) => match transfer(&mut uow, input).await? {
+            Ok(()) => uow.commit(Ok(())).await,
+            Err(reason) => uow.reject(Err(reason)).await,
+        },
+    }
+    // ANCHOR_END: reject
+}
+
+async fn a_rejection_stores_only_its_answer<DB: BankDb>(fixture: Fixture<DB>) {
+    create_account(&fixture).await;
+    let without_key = OnceRequest::new("deposit", "ada", None, &()).unwrap();
+    for (request, reason, expected) in [
+        (request("k"), 1, 1),
+        (request("k"), 2, 1),
+        (without_key, 3, 3),
+    ] {
+        let answer = execute(&fixture.outbox, request, reason).await;
+        assert_eq!(answer.unwrap(), Err(expected));
+        assert_eq!(stored(&fixture).await, [0, 0, 1]);
+    }
+}
+
+async fn a_request_can_be_rejected_after_a_failure<DB: BankDb>(fixture: Fixture<DB>) {
+    fixture.run_sql("DROP TABLE IF EXISTS account").await;
+    let mut uow = begin_new::<_, Answer>(&fixture.outbox, &request("k")).await;
+    add_cent(&mut uow).await.unwrap_err();
+    assert_eq!(uow.reject(Err(1)).await.unwrap(), Err(1));
+    let repeated = execute(&fixture.outbox, request("k"), 2).await;
+    assert_eq!(repeated.unwrap(), Err(1));
+}
+
+async fn duplicates_get_the_same_rejection<DB: BankDb>(fixture: Fixture<DB>) {
+    create_account(&fixture).await;
+    let duplicates = (0..8).map(|reason| execute(&fixture.outbox, request("k"), reason));
+    let answers = join_all(duplicates).await.into_iter();
+    let answers: Vec<_> = answers.map(Result::unwrap).collect();
+    assert_eq!(answers, [answers[0]; 8]);
+    assert_eq!(stored(&fixture).await, [0, 0, 1]);
+}
+
+#[tokio::test]
+async fn an_error_that_commits_changes_is_logged() {
+    let (log, _guard) = Log::record();
+    let fixture = outbox_tests::sqlite().await;
+    create_account(&fixture).await;
+    let rejected = execute(&fixture.outbox, request("j"), 1).await;
+    assert_eq!(rejected.unwrap(), Err(1));
+    assert!(!log.text().contains("`reject`"));
+
+    let mut uow = begin_new(&fixture.outbox, &request("k")).await;
+    let answer = transfer(&mut uow, 1).await.unwrap();
+    assert_eq!(uow.commit(answer).await.unwrap(), Err(1));
+    assert_eq!(stored(&fixture).await, [2, 2, 2]);
+    assert_eq!(log.text().matches("call `reject`").count(), 1);
+}

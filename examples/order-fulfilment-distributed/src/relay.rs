@@ -88,6 +88,7 @@ async fn start(
             .publisher(broker.broker.clone())
             .relay_options(relaying)
             .without_consumers()
+            .select_consumers(move |consumer| context.has_consumer(consumer))
             // A relay does not use the tables of aggregates.
             .without_table_check::<Order>()
             .without_table_check::<Stock>()

@@ -2,7 +2,9 @@ mod pause;
 
 use anyhow::{Context, Result, ensure};
 use outbox_runtime::inspect::text::option;
-use outbox_runtime::inspect::{ConsumerStatus, HandlerState, HandlerStatus, Status};
+use outbox_runtime::inspect::{
+    ConsumerStatus, HandlerState, HandlerStatus, Status, SubscriberStatus,
+};
 use serde::Serialize;
 
 use crate::args::ChangeArgs;
@@ -38,6 +40,14 @@ struct List<'a> {
     service: &'a str,
     group: Option<String>,
     consumers: Vec<ConsumerStatus>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    subscribers: Vec<SubscriberStatus>,
+}
+
+#[derive(Serialize)]
+struct ForgottenGroup {
+    dry_run: bool,
+    subscriber: SubscriberStatus,
 }
 
 #[derive(Serialize)]
@@ -69,6 +79,7 @@ async fn list(database: &Database) -> Result<List<'_>> {
         service: &database.name,
         group: status.group,
         consumers: status.consumers,
+        subscribers: status.subscribers,
     })
 }
 
@@ -81,9 +92,38 @@ impl ForgetArgs {
             option("--service", service)
         );
         let nothing = format!("all handlers of `{consumer}` are running or already ended; {list}");
-        let all = outbox.status().await?.consumers;
-        let near = did_you_mean(consumer, all.iter().map(|one| one.name.as_str()));
-        let found = all.into_iter().find(|one| one.name == *consumer);
+        let status = outbox.status().await?;
+        let names = status.consumers.iter().map(|one| one.name.as_str());
+        let groups = status.subscribers.iter().map(|one| one.group.as_str());
+        let near = did_you_mean(consumer, names.chain(groups));
+        let found = status
+            .consumers
+            .into_iter()
+            .find(|one| one.name == *consumer);
+        let group = status
+            .subscribers
+            .into_iter()
+            .find(|one| one.group == *consumer);
+        let mut handlers = found.iter().flat_map(|one| &one.handlers);
+        if !handlers.any(|one| one.state.can_be_ended())
+            && let Some(subscriber) = group
+        {
+            ensure!(subscriber.state.can_be_ended(), nothing);
+            let mut report = ForgottenGroup {
+                dry_run: true,
+                subscriber,
+            };
+            let Some(note) = session.confirm(&self.change, &report).await? else {
+                return Ok(Severity::Ok);
+            };
+            ensure!(outbox.forget_consumer(consumer, note).await?, nothing);
+            report.dry_run = false;
+            return session.print(&report);
+        }
+        ensure!(
+            found.is_some() || status.group.as_ref() != Some(consumer),
+            "`{consumer}` is the group of this service; forget each of its consumers instead, {list}"
+        );
         let mut found =
             found.with_context(|| format!("unknown consumer `{consumer}`; {list}{near}"))?;
         found.handlers.retain(|one| one.state.can_be_ended());
@@ -121,6 +161,17 @@ impl Report for List<'_> {
             })
         });
         text.table(["consumer", "event", "state", "last seen"], rows);
+        if !self.subscribers.is_empty() {
+            let rows = self.subscribers.iter().map(|one| {
+                [
+                    one.group.clone(),
+                    event_types(one),
+                    one.state.as_str().to_owned(),
+                ]
+            });
+            text.line("");
+            text.table(["in-process group", "events", "state"], rows);
+        }
         for ConsumerStatus {
             name,
             stored_name,
@@ -169,6 +220,18 @@ impl Report for Forgotten<'_> {
             text.line("It is paused, so its messages wait until `outbox consumers resume`.");
         }
     }
+}
+
+impl Report for ForgottenGroup {
+    fn write(&self, text: &mut Text) {
+        let when = if self.dry_run { "Dry run" } else { "Done" };
+        let (group, events) = (&self.subscriber.group, event_types(&self.subscriber));
+        text.line(format!("{when}: the group {group} ends. Waiting and new events ({events}) go only to the other groups."));
+    }
+}
+
+fn event_types(subscriber: &SubscriberStatus) -> String {
+    Vec::from_iter(subscriber.event_types.iter().map(String::as_str)).join(", ")
 }
 
 fn event(handler: &HandlerStatus) -> String {

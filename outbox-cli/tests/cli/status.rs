@@ -18,6 +18,7 @@ use crate::command::{CONFIRMED, assert_fields, command, outbox, with_parameter};
 on_both_databases!(
     a_backlog_is_explained_until_it_is_published,
     dead_letters_unknown_calls_and_overdue_sagas_are_warnings,
+    the_group_of_a_removed_module_is_forgotten,
     a_missing_consumer_is_forgotten_with_a_note,
     watch_survives_errors_and_ends_with_its_reader,
     an_incident_is_critical_until_it_is_resolved,
@@ -296,4 +297,34 @@ async fn an_incident_is_critical_until_it_is_resolved<DB: TestDatabase>(fixture:
     outbox(url, "audit")
         .await
         .check(0, &["backfill", "reused_ids"]);
+}
+
+async fn the_group_of_a_removed_module_is_forgotten<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let url = &fixture.url;
+    let record = "INSERT INTO inbox_group (consumer_group) VALUES ('shop');
+        INSERT INTO inbox_consumer (consumer, event_type, oldest_version, newest_version)
+        VALUES ('@group:billing', 'Paid', 0, 0);
+        UPDATE inbox_consumer SET ended_at = seen_at";
+    fixture.run_sql(record).await;
+    outbox(url, "consumers forget shop --dry-run")
+        .await
+        .check(2, &["each of its consumers"]);
+    outbox(url, "consumers forget billing --dry-run")
+        .await
+        .check(0, &["Dry run", "Paid"]);
+    outbox(url, "consumers list")
+        .await
+        .check(0, &["billing", "missing"]);
+    let list = report(url, "consumers list").await;
+    assert_fields(&list["subscribers"][0], "event_types group state");
+    assert!(list["consumers"][0].is_null());
+
+    let forget = format!("consumers forget billing --json {CONFIRMED}");
+    assert_fields(
+        &outbox(url, &forget).await.check(0, &[]).json(),
+        "dry_run subscriber",
+    );
+    outbox(url, &forget).await.check(2, &["unknown consumer"]);
+    let notes = "SELECT consumer FROM outbox_operator_note";
+    assert_eq!(fixture.texts(notes).await, ["billing"]);
 }

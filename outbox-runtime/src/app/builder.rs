@@ -1,3 +1,5 @@
+mod start;
+
 use std::collections::BTreeSet;
 use std::fmt;
 use std::future::Future;
@@ -5,36 +7,25 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::broker_check::CheckedBroker;
-use super::debezium;
 use super::error::AppError;
-use super::running::{APP, AppParts, RunningApp};
+use super::running::{APP, RunningApp};
 #[cfg(feature = "metrics")]
-use super::sampling::{self, Sampler};
+use super::sampling;
 use super::signal::shutdown_signal;
-use super::unused::warn_about_unused;
-use super::{checks, table_check};
-use crate::broker::{Broker, Publisher, Subscriber};
+use crate::broker::{Broker, InProcessBroker, Publisher, StartingApp, Subscriber};
 use crate::domain::Aggregate;
-use crate::error::error_text::NO_PREPARED_STATEMENTS;
-use crate::error::problem::Problem;
 use crate::handler::{HandlerRegistration, States};
 use crate::health::HealthHandle;
-use crate::inbox::{Consumer, ConsumerOptions, Handlers, Selection, register_program};
-use crate::relay::{Relay, RelayOptions};
-use crate::retention::{Cleaner, Retention};
-use crate::saga::startup::warn_about_sagas;
-use crate::store::{Backend, Error};
-use crate::telemetry::metrics;
+use crate::inbox::{ConsumerOptions, Selection};
+use crate::relay::RelayOptions;
+use crate::retention::Retention;
+use crate::store::Backend;
 use crate::unit_of_work::Outbox;
 
 const DEFAULT_SHUTDOWN_DEADLINE: Duration = Duration::from_secs(30);
 const DEFAULT_RETENTION_AGE: Duration = Duration::from_secs(30 * 24 * 3_600);
 /// Each run executes some statements, even if there is nothing to remove.
 const DEFAULT_RETENTION_INTERVAL: Duration = Duration::from_secs(3_600);
-
-/// The result of [`Handlers::collect`].
-type CollectedHandlers<DB> = Result<Handlers<DB>, Vec<Problem>>;
 
 /// Runs the relay, the consumers and the retention of a service.
 ///
@@ -66,6 +57,8 @@ pub struct App<DB: Backend> {
     publisher: Option<Arc<dyn Publisher>>,
     debezium_slot: Option<String>,
     subscriber: Option<Arc<dyn Subscriber>>,
+    /// Makes the relays of an in-process broker wait for this app.
+    starting: Option<StartingApp>,
     with_relay: bool,
     with_consumers: bool,
     relay_options: RelayOptions,
@@ -74,6 +67,7 @@ pub struct App<DB: Backend> {
     has_default_retention: bool,
     states: States,
     selection: Selection,
+    has_default_selection: bool,
     unchecked_tables: BTreeSet<&'static str>,
     deadline: Duration,
     health: HealthHandle,
@@ -91,6 +85,7 @@ impl<DB: Backend> App<DB> {
             publisher: None,
             debezium_slot: None,
             subscriber: None,
+            starting: None,
             with_relay: true,
             with_consumers: true,
             relay_options: RelayOptions::default(),
@@ -101,6 +96,7 @@ impl<DB: Backend> App<DB> {
             has_default_retention: true,
             states: States::default(),
             selection: Box::new(|_| true),
+            has_default_selection: true,
             unchecked_tables: BTreeSet::new(),
             deadline: DEFAULT_SHUTDOWN_DEADLINE,
             health,
@@ -114,8 +110,7 @@ impl<DB: Backend> App<DB> {
     pub fn broker(mut self, broker: impl Broker + 'static) -> Self {
         let broker = Arc::new(broker);
         self.publisher = Some(Arc::clone(&broker) as Arc<dyn Publisher>);
-        self.subscriber = Some(broker);
-        self
+        self.subscriber(broker)
     }
 
     /// Sets the broker to which the relay publishes.
@@ -139,6 +134,9 @@ impl<DB: Backend> App<DB> {
     /// Sets the broker from which the consumers receive messages.
     #[must_use]
     pub fn subscriber(mut self, subscriber: impl Subscriber + 'static) -> Self {
+        self.starting = subscriber
+            .in_process_source()
+            .map(InProcessBroker::expect_app);
         self.subscriber = Some(Arc::new(subscriber));
         self
     }
@@ -151,6 +149,9 @@ impl<DB: Backend> App<DB> {
     }
 
     /// Runs no handlers. Another process must handle the messages.
+    ///
+    /// The app [announces](Outbox::announce_handlers) its [selected](Self::select_consumers) handlers, so that their
+    /// events wait if it starts before the workers of its release.
     #[must_use]
     pub fn without_consumers(mut self) -> Self {
         self.with_consumers = false;
@@ -204,6 +205,7 @@ impl<DB: Backend> App<DB> {
         wanted: impl Fn(&str) -> bool + Send + Sync + 'static,
     ) -> Self {
         self.selection = Box::new(move |handler: &HandlerRegistration| wanted(handler.consumer));
+        self.has_default_selection = false;
         self
     }
 
@@ -296,6 +298,9 @@ impl<DB: Backend> App<DB> {
 
     /// Checks the program and its database, and starts the relay and the consumers.
     ///
+    /// With new handlers, it waits up to 20 s until the running instances know them. So you can commit their events when
+    /// it has returned.
+    ///
     /// If it fails, all problems are logged at level ERROR and reported in health and readiness. The liveness fails,
     /// too, so that an orchestrator restarts a program that ignores the error.
     ///
@@ -317,169 +322,6 @@ impl<DB: Backend> App<DB> {
             health.make_ready(APP);
         }
         started
-    }
-
-    pub(crate) async fn check_and_start(mut self) -> Result<RunningApp, AppError> {
-        let group = self.consumer_options.group_of(self.outbox.service());
-        let mut handlers = Handlers::<DB>::collect(group, &self.selection, &self.states);
-        // Without consumers, the tables can belong to another group.
-        let group = self.is_consuming(&handlers).then_some(group);
-        let problems = self.check(&handlers, group).await?;
-        if !problems.is_empty() {
-            return Err(AppError::Startup(problems));
-        }
-        if let (Some(_), Ok(handlers)) = (group, &mut handlers) {
-            handlers.warn_about_keys();
-            // After all checks, because a program that can't start must not register its handlers. With a stricter
-            // isolation level, two instances can conflict.
-            let outbox = &self.outbox;
-            let registered = outbox.retry(|| register_program(outbox, handlers)).await;
-            *handlers = registered.map_err(|error| match error {
-                Error::OtherService { .. }
-                | Error::RenamedHandler { .. }
-                | Error::ConsumerNameInUse { .. } => AppError::of_problem(error),
-                error => AppError::Database(error),
-            })?;
-        }
-        warn_about_unused();
-        checks::warn_about_unknown_events(&self.outbox)
-            .await
-            .map_err(AppError::Database)?;
-        warn_about_sagas(&self.outbox)
-            .await
-            .map_err(AppError::Database)?;
-        // The programs of format 1 rely on inbox keys that are never deleted.
-        let was_format_1 = self.outbox.complete_upgrade().await;
-        if was_format_1.map_err(AppError::Database)? && self.has_default_retention {
-            self.retention = None;
-        }
-        match &self.retention {
-            Some(retention) => tracing::info!("retention: keeping {retention}"),
-            None => tracing::info!("retention is off: keeping all rows"),
-        }
-        let publisher = self
-            .publisher
-            .as_ref()
-            .filter(|_| self.debezium_slot.is_none());
-        let routing = publisher.and_then(Publisher::routing);
-        if let Some(routing) = &routing {
-            self.outbox.store_app_routing(routing).await;
-        }
-        let brokers = CheckedBroker::all(
-            self.subscriber.as_ref().filter(|_| self.with_consumers),
-            publisher.filter(|_| self.with_relay),
-        );
-        metrics::describe();
-        #[cfg(feature = "metrics")]
-        let sampler = self.metrics_interval.map(|interval| Sampler {
-            interval,
-            outbox: self.outbox.clone(),
-            consumers: handlers.as_ref().map(Handlers::labels).unwrap_or_default(),
-            subscriber: self.subscriber.clone().filter(|_| group.is_some()),
-        });
-        let outbox = self.outbox.clone();
-        let consumer = self.subscriber.filter(|_| self.with_consumers).map(|from| {
-            Consumer::new(self.outbox.clone(), from)
-                .with_states(self.states)
-                .with_selection(self.selection)
-                .with_options(
-                    self.consumer_options
-                        .shutdown_deadline(self.deadline / 4 * 3),
-                )
-                .with_health(self.health.clone())
-        });
-        // `check` has already reported invalid options.
-        let cleaner = self
-            .retention
-            .map(|retention| Cleaner::new(self.outbox.clone(), retention))
-            .transpose()
-            .map_err(AppError::of_problem)?
-            .map(|cleaner| cleaner.with_health(self.health.clone()));
-        let relay = match (self.debezium_slot, self.publisher) {
-            _ if !self.with_relay => None,
-            (Some(slot), _) => Some(Relay::published_by_debezium(self.outbox, slot)),
-            (None, publisher) => publisher.map(|to| Relay::new(self.outbox, to)),
-        };
-        let relay_options = self.relay_options.shutdown_deadline(self.deadline);
-        let relay = relay
-            .map(|relay| relay.with_options(relay_options))
-            .transpose()
-            .map_err(AppError::of_problem)?
-            .map(|relay| relay.with_health(self.health.clone()));
-        Ok(RunningApp::start(AppParts {
-            outbox,
-            relay,
-            consumer,
-            cleaner,
-            brokers,
-            routing: routing.filter(|_| self.with_relay),
-            #[cfg(feature = "metrics")]
-            sampler,
-            health: self.health,
-            deadline: self.deadline,
-        }))
-    }
-
-    async fn check(
-        &self,
-        handlers: &CollectedHandlers<DB>,
-        group: Option<&str>,
-    ) -> Result<Vec<Problem>, AppError> {
-        let mut problems = checks::check_names();
-        if self.with_relay && self.publisher.is_none() && self.debezium_slot.is_none() {
-            problems.push(Problem::new(
-                "the relay has no broker to publish to; call `.broker(..)` or `.publisher(..)`, or \
-                 `.without_relay()` if another process publishes the events",
-            ));
-        }
-        let checks = [
-            self.relay_options.check(),
-            self.consumer_options.check(),
-            self.retention.as_ref().map_or(Ok(()), Retention::check),
-        ];
-        let errors = checks.into_iter().filter_map(Result::err);
-        problems.extend(errors.map(|error| Problem::new(error.to_string())));
-        if self.with_consumers {
-            problems.extend(self.check_handlers(handlers));
-        }
-        let in_database = self.check_database(group.and(handlers.as_ref().ok())).await;
-        problems.extend(in_database.map_err(AppError::Database)?);
-        problems.sort_by_key(Problem::location);
-        Ok(problems)
-    }
-
-    async fn check_database(&self, own: Option<&Handlers<DB>>) -> Result<Vec<Problem>, Error> {
-        if !DB::keeps_prepared_statements(self.outbox.pool()).await? {
-            return Ok(vec![Problem::new(NO_PREPARED_STATEMENTS)]);
-        }
-        let mut problems = checks::check_tables_of_outbox(&self.outbox, own).await?;
-        if problems.is_empty() && (self.with_relay || self.debezium_slot.is_some()) {
-            problems = checks::check_settings(&self.outbox).await?;
-            if let Some(slot) = &self.debezium_slot {
-                problems.extend(debezium::check(&self.outbox, slot).await?);
-            }
-        }
-        let skipped = &self.unchecked_tables;
-        problems.extend(table_check::check_aggregate_tables(&self.outbox, skipped).await?);
-        Ok(problems)
-    }
-
-    /// Whether the app runs consumers.
-    fn is_consuming(&self, handlers: &CollectedHandlers<DB>) -> bool {
-        self.with_consumers && handlers.as_ref().is_ok_and(|found| !found.is_empty())
-    }
-
-    fn check_handlers(&self, handlers: &CollectedHandlers<DB>) -> Vec<Problem> {
-        match handlers {
-            Err(problems) => problems.clone(),
-            Ok(handlers) if !handlers.is_empty() && self.subscriber.is_none() => {
-                vec![Problem::new(
-                    "the handlers have no broker to receive messages from; call `.broker(..)` or \
-                     `.subscriber(..)`, or `.without_consumers()` if another process handles the messages",
-                )]
-            }
-            Ok(_) => Vec::new(),
-        }
     }
 }
 

@@ -12,7 +12,7 @@ use super::error::AppError;
 #[cfg(feature = "metrics")]
 use super::sampling::Sampler;
 use super::supervisor::supervise;
-use crate::broker::Routing;
+use crate::broker::{Routing, StartingApp};
 use crate::health::{HealthHandle, Milestone};
 use crate::inbox::{Consumer, ConsumerCounts, SUBSCRIPTION};
 use crate::relay::{Relay, RelayCounts};
@@ -75,6 +75,8 @@ pub(super) struct AppParts<DB: Backend> {
     pub(super) outbox: Outbox<DB>,
     pub(super) relay: Option<Relay<DB>>,
     pub(super) consumer: Option<Consumer<DB>>,
+    /// Dropped when the consumers have subscribed.
+    pub(super) starting: Option<StartingApp>,
     pub(super) cleaner: Option<Cleaner<DB>>,
     pub(super) brokers: Vec<CheckedBroker>,
     /// That of the relay.
@@ -126,6 +128,15 @@ impl RunningApp {
         }
         if let Some(consumer) = consumer.clone() {
             parts.spawn(run_consumer(consumer, health.clone(), stop.clone()));
+        }
+        if let Some(starting) = app.starting {
+            let (health, stop) = (health.clone(), stop.clone());
+            parts.spawn(async move {
+                let subscribed = health.reached(&[Milestone::Subscribed]);
+                stop.run_until_cancelled(subscribed).await;
+                drop(starting);
+                Ok(())
+            });
         }
         if let Some(cleaner) = app.cleaner {
             parts.spawn(run_cleaner(cleaner, health.clone(), stop.clone()));

@@ -66,6 +66,25 @@ impl PublishError {
     pub const fn is_withheld(&self) -> bool {
         matches!(self, Self::Withheld)
     }
+
+    /// Whether nothing has failed, and the relay must ask again.
+    pub(crate) fn is_pending(&self) -> bool {
+        matches!(self, Self::Transient(source) if source.is::<Waiting>())
+    }
+
+    /// Whether the message waits until a group returns or ends.
+    pub(crate) fn is_group_absent(&self) -> bool {
+        matches!(self, Self::DestinationMissing(source) if source.is::<Waiting>())
+    }
+}
+
+/// Why the in-process broker has not confirmed a message yet.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum Waiting {
+    #[error("a consumer group has not acknowledged the message yet")]
+    Pending,
+    #[error("the in-process broker lacks the consumer group `{0}`")]
+    AbsentGroup(String),
 }
 
 /// Why a subscription or an acknowledgement failed.

@@ -53,6 +53,12 @@ pub trait Publisher: Send + Sync {
     /// messages.
     async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>>;
 
+    /// Not public API.
+    #[doc(hidden)]
+    fn in_process_destination(&self) -> Option<&super::InProcessBroker> {
+        None
+    }
+
     /// Where it publishes to. An [`App`](crate::App) stores it for the `outbox` command. Default: `None`.
     fn routing(&self) -> Option<Routing> {
         None
@@ -78,6 +84,10 @@ impl<P: Publisher + ?Sized> Publisher for Arc<P> {
 
     fn routing(&self) -> Option<Routing> {
         (**self).routing()
+    }
+
+    fn in_process_destination(&self) -> Option<&super::InProcessBroker> {
+        (**self).in_process_destination()
     }
 
     async fn check_destination(&self) -> Result<BrokerCheck, BrokerError> {

@@ -76,6 +76,12 @@ pub trait Subscriber: Send + Sync {
         false
     }
 
+    /// Not public API.
+    #[doc(hidden)]
+    fn in_process_source(&self) -> Option<&super::InProcessBroker> {
+        None
+    }
+
     /// Joins the group and starts to receive.
     ///
     /// Messages that the group has not acknowledged are redelivered, to this member or another.
@@ -198,6 +204,10 @@ impl<S: Subscriber + ?Sized> Subscriber for Arc<S> {
 
     fn has_delivery_limit(&self) -> bool {
         (**self).has_delivery_limit()
+    }
+
+    fn in_process_source(&self) -> Option<&super::InProcessBroker> {
+        (**self).in_process_source()
     }
 
     crate::deprecated::sharing!();

@@ -39,7 +39,7 @@ pub(crate) struct Lease<DB: Backend> {
     duration: Duration,
     /// Sent with each renewal.
     pub(crate) report: RelayReport,
-    /// The list of consumers that this instance uses; `None` for other roles. Sent with each renewal.
+    /// The list of consumers that this instance uses, if any. Sent with each renewal.
     pub(crate) used_list: Option<UsedList>,
 }
 

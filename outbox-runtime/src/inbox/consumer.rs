@@ -201,6 +201,9 @@ impl<DB: Backend> Consumer<DB> {
         let Some((handlers, list)) = self.register(&handlers, &stop).await? else {
             return Ok(());
         };
+        if let Some(broker) = self.subscriber.in_process_source() {
+            broker.add_inbox(group);
+        }
         let context = self.context(handlers, &list, stop);
         let engine = Engine::start(context, &self.subscriber, &self.lag, &list);
         // The future is large.

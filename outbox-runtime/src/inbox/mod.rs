@@ -60,7 +60,7 @@ pub(crate) use handlers::{Handlers, Selection};
 pub use options::{ConsumerOptions, OnUnhandled};
 #[cfg(feature = "sequences")]
 pub(crate) use sequence::check_sequence_table;
-pub(crate) use subscription::{SUBSCRIPTION, read_consumer_list, register_program};
+pub(crate) use subscription::{Announcement, SUBSCRIPTION, read_consumer_list, register_program};
 
 #[doc(hidden)]
 #[allow(deprecated)]

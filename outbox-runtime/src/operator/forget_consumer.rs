@@ -12,6 +12,9 @@ impl<DB: Backend> Outbox<DB> {
     /// are kept. So you can also end the handler of one event type that was removed from a consumer. A later release
     /// can have the consumer again.
     ///
+    /// `consumer` can also be the group of a removed module, from [`Status::subscribers`](crate::inspect::Status). The
+    /// events that wait for it are then published to the other groups.
+    ///
     /// A [pause](Self::pause_consumer) stays: the messages become dead letters when the consumer is resumed.
     ///
     /// Returns `false` if there was nothing to end. Otherwise, the note is stored with the change.
@@ -31,6 +34,12 @@ impl<DB: Backend> Outbox<DB> {
             .end_handlers(connection, Some(stored), Duration::ZERO)
             .await
             .map_err(Error::database("ending a consumer"))?;
+        // If both have the name, each needs a call.
+        let ended = ended
+            || store
+                .end_subscriber(connection, consumer, Duration::ZERO)
+                .await
+                .map_err(Error::database("ending a consumer group"))?;
         if ended {
             let note = note.row(self.inner.clock.new_id());
             store

@@ -20,6 +20,7 @@ use super::publishing::{PublishCallResult, Publishing};
 use super::scheduling::Scheduling;
 use super::shards::Shards;
 use super::source::Source;
+use super::subscribers::Subscribers;
 use crate::broker::Publisher;
 use crate::coordination::lease::Lease;
 use crate::health::Milestone;
@@ -59,10 +60,14 @@ impl<DB: Backend> Engine<DB> {
         lease: Lease<DB>,
         publisher: Arc<dyn Publisher>,
         source: Source,
+        subscribers: Option<Subscribers>,
     ) -> Self {
         let (outbox, options) = (&context.outbox, &context.options);
+        let publisher = subscribers
+            .as_ref()
+            .map_or(publisher, Subscribers::publisher);
         Self {
-            leases: Leases::new(outbox, lease),
+            leases: Leases::new(outbox, lease, subscribers),
             shards: Shards::default(),
             source,
             log: LogReader::new(outbox),
@@ -196,7 +201,7 @@ impl<DB: Backend> Engine<DB> {
             Some(result) = self.positions.result() => self.finish_positions_and_report(result),
             Ok(()) = self.scheduling.scheduled.changed() => self.scheduling.task.run_now(),
             Ok(()) = self.parking.changes.changed() => self.parking.task.run_now(),
-            Ok(()) = self.leases.released.changed() => self.leases.renewal.run_now(),
+            () = self.leases.changed() => self.leases.renewal.run_now(),
             () = sleep_until(next) => {}
         }
     }
@@ -255,7 +260,9 @@ impl<DB: Backend> Engine<DB> {
             self.shards.drain_surplus(changes.share);
             let metrics = self.context.outbox.metrics();
             metrics.set(&LEASED_SHARDS, &[], self.shards.len() as f64);
-            self.context.health.reach(Milestone::Relaying);
+            if !self.leases.plan.waits_for_others {
+                self.context.health.reach(Milestone::Relaying);
+            }
         }
         self.leases.finish(&self.context, &changes, started);
     }

@@ -1,5 +1,6 @@
 use std::time::Duration;
 
+use futures_util::future::OptionFuture;
 use tokio::sync::watch;
 use tokio::time::Instant;
 
@@ -7,9 +8,10 @@ use super::context::Context;
 use super::periodic_task::PeriodicTask;
 use super::shard_limit::{Acceptance, ShardLimit};
 use super::shards::Shards;
+use super::subscribers::{Plan, Subscribers, UPDATING};
 use crate::coordination::lease::{Lease, fair_share};
 use crate::domain::{SHARDS, Shard};
-use crate::store::{Backend, Error, Renewal, ShardLease, ShardSet, Signal};
+use crate::store::{Backend, Error, Renewal, ShardLease, ShardSet, Signal, UsedList};
 use crate::telemetry::metrics::{LEASE_CHANGES, LEASED_SHARDS};
 use crate::unit_of_work::Outbox;
 
@@ -30,7 +32,10 @@ pub(super) struct Leases<DB: Backend> {
     pub(super) renewal: PeriodicTask,
     poll: PeriodicTask,
     /// Signals that another instance released shards.
-    pub(super) released: watch::Receiver<u64>,
+    released: watch::Receiver<u64>,
+    /// `None` unless the broker is in this process.
+    subscribers: Option<Subscribers>,
+    pub(super) plan: Plan,
 }
 
 /// The changes after a renewal.
@@ -48,7 +53,11 @@ pub(super) struct LeaseChanges {
 }
 
 impl<DB: Backend> Leases<DB> {
-    pub(super) fn new(outbox: &Outbox<DB>, lease: Lease<DB>) -> Self {
+    pub(super) fn new(
+        outbox: &Outbox<DB>,
+        lease: Lease<DB>,
+        subscribers: Option<Subscribers>,
+    ) -> Self {
         let now = Instant::now();
         Self {
             lease,
@@ -57,6 +66,18 @@ impl<DB: Backend> Leases<DB> {
             renewal: PeriodicTask::new("the relay can't renew its lease", now),
             poll: PeriodicTask::new("the relay can't look for free shards", now),
             released: outbox.inner.signals.subscribe(Signal::Released),
+            subscribers,
+            plan: Plan::default(),
+        }
+    }
+
+    /// Waits until the share of this relay may have changed.
+    pub(super) async fn changed(&mut self) {
+        let groups = OptionFuture::from(self.subscribers.as_mut().map(Subscribers::changed));
+        // The relay keeps the sender alive.
+        tokio::select! {
+            _ = self.released.changed() => {}
+            Some(()) = groups => {}
         }
     }
 
@@ -70,7 +91,7 @@ impl<DB: Backend> Leases<DB> {
 
     /// When the next renewal or the next query for free shards is due.
     pub(super) fn due(&self, context: &Context<DB>, shards: &Shards) -> Instant {
-        match must_poll(context, shards) {
+        match !self.plan.stands_by && must_poll(context, shards) {
             true => self.renewal.due().min(self.poll.due()),
             false => self.renewal.due(),
         }
@@ -83,7 +104,7 @@ impl<DB: Backend> Leases<DB> {
 
     /// Whether the renewal is due. Free shards make it due.
     pub(super) async fn is_due(&mut self, context: &Context<DB>, shards: &Shards) -> bool {
-        if self.poll.is_due() && must_poll(context, shards) {
+        if self.poll.is_due() && !self.plan.stands_by && must_poll(context, shards) {
             self.query_free_shards(context).await;
         }
         self.renewal.is_due()
@@ -116,9 +137,14 @@ impl<DB: Backend> Leases<DB> {
     ) -> Result<LeaseChanges, Error> {
         let lease = context.options.lease;
         self.lease.report = self.limit.report(acceptance, lease, start);
+        let has_new_plan = self.update_plan(context).await?;
         let (renewed_at, renewal) = self.renew_lease(context, shards).await?;
+        if has_new_plan {
+            // The shares of the others depend on it.
+            context.outbox.signal(Signal::Released);
+        }
         // This is the limit that the others know. So they claim the shards that this relay releases.
-        let share = match self.limit.max_shards() {
+        let share = match self.lease.report.max_shards {
             Some(most) => usize::from(most),
             None => fair_share(SHARDS, &renewal),
         };
@@ -128,8 +154,29 @@ impl<DB: Backend> Leases<DB> {
         if is_changed {
             // Report it at once.
             changes.next_end = Some(Duration::ZERO);
+        } else if self.plan.waits_for_others {
+            changes.next_end = Some(POLL);
         }
         Ok(changes)
+    }
+
+    /// Follows the groups of an in-process broker. Returns whether this relay has other groups or another role.
+    async fn update_plan(&mut self, context: &Context<DB>) -> Result<bool, Error> {
+        let Some(subscribers) = &mut self.subscribers else {
+            return Ok(false);
+        };
+        let update = Box::pin(subscribers.update(context));
+        let plan = self.lease.in_time(UPDATING, update).await?;
+        let is_new = plan.serves != self.plan.serves || plan.stands_by != self.plan.stands_by;
+        if plan.stands_by {
+            self.lease.report.max_shards = Some(0);
+        }
+        self.lease.used_list = Some(UsedList {
+            number: 0,
+            handlers: plan.serves.clone(),
+        });
+        self.plan = plan;
+        Ok(is_new)
     }
 
     /// Returns whether the limit has changed.
@@ -218,7 +265,9 @@ impl<DB: Backend> Leases<DB> {
         } else if let wanted @ 1.. = share.saturating_sub(new.len()) {
             let claim = self.claim(context, wanted);
             new.extend(self.lease.in_time("claiming shards", claim).await?);
-            check_shards_exist(context, new.len(), renewal.others);
+            // A relay that stands by does not count, and may still be releasing its shards.
+            let others = renewal.others.max(usize::from(next_end.is_some()));
+            check_shards_exist(context, new.len(), others);
         }
         new.retain(|lease| shards.epoch(lease.shard) != Some(lease.epoch));
         Ok(LeaseChanges {

@@ -18,7 +18,8 @@
 //!
 //! `leases.rs` shares the shards among relays, and `parking.rs` stores and retries messages that can't be
 //! published. `source.rs` decides whether the relay publishes the rows that it reads, or Debezium does.
-//! `wal.rs` wakes the reader when the write-ahead log has a commit of another writer.
+//! `wal.rs` wakes the reader when the write-ahead log has a commit of another writer. `subscribers.rs` stores who
+//! must get the events from an in-process broker.
 //!
 //! # Several relays
 //!
@@ -122,6 +123,7 @@ mod shard_limit;
 mod shards;
 mod size_limits;
 mod source;
+mod subscribers;
 #[cfg(feature = "postgres-wal")]
 mod wal;
 
@@ -138,6 +140,7 @@ use self::counters::Counters;
 use self::debezium::{PublishedByDebezium, ReplicationSlot};
 use self::engine::Engine;
 use self::source::Source;
+use self::subscribers::Subscribers;
 use crate::broker::Publisher;
 use crate::coordination::lease::Lease;
 use crate::error::error_text;
@@ -186,6 +189,8 @@ pub struct Relay<DB: Backend> {
     counters: Counters,
     /// The source in its initial state. Each run starts with a copy.
     source: Source,
+    /// `false` if the consumers of the service are known to read another kind of broker.
+    serves_own_inbox: bool,
 }
 
 impl<DB: Backend> Relay<DB> {
@@ -198,7 +203,13 @@ impl<DB: Backend> Relay<DB> {
             options: RelayOptions::default(),
             health: HealthHandle::new(),
             source: Source::Table,
+            serves_own_inbox: true,
         }
+    }
+
+    pub(crate) const fn serving_own_inbox(mut self, serves: bool) -> Self {
+        self.serves_own_inbox = serves;
+        self
     }
 
     /// Creates a relay that publishes nothing, because Debezium reads the outbox from this replication slot.
@@ -270,11 +281,14 @@ impl<DB: Backend> Relay<DB> {
         };
         #[cfg(feature = "postgres-wal")]
         let _follower = wal::start(&context);
+        let broker = self.publisher.in_process_destination();
+        let subscribers = broker.map(|one| Subscribers::new(&context, one, self.serves_own_inbox));
         let engine = Engine::new(
             context,
             lease,
             Arc::clone(&self.publisher),
             self.source.clone(),
+            subscribers,
         );
         tokio::select! {
             () = engine.run_until(shutdown) => {}

@@ -7,8 +7,8 @@
 //!
 //! # When a lane is parked
 //!
-//! Immediately, if the broker rejects a message permanently, and for a row that is not a valid
-//! message.
+//! Immediately, if the broker rejects a message permanently, for a row that is not a valid message, and if the
+//! in-process broker lacks a group that wants it.
 //!
 //! After a transient failure, only if the message fails again although the broker accepted a
 //! message in a call that began after the first failure. Otherwise the broker is down, and parking
@@ -239,7 +239,7 @@ impl Parking {
         const READING: &str = "reading parked messages";
         let now = Instant::now();
         let pause = context.options.poll_max;
-        if self.lanes.is_empty() {
+        if self.lanes.is_empty() || now < self.paused_until {
             return Ok(pause);
         }
         let in_memory = self.lanes.iter().filter(|key| lanes.contains(key));

@@ -210,6 +210,7 @@ fn results_by_lane(
                 };
                 published.error = Some(PublishError::permanent(text));
             }
+            published.error.take_if(|error| error.is_pending());
             published.rest.extend(kept);
             published
         })

@@ -254,7 +254,8 @@ impl Publishing {
                 self.lanes.done(key, rest);
                 continue;
             };
-            if error.is_transient() {
+            let may_be_outage = error.is_transient() && !error.is_group_absent();
+            if may_be_outage {
                 let payload = rest.first().and_then(Item::payload);
                 failure = Some(error_text::of_failure(&error, payload));
             }
@@ -266,7 +267,7 @@ impl Publishing {
                 };
                 metrics.add(&PUBLISH_FAILURES, &[("kind", kind)], 1);
                 let accepted_some = !accepted.is_empty();
-                if !error.is_transient() || self.others_succeed(parking, &key, accepted_some) {
+                if !may_be_outage || self.others_succeed(parking, &key, accepted_some) {
                     parking.park(context, &mut self.lanes, key, rest, &error);
                     continue;
                 }

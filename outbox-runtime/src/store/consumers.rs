@@ -5,7 +5,15 @@ use time::OffsetDateTime;
 
 use super::millis::from_millis;
 use super::row::{FromRow, RowReader};
+use super::subscribers::GROUP_ROW;
 use super::{ConsumerNames, Dialect, PauseRow, SqlResult, Store, Value};
+
+/// Interval at which instances record that their handlers exist.
+pub(crate) const SEEN_INTERVAL: Duration = Duration::from_secs(60 * 60);
+/// The time after which a handler that no instance has gets no more messages.
+pub(crate) const MAX_UNSEEN: Duration = Duration::from_secs(7 * 24 * 60 * 60);
+/// An instance ends the handlers of others only after this time, so that after a long downtime all programs can start.
+pub(crate) const MIN_UPTIME: Duration = Duration::from_secs(60 * 60);
 
 /// A row of `inbox_consumer` whose event type starts with this text has a new name of its consumer. It is stored as an
 /// ended handler, which all releases ignore.
@@ -209,6 +217,7 @@ fn into_list(rows: Vec<ListRow>) -> ConsumerList {
         match PauseRow::of(&handler, since) {
             Some(pause) => list.pauses.push(pause),
             None if is_name(&handler) => names.push(handler),
+            None if handler.key.consumer.starts_with(GROUP_ROW) => {}
             None => list.handlers.push(handler),
         }
     }

@@ -48,7 +48,8 @@ pub struct HealthReport<'a> {
     pub reasons: &'a str,
 }
 
-/// The list of consumers that an instance uses, and its own handlers in it. Leases of other roles have none.
+/// The list of consumers that an instance uses, and its own handlers in it. A relay with an in-process
+/// broker has the rows that it serves here (`subscribers.rs`).
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct UsedList {
     /// The number of the list.

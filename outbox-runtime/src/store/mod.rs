@@ -69,6 +69,7 @@ mod statement;
 mod status;
 pub(crate) mod storable;
 mod stored_message;
+mod subscribers;
 #[cfg(feature = "testing")]
 mod testing;
 mod transaction;
@@ -93,6 +94,7 @@ pub use cause_id::CauseId;
 pub use column_types::{ColumnMismatch, ColumnType, ColumnTypes};
 pub use consumer_names::ConsumerNames;
 pub use consumers::{ConsumerList, HandlerKey, RegisteredHandler};
+pub(crate) use consumers::{MAX_UNSEEN, MIN_UPTIME, SEEN_INTERVAL};
 pub use dead_letters::{DeadLetterStore, ParkedRequest};
 pub use dialect::{Dialect, Request, Response, Store};
 pub(crate) use error::{Cause, TRANSACTION_OVER, classify};
@@ -156,6 +158,7 @@ pub(crate) use sequences::{NumberedMessage, StreamKey, StreamRequest, StreamRow}
 pub use signal::{ListeningGuard, Signal, Signals};
 pub(crate) use status::{FindingRow, InstanceRow, RateRow, created_objects};
 pub use stored_message::{LogContent, Unreadable};
+pub(crate) use subscribers::{RelayRow, SubscriberRow};
 #[cfg(feature = "testing")]
 pub use testing::PendingEvent;
 pub use transaction::{ServerState, TransactionStore};

@@ -50,6 +50,7 @@ statements! {
     status_instances status_rates status_shards testing_advance_calls testing_advance_retries
     testing_advance_sagas testing_advance_scheduled testing_calls_due testing_pending_events testing_retries_due
     consumers_change pause_add pause_end pause_instances
+    subscribers_end subscribers_read subscribers_record subscribers_relays
     payload_page
     activity_journal activity_probes event_ids event_index event_rows
     #[cfg(feature = "metrics")] parked_oldest_dead

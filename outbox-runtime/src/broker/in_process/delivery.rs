@@ -1,11 +1,15 @@
+use std::sync::Weak;
+
 use async_trait::async_trait;
 use time::OffsetDateTime;
 use tokio::sync::{mpsc, oneshot};
 
+use super::Shared;
 use crate::broker::ack_handle::AckHandle;
 use crate::broker::{BrokerError, Deliveries, Delivery};
 use crate::clock::Clock;
 use crate::domain::Message;
+use crate::lock::lock;
 
 /// A message for one group.
 pub(super) struct QueuedMessage {
@@ -29,17 +33,32 @@ impl QueuedMessage {
 }
 
 /// The messages for one member of a group.
-pub(super) struct Queue(pub(super) mpsc::Receiver<QueuedMessage>);
+pub(super) struct Queue {
+    pub(super) messages: mpsc::Receiver<QueuedMessage>,
+    pub(super) group: String,
+    pub(super) broker: Weak<Shared>,
+}
+
+impl Drop for Queue {
+    fn drop(&mut self) {
+        if let Some(broker) = self.broker.upgrade()
+            && let Some(group) = lock(&broker.groups).by_name.get_mut(&self.group)
+        {
+            self.messages.close();
+            group.drop_departed();
+        }
+    }
+}
 
 #[async_trait]
 impl Deliveries for Queue {
     async fn next(&mut self) -> Result<Option<Delivery>, BrokerError> {
-        while let Some(queued) = self.0.recv().await {
+        while let Some(queued) = self.messages.recv().await {
             let acknowledged = queued.acknowledged;
-            // Otherwise the publish call has timed out, and the relay will retry the message.
+            // Otherwise the publish call was cancelled, and the relay will retry the message.
             if !acknowledged.is_closed() {
                 let acknowledge = async move {
-                    // It fails if the publish call times out now, which has the same effect.
+                    // It fails if the publish call is cancelled now, which has the same effect.
                     let _ = acknowledged.send(());
                     Ok(())
                 };

@@ -1,7 +1,9 @@
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
+use std::time::Duration;
 
 use tokio::sync::mpsc;
+use tokio::time::Instant;
 
 use super::delivery::QueuedMessage;
 use crate::domain::Message;
@@ -9,8 +11,12 @@ use crate::domain::Message;
 /// A consumer group with its current members.
 #[derive(Debug, Default)]
 pub(super) struct Group {
-    event_types: BTreeSet<String>,
+    pub(super) event_types: BTreeSet<String>,
     members: Vec<Member>,
+    /// When a member last left.
+    pub(super) left_at: Option<Instant>,
+    /// When a message was last acknowledged.
+    pub(super) acknowledged_at: Option<Instant>,
 }
 
 #[derive(Debug)]
@@ -26,7 +32,6 @@ impl Group {
         event_types: BTreeSet<String>,
         queue: mpsc::Sender<QueuedMessage>,
     ) {
-        self.drop_departed();
         if self.members.is_empty() {
             self.event_types.clone_from(&event_types);
         } else {
@@ -35,16 +40,14 @@ impl Group {
         self.members.push(Member { event_types, queue });
     }
 
-    /// Whether the group gets messages of this type. Without members, it wants all, because the next member can have new
-    /// event types.
-    pub(super) fn wants(&self, event_type: &str) -> bool {
-        let has_left = |member: &Member| member.queue.is_closed();
-        self.event_types.contains(event_type) || self.members.iter().all(has_left)
+    /// The time since the last member has left. `None` if it has members.
+    pub(super) fn empty_for(&self) -> Option<Duration> {
+        let left_at = self.left_at.filter(|_| self.members.is_empty());
+        left_at.map(|time| time.elapsed())
     }
 
     /// The queue of the member that gets the message. `None` if no member can get it.
-    pub(super) fn route(&mut self, message: &Message) -> Option<mpsc::Sender<QueuedMessage>> {
-        self.drop_departed();
+    pub(super) fn route(&self, message: &Message) -> Option<mpsc::Sender<QueuedMessage>> {
         let event_type = &message.metadata.event_type;
         let takers = self.members.iter();
         let takers = takers.filter(|member| member.event_types.contains(event_type));
@@ -56,7 +59,8 @@ impl Group {
             .map(|member| member.queue.clone())
     }
 
-    fn drop_departed(&mut self) {
+    pub(super) fn drop_departed(&mut self) {
+        self.left_at = Some(Instant::now());
         self.members.retain(|member| !member.queue.is_closed());
     }
 }

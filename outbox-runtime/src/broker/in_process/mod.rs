@@ -2,19 +2,21 @@
 
 mod delivery;
 mod group;
+mod groups;
 mod publish;
 
-use std::collections::BTreeMap;
+use std::panic::AssertUnwindSafe;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use async_trait::async_trait;
-use tokio::sync::mpsc;
+use tokio::sync::{mpsc, watch};
 
-use self::delivery::{Queue, QueuedMessage};
-use self::group::Group;
+use self::delivery::Queue;
+use self::groups::Groups;
+pub(crate) use self::groups::{GroupTypes, Presence, StartingApp, StoredGroups};
+use self::publish::Unconfirmed;
 use super::{BrokerError, Deliveries, Subscriber, Subscription};
-use crate::domain::Message;
 use crate::lock::lock;
 
 const DEFAULT_CAPACITY: usize = 256;
@@ -26,15 +28,16 @@ const LONGEST_CONFIRM: Duration = Duration::from_secs(24 * 60 * 60);
 ///
 /// It keeps messages in memory only. To lose none when the process dies,
 /// [`publish`](super::Publisher::publish) confirms a message **only after every subscribed group has
-/// acknowledged it**. If a group does not acknowledge it within
-/// [`confirm_within`](Self::confirm_within), the relay retries it.
+/// acknowledged it**.
 ///
 /// - Each group receives every message of the types that it subscribed to, by one of its members. A
-///   message without a group is confirmed immediately, and a new group receives only later
-///   messages. So `App` subscribes its consumers before it starts its relay.
-/// - A group without members still exists: messages of all types fail as transient until a member joins again or the
-///   group is [removed](Self::remove_group). So a consumer that restarts misses nothing, not even new event types.
-/// - Queues are bounded, and a publisher waits for a slow consumer.
+///   message without a group is confirmed immediately, and a new group receives only later messages.
+/// - The relay stores the groups of [`App`](crate::App)s in its database. If its broker lacks one, it leaves the events
+///   to an instance that has it. Without such an instance, the event types of that group wait, and the health names it.
+///   For this, the relay must get the broker itself, not a publisher that wraps it.
+/// - Other groups exist only in memory. While one has no members, messages of all types fail as transient, until a
+///   member joins or the group is [removed](Self::remove_group).
+/// - Queues are bounded, and the relay waits for a slow group.
 /// - Every group must acknowledge a message before the next one of its ordering key is delivered.
 ///
 /// ```
@@ -51,17 +54,24 @@ const LONGEST_CONFIRM: Duration = Duration::from_secs(24 * 60 * 60);
 #[derive(Debug, Clone)]
 #[must_use]
 pub struct InProcessBroker {
-    /// By name.
-    groups: Arc<Mutex<BTreeMap<String, Group>>>,
+    shared: Arc<Shared>,
     capacity: usize,
     confirm_within: Duration,
+}
+
+#[derive(Debug, Default)]
+struct Shared {
+    groups: Mutex<Groups>,
+    unconfirmed: Mutex<Unconfirmed>,
+    /// Signals that a member has joined, or that a group was removed.
+    changes: AssertUnwindSafe<watch::Sender<()>>,
 }
 
 impl InProcessBroker {
     /// A broker without groups.
     pub fn new() -> Self {
         Self {
-            groups: Arc::default(),
+            shared: Arc::default(),
             capacity: DEFAULT_CAPACITY,
             confirm_within: DEFAULT_CONFIRM_WITHIN,
         }
@@ -75,7 +85,8 @@ impl InProcessBroker {
 
     /// Sets how long a call of [`publish`](super::Publisher::publish) waits for the acknowledgements.
     ///
-    /// The relay retries messages that are not acknowledged in time. Keep the limit below the
+    /// The relay's next call continues to wait, and sends no duplicate. It counts as a failure only if a group
+    /// acknowledges nothing for this time; the group of an `App` has 5 minutes more. Keep the limit below the
     /// relay's publish timeout. Default: 5 s. Maximum: 24 h.
     pub fn confirm_within(mut self, limit: Duration) -> Self {
         self.confirm_within = limit.min(LONGEST_CONFIRM);
@@ -84,19 +95,41 @@ impl InProcessBroker {
 
     /// Removes a group, so that publishing no longer waits for it. Its members stop receiving.
     pub fn remove_group(&self, name: &str) {
-        lock(&self.groups).remove(name);
+        self.change(|groups| {
+            // A relay may have stored it.
+            if groups.by_name.remove(name).is_none() || groups.with_inbox.contains(name) {
+                groups.removed.insert(name.to_owned());
+            }
+        });
     }
 
-    /// The queues of the groups that want the message.
-    ///
-    /// # Errors
-    /// The name of a group that wants it and has no members.
-    fn route(&self, message: &Message) -> Result<Vec<mpsc::Sender<QueuedMessage>>, String> {
-        lock(&self.groups)
-            .iter_mut()
-            .filter(|(_, group)| group.wants(&message.metadata.event_type))
-            .map(|(name, group)| group.route(message).ok_or_else(|| name.clone()))
-            .collect()
+    /// Marks a group that relays must store.
+    pub(crate) fn add_inbox(&self, group: &str) {
+        lock(&self.shared.groups)
+            .with_inbox
+            .insert(group.to_owned());
+    }
+
+    /// Notes that another process has the consumers of a group, which may never have run.
+    pub(crate) fn expect_elsewhere(&self, group: &str) {
+        self.change(|groups| groups.elsewhere.extend([group.to_owned()]));
+    }
+
+    pub(crate) fn expect_app(&self) -> StartingApp {
+        lock(&self.shared.groups).expect_app()
+    }
+
+    pub(crate) fn presence(&self, grace: Duration) -> Presence {
+        lock(&self.shared.groups).presence(grace)
+    }
+
+    pub(crate) fn changes(&self) -> watch::Receiver<()> {
+        self.shared.changes.subscribe()
+    }
+
+    fn change(&self, change: impl FnOnce(&mut Groups)) {
+        change(&mut lock(&self.shared.groups));
+        self.shared.changes.send_replace(());
     }
 }
 
@@ -112,11 +145,23 @@ impl Subscriber for InProcessBroker {
         &self,
         subscription: Subscription,
     ) -> Result<Box<dyn Deliveries>, BrokerError> {
-        let (sender, receiver) = mpsc::channel(self.capacity);
-        let mut groups = lock(&self.groups);
-        let group = groups.entry(subscription.group).or_default();
-        group.join(subscription.event_types, sender);
-        Ok(Box::new(Queue(receiver)))
+        let (sender, messages) = mpsc::channel(self.capacity);
+        let group = subscription.group;
+        self.change(|groups| {
+            groups.removed.remove(&group);
+            let joined = groups.by_name.entry(group.clone()).or_default();
+            joined.join(subscription.event_types, sender);
+        });
+        let broker = Arc::downgrade(&self.shared);
+        Ok(Box::new(Queue {
+            messages,
+            group,
+            broker,
+        }))
+    }
+
+    fn in_process_source(&self) -> Option<&Self> {
+        Some(self)
     }
 }
 

@@ -7,7 +7,7 @@ use uuid::Uuid;
 
 use super::*;
 use crate::broker::{Delivery, PublishError, Publisher};
-use crate::domain::{AggregateRef, MessageId, Metadata};
+use crate::domain::{AggregateRef, Message, MessageId, Metadata};
 
 fn message(event_type: &str, aggregate_id: &str, sequence: i64) -> Message {
     let metadata = Metadata {
@@ -228,5 +228,66 @@ async fn a_slow_group_is_a_transient_failure() {
         results.first(),
         Some(Err(PublishError::Transient(_)))
     ));
+    assert!(!results[0].as_ref().unwrap_err().is_pending());
     held.ack().await.unwrap();
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_queue_that_makes_progress_gets_each_message_once_without_a_failure() {
+    let broker = InProcessBroker::new().capacity(4);
+    let mut members = Vec::new();
+    for (group, millis) in [("fast", 0), ("slow", 900)] {
+        let mut member = join(&broker, group, "Paid").await;
+        members.push(tokio::spawn(async move {
+            let mut received = 0;
+            while let Some(delivery) = member.next().await.unwrap() {
+                tokio::time::sleep(Duration::from_millis(millis)).await;
+                delivery.ack().await.unwrap();
+                received += 1;
+            }
+            received
+        }));
+    }
+    let mut open = Vec::from_iter((0..40).map(|n| message("Paid", &n.to_string(), 1)));
+    while !open.is_empty() {
+        let mut results = broker.publish(&open).await.into_iter();
+        open.retain(|_| {
+            let result = results.next().unwrap();
+            result
+                .inspect_err(|error| assert!(error.is_pending(), "{error}"))
+                .is_err()
+        });
+    }
+    drop(broker);
+    for member in members {
+        assert_eq!(member.await.unwrap(), 40);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn all_types_wait_for_a_restart_and_then_only_those_of_the_stored_group() {
+    let (broker, grace) = (InProcessBroker::new(), Duration::from_secs(5));
+    let stored = StoredGroups {
+        event_types: [("a".to_owned(), ["Paid".to_owned()].into())].into(),
+        since: tokio::time::Instant::now(),
+        grace,
+    };
+    let publish = async |event_type| {
+        let messages = [message(event_type, "1", 1)];
+        broker.publish_to(&messages, Some(&stored)).await.remove(0)
+    };
+    let check = async || {
+        assert!(publish("Placed").await.unwrap_err().is_pending());
+        tokio::time::sleep(grace).await;
+        publish("Placed").await.unwrap();
+        assert!(publish("Paid").await.unwrap_err().is_group_absent());
+    };
+    check().await;
+    let _never_started = broker.expect_app();
+    check().await;
+    broker.add_inbox("a");
+    drop(join(&broker, "a", "Paid").await);
+    check().await;
+    broker.remove_group("a");
+    publish("Paid").await.unwrap();
 }

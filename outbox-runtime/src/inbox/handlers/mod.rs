@@ -15,7 +15,7 @@ pub(crate) use self::known_consumers::KnownConsumers;
 pub(crate) use self::missing_handlers::{MissingHandlers, check_renamed, missing_consumers};
 pub(crate) use self::paused_consumers::PausedConsumers;
 pub(crate) use self::release::hash_executable;
-use self::renames::resolve_names;
+pub(crate) use self::renames::resolve_names;
 use super::failure::Failure;
 use crate::domain::{Message, Metadata};
 use crate::error::problem::Problem;

@@ -8,7 +8,7 @@ use crate::store::{ConsumerList, ConsumerNames, Error};
 /// # Errors
 /// [`Error::ConsumerNameInUse`] if two consumers would become one. Messages that only one of them has handled would be
 /// skipped or handled twice.
-pub(super) fn resolve_names<'a>(
+pub(crate) fn resolve_names<'a>(
     handlers: impl Iterator<Item = &'a HandlerRegistration>,
     list: &ConsumerList,
 ) -> Result<ConsumerNames, Error> {

@@ -1,12 +1,13 @@
 //! Receives the messages of this instance.
 //!
 //! 1. `registration.rs` registers the handlers in the database, and waits until all instances know them. So programs
-//!    with different handlers run side by side.
+//!    with different handlers run side by side. `announcement.rs` does it for a process without consumers.
 //! 2. `lease.rs` renews the lease of the instance. If the broker does not assign partitions, it also claims some
 //!    (`partitions.rs`).
 //! 3. While the lease is valid, `event_filter.rs` has the event types to subscribe to.
 //! 4. Only then does `reader.rs` receive messages, within the prefetch limit, and pass them to the pipeline.
 
+mod announcement;
 mod event_filter;
 mod lag;
 mod lease;
@@ -14,6 +15,7 @@ mod partitions;
 mod reader;
 mod registration;
 
+pub(crate) use self::announcement::Announcement;
 pub(crate) use self::event_filter::FilterObserver;
 pub(crate) use self::lag::SubscriptionLag;
 pub(crate) use self::lease::InstanceLease;

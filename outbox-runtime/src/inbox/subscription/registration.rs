@@ -28,15 +28,12 @@ use crate::inbox::context::Context;
 use crate::inbox::handlers::{
     Handlers, KnownConsumers, MissingHandlers, PausedConsumers, check_renamed, missing_consumers,
 };
-use crate::store::{Backend, ConsumerList, Error, HandlerKey, RegisteredHandler, Signal, UsedList};
+use crate::store::{
+    Backend, ConsumerList, Error, HandlerKey, MAX_UNSEEN, MIN_UPTIME, RegisteredHandler,
+    SEEN_INTERVAL, Signal, UsedList,
+};
 use crate::unit_of_work::Outbox;
 
-/// Interval at which instances record that their handlers exist.
-const SEEN_INTERVAL: Duration = Duration::from_secs(60 * 60);
-/// The time after which a handler that no instance has gets no more messages.
-const MAX_UNSEEN: Duration = Duration::from_secs(7 * 24 * 60 * 60);
-/// An instance ends the handlers of others only after this time, so that after a long downtime all programs can start.
-const MIN_UPTIME: Duration = Duration::from_secs(60 * 60);
 /// The interval at which the list is checked for missing handlers, in durations of the lease.
 const CHECK_LEASES: u32 = 2;
 /// Interval of checks whether the other instances know a new handler, if there is no signal.
@@ -209,10 +206,9 @@ pub(crate) async fn announce<DB: Backend>(
     outbox: &Outbox<DB>,
     handlers: &Handlers<DB>,
 ) -> Result<(Handlers<DB>, ConsumerList), Error> {
-    let mut changes = outbox.inner.signals.subscribe(Signal::Consumers);
     let handlers = register_program(outbox, handlers).await?;
     let (group, own) = (handlers.group.as_str(), handlers.keys());
-    let mut list = read_from_primary(outbox, group).await?;
+    let list = wait_for_instances(outbox, group).await?;
     let missing = missing_consumers(&list).into_iter();
     let is_own = |name: &str| own.iter().any(|key| key.consumer == name);
     let missing: BTreeSet<_> = missing.filter(|&name| !is_own(name)).collect();
@@ -222,6 +218,16 @@ pub(crate) async fn announce<DB: Backend>(
             "no running instance has these registered consumers; their messages wait"
         );
     }
+    Ok((handlers, list))
+}
+
+/// Waits until all running instances use the current list, and returns it.
+pub(super) async fn wait_for_instances<DB: Backend>(
+    outbox: &Outbox<DB>,
+    group: &str,
+) -> Result<ConsumerList, Error> {
+    let mut changes = outbox.inner.signals.subscribe(Signal::Consumers);
+    let mut list = read_from_primary(outbox, group).await?;
     let number = list.number;
     let is_behind = |list: &ConsumerList| list.oldest_used.is_some_and(|used| used < number);
     if is_behind(&list) {
@@ -232,7 +238,7 @@ pub(crate) async fn announce<DB: Backend>(
         let _ = timeout(POLL, changes.changed()).await;
         list = read_from_primary(outbox, group).await?;
     }
-    Ok((handlers, list))
+    Ok(list)
 }
 
 /// Registers the handlers and the new names of this program. Returns the handlers with their stored names.
@@ -353,7 +359,7 @@ async fn read_on<DB: Backend>(
     }
 }
 
-fn join(names: &BTreeSet<&str>) -> String {
+pub(super) fn join(names: &BTreeSet<&str>) -> String {
     let names: Vec<_> = names.iter().copied().collect();
     names.join(", ")
 }

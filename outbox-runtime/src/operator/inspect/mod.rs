@@ -13,6 +13,7 @@ mod pause;
 mod services;
 mod status;
 mod status_findings;
+mod subscribers;
 pub mod text;
 
 pub use activity::ActivityPoint;
@@ -33,3 +34,4 @@ pub use services::{
 #[cfg(feature = "contracts")]
 pub use services::{ContractCheck, ContractCheckError, PayloadCounts};
 pub use status::{CallCounts, InstanceStatus, RelayStatus, ShardStatus, Status};
+pub use subscribers::SubscriberStatus;

@@ -5,8 +5,8 @@ use serde::Serialize;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::Pause;
 use super::consumers::{ConsumerStatus, HandlerState, ParkedCounts, consumers, parked_of, rate_of};
+use super::{Pause, SubscriberStatus};
 use crate::broker::Subscription;
 use crate::operator::incidents::Incident;
 use crate::saga::counts::SagaCount;
@@ -38,6 +38,9 @@ pub struct Status {
     pub group: Option<String>,
     /// The consumers, ordered by name.
     pub consumers: Vec<ConsumerStatus>,
+    /// The groups of other services that get the events from an in-process broker, ordered by name.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub subscribers: Vec<SubscriberStatus>,
     /// The unsettled external calls.
     pub calls: CallCounts,
     /// The running sagas, by name.
@@ -162,6 +165,7 @@ impl<DB: Backend> Outbox<DB> {
         let instances = store.list_instances(connection).await?;
         let shards = store.list_shards(connection).await?;
         let list = store.consumer_list(connection).await?;
+        let subscribers = SubscriberStatus::read(store, connection).await?;
         let mut pauses = BTreeMap::new();
         for row in &list.pauses {
             let pause = Pause::read(store, connection, row).await?;
@@ -193,6 +197,7 @@ impl<DB: Backend> Outbox<DB> {
             shards: shards.into_iter().map(shard).collect(),
             consumers: consumers(&list, &parked, &rates, &pauses),
             group: list.group,
+            subscribers,
             calls: CallCounts {
                 running: calls(CallState::Running),
                 unknown: calls(CallState::Unknown),

@@ -81,6 +81,14 @@ impl Parking {
         if error.is_destination_missing() {
             policy = policy.without_max_attempts();
         }
+        // The group has its own time limit, and its own report.
+        let is_group_absent = error.is_group_absent();
+        if is_group_absent {
+            policy = policy.without_max_age();
+            if item.attempts.parked_id.is_some() {
+                self.paused_until = Instant::now() + context.options.poll_max;
+            }
+        }
         let retry_after = policy.retry_after(
             !error.is_transient(),
             attempts,
@@ -99,6 +107,7 @@ impl Parking {
         let reason = error_text::of_failure(error, payload);
         self.last_failure = Some(format!("row {} of the outbox: {reason}", item.id));
         match retry_after {
+            Some(_) if is_group_absent => {}
             Some(_) => {
                 tracing::warn!(id = item.id, event_type, attempts, %reason, "parked a message");
                 let metrics = context.outbox.metrics();

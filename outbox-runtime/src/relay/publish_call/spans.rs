@@ -37,6 +37,7 @@ impl PublishSpans {
             };
             let error_type = match error {
                 PublishError::NoSubscription => continue,
+                _ if error.is_pending() => continue,
                 PublishError::Transient(_) | PublishError::DestinationMissing(_) => "transient",
                 PublishError::Permanent(_) => "permanent",
                 PublishError::Withheld => "withheld",

@@ -26,7 +26,7 @@ pub(crate) enum Part {
 
 /// Tests as filters of nextest. All others belong to [`Part::Core`], so that no test is without a part.
 const TESTS: [(Part, &str); 4] = [
-    (Part::Faults, "binary(=faults)"),
+    (Part::Faults, "binary(=faults) or binary(=deployments)"),
     (Part::Brokers, "binary(=brokers) or binary(=life)"),
     (Part::Macros, "package(=outbox-compile-tests)"),
     (Part::Benchmarks, "package(=outbox-benchmarks)"),

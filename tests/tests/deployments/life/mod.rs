@@ -1,0 +1,92 @@
+//! Plays the life of a service from a seed.
+//!
+//! The rule: each committed event has had its effects once and in order, or the status names the consumer that lacks
+//! them. After the repairs, all effects exist. A life without a fault raises no alarm.
+//!
+//! To add a feature, give it a consumer in `program.rs`, or a step in `steps.rs`.
+
+mod steps;
+
+use std::sync::Arc;
+
+use outbox_runtime::broker::Broker;
+use outbox_runtime::prelude::*;
+use outbox_tests::{Fixture, TestDatabase};
+
+use self::steps::Life;
+use crate::site::Site;
+
+/// Opens the broker of a process.
+type Brokers = Box<dyn Fn() -> Arc<dyn Broker>>;
+
+fn in_process() -> Brokers {
+    Box::new(|| Arc::new(InProcessBroker::new()))
+}
+
+#[cfg(feature = "brokers")]
+fn real<B: outbox_tests::brokers::TestBroker + 'static>() -> Brokers {
+    let env = outbox_tests::brokers::suite::BrokerEnv::<B>::shared();
+    Box::new(move || env.broker())
+}
+
+/// Each third life has no fault.
+async fn play<DB: TestDatabase>(fixture: Fixture<DB>, brokers: Brokers, number: u64) {
+    let seed = outbox_test_support::seed()
+        .wrapping_mul(1_000)
+        .wrapping_add(number);
+    println!("life {number}");
+    let mut life = Life::new(
+        Site::new(fixture).await,
+        brokers,
+        seed,
+        !number.is_multiple_of(3),
+    );
+    for release in 0..3 {
+        life.deploy(release).await;
+        for _ in 0..4 {
+            life.step().await;
+        }
+    }
+    life.end().await;
+}
+
+macro_rules! lives {
+    ($($(#[$attribute:meta])* $name:ident: $database:ident, $brokers:expr, $numbers:expr;)*) => {$(
+        $(#[$attribute])*
+        #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+        async fn $name() {
+            for number in $numbers {
+                Box::pin(play(outbox_tests::$database().await, $brokers, number)).await;
+            }
+        }
+    )*};
+}
+
+lives! {
+    on_sqlite: sqlite, in_process(), 1..2;
+    #[ignore = "needs PostgreSQL"]
+    on_postgres: postgres, in_process(), 2..4;
+    #[cfg(feature = "nats")]
+    #[ignore = "needs PostgreSQL and NATS"]
+    on_nats: postgres, real::<outbox_tests::brokers::Nats>(), 7..8;
+}
+
+mod slow {
+    use super::*;
+
+    lives! {
+        #[ignore = "slow"]
+        on_sqlite: sqlite, in_process(), 10..16;
+        #[ignore = "needs PostgreSQL"]
+        on_postgres: postgres, in_process(), 20..29;
+        #[cfg(feature = "nats")]
+        #[ignore = "needs PostgreSQL and NATS"]
+        on_nats: postgres, real::<outbox_tests::brokers::Nats>(), 40..46;
+        #[cfg(feature = "redis")]
+        #[ignore = "needs PostgreSQL and Redis"]
+        on_redis: postgres, real::<outbox_tests::brokers::Redis>(), 50..53;
+        #[cfg(feature = "kafka")]
+        #[ignore = "needs PostgreSQL and Kafka"]
+        on_kafka: postgres, real::<outbox_tests::brokers::Kafka>(), 60..62;
+    }
+}

@@ -1,0 +1,15 @@
+//! Roles, modules and releases of one program, which start and stop in any order.
+#![allow(
+    missing_docs,
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::panic,
+    clippy::indexing_slicing,
+    unreachable_pub
+)]
+
+mod announcements;
+mod in_process;
+mod life;
+mod program;
+mod site;

@@ -135,7 +135,8 @@ impl<DB: Backend> App<DB> {
     #[must_use]
     pub fn subscriber(mut self, subscriber: impl Subscriber + 'static) -> Self {
         self.starting = subscriber
-            .in_process_source()
+            .group_storage()
+            .in_process()
             .map(InProcessBroker::expect_app);
         self.subscriber = Some(Arc::new(subscriber));
         self

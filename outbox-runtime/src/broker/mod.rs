@@ -31,6 +31,7 @@ mod delivery;
 mod error;
 #[cfg(feature = "cloud-events")]
 mod foreign;
+pub(crate) mod group;
 mod in_process;
 #[cfg(feature = "kafka")]
 mod kafka;

@@ -3,10 +3,12 @@ use std::num::NonZeroU16;
 use std::sync::Arc;
 
 use async_trait::async_trait;
+use tokio::sync::Notify;
 
 use super::check::BrokerCheck;
 use super::delivery::Delivery;
 use super::error::BrokerError;
+use super::group::GroupStorage;
 
 /// The group, event types and partition that a consumer subscribes to.
 ///
@@ -76,10 +78,10 @@ pub trait Subscriber: Send + Sync {
         false
     }
 
-    /// Not public API.
+    /// Where the positions of groups are stored. It is not public API.
     #[doc(hidden)]
-    fn in_process_source(&self) -> Option<&super::InProcessBroker> {
-        None
+    fn group_storage(&self) -> GroupStorage<'_> {
+        GroupStorage::Unknown
     }
 
     /// Joins the group and starts to receive.
@@ -183,6 +185,12 @@ pub trait Deliveries: Send {
     fn take_gaps(&mut self) -> Vec<Gap> {
         Vec::new()
     }
+
+    /// Notified when the broker has assigned partitions, because a member has joined or left. It is not public API.
+    #[doc(hidden)]
+    fn rebalances(&self) -> Option<Arc<Notify>> {
+        None
+    }
 }
 
 /// Messages that the broker has removed before the consumer group received them.
@@ -206,8 +214,8 @@ impl<S: Subscriber + ?Sized> Subscriber for Arc<S> {
         (**self).has_delivery_limit()
     }
 
-    fn in_process_source(&self) -> Option<&super::InProcessBroker> {
-        (**self).in_process_source()
+    fn group_storage(&self) -> GroupStorage<'_> {
+        (**self).group_storage()
     }
 
     crate::deprecated::sharing!();

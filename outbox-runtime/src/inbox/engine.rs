@@ -1,3 +1,5 @@
+use std::convert::Infallible;
+use std::future::pending;
 use std::num::NonZeroU16;
 use std::pin::pin;
 use std::sync::Arc;
@@ -5,13 +7,13 @@ use std::time::Duration;
 
 use futures_util::StreamExt;
 use futures_util::stream::FuturesUnordered;
-use tokio::sync::{Notify, mpsc};
+use tokio::sync::{Mutex, Notify, mpsc};
 use tokio::time::{Instant, timeout, timeout_at};
 
 use super::attempt::{Attempts, CrashWatch};
 use super::context::Context;
 use super::error::ConsumerError;
-use super::incidents::{CommitCheckTask, RecentCommits, ReplayCheck, ReplayTask};
+use super::incidents::{AckCheck, CommitCheckTask, RecentCommits, ReplayCheck, ReplayTask};
 use super::limits::{HandlerDelay, Limits};
 use super::parking::Parking;
 use super::pipeline::Pipeline;
@@ -34,6 +36,7 @@ pub(super) struct Engine<DB: Backend> {
     pipeline: Arc<Pipeline<DB>>,
     crashes: Arc<CrashWatch<DB>>,
     replays: Arc<ReplayTask<DB>>,
+    commit_check: Arc<Mutex<CommitCheckTask<DB>>>,
     tasks: Tasks,
 }
 
@@ -57,13 +60,15 @@ impl<DB: Backend> Engine<DB> {
         let pipeline = Arc::new(Pipeline::new(
             &context, &limits, &attempts, &parking, &tasks,
         ));
+        let acks = Arc::new(AckCheck::new(&context));
+        let commit_check =
+            CommitCheckTask::new(&context, commits, subscriber, &acks, &replays.tracker);
         let subscriptions =
-            Subscriptions::new(&context, subscriber, &pipeline, &replays.tracker, lag);
+            Subscriptions::new(&context, subscriber, &pipeline, &replays.tracker, acks, lag);
         let retries = LaneRetries::new(&context, &limits, &attempts, &parking, &replay_check);
 
         let retry_task = RetryTask::new(&context, &limits, retries, &attempts.loops);
         tasks.spawn(retry_task.run(subscriptions.filter.observe()));
-        tasks.spawn(CommitCheckTask::new(&context, commits).run());
         tasks.spawn(Arc::clone(&replays).run());
         if context.handlers.sagas().next().is_some() {
             let backlog = SagaBacklog::new(&context.options, lag, subscriber.leased_partitions());
@@ -75,6 +80,7 @@ impl<DB: Backend> Engine<DB> {
             subscriptions,
             pipeline,
             replays,
+            commit_check: Arc::new(Mutex::new(commit_check)),
             tasks,
         }
     }
@@ -84,6 +90,11 @@ impl<DB: Backend> Engine<DB> {
         let _cancel = self.tasks.cancel_on_drop();
         let (context, subscriptions) = (&*self.context, &self.subscriptions);
         let registration = Registration::new(context, &subscriptions.filter, list);
+        let mut commit_check = Arc::clone(&self.commit_check).lock_owned().await;
+        if !list.has_leases {
+            commit_check.start().await;
+        }
+        self.tasks.spawn(async move { commit_check.run().await });
         let partitions = subscriptions.subscriber.leased_partitions();
         let all = partitions.map_or(0, NonZeroU16::get);
         let lease = InstanceLease::new(context, &subscriptions.lag, registration, all);
@@ -103,7 +114,11 @@ impl<DB: Backend> Engine<DB> {
         // There are no partitions to begin or to finish.
         let (begin, finished) = (mpsc::channel(1).0, Notify::new());
         let (subscription, ()) = tokio::join!(reader.run(), lease.run(&begin, &finished));
-        let result = self.shut_down(subscription, lease.expires_at()).await;
+        let open = async move {
+            let _subscription = subscription;
+            pending().await
+        };
+        let result = self.shut_down(open, lease.expires_at()).await;
         lease.end().await;
         result
     }
@@ -125,6 +140,11 @@ impl<DB: Backend> Engine<DB> {
         }
         // Other instances read the partitions after the end of the lease. Before, the readers must drop their
         // prefetched messages.
+        // They keep running, because one that is subscribing can hold a connection of the database.
+        let readers = async move {
+            readers.count().await;
+            pending().await
+        };
         let result = self.shut_down(readers, lease.expires_at()).await;
         lease.end().await;
         result
@@ -142,14 +162,16 @@ impl<DB: Backend> Engine<DB> {
 
     /// Finishes the messages in progress. The subscriptions stay open for their acknowledgements, but not longer than
     /// the lease, because other instances then assume that this one reads nothing.
-    async fn shut_down<S>(
+    async fn shut_down(
         &self,
-        subscriptions: S,
+        subscriptions: impl Future<Output = Infallible>,
         lease_until: Instant,
     ) -> Result<(), ConsumerError> {
         let mut finishing = pin!(self.finish_tasks());
-        let in_time = timeout_at(lease_until, finishing.as_mut()).await;
-        drop(subscriptions);
+        let in_time = tokio::select! {
+            in_time = timeout_at(lease_until, finishing.as_mut()) => in_time,
+            never = subscriptions => match never {},
+        };
         match in_time {
             Ok(result) => result,
             Err(_) => finishing.await,
@@ -162,8 +184,9 @@ impl<DB: Backend> Engine<DB> {
         let start = Instant::now();
         if timeout(deadline, self.tasks.finish()).await.is_ok() {
             let _ = timeout(CANCEL_TIMEOUT, self.crashes.end_cancelled_attempts()).await;
-            let left = deadline.saturating_sub(start.elapsed());
-            self.replays.finish(left).await;
+            let left = || deadline.saturating_sub(start.elapsed());
+            self.commit_check.lock().await.finish(left()).await;
+            self.replays.finish(left()).await;
             return Ok(());
         }
         let unfinished = self.tasks.len().max(self.pipeline.open_lanes());

@@ -196,6 +196,9 @@ pub struct Relay<DB: Backend> {
 impl<DB: Backend> Relay<DB> {
     /// Creates a relay with default options.
     pub fn new(outbox: Outbox<DB>, publisher: impl Publisher + 'static) -> Self {
+        if let Some(broker) = publisher.in_process_destination() {
+            broker.add_database(DB::address(outbox.pool()));
+        }
         Self {
             counters: Counters::new(outbox.metrics().clone()),
             outbox,

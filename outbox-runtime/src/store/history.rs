@@ -164,6 +164,9 @@ pub struct RecentCommit {
 
 /// Protects the log against settings, failovers and restores.
 pub trait HistoryStore: Dialect {
+    /// Distinguishes the databases of a process. It has no secret.
+    fn address(pool: &sqlx::Pool<Self>) -> String;
+
     /// Returns the settings under which events can be lost. Critical ones break the proof that the relay skips none.
     fn unsafe_settings(
         connection: &mut Self::Connection,
@@ -277,6 +280,15 @@ impl<DB: Dialect> Store<DB> {
     ) -> SqlResult<()> {
         let query = self.sql.incident_see.query().bind(kind).bind(last_seen);
         query.run(connection).await
+    }
+
+    /// Returns when the consumer group was registered, which identifies the inbox, and the current time. Both are in
+    /// Unix microseconds.
+    pub(crate) async fn inbox_times(
+        &self,
+        connection: &mut DB::Connection,
+    ) -> SqlResult<(i64, i64)> {
+        self.sql.inbox_times.query().one(connection).await
     }
 
     /// Returns how many of the commits the database lacks, and its identity, which a restore or a failover changes.

@@ -35,7 +35,7 @@ statements! {
     call_lock call_note call_update call_wait call_wake check_objects check_server consumers_end consumers_read
     consumers_register consumers_rename count_rows flow_calls flow_correlated flow_events flow_range
     flow_receipts flow_subscriptions format_1_causes format_1_leases format_1_migration format_1_set_causes
-    inbox_done inbox_key_owner inbox_key_use inbox_missing inbox_traces inbox_unclaim incident_close
+    inbox_done inbox_key_owner inbox_key_use inbox_missing inbox_times inbox_traces inbox_unclaim incident_close
     incident_open incident_read incident_see incident_see_all lease_begin lease_end log_doubtful log_rewind
     log_state log_trimmed migration_columns migrations_applied note_add now park_events parked_attempts
     parked_candidates parked_content parked_gone_lanes parked_lanes parked_list parked_next_cause parked_notes

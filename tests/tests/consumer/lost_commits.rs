@@ -3,9 +3,11 @@
 use std::time::Duration;
 
 use outbox_runtime::Message;
+use outbox_runtime::broker::InProcessBroker;
 use outbox_runtime::dead_letters::{Note, ParkedFilter};
 use outbox_runtime::incidents::{IncidentKind, Resolution};
 use outbox_runtime::prelude::*;
+use outbox_runtime::relay::Relay;
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_test_support::eventually;
 use outbox_tests::{
@@ -200,4 +202,23 @@ async fn a_restore_while_no_instance_runs_is_reported() {
     let service = Service::start(&fixture);
     service.wait_for_report().await;
     service.running.stop().await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL"]
+async fn in_one_process_a_restore_is_reported_only_beside_another_database() {
+    let (fixture, broker) = (outbox_tests::postgres().await, InProcessBroker::new());
+    let moved = "INSERT INTO outbox_incident (kind, last_seen) VALUES ('lost_commits', 'other')";
+    fixture.run_sql(moved).await;
+    let _own = Relay::new(fixture.outbox.clone(), broker.clone());
+    let consumer = consumer(&fixture, &broker, &Script::default(), &[CREDIT]);
+    let running =
+        Running::start(consumer.with_options(options().lease(Duration::from_millis(300))));
+    let unchecked = "SELECT count(*) FROM outbox_incident WHERE last_seen = 'other'";
+    fixture.wait_for(unchecked, 0).await;
+    assert_eq!(incidents(&fixture).await, []);
+
+    let _other = Relay::new(outbox_tests::postgres().await.outbox, broker);
+    eventually!(incidents(&fixture).await == [IncidentKind::LostCommits]);
+    running.stop().await.unwrap();
 }

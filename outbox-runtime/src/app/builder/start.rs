@@ -155,7 +155,7 @@ impl<DB: Backend> App<DB> {
     /// Whether the consumers have a broker that is not in this process.
     fn reads_other_broker(&self) -> bool {
         let subscriber = self.subscriber.as_ref();
-        subscriber.is_some_and(|one| one.in_process_source().is_none())
+        subscriber.is_some_and(|one| one.group_storage().in_process().is_none())
     }
 
     async fn check(

@@ -1,6 +1,8 @@
 use std::fmt;
 use std::ops::RangeInclusive;
 
+use super::Host;
+use crate::broker::cloud_events::derived_id;
 use crate::broker::foreign::ForeignTopic;
 use crate::broker::{BrokerError, BrokerOptions, Subscription};
 use crate::domain::{Metadata, part_of};
@@ -30,6 +32,13 @@ impl fmt::Display for Source {
 }
 
 impl BrokerOptions {
+    /// Identifies the namespace on these servers.
+    pub(crate) fn address(&self, hosts: &[Host]) -> String {
+        let mut hosts = Vec::from_iter(hosts.iter().map(Host::to_string));
+        hosts.sort();
+        derived_id(&[self.topics.namespace(), &hosts.join(",")]).to_string()
+    }
+
     /// The partition of a message. All messages of an aggregate are in one.
     ///
     /// It is the 64-bit [FNV-1a](https://datatracker.ietf.org/doc/html/draft-eastlake-fnv) of the

@@ -107,6 +107,13 @@ impl Decoder {
 }
 
 impl Decoded {
+    /// The message with its publish time, or else with the time of its event.
+    #[allow(dead_code, reason = "only the adapters use it")]
+    pub(in crate::broker) fn with_time(self) -> (Message, OffsetDateTime) {
+        let occurred_at = self.message.metadata.occurred_at;
+        (self.message, self.published_at.unwrap_or(occurred_at))
+    }
+
     /// Creates the delivery of the message. `answer` acknowledges it at the broker.
     pub fn deliver(self, answer: impl Acknowledge + 'static) -> Delivery {
         Delivery {

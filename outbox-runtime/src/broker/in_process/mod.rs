@@ -5,6 +5,7 @@ mod group;
 mod groups;
 mod publish;
 
+use std::collections::BTreeSet;
 use std::panic::AssertUnwindSafe;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -16,6 +17,7 @@ use self::delivery::Queue;
 use self::groups::Groups;
 pub(crate) use self::groups::{GroupTypes, Presence, StartingApp, StoredGroups};
 use self::publish::Unconfirmed;
+use super::group::GroupStorage;
 use super::{BrokerError, Deliveries, Subscriber, Subscription};
 use crate::lock::lock;
 
@@ -63,6 +65,8 @@ pub struct InProcessBroker {
 struct Shared {
     groups: Mutex<Groups>,
     unconfirmed: Mutex<Unconfirmed>,
+    /// The addresses of the databases whose relays publish here.
+    databases: Mutex<BTreeSet<String>>,
     /// Signals that a member has joined, or that a group was removed.
     changes: AssertUnwindSafe<watch::Sender<()>>,
 }
@@ -115,6 +119,15 @@ impl InProcessBroker {
         self.change(|groups| groups.elsewhere.extend([group.to_owned()]));
     }
 
+    pub(crate) fn add_database(&self, address: String) {
+        lock(&self.shared.databases).insert(address);
+    }
+
+    /// `false` if there are relays, and all read the database with this address.
+    pub(crate) fn has_other_source_than(&self, address: String) -> bool {
+        *lock(&self.shared.databases) != [address].into()
+    }
+
     pub(crate) fn expect_app(&self) -> StartingApp {
         lock(&self.shared.groups).expect_app()
     }
@@ -160,8 +173,8 @@ impl Subscriber for InProcessBroker {
         }))
     }
 
-    fn in_process_source(&self) -> Option<&Self> {
-        Some(self)
+    fn group_storage(&self) -> GroupStorage<'_> {
+        GroupStorage::InProcess(self)
     }
 }
 

@@ -1,7 +1,7 @@
 //! The partitions that are assigned to a member, with their unfinished messages.
 
 use std::collections::{HashMap, VecDeque};
-use std::sync::{Mutex, MutexGuard};
+use std::sync::{Arc, Mutex, MutexGuard};
 
 use tokio::sync::Notify;
 
@@ -39,6 +39,8 @@ pub(super) struct Assignment {
     arrived: Notify,
     /// Notifies the member's thread if it has something to do.
     changed: Notify,
+    /// Notified at the end of each rebalance, even if this member gets no partition.
+    pub(super) rebalances: Arc<Notify>,
     pub(super) gaps: Gaps,
     pub(super) problems: Problems,
 }
@@ -162,6 +164,7 @@ impl Assignment {
     pub(super) fn assign(&self, keys: impl IntoIterator<Item = TopicPartition>) {
         let mut state = self.lock();
         state.is_settled = true;
+        self.rebalances.notify_one();
         for key in keys {
             state.start(key, None);
         }

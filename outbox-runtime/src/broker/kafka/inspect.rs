@@ -16,7 +16,7 @@ use super::findings::{self, Partition};
 use super::retention::describe;
 use crate::broker::{BoxError, BrokerCheck, Subscription};
 
-type Client = BaseConsumer<Context>;
+pub(super) type Client = BaseConsumer<Context>;
 
 /// The topic in which Kafka stores the offsets of all groups.
 const OFFSETS_TOPIC: &str = "__consumer_offsets";
@@ -99,7 +99,7 @@ pub(super) async fn check(broker: &KafkaBroker) -> Result<BrokerCheck, BoxError>
 }
 
 /// Runs blocking requests. The client never subscribes, so it joins no group.
-async fn query<T: Send + 'static>(
+pub(super) async fn query<T: Send + 'static>(
     broker: &KafkaBroker,
     config: &[(&str, &str)],
     requests: impl FnOnce(&Client, Duration) -> KafkaResult<T> + Send + 'static,
@@ -124,7 +124,11 @@ async fn query<T: Send + 'static>(
 }
 
 /// A missing topic has no partitions.
-fn partitions(client: &Client, topic: &str, timeout: Duration) -> KafkaResult<Vec<Partition>> {
+pub(super) fn partitions(
+    client: &Client,
+    topic: &str,
+    timeout: Duration,
+) -> KafkaResult<Vec<Partition>> {
     let mut found = Vec::new();
     for topic in client.fetch_metadata(Some(topic), timeout)?.topics() {
         match topic.error() {
@@ -174,7 +178,7 @@ fn lag(client: &Client, topics: &[String], timeout: Duration) -> KafkaResult<Opt
 }
 
 /// The offsets, sorted by topic and partition.
-fn offsets(list: &TopicPartitionList) -> KafkaResult<Vec<Option<i64>>> {
+pub(super) fn offsets(list: &TopicPartitionList) -> KafkaResult<Vec<Option<i64>>> {
     let mut elements = list.elements();
     elements.sort_by_key(|element| (element.topic().to_owned(), element.partition()));
     let offsets = elements.iter().map(|element| {

@@ -21,6 +21,7 @@ mod consume;
 mod context;
 mod findings;
 mod group;
+mod group_inspector;
 mod guards;
 mod inspect;
 mod known_keys;

@@ -2,7 +2,8 @@
 
 use async_trait::async_trait;
 
-use super::{KafkaBroker, inspect, publish, subscribe};
+use super::{KafkaBroker, inspect, publish};
+use crate::broker::group::{GroupInspector, GroupStorage};
 use crate::broker::{
     BrokerCheck, BrokerError, Deliveries, PublishError, Publisher, Routing, Subscriber,
     Subscription,
@@ -26,14 +27,15 @@ impl Publisher for KafkaBroker {
 
 #[async_trait]
 impl Subscriber for KafkaBroker {
+    fn group_storage(&self) -> GroupStorage<'_> {
+        GroupStorage::Broker(self)
+    }
+
     async fn subscribe(
         &self,
         subscription: Subscription,
     ) -> Result<Box<dyn Deliveries>, BrokerError> {
-        self.settings.options.check_partition(&subscription)?;
-        let subscription = self.settings.options.extend(subscription);
-        let subscribed = subscribe::subscribe(self, &subscription).await;
-        subscribed.map_err(|error| BrokerError::new("subscribing", error))
+        self.subscribe_as(subscription, None).await
     }
 
     /// Returns `None` until the group has committed an offset.

@@ -11,6 +11,7 @@ use futures_util::future::try_join_all;
 use rdkafka::config::{FromClientConfigAndContext, RDKafkaLogLevel};
 use rdkafka::consumer::{Consumer, StreamConsumer};
 use tokio::runtime::{Builder, Handle};
+use tokio::sync::Notify;
 use tokio::task::spawn_blocking;
 use tokio::time::Instant;
 
@@ -21,6 +22,7 @@ use super::{KafkaBroker, statistics, topology};
 use crate::broker::ack_handle::AckHandle;
 use crate::broker::adapter::UnreadableTopics;
 use crate::broker::cloud_events::{Binding, Decoder};
+use crate::broker::group::InboxLabel;
 use crate::broker::{BoxError, BrokerError, Deliveries, Delivery, Gap, Subscription};
 
 /// How long the shutdown of a runtime waits for a member to leave its group. Otherwise the other
@@ -38,6 +40,7 @@ const MAX_POLL_MILLIS: u32 = 30_000;
 pub(super) async fn subscribe(
     broker: &KafkaBroker,
     subscription: &Subscription,
+    label: Option<InboxLabel>,
 ) -> Result<Box<dyn Deliveries>, BoxError> {
     let options = &broker.settings.options;
     let topics = options.topics.of_all(&subscription.event_types);
@@ -48,7 +51,7 @@ pub(super) async fn subscribe(
     let unreadable = prepare(broker, &own).await?;
     broker.shared.retention.start(&broker.settings, &own);
     // No `await` from here on, so a cancelled call leaves no member in the group.
-    join(broker, subscription, own, unreadable)
+    join(broker, subscription, label, own, unreadable)
 }
 
 /// Creates missing topics. If that is disabled, returns them.
@@ -109,6 +112,7 @@ async fn wait_until_visible(
 fn join(
     broker: &KafkaBroker,
     subscription: &Subscription,
+    label: Option<InboxLabel>,
     own: Vec<String>,
     unreadable: UnreadableTopics,
 ) -> Result<Box<dyn Deliveries>, BoxError> {
@@ -148,6 +152,10 @@ fn join(
         // Detects a deleted topic soon.
         ("topic.metadata.propagation.max.ms", "1000"),
     ]);
+    // Quotas can depend on an id that the user has set.
+    if let Some(label) = label.filter(|_| config.get("client.id").is_none()) {
+        config.set("client.id", label.append_to("outbox"));
+    }
     // `Context::log` needs the entries about topics.
     let debug = config.get("debug").map(|debug| format!("{debug},topic"));
     config.set("debug", debug.as_deref().unwrap_or("topic"));
@@ -235,6 +243,10 @@ impl Deliveries for Reader {
             .connection_error()
             .or_else(|| self.unreadable.problem())
             .or_else(|| self.assignment.problems.lasting())
+    }
+
+    fn rebalances(&self) -> Option<Arc<Notify>> {
+        Some(Arc::clone(&self.assignment.rebalances))
     }
 
     fn take_gaps(&mut self) -> Vec<Gap> {

@@ -97,13 +97,23 @@ impl Connection {
         stream: &str,
         sequence: u64,
     ) -> Result<Option<StoredMessage>, BoxError> {
+        self.next_with_subject(stream, sequence, ">").await
+    }
+
+    /// Like [`next_message`](Self::next_message), among the messages with these subjects.
+    pub(super) async fn next_with_subject<T: DeserializeOwned>(
+        &self,
+        stream: &str,
+        sequence: u64,
+        subjects: &str,
+    ) -> Result<Option<T>, BoxError> {
         #[derive(Deserialize)]
-        struct Answer {
-            message: StoredMessage,
+        struct Answer<T> {
+            message: T,
         }
         let subject = format!("STREAM.MSG.GET.{stream}");
-        let body = json!({ "seq": sequence, "next_by_subj": ">" });
-        let answer = self.request_if_allowed::<Answer>(OptionalApi::GetMessage, &subject, body);
+        let body = json!({ "seq": sequence, "next_by_subj": subjects });
+        let answer = self.request_if_allowed::<Answer<T>>(OptionalApi::GetMessage, &subject, body);
         match answer.await {
             Err(error) if error_code(&error) == Some(ErrorCode::NO_MESSAGE_FOUND) => Ok(None),
             answer => Ok(answer?.map(|answer| answer.message)),

@@ -32,7 +32,7 @@ const PING_INTERVAL: Duration = Duration::from_millis(2500);
 /// The connection settings of the client.
 #[derive(Debug, Clone)]
 pub(super) struct Settings {
-    url: BrokerUrl,
+    pub(super) url: BrokerUrl,
     root_certificate: Option<PathBuf>,
     client_certificate: Option<ClientCertificate>,
     pub(super) credentials_file: Option<PathBuf>,

@@ -20,7 +20,7 @@ use super::gaps::LastReceived;
 use super::names::{ConsumerName, Prefixes};
 use super::position::{Position, Start};
 use crate::broker::BoxError;
-use crate::clock::Clock;
+use crate::broker::group::InboxLabel;
 use crate::lock::lock;
 
 /// At the limit of consumers, the reader of another partition can take a free slot until it has deleted its former
@@ -71,6 +71,7 @@ pub(super) async fn take_over(
     readers: &LastReaders,
     stream: &Stream<Info>,
     prefixes: &Prefixes,
+    label: Option<InboxLabel>,
     config: Config,
 ) -> Result<NewConsumer, BoxError> {
     let state = stream.cached_info();
@@ -93,10 +94,7 @@ pub(super) async fn take_over(
     lock(&last).is_after_loss |= start.is_after_loss;
     let prefix = former.as_ref().map_or(current, |it| &it.prefix).clone();
     let generation = former.as_ref().map_or(0, |it| it.name.generation);
-    let ours = ConsumerName {
-        generation: generation.saturating_add(1),
-        nonce: Clock::system().new_id().simple().to_string(),
-    };
+    let ours = ConsumerName::new(generation.saturating_add(1), label);
     let name = ours.full(&prefix);
     let config = Config {
         durable_name: Some(name.clone()),
@@ -148,6 +146,19 @@ pub(super) async fn take_over(
             stored: start.checkpoint,
         },
     })
+}
+
+/// The sequence number up to which the group has acknowledged all messages. `None` if it has no consumer.
+pub(super) async fn acknowledged_until(
+    stream: &Stream<Info>,
+    prefixes: &Prefixes,
+) -> Result<Option<u64>, BoxError> {
+    let former = match find_former(stream, prefixes, "").await {
+        // Another instance may have replaced the consumer between two requests.
+        Err(_) => find_former(stream, prefixes, "").await?,
+        Ok(former) => former,
+    };
+    Ok(former.map(|former| former.position.acknowledged))
 }
 
 async fn find_former(

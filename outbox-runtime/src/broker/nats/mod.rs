@@ -10,6 +10,7 @@ mod consumer;
 mod creation;
 mod findings;
 mod gaps;
+mod group_inspector;
 mod inspect;
 mod names;
 mod ports;

@@ -2,7 +2,9 @@
 
 use crate::broker::adapter::name_part;
 use crate::broker::cloud_events::derived_id;
+use crate::broker::group::InboxLabel;
 use crate::broker::{BrokerOptions, Topics};
+use crate::clock::Clock;
 use crate::domain::Message;
 
 /// The longest token for an event type or an aggregate id, in bytes.
@@ -24,6 +26,12 @@ pub(super) fn subjects(topics: &Topics, topic: &str) -> String {
 /// The subjects of one partition.
 pub(super) fn subjects_of_partition(topics: &Topics, topic: &str, partition: u16) -> String {
     format!("{}.{partition}.>", topics.full_name(topic, '.'))
+}
+
+/// The subjects of an event type in one partition.
+pub(super) fn subjects_of_type(topics: &Topics, event_type: &str, partition: u16) -> String {
+    let topic = topics.full_name(topics.of(event_type), '.');
+    format!("{topic}.{partition}.{}.>", tokens(event_type))
 }
 
 /// The subject of a message: namespace, topic, partition, event type, aggregate id.
@@ -77,11 +85,21 @@ fn group_names(group: &str) -> [String; 2] {
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct ConsumerName {
     pub(super) generation: u64,
-    /// Distinguishes consumers that were created at the same moment.
+    /// Distinguishes consumers that were created at the same moment. The label of the inbox follows its UUID.
     pub(super) nonce: String,
 }
 
 impl ConsumerName {
+    pub(super) fn new(generation: u64, label: Option<InboxLabel>) -> Self {
+        let mut nonce = Clock::system().new_id().simple().to_string();
+        nonce.extend(label.map(|label| label.to_string()));
+        Self { generation, nonce }
+    }
+
+    pub(super) fn label(&self) -> Option<InboxLabel> {
+        InboxLabel::parse(self.nonce.get(uuid::fmt::Simple::LENGTH..)?)
+    }
+
     /// The prefixes for a partition.
     pub(super) fn prefixes(group: &str, partition: u16) -> Prefixes {
         group_names(group).map(|group| format!("{group}-{partition}-"))

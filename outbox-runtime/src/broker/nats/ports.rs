@@ -6,7 +6,8 @@ use async_trait::async_trait;
 
 use super::batches::Batch;
 use super::inspect::{self, Role};
-use super::{NatsBroker, publish, reader};
+use super::{NatsBroker, publish};
+use crate::broker::group::{GroupInspector, GroupStorage};
 use crate::broker::{
     BrokerCheck, BrokerError, Deliveries, PublishError, Publisher, Routing, Subscriber,
     Subscription, publish_in_lanes,
@@ -42,14 +43,15 @@ impl Subscriber for NatsBroker {
 
     crate::deprecated::sharing!();
 
+    fn group_storage(&self) -> GroupStorage<'_> {
+        GroupStorage::Broker(self)
+    }
+
     async fn subscribe(
         &self,
         subscription: Subscription,
     ) -> Result<Box<dyn Deliveries>, BrokerError> {
-        self.options.check_partition(&subscription)?;
-        let subscription = self.options.extend(subscription);
-        let subscribed = reader::subscribe(self, &subscription).await;
-        subscribed.map_err(|error| BrokerError::new("subscribing", error))
+        self.subscribe_as(subscription, None).await
     }
 
     async fn unread(&self, subscription: &Subscription) -> Result<Option<u64>, BrokerError> {

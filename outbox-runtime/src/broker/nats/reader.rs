@@ -1,3 +1,4 @@
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::future::ready;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -27,6 +28,7 @@ use crate::broker::adapter::{
     Gaps, Redelivery, Source, TopicReader, TopicStream, UnreadableTopics,
 };
 use crate::broker::cloud_events::{Binding, Decoder};
+use crate::broker::group::InboxLabel;
 use crate::broker::raw::{Headers, RawView};
 use crate::broker::{BoxError, BrokerError, Deliveries, Delivery, Gap, Subscription};
 use crate::lock::lock;
@@ -42,7 +44,7 @@ const ACK: &str = "+ACK";
 /// Extends the deadline for the acknowledgement.
 const IN_PROGRESS: &str = "+WPI";
 /// The header of the empty message that the server stores in place of a removed one.
-const DELETE_MARKER: &str = "Nats-Marker-Reason";
+pub(super) const DELETE_MARKER: &str = "Nats-Marker-Reason";
 const DISCONNECTED: &str =
     "the connection to NATS was lost; unacknowledged messages are redelivered";
 
@@ -50,6 +52,7 @@ const DISCONNECTED: &str =
 struct Reader {
     broker: NatsBroker,
     group: String,
+    label: Option<InboxLabel>,
     connection: Arc<Connection>,
     /// Has changed if the connection was lost since the subscription began.
     disconnects: watch::Receiver<u64>,
@@ -100,6 +103,7 @@ impl Deliveries for NatsDeliveries {
 pub(super) async fn subscribe(
     broker: &NatsBroker,
     subscription: &Subscription,
+    label: Option<InboxLabel>,
 ) -> Result<Box<dyn Deliveries>, BoxError> {
     let connection = broker.connected().await?;
     let mut disconnects = connection.disconnects.clone();
@@ -116,6 +120,7 @@ pub(super) async fn subscribe(
     let reader = Arc::new(Reader {
         broker: broker.clone(),
         group: subscription.group.clone(),
+        label,
         connection,
         disconnects,
         decoder: Decoder::new(Binding::NATS, subscription, &broker.options.foreign),
@@ -156,7 +161,7 @@ impl Reader {
             ..Config::default()
         };
         let readers = &self.broker.last_readers;
-        let new = take_over(&connection, readers, &stream, &prefixes, config).await;
+        let new = take_over(&connection, readers, &stream, &prefixes, self.label, config).await;
         let new = new.map_err(|error| connection.errors.explain(error))?;
         // The server sets its own limit here.
         let max_batch = usize::try_from(new.consumer.cached_info().config.max_batch).ok();
@@ -363,15 +368,19 @@ fn view<'a>(
         let name: &str = name.as_ref();
         Some((name.into(), values.first()?.as_str().into()))
     }));
-    let is_content_type = |name: &str| name.eq_ignore_ascii_case("content-type");
-    let content_type = headers.iter().find(|(name, _)| is_content_type(name));
     RawView {
         topic: stream,
         key: Some(message.subject.as_str().into()),
-        content_type: content_type.map(|(_, value)| value.clone()),
+        content_type: content_type(&headers),
         headers,
         body: &message.payload,
         published_at: Some(published.into()),
         is_time_stored: true,
     }
+}
+
+pub(super) fn content_type<'a>(headers: &Headers<'a>) -> Option<Cow<'a, str>> {
+    let is_content_type = |name: &str| name.eq_ignore_ascii_case("content-type");
+    let header = headers.iter().find(|(name, _)| is_content_type(name));
+    header.map(|(_, value)| value.clone())
 }

@@ -12,7 +12,7 @@ use super::info::Info;
 use super::layout::Mode;
 use crate::broker::{BrokerCheck, Subscription};
 
-type Fields = HashMap<String, Option<String>>;
+pub(super) type Fields = HashMap<String, Option<String>>;
 
 pub(super) async fn unread(
     broker: &RedisBroker,
@@ -161,6 +161,6 @@ fn unread_of(groups: &[Fields], name: &str) -> Option<u64> {
     Some(number("lag")? + number("pending")?)
 }
 
-fn field<'a>(fields: &'a Fields, name: &str) -> Option<&'a str> {
+pub(super) fn field<'a>(fields: &'a Fields, name: &str) -> Option<&'a str> {
     fields.get(name)?.as_deref()
 }

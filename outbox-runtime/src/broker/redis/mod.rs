@@ -5,6 +5,7 @@ mod discovery;
 mod entry;
 mod failover;
 mod failure;
+mod group_inspector;
 mod info;
 mod inspect;
 mod layout;

@@ -4,7 +4,8 @@ use std::num::NonZeroU16;
 
 use async_trait::async_trait;
 
-use super::{RedisBroker, inspect, publish, reader};
+use super::{RedisBroker, inspect, publish};
+use crate::broker::group::{GroupInspector, GroupStorage};
 use crate::broker::{
     BrokerCheck, BrokerError, Deliveries, PublishError, Publisher, Routing, Subscriber,
     Subscription,
@@ -34,14 +35,15 @@ impl Subscriber for RedisBroker {
 
     crate::deprecated::sharing!();
 
+    fn group_storage(&self) -> GroupStorage<'_> {
+        GroupStorage::Broker(self)
+    }
+
     async fn subscribe(
         &self,
         subscription: Subscription,
     ) -> Result<Box<dyn Deliveries>, BrokerError> {
-        self.options.check_partition(&subscription)?;
-        let subscription = self.options.extend(subscription);
-        let subscribed = reader::subscribe(self, &subscription).await;
-        subscribed.map_err(|error| BrokerError::new("subscribing", error))
+        self.subscribe_as(subscription, None).await
     }
 
     /// Returns `None` before Redis 7, and after an unread entry was deleted.

@@ -33,13 +33,13 @@ if consumers.err then
   end
   return consumers
 end
-local is_reader = false
+local idle
 for _, consumer in ipairs(consumers) do
-  for i = 1, #consumer, 2 do
-    is_reader = is_reader or (consumer[i] == 'name' and consumer[i + 1] == ARGV[2])
+  if field(consumer, 'name') == ARGV[2] then
+    idle = field(consumer, 'idle')
   end
 end
-if not is_reader then
+if not idle then
   return redis.error_reply('FENCED another reader took over')
 end
 
@@ -47,6 +47,11 @@ local read_to = ARGV[4] == '>' and position()
 local read = redis.pcall(
   'XREADGROUP', 'GROUP', ARGV[1], ARGV[2], 'COUNT', ARGV[3], 'STREAMS', KEYS[1], ARGV[4])
 if not read then
+  -- The idle time shows other databases that the reader is active. Before Redis 7.2, a request for new entries only
+  -- resets it if there are some.
+  if idle > 1000 then
+    redis.pcall('XREADGROUP', 'GROUP', ARGV[1], ARGV[2], 'COUNT', '1', 'STREAMS', KEYS[1], '18446744073709551615-0')
+  end
   return {0, {}}
 end
 if read.err then

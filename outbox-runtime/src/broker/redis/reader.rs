@@ -20,6 +20,7 @@ use crate::broker::adapter::{
     Gaps, Redelivery, Source, TopicReader, TopicStream, UnreadableTopics,
 };
 use crate::broker::cloud_events::{Binding, Decoder};
+use crate::broker::group::InboxLabel;
 use crate::broker::{BoxError, Deliveries, Delivery, Gap, Subscription};
 use crate::clock::Clock;
 use crate::lock::lock;
@@ -29,7 +30,7 @@ const BATCH: u16 = 64;
 
 /// How long the server waits for new entries. After that, the reader reads in any case, which
 /// detects a deleted group or another reader.
-const MAX_WAIT: Duration = Duration::from_secs(3);
+pub(super) const MAX_WAIT: Duration = Duration::from_secs(3);
 
 /// Requests entries that the group has not read.
 const NEW: &str = ">";
@@ -85,14 +86,16 @@ struct OpenStream {
 pub(super) async fn subscribe(
     broker: &RedisBroker,
     subscription: &Subscription,
+    label: Option<InboxLabel>,
 ) -> Result<Box<dyn Deliveries>, Failure> {
     let is_cluster = broker.consuming.layout().await?.mode == Mode::Cluster;
     let mut topics = TopicReader::new(());
     let (deliveries, mut delivered) = mpsc::channel(BATCH.into());
     let (opened, streams) = mpsc::unbounded_channel();
+    let name = format!("outbox-{}", Clock::system().new_id());
     let reader = Arc::new(Reader {
         broker: broker.clone(),
-        name: format!("outbox-{}", Clock::system().new_id()),
+        name: label.map(|label| label.append_to(&name)).unwrap_or(name),
         group: subscription.group.clone(),
         room: Arc::new(Semaphore::new(broker.options.prefetch)),
         decoder: Decoder::new(Binding::REDIS, subscription, &broker.options.foreign),
@@ -117,17 +120,7 @@ impl Reader {
     /// Becomes the only reader of a stream, which [`run`](Self::run) then reads with the others.
     async fn open(self: Arc<Self>, source: Source) -> Result<TopicStream, Failure> {
         let options = &self.broker.options;
-        let (key, group) = match source.partition {
-            Some(partition) => (
-                self.broker.stream(&source.topic, partition),
-                self.group.clone(),
-            ),
-            // Services of several namespaces may read a foreign stream.
-            None => {
-                let group = format!("{}.{}", options.topics.namespace(), self.group);
-                (source.topic.clone(), group)
-            }
-        };
+        let (key, group) = self.broker.names_of(&self.group, &source);
         let may_create = match options.declare {
             false => "",
             true if source.is_foreign() => "group",

@@ -14,6 +14,9 @@ pub(super) static TAKE_OVER: LazyLock<Script> =
     LazyLock::new(|| script(include_str!("take_over.lua")));
 /// Reads entries, if no other reader has taken over.
 pub(super) static READ: LazyLock<Script> = LazyLock::new(|| script(include_str!("read.lua")));
+/// Finds out which entries a group has acknowledged.
+pub(super) static POSITION: LazyLock<Script> =
+    LazyLock::new(|| script(include_str!("position.lua")));
 
 fn script(code: &str) -> Script {
     Script::new(&[include_str!("common.lua"), code].concat())

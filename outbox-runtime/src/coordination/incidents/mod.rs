@@ -171,10 +171,15 @@ impl<DB: Backend> Outbox<DB> {
         kind: IncidentKind,
         seen: &str,
     ) -> Result<(), Error> {
+        self.store_last_seen_of(kind.as_str(), seen).await
+    }
+
+    /// Like [`store_last_seen`](Self::store_last_seen), for any row.
+    pub(crate) async fn store_last_seen_of(&self, kind: &str, seen: &str) -> Result<(), Error> {
         let mut writing = self.write_connection().await?;
         self.inner
             .store
-            .store_last_seen(writing.connection(), kind.as_str(), seen)
+            .store_last_seen(writing.connection(), kind, seen)
             .await
             .map_err(Error::database(STORING))?;
         writing.finish().await

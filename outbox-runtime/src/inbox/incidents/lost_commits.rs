@@ -1,8 +1,8 @@
 //! Notices that the database has lost commits of handlers, whose messages the broker does not deliver again.
 //!
 //! A database loses its newest commits. So the consumer remembers the last commit of each short period, and checks
-//! that these are still there. For the time in which no instance ran, only the database's identity shows a restore or a
-//! failover, but not whether it lost anything.
+//! that these are still there. `ack_check.rs` covers the time in which no instance ran. If the database's identity has
+//! changed in that time, the incident opens unless it is certain that nothing was lost.
 
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -10,6 +10,9 @@ use std::time::Duration;
 use tokio::time::{Instant, timeout};
 use tracing::debug;
 
+use super::{AckCheck, ReplayTracker};
+use crate::broker::Subscriber;
+use crate::broker::group::GroupStorage;
 use crate::coordination::incidents::IncidentKind;
 use crate::domain::Message;
 use crate::error::error_text;
@@ -24,6 +27,8 @@ const PERIOD: Duration = Duration::from_millis(100);
 const MAX_UNCHECKED: usize = 256;
 /// Without new commits, only one in this many rounds has a check.
 const IDLE_ROUNDS: u32 = 6;
+/// The longest time for the check at a shutdown.
+const LAST_CHECK: Duration = Duration::from_secs(2);
 
 const CHECKING: &str = "checking the commits of handlers";
 const KIND: IncidentKind = IncidentKind::LostCommits;
@@ -71,6 +76,11 @@ impl RecentCommits {
 pub(crate) struct CommitCheckTask<DB: Backend> {
     context: Arc<Context<DB>>,
     recent: Arc<RecentCommits>,
+    subscriber: Arc<dyn Subscriber>,
+    acks: Arc<AckCheck<DB>>,
+    marks: Arc<ReplayTracker>,
+    /// Whether the identity has changed while this instance was stopped, and a loss is neither ruled out nor reported.
+    is_in_doubt: bool,
     /// The commits for the next check. The newest handled message stays, for a restore while the service is idle.
     commits: Vec<RecentCommit>,
     /// How many of `commits` are from the last successful check.
@@ -85,10 +95,20 @@ pub(crate) struct CommitCheckTask<DB: Backend> {
 }
 
 impl<DB: Backend> CommitCheckTask<DB> {
-    pub(crate) fn new(context: &Arc<Context<DB>>, recent: Arc<RecentCommits>) -> Self {
+    pub(crate) fn new(
+        context: &Arc<Context<DB>>,
+        recent: Arc<RecentCommits>,
+        subscriber: &Arc<dyn Subscriber>,
+        acks: &Arc<AckCheck<DB>>,
+        marks: &Arc<ReplayTracker>,
+    ) -> Self {
         Self {
             context: Arc::clone(context),
             recent,
+            subscriber: Arc::clone(subscriber),
+            acks: Arc::clone(acks),
+            marks: Arc::clone(marks),
+            is_in_doubt: false,
             commits: Vec::new(),
             kept: 0,
             parked: None,
@@ -98,28 +118,79 @@ impl<DB: Backend> CommitCheckTask<DB> {
         }
     }
 
+    /// The first check after all instances have stopped gracefully, in which the broker can rule out a loss. It must
+    /// end before the lease begins, because other instances can't distinguish that lease from the one of a crash.
+    pub(crate) async fn start(&mut self) {
+        let context = Arc::clone(&self.context);
+        if matches!(self.subscriber.group_storage(), GroupStorage::Broker(_)) {
+            let checked = timeout(context.options.broker_timeout, self.try_check(true));
+            context.stop.run_until_cancelled(checked).await;
+        }
+    }
+
     /// Checks the commits at intervals, until the consumer stops.
-    pub(crate) async fn run(mut self) {
+    pub(crate) async fn run(&mut self) {
         let context = Arc::clone(&self.context);
         let mut signals = context.outbox.inner.signals.subscribe(Signal::Consumers);
         let watch = async {
             loop {
-                if let Err(error) = context.outbox.unless_lost(CHECKING, self.check()).await {
-                    // The health has the failures of the lease's statements.
-                    debug!(reason = error_text::of_error(&error), "{CHECKING} failed");
-                    self.idle_rounds = 0;
-                }
-                let interval = context.options.lease / 3;
-                match self.is_open {
-                    true => drop(timeout(interval, signals.changed()).await),
-                    false => tokio::time::sleep(interval).await,
+                self.try_check(false).await;
+                tokio::select! {
+                    () = tokio::time::sleep(context.options.lease / 3) => {}
+                    Ok(()) = signals.changed(), if self.is_open => {}
+                    () = self.acks.opened.notified() => self.is_open = true,
                 }
             }
         };
         context.stop.run_until_cancelled(watch).await;
     }
 
-    async fn check(&mut self) -> Result<(), Error> {
+    /// The last check, within `limit`. The next start trusts the stored marks, which can have passed lost commits.
+    pub(crate) async fn finish(&mut self, limit: Duration) {
+        let has_marks = matches!(self.subscriber.group_storage(), GroupStorage::Broker(_));
+        if self.identity.is_some() && (has_marks || self.is_in_doubt) {
+            self.idle_rounds = 0;
+            let _ = timeout(limit.min(LAST_CHECK), self.try_check(false)).await;
+        }
+    }
+
+    async fn try_check(&mut self, trusts_marks: bool) {
+        let outbox = self.context.outbox.clone();
+        if let Err(error) = outbox
+            .unless_lost(CHECKING, Box::pin(self.check(trusts_marks)))
+            .await
+        {
+            // The health has the failures of the lease's statements.
+            debug!(reason = error_text::of_error(&error), "{CHECKING} failed");
+            self.idle_rounds = 0;
+        }
+    }
+
+    /// Whether the broker proves that the database knows all acknowledged messages.
+    async fn knows_all_acks(&self) -> bool {
+        let GroupStorage::Broker(broker) = self.subscriber.group_storage() else {
+            return false;
+        };
+        let partitions = match self.subscriber.leased_partitions() {
+            Some(all) => (0..all.get()).map(Some).collect(),
+            None => vec![None],
+        };
+        self.acks.knows_all(broker, partitions).await
+    }
+
+    /// Whether a doubt is a possible loss. It is none while all messages come from relays of this database, because a
+    /// restore takes their positions back with the inbox. The relay of another database can start later.
+    fn must_report_doubt(&self) -> bool {
+        self.is_in_doubt
+            && match self.subscriber.group_storage() {
+                GroupStorage::InProcess(broker) => {
+                    broker.has_other_source_than(DB::address(self.context.outbox.pool()))
+                }
+                GroupStorage::Broker(_) | GroupStorage::Unknown => true,
+            }
+    }
+
+    async fn check(&mut self, trusts_marks: bool) -> Result<(), Error> {
         let (outbox, health) = (&self.context.outbox, &self.context.health);
         let known = self.commits.len();
         if known < MAX_UNCHECKED {
@@ -127,7 +198,8 @@ impl<DB: Backend> CommitCheckTask<DB> {
             self.commits
                 .extend(new.into_iter().map(|(_, commit)| commit));
         }
-        if self.commits.len() == known && !self.is_open && self.idle_rounds > 0 {
+        let is_idle = self.commits.len() == known && !self.is_open && !self.must_report_doubt();
+        if is_idle && self.idle_rounds > 0 {
             self.idle_rounds -= 1;
             return Ok(());
         }
@@ -142,11 +214,14 @@ impl<DB: Backend> CommitCheckTask<DB> {
         }
         drop(connection);
         let is_replaced = !row.last_seen.is_empty() && row.last_seen != identity;
+        if is_replaced && self.identity.is_none() {
+            self.is_in_doubt = !(trusts_marks && self.knows_all_acks().await);
+        }
         let detail = match missing {
             1.. => Some(
                 "the database has lost commits of handlers, so acknowledged messages have no effect",
             ),
-            _ if is_replaced && self.identity.is_none() => Some(
+            _ if self.must_report_doubt() => Some(
                 "the database was restored or replaced while this instance was stopped, so acknowledged messages \
                  may have no effect",
             ),
@@ -155,7 +230,10 @@ impl<DB: Backend> CommitCheckTask<DB> {
         if let Some(detail) = detail {
             outbox.open_incident(KIND, detail).await?;
             self.commits.clear();
-            self.parked = None;
+            (self.parked, self.is_in_doubt) = (None, false);
+            if missing > 0 {
+                self.marks.store_again();
+            }
         }
         if row.last_seen != identity {
             outbox.store_last_seen(KIND, &identity).await?;

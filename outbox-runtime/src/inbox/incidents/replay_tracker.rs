@@ -31,6 +31,24 @@ pub(super) fn replay_of(metadata: &Metadata) -> Option<(Replay<'_>, i64)> {
     Some((Replay(id), published_at.parse().ok()?))
 }
 
+/// Whether the inbox has received messages from a broker that stores them.
+pub(crate) fn has_progress(rows: &[IncidentRow]) -> bool {
+    rows.iter().any(|row| row.kind.starts_with(ROW))
+}
+
+/// The streams of a partition, each with the offset up to which this inbox has acknowledged it.
+pub(super) fn stored_offsets(
+    rows: &[IncidentRow],
+    partition: Option<u16>,
+) -> impl Iterator<Item = (&str, u64)> {
+    let suffix = partition.map(|it| format!("/{it}")).unwrap_or_default();
+    rows.iter().filter_map(move |row| {
+        let stream = row.kind.strip_prefix(ROW)?.strip_suffix(&suffix)?;
+        let stored: StoredProgress = serde_json::from_str(&row.last_seen).ok()?;
+        Some((stream, stored.acknowledged?.offset?))
+    })
+}
+
 /// The progress in all streams.
 #[derive(Default)]
 pub(crate) struct ReplayTracker {
@@ -133,6 +151,13 @@ impl ReplayTracker {
             (progress != stream.stored).then(|| (Arc::clone(row), progress))
         });
         changes.collect()
+    }
+
+    /// Forgets what the database has, after it has lost commits. Otherwise, the next start would report them again.
+    pub(super) fn store_again(&self) {
+        for stream in lock(&self.state).streams.values_mut() {
+            stream.stored = StoredProgress::default();
+        }
     }
 
     /// Records that the database has these [`changes`](Self::changes).

@@ -49,7 +49,7 @@ struct LastReplay {
 /// What outlasts a restart.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct StoredProgress {
-    acknowledged: Option<Mark>,
+    pub(super) acknowledged: Option<Mark>,
     replay: Option<LastReplay>,
 }
 

@@ -5,12 +5,15 @@
 //! 2. `lease.rs` renews the lease of the instance. If the broker does not assign partitions, it also claims some
 //!    (`partitions.rs`).
 //! 3. While the lease is valid, `event_filter.rs` has the event types to subscribe to.
-//! 4. Only then does `reader.rs` receive messages, within the prefetch limit, and pass them to the pipeline.
+//! 4. `opener.rs` subscribes, unless the group belongs to another database (`ownership.rs`).
+//! 5. Only then does `reader.rs` receive messages, within the prefetch limit, and pass them to the pipeline.
 
 mod announcement;
 mod event_filter;
 mod lag;
 mod lease;
+mod opener;
+mod ownership;
 mod partitions;
 mod reader;
 mod registration;

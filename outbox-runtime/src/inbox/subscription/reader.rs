@@ -12,11 +12,12 @@ use tracing::warn;
 
 use super::event_filter::{EventFilter, FilterObserver};
 use super::lag::{ReaderLag, SubscriptionLag};
+use super::opener::Opener;
 use crate::broker::{BrokerError, Deliveries, Delivery, Subscriber, Subscription};
 use crate::error::error_text;
 use crate::health::{HealthHandle, Milestone};
 use crate::inbox::context::Context;
-use crate::inbox::incidents::{LostMessages, ReplayTracker};
+use crate::inbox::incidents::{AckCheck, LostMessages, ReplayTracker};
 use crate::inbox::limits::PrefetchLimit;
 use crate::inbox::pipeline::Pipeline;
 use crate::store::Backend;
@@ -42,6 +43,7 @@ pub(crate) struct Subscriptions<DB: Backend> {
     pub(crate) subscriber: Arc<dyn Subscriber>,
     pub(crate) filter: EventFilter,
     pub(crate) lag: SubscriptionLag,
+    opener: Opener<DB>,
     prefetch: PrefetchLimit,
     replays: Arc<ReplayTracker>,
     lost: LostMessages,
@@ -54,6 +56,7 @@ impl<DB: Backend> Subscriptions<DB> {
         subscriber: &Arc<dyn Subscriber>,
         pipeline: &Arc<Pipeline<DB>>,
         replays: &Arc<ReplayTracker>,
+        acks: Arc<AckCheck<DB>>,
         lag: &SubscriptionLag,
     ) -> Self {
         let options = &context.options;
@@ -62,6 +65,7 @@ impl<DB: Backend> Subscriptions<DB> {
             subscriber: Arc::clone(subscriber),
             filter: EventFilter::new(),
             lag: lag.clone(),
+            opener: Opener::new(context, subscriber, acks),
             prefetch: PrefetchLimit::new(options.prefetch, options.prefetch_bytes),
             replays: Arc::clone(replays),
             lost: LostMessages::new(context.health.clone(), context.outbox.metrics().clone()),
@@ -220,37 +224,38 @@ impl<DB: Backend> SubscriptionReader<'_, DB> {
             event_types,
             partition: self.partition,
         };
+        let opener = &self.shared.opener;
         let subscribed = tokio::select! {
             biased;
             ended = &mut interrupted => return (ended, None),
-            subscribed = self.subscribe(subscription.clone()) => subscribed,
+            subscribed = Box::pin(opener.open(&subscription)) => subscribed,
         };
         former.clear();
-        let mut deliveries = match subscribed {
-            Ok(deliveries) => deliveries,
+        let (mut deliveries, is_shared) = match subscribed {
+            Ok(opened) => opened,
             Err(reason) => return (Ended::Failed(reason), None),
         };
         self.lag.reset();
+        let rebalances = deliveries.rebalances();
+        let receiving = async {
+            if let Err(reason) = Box::pin(opener.check(&subscription, is_shared)).await {
+                return reason;
+            }
+            tokio::select! {
+                biased;
+                reason = opener.watch(&subscription, rebalances) => reason,
+                reason = self.receive(deliveries.as_mut(), part, failures) => reason,
+            }
+        };
         let ended = tokio::select! {
             biased;
             ended = &mut interrupted => ended,
-            reason = self.receive(deliveries.as_mut(), part, failures) => Ended::Failed(reason),
+            reason = receiving => Ended::Failed(reason),
             never = self.confirm_silence(&subscription) => match never {},
         };
         self.lag.reset();
         self.shared.lost.report(deliveries.take_gaps());
         (ended, Some(deliveries))
-    }
-
-    async fn subscribe(&self, subscription: Subscription) -> Result<Box<dyn Deliveries>, String> {
-        let limit = self.context.options.broker_timeout;
-        let subscribing = self.shared.subscriber.subscribe(subscription);
-        match timeout(limit, subscribing).await {
-            Ok(subscribed) => subscribed.map_err(|error| error_text::of_error(&error)),
-            Err(_) => Err(format!(
-                "the broker did not answer the subscription within {limit:?}"
-            )),
-        }
     }
 
     /// Receives messages until the subscription fails. Returns the reason. If it is dropped, the message that it has

@@ -19,6 +19,13 @@ pub(super) fn require<'q>(
 }
 
 impl HistoryStore for Postgres {
+    fn address(pool: &sqlx::Pool<Self>) -> String {
+        let options = pool.connect_options();
+        let server = (options.get_host(), options.get_socket(), options.get_port());
+        let database = options.get_database().unwrap_or(options.get_username());
+        format!("{server:?}/{database}")
+    }
+
     async fn unsafe_settings(
         connection: &mut PgConnection,
         store: &Store<Self>,

@@ -25,6 +25,10 @@ pub(super) async fn require(
 }
 
 impl HistoryStore for Sqlite {
+    fn address(pool: &sqlx::Pool<Self>) -> String {
+        pool.connect_options().get_filename().display().to_string()
+    }
+
     /// Every connection sees all rows, and a new id is higher than all others.
     async fn unsafe_settings(
         _: &mut SqliteConnection,

@@ -1,6 +1,8 @@
 //! Handlers behind a real broker: what has an effect, how often, and what is kept.
 
 mod connections;
+#[cfg(any(feature = "kafka", feature = "nats", feature = "redis"))]
+pub mod inboxes;
 mod releases;
 mod replays;
 mod topics;

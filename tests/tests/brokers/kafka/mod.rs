@@ -14,3 +14,4 @@ mod wire;
 
 outbox_tests::broker_suite!(outbox_tests::brokers::Kafka);
 crate::handling::handling_suite!(outbox_tests::brokers::Kafka);
+crate::handling::inboxes::inboxes_suite!(outbox_tests::brokers::Kafka, outbox_tests::sqlite);

@@ -15,3 +15,4 @@ mod support;
 
 outbox_tests::broker_suite!(outbox_tests::brokers::Nats);
 crate::handling::handling_suite!(outbox_tests::brokers::Nats);
+crate::handling::inboxes::inboxes_suite!(outbox_tests::brokers::Nats, outbox_tests::postgres);

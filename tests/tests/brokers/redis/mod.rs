@@ -14,3 +14,4 @@ mod support;
 
 outbox_tests::broker_suite!(outbox_tests::brokers::Redis);
 crate::handling::handling_suite!(outbox_tests::brokers::Redis);
+crate::handling::inboxes::inboxes_suite!(outbox_tests::brokers::Redis, outbox_tests::sqlite);

@@ -135,7 +135,7 @@ impl<DB: Backend> App<DB> {
     #[must_use]
     pub fn subscriber(mut self, subscriber: impl Subscriber + 'static) -> Self {
         self.starting = subscriber
-            .group_storage()
+            .__group_storage()
             .in_process()
             .map(InProcessBroker::expect_app);
         self.subscriber = Some(Arc::new(subscriber));

@@ -55,7 +55,7 @@ pub trait Publisher: Send + Sync {
 
     /// Not public API.
     #[doc(hidden)]
-    fn in_process_destination(&self) -> Option<&super::InProcessBroker> {
+    fn __in_process_destination(&self) -> Option<&super::InProcessBroker> {
         None
     }
 
@@ -86,8 +86,8 @@ impl<P: Publisher + ?Sized> Publisher for Arc<P> {
         (**self).routing()
     }
 
-    fn in_process_destination(&self) -> Option<&super::InProcessBroker> {
-        (**self).in_process_destination()
+    fn __in_process_destination(&self) -> Option<&super::InProcessBroker> {
+        (**self).__in_process_destination()
     }
 
     async fn check_destination(&self) -> Result<BrokerCheck, BrokerError> {

@@ -80,7 +80,7 @@ pub trait Subscriber: Send + Sync {
 
     /// Where the positions of groups are stored. It is not public API.
     #[doc(hidden)]
-    fn group_storage(&self) -> GroupStorage<'_> {
+    fn __group_storage(&self) -> GroupStorage<'_> {
         GroupStorage::Unknown
     }
 
@@ -188,7 +188,7 @@ pub trait Deliveries: Send {
 
     /// Notified when the broker has assigned partitions, because a member has joined or left. It is not public API.
     #[doc(hidden)]
-    fn rebalances(&self) -> Option<Arc<Notify>> {
+    fn __rebalances(&self) -> Option<Arc<Notify>> {
         None
     }
 }
@@ -214,8 +214,8 @@ impl<S: Subscriber + ?Sized> Subscriber for Arc<S> {
         (**self).has_delivery_limit()
     }
 
-    fn group_storage(&self) -> GroupStorage<'_> {
-        (**self).group_storage()
+    fn __group_storage(&self) -> GroupStorage<'_> {
+        (**self).__group_storage()
     }
 
     crate::deprecated::sharing!();

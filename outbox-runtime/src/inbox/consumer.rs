@@ -201,7 +201,7 @@ impl<DB: Backend> Consumer<DB> {
         let Some((handlers, list)) = self.register(&handlers, &stop).await? else {
             return Ok(());
         };
-        if let Some(broker) = self.subscriber.group_storage().in_process() {
+        if let Some(broker) = self.subscriber.__group_storage().in_process() {
             broker.add_inbox(group);
         }
         let context = self.context(handlers, &list, stop);

@@ -196,8 +196,8 @@ pub struct Relay<DB: Backend> {
 impl<DB: Backend> Relay<DB> {
     /// Creates a relay with default options.
     pub fn new(outbox: Outbox<DB>, publisher: impl Publisher + 'static) -> Self {
-        if let Some(broker) = publisher.in_process_destination() {
-            broker.add_database(DB::address(outbox.pool()));
+        if let Some(broker) = publisher.__in_process_destination() {
+            broker.add_source(outbox.location());
         }
         Self {
             counters: Counters::new(outbox.metrics().clone()),
@@ -284,7 +284,7 @@ impl<DB: Backend> Relay<DB> {
         };
         #[cfg(feature = "postgres-wal")]
         let _follower = wal::start(&context);
-        let broker = self.publisher.in_process_destination();
+        let broker = self.publisher.__in_process_destination();
         let subscribers = broker.map(|one| Subscribers::new(&context, one, self.serves_own_inbox));
         let engine = Engine::new(
             context,

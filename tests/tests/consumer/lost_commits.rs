@@ -222,3 +222,23 @@ async fn in_one_process_a_restore_is_reported_only_beside_another_database() {
     eventually!(incidents(&fixture).await == [IncidentKind::LostCommits]);
     running.stop().await.unwrap();
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL"]
+async fn in_one_process_a_restore_of_one_module_is_reported_but_no_move_of_all() {
+    let (fixture, broker) = (outbox_tests::postgres().await, InProcessBroker::new());
+    let producer = Outbox::builder("shop", fixture.pool.clone()).prefix("shop_");
+    let _relay = Relay::new(producer.build().unwrap(), broker.clone());
+    let identity = "SELECT last_seen FROM outbox_incident WHERE kind = 'lost_commits'";
+    let promoted =
+        "UPDATE outbox_incident SET last_seen = last_seen || '0' WHERE kind = 'lost_commits'";
+    let moved = "UPDATE outbox_incident SET last_seen = 'other'";
+    for (change, open) in [("SELECT 1", 0), (promoted, 0), (moved, 0), (RESTORE, 1)] {
+        fixture.run_sql(change).await;
+        let before = fixture.texts(identity).await;
+        let running = Running::start(consumer(&fixture, &broker, &Script::default(), &[CREDIT]));
+        eventually!(fixture.texts(identity).await != before);
+        running.stop().await.unwrap();
+        assert_eq!(incidents(&fixture).await.len(), open, "{change}");
+    }
+}

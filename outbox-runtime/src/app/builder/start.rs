@@ -143,7 +143,7 @@ impl<DB: Backend> App<DB> {
         let broker = self
             .publisher
             .as_ref()
-            .and_then(Publisher::in_process_destination);
+            .and_then(Publisher::__in_process_destination);
         if let Some(broker) = broker.filter(|_| !self.reads_other_broker()) {
             broker.expect_elsewhere(group);
         }
@@ -155,7 +155,7 @@ impl<DB: Backend> App<DB> {
     /// Whether the consumers have a broker that is not in this process.
     fn reads_other_broker(&self) -> bool {
         let subscriber = self.subscriber.as_ref();
-        subscriber.is_some_and(|one| one.group_storage().in_process().is_none())
+        subscriber.is_some_and(|one| one.__group_storage().in_process().is_none())
     }
 
     async fn check(

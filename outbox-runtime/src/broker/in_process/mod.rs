@@ -65,8 +65,8 @@ pub struct InProcessBroker {
 struct Shared {
     groups: Mutex<Groups>,
     unconfirmed: Mutex<Unconfirmed>,
-    /// The addresses of the databases whose relays publish here.
-    databases: Mutex<BTreeSet<String>>,
+    /// The outboxes whose relays publish here: the address of the database, and the table.
+    sources: Mutex<BTreeSet<(String, String)>>,
     /// Signals that a member has joined, or that a group was removed.
     changes: AssertUnwindSafe<watch::Sender<()>>,
 }
@@ -119,13 +119,12 @@ impl InProcessBroker {
         self.change(|groups| groups.elsewhere.extend([group.to_owned()]));
     }
 
-    pub(crate) fn add_database(&self, address: String) {
-        lock(&self.shared.databases).insert(address);
+    pub(crate) fn add_source(&self, source: (String, String)) {
+        lock(&self.shared.sources).insert(source);
     }
 
-    /// `false` if there are relays, and all read the database with this address.
-    pub(crate) fn has_other_source_than(&self, address: String) -> bool {
-        *lock(&self.shared.databases) != [address].into()
+    pub(crate) fn sources(&self) -> BTreeSet<(String, String)> {
+        lock(&self.shared.sources).clone()
     }
 
     pub(crate) fn expect_app(&self) -> StartingApp {
@@ -173,7 +172,7 @@ impl Subscriber for InProcessBroker {
         }))
     }
 
-    fn group_storage(&self) -> GroupStorage<'_> {
+    fn __group_storage(&self) -> GroupStorage<'_> {
         GroupStorage::InProcess(self)
     }
 }

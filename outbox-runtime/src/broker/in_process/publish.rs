@@ -50,7 +50,7 @@ impl Publisher for InProcessBroker {
         self.publish_to(messages, None).await
     }
 
-    fn in_process_destination(&self) -> Option<&Self> {
+    fn __in_process_destination(&self) -> Option<&Self> {
         Some(self)
     }
 }

@@ -27,7 +27,7 @@ impl Publisher for KafkaBroker {
 
 #[async_trait]
 impl Subscriber for KafkaBroker {
-    fn group_storage(&self) -> GroupStorage<'_> {
+    fn __group_storage(&self) -> GroupStorage<'_> {
         GroupStorage::Broker(self)
     }
 

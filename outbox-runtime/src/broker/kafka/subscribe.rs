@@ -245,7 +245,7 @@ impl Deliveries for Reader {
             .or_else(|| self.assignment.problems.lasting())
     }
 
-    fn rebalances(&self) -> Option<Arc<Notify>> {
+    fn __rebalances(&self) -> Option<Arc<Notify>> {
         Some(Arc::clone(&self.assignment.rebalances))
     }
 

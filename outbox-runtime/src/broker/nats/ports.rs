@@ -43,7 +43,7 @@ impl Subscriber for NatsBroker {
 
     crate::deprecated::sharing!();
 
-    fn group_storage(&self) -> GroupStorage<'_> {
+    fn __group_storage(&self) -> GroupStorage<'_> {
         GroupStorage::Broker(self)
     }
 

@@ -35,7 +35,7 @@ impl Subscriber for RedisBroker {
 
     crate::deprecated::sharing!();
 
-    fn group_storage(&self) -> GroupStorage<'_> {
+    fn __group_storage(&self) -> GroupStorage<'_> {
         GroupStorage::Broker(self)
     }
 

@@ -185,6 +185,14 @@ impl<DB: Backend> Outbox<DB> {
         writing.finish().await
     }
 
+    /// The address of the database, and the outbox table in it.
+    pub(crate) fn location(&self) -> (String, String) {
+        (
+            DB::address(self.pool()),
+            self.names().qualified("outbox_message"),
+        )
+    }
+
     pub(crate) fn describe_incident(&self, kind: IncidentKind, detail: &str) -> String {
         format!("{detail}; {}", kind.remedy(self.service()))
     }

@@ -31,6 +31,8 @@ const IDLE_ROUNDS: u32 = 6;
 const LAST_CHECK: Duration = Duration::from_secs(2);
 
 const CHECKING: &str = "checking the commits of handlers";
+/// The `kind` of the row in `outbox_incident` that has the address of the database.
+const ADDRESS_ROW: &str = "address";
 const KIND: IncidentKind = IncidentKind::LostCommits;
 
 /// The commits that wait for a check, each with the beginning of its period.
@@ -81,6 +83,8 @@ pub(crate) struct CommitCheckTask<DB: Backend> {
     marks: Arc<ReplayTracker>,
     /// Whether the identity has changed while this instance was stopped, and a loss is neither ruled out nor reported.
     is_in_doubt: bool,
+    /// Whether that change was a promotion or a move, which includes the tables of other modules.
+    is_whole_database: bool,
     /// The commits for the next check. The newest handled message stays, for a restore while the service is idle.
     commits: Vec<RecentCommit>,
     /// How many of `commits` are from the last successful check.
@@ -109,6 +113,7 @@ impl<DB: Backend> CommitCheckTask<DB> {
             acks: Arc::clone(acks),
             marks: Arc::clone(marks),
             is_in_doubt: false,
+            is_whole_database: false,
             commits: Vec::new(),
             kept: 0,
             parked: None,
@@ -122,7 +127,7 @@ impl<DB: Backend> CommitCheckTask<DB> {
     /// end before the lease begins, because other instances can't distinguish that lease from the one of a crash.
     pub(crate) async fn start(&mut self) {
         let context = Arc::clone(&self.context);
-        if matches!(self.subscriber.group_storage(), GroupStorage::Broker(_)) {
+        if matches!(self.subscriber.__group_storage(), GroupStorage::Broker(_)) {
             let checked = timeout(context.options.broker_timeout, self.try_check(true));
             context.stop.run_until_cancelled(checked).await;
         }
@@ -147,7 +152,7 @@ impl<DB: Backend> CommitCheckTask<DB> {
 
     /// The last check, within `limit`. The next start trusts the stored marks, which can have passed lost commits.
     pub(crate) async fn finish(&mut self, limit: Duration) {
-        let has_marks = matches!(self.subscriber.group_storage(), GroupStorage::Broker(_));
+        let has_marks = matches!(self.subscriber.__group_storage(), GroupStorage::Broker(_));
         if self.identity.is_some() && (has_marks || self.is_in_doubt) {
             self.idle_rounds = 0;
             let _ = timeout(limit.min(LAST_CHECK), self.try_check(false)).await;
@@ -168,7 +173,7 @@ impl<DB: Backend> CommitCheckTask<DB> {
 
     /// Whether the broker proves that the database knows all acknowledged messages.
     async fn knows_all_acks(&self) -> bool {
-        let GroupStorage::Broker(broker) = self.subscriber.group_storage() else {
+        let GroupStorage::Broker(broker) = self.subscriber.__group_storage() else {
             return false;
         };
         let partitions = match self.subscriber.leased_partitions() {
@@ -178,16 +183,36 @@ impl<DB: Backend> CommitCheckTask<DB> {
         self.acks.knows_all(broker, partitions).await
     }
 
-    /// Whether a doubt is a possible loss. It is none while all messages come from relays of this database, because a
-    /// restore takes their positions back with the inbox. The relay of another database can start later.
+    /// Whether a doubt is a possible loss. It is none while all messages come from outboxes whose positions have
+    /// gone back together with the inbox. The relay of another one can start later.
     fn must_report_doubt(&self) -> bool {
         self.is_in_doubt
-            && match self.subscriber.group_storage() {
+            && match self.subscriber.__group_storage() {
                 GroupStorage::InProcess(broker) => {
-                    broker.has_other_source_than(DB::address(self.context.outbox.pool()))
+                    let (own, all) = (self.context.outbox.location(), broker.sources());
+                    let is_included = |one: &(String, String)| {
+                        *one == own || self.is_whole_database && one.0 == own.0
+                    };
+                    all.is_empty() || !all.iter().all(is_included)
                 }
                 GroupStorage::Broker(_) | GroupStorage::Unknown => true,
             }
+    }
+
+    /// Stores the address of the database, and returns whether it had another one.
+    async fn has_moved(&self) -> Result<bool, Error> {
+        let (outbox, store) = (&self.context.outbox, self.context.store());
+        let rows = store.read_incidents(&mut *outbox.connection().await?).await;
+        let mut rows = rows.map_err(Error::database(CHECKING))?.into_iter();
+        let before = rows
+            .find(|row| row.kind == ADDRESS_ROW)
+            .map(|row| row.last_seen);
+        let (address, _) = outbox.location();
+        if before.as_ref() == Some(&address) {
+            return Ok(false);
+        }
+        outbox.store_last_seen_of(ADDRESS_ROW, &address).await?;
+        Ok(before.is_some())
     }
 
     async fn check(&mut self, trusts_marks: bool) -> Result<(), Error> {
@@ -214,6 +239,12 @@ impl<DB: Backend> CommitCheckTask<DB> {
         }
         drop(connection);
         let is_replaced = !row.last_seen.is_empty() && row.last_seen != identity;
+        let is_in_process = self.subscriber.__group_storage().in_process().is_some();
+        if self.identity.is_none() && is_in_process && !DB::SINGLE_WRITER {
+            // The identity begins with the OID of the inbox.
+            let has_same_tables = row.last_seen.split(' ').next() == identity.split(' ').next();
+            self.is_whole_database |= self.has_moved().await? || has_same_tables;
+        }
         if is_replaced && self.identity.is_none() {
             self.is_in_doubt = !(trusts_marks && self.knows_all_acks().await);
         }

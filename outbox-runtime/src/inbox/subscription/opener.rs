@@ -123,7 +123,7 @@ impl<DB: Backend> Opener<DB> {
     }
 
     fn inspector(&self) -> Option<&dyn GroupInspector> {
-        match self.subscriber.group_storage() {
+        match self.subscriber.__group_storage() {
             GroupStorage::Broker(broker) => Some(broker),
             GroupStorage::InProcess(_) | GroupStorage::Unknown => None,
         }

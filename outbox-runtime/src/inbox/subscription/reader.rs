@@ -236,7 +236,7 @@ impl<DB: Backend> SubscriptionReader<'_, DB> {
             Err(reason) => return (Ended::Failed(reason), None),
         };
         self.lag.reset();
-        let rebalances = deliveries.rebalances();
+        let rebalances = deliveries.__rebalances();
         let receiving = async {
             if let Err(reason) = Box::pin(opener.check(&subscription, is_shared)).await {
                 return reason;

@@ -328,3 +328,23 @@ async fn the_group_of_a_removed_module_is_forgotten<DB: TestDatabase>(fixture: F
     let notes = "SELECT consumer FROM outbox_operator_note";
     assert_eq!(fixture.texts(notes).await, ["billing"]);
 }
+
+#[tokio::test]
+async fn no_other_relay_is_advised_while_the_consumers_have_a_problem() {
+    let fixture = outbox_tests::sqlite().await;
+    fixture
+        .run_sql(&outbox_tests::insert_events("a", 1..=1))
+        .await;
+    fixture
+        .add_lease("consumer", std::time::Duration::from_secs(3_600))
+        .await;
+    outbox(&fixture.url, "status")
+        .await
+        .check(2, &["relay --broker"]);
+    fixture
+        .run_sql("UPDATE outbox_lease SET health = 'refused'")
+        .await;
+    outbox(&fixture.url, "status")
+        .await
+        .check(2, &["consumers first", "refused"]);
+}

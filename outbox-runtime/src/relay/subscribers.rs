@@ -151,11 +151,12 @@ impl Subscribers {
         if self.absent_since.get_or_insert_with(Instant::now).elapsed() < grace {
             return;
         }
-        let names = Vec::from_iter(absent.iter().map(|name| format!("`{name}`"))).join(", ");
+        let names =
+            Vec::from_iter(absent.iter().map(|name| format!("`{name}`"))).join(" and the group ");
         let reason = format!(
-            "the in-process broker lacks the consumer group {names}, so its events wait; start a process that has \
-             its consumers and the relay. If it was removed, it ends after 7 days, or at once with `outbox consumers \
-             forget`"
+            "the in-process broker lacks the consumer group {names}, so events wait; start a process that has \
+             the consumers and the relay. A removed module ends after 7 days, or at once with `outbox consumers forget \
+             GROUP`"
         );
         if self.reported.replace(names) != self.reported {
             tracing::warn!("{reason}");

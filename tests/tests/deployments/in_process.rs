@@ -27,7 +27,7 @@ async fn a_web_process_leaves_all_events_to_the_worker<DB: TestDatabase>(fixture
     // Before the first worker, and between two.
     for _ in 0..2 {
         site.commit(&process, 0, 0..4).await;
-        eventually!(site.findings().await.contains("`shop`, so its events wait"));
+        eventually!(site.findings().await.contains("`shop`, so events wait"));
         assert!(!web.health().get().is_healthy());
         let worker = site.process(0).workers().await;
         site.commit(&process, 0, 0..4).await;
@@ -62,7 +62,7 @@ async fn only_the_events_of_an_absent_module_wait<DB: TestDatabase>(fixture: Fix
         shop.health()
             .get()
             .to_string()
-            .contains("`billing`, so its events wait")
+            .contains("`billing`, so events wait")
     );
     site.commit(&process, 1, 0..3).await;
     eventually!(shop.counts().relay.parked == 6);

@@ -181,9 +181,7 @@ impl<DB: Backend> GroupOwnership<DB> {
             state.label = Some(label);
         }
         let readers = readers.unwrap_or_default();
-        let is_takeover = readers
-            .iter()
-            .any(|it| is_new || *it != GroupReader::Unlabelled);
+        let is_takeover = readers.iter().any(|it| *it != GroupReader::Unlabelled);
         if is_takeover && !std::mem::replace(&mut state.has_warned, true) {
             warn!(
                 group,

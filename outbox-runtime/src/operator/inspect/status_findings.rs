@@ -50,10 +50,15 @@ impl Status {
             .iter()
             .any(|one| one.role == Role::Relay.as_str() && one.expired_for.is_none());
         if self.relay.pending > 0 && !has_relay {
-            let remedy = format!(
-                "start the service, or `{}`",
-                self.command("relay --broker URL")
-            );
+            let mut running = self
+                .instances
+                .iter()
+                .filter(|one| one.expired_for.is_none());
+            // Another relay would publish the events of a refused database.
+            let remedy = match running.any(|one| !one.health.is_empty()) {
+                true => "solve the problems of the consumers first; the relay of their app waits until they have subscribed".to_owned(),
+                false => format!("start the service, or `{}`", self.command("relay --broker URL")),
+            };
             return Some(Finding::critical(
                 "no_relay",
                 "events are pending, and no relay runs",

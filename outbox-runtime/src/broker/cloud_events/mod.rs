@@ -40,7 +40,6 @@ mod writing;
 #[allow(deprecated)]
 pub use crate::deprecated::cloud_events::{binary, structured};
 pub use decoding::{Decoded, Decoder};
-#[cfg(feature = "nats")]
 pub(crate) use message_ids::derived_id;
 #[cfg(feature = "nats")]
 pub(crate) use writing::encode_with;

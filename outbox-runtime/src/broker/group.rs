@@ -1,4 +1,4 @@
-//! What a broker knows about a consumer group: who reads it, and which messages it has acknowledged.
+//! The readers and the acknowledged messages of a consumer group at a broker.
 //!
 //! Only the adapters of this crate provide it. Its types are not exported.
 #![allow(unreachable_pub, reason = "hidden methods of the ports name the types")]

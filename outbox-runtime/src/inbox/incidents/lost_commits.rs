@@ -183,8 +183,8 @@ impl<DB: Backend> CommitCheckTask<DB> {
         self.acks.knows_all(broker, partitions).await
     }
 
-    /// Whether a doubt is a possible loss. It is none while all messages come from outboxes whose positions have
-    /// gone back together with the inbox. The relay of another one can start later.
+    /// Whether the changed identity can mean a loss. On the in-process broker, nothing is lost if all outboxes were
+    /// restored together with the inbox. The result can change, because the relay of another outbox can start later.
     fn must_report_doubt(&self) -> bool {
         self.is_in_doubt
             && match self.subscriber.__group_storage() {

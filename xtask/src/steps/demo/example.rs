@@ -91,8 +91,30 @@ impl Example {
         })
     }
 
+    /// Starts the services, and places orders when all have subscribed. RabbitMQ can destroy a queue if it is killed
+    /// while it creates it.
     pub(super) fn start_all(&mut self) -> Result<()> {
-        (0..self.services.len()).try_for_each(|index| self.start(index))
+        let (place, since) = (self.services.len() - 1, Instant::now());
+        (0..place).try_for_each(|index| self.start(index))?;
+        while !self.have_subscribed()? {
+            ensure!(
+                since.elapsed() < PROGRESS_TIMEOUT,
+                "the services did not subscribe within {PROGRESS_TIMEOUT:?}"
+            );
+            self.run_for(POLL_INTERVAL)?;
+        }
+        self.start(place)
+    }
+
+    fn have_subscribed(&self) -> Result<bool> {
+        let output = self.run_command(&["status", "--json"])?;
+        let status: Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
+        let has_subscribed = |service: &Value| {
+            let mut processes = service["processes"].as_array().into_iter().flatten();
+            processes.any(|one| one["name"] == service["name"] && one["subscribed"] == true)
+        };
+        let services = status.get("services").and_then(Value::as_array);
+        Ok(services.is_some_and(|all| all.iter().all(has_subscribed)))
     }
 
     fn start(&mut self, index: usize) -> Result<()> {

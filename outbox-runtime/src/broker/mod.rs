@@ -59,7 +59,7 @@ pub use check::{BrokerCheck, BrokerFinding};
 pub use delivery::{Acknowledge, Delivery};
 pub use error::{BoxError, BrokerError, ConfigError, PublishError};
 pub use in_process::InProcessBroker;
-pub(crate) use in_process::{GroupTypes, Presence, StartingApp, StoredGroups};
+pub(crate) use in_process::{GroupTypes, IN_RELAY, Presence, StartingApp, StoredGroups};
 #[cfg(feature = "kafka")]
 pub use kafka::{KafkaBroker, KafkaToken};
 pub use lanes::publish_in_lanes;

@@ -14,7 +14,7 @@ use self::spans::PublishSpans;
 use super::item::{Attempts, Item, Key};
 use super::lanes::LaneBatch;
 use super::missing_subscriptions::MissingSubscriptions;
-use crate::broker::{PublishError, Publisher};
+use crate::broker::{IN_RELAY, PublishError, Publisher};
 use crate::domain::Message;
 use crate::error::error_text;
 use crate::fault::{self, Point};
@@ -156,7 +156,7 @@ async fn publish_with_faults(
     if let Err(fault) = fault::at(Point::BeforePublish).await {
         return all(&fault);
     }
-    let results = publisher.publish(messages).await;
+    let results = IN_RELAY.scope((), publisher.publish(messages)).await;
     match fault::at(Point::AfterPublish).await {
         Ok(()) => results,
         Err(fault) => all(&fault),

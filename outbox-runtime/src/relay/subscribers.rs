@@ -37,6 +37,8 @@ pub(super) struct Subscribers {
     /// Since when a group has been absent.
     absent_since: Option<Instant>,
     reported: Option<String>,
+    /// The groups without a first start that were reported.
+    never_started: BTreeSet<String>,
 }
 
 #[derive(Debug)]
@@ -79,6 +81,7 @@ impl Subscribers {
             handler_changes: context.outbox.inner.signals.subscribe(Signal::Consumers),
             absent_since: None,
             reported: None,
+            never_started: BTreeSet::new(),
         }
     }
 
@@ -123,7 +126,16 @@ impl Subscribers {
         }
         let uptime = before.since.elapsed();
         if !event_types.is_empty() || uptime >= MAX_UNSEEN {
-            presence.elsewhere.clear();
+            let expected = std::mem::take(&mut presence.elsewhere);
+            for group in expected.into_iter().filter(|_| uptime >= before.grace) {
+                if !event_types.contains_key(&group) && self.never_started.insert(group.clone()) {
+                    tracing::warn!(
+                        group,
+                        "this consumer group has never subscribed, so events are published without it; start its \
+                         worker, and then run `outbox reconcile`"
+                    );
+                }
+            }
         }
         *lock(&self.publisher.stored) = Arc::new(StoredGroups {
             event_types,

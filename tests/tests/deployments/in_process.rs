@@ -3,12 +3,13 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use outbox_runtime::broker::{Subscriber, Subscription};
+use outbox_runtime::Message;
+use outbox_runtime::broker::{PublishError, Publisher, Subscriber, Subscription};
 use outbox_runtime::inspect::HandlerState;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::RetryPolicy;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases, quick};
+use outbox_tests::{Fixture, Log, TestDatabase, on_both_databases, quick};
 
 use crate::program::{BILLING, SHOP};
 use crate::site::{Site, note, start, stop};
@@ -18,6 +19,7 @@ on_both_databases!(
     only_the_events_of_an_absent_module_wait,
     a_forgotten_module_holds_nothing_back,
     an_instance_without_a_new_module_releases_its_shards,
+    a_wrapper_and_a_module_that_never_started_are_reported,
 );
 
 async fn a_web_process_leaves_all_events_to_the_worker<DB: TestDatabase>(fixture: Fixture<DB>) {
@@ -117,6 +119,41 @@ async fn an_instance_without_a_new_module_releases_its_shards<DB: TestDatabase>(
     site.commit(&process, 0, 0..8).await;
     site.settle().await;
     assert_eq!(old.counts().relay.published, 0);
+}
+
+struct Wrapper(InProcessBroker);
+
+#[async_trait::async_trait]
+impl Publisher for Wrapper {
+    async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
+        self.0.publish(messages).await
+    }
+}
+
+async fn a_wrapper_and_a_module_that_never_started_are_reported<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let (log, _guard) = Log::record();
+    let mut site = Site::new(fixture).await;
+    let worker = start(site.process(0).worker(SHOP)).await;
+    let process = site.process(0);
+    let web = [
+        start(process.web(SHOP)).await,
+        start(process.web(BILLING)).await,
+    ];
+    site.commit(&process, 0, 0..1).await;
+    eventually!(
+        log.text().contains("`outbox reconcile` group=\"billing\""),
+        "{}",
+        log.text()
+    );
+    stop(web).await;
+    worker.shutdown().await.unwrap();
+    assert!(!log.text().contains("through another publisher"));
+
+    let _web = start(process.web(SHOP).publisher(Wrapper(InProcessBroker::new()))).await;
+    site.commit(&process, 0, 0..1).await;
+    eventually!(log.text().contains("through another publisher"));
 }
 
 #[tokio::test]

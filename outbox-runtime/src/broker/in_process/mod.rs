@@ -7,7 +7,7 @@ mod publish;
 
 use std::collections::BTreeSet;
 use std::panic::AssertUnwindSafe;
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, OnceLock};
 use std::time::Duration;
 
 use async_trait::async_trait;
@@ -16,6 +16,7 @@ use tokio::sync::{mpsc, watch};
 use self::delivery::Queue;
 use self::groups::Groups;
 pub(crate) use self::groups::{GroupTypes, Presence, StartingApp, StoredGroups};
+pub(crate) use self::publish::IN_RELAY;
 use self::publish::Unconfirmed;
 use super::group::GroupStorage;
 use super::{BrokerError, Deliveries, Subscriber, Subscription};
@@ -69,6 +70,7 @@ struct Shared {
     sources: Mutex<BTreeSet<(String, String)>>,
     /// Signals that a member has joined, or that a group was removed.
     changes: AssertUnwindSafe<watch::Sender<()>>,
+    wrapper_warning: OnceLock<()>,
 }
 
 impl InProcessBroker {

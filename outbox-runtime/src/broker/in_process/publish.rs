@@ -23,6 +23,11 @@ const HANDLER_TIME: Duration = Duration::from_secs(300);
 /// After this time without another call, a message belongs to another relay.
 const KEEP_UNCONFIRMED: Duration = Duration::from_secs(60);
 
+tokio::task_local! {
+    /// Set while a relay calls its publisher. A relay that has the broker itself calls `publish_to`.
+    pub(crate) static IN_RELAY: ();
+}
+
 /// The messages whose call has ended before their acknowledgements, by id and republish run. The next call continues
 /// to wait for them, so no group gets a duplicate.
 pub(super) type Unconfirmed = HashMap<(MessageId, Option<String>), Receipts>;
@@ -47,6 +52,14 @@ enum Receipt {
 impl Publisher for InProcessBroker {
     /// Publishes the messages of an ordering key one after another, and the keys concurrently.
     async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
+        if IN_RELAY.try_with(|()| ()).is_ok() {
+            self.shared.wrapper_warning.get_or_init(|| {
+                tracing::warn!(
+                    "the relay publishes to the in-process broker through another publisher, so consumer groups \
+                     that have not subscribed in this process lose events; pass the broker itself to the app"
+                );
+            });
+        }
         self.publish_to(messages, None).await
     }
 

@@ -22,6 +22,7 @@ mod output;
 mod runtime_path;
 mod saga;
 mod template;
+mod typed_id;
 mod value_object;
 
 use crate::item::expand_once;
@@ -55,8 +56,7 @@ use crate::item::expand_once;
 /// | `serde = custom` | You implement `Serialize` and `Deserialize` yourself. | derived |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
-/// The attribute derives serde's `Serialize` and `Deserialize`, unless you derive them. Write
-/// `#[derive]` **below** `#[domain_event]`: the attribute does not see it otherwise. `#[serde(...)]`
+/// The attribute derives serde's `Serialize` and `Deserialize`, unless you derive them. `#[serde(...)]`
 /// works as usual.
 ///
 /// # Older versions
@@ -487,6 +487,12 @@ pub fn saga(arguments: TokenStream, item: TokenStream) -> TokenStream {
 #[proc_macro_derive(add_external_call_to_this_function, attributes(after))]
 pub fn add_external_call_to_this_function(input: TokenStream) -> TokenStream {
     idempotent_handler::after::alias(input.into()).into()
+}
+
+#[doc(hidden)]
+#[proc_macro]
+pub fn id_without_duplicates(input: TokenStream) -> TokenStream {
+    typed_id::without_duplicates(input.into()).into()
 }
 
 #[cfg(test)]

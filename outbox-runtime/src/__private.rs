@@ -27,7 +27,7 @@ pub use inventory;
 #[cfg(feature = "schemars")]
 pub use schemars;
 pub use serde;
-// The path of the added derives. An attribute can't see a derive above it, and rustc's error shows this path.
+// The path of the added derives. If an attribute misses a derive above it, rustc's error shows this path.
 pub use serde as on_conflict_remove_your_derive_of;
 pub use sqlx;
 
@@ -86,7 +86,7 @@ pub use self::signature::{
 pub use self::transaction_end::TransactionEnd;
 pub use crate::__handler_entries as handler_entries;
 pub use crate::store::Stores;
-pub use outbox_macros::add_external_call_to_this_function;
+pub use outbox_macros::{add_external_call_to_this_function, id_without_duplicates};
 
 /// Compares two strings at compile time.
 pub const fn str_eq(a: &str, b: &str) -> bool {

@@ -1,17 +1,20 @@
 //! The serde derives that an item still needs.
 
-use proc_macro2::TokenStream;
+use proc_macro2::{Span, TokenStream};
 use quote::quote;
 use syn::{Attribute, Meta};
 
 use crate::attribute::paths;
 use crate::runtime_path::RuntimePath;
 
+use super::Source;
+
 /// The serde derives to add to an item.
 pub(crate) struct SerdeDerives {
     serialize: bool,
     deserialize: bool,
     crate_path: bool,
+    is_deserialize_above: bool,
 }
 
 impl SerdeDerives {
@@ -21,15 +24,19 @@ impl SerdeDerives {
             serialize: false,
             deserialize: false,
             crate_path: false,
+            is_deserialize_above: false,
         }
     }
 
     /// Adds the derives that no `#[derive(...)]` of the item has.
     pub(crate) fn missing(attributes: &[Attribute]) -> Self {
+        let above = serde_derives_above().unwrap_or_default();
+        let is_above = |name: &str| above.iter().any(|derive| derive == name);
         let derived = |name: &str| {
-            lists(attributes, "derive")
-                .flat_map(paths)
-                .any(|path| path.segments.last().is_some_and(|last| last.ident == name))
+            is_above(name)
+                || lists(attributes, "derive")
+                    .flat_map(paths)
+                    .any(|path| path.segments.last().is_some_and(|last| last.ident == name))
         };
         let (serialize, deserialize) = (!derived("Serialize"), !derived("Deserialize"));
         let crate_path = (serialize || deserialize)
@@ -39,7 +46,13 @@ impl SerdeDerives {
             serialize,
             deserialize,
             crate_path,
+            is_deserialize_above: is_above("Deserialize"),
         }
+    }
+
+    /// Whether `Deserialize` is derived above the attribute, where it ignores what the attribute adds to the item.
+    pub(crate) fn is_deserialize_above(&self) -> bool {
+        self.is_deserialize_above
     }
 
     /// Whether the item has neither derive.
@@ -58,6 +71,20 @@ impl SerdeDerives {
         let crate_path = self.crate_path.then(|| quote!(#[serde(crate = #path)]));
         quote!(#serialize #deserialize #crate_path)
     }
+}
+
+/// The names of serde's derives above the running attribute.
+fn serde_derives_above() -> Option<Vec<String>> {
+    let source = Source::at(Span::call_site())?;
+    let scopes = source
+        .is_preceded_by("erialize")
+        .then(|| source.scopes())??;
+    let of_serde = |path| match scopes.resolve(path).split_once("::")? {
+        ("serde" | "serde_derive", name) => Some(name.to_owned()),
+        _ => None,
+    };
+    let derives = scopes.derives_above()?;
+    Some(derives.iter().filter_map(of_serde).collect())
 }
 
 /// The arguments of each attribute with this name.

@@ -11,6 +11,7 @@ pub(crate) mod function;
 mod id_source;
 mod names;
 mod repeated;
+mod source;
 mod type_shape;
 
 use proc_macro2::{Span, TokenStream};
@@ -34,6 +35,7 @@ pub(crate) use names::{
     check_consumer, check_identifier, check_name, check_qualified, name_hash, snake_case, unraw,
 };
 pub(crate) use repeated::expand_once;
+pub(crate) use source::Source;
 pub(crate) use type_shape::name_and_argument;
 
 /// The item's kind for error messages, such as "an enum".

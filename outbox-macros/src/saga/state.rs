@@ -21,7 +21,7 @@ pub(super) fn state(arguments: TokenStream, mut item: Item) -> TokenStream {
     let runtime = &attribute.runtime;
     let ident = validate(&item, &attribute, &diagnostics);
     let serde = match &mut item {
-        Item::Struct(item) => serde(item, runtime),
+        Item::Struct(item) => serde(item, runtime, &diagnostics),
         Item::Enum(item) => SerdeDerives::missing(&item.attrs).attributes(runtime),
         _ => TokenStream::new(),
     };
@@ -88,8 +88,14 @@ fn serde_keys(attributes: &[Attribute]) -> impl Iterator<Item = Ident> {
 }
 
 /// The code to add above the struct. Unknown fields are errors, so that an older release never drops a newer field.
-fn serde(item: &mut ItemStruct, runtime: &RuntimePath) -> TokenStream {
+fn serde(item: &mut ItemStruct, runtime: &RuntimePath, diagnostics: &Diagnostics) -> TokenStream {
     let derives = SerdeDerives::missing(&item.attrs);
+    if derives.is_deserialize_above() {
+        diagnostics.error(
+            &item.ident,
+            "`#[saga]` derives `Serialize` and `Deserialize`; remove them from the `#[derive]` above it",
+        );
+    }
     let is_plain_unit = matches!(item.fields, Fields::Unit)
         && item.generics.params.is_empty()
         && serde_keys(&item.attrs).next().is_none();

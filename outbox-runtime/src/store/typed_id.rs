@@ -5,6 +5,9 @@
 /// `Encode` and `Decode` on the databases that support the inner type. With the feature `schemars`,
 /// it also implements `JsonSchema` if the inner type does.
 ///
+/// You can add derives, such as `Copy`. A derive from std, serde, sqlx or schemars replaces the built-in
+/// implementation of its trait.
+///
 /// ```
 /// outbox_runtime::typed_id! {
 ///     /// The id of an order.
@@ -17,7 +20,7 @@
 /// ```
 #[macro_export]
 macro_rules! typed_id {
-    ($($(#[$meta:meta])* $visibility:vis struct $name:ident($inner:ty);)+) => {$(
+    ($($(#[$meta:meta])* $visibility:vis struct $name:ident($inner:ty);)+) => {$($crate::__private::id_without_duplicates! {
         $(#[$meta])*
         #[derive(
             ::core::fmt::Debug,
@@ -124,7 +127,7 @@ macro_rules! typed_id {
                 <$inner as $crate::__private::sqlx::Decode<'r, DB>>::decode(value).map(Self)
             }
         }
-    )+};
+    })+};
     ($($other:tt)*) => {
         ::core::compile_error!(
             "invalid id; write `typed_id! { pub struct OrderId(i64); }`, with one private field and a `;`"

@@ -14,6 +14,7 @@
 mod aggregates;
 mod aliases;
 mod compatibility;
+mod derives;
 mod events;
 mod field_checks;
 mod handlers;

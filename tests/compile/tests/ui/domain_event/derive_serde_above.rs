@@ -1,6 +1,7 @@
 use outbox_runtime::prelude::*;
+use serde::*; // the attribute does not resolve this import
 
-#[derive(serde::Serialize)]
+#[derive(Serialize)]
 #[domain_event(version = 1)]
 pub struct OrderPlaced;
 

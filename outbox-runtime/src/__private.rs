@@ -66,8 +66,8 @@ pub use self::decode::{RaisedBy, UpcastFrom, open, open_all, upcast};
 pub use self::failure::{HandlerFailure, KindKnown, KindOf, KindUnknown, failed};
 #[allow(deprecated)]
 pub use self::fields::{
-    Checked, ColumnField, Field, IntegerField, ListField, Probe, ProbeDefaults, SQLX_RENAME,
-    STORABLE, is_children, is_json, problem, refuse,
+    Checked, ColumnField, Field, Probe, ProbeDefaults, SQLX_RENAME, STORABLE, is_children, is_json,
+    problem, refuse, stored_on,
 };
 pub use self::key::{
     KeyField, KeyPart, KeyValue, MaybePart, PresentKeyValue, PresentPart, key_with_values,

@@ -114,8 +114,7 @@ pub(crate) fn bounds<'a>(
                 #ty: #runtime::ColumnValue<__DB>,
             },
             ColumnKind::Plain => {
-                let field_trait = Ident::new(column.field_trait(), span);
-                quote_spanned!(span=> #ty: #runtime::#field_trait<__DB, #checked>,)
+                quote_spanned!(span=> #ty: #runtime::ColumnField<__DB, #checked>,)
             }
             ColumnKind::Embedded => quote_spanned! {span=>
                 #checked: #runtime::ValueObjectRow<__DB>,

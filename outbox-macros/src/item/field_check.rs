@@ -16,7 +16,7 @@ use super::{Column, ColumnKind, Role, error_span, unraw};
 pub(crate) struct FieldChecks {
     /// The aliases, and the function that [`refuse`](Self::refuse) calls.
     pub(crate) items: TokenStream,
-    /// The statement that fails the build of a generic function, once it is used, if no enabled database can store a field.
+    /// The statement that fails the build of a function with the parameter `__DB`, once it is used, if `__DB` can't store a field.
     pub(crate) refuse: TokenStream,
 }
 
@@ -29,6 +29,7 @@ impl FieldChecks {
         runtime: &RuntimePath,
     ) -> Self {
         let (mut items, mut refusals) = (TokenStream::new(), TokenStream::new());
+        let mut on_database = TokenStream::new();
         for column in columns {
             items.extend(column.declare_alias(owner, runtime));
             if column.is_probed() {
@@ -38,11 +39,16 @@ impl FieldChecks {
                 let message = format_ident!("IN_{}", attribute.to_uppercase(), span = span);
                 refusals
                     .extend(quote_spanned!(span=> #runtime::refuse::<__Unit>(#alias::#message);));
+                let [sqlite, postgres] =
+                    ["SQLite", "PostgreSQL"].map(|database| column.problem_on(database, attribute));
+                on_database.extend(quote_spanned! {span=>
+                    #runtime::refuse::<()>(#alias::problem_on::<__DB>(#sqlite, #postgres));
+                });
             }
         }
         let refuse = (!refusals.is_empty()).then(|| {
-            // With one instance for all databases, rustc reports one error. Inlining would evaluate the constant
-            // in code that is never used.
+            // rustc reports one error for each instance, so the first function has one for all databases. Inlining
+            // would evaluate the constants in code that is never used.
             items.extend(quote! {
                 use #runtime::{Probe as __Probe, ProbeDefaults as _};
 
@@ -50,8 +56,14 @@ impl FieldChecks {
                 fn __outbox_check_fields<__Unit>() {
                     const { #refusals }
                 }
+
+                #[inline(never)]
+                fn __outbox_check_database<__DB: #runtime::Values>() {
+                    const { #on_database }
+                    __outbox_check_fields::<()>();
+                }
             });
-            quote!(__outbox_check_fields::<()>();)
+            quote!(__outbox_check_database::<__DB>();)
         });
         Self {
             items,
@@ -73,13 +85,23 @@ impl Column {
             && !matches!(self.ty, Type::Verbatim(_))
     }
 
-    /// The trait that a probed column needs. Its message has the remedy if only the other database stores it.
-    pub(super) fn field_trait(&self) -> &'static str {
-        match Shape::of(&self.ty) {
-            Shape::List(_) => "ListField",
-            Shape::Known("INTEGER") => "IntegerField",
-            Shape::Known(_) | Shape::Other(_) => "ColumnField",
-        }
+    /// The error on `database` if only the other one stores the field.
+    fn problem_on(&self, database: &str, attribute: &str) -> String {
+        let json = format!("write `#[{attribute}(json)]` on it");
+        let remedy = match (Shape::of(&self.ty), database) {
+            (Shape::Known("INTEGER"), _) => {
+                "it has no unsigned integers; use `i64` or `i32`".to_owned()
+            }
+            _ if self.role == Role::Id => {
+                "use an id around an `i64`, a `String` or a `Uuid`".to_owned()
+            }
+            (Shape::Known("DECIMAL"), _) => "store cents in an `i64`".to_owned(),
+            (Shape::List(_), "SQLite") => format!("it has no arrays; {json}"),
+            _ => {
+                format!("use a type that sqlx supports there, such as `i64` or `String`, or {json}")
+            }
+        };
+        format!("this field can't be stored on {database}: {remedy}")
     }
 
     fn declare_alias(&self, owner: &Ident, runtime: &RuntimePath) -> TokenStream {
@@ -107,7 +129,7 @@ impl Column {
         declare_checked(owner, &self.field, ty, &check, runtime)
     }
 
-    /// The expression whose value is `STORABLE` or the field's problem.
+    /// The expression whose value is the databases that store the field, or its problem.
     fn probe(&self, runtime: &RuntimePath) -> TokenStream {
         let ty = &self.ty;
         let problem = |name: &str| {
@@ -139,7 +161,7 @@ impl Column {
         let other = problem(other);
         quote! {
             if <__Probe<#ty>>::ON_SQLITE | <__Probe<#ty>>::ON_POSTGRES {
-                #runtime::STORABLE
+                #runtime::stored_on(<__Probe<#ty>>::ON_SQLITE, <__Probe<#ty>>::ON_POSTGRES)
             } else #(#cases)* {
                 #other
             }

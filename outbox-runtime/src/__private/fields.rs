@@ -1,10 +1,14 @@
 //! Reports a field that can't be stored once, on the field. `docs/decisions/field-checks.md` has the reasons.
 
+#[cfg(all(feature = "sqlite", feature = "postgres"))]
+mod one_database;
+
 use std::marker::PhantomData;
 
 use sqlx::error::BoxDynError;
 
 use super::columns::{ColumnValue, Columns, JsonValue, add_value};
+use super::str_eq;
 use crate::domain::Aggregate;
 use crate::store::{Child, Children, ColumnTypes, Output, ValueObject, Values};
 
@@ -79,17 +83,42 @@ pub const fn is_children<T: Children>() -> bool {
     true
 }
 
-/// The result of probing a field that is one column: [`STORABLE`], or why no enabled database can store it.
+/// The result of probing a field that is one column: which enabled databases store it, or why none does.
 pub struct Field<const PROBLEM: u8>;
 
-/// Some enabled database can store the field.
+/// Each enabled database can store the field.
 pub const STORABLE: u8 = 0;
+const ONLY_SQLITE: u8 = 254;
+const ONLY_POSTGRES: u8 = 255;
+
+/// The result of a probe that passed on at least one database.
+pub const fn stored_on(sqlite: bool, postgres: bool) -> u8 {
+    let has_both = cfg!(all(feature = "sqlite", feature = "postgres"));
+    match (has_both, sqlite, postgres) {
+        (true, true, false) => ONLY_SQLITE,
+        (true, false, true) => ONLY_POSTGRES,
+        _ => STORABLE,
+    }
+}
+
+impl<const PROBLEM: u8> Field<PROBLEM> {
+    /// The message for `DB`, if only the other database stores the field.
+    pub const fn problem_on<DB: Values>(
+        sqlite: &'static str,
+        postgres: &'static str,
+    ) -> Option<&'static str> {
+        match PROBLEM {
+            ONLY_POSTGRES if str_eq(DB::NAME, "SQLite") => Some(sqlite),
+            ONLY_SQLITE if str_eq(DB::NAME, "PostgreSQL") => Some(postgres),
+            _ => None,
+        }
+    }
+}
 
 /// The type of a field that is one column. `F` is its [`Field`].
 #[diagnostic::on_unimplemented(
     message = "`{Self}` can't be stored in a column on `{DB}`",
     label = "the aggregate has a field of this type",
-    note = "use a type that has sqlx's `Type`, `Encode` and `Decode` for this database, such as an `i64` of cents for a decimal on SQLite, or write `json` in the field's attribute, such as `#[aggregate(json)]`",
     note = "code that is generic over the database needs a bound such as `DB: Stores<Order>`"
 )]
 pub trait ColumnField<DB: Values, F>: Sized {
@@ -125,28 +154,6 @@ impl<DB: Values, T: ColumnValue<DB> + 'static> ColumnField<DB, Field<STORABLE>> 
         types.value::<T>();
     }
 }
-
-/// A [`ColumnField`] with the remedy for a list that only the other enabled database stores.
-#[diagnostic::on_unimplemented(
-    message = "`{Self}` can't be stored in a column on `{DB}`; write `#[aggregate(json)]`, `#[entity(json)]` or `#[value_object(json)]` on the field",
-    label = "the aggregate has a field of this type",
-    note = "SQLite has no arrays"
-)]
-pub trait ListField<DB: Values, F>: ColumnField<DB, F> {}
-
-#[diagnostic::do_not_recommend]
-impl<DB: Values, F, T: ColumnField<DB, F>> ListField<DB, F> for T {}
-
-/// A [`ColumnField`] with the remedy for an integer that only the other enabled database stores.
-#[diagnostic::on_unimplemented(
-    message = "`{Self}` can't be stored in a column on `{DB}`; use `i64` or `i32` for the field",
-    label = "the aggregate has a field of this type",
-    note = "PostgreSQL has no unsigned integers"
-)]
-pub trait IntegerField<DB: Values, F>: ColumnField<DB, F> {}
-
-#[diagnostic::do_not_recommend]
-impl<DB: Values, F, T: ColumnField<DB, F>> IntegerField<DB, F> for T {}
 
 /// Fails the build of code that stores a field with a problem. Call it in a constant of a function with the
 /// parameter `Unit`, which is always `()`.

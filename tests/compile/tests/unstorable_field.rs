@@ -1,4 +1,4 @@
-//! Builds a program with a field that no database stores. The tests in `ui/` only check their programs.
+//! Builds a program with a field that a database does not store. The tests in `ui/` only check their programs.
 //!
 //! The test calls rustc with the runtime that cargo has built for it, because trybuild would build all
 //! dependencies again.
@@ -19,6 +19,20 @@ pub struct Order {
     root: AggregateRoot,
 }
 ";
+
+/// A test replaces the first use of one alias.
+const NESTED: &str = r#"
+use outbox_runtime::{__private::sqlx, entity, prelude::*};
+#[value_object] pub struct Note { value: IN_VALUE_OBJECT }
+#[entity] pub struct Line { id: i64, value: IN_ENTITY }
+#[aggregate] pub struct Order { id: i64, value: IN_AGGREGATE,
+    total: i64,
+    #[aggregate(embed)] note: Option<Note>,
+    #[aggregate(children = "lines")] lines: Vec<Line>,
+    root: AggregateRoot,
+}
+use std::primitive::{i64 as IN_VALUE_OBJECT, i64 as IN_ENTITY, i64 as IN_AGGREGATE};
+"#;
 
 /// Loads and saves the aggregate on both databases.
 const HANDLER: &str = r#"
@@ -49,6 +63,30 @@ fn only_code_that_stores_the_field_fails_to_build() {
     assert_eq!(errors.len(), 1, "{errors:#?}");
     assert!(errors[0].starts_with("program.rs:7:5: "), "{errors:?}");
     assert!(errors[0].contains("use `i64` or `i32`"), "{errors:?}");
+
+    for (ty, stores, refuses, remedy) in [
+        ("u32", "Sqlite", "Postgres", "use `i64` or `i32`"),
+        ("Vec<String>", "Postgres", "Sqlite", "(json)]` on it"),
+    ] {
+        for (line, owner) in (3..).zip(["IN_VALUE_OBJECT", "IN_ENTITY", "IN_AGGREGATE"]) {
+            let fields = NESTED.replacen(owner, ty, 1);
+            let on = |database| {
+                let handler = HANDLER.replace("<DB: Stores<Order>>", "");
+                build(
+                    &runtime,
+                    &format!("{fields}{handler} type DB = sqlx::{database};"),
+                )
+            };
+            assert_eq!(on(stores), [""; 0]);
+            let errors = on(refuses);
+            assert_eq!(errors.len(), 1, "{errors:#?}");
+            assert!(
+                errors[0].starts_with(&format!("program.rs:{line}:")),
+                "{errors:?}"
+            );
+            assert!(errors[0].contains(remedy), "{errors:?}");
+        }
+    }
 }
 
 /// The newest build of the runtime with both databases.

@@ -33,6 +33,25 @@ fn a_field_that_one_database_stores_has_no_warning() {
     assert_eq!(table_on::<Sqlite, OnlyOnSqlite>(), "counted");
 }
 
+#[tokio::test]
+async fn a_field_that_only_sqlite_stores_is_saved_and_loaded() {
+    let options = sqlx::sqlite::SqlitePoolOptions::new().max_connections(1);
+    let pool = options.connect("sqlite::memory:").await.unwrap();
+    let table = "CREATE TABLE counted (id BIGINT PRIMARY KEY, count BIGINT, version BIGINT)";
+    sqlx::query(table).execute(&pool).await.unwrap();
+    let outbox = Outbox::new("shop", pool);
+    outbox.migrate().await.unwrap();
+    let (id, count, root) = (1, u32::MAX, AggregateRoot::new());
+    let mut uow = outbox.begin(MessageContext::new()).await.unwrap();
+    uow.add(&mut OnlyOnSqlite { id, count, root })
+        .await
+        .unwrap();
+    uow.commit().await.unwrap();
+
+    let mut uow = outbox.begin(MessageContext::new()).await.unwrap();
+    assert_eq!(uow.get::<OnlyOnSqlite>(&id).await.unwrap().count, count);
+}
+
 #[aggregate(persistence = custom)]
 struct Custom {
     id: u64,

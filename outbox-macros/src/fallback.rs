@@ -166,7 +166,7 @@ fn composite_id(item: &Item, runtime: &RuntimePath) -> Option<TokenStream> {
         Some(quote! {
             impl #runtime::IdPart<#hash> for #ident {
                 type Value = #ty;
-                const COLUMN: &'static ::core::primitive::str = "";
+                const INDEX: ::core::primitive::usize = 0;
             }
         })
     });
@@ -209,6 +209,7 @@ pub(crate) fn value_object(item: &Item, is_id: bool, runtime: &RuntimePath) -> T
         #[automatically_derived]
         impl #runtime::ValueObject for #ident {
             const COLUMNS: &'static [&'static ::core::primitive::str] = &[];
+            const __HAS_OWN_COLUMN: ::core::primitive::bool = true;
         }
 
         #[automatically_derived]

@@ -25,7 +25,16 @@ mod template;
 mod typed_id;
 mod value_object;
 
-use crate::item::expand_once;
+type Tokens = proc_macro2::TokenStream;
+
+fn expand(
+    name: &'static str,
+    arguments: TokenStream,
+    item: TokenStream,
+    generate: fn(Tokens, Tokens) -> Tokens,
+) -> TokenStream {
+    item::expand_once(name, arguments.into(), item.into(), generate).into()
+}
 
 /// Defines a domain event: a fact that other parts of the system can react to.
 ///
@@ -95,13 +104,7 @@ use crate::item::expand_once;
 /// ```
 #[proc_macro_attribute]
 pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    expand_once(
-        "domain_event",
-        arguments.into(),
-        item.into(),
-        domain_event::domain_event,
-    )
-    .into()
+    expand("domain_event", arguments, item, domain_event::domain_event)
 }
 
 /// Defines an aggregate: objects that are changed and stored as one unit.
@@ -146,6 +149,7 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `events(A, B)` | The events that the aggregate can raise. Raising another event is a compile error. | none |
 /// | `unique(email)` | A unique key. It generates `by_email` for `UnitOfWork::find_by`. A key can have several fields, also those of a composite id: `unique(id.tenant, number)`. Repeat it for more keys. | none |
 /// | `archive = "deleted_at"` | `remove` sets this column to the current time, instead of deleting the row. Loads skip such rows. | rows are deleted |
+/// | `rename_all = "camelCase"` | Renames the columns, with the rules of serde. | none |
 /// | `persistence = custom` | You implement `CustomPersistence`. | generated |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
@@ -157,7 +161,7 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `root` | The `AggregateRoot`: the version and the raised events. Default: the field of this type. Its column is `version`. |
 /// | `json` | Stores the field as JSON, in one column. |
 /// | `embed` | Stores a `#[value_object]`, or an `Option` of one, in one column for each of its fields. `prefix = "price_"` sets the prefix of their names. Default: the field's name and `_`. On the id, it maps a composite key, by default without a prefix. |
-/// | `children = "order_lines"` | Stores a `Vec` or an `Option` of an [`entity`](macro@entity) or a value object in its own table. |
+/// | `children = "order_lines"` | Stores a list, a set or an `Option` of an [`entity`](macro@entity), a value object or a plain value in its own table. |
 /// | `read_only` | Loads the column, and never writes it. |
 /// | `generated`, `sequence = "order_ids"` | On the id: `UnitOfWork::next_id` takes it from the identity or serial column, or from this sequence. |
 /// | `skip` | Does not store the field. A loaded aggregate has its `Default`. |
@@ -171,19 +175,15 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `references = "number"` | The columns of the aggregate's table to which `parent` refers. | the id |
 /// | `position = "line"` | The column for the index in the `Vec`. It starts at 0, or with `first_position = 1` at 1. | none |
 /// | `order_by = "created_at"` | The column by which loaded children are sorted. | an entity's id |
+/// | `column = "tag"` | The column, if the children are plain values. | none |
+/// | `archive = "deleted_at"` | Removing a child sets this column to the current time. | rows are deleted |
 ///
 /// Every other field is stored in one column, and needs sqlx's `Type`, `Encode` and `Decode`. If no enabled
 /// database can store it, it has a warning, and code that stores the aggregate does not build.
 /// The attribute adds a private method `raise` to the struct.
 #[proc_macro_attribute]
 pub fn aggregate(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    expand_once(
-        "aggregate",
-        arguments.into(),
-        item.into(),
-        aggregate::aggregate,
-    )
-    .into()
+    expand("aggregate", arguments, item, aggregate::aggregate)
 }
 
 /// Defines an entity: a child of an aggregate that has an id and a row in its own table.
@@ -212,12 +212,11 @@ pub fn aggregate(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// }
 /// ```
 ///
-/// Its fields support `id`, `column`, `json`, `embed`, `prefix`, `skip`, `read_only`, `generated` and `sequence`, like
-/// those of an [`aggregate`](macro@aggregate). The id must be unique within the aggregate, and implement `Clone`. On the
-/// struct, `#[entity(crate = "...")]` sets the path of the runtime.
+/// Its fields support all keys of an [`aggregate`](macro@aggregate)'s fields except `root`. The id must be unique within
+/// its list, and implement `Clone`. The struct supports `rename_all` and `crate`.
 #[proc_macro_attribute]
 pub fn entity(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    expand_once("entity", arguments.into(), item.into(), entity::entity).into()
+    expand("entity", arguments, item, entity::entity)
 }
 
 /// Defines a value object that an aggregate can store in its own table, or in a table of children.
@@ -245,16 +244,13 @@ pub fn entity(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// Its fields support `column`, `json`, `embed` and `prefix`, like those of an [`aggregate`](macro@aggregate).
 ///
 /// On the struct, `#[value_object(id)]` makes it a composite id. That implements `Display`: the percent-encoded fields
-/// with `/` between them. `#[value_object(crate = "...")]` sets the path of the runtime.
+/// with `/` between them. It also supports `rename_all` and `crate`.
+///
+/// A newtype or an enum without data is one column, and needs no `embed`. An enum with data has a column for its label,
+/// and one for each field name of its variants. `rename_all` on the enum and `rename = "..."` on a variant set the labels.
 #[proc_macro_attribute]
 pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    expand_once(
-        "value_object",
-        arguments.into(),
-        item.into(),
-        value_object::value_object,
-    )
-    .into()
+    expand("value_object", arguments, item, value_object::value_object)
 }
 
 /// Defines an idempotent event handler: a redelivered message has no second effect.
@@ -380,13 +376,12 @@ pub fn idempotent_handler(arguments: TokenStream, item: TokenStream) -> TokenStr
 /// next to the function can have that name.
 #[proc_macro_attribute]
 pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    expand_once(
+    expand(
         "external_call",
-        arguments.into(),
-        item.into(),
+        arguments,
+        item,
         external_call::external_call,
     )
-    .into()
 }
 
 /// Defines a saga: a long-running process over several messages.
@@ -479,7 +474,7 @@ pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// `#[timeout(renamed_from = "old_name")]`, or `renamed_from = ["first", "second"]` for several names.
 #[proc_macro_attribute]
 pub fn saga(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    expand_once("saga", arguments.into(), item.into(), saga::saga).into()
+    expand("saga", arguments, item, saga::saga)
 }
 
 /// Declares the type of a handler's `after`. Not public API.

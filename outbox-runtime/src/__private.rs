@@ -48,10 +48,10 @@ pub use crate::saga::definition::{
     Timeout, TimeoutMethod, read_state,
 };
 pub use crate::store::{
-    AggregateRows, Backend, Change, Child, ChildList, ChildRow, ChildTable, Children, ColumnNames,
-    ColumnRole, ColumnTypes, CompositeId, CustomPersistence, GeneratedId, IdPart, IdSource, Output,
-    Persist, RowLock, Table, TableMapping, UniqueKey, ValueObject, ValueObjectRow, Values,
-    load_mapped,
+    AggregateRows, AsRow, Backend, Change, Child, ChildList, ChildRow, ChildTable, Children,
+    Collection, ColumnNames, ColumnRole, ColumnTypes, CompositeId, CustomPersistence, EnumLabels,
+    GeneratedId, IdPart, IdSource, Nodes, Output, Persist, RowLock, Table, TableMapping, UniqueKey,
+    ValueObject, ValueObjectRow, Values, add_nodes, load_mapped, renamed, require_values,
 };
 pub use crate::unit_of_work::UnitOfWork;
 pub use sqlx::error::BoxDynError;
@@ -59,7 +59,8 @@ pub use sqlx::error::BoxDynError;
 pub use self::call::{AnswerCodec, CallFor, Returns, StorableAnswer};
 pub use self::column_types::{NotStorable, Storable, TypesOn};
 pub use self::columns::{
-    ColumnValue, Columns, JsonValue, add_embedded, add_json, add_value, key_values,
+    AsColumn, ColumnValue, Columns, JsonValue, add_embedded, add_json, add_value, check_column,
+    has_child_rows, key_values,
 };
 pub use self::databases::{MaybePostgres, MaybeSqlite};
 pub use self::decode::{RaisedBy, UpcastFrom, open, open_all, upcast};

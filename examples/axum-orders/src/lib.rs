@@ -7,11 +7,10 @@ pub mod operations;
 
 use axum::extract::{Path, State as AppState};
 use axum::http::StatusCode;
-use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use axum::{Json, Router};
 use outbox_runtime::prelude::*;
-use outbox_runtime::{IdempotencyKey, Once, OnceError, OnceRequest};
+use outbox_runtime::{IdempotencyKey, Once, OnceRequest};
 use serde::{Deserialize, Serialize};
 use sqlx::Sqlite;
 
@@ -101,7 +100,7 @@ async fn place_order(
     context: MessageContext,
     key: Option<IdempotencyKey>,
     Json(new): Json<NewOrder>,
-) -> Result<StatusCode, ApiError> {
+) -> Result<StatusCode> {
     // This service has no login. Yours passes the authenticated user as the caller.
     let request = OnceRequest::new("orders.place", "anonymous", key.as_ref(), &new)?;
     let context = context.correlation_id(&new.id);
@@ -111,31 +110,6 @@ async fn place_order(
         uow.commit(()).await?; // the response has no body, so the answer is `()`
     }
     Ok(StatusCode::CREATED)
-}
-
-/// An error response.
-#[derive(Debug, thiserror::Error)]
-#[error(transparent)]
-struct ApiError(#[from] Error);
-
-impl IntoResponse for ApiError {
-    fn into_response(self) -> Response {
-        // Clients do not get the text of the error, because it is for operators.
-        let response = match &self.0 {
-            Error::AlreadyExists { .. } => (StatusCode::CONFLICT, "the order already exists"),
-            Error::VersionConflict { .. } => (StatusCode::CONFLICT, "the order was changed"),
-            Error::NotFound { .. } => (StatusCode::NOT_FOUND, "order not found"),
-            Error::Context(_) => (StatusCode::UNPROCESSABLE_ENTITY, "invalid id"),
-            Error::Once(OnceError::KeyReused { .. }) => (
-                StatusCode::UNPROCESSABLE_ENTITY,
-                "the Idempotency-Key was used with another body",
-            ),
-            Error::Once(OnceError::InProgress { .. }) => (StatusCode::CONFLICT, "try again later"),
-            other if other.is_transient() => (StatusCode::SERVICE_UNAVAILABLE, "try again later"),
-            _ => (StatusCode::INTERNAL_SERVER_ERROR, "internal error"),
-        };
-        response.into_response()
-    }
 }
 // ANCHOR_END: handler
 
@@ -150,7 +124,7 @@ struct ShownOrder {
 async fn show_order(
     AppState(outbox): AppState<Outbox<Sqlite>>,
     Path(id): Path<String>,
-) -> Result<Json<ShownOrder>, ApiError> {
+) -> Result<Json<ShownOrder>> {
     let mut uow = outbox.begin(MessageContext::new()).await?;
     let order = uow.get::<Order>(&OrderId::from(id)).await?;
     Ok(Json(ShownOrder {

@@ -6,7 +6,7 @@ use syn::{Ident, LitStr, Type};
 
 use crate::attribute::{Arguments, Syntax};
 use crate::diagnostics::Diagnostics;
-use crate::item::reject_keys;
+use crate::item::{read_rule, reject_keys};
 use crate::runtime_path::RuntimePath;
 
 const SYNTAX: Syntax = Syntax {
@@ -17,6 +17,7 @@ const SYNTAX: Syntax = Syntax {
         "events(OrderPlaced, OrderPaid)",
         "unique(email)",
         "archive = \"deleted_at\"",
+        "rename_all = \"camelCase\"",
         "persistence = custom",
         "crate = \"::outbox_runtime\"",
     ],
@@ -74,6 +75,7 @@ pub(super) const FIELD_SYNTAX: Syntax = Syntax {
         "position = \"position\"",
         "first_position = 1",
         "order_by = \"created_at\"",
+        "archive = \"deleted_at\"",
     ],
     misplaced: &[
         (
@@ -98,8 +100,8 @@ pub(super) const FIELD_SYNTAX: Syntax = Syntax {
             "write `#[aggregate(unique(this_field))]` on the struct",
         ),
         (
-            "archive",
-            "write `#[aggregate(archive = \"...\")]` on the struct, and remove this field",
+            "rename_all",
+            "write it on the struct, or `column = \"...\"` for one column",
         ),
         ("rename", "write `column = \"...\"` to rename the column"),
     ],
@@ -113,6 +115,7 @@ pub(super) struct AggregateAttribute {
     pub(super) archive: Option<LitStr>,
     /// The fields of each `unique(...)`.
     pub(super) unique: Vec<Vec<Vec<Ident>>>,
+    pub(super) rename_all: String,
     pub(super) custom: bool,
     pub(super) runtime: RuntimePath,
 }
@@ -133,7 +136,12 @@ impl AggregateAttribute {
         }
         if custom {
             let reason = "has no effect with `persistence = custom`; remove it";
-            reject_keys(&arguments, &["archive", "unique"], reason, diagnostics);
+            reject_keys(
+                &arguments,
+                &["archive", "unique", "rename_all"],
+                reason,
+                diagnostics,
+            );
         }
         let unique = arguments.all("unique");
         Self {
@@ -147,6 +155,7 @@ impl AggregateAttribute {
                 .get("events")
                 .map(|argument| argument.events(diagnostics))
                 .unwrap_or_default(),
+            rename_all: read_rule(&arguments, diagnostics),
             custom,
             runtime: RuntimePath::resolve(string("crate").as_ref(), diagnostics),
         }

@@ -1,7 +1,6 @@
 //! `#[aggregate]`.
 
 mod attr;
-mod children;
 mod derives;
 mod expand;
 mod model;

@@ -2,9 +2,8 @@
 
 use syn::{Ident, Type, Visibility};
 
-use crate::item::{Column, IdSource};
+use crate::item::{ChildField, Column, IdSource};
 
-use super::children::ChildField;
 use super::unique::UniqueKey;
 
 /// A valid aggregate.
@@ -21,7 +20,9 @@ pub(super) struct Aggregate {
 /// How the aggregate is stored in its tables.
 pub(super) struct Mapping {
     pub(super) table: String,
-    pub(super) version_column: String,
+    pub(super) rename_all: String,
+    /// The value of `column` on the root.
+    pub(super) version_column: Option<String>,
     pub(super) id_source: IdSource,
     pub(super) archive: Option<String>,
     pub(super) keys: Vec<UniqueKey>,

@@ -3,7 +3,7 @@
 use proc_macro2::TokenStream;
 use quote::quote;
 
-use crate::item::{FieldChecks, Role, add_names, bounds, default_fields};
+use crate::item::{ChildrenCode, FieldChecks, Role, add_names, bounds, default_fields};
 use crate::runtime_path::RuntimePath;
 
 use super::model::{Aggregate, Mapping};
@@ -29,12 +29,13 @@ pub(super) fn persist(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStre
                 .chain(&mapping.others)
                 .chain(&of_keys);
             let mut bounds = bounds(columns, runtime);
-            bounds.extend(mapping.children.iter().map(|child| child.bound(runtime)));
+            let children = ChildrenCode::new(ident, &mapping.children, runtime);
             let columns = [&aggregate.id].into_iter().chain(&mapping.others);
             let checks = FieldChecks::new(ident, "aggregate", columns, runtime);
-            let body = mapped(aggregate, mapping, &checks.refuse, runtime);
+            let body = mapped(aggregate, mapping, &children, &checks.refuse, runtime);
             let mut items = items(aggregate, mapping, runtime);
-            items.extend(checks.items);
+            items.extend([children.aliases, checks.items]);
+            bounds.extend(children.bounds);
             (items, bounds, body)
         }
     };
@@ -86,6 +87,7 @@ fn custom(runtime: &RuntimePath) -> TokenStream {
 fn mapped(
     aggregate: &Aggregate,
     mapping: &Mapping,
+    children: &ChildrenCode,
     refuse: &TokenStream,
     runtime: &RuntimePath,
 ) -> TokenStream {
@@ -99,16 +101,14 @@ fn mapped(
     let writes = written.map(|column| column.write(runtime));
     let reads = columns().map(|column| column.read_from_row(runtime));
     let types = columns().map(|column| column.column_type(runtime));
-    let child_types = mapping.children.iter().map(|child| {
-        let ty = child.checked();
-        quote!(#runtime::ColumnTypes::children::<#ty>(types);)
-    });
-    let child_reads = mapping.children.iter().enumerate().map(|(index, child)| {
-        let (field, ty) = (&child.field, child.checked());
-        quote!(#field: rows.children::<#ty>(#index)?,)
-    });
+    let ChildrenCode {
+        types: child_types,
+        reads: child_reads,
+        function: add_children,
+        ..
+    } = children;
+    let read_id = id.read_value(runtime);
     let defaults = default_fields(&mapping.skipped);
-    let child_list = child_list(mapping, runtime);
     let write_key = write_key(mapping, runtime);
     quote! {
         fn load<'a>(
@@ -129,7 +129,7 @@ fn mapped(
             ::core::result::Result::Ok(Self {
                 #(#reads,)*
                 #root: #runtime::AggregateRoot::at_version(columns.version()?),
-                #(#child_reads)*
+                #child_reads
                 #defaults
             })
         }
@@ -142,7 +142,7 @@ fn mapped(
         fn column_types(types: &mut #runtime::ColumnTypes<__DB>) {
             #(#types)*
             #runtime::ColumnTypes::version(types);
-            #(#child_types)*
+            #child_types
         }
 
         #write_id
@@ -151,34 +151,28 @@ fn mapped(
             &self,
             arguments: &mut <__DB as #runtime::sqlx::Database>::Arguments,
         ) -> ::core::result::Result<(), #runtime::BoxDynError> {
-            let output = &mut #runtime::Output::<__DB>::Arguments(arguments);
+            <Self as #runtime::Persist<__DB>>::__write_fields(self, &mut #runtime::Output::Arguments(arguments))
+        }
+
+        fn __read_id(
+            __row: &<__DB as #runtime::sqlx::Database>::Row,
+        ) -> ::core::result::Result<Self::Id, #runtime::sqlx::Error> {
+            let columns = &mut #runtime::Columns::<__DB>::starting_at(__row, 0);
+            let __id = #read_id;
+            ::core::result::Result::Ok(__id)
+        }
+
+        fn __write_fields(
+            &self,
+            output: &mut #runtime::Output<'_, __DB>,
+        ) -> ::core::result::Result<(), #runtime::BoxDynError> {
             #(#writes)*
             ::core::result::Result::Ok(())
         }
 
-        #child_list
+        #add_children
         #write_key
     }
-}
-
-fn child_list(mapping: &Mapping, runtime: &RuntimePath) -> Option<TokenStream> {
-    mapping.children.first()?;
-    let arms = mapping.children.iter().enumerate().map(|(index, child)| {
-        let (field, ty) = (&child.field, child.checked());
-        let list = quote!(::core::convert::identity::<&#ty>(&self.#field));
-        quote!(#index => ::core::option::Option::Some(#list),)
-    });
-    Some(quote! {
-        fn child_list(
-            &self,
-            index: ::core::primitive::usize,
-        ) -> ::core::option::Option<&dyn #runtime::ChildList<__DB>> {
-            match index {
-                #(#arms)*
-                _ => ::core::option::Option::None,
-            }
-        }
-    })
 }
 
 fn write_key(mapping: &Mapping, runtime: &RuntimePath) -> Option<TokenStream> {
@@ -210,16 +204,28 @@ pub(super) fn functions(
     runtime: &RuntimePath,
 ) -> TokenStream {
     let Mapping {
-        table,
-        version_column,
-        ..
+        table, rename_all, ..
     } = mapping;
+    let version_column = match &mapping.version_column {
+        Some(name) => quote!(#name),
+        None => quote!(&#runtime::renamed(#rename_all, "version")),
+    };
     let ident = &aggregate.ident;
-    let names = add_names([&aggregate.id].into_iter().chain(&mapping.others), runtime);
+    let names = add_names(
+        rename_all,
+        [&aggregate.id].into_iter().chain(&mapping.others),
+        runtime,
+    );
     let id_source = mapping.id_source.value(runtime);
     let archive = mapping.archive.iter();
-    let keys = mapping.keys.iter().map(|key| key.mapping(runtime));
-    let children = mapping.children.iter().map(|child| child.mapping(runtime));
+    let keys = mapping
+        .keys
+        .iter()
+        .map(|key| key.mapping(&aggregate.type_name, rename_all, runtime));
+    let children = mapping
+        .children
+        .iter()
+        .map(|child| child.mapping(rename_all, runtime));
     let key_functions = mapping.keys.iter().enumerate();
     let key_functions =
         key_functions.map(|(index, key)| key.function(index, &mapping.visibility, runtime));
@@ -234,7 +240,7 @@ pub(super) fn functions(
                     #runtime::TableMapping::of(root, #version_column)
                         #(.archive(#archive))*
                         #(#keys)*
-                        #(#children)*
+                        #(.children(#children))*
                 });
             &TABLE
         }
@@ -259,7 +265,6 @@ fn items(aggregate: &Aggregate, mapping: &Mapping, runtime: &RuntimePath) -> Tok
     } = aggregate;
     let mut items = UniqueKey::declare_aliases(&mapping.keys, runtime);
     for child in &mapping.children {
-        items.extend(child.declare_alias(ident, runtime));
         items.extend(child.check_parent(id, runtime));
     }
     items.extend(mapping.id_source.implement(ident, type_name, id, runtime));

@@ -80,23 +80,38 @@ impl UniqueKey {
             id.set_span(span);
             let (alias, hash) = (part_alias(field), name_hash(field));
             items.extend(quote_spanned! {span=>
-                type #alias = <#id as #runtime::Checked<{ <#id as #runtime::IdPart<#hash>>::COLUMN.is_empty() }>>::Type;
+                type #alias = <#id as #runtime::Checked<{ <#id as #runtime::IdPart<#hash>>::INDEX == 0 }>>::Type;
             });
         }
         items
     }
 
     /// The call that adds its columns to a `TableMapping`.
-    pub(super) fn mapping(&self, runtime: &RuntimePath) -> TokenStream {
+    pub(super) fn mapping(
+        &self,
+        aggregate_type: &str,
+        rule: &str,
+        runtime: &RuntimePath,
+    ) -> TokenStream {
         let role = quote!(#runtime::ColumnRole::Written);
         let names = self.parts.iter().map(|part| match part.id_part(runtime) {
             Some(id_part) => {
-                let prefix = &part.column.name;
-                quote!(#runtime::ColumnNames::add(names, #role, #prefix, #id_part::COLUMN);)
+                let (prefix, id) = (&part.column.name, part.column.checked());
+                quote!(#runtime::ColumnNames::add_id_part::<#id>(names, #prefix, #id_part::INDEX);)
             }
             None => part.column.add_name(&role, &quote!(""), runtime),
         });
-        quote!(.unique(&#runtime::ColumnNames::collect(|names| { #(#names)* })))
+        let path = |part: &Part| {
+            Vec::from_iter(
+                [&part.column.field]
+                    .into_iter()
+                    .chain(&part.of_id)
+                    .map(unraw),
+            )
+            .join(".")
+        };
+        let fields = Vec::from_iter(self.parts.iter().map(path)).join(", ");
+        quote!(.unique(#aggregate_type, #fields, &#runtime::ColumnNames::collect(#rule, |names| { #(#names)* })))
     }
 
     /// The function that creates the key with this index.

@@ -5,13 +5,12 @@ use syn::{Item, ItemStruct, LitStr, Type};
 
 use crate::diagnostics::Diagnostics;
 use crate::item::{
-    AnnotatedField, COLUMN_KEYS, Column, IdSource, check_distinct, check_identifier, check_name,
-    check_qualified, find_id, name_and_argument, named_struct, reject_generics, reject_keys,
-    snake_case, unraw,
+    AnnotatedField, CHILD_KEYS, COLUMN_KEYS, ChildField, Column, IdSource, check_distinct,
+    check_identifier, check_name, check_qualified, find_id, name_and_argument, named_struct,
+    reject_generics, reject_keys, snake_case, unraw,
 };
 
 use super::attr::{AggregateAttribute, FIELD_SYNTAX};
-use super::children::{CHILD_KEYS, ChildField};
 use super::model::{Aggregate, Mapping};
 use super::unique::UniqueKey;
 
@@ -87,7 +86,13 @@ fn mapping(
         if field.skip.is_some() {
             skipped.push((field.ident.clone(), field.field.ty.clone()));
         } else if field.arguments.get("children").is_some() {
-            children.extend(ChildField::read(field, &name, id_column, diagnostics));
+            children.extend(ChildField::read(
+                field,
+                &item.ident,
+                id_column,
+                false,
+                diagnostics,
+            ));
         } else {
             let mut column = field.column(false, diagnostics);
             if field.ident == root.ident && field.arguments.get("column").is_none() {
@@ -103,12 +108,13 @@ fn mapping(
         check_archive(archive, columns(), diagnostics);
     }
     let version = others.iter().position(|column| column.field == *root.ident);
-    let version_column = version.map(|index| others.remove(index).name);
+    let version_column = version.and_then(|index| others.remove(index).explicit);
     others.sort_by_key(|column| column.role);
     let columns: Vec<_> = [id_column].into_iter().chain(&others).collect();
     Mapping {
         table: attribute.table.as_ref().map_or(name, LitStr::value),
-        version_column: version_column.unwrap_or_default(),
+        rename_all: attribute.rename_all.clone(),
+        version_column: version_column.as_ref().map(LitStr::value),
         id_source: IdSource::read(&id.arguments, diagnostics),
         archive: attribute.archive.as_ref().map(LitStr::value),
         keys: UniqueKey::read_all(&attribute.unique, &columns, diagnostics),
@@ -139,7 +145,7 @@ fn check_arguments(
             &COLUMN_KEYS[..],
             &ID_KEYS,
             &CHILD_KEYS,
-            &["skip", "children"],
+            &["skip", "children", "archive"],
         ]
         .concat();
         reject(
@@ -148,25 +154,21 @@ fn check_arguments(
         );
     } else if is_root {
         let keys = [
-            &["json", "embed", "skip", "prefix", "read_only", "children"][..],
+            &[
+                "json",
+                "embed",
+                "skip",
+                "prefix",
+                "read_only",
+                "children",
+                "archive",
+            ][..],
             &ID_KEYS,
         ]
         .concat();
         reject(&keys, "is not supported on the `root` field; remove it");
-    } else if arguments.is_missing("children") {
-        let _ = reject(
-            &CHILD_KEYS,
-            "works only with `children = \"...\"`; add the name of the children's table",
-        );
-        field.check_arguments(is_id, diagnostics);
-    } else if is_id || field.skip.is_some() {
-        field.check_arguments(is_id, diagnostics);
     } else {
-        let keys = [&COLUMN_KEYS[..], &ID_KEYS].concat();
-        reject(
-            &keys,
-            "has no effect with `children`; remove it, or write it on a field of the child",
-        );
+        field.check_arguments(is_id, diagnostics);
     }
 }
 

@@ -4,12 +4,12 @@ use proc_macro2::TokenStream;
 
 use crate::attribute::{Arguments, Syntax};
 use crate::diagnostics::Diagnostics;
-use crate::item::read_runtime;
+use crate::item::{read_rule, read_runtime};
 use crate::runtime_path::RuntimePath;
 
 const SYNTAX: Syntax = Syntax {
     attribute: "entity",
-    keys: &["crate = \"::outbox_runtime\""],
+    keys: &["rename_all = \"camelCase\"", "crate = \"::outbox_runtime\""],
     misplaced: &[
         (
             "table",
@@ -22,6 +22,10 @@ const SYNTAX: Syntax = Syntax {
         (
             "events",
             "only an aggregate raises events; write `events(...)` in its attribute",
+        ),
+        (
+            "archive",
+            "write it after `children = \"...\"`, on the field that contains the entity",
         ),
         ("id", "write `#[entity(id)]` on the field"),
         ("generated", "write `#[entity(generated)]` on the id"),
@@ -44,29 +48,32 @@ pub(super) const FIELD_SYNTAX: Syntax = Syntax {
         "column = \"unit_price\"",
         "prefix = \"price_\"",
         "sequence = \"line_ids\"",
+        "children = \"line_discounts\"",
+        "parent = \"line_id\"",
+        "references = \"id\"",
+        "position = \"position\"",
+        "first_position = 1",
+        "order_by = \"created_at\"",
+        "archive = \"deleted_at\"",
     ],
     misplaced: &[
         (
-            "children",
-            "only an aggregate can have children; write `json` to store a list in one column",
-        ),
-        (
-            "parent",
-            "write it on the aggregate's field, and remove this field or make it `read_only`",
-        ),
-        (
-            "position",
-            "write it on the aggregate's field, and remove this field or make it `read_only`",
-        ),
-        (
             "root",
             "only an aggregate has a root; its version also protects the entity",
+        ),
+        (
+            "rename_all",
+            "write it on the struct, or `column = \"...\"` for one column",
         ),
         ("rename", "write `column = \"...\"` to rename the column"),
     ],
 };
 
-/// Reads the attribute on the struct, whose only argument is the path of the runtime.
-pub(super) fn read(tokens: TokenStream, diagnostics: &Diagnostics) -> RuntimePath {
-    read_runtime(&Arguments::parse(tokens, &SYNTAX, diagnostics), diagnostics)
+/// Reads the attribute on the struct: the path of the runtime, and `rename_all`.
+pub(super) fn read(tokens: TokenStream, diagnostics: &Diagnostics) -> (RuntimePath, String) {
+    let arguments = Arguments::parse(tokens, &SYNTAX, diagnostics);
+    (
+        read_runtime(&arguments, diagnostics),
+        read_rule(&arguments, diagnostics),
+    )
 }

@@ -5,19 +5,20 @@ use quote::{quote, quote_spanned};
 use syn::spanned::Spanned;
 
 use crate::item::{
-    FieldChecks, Role, add_names, bounds, default_fields, error_span, is_option, unraw,
+    ChildrenCode, FieldChecks, Role, add_names, bounds, default_fields, error_span, is_option,
+    unraw,
 };
 use crate::runtime_path::RuntimePath;
 
 use super::model::Entity;
 
-pub(super) fn expand(entity: &Entity, runtime: &RuntimePath) -> TokenStream {
+pub(super) fn expand(entity: &Entity, rename_all: &str, runtime: &RuntimePath) -> TokenStream {
     let Entity {
         ident, id, others, ..
     } = entity;
     let (id_field, id_type) = (&id.field, &id.ty);
     let columns = || [id].into_iter().chain(others);
-    let names = add_names(columns(), runtime);
+    let names = add_names(rename_all, columns(), runtime);
     let id_source = entity.id_source.value(runtime);
     let generated_id = entity
         .id_source
@@ -38,8 +39,20 @@ pub(super) fn expand(entity: &Entity, runtime: &RuntimePath) -> TokenStream {
             "the id of an entity can't be optional; remove the `Option`, write `#[entity(generated)]` on it, and take new ids from `uow.next_id`"
         );
     };
+    let ChildrenCode {
+        aliases,
+        bounds: child_bounds,
+        reads: child_reads,
+        types: child_types,
+        function,
+    } = ChildrenCode::new(ident, &entity.children, runtime);
+    let tables = entity
+        .children
+        .iter()
+        .map(|child| child.mapping(rename_all, runtime));
     let code = quote! {
         #items
+        #aliases
         #id_check
         #generated_id
 
@@ -54,14 +67,19 @@ pub(super) fn expand(entity: &Entity, runtime: &RuntimePath) -> TokenStream {
             fn table(name: &::core::primitive::str) -> #runtime::Table {
                 #runtime::Table::new::<Self>(name, #names, #id_source)
             }
+
+            fn child_tables() -> #runtime::Vec<#runtime::ChildTable> {
+                <#runtime::Vec<_> as ::core::convert::From<_>>::from([#(#tables),*])
+            }
         }
 
         #[automatically_derived]
         impl<__DB: #runtime::Values> #runtime::ChildRow<__DB> for #ident
         where
-            #bounds
+            #bounds #child_bounds
         {
             #write_id
+            #function
 
             fn write_fields(
                 &self,
@@ -73,16 +91,16 @@ pub(super) fn expand(entity: &Entity, runtime: &RuntimePath) -> TokenStream {
             }
 
             fn read_child(
-                row: &<__DB as #runtime::sqlx::Database>::Row,
-                first: ::core::primitive::usize,
+                rows: &#runtime::AggregateRows<'_, __DB>,
             ) -> ::core::result::Result<Self, #runtime::sqlx::Error> {
                 #refuse
-                let columns = &mut #runtime::Columns::<__DB>::starting_at(row, first);
-                ::core::result::Result::Ok(Self { #(#reads,)* #defaults })
+                let columns = &mut #runtime::Columns::<__DB>::starting_at(rows.root(), rows.first_column());
+                ::core::result::Result::Ok(Self { #(#reads,)* #child_reads #defaults })
             }
 
             fn child_types(types: &mut #runtime::ColumnTypes<__DB>) {
                 #(#types)*
+                #child_types
             }
         }
     };

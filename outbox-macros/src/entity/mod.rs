@@ -19,7 +19,7 @@ pub(crate) fn entity(arguments: TokenStream, tokens: TokenStream) -> TokenStream
         Err(error) => return output::unparsable(tokens, &error),
     };
     let diagnostics = Diagnostics::new();
-    let runtime = attr::read(arguments, &diagnostics);
+    let (runtime, rename_all) = attr::read(arguments, &diagnostics);
     let model = validate_own(&mut item, "entity", &diagnostics, |item| {
         validate::validate(item, &diagnostics)
     });
@@ -29,7 +29,7 @@ pub(crate) fn entity(arguments: TokenStream, tokens: TokenStream) -> TokenStream
         model,
         diagnostics,
         |entity| {
-            let mut code = expand::expand(entity, &runtime);
+            let mut code = expand::expand(entity, &rename_all, &runtime);
             code.extend(warn_of_renames(&item, "entity", &runtime));
             code
         },

@@ -2,7 +2,7 @@
 
 use syn::{Ident, Type};
 
-use crate::item::{Column, IdSource};
+use crate::item::{ChildField, Column, IdSource};
 
 /// A valid entity.
 pub(super) struct Entity {
@@ -11,6 +11,7 @@ pub(super) struct Entity {
     pub(super) id_source: IdSource,
     /// The written columns, and then the read-only ones.
     pub(super) others: Vec<Column>,
+    pub(super) children: Vec<ChildField>,
     /// Fields that are not stored.
     pub(super) skipped: Vec<(Ident, Type)>,
 }

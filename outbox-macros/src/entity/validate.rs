@@ -4,7 +4,7 @@ use syn::Item;
 
 use crate::diagnostics::Diagnostics;
 use crate::item::{
-    AnnotatedField, IdSource, check_distinct, find_id, named_struct, reject_generics,
+    AnnotatedField, ChildField, IdSource, check_distinct, find_id, named_struct, reject_generics,
 };
 
 use super::attr::FIELD_SYNTAX;
@@ -15,16 +15,24 @@ pub(super) fn validate(item: &Item, diagnostics: &Diagnostics) -> Option<Entity>
     reject_generics(&item.generics, "entity", diagnostics);
     let fields = AnnotatedField::read_all(item, &FIELD_SYNTAX, diagnostics);
     let id = find_id(item, &fields, "entity", diagnostics)?;
-    let (mut others, mut skipped) = (Vec::new(), Vec::new());
+    let (mut others, mut children, mut skipped) = (Vec::new(), Vec::new(), Vec::new());
     id.check_arguments(true, diagnostics);
+    let id_column = id.column(true, diagnostics);
     for field in fields.iter().filter(|field| field.ident != id.ident) {
         field.check_arguments(false, diagnostics);
         match field.skip {
             Some(_) => skipped.push((field.ident.clone(), field.field.ty.clone())),
+            None if field.arguments.get("children").is_some() => children.extend(ChildField::read(
+                field,
+                &item.ident,
+                &id_column,
+                true,
+                diagnostics,
+            )),
             None => others.push(field.column(false, diagnostics)),
         }
     }
-    let id_column = id.column(true, diagnostics);
+    ChildField::check_distinct(&children, diagnostics);
     check_distinct([&id_column].into_iter().chain(&others), diagnostics);
     others.sort_by_key(|column| column.role);
     Some(Entity {
@@ -32,6 +40,7 @@ pub(super) fn validate(item: &Item, diagnostics: &Diagnostics) -> Option<Entity>
         id: id_column,
         id_source: IdSource::read(&id.arguments, diagnostics),
         others,
+        children,
         skipped,
     })
 }

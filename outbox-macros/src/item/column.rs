@@ -18,6 +18,10 @@ pub(crate) struct Column {
     pub(crate) name: String,
     /// The tokens that set the name, to report errors on: a literal or the field.
     pub(crate) name_tokens: TokenStream,
+    /// The value of `column`.
+    pub(crate) explicit: Option<LitStr>,
+    /// That value or the field's name. An embedded enum has its label there.
+    pub(crate) own_name: String,
     pub(crate) kind: ColumnKind,
     pub(crate) role: Role,
 }
@@ -65,12 +69,13 @@ impl Column {
         };
         let string = |key: &str| arguments.get(key)?.string(diagnostics);
         let (column, prefix) = (string("column"), string("prefix"));
+        let own_name = column.as_ref().map_or_else(|| unraw(&field), LitStr::value);
+        let explicit = column.clone();
         let (literal, default) = if kind == ColumnKind::Embedded {
-            if let Some(column) = column {
-                diagnostics.error(
-                    column,
-                    "an embedded value object has several columns; replace `column` by `prefix = \"price_\"`",
-                );
+            if let (Some(column), Err(message)) =
+                (column, check_identifier(&own_name, "column name"))
+            {
+                diagnostics.error(column, message);
             }
             let default = (!is_id).then(|| format!("{}_", unraw(&field)));
             (prefix, default.unwrap_or_default())
@@ -103,6 +108,8 @@ impl Column {
             ty,
             name,
             name_tokens,
+            explicit,
+            own_name,
             kind,
             role: match arguments.flag("read_only", diagnostics) {
                 _ if is_id => Role::Id,

@@ -49,18 +49,42 @@ impl Column {
     ) -> TokenStream {
         let name = &self.name;
         if self.kind != ColumnKind::Embedded {
-            return quote!(#runtime::ColumnNames::add(names, #role, #prefix, #name););
+            let add = format_ident!(
+                "{}",
+                if self.explicit.is_some() {
+                    "add_explicit"
+                } else {
+                    "add"
+                }
+            );
+            return quote!(#runtime::ColumnNames::#add(names, #role, #prefix, #name););
         }
-        let ty = self.checked();
-        quote!(<#ty as #runtime::ValueObject>::add_columns(names, #role, &[#prefix, #name].concat());)
+        let (ty, own_name, is_explicit) = (self.checked(), &self.own_name, self.explicit.is_some());
+        let check = self.explicit.as_ref().map(|column| quote_spanned! {error_span(column.span())=>
+            const _: () = ::core::assert!(
+                <#ty as #runtime::ValueObject>::__HAS_OWN_COLUMN,
+                "an embedded value object has several columns; replace `column` by `prefix = \"price_\"`"
+            );
+        });
+        quote! {
+            #check
+            #runtime::ColumnNames::enter_field(names, #prefix, #own_name, #is_explicit);
+            <#ty as #runtime::ValueObject>::add_columns(names, #role, &[#prefix, #name].concat());
+        }
     }
 
     /// The field in a struct literal, read from the next of `columns`.
     pub(crate) fn read_from_row(&self, runtime: &RuntimePath) -> TokenStream {
-        let (field, ty, method) = (&self.field, self.stored_type(), self.method());
+        let (field, value) = (&self.field, self.read_value(runtime));
+        quote!(#field: #value)
+    }
+
+    /// The expression that reads the field from the next of `columns`.
+    pub(crate) fn read_value(&self, runtime: &RuntimePath) -> TokenStream {
+        let (ty, method) = (self.stored_type(), self.method());
         match self.as_column_field(runtime) {
-            Some(column) => quote!(#field: #column::read(columns)?),
-            None => quote!(#field: #runtime::Columns::#method::<#ty>(columns)?),
+            Some(column) => quote!(#column::read(columns)?),
+            None => quote!(#runtime::Columns::#method::<#ty>(columns)?),
         }
     }
 
@@ -132,6 +156,7 @@ pub(crate) fn bounds<'a>(
 
 /// An expression for the `ColumnNames` of an aggregate or an entity.
 pub(crate) fn add_names<'a>(
+    rule: &str,
     columns: impl IntoIterator<Item = &'a Column>,
     runtime: &RuntimePath,
 ) -> TokenStream {
@@ -143,7 +168,7 @@ pub(crate) fn add_names<'a>(
         };
         column.add_name(&role, &quote!(""), runtime)
     });
-    quote!(#runtime::ColumnNames::collect(|names| { #(#statements)* }))
+    quote!(#runtime::ColumnNames::collect(#rule, |names| { #(#statements)* }))
 }
 
 /// The fields that are not stored, for a struct literal.

@@ -6,7 +6,7 @@ use crate::attribute::{Arguments, Syntax};
 use crate::diagnostics::Diagnostics;
 use crate::runtime_path::RuntimePath;
 
-use super::{Column, field_arguments, reject_conditional, reject_keys};
+use super::{CHILD_KEYS, Column, field_arguments, reject_conditional, reject_keys};
 
 /// The keys that say how a field is stored in columns.
 pub(crate) const COLUMN_KEYS: [&str; 5] = ["json", "embed", "column", "prefix", "read_only"];
@@ -50,6 +50,16 @@ impl<'a> AnnotatedField<'a> {
     pub(crate) fn check_arguments(&self, is_id: bool, diagnostics: &Diagnostics) {
         let reject =
             |keys: &[&str], reason| reject_keys(&self.arguments, keys, reason, diagnostics);
+        let has_children = !self.arguments.is_missing("children");
+        if !has_children {
+            let _ = reject(
+                &CHILD_KEYS,
+                "works only with `children = \"...\"`; add the name of the children's table",
+            ) || reject(
+                &["archive"],
+                "has no field; remove this one, and write `archive = \"...\"` on the aggregate's struct, or after `children`",
+            );
+        }
         if is_id {
             // `find_id` reports `skip` on a field that is the id by its name.
             let skip = self.id.as_ref().map_or("", |_| "skip");
@@ -61,6 +71,18 @@ impl<'a> AnnotatedField<'a> {
             let reason = "has no effect with `skip`; remove one of them";
             let _ = reject(&COLUMN_KEYS, reason)
                 || reject(&["children", "sequence", "generated"], reason);
+        } else if has_children {
+            reject(
+                &[
+                    "json",
+                    "embed",
+                    "prefix",
+                    "read_only",
+                    "sequence",
+                    "generated",
+                ],
+                "has no effect with `children`; remove it, or write it on a field of the child",
+            );
         } else {
             reject(
                 &["sequence", "generated"],

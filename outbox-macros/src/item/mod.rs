@@ -1,6 +1,8 @@
 //! Checks and helpers for the annotated item, shared by the attributes.
 
 mod checked;
+mod children;
+mod children_code;
 mod column;
 mod column_code;
 mod derives;
@@ -10,6 +12,7 @@ mod foreign_attributes;
 pub(crate) mod function;
 mod id_source;
 mod names;
+mod rename_all;
 mod repeated;
 mod source;
 mod type_shape;
@@ -21,6 +24,8 @@ use crate::attribute::{Arguments, Syntax};
 use crate::diagnostics::Diagnostics;
 
 pub(crate) use checked::{behind_alias, checked};
+pub(crate) use children::{CHILD_KEYS, ChildField};
+pub(crate) use children_code::ChildrenCode;
 pub(crate) use column::{Column, ColumnKind, Role, check_distinct, reject_keys};
 pub(crate) use column_code::{add_names, bounds, default_fields, is_option};
 pub(crate) use derives::{SerdeDerives, lists};
@@ -34,6 +39,7 @@ pub(crate) use id_source::IdSource;
 pub(crate) use names::{
     check_consumer, check_identifier, check_name, check_qualified, name_hash, snake_case, unraw,
 };
+pub(crate) use rename_all::{label, read_rule};
 pub(crate) use repeated::expand_once;
 pub(crate) use source::Source;
 pub(crate) use type_shape::name_and_argument;
@@ -143,8 +149,17 @@ pub(crate) fn field_arguments(
     syntax: &Syntax,
     diagnostics: &Diagnostics,
 ) -> Arguments {
+    own_arguments(&field.attrs, syntax, diagnostics)
+}
+
+/// Reads all `#[attribute(...)]` of a field or a variant.
+pub(crate) fn own_arguments(
+    attributes: &[Attribute],
+    syntax: &Syntax,
+    diagnostics: &Diagnostics,
+) -> Arguments {
     let mut arguments = Arguments::default();
-    for attribute in &field.attrs {
+    for attribute in attributes {
         if !attribute.path().is_ident(syntax.attribute) {
             continue;
         }

@@ -4,12 +4,16 @@ use proc_macro2::TokenStream;
 
 use crate::attribute::{Arguments, Syntax};
 use crate::diagnostics::Diagnostics;
-use crate::item::read_runtime;
+use crate::item::{read_rule, read_runtime};
 use crate::runtime_path::RuntimePath;
 
 const SYNTAX: Syntax = Syntax {
     attribute: "value_object",
-    keys: &["id", "crate = \"::outbox_runtime\""],
+    keys: &[
+        "id",
+        "rename_all = \"camelCase\"",
+        "crate = \"::outbox_runtime\"",
+    ],
     misplaced: &[
         (
             "prefix",
@@ -51,15 +55,26 @@ pub(super) const FIELD_SYNTAX: Syntax = Syntax {
         ),
         (
             "children",
-            "only an aggregate can have children; write `json` to store a list in one column",
+            "only an aggregate or an entity can have children; write `json` to store a list in one column",
+        ),
+        (
+            "rename_all",
+            "write it on the struct, or `column = \"...\"` for one column",
         ),
         ("rename", "write `column = \"...\"` to rename the column"),
     ],
 };
 
+pub(super) const VARIANT_SYNTAX: Syntax = Syntax {
+    attribute: "value_object",
+    keys: &["rename = \"on_hold\""],
+    misplaced: &[],
+};
+
 /// The arguments of the attribute on the struct.
 pub(super) struct ValueObjectAttribute {
     pub(super) is_id: bool,
+    pub(super) rename_all: String,
     pub(super) runtime: RuntimePath,
 }
 
@@ -68,6 +83,7 @@ impl ValueObjectAttribute {
         let arguments = Arguments::parse(tokens, &SYNTAX, diagnostics);
         Self {
             is_id: arguments.flag("id", diagnostics).is_some(),
+            rename_all: read_rule(&arguments, diagnostics),
             runtime: read_runtime(&arguments, diagnostics),
         }
     }

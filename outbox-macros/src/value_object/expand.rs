@@ -4,63 +4,97 @@ use proc_macro2::TokenStream;
 use quote::{quote, quote_spanned};
 use syn::spanned::Spanned;
 
-use crate::item::{Column, ColumnKind, FieldChecks, bounds, error_span, is_option, name_hash};
+use crate::item::{
+    Column, ColumnKind, FieldChecks, bounds, error_span, is_option, name_hash, snake_case, unraw,
+};
 use crate::runtime_path::RuntimePath;
 
-use super::model::ValueObject;
+use super::model::{Kind, ValueObject};
+use super::{enum_code, one_column};
+
+/// The code that depends on the kind of value object.
+pub(super) struct Body {
+    pub(super) items: TokenStream,
+    pub(super) bounds: TokenStream,
+    pub(super) has_required: TokenStream,
+    pub(super) add_names: TokenStream,
+    pub(super) write: TokenStream,
+    pub(super) read: TokenStream,
+    pub(super) types: TokenStream,
+}
 
 pub(super) fn expand(value_object: &ValueObject, runtime: &RuntimePath) -> TokenStream {
-    let ValueObject { ident, columns, .. } = value_object;
-    let (embedded, own): (Vec<_>, Vec<_>) = columns
+    let ValueObject {
+        ident,
+        kind,
+        columns,
+    } = value_object;
+    let (body, fields): (_, Vec<_>) = match kind {
+        Kind::Enum(variants) => {
+            let fields = variants
+                .iter()
+                .flat_map(|variant| &variant.fields)
+                .map(|(_, column)| column);
+            (
+                enum_code::body(ident, variants, columns, runtime),
+                fields.collect(),
+            )
+        }
+        _ => (struct_body(value_object, runtime), columns.iter().collect()),
+    };
+    let Body {
+        items: own_items,
+        bounds: own_bounds,
+        has_required,
+        add_names,
+        write,
+        read,
+        types,
+    } = body;
+    let has_own_column = !matches!(kind, Kind::Struct { .. });
+    let named = columns
         .iter()
-        .partition(|column| column.kind == ColumnKind::Embedded);
-    let count = own.len();
-    let names = own.iter().map(|column| &column.name);
-    let nested_types = embedded.iter().map(|column| column.checked());
-    let required = columns.iter().map(|column| is_required(column, runtime));
-    let (role, prefix) = (quote!(role), quote!(prefix));
-    let add_names = columns
+        .filter(|column| column.kind != ColumnKind::Embedded && !matches!(kind, Kind::Newtype));
+    let names = named.map(|column| &column.name);
+    let label = matches!(kind, Kind::Enum(_)).then(|| quote!(1));
+    let counts = columns
         .iter()
-        .map(|column| column.add_name(&role, &prefix, runtime));
-    let bounds = bounds(columns, runtime);
-    let writes = columns.iter().map(|column| column.write(runtime));
-    let types = columns.iter().map(|column| column.column_type(runtime));
-    let reads = columns.iter().map(|column| column.read_from_row(runtime));
-    let FieldChecks { items, refuse } = FieldChecks::new(ident, "value_object", columns, runtime);
-    let composite_id = value_object
-        .is_id
-        .then(|| composite_id(value_object, runtime));
+        .map(|column| column_count(column, runtime))
+        .chain(label);
+    let bounds = bounds(fields.iter().copied(), runtime);
+    let FieldChecks { items, refuse } = FieldChecks::new(ident, "value_object", fields, runtime);
     let code = quote! {
         #items
-        #composite_id
+        #own_items
 
         #[automatically_derived]
         impl #runtime::ValueObject for #ident {
             const COLUMNS: &'static [&'static ::core::primitive::str] = &[#(#names),*];
-            const HAS_REQUIRED: ::core::primitive::bool = #((#required))|*;
+            const HAS_REQUIRED: ::core::primitive::bool = #has_required;
+            const __HAS_OWN_COLUMN: ::core::primitive::bool = #has_own_column;
 
             fn add_columns(
                 names: &mut #runtime::ColumnNames,
                 role: #runtime::ColumnRole,
                 prefix: &::core::primitive::str,
             ) {
-                #(#add_names)*
+                #add_names
             }
         }
 
         #[automatically_derived]
         impl<__DB: #runtime::Values> #runtime::ValueObjectRow<__DB> for #ident
         where
-            #bounds
+            #bounds #own_bounds
         {
-            const COLUMN_COUNT: ::core::primitive::usize = #count #(+ <#nested_types as #runtime::ValueObjectRow<__DB>>::COLUMN_COUNT)*;
+            const COLUMN_COUNT: ::core::primitive::usize = #(#counts)+*;
 
             fn write(
                 &self,
                 output: &mut #runtime::Output<'_, __DB>,
             ) -> ::core::result::Result<(), #runtime::BoxDynError> {
                 #refuse
-                #(#writes)*
+                #write
                 ::core::result::Result::Ok(())
             }
 
@@ -70,15 +104,64 @@ pub(super) fn expand(value_object: &ValueObject, runtime: &RuntimePath) -> Token
             ) -> ::core::result::Result<Self, #runtime::sqlx::Error> {
                 #refuse
                 let columns = &mut #runtime::Columns::<__DB>::starting_at(row, first);
-                ::core::result::Result::Ok(Self { #(#reads,)* })
+                #read
             }
 
             fn column_types(types: &mut #runtime::ColumnTypes<__DB>) {
-                #(#types)*
+                #types
             }
         }
     };
     quote!(const _: () = { #code };)
+}
+
+fn struct_body(value_object: &ValueObject, runtime: &RuntimePath) -> Body {
+    let ValueObject {
+        ident,
+        kind,
+        columns,
+    } = value_object;
+    let required = columns.iter().map(|column| is_required(column, runtime));
+    let reads = columns.iter().map(|column| column.read_from_row(runtime));
+    let mut body = Body {
+        items: TokenStream::new(),
+        bounds: TokenStream::new(),
+        has_required: quote!(#((#required))|*),
+        add_names: columns
+            .iter()
+            .map(|column| column.add_name(&quote!(role), &quote!(prefix), runtime))
+            .collect(),
+        write: columns.iter().map(|column| column.write(runtime)).collect(),
+        read: quote!(::core::result::Result::Ok(Self { #(#reads,)* })),
+        types: columns
+            .iter()
+            .map(|column| column.column_type(runtime))
+            .collect(),
+    };
+    if let Kind::Struct { is_id, rename_all } = kind {
+        body.items
+            .extend(is_id.then(|| composite_id(value_object, runtime)));
+        if !rename_all.is_empty() {
+            let add_names = body.add_names;
+            body.add_names = quote!(names.with_rule(#rename_all, |names| { #add_names }););
+        }
+    } else if let [column] = columns.as_slice() {
+        let (type_name, value) = (snake_case(&unraw(ident)), column.read_value(runtime));
+        body.items = one_column::newtype(ident, &column.ty, runtime);
+        body.add_names = quote!(names.add_own(role, #type_name););
+        body.write = column.write_value(&quote!(&self.0), runtime);
+        body.read = quote!(::core::result::Result::Ok(Self(#value)));
+    }
+    body
+}
+
+/// A constant expression for the number of a field's columns.
+pub(super) fn column_count(column: &Column, runtime: &RuntimePath) -> TokenStream {
+    let ty = column.checked();
+    match column.kind {
+        ColumnKind::Embedded => quote!(<#ty as #runtime::ValueObjectRow<__DB>>::COLUMN_COUNT),
+        ColumnKind::Plain | ColumnKind::Json => quote!(1),
+    }
 }
 
 /// A constant expression that is true if one of the field's columns is never written as `NULL`.
@@ -104,20 +187,19 @@ fn composite_id(value_object: &ValueObject, runtime: &RuntimePath) -> TokenStrea
     let values = columns
         .iter()
         .map(|Column { field, ty, .. }| quote_spanned!(error_span(ty.span())=> &self.#field));
-    let parts = columns.iter().map(
-        |Column {
-             field, ty, name, ..
-         }| {
+    let parts = columns
+        .iter()
+        .enumerate()
+        .map(|(index, Column { field, ty, .. })| {
             let hash = name_hash(field);
             quote! {
                 #[automatically_derived]
                 impl #runtime::IdPart<#hash> for #ident {
                     type Value = #ty;
-                    const COLUMN: &'static ::core::primitive::str = #name;
+                    const INDEX: ::core::primitive::usize = #index;
                 }
             }
-        },
-    );
+        });
     // `Option` has no `Display`, so a part can't be optional.
     quote! {
         #[automatically_derived]

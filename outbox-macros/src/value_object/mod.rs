@@ -1,9 +1,12 @@
 //! `#[value_object]`.
 
 mod attr;
+mod enum_code;
 mod expand;
 mod model;
+mod one_column;
 mod validate;
+mod variants;
 
 use proc_macro2::TokenStream;
 use quote::ToTokens;
@@ -23,7 +26,7 @@ pub(crate) fn value_object(arguments: TokenStream, tokens: TokenStream) -> Token
     let diagnostics = Diagnostics::new();
     let attribute = ValueObjectAttribute::read(arguments, &diagnostics);
     let model = validate_own(&mut item, "value_object", &diagnostics, |item| {
-        validate::validate(item, attribute.is_id, &diagnostics)
+        validate::validate(item, &attribute, &diagnostics)
     });
     let bare = without_field_attributes(&item, "value_object");
     output::assemble(
@@ -35,6 +38,13 @@ pub(crate) fn value_object(arguments: TokenStream, tokens: TokenStream) -> Token
             code.extend(warn_of_renames(&item, "value_object", &attribute.runtime));
             code
         },
-        || fallback::value_object(&item, attribute.is_id, &attribute.runtime),
+        || {
+            let mut stubs = fallback::value_object(&item, attribute.is_id, &attribute.runtime);
+            stubs.extend(
+                validate::needs_column_traits(&item)
+                    .map(|ident| one_column::stubs(ident, &attribute.runtime)),
+            );
+            stubs
+        },
     )
 }

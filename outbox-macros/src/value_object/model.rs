@@ -4,10 +4,18 @@ use syn::Ident;
 
 use crate::item::Column;
 
+use super::variants::Variant;
+
 /// A valid value object.
 pub(super) struct ValueObject {
     pub(super) ident: Ident,
-    /// Whether it is a composite id.
-    pub(super) is_id: bool,
+    pub(super) kind: Kind,
+    /// For an enum, the first field for each column.
     pub(super) columns: Vec<Column>,
+}
+
+pub(super) enum Kind {
+    Struct { is_id: bool, rename_all: String },
+    Newtype,
+    Enum(Vec<Variant>),
 }

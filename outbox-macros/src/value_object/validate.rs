@@ -1,19 +1,128 @@
 //! Checks a value object and reports errors.
 
-use syn::Item;
+use syn::spanned::Spanned;
+use syn::{Attribute, Fields, Ident, Item, ItemStruct, Meta};
 
+use crate::attribute::Arguments;
 use crate::diagnostics::Diagnostics;
 use crate::item::{
-    Column, check_distinct, field_arguments, named_struct, reject_conditional, reject_generics,
-    reject_keys,
+    Column, arguments_of, check_distinct, field_arguments, head, kind, reject_conditional,
+    reject_generics, reject_keys,
 };
 
-use super::attr::FIELD_SYNTAX;
-use super::model::ValueObject;
+use super::attr::{FIELD_SYNTAX, ValueObjectAttribute};
+use super::model::{Kind, ValueObject};
+use super::variants;
 
-pub(super) fn validate(item: &Item, is_id: bool, diagnostics: &Diagnostics) -> Option<ValueObject> {
-    let item = named_struct(item, "value_object", diagnostics)?;
-    reject_generics(&item.generics, "value_object", diagnostics);
+pub(super) fn validate(
+    item: &Item,
+    attribute: &ValueObjectAttribute,
+    diagnostics: &Diagnostics,
+) -> Option<ValueObject> {
+    let (is_id, rename_all) = (attribute.is_id, attribute.rename_all.clone());
+    let (ident, generics, attributes, (kind, columns)) = match item {
+        Item::Struct(item) if matches!(item.fields, Fields::Named(_)) => {
+            let columns = read_struct(item, is_id, diagnostics);
+            (
+                &item.ident,
+                &item.generics,
+                &[][..],
+                (Kind::Struct { is_id, rename_all }, columns),
+            )
+        }
+        _ if is_id => {
+            diagnostics.error(head(item), "a composite id is a struct with named fields; declare an id of one column with `typed_id!`");
+            return None;
+        }
+        Item::Struct(item) if item.fields.len() == 1 => {
+            let columns = read_newtype(item, &rename_all, diagnostics);
+            (
+                &item.ident,
+                &item.generics,
+                &item.attrs[..],
+                (Kind::Newtype, columns),
+            )
+        }
+        Item::Enum(item) => {
+            let (variants, columns) = variants::read(item, &rename_all, diagnostics);
+            (
+                &item.ident,
+                &item.generics,
+                &item.attrs[..],
+                (Kind::Enum(variants), columns),
+            )
+        }
+        _ => {
+            diagnostics.error(head(item), format!("`#[value_object]` needs a struct with named fields, a newtype or an enum, got {}", kind(item)));
+            return None;
+        }
+    };
+    reject_generics(generics, "value_object", diagnostics);
+    if let Some(derive) = sqlx_derive(attributes) {
+        diagnostics.error(
+            derive,
+            "`#[value_object]` already stores this type in a column; remove one of them",
+        );
+    }
+    Some(ValueObject {
+        ident: ident.clone(),
+        kind,
+        columns,
+    })
+}
+
+/// The name of an item that a field may use as one column, unless sqlx's derive provides for that.
+pub(super) fn needs_column_traits(item: &Item) -> Option<&Ident> {
+    let (ident, generics, attributes) = match item {
+        Item::Struct(item) if matches!(item.fields, Fields::Unnamed(_)) => {
+            (&item.ident, &item.generics, &item.attrs)
+        }
+        Item::Enum(item) => (&item.ident, &item.generics, &item.attrs),
+        _ => return None,
+    };
+    (generics.params.is_empty() && sqlx_derive(attributes).is_none()).then_some(ident)
+}
+
+fn sqlx_derive(attributes: &[Attribute]) -> Option<Meta> {
+    let is_type = |derive: &Meta| {
+        derive
+            .path()
+            .segments
+            .iter()
+            .map(|part| part.ident.to_string())
+            .eq(["sqlx", "Type"])
+    };
+    arguments_of(attributes, "derive").into_iter().find(is_type)
+}
+
+fn read_newtype(item: &ItemStruct, rename_all: &str, diagnostics: &Diagnostics) -> Vec<Column> {
+    if !rename_all.is_empty() {
+        diagnostics.error(
+            &item.ident,
+            "a newtype has no names for `rename_all`; remove it",
+        );
+    }
+    let read = |field: &syn::Field| {
+        let arguments = field_arguments(field, &FIELD_SYNTAX, diagnostics);
+        let reason = "is not supported in a newtype, which is one plain column; write it on the field that has this type";
+        reject_keys(
+            &arguments,
+            &["json", "embed", "column", "prefix"],
+            reason,
+            diagnostics,
+        );
+        Column::read(
+            Ident::new("value", field.ty.span()),
+            field.ty.clone(),
+            false,
+            &Arguments::default(),
+            diagnostics,
+        )
+    };
+    item.fields.iter().map(read).collect()
+}
+
+fn read_struct(item: &ItemStruct, is_id: bool, diagnostics: &Diagnostics) -> Vec<Column> {
     let columns: Vec<Column> = item
         .fields
         .iter()
@@ -42,9 +151,5 @@ pub(super) fn validate(item: &Item, is_id: bool, diagnostics: &Diagnostics) -> O
         );
     }
     check_distinct(&columns, diagnostics);
-    Some(ValueObject {
-        ident: item.ident.clone(),
-        is_id,
-        columns,
-    })
+    columns
 }

@@ -8,7 +8,10 @@ use sqlx::{Column, Database, Decode, Encode, Row, Type, TypeInfo};
 
 use crate::domain::InvalidValue;
 use crate::store::storable::{self, UnstorableValue};
-use crate::store::{Output, Row as _, ValueObjectRow, Values};
+use crate::store::{
+    AggregateRows, Child, Children, ColumnTypes, Element, Node, Output, Row as _, ValueObjectRow,
+    Values,
+};
 
 /// A type that sqlx can store in a column.
 #[diagnostic::on_unimplemented(
@@ -81,10 +84,14 @@ pub fn add_json<DB: Values, T: JsonValue>(
     field: &'static str,
 ) -> Result<(), BoxDynError> {
     match output {
-        Output::Arguments(arguments) | Output::Compared(arguments) => {
-            DB::add_json(arguments, value.to_json(field)?)?
+        Output::Bytes(_) | Output::Nulls(_) => output.compare_json(&value.to_unchecked_json()?)?,
+        _ => {
+            // Also checks a column that counts as unchanged, because NaN and `None` have the same JSON.
+            let json = value.to_json(field)?;
+            if let Some(arguments) = output.next_argument(&|| DB::json_type().written)? {
+                DB::add_json(arguments, json)?;
+            }
         }
-        _ => output.compare_json(&value.to_unchecked_json()?),
     }
     Ok(())
 }
@@ -122,7 +129,11 @@ pub fn key_values<T: 'static>(values: &dyn Any) -> Result<&T, BoxDynError> {
     Ok(values.downcast_ref().ok_or("invalid unique key")?)
 }
 
-fn check_column<DB: Values>(value: &dyn Any, field: &str) -> Result<(), BoxDynError> {
+/// Checks that the database keeps a value.
+///
+/// # Errors
+/// [`UnstorableValue`] for NaN, if the database would store `NULL`.
+pub fn check_column<DB: Values>(value: &dyn Any, field: &str) -> Result<(), BoxDynError> {
     fn float<F: Copy + 'static>(value: &dyn Any) -> Option<F> {
         let optional = || *value.downcast_ref::<Option<F>>()?;
         value.downcast_ref().copied().or_else(optional)
@@ -132,6 +143,36 @@ fn check_column<DB: Values>(value: &dyn Any, field: &str) -> Result<(), BoxDynEr
         true => Err(UnstorableValue::nan_in_column(field).into()),
         false => Ok(()),
     }
+}
+
+/// Stores a child that is a plain value.
+pub struct AsColumn;
+
+impl<DB: Values, T: ColumnValue<DB> + 'static> Element<DB, T> for AsColumn {
+    fn read(rows: &AggregateRows<'_, DB>) -> Result<T, sqlx::Error> {
+        Columns::<DB>::starting_at(rows.root(), rows.first_column()).value()
+    }
+
+    fn node(value: &T) -> impl Node<'_, DB> {
+        ValueNode(value)
+    }
+
+    fn add_types(types: &mut ColumnTypes<DB>) {
+        types.value::<T>();
+    }
+}
+
+struct ValueNode<'a, T>(&'a T);
+
+impl<DB: Values, T: ColumnValue<DB> + 'static> Node<'_, DB> for ValueNode<'_, T> {
+    fn write_fields(&self, output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
+        add_value(output, self.0, "children")
+    }
+}
+
+/// The check of a field with `children` and without `column`.
+pub const fn has_child_rows<L: Children<Child: Child>>() -> bool {
+    true
 }
 
 /// Reads the columns of a row one after another.
@@ -211,7 +252,8 @@ impl<'r, DB: Values> Columns<'r, DB> {
         }
     }
 
-    fn take(&mut self, count: usize) -> usize {
+    /// Skips columns. Returns the index of the first one.
+    pub fn take(&mut self, count: usize) -> usize {
         let first = self.next;
         self.next += count;
         first

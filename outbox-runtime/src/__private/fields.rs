@@ -232,15 +232,15 @@ macro_rules! remedy {
     (TRANSIENT, "value_object") => { "its type is not data; move the field out of the value object" };
     (TRANSIENT, $attribute:tt) => { concat!("its type is not data; write `#[", $attribute, "(skip)]` on it, or store the value that it contains") };
     (COLLECTION, $attribute:tt) => { concat!("no column has this type; write `#[", $attribute, "(json)]` on it") };
-    (LIST, "aggregate") => { "no column has a list of this type; write `#[aggregate(json)]` on it, or `#[aggregate(children = \"table\")]` for a `Vec` of an `#[entity]` or a `#[value_object]`" };
-    (LIST, $attribute:tt) => { remedy!(COLLECTION, $attribute) };
-    (CHILDREN, "aggregate") => { "children have their own table; write `#[aggregate(children = \"table\")]` on a `Vec` or an `Option` of them" };
-    (CHILDREN, $attribute:tt) => { concat!("only an aggregate can have children; write `#[", $attribute, "(json)]` on it") };
+    (LIST, "value_object") => { remedy!(COLLECTION, "value_object") };
+    (LIST, $attribute:tt) => { concat!("no column has a list of this type; write `#[", $attribute, "(json)]` on it, or `#[", $attribute, "(children = \"table\", column = \"name\")]`") };
+    (CHILDREN, "value_object") => { "a value object can't have children; write `#[value_object(json)]` on it" };
+    (CHILDREN, $attribute:tt) => { concat!("children have their own table; write `#[", $attribute, "(children = \"table\")]` on a `Vec` or an `Option` of them") };
     (VALUE_OBJECT, $attribute:tt) => { concat!("a value object has its own columns; write `#[", $attribute, "(embed)]` on it") };
     (AGGREGATE, $attribute:tt) => { "an aggregate is stored separately; store its id instead" };
     (ROOT, $attribute:tt) => { "only an aggregate has a root, and only one; remove this field" };
     (ID, $attribute:tt) => { concat!("declare the id with `typed_id!` around an `i64`, a `String` or a `Uuid`; for several columns, write `#[value_object(id)]` on a struct and `#[", $attribute, "(embed)]` here") };
-    (OTHER, $attribute:tt) => { concat!("derive `sqlx::Type` for an enum without data or a newtype; write `#[value_object]` on a struct and `#[", $attribute, "(embed)]` here; or write `#[", $attribute, "(json)]`") };
+    (OTHER, $attribute:tt) => { concat!("write `#[value_object]` on its type, and `#[", $attribute, "(embed)]` here if that has several columns; or write `#[", $attribute, "(json)]`") };
 }
 
 problems! {

@@ -3,6 +3,8 @@
 //! sqlx checks types only when it decodes a value. So without this check, a field could be written to a column from
 //! which it can never be loaded.
 
+mod keys;
+
 use std::collections::BTreeSet;
 use std::marker::PhantomData;
 
@@ -10,8 +12,8 @@ use sqlx::TypeInfo;
 
 use crate::error::problem::Problem;
 use crate::store::{
-    AggregateRegistration, Backend, ChildTable, ColumnMismatch, ColumnType, ColumnTypes, Error,
-    MappingProblem, SqlResult, StoredColumn, StoredIndex, StoredTable, Table, TableMapping,
+    AggregateRegistration, Backend, ColumnMismatch, ColumnType, ColumnTypes, Error, Facts,
+    MappingProblem, SqlResult, StoredColumn, StoredTable, Table, TableMapping, create_statements,
 };
 use crate::unit_of_work::Outbox;
 
@@ -29,7 +31,7 @@ pub(super) async fn check_aggregate_tables<DB: Backend>(
     aggregates.sort_by_key(|aggregate| (aggregate.file, aggregate.line));
     let failed = |source| Error::database("reading the tables of an aggregate")(source);
     let mut problems = Vec::new();
-    for aggregate in aggregates {
+    for &aggregate in &aggregates {
         let mut connection = outbox.pool().acquire().await.map_err(failed)?;
         let mut check = Check::<DB> {
             aggregate,
@@ -37,7 +39,14 @@ pub(super) async fn check_aggregate_tables<DB: Backend>(
             problems: &mut problems,
             database: PhantomData,
         };
-        check.run(&mut connection).await.map_err(failed)?;
+        let facts = outbox
+            .inner
+            .store
+            .facts
+            .read::<DB>(&mut connection, check.mapping);
+        let facts = facts.await.map_err(failed)?;
+        check.run(&mut connection, &facts).await.map_err(failed)?;
+        check.check_shared_tables(&aggregates, &facts);
     }
     Ok(problems)
 }
@@ -51,69 +60,89 @@ struct Check<'p, DB> {
 }
 
 impl<DB: Backend> Check<'_, DB> {
-    async fn run(&mut self, connection: &mut DB::Connection) -> SqlResult<()> {
+    async fn run(&mut self, connection: &mut DB::Connection, facts: &Facts) -> SqlResult<()> {
         let mapping = self.mapping;
-        if let Some(duplicate) = &mapping.duplicate {
-            self.refuse_with(duplicate);
+        if let Some(problem) = &facts.problem {
+            self.refuse_with(problem);
         }
         let mut types = ColumnTypes::<DB>::default();
         (self.aggregate.column_types)(&mut types);
         // There are no types if this database can't store the aggregate. Code that tries it does not compile.
+        let mut statements = create_statements(mapping, &types).into_iter();
         let mut types = types.all().iter();
-        let root: Vec<_> = mapping.loaded_names().zip(&mut types).collect();
-        let stored = DB::describe_table(connection, &mapping.root).await?;
-        let references = mapping.children.iter().flat_map(|child| child.references);
-        let others: Vec<_> = references
-            .copied()
-            .chain(mapping.archive.as_deref())
-            .collect();
-        let wanted = mapping.columns().chain(others).collect();
-        let is_complete = self.has_columns(&mapping.root, &stored, wanted);
-        self.check_types(connection, &mapping.root, &stored, &root)
-            .await?;
-        if is_complete && !root.is_empty() {
-            self.check_columns(&mapping.root, &stored, &root);
-            let inserted = mapping.root.columns.inserted().chain([&*mapping.version]);
-            self.check_unwritten(&mapping.root, &stored, &inserted.collect::<Vec<_>>());
-            self.check_archive(&stored);
-            if let Some(indexes) = &stored.indexes {
-                self.check_keys(indexes);
+        for (part, facts) in facts.parts.iter().enumerate() {
+            let (table, stored) = (mapping.table(part), &facts.stored);
+            let child = part
+                .checked_sub(1)
+                .and_then(|index| mapping.children.get(index));
+            let version = child.is_none().then_some(&*mapping.version);
+            let fields: Vec<_> = table.columns.all().chain(version).zip(&mut types).collect();
+            let (inserted, archive): (Vec<_>, _) = match child {
+                Some(child) => (child.inserted().collect(), child.archive),
+                None => (
+                    table.columns.inserted().chain(version).collect(),
+                    mapping.archive.as_deref(),
+                ),
+            };
+            let mut wanted = if part == 0 {
+                mapping.columns().collect()
+            } else {
+                inserted.clone()
+            };
+            wanted.extend(
+                table
+                    .columns
+                    .all()
+                    .chain(child.and_then(|child| child.order_by)),
+            );
+            let below = mapping.children.iter().filter(|below| below.owner == part);
+            wanted.extend(
+                below
+                    .flat_map(|below| &below.references)
+                    .map(String::as_str)
+                    .chain(archive),
+            );
+            let is_complete = self.has_columns(table, stored, wanted, statements.next());
+            self.check_types(connection, table, stored, &fields).await?;
+            if !is_complete || fields.is_empty() {
+                continue;
             }
-        }
-        for child in &mapping.children {
-            let table = &child.table;
-            let fields: Vec<_> = table.columns.all().zip(&mut types).collect();
-            let stored = DB::describe_table(connection, table).await?;
-            let read = table.columns.read_only.iter().map(String::as_str);
-            let wanted = child.inserted().chain(read).chain(child.order_by).collect();
-            let is_complete = self.has_columns(table, &stored, wanted);
-            self.check_types(connection, table, &stored, &fields)
-                .await?;
-            if is_complete && !fields.is_empty() {
-                self.check_columns(table, &stored, &fields);
-                self.check_unwritten(table, &stored, &child.inserted().collect::<Vec<_>>());
-                self.check_child(child, &stored);
+            self.check_columns(table, stored, &fields);
+            self.check_labels(table, stored, &fields);
+            self.check_unwritten(table, stored, &inserted);
+            self.check_archive(table, stored, archive);
+            match (child, &stored.indexes) {
+                (Some(child), _) => self.check_child(child, facts),
+                (None, Some(indexes)) => self.check_keys(stored, indexes),
+                (None, None) => {}
             }
         }
         Ok(())
     }
 
-    fn has_columns(&mut self, table: &Table, stored: &StoredTable, mut wanted: Vec<&str>) -> bool {
+    fn has_columns(
+        &mut self,
+        table: &Table,
+        stored: &StoredTable,
+        mut wanted: Vec<&str>,
+        sql: Option<String>,
+    ) -> bool {
         let mut seen = BTreeSet::new();
         wanted.retain(|name| stored.column::<DB>(name).is_none() && seen.insert(*name));
         if wanted.is_empty() {
             return true;
         }
         let (subject, columns) = (self.subject(table), list(&wanted));
+        let create = match sql {
+            Some(sql) => format!("create it:\n{}", sql.trim_end()),
+            None => format!("create it with the columns {columns}"),
+        };
         self.refuse(match (stored.columns.is_empty(), self.is_root(table)) {
             (true, true) => format!(
-                "{subject} does not exist; create it with the columns {columns}, or set another one with \
-                 `#[aggregate(table = \"..\")]`; if it is in another database, call `.without_table_check::<..>()`"
+                "{subject} does not exist; set another one with `#[aggregate(table = \"..\")]`, call \
+                 `.without_table_check::<..>()` if it is in another database, or {create}"
             ),
-            (true, false) => format!(
-                "{subject} does not exist; create it with the columns {columns}, or set another one with \
-                 `#[aggregate(children = \"..\")]`"
-            ),
+            (true, false) => format!("{subject} does not exist; set another one with `children = \"..\"`, or {create}"),
             (false, true) => format!(
                 "{subject} has no column(s) {columns}; add them, or write `#[aggregate(column = \"..\")]` or \
                  `#[aggregate(skip)]` on the fields"
@@ -176,8 +205,8 @@ impl<DB: Backend> Check<'_, DB> {
         };
         if let Some(columns) = find(&table.columns.optional, |column| !column.is_nullable) {
             self.refuse(format!(
-                "{subject} refuses NULL in {columns} of an optional value object; remove `NOT NULL`, or the `Option` \
-                 of the field"
+                "{subject} refuses NULL in {columns} of an optional value object or of an enum's variant; remove \
+                 `NOT NULL`, or the `Option` of the field"
             ));
         }
         if let Some(columns) = find(&table.columns.written, |column| {
@@ -228,128 +257,59 @@ impl<DB: Backend> Check<'_, DB> {
         }
     }
 
-    fn check_archive(&mut self, stored: &StoredTable) {
-        let archive = self.mapping.archive.as_deref();
+    /// Compares enums with the enum types of their columns.
+    fn check_labels(
+        &mut self,
+        table: &Table,
+        stored: &StoredTable,
+        fields: &[(&str, &ColumnType<DB>)],
+    ) {
+        let subject = self.subject(table);
+        for (name, ty) in fields.iter().filter(|(_, ty)| !ty.labels().is_empty()) {
+            let Some(column) = stored
+                .column::<DB>(name)
+                .filter(|column| !column.labels.is_empty())
+            else {
+                continue;
+            };
+            let missing = Vec::from_iter(
+                ty.labels()
+                    .iter()
+                    .filter(|label| column.labels.iter().all(|other| other != *label)),
+            );
+            let unknown = Vec::from_iter(
+                column
+                    .labels
+                    .iter()
+                    .filter(|label| !ty.labels().contains(&label.as_str())),
+            );
+            if self.is_root(table) && table.columns.ids.iter().any(|id| id == name) {
+                self.refuse(format!("{subject} has an enum type in `{name}` of its id; derive `sqlx::Type` for that enum"));
+            } else if !missing.is_empty() {
+                self.refuse(format!(
+                    "in {subject}, the type of `{name}` lacks the label(s) {}; add them, or write `rename_all` on the enum",
+                    list(&missing)
+                ));
+            } else if !unknown.is_empty() {
+                self.warn(format!(
+                    "in {subject}, a row with {} in `{name}` can't be loaded; add a variant",
+                    list(&unknown)
+                ));
+            }
+        }
+    }
+
+    fn check_archive(&mut self, table: &Table, stored: &StoredTable, archive: Option<&str>) {
         let Some(column) = archive.and_then(|name| stored.column::<DB>(name)) else {
             return;
         };
-        let (subject, name) = (self.subject(&self.mapping.root), &column.name);
+        let (subject, name) = (self.subject(table), &column.name);
         if !column.takes_time || !column.is_nullable {
             self.refuse(format!(
                 "{subject} can't archive in `{name}`, which has the type {}{}; `archive` needs a column for a time that \
                  accepts NULL: `timestamptz` on PostgreSQL, `TEXT` on SQLite",
                 column.declared_type,
                 if column.is_nullable { "" } else { " NOT NULL" },
-            ));
-        }
-    }
-
-    fn check_keys(&mut self, indexes: &[StoredIndex]) {
-        let (mapping, subject) = (self.mapping, self.subject(&self.mapping.root));
-        let ids = &mapping.root.columns.ids;
-        if !indexes
-            .iter()
-            .any(|index| !index.is_partial && index.is_key::<DB>(ids))
-        {
-            let message = format!("{subject} has no unique index on {} alone", list(ids));
-            match ids.len() {
-                1 => self.warn(format!(
-                    "{message}, so an id can match several rows; add a primary key or a unique index, or map a \
-                     composite key with `#[aggregate(id, embed)]`"
-                )),
-                _ => self.refuse(format!("{message}; add a primary key or a unique index")),
-            }
-        }
-        for child in mapping
-            .children
-            .iter()
-            .filter(|child| !child.references.is_empty())
-        {
-            let columns: Vec<_> = child
-                .references
-                .iter()
-                .map(|&name| name.to_owned())
-                .collect();
-            let is_unique =
-                |index: &StoredIndex| !index.is_partial && index.makes_unique::<DB>(&columns);
-            if !indexes.iter().any(is_unique) {
-                self.refuse(format!(
-                    "{subject} has no unique index on {}, so two aggregates can share the children in `{}`; add one",
-                    list(&columns),
-                    child.table,
-                ));
-            }
-        }
-        // The columns of an expression are unknown.
-        let has_expression =
-            |index: &StoredIndex| index.is_unique && index.columns.iter().any(String::is_empty);
-        for key in &mapping.keys {
-            let mut found = indexes
-                .iter()
-                .filter(|index| index.makes_unique::<DB>(key))
-                .peekable();
-            let columns = list(key);
-            if found.peek().is_none() && !indexes.iter().any(has_expression) {
-                self.refuse(format!(
-                    "{subject} has no unique index on {columns}, so two aggregates can get the same key; add one, or \
-                     list all columns of the index in `unique(..)`"
-                ));
-            } else if let Some(archive) = &mapping.archive
-                && found.any(|index| !index.is_partial)
-            {
-                self.warn(format!(
-                    "in {subject}, an archived row keeps its values of {columns}, so `find_by` finds nothing and `add` \
-                     fails; add `WHERE {archive} IS NULL` to the unique index"
-                ));
-            }
-        }
-    }
-
-    fn check_child(&mut self, child: &ChildTable, stored: &StoredTable) {
-        let subject = self.subject(&child.table);
-        let is_parent = |column: &String| {
-            child
-                .parent
-                .iter()
-                .any(|name| DB::is_same_column(name, column))
-        };
-        let is_usable = |index: &StoredIndex| index.columns.first().is_some_and(is_parent);
-        let parent = child.parent.iter().map(|&name| name.to_owned());
-        let key: Vec<_> = parent.chain(child.table.columns.ids.clone()).collect();
-        let is_key = |index: &StoredIndex| index.makes_unique::<DB>(&key);
-        match &stored.indexes {
-            Some(indexes) if child.has_ids() && !indexes.iter().any(is_key) => self.warn(format!(
-                "{subject} has no unique index on {}, so a save fails if another program has stored a child twice; add \
-                 one",
-                list(&key)
-            )),
-            Some(indexes) if !indexes.iter().any(is_usable) => self.warn(format!(
-                "{subject} has no index on {}, so each load reads all its rows; add one",
-                list(child.parent)
-            )),
-            _ => {}
-        }
-        let written = &self.mapping.root.columns.written;
-        for (parent, referenced) in child.parent.iter().zip(child.references) {
-            let is_written = written
-                .iter()
-                .any(|name| DB::is_same_column(name, referenced));
-            let column = stored.column::<DB>(parent);
-            if is_written && column.is_some_and(|column| !column.has_foreign_key) {
-                self.warn(format!(
-                    "{subject} has no foreign key on `{parent}`, so the aggregate loses its children if its field for \
-                     `{referenced}` changes; add one that cascades updates"
-                ));
-            }
-        }
-        let position = child
-            .position_column()
-            .and_then(|name| stored.column::<DB>(name));
-        if let Some(column) = position.filter(|column| !is_number(&column.declared_type)) {
-            self.refuse(format!(
-                "{subject} can't store a position in `{}`, which has the type {}; use an integer column, or `order_by` to \
-                 only sort",
-                column.name, column.declared_type,
             ));
         }
     }
@@ -390,11 +350,6 @@ impl<DB: Backend> Check<'_, DB> {
         let problem = Problem::at(self.aggregate.file, self.aggregate.line, message);
         tracing::warn!(target: "outbox_runtime::app::checks", "{problem}");
     }
-}
-
-fn is_number(declared_type: &str) -> bool {
-    let lower = declared_type.to_ascii_lowercase();
-    lower.is_empty() || ["int", "numeric"].iter().any(|word| lower.contains(word))
 }
 
 fn list(columns: &[impl AsRef<str>]) -> String {

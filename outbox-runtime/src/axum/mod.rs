@@ -7,7 +7,8 @@
 //! | `Option<IdempotencyKey>` | the same, but optional |
 //!
 //! An invalid header is rejected with a [`HeaderError`]. [`health_router`] serves the probes, and
-//! [`services_health_router`] those of several services.
+//! [`services_health_router`] those of several services. A handler can return an [`Error`](crate::Error), which becomes a
+//! response with its [`status_code`](crate::Error::status_code).
 //!
 //! ```
 //! use axum::Router;
@@ -21,6 +22,7 @@
 //! let router: Router = Router::new().route("/orders", post(place_order));
 //! ```
 
+mod errors;
 mod headers;
 mod probes;
 

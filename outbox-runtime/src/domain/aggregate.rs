@@ -1,7 +1,7 @@
 use std::any::Any;
 use std::fmt;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicI64, AtomicUsize, Ordering};
 
 use super::event::{AnyEvent, DomainEvent};
 use super::unadded::Unadded;
@@ -92,8 +92,10 @@ pub struct AggregateRoot {
     depends_on: Option<CommitFlag>,
     /// The id with which the aggregate was loaded or saved.
     stored_id: Option<Box<str>>,
-    /// The children as they were loaded or saved. Only the store knows the type.
-    stored_children: Option<Box<dyn Any + Send + Sync>>,
+    /// The rows as they were loaded or saved. Only the store knows the type.
+    snapshot: Option<Box<dyn Any + Send + Sync>>,
+    /// The version after the last save, if a trigger can raise it when that is written.
+    written_version: Option<Arc<AtomicI64>>,
 }
 
 /// Whether a transaction was committed. All aggregates that were loaded or saved in it share the flag.
@@ -134,7 +136,8 @@ impl AggregateRoot {
     /// A save increases it by the number of raised events, and at least by one. So the version is the
     /// sequence of the last event.
     pub fn version(&self) -> i64 {
-        self.version
+        let written = self.written_version.as_ref();
+        written.map_or(self.version, |version| version.load(Ordering::Relaxed))
     }
 
     /// Adds a raised event.
@@ -195,18 +198,27 @@ impl AggregateRoot {
         }
     }
 
-    pub(crate) fn stored_children(&self) -> Option<&(dyn Any + Send + Sync)> {
-        self.stored_children.as_deref()
+    pub(crate) fn snapshot(&self) -> Option<&(dyn Any + Send + Sync)> {
+        self.snapshot.as_deref()
     }
 
-    pub(crate) fn set_stored_children(&mut self, children: Box<dyn Any + Send + Sync>) {
-        self.stored_children = Some(children);
+    pub(crate) fn snapshot_mut(&mut self) -> Option<&mut (dyn Any + Send + Sync)> {
+        self.snapshot.as_deref_mut()
+    }
+
+    pub(crate) fn set_snapshot(&mut self, snapshot: Box<dyn Any + Send + Sync>) {
+        self.snapshot = Some(snapshot);
+    }
+
+    pub(crate) fn follow_version(&mut self, version: Arc<AtomicI64>) {
+        self.written_version = Some(version);
     }
 
     /// Increases the version, and returns the unsaved events with their sequences.
     ///
     /// Without events, it also increases the version, so that a concurrent change is a conflict.
     pub(crate) fn stage(&mut self) -> Vec<(i64, Box<dyn AnyEvent>)> {
+        (self.version, self.written_version) = (self.version(), None);
         self.unadded.clear();
         self.unsaved.store(0, Ordering::Relaxed);
         let events: Vec<_> = std::mem::take(&mut self.pending)
@@ -224,7 +236,7 @@ impl fmt::Debug for AggregateRoot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let pending: Vec<_> = self.pending().map(AnyEvent::event_type).collect();
         f.debug_struct("AggregateRoot")
-            .field("version", &self.version)
+            .field("version", &self.version())
             .field("pending", &pending)
             .finish()
     }

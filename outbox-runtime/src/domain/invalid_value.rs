@@ -26,7 +26,8 @@ pub struct InvalidValue {
     /// The word between the problem and the path, with a space before it: " at" or " in".
     preposition: &'static str,
     path: Vec<Segment>,
-    expected: Option<String>,
+    /// The end of the message.
+    details: String,
 }
 
 /// A segment of the path to a value.
@@ -44,7 +45,7 @@ impl InvalidValue {
     pub(crate) fn in_column<T>(sql_type: &str, is_null: bool) -> Self {
         let rust_type = std::any::type_name::<T>();
         Self {
-            expected: Some(format!("{rust_type} in a column of type {sql_type}")),
+            details: format!(": expected {rust_type} in a column of type {sql_type}"),
             ..Self::new(match is_null {
                 true => "unexpected NULL",
                 false => "invalid value",
@@ -52,18 +53,23 @@ impl InvalidValue {
         }
     }
 
+    /// Says where the value is stored.
+    pub(crate) fn set_place(&mut self, place: String) {
+        self.details.extend([" (", &place, ")"]);
+    }
+
     fn new(problem: impl Into<Cow<'static, str>>) -> Self {
         Self {
             problem: problem.into(),
             preposition: " at",
             path: Vec::new(),
-            expected: None,
+            details: String::new(),
         }
     }
 
     fn expecting(problem: &'static str, expected: &dyn Expected) -> Self {
         Self {
-            expected: Some(expected.to_string()),
+            details: format!(": expected {expected}"),
             ..Self::new(problem)
         }
     }
@@ -98,10 +104,7 @@ impl fmt::Display for InvalidValue {
             }
             f.write_str("`")?;
         }
-        match &self.expected {
-            Some(expected) => write!(f, ": expected {expected}"),
-            None => Ok(()),
-        }
+        f.write_str(&self.details)
     }
 }
 

@@ -120,7 +120,7 @@ fn is_decoding(error: &(dyn Error + 'static)) -> bool {
 }
 
 /// The reason why a value can't be decoded, if it is certain that the text does not contain the value.
-fn reason(source: &(dyn Error + 'static)) -> String {
+pub(crate) fn reason(source: &(dyn Error + 'static)) -> String {
     // sqlx has no type for this error. The text contains only types.
     let is_mismatch = source.to_string().starts_with("mismatched types; ");
     let is_known = is_mismatch

@@ -14,6 +14,55 @@ pub struct StoredTable {
     pub(crate) indexes: Option<Vec<StoredIndex>>,
     /// Whether its ids should come from a sequence that does not exist.
     pub(crate) lacks_sequence: bool,
+    /// `FOR UPDATE` fails on some views, and without the right to update.
+    #[cfg_attr(
+        not(feature = "postgres"),
+        allow(dead_code, reason = "only it locks rows")
+    )]
+    pub(crate) is_lockable: bool,
+    /// Whether a statement can tell equal rows apart.
+    pub(crate) has_row_id: bool,
+    pub(crate) is_partitioned: bool,
+    pub(crate) has_row_security: bool,
+    /// The tables whose foreign key deletes or changes rows if a row here is deleted.
+    pub(crate) dependants: Vec<String>,
+    /// The source code of each trigger.
+    pub(crate) triggers: Vec<String>,
+}
+
+/// A row of `table_kind.sql`. Other queries have the columns and the indexes.
+impl FromRow for StoredTable {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            indexes: row.read::<bool>()?.then(Vec::new),
+            is_lockable: row.read()?,
+            has_row_id: row.read()?,
+            is_partitioned: row.read()?,
+            has_row_security: row.read()?,
+            dependants: read_list(row)?,
+            triggers: read_list(row)?,
+            ..Self::default()
+        })
+    }
+}
+
+/// Reads a JSON array of texts. `NULL` is an empty one.
+fn read_list(row: &mut RowReader<'_>) -> SqlResult<Vec<String>> {
+    let json: Option<String> = row.read()?;
+    serde_json::from_str(json.as_deref().unwrap_or("[]"))
+        .map_err(|error| sqlx::Error::Decode(error.into()))
+}
+
+/// Whether SQL contains a name or a keyword, in any case.
+pub(crate) fn has_word(sql: &str, word: &str) -> bool {
+    let words = |text: &str| {
+        format!(
+            " {} ",
+            text.to_lowercase()
+                .replace(|c: char| !c.is_alphanumeric() && c != '_', " ")
+        )
+    };
+    words(sql).contains(&words(word))
 }
 
 /// A column of a [`StoredTable`].
@@ -31,6 +80,10 @@ pub struct StoredColumn {
     pub(crate) has_foreign_key: bool,
     /// Whether it can store the database's current time.
     pub(crate) takes_time: bool,
+    /// The decimal places to which it rounds.
+    pub(crate) scale: Option<i64>,
+    /// Empty unless its type is an enum.
+    pub(crate) labels: Vec<String>,
 }
 
 impl FromRow for StoredColumn {
@@ -44,25 +97,47 @@ impl FromRow for StoredColumn {
             is_identity: row.read()?,
             has_foreign_key: row.read()?,
             takes_time: row.read()?,
+            scale: row.read()?,
+            labels: read_list(row)?,
         })
     }
 }
 
 /// An index of a [`StoredTable`].
-#[derive(Debug)]
+#[derive(Debug, Clone, Default)]
 pub struct StoredIndex {
-    #[cfg_attr(
-        not(feature = "postgres"),
-        allow(dead_code, reason = "only its errors have the name")
-    )]
     pub(crate) name: String,
     pub(crate) is_unique: bool,
     pub(crate) is_partial: bool,
+    pub(crate) is_deferrable: bool,
     /// An expression has an empty name.
     pub(crate) columns: Vec<String>,
+    /// SQL that contains its expressions.
+    pub(crate) definition: Option<String>,
+}
+
+impl FromRow for StoredIndex {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            name: row.read()?,
+            is_unique: row.read()?,
+            is_partial: row.read()?,
+            is_deferrable: row.read()?,
+            columns: read_list(row)?,
+            definition: row.read()?,
+        })
+    }
 }
 
 impl StoredTable {
+    /// The unique indexes on all rows.
+    pub(crate) fn keys(&self) -> impl Iterator<Item = &StoredIndex> {
+        self.indexes
+            .iter()
+            .flatten()
+            .filter(|index| index.is_unique && !index.is_partial)
+    }
+
     pub(crate) fn column<DB: AdminStore>(&self, name: &str) -> Option<&StoredColumn> {
         self.columns
             .iter()
@@ -71,6 +146,21 @@ impl StoredTable {
 }
 
 impl StoredIndex {
+    pub(crate) fn has_expression(&self) -> bool {
+        self.columns.iter().any(String::is_empty)
+    }
+
+    /// Whether it has this column, or an expression of it.
+    pub(crate) fn reads<DB: AdminStore>(&self, column: &str) -> bool {
+        let in_expression =
+            self.has_expression() && self.definition.iter().any(|sql| has_word(sql, column));
+        in_expression
+            || self
+                .columns
+                .iter()
+                .any(|own| DB::is_same_column(own, column))
+    }
+
     /// Whether it is unique and has no other columns than these.
     pub(crate) fn makes_unique<DB: AdminStore>(&self, columns: &[String]) -> bool {
         let is_given = |own: &String| columns.iter().any(|name| DB::is_same_column(name, own));

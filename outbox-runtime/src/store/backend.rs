@@ -2,11 +2,13 @@ use futures_util::future::BoxFuture;
 use serde_json::value::RawValue;
 use sqlx::encode::IsNull;
 use sqlx::error::BoxDynError;
-use sqlx::{Decode, Encode, Type};
+use sqlx::query::{Query, QueryScalar};
+use sqlx::{Decode, Encode, Execute, Type};
 
+use super::mapping::Syntax;
 use super::{
-    AdminStore, ColumnType, DeadLetterStore, Dialect, HistoryStore, InboxStore, LeaseStore,
-    MigrationStore, ParkingStore, RelayStore, RetentionStore, ScheduleStore, TransactionStore,
+    AdminStore, ColumnType, DeadLetterStore, HistoryStore, InboxStore, LeaseStore, MigrationStore,
+    ParkingStore, RelayStore, RetentionStore, ScheduleStore, SqlResult, TransactionStore,
     WriteStore,
 };
 use crate::app::compiled::Compiled;
@@ -47,7 +49,7 @@ pub trait Backend:
 /// Encodes and decodes the values of aggregates.
 ///
 /// Code that `#[aggregate]` generates calls it, so that the code needs no sqlx bounds for each database.
-pub trait Values: Dialect {
+pub trait Values: Syntax {
     /// The end of a query that locks its rows. Empty if the write transaction is the lock.
     #[doc(hidden)]
     const FOR_UPDATE: &'static str;
@@ -103,10 +105,41 @@ pub trait Values: Dialect {
 
     /// Appends bytes that are equal only for values that the database would receive as equal.
     #[doc(hidden)]
-    fn encode<T: for<'q> Encode<'q, Self>>(
+    fn encode<T: for<'q> Encode<'q, Self> + 'static>(
         bytes: &mut Vec<u8>,
         value: &T,
     ) -> Result<IsNull, BoxDynError>;
+
+    /// The decimal places that a decimal needs, from bytes that begin with the result of `encode`.
+    #[doc(hidden)]
+    fn decimal_places(_encoded: &[u8]) -> Option<i64> {
+        None
+    }
+
+    /// Whether the type is an enum of the database.
+    #[doc(hidden)]
+    fn is_enum(_ty: &Self::TypeInfo) -> bool {
+        false
+    }
+
+    /// Adds bytes.
+    #[doc(hidden)]
+    fn add_bytes(arguments: &mut Self::Arguments, value: Option<&[u8]>) -> Result<(), BoxDynError>;
+
+    /// Copies arguments.
+    #[doc(hidden)]
+    fn clone_arguments(arguments: &Self::Arguments) -> Self::Arguments;
+
+    /// The SQL and the arguments of a query.
+    #[doc(hidden)]
+    fn split_query(query: Query<'_, Self, Self::Arguments>)
+    -> SqlResult<(String, Self::Arguments)>;
+
+    /// The SQL and the arguments of a query for one column.
+    #[doc(hidden)]
+    fn split_scalar<O: Send>(
+        query: QueryScalar<'_, Self, O, Self::Arguments>,
+    ) -> SqlResult<(String, Self::Arguments)>;
 
     /// Adds a 64-bit integer.
     ///
@@ -158,4 +191,14 @@ pub trait Values: Dialect {
         sql: String,
         arguments: Self::Arguments,
     ) -> BoxFuture<'_, Result<Vec<Self::Row>, sqlx::Error>>;
+}
+
+pub(super) fn split_query<'q, DB: Values>(
+    mut query: impl Execute<'q, DB>,
+) -> SqlResult<(String, DB::Arguments)> {
+    let arguments = query.take_arguments().map_err(sqlx::Error::Encode)?;
+    Ok((
+        query.sql().as_str().to_owned(),
+        arguments.unwrap_or_default(),
+    ))
 }

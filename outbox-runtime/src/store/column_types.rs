@@ -2,7 +2,7 @@ use std::any::type_name;
 
 use sqlx::{Database, Type, TypeInfo};
 
-use super::{ChildRow, Children, ValueObjectRow, Values};
+use super::{Children, Element, ValueObjectRow, Values};
 
 /// The Rust type of a column's values.
 #[derive(Debug)]
@@ -21,6 +21,23 @@ impl<DB: Database> ColumnType<DB> {
             written: T::type_info(),
             can_decode: T::compatible,
         }
+    }
+
+    pub(crate) fn is_option(&self) -> bool {
+        self.inside_option().is_some()
+    }
+
+    fn inside_option(&self) -> Option<&str> {
+        let option = type_name::<Option<()>>().strip_suffix("()>")?;
+        self.rust_type.strip_prefix(option)?.strip_suffix('>')
+    }
+
+    /// The labels, if the type is an enum with `#[value_object]`.
+    pub(crate) fn labels(&self) -> &'static [&'static str] {
+        let name = self.inside_option().unwrap_or(self.rust_type);
+        let mut all = inventory::iter::<EnumLabels>.into_iter();
+        all.find(|one| (one.rust_type)() == name)
+            .map_or(&[], |one| one.labels)
     }
 
     /// Replaces the test of the types from which the values can be loaded.
@@ -54,6 +71,17 @@ impl<DB: Database> ColumnType<DB> {
         }
     }
 }
+
+/// An enum with `#[value_object]`, for the startup check.
+#[derive(Debug)]
+pub struct EnumLabels {
+    /// Returns the name of the type of its label's column.
+    pub rust_type: fn() -> &'static str,
+    /// The label of each variant.
+    pub labels: &'static [&'static str],
+}
+
+inventory::collect!(EnumLabels);
 
 /// A column whose type does not match its field.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -112,8 +140,8 @@ impl<DB: Values> ColumnTypes<DB> {
     }
 
     /// Adds the columns of a table of children.
-    pub fn children<L: Children<Child: ChildRow<DB>>>(&mut self) {
-        L::Child::child_types(self);
+    pub fn children<L: Children, E: Element<DB, L::Child>>(&mut self) {
+        E::add_types(self);
     }
 
     /// Records a field that has no column type.

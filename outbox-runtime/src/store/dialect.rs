@@ -10,6 +10,7 @@ use sqlx::error::{BoxDynError, DatabaseError};
 use sqlx::query::Query;
 use sqlx::{AssertSqlSafe, Database, Either, IntoArguments};
 
+use super::mapping::KnownFacts;
 use super::statement::Statements;
 use super::{ErrorClass, Names, Row, SqlResult, Value};
 
@@ -19,6 +20,7 @@ use super::{ErrorClass, Names, Row, SqlResult, Value};
 pub struct Store<DB: Dialect> {
     pub(super) names: Names,
     pub(super) sql: Statements<DB>,
+    pub(crate) facts: KnownFacts,
     pub(super) own: DB::Own,
 }
 

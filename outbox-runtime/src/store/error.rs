@@ -446,8 +446,8 @@ pub enum Error {
         /// The time limit in seconds.
         seconds: u64,
     },
-    /// The database returned an error or could not be reached.
-    #[error("the database failed while {operation}")]
+    /// The database returned an error or could not be reached. See also [`taken_key`](Self::taken_key).
+    #[error("{}", causes::describe_operation(.operation))]
     Database {
         /// The failed operation, such as "loading an aggregate".
         operation: &'static str,

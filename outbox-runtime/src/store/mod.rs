@@ -58,6 +58,7 @@ mod republish;
 mod requests;
 mod retention;
 mod row;
+mod row_write;
 mod saga_backlog;
 mod saga_row;
 mod sagas;
@@ -86,12 +87,13 @@ pub(crate) mod postgres;
 pub(crate) mod sqlite;
 
 pub(crate) use activity::{JournalInterval, Probe};
+pub(crate) use admin::has_word;
 pub use admin::{AdminStore, StoredColumn, StoredIndex, StoredTable};
 pub use backend::{Backend, Values};
 pub use calls::{CallRow, CallState};
 pub(crate) use calls::{first_call_key, next_call_key};
 pub use cause_id::CauseId;
-pub use column_types::{ColumnMismatch, ColumnType, ColumnTypes};
+pub use column_types::{ColumnMismatch, ColumnType, ColumnTypes, EnumLabels};
 pub use consumer_names::ConsumerNames;
 pub use consumers::{ConsumerList, HandlerKey, RegisteredHandler};
 pub(crate) use consumers::{MAX_UNSEEN, MIN_UPTIME, SEEN_INTERVAL};
@@ -107,11 +109,14 @@ pub use history::{
 pub use inbox::{AttemptStep, Claim, ClaimResult, InboxStore};
 pub use lease::{HealthReport, LeaseStore, RelayReport, Renewal, Role, UsedList};
 pub use mapping::{
-    AggregateRegistration, AggregateRows, Child, ChildList, ChildRow, ChildTable, Children,
-    ColumnNames, ColumnRole, CompositeId, GeneratedId, Generates, IdPart, IdSource, MappingProblem,
-    Output, Table, TableMapping, UniqueKey, ValueObject, ValueObjectRow, load_mapped,
+    AggregateRegistration, AggregateRows, AsRow, Child, ChildList, ChildRow, ChildTable, Children,
+    Collection, ColumnNames, ColumnRole, CompositeId, Element, GeneratedId, Generates, IdPart,
+    IdQuery, IdSource, MappingProblem, Node, Nodes, Output, Table, TableMapping, UniqueKey,
+    ValueObject, ValueObjectRow, add_nodes, load_mapped, renamed, require_values,
 };
-pub(crate) use mapping::{MissedKey, table_of};
+pub(crate) use mapping::{
+    EntityWrites, Facts, MissedKey, Save, TableFacts, create_statements, table_of,
+};
 #[cfg(feature = "sequences")]
 pub(crate) use migration::SEQUENCES_MIGRATION;
 pub use migration::{Applied, Migration, MigrationStore};
@@ -148,6 +153,8 @@ pub use republish::{EventCriteria, EventRequest, EventsToCopy, FoundEvent};
 pub(crate) use requests::{AnswerRow, RequestRow};
 pub use retention::{RemovalRequest, RemovalResult, RetentionStore, RetentionTable};
 pub use row::Row;
+pub use row_write::RowWrite;
+pub(crate) use row_write::WriteStep;
 pub use saga_backlog::{InstanceLag, ReadyRequest, ReadyTimeout};
 pub(crate) use saga_row::{EncodedEvent, PIVOT, SagaProgress, StoredTimeout, saga_table};
 pub use saga_row::{SagaRow, SagaStatus};
@@ -165,8 +172,8 @@ pub use transaction::{ServerState, TransactionStore};
 pub use value::Value;
 #[cfg(feature = "postgres-wal")]
 pub use wal::{SlotState, WalSetup, WalStore};
-pub use write::{Due, EventRow, RowWrite, ScheduledRow, SharedColumns, WriteBatch, WriteStore};
-pub(crate) use write::{REPEATED_KEY, WriteStep, key_taken};
+pub use write::{Due, EventRow, ScheduledRow, SharedColumns, WriteBatch, WriteStore};
+pub(crate) use write::{REPEATED_KEY, key_taken};
 pub use writers::{Snapshot, Writers, Xid};
 
 #[allow(deprecated)]

@@ -4,7 +4,7 @@ use async_trait::async_trait;
 use futures_util::future::{self, BoxFuture};
 use sqlx::error::BoxDynError;
 
-use super::mapping::load_by_key;
+use super::mapping::{Node, Nodes, RootNode, load_by_key};
 use super::{AggregateRows, Backend, ChildList, ColumnTypes, Output, TableMapping, UniqueKey};
 use crate::domain::Aggregate;
 
@@ -94,7 +94,24 @@ pub trait Persist<DB: Backend>: Aggregate {
         Err(sqlx::Error::RowNotFound)
     }
 
-    /// The field of children with this index.
+    /// Reads an id from the first columns of a row.
+    #[doc(hidden)]
+    fn __read_id(_row: &DB::Row) -> Result<Self::Id, sqlx::Error> {
+        let text = "an aggregate with `persistence = custom` needs `query_scalar` for its ids";
+        Err(sqlx::Error::InvalidArgument(text.to_owned()))
+    }
+
+    /// Adds the columns of [`bind_others`](Self::bind_others). After an error, a save writes all of them.
+    #[doc(hidden)]
+    fn __write_fields(&self, _output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
+        Err("the fields can't be compared".into())
+    }
+
+    /// Adds the children in the field with this index.
+    #[doc(hidden)]
+    fn __add_children<'a>(&'a self, _field: usize, _nodes: &mut Nodes<'a, DB>) {}
+
+    /// Unused. Its signature is released.
     #[doc(hidden)]
     fn child_list(&self, _index: usize) -> Option<&dyn ChildList<DB>> {
         None
@@ -260,6 +277,15 @@ pub trait Stores<A: Aggregate>: Backend {
     fn child_list(aggregate: &A, index: usize) -> Option<&dyn ChildList<Self>>;
 
     #[doc(hidden)]
+    fn __node(aggregate: &A) -> Box<dyn Node<'_, Self> + '_>;
+
+    #[doc(hidden)]
+    fn __read_id(row: &Self::Row) -> Result<A::Id, sqlx::Error>;
+
+    #[doc(hidden)]
+    fn __column_types(types: &mut ColumnTypes<Self>);
+
+    #[doc(hidden)]
     fn write_now<'a>(
         aggregate: &'a A,
         change: Change,
@@ -298,6 +324,18 @@ impl<DB: Backend, A: Persist<DB>> Stores<A> for DB {
 
     fn child_list(aggregate: &A, index: usize) -> Option<&dyn ChildList<Self>> {
         aggregate.child_list(index)
+    }
+
+    fn __node(aggregate: &A) -> Box<dyn Node<'_, Self> + '_> {
+        Box::new(RootNode(aggregate))
+    }
+
+    fn __read_id(row: &DB::Row) -> Result<A::Id, sqlx::Error> {
+        A::__read_id(row)
+    }
+
+    fn __column_types(types: &mut ColumnTypes<DB>) {
+        A::column_types(types);
     }
 
     fn write_now<'a>(

@@ -3,14 +3,12 @@ use std::collections::{BTreeMap, HashSet};
 use std::future::Future;
 use std::time::Duration;
 
-use sqlx::error::BoxDynError;
+use sqlx::error::{BoxDynError, ErrorKind};
 use sqlx::{Arguments, Database};
 use time::OffsetDateTime;
 
-use super::persist::Change;
-use super::{
-    AnswerRow, ConflictMark, Dialect, Error, MissedKey, SqlResult, Store, Table, TableMapping,
-};
+use super::mapping::VersionCheck;
+use super::{AnswerRow, Backend, Dialect, Error, MissedKey, RowWrite, SqlResult, Store, Table};
 use crate::domain::{CHAIN_HEADER, MessageId, SOURCE_TIME_HEADER, Shard};
 
 /// Number of arguments after which a statement ends. PostgreSQL's limit is 65,535, and one more write must fit.
@@ -18,104 +16,6 @@ pub(super) const MAX_ARGUMENTS: usize = 30_000;
 /// Number of writes after which a batch is full. The planning time grows with the square of this number, and with
 /// thousands of them PostgreSQL's stack overflows.
 const MAX_WRITES: usize = 200;
-
-/// One write to a table of an aggregate. Its arguments are already bound.
-#[derive(Debug)]
-pub struct RowWrite {
-    /// What happens to the aggregate.
-    pub change: Change,
-    /// This write's part in the change.
-    pub(crate) step: WriteStep,
-    /// The number of rows that it writes, if that is known.
-    #[cfg_attr(
-        not(feature = "sqlite"),
-        allow(dead_code, reason = "the SQL checks it")
-    )]
-    pub(crate) count: usize,
-    /// The tables.
-    pub table: &'static TableMapping,
-    /// The aggregate's type, for errors.
-    pub aggregate_type: &'static str,
-    /// The aggregate's id as text, for errors and the order of the locks.
-    pub aggregate_id: String,
-    /// The version that the row must have, for errors.
-    pub expected_version: i64,
-    /// The index of its statement in [`WriteBatch::arguments`].
-    #[cfg_attr(
-        not(feature = "postgres"),
-        allow(dead_code, reason = "each write is one")
-    )]
-    pub(crate) statement: usize,
-    /// The number of that statement's arguments before those of this write.
-    pub first_argument: usize,
-}
-
-/// The kinds of writes, with their arguments.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub(crate) enum WriteStep {
-    /// The id, the other columns, the new version.
-    Insert,
-    /// The other columns, the new version, the id, the expected version.
-    Update,
-    /// An update that also sets the time of the removal.
-    Archive,
-    /// Only locks the row and checks its version. The id, the expected version.
-    Lock,
-    /// The id, the expected version.
-    Delete,
-    /// Deletes all children in the table with this index. The aggregate's id.
-    DeleteChildren { table: usize },
-    /// The aggregate's id, the number of children, and `rows` rows: the children, and then rows of `NULL`.
-    Children {
-        table: usize,
-        action: ChildAction,
-        rows: usize,
-    },
-}
-
-/// What happens to some children, with the arguments for each. A position is there only if the table has one.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub(crate) enum ChildAction {
-    /// The id.
-    Delete,
-    /// The id, a temporary position.
-    Move,
-    /// The id, the other columns, the position.
-    Update,
-    /// Like an update.
-    Insert,
-}
-
-impl WriteStep {
-    pub(super) const fn writes_fields(self) -> bool {
-        matches!(self, Self::Insert | Self::Update | Self::Archive)
-    }
-
-    /// Whether it is for the aggregate's own row.
-    pub(super) const fn is_of_root(self) -> bool {
-        !matches!(self, Self::DeleteChildren { .. } | Self::Children { .. })
-    }
-
-    /// Whether it is for the aggregate's own row, which exists.
-    pub(super) fn checks_version(self) -> bool {
-        self.is_of_root() && self != Self::Insert
-    }
-
-    /// Whether it is a conflict if the write misses a row. A child that a delete misses may still exist, with another
-    /// spelling of its id.
-    pub(super) const fn needs_all_rows(self) -> bool {
-        match self {
-            Self::Children { action, .. } => !matches!(action, ChildAction::Insert),
-            _ => self.is_of_root(),
-        }
-    }
-}
-
-impl ChildAction {
-    pub(super) const fn writes_fields(self) -> bool {
-        matches!(self, Self::Update | Self::Insert)
-    }
-}
 
 /// An event to store.
 #[derive(Debug)]
@@ -203,6 +103,8 @@ pub struct WriteBatch<DB: Database> {
     pub rows: Vec<RowWrite>,
     /// The arguments of the writes, for each statement. Without [`WriteStore::ONE_STATEMENT`], each write is one.
     pub arguments: Vec<DB::Arguments>,
+    /// The aggregates whose version a trigger may change.
+    pub(crate) version_checks: Vec<VersionCheck<DB>>,
     /// Whether the next write needs a new statement.
     is_statement_ended: bool,
     /// The keys for which the unit of work has found no aggregate.
@@ -222,6 +124,7 @@ impl<DB: Database> Default for WriteBatch<DB> {
         Self {
             rows: Vec::new(),
             arguments: Vec::new(),
+            version_checks: Vec::new(),
             is_statement_ended: false,
             missed_keys: Vec::new(),
             events: Vec::new(),
@@ -264,34 +167,6 @@ pub trait WriteStore: Dialect {
 /// Marks the error that a statement raises on purpose if an update or a delete matches several rows.
 pub(super) const SEVERAL_ROWS: &str = "outbox-several-rows:";
 
-impl RowWrite {
-    /// The error for an id and a version that several rows have.
-    pub(crate) fn not_unique(&self) -> Error {
-        Error::SeveralRows {
-            aggregate_type: self.aggregate_type,
-            aggregate_id: self.aggregate_id.clone(),
-        }
-    }
-
-    /// The error for a row that already exists or has another version.
-    pub(crate) fn refused(&self) -> Error {
-        let aggregate_type = self.aggregate_type;
-        let aggregate_id = self.aggregate_id.clone();
-        match self.change {
-            Change::Insert => Error::AlreadyExists {
-                aggregate_type,
-                aggregate_id,
-            },
-            Change::Update | Change::Delete => Error::VersionConflict {
-                aggregate_type,
-                aggregate_id,
-                expected_version: self.expected_version,
-                mark: ConflictMark,
-            },
-        }
-    }
-}
-
 impl EventRow {
     /// The event type and the business key, which must be unique together.
     pub(crate) fn key(&self) -> Option<(&str, &str)> {
@@ -316,7 +191,7 @@ pub(super) fn headers_json(headers: &BTreeMap<String, String>) -> Option<String>
 impl<DB: WriteStore> WriteBatch<DB> {
     /// Whether it is atomic without a transaction.
     pub fn is_one_statement(&self) -> bool {
-        DB::ONE_STATEMENT && self.arguments.len() <= 1
+        DB::ONE_STATEMENT && self.arguments.len() <= 1 && self.version_checks.is_empty()
     }
 
     /// Whether it should be written before the next aggregate is added.
@@ -325,7 +200,10 @@ impl<DB: WriteStore> WriteBatch<DB> {
     }
 
     fn is_statement_full(&self) -> bool {
-        self.arguments.last().map_or(0, Arguments::len) >= MAX_ARGUMENTS
+        // One aggregate can have many writes, if its children change in different columns.
+        let earlier = self.rows.iter().nth_back(2 * MAX_WRITES);
+        earlier.is_some_and(|row| row.statement + 1 == self.arguments.len())
+            || self.arguments.last().map_or(0, Arguments::len) >= MAX_ARGUMENTS
     }
 
     /// Makes the next write begin a new statement.
@@ -350,17 +228,42 @@ impl<DB: WriteStore> WriteBatch<DB> {
     }
 }
 
-impl<DB: Database> WriteBatch<DB> {
-    /// The missed keys of the tables that the batch writes.
-    pub(super) fn keys_at_risk(&self) -> impl Iterator<Item = &MissedKey> {
-        let is_written = |key: &&MissedKey| {
-            self.rows
-                .iter()
-                .any(|row| std::ptr::eq(row.table, key.table))
-        };
-        self.missed_keys.iter().filter(is_written)
+impl<DB: Backend> WriteBatch<DB> {
+    /// Like [`WriteStore::write`], and follows the triggers that change versions.
+    pub(crate) async fn write(
+        mut self,
+        connection: &mut DB::Connection,
+        store: &Store<DB>,
+    ) -> Result<(), Error> {
+        let checks = std::mem::take(&mut self.version_checks);
+        let written = DB::write(connection, store, self).await;
+        if written.as_ref().is_err_and(may_follow_migration) {
+            store.facts.forget();
+        }
+        written?;
+        for check in checks {
+            let checked = Box::pin(check.run(connection)).await;
+            checked.map_err(Error::database("reading the version of an aggregate"))?;
+        }
+        Ok(())
     }
+}
 
+/// Whether the error can come from a change of the tables that the cached facts lack.
+fn may_follow_migration(error: &Error) -> bool {
+    let Error::Database {
+        source: sqlx::Error::Database(source),
+        ..
+    } = error
+    else {
+        return false;
+    };
+    matches!(source.kind(), ErrorKind::Other | ErrorKind::UniqueViolation)
+        && !error.is_transient()
+        && error.taken_key().is_none()
+}
+
+impl<DB: Database> WriteBatch<DB> {
     /// Whether the batch is empty.
     pub fn is_empty(&self) -> bool {
         self.rows.is_empty()

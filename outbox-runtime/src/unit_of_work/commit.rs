@@ -146,7 +146,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
                 // This statement is also the commit.
                 fault_point(Point::BeforeCommit, Error::committing).await?;
                 let connection = self.session.reader(&self.outbox).await?;
-                DB::write(connection, &self.outbox.inner.store, batch)
+                batch
+                    .write(connection, &self.outbox.inner.store)
                     .await
                     .map_err(mark_unknown_outcome)?;
             } else {

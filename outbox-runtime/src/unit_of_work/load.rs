@@ -1,12 +1,25 @@
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use super::connection::dead_connection;
 use super::work::UnitOfWork;
 use crate::domain::Aggregate;
-use crate::store::{Backend, Error, MappingProblem, MissedKey, RowLock, Stores, UniqueKey};
+use crate::store::{
+    Backend, Error, IdQuery, MappingProblem, MissedKey, RowLock, Stores, UniqueKey, has_word,
+};
 
 /// Maximum number of ids in a query. Databases limit the number of arguments.
 const IDS_PER_QUERY: usize = 1_000;
+
+/// The words in a query whose locks or changes must last until the commit.
+const NEEDS_TRANSACTION: [&str; 7] = [
+    "update",
+    "share",
+    "insert",
+    "delete",
+    "merge",
+    "pg_advisory_xact_lock",
+    "pg_try_advisory_xact_lock",
+];
 
 enum Wanted<'a, A: Aggregate> {
     Ids(&'a [A::Id]),
@@ -93,12 +106,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     where
         DB: Stores<A>,
     {
-        let mut found: HashMap<String, A> = self
-            .load(ids, RowLock::None)
-            .await?
-            .into_iter()
-            .map(|aggregate: A| (aggregate.id().to_string(), aggregate))
-            .collect();
+        let mut found = by_id::<A>(self.load(ids, RowLock::None).await?);
         let mut ordered: Vec<A> = Vec::with_capacity(ids.len());
         for id in ids {
             let aggregate_id = id.to_string();
@@ -149,8 +157,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         let key = table.and_then(|table| {
             Some(MissedKey {
                 aggregate_type: A::TYPE,
-                table,
-                columns: table.keys.get(key.index)?,
+                columns: &table.keys.get(key.index)?.columns,
             })
         });
         match (found.len(), key) {
@@ -168,7 +175,72 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         Ok(found.pop())
     }
 
-    async fn load<A: Aggregate>(&mut self, ids: &[A::Id], lock: RowLock) -> Result<Vec<A>, Error>
+    /// Loads the aggregates whose ids a query selects, in its order.
+    ///
+    /// Pass `sqlx::query` or `sqlx::query_scalar`. The first columns are those of the id. Repeated ids are left out, and
+    /// so are removed and archived aggregates. All results are kept in memory, so give the query a `LIMIT`.
+    ///
+    /// The query sees the staged changes. With `FOR UPDATE` or `FOR SHARE`, it begins the transaction, and its locks last
+    /// until the commit.
+    ///
+    /// ```
+    /// # use outbox_runtime::prelude::*;
+    /// # #[aggregate] pub struct Order { id: i64, root: AggregateRoot }
+    /// async fn oldest<DB: Stores<Order>>(uow: &mut UnitOfWork<'_, DB>) -> Result<Vec<Order>> {
+    ///     uow.find_all(sqlx::query("SELECT id FROM orders ORDER BY id LIMIT 50")).await
+    /// }
+    /// ```
+    ///
+    /// # Errors
+    /// [`Error::Database`] if the query or the load fails, and the errors of [`connection`](Self::connection).
+    ///
+    /// # Cancel safety
+    /// See [`UnitOfWork`].
+    pub async fn find_all<A: Aggregate>(
+        &mut self,
+        ids: impl IdQuery<DB, A>,
+    ) -> Result<Vec<A>, Error>
+    where
+        DB: Stores<A>,
+    {
+        let (mut ids, mut seen) = (self.select_ids(ids).await?, HashSet::new());
+        ids.retain(|id| seen.insert(id.to_string()));
+        let mut found = by_id::<A>(self.load(&ids, RowLock::None).await?);
+        Ok(ids
+            .iter()
+            .filter_map(|id| found.remove(&id.to_string()))
+            .collect())
+    }
+
+    async fn select_ids<A: Aggregate, Q: IdQuery<DB, A>>(
+        &mut self,
+        query: Q,
+    ) -> Result<Vec<A::Id>, Error>
+    where
+        DB: Stores<A>,
+    {
+        const SELECTING: &str = "selecting the ids of aggregates";
+        let (sql, arguments) = query.split().map_err(Error::database(SELECTING))?;
+        if self.stage.has_rows() || NEEDS_TRANSACTION.iter().any(|word| has_word(&sql, word)) {
+            self.flush().await?;
+        }
+        self.step.begin()?;
+        let connection = self.session.reader(&self.outbox).await?;
+        let select = async {
+            let rows = DB::fetch_all(connection, sql, arguments).await;
+            rows.and_then(|rows| rows.iter().map(Q::read).collect())
+                .map_err(Error::database(SELECTING))
+        };
+        let ids = self.outbox.unless_lost(SELECTING, select).await?;
+        self.step.finish();
+        Ok(ids)
+    }
+
+    pub(super) async fn load<A: Aggregate>(
+        &mut self,
+        ids: &[A::Id],
+        lock: RowLock,
+    ) -> Result<Vec<A>, Error>
     where
         DB: Stores<A>,
     {
@@ -230,6 +302,12 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         self.step.finish();
         Ok(found)
     }
+}
+
+fn by_id<A: Aggregate>(all: Vec<A>) -> HashMap<String, A> {
+    all.into_iter()
+        .map(|one| (one.id().to_string(), one))
+        .collect()
 }
 
 fn not_found<A: Aggregate>(id: &A::Id) -> Error {

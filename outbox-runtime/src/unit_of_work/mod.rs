@@ -42,6 +42,7 @@ mod session;
 mod signals;
 mod stage;
 mod step;
+mod tables;
 mod update;
 mod work;
 mod write_connection;

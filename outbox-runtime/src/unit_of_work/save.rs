@@ -28,7 +28,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         self.write(aggregate, Change::Insert).await
     }
 
-    /// Stages a changed aggregate and the events that it raised.
+    /// Stages the changed columns and children of an aggregate, and the events that it raised.
     ///
     /// You can change the aggregate and save it again in the same unit of work. If the unit of work is not
     /// committed, load the aggregate again: otherwise, the next save returns [`Error::NotCommitted`].
@@ -37,7 +37,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// [`Error::NotStored`] for a new aggregate, [`Error::NotCommitted`] for an aggregate from a transaction
     /// that was not committed, [`Error::IdChanged`] if its id has changed, [`Error::Encode`], [`Error::Key`] or
     /// [`Error::Column`] if a value can't be written, [`Error::Unstorable`] if it could not be read back,
-    /// [`Error::Mapping`] if two children have the same id.
+    /// [`Error::Mapping`] if two children have the same id, or if an entity from another aggregate would lose data.
     ///
     /// A later operation or the commit returns [`Error::VersionConflict`] if another unit of work has changed the
     /// aggregate, [`Error::LoadedTwice`] if this one has saved another copy of it, and [`Error::SeveralRows`] if its id
@@ -89,6 +89,19 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             // A statement can write each row only once, and `CustomPersistence` must see earlier changes.
             self.flush().await?;
         }
+        let facts = match table.map(|table| self.outbox.inner.store.facts.get(table).ok_or(table)) {
+            Some(Err(table)) => Some(Box::pin(self.read_facts(table)).await?),
+            known => known.and_then(Result::ok),
+        };
+        if let Some(facts) = facts
+            .as_ref()
+            .filter(|facts| facts.lacks_fingerprints::<DB, A>(aggregate))
+        {
+            let ids = std::slice::from_ref(aggregate.id());
+            if let Some(loaded) = Box::pin(self.load::<A>(ids, RowLock::None)).await?.first() {
+                facts.add_fingerprints::<DB>(aggregate.root_mut(), loaded.root());
+            }
+        }
         self.step.begin()?;
         self.step.tracker.changed(A::TYPE);
         let flag = self.flag();
@@ -99,8 +112,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             self.stage.event(event.as_ref(), Some(owner))?;
         }
         self.stage.watch(aggregate, true);
-        match table {
-            Some(table) => self.stage.row(table, aggregate, change, expected_version)?,
+        match facts {
+            Some(facts) => self
+                .stage
+                .row(&facts, aggregate, change, expected_version)?,
             None => {
                 let written = self.write_now(aggregate, change, expected_version).await;
                 written.inspect_err(super::forgotten::note_error)?;

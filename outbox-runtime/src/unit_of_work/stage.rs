@@ -8,8 +8,9 @@ use tracing::Span;
 use crate::clock::Clock;
 use crate::domain::{Aggregate, AggregateRef, AnyEvent, MessageContext, MessageId, shard_of};
 use crate::store::{
-    AnswerRow, Backend, Change, Due, EncodedEvent, Error, EventRow, MissedKey, RowWrite, SagaRow,
-    ScheduledRow, SharedColumns, Stores, TableMapping, WriteBatch, WriteStep,
+    AnswerRow, Backend, Change, Due, EncodedEvent, EntityWrites, Error, EventRow, Facts, MissedKey,
+    RowWrite, SagaRow, Save, ScheduledRow, SharedColumns, Stores, TableMapping, WriteBatch,
+    WriteStep,
 };
 use crate::telemetry::spans::{self, Subject};
 use crate::telemetry::trace_context;
@@ -34,6 +35,7 @@ pub(crate) struct Stage<DB: Backend> {
     sequences: HashMap<(&'static str, String), i64>,
     /// All loaded and saved aggregates.
     watched: Vec<Watched>,
+    entities: EntityWrites,
     /// The event types and business keys that were cancelled (`true`) or scheduled again (`false`), in order.
     cancellations: Vec<(&'static str, String, bool)>,
     /// The index of the forwarded event.
@@ -60,6 +62,7 @@ impl<DB: Backend> Stage<DB> {
             rows: HashSet::new(),
             sequences: HashMap::new(),
             watched: Vec::new(),
+            entities: EntityWrites::default(),
             cancellations: Vec::new(),
             forwarded: None,
             had_events: false,
@@ -76,6 +79,11 @@ impl<DB: Backend> Stage<DB> {
         self.rows
             .iter()
             .any(|(aggregate_type, _)| *aggregate_type == A::TYPE)
+    }
+
+    /// Whether a change of any aggregate is staged.
+    pub(crate) fn has_rows(&self) -> bool {
+        !self.rows.is_empty()
     }
 
     /// Whether the batch has the maximum size.
@@ -108,6 +116,7 @@ impl<DB: Backend> Stage<DB> {
         // The sequences of removed events can be used again.
         self.sequences.clear();
         self.watched.truncate(watched);
+        self.entities.truncate(watched);
         self.cancellations.truncate(cancellations);
     }
 
@@ -163,7 +172,7 @@ impl<DB: Backend> Stage<DB> {
     /// Stages a change of an aggregate. `expected_version` is the version before the change.
     pub(crate) fn row<A: Aggregate>(
         &mut self,
-        table: &'static TableMapping,
+        facts: &Arc<Facts>,
         aggregate: &mut A,
         change: Change,
         expected_version: i64,
@@ -172,8 +181,17 @@ impl<DB: Backend> Stage<DB> {
         DB: Stores<A>,
     {
         let id = aggregate.id().to_string();
-        self.batch
-            .add_aggregate(table, aggregate, &id, change, expected_version)?;
+        self.entities.save = self.watched.len();
+        let save = Save {
+            batch: &mut self.batch,
+            entities: &mut self.entities,
+            facts,
+            aggregate_type: A::TYPE,
+            aggregate_id: &id,
+            change,
+            expected_version,
+        };
+        save.stage(aggregate)?;
         self.rows.insert((A::TYPE, id));
         Ok(())
     }
@@ -295,6 +313,8 @@ impl<DB: Backend> Stage<DB> {
         self.batch.rows.push(RowWrite {
             change: Change::Update,
             step: WriteStep::Update,
+            columns: table.others.iter().map(|_| true).collect(),
+            facts: None,
             count: 1,
             table,
             aggregate_type,
@@ -365,6 +385,7 @@ impl<DB: Backend> Stage<DB> {
         rows.shared = self.batch.shared.clone();
         rows.missed_keys = self.batch.missed_keys.clone();
         rows.rows = std::mem::take(&mut self.batch.rows);
+        rows.version_checks = std::mem::take(&mut self.batch.version_checks);
         rows.scheduled = std::mem::take(&mut self.batch.scheduled);
         rows.arguments = std::mem::take(&mut self.batch.arguments);
         rows

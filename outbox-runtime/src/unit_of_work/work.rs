@@ -260,7 +260,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
             if needs_savepoint {
                 return Box::pin(write_atomically(connection, &self.outbox, batch)).await;
             }
-            DB::write(connection, &self.outbox.inner.store, batch).await
+            batch.write(connection, &self.outbox.inner.store).await
         };
         let written = tokio::select! {
             biased;
@@ -324,7 +324,7 @@ async fn write_atomically<DB: Backend>(
     DB::run(connection, "SAVEPOINT outbox_write".to_owned())
         .await
         .map_err(failed)?;
-    let written = DB::write(connection, &outbox.inner.store, batch).await;
+    let written = batch.write(connection, &outbox.inner.store).await;
     let end = match written {
         Ok(()) => "RELEASE SAVEPOINT outbox_write",
         Err(_) => "ROLLBACK TO SAVEPOINT outbox_write; RELEASE SAVEPOINT outbox_write",

@@ -40,10 +40,7 @@ async fn only_changed_rows_are_written<DB: PlaylistDb>(fixture: Fixture<DB>) {
             |new| new.tracks[2].0 = 9,
             &["delete track 3", "insert track 9"],
         ),
-        (
-            |new| new.tags.push("r0".to_owned()),
-            &["delete tag r0", "insert tag r0", "insert tag r0"],
-        ),
+        (|new| new.tags.push("r0".to_owned()), &["insert tag r0"]),
         (
             |new| new.cover = Some((1, "other".to_owned())),
             &["update cover 1"],

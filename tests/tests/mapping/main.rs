@@ -9,15 +9,20 @@
 
 mod child_columns;
 mod children;
+mod common_tables;
 mod conflicts;
 mod crashes;
 mod equal_columns;
 mod finding;
 mod foreign_tables;
 mod handlers;
+mod models;
 mod money;
+mod only_changes;
 mod playlist;
+mod queries;
 mod random_changes;
+mod random_shapes;
 mod references;
 mod schemas;
 mod snapshots;

@@ -4,6 +4,7 @@
 mod aggregate;
 mod custom_persistence;
 mod domain_event;
+mod models;
 mod options;
 mod quick_start;
 mod unit_of_work;

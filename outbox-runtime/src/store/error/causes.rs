@@ -4,7 +4,47 @@ use sqlx::error::DatabaseError;
 
 use super::{Cause, Error, LOG_CHANGED, OnceError, classify};
 
+/// The start of the operation that has violated a declared key. Programs match the fields of [`Error::Database`], so it
+/// can't get another one.
+const WRITING_KEY: &str = "writing the unique key `";
+
+/// The key and the aggregate's type in such an operation.
+fn split_key(operation: &str) -> Option<(&str, &str)> {
+    operation.strip_prefix(WRITING_KEY)?.split_once("` of ")
+}
+
+pub(super) fn describe_operation(operation: &str) -> String {
+    match split_key(operation) {
+        Some((key, aggregate_type)) => format!(
+            "the unique key `{key}` is taken by another {aggregate_type}; choose another value, or load that one with \
+             `find_by`"
+        ),
+        None => format!("the database failed while {operation}"),
+    }
+}
+
 impl Error {
+    pub(in crate::store) fn writing_key(aggregate_type: &str, fields: &str) -> String {
+        format!("{WRITING_KEY}{fields}` of {aggregate_type}")
+    }
+
+    /// The key whose values another aggregate has, as `unique(..)` lists it: `email`, or `id.tenant, email`.
+    ///
+    /// ```
+    /// fn message(error: &outbox_runtime::Error) -> &str {
+    ///     match error.taken_key() {
+    ///         Some("email") => "This address is already registered.",
+    ///         _ => "Please try again.",
+    ///     }
+    /// }
+    /// ```
+    pub fn taken_key(&self) -> Option<&'static str> {
+        match self {
+            Self::Database { operation, .. } => Some(split_key(operation)?.0),
+            _ => None,
+        }
+    }
+
     pub(crate) fn database(operation: &'static str) -> impl FnOnce(sqlx::Error) -> Self {
         move |source| Self::Database { operation, source }
     }

@@ -1,234 +1,316 @@
-//! Finds the children that a save must write.
+//! Turns the difference between two snapshots into writes of children. It has no I/O.
 //!
-//! It compares encoded columns and not `PartialEq`, because entities are often equal if their ids are.
+//! The tables are written from the top. In each, deletes come before updates and inserts, so that a child can take a
+//! unique value of a removed one.
 
-use std::any::Any;
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
-use sqlx::error::BoxDynError;
-
-use super::child::ChildList;
-use super::output::Output;
+use super::facts::Facts;
+use super::matching::Matches;
+use super::snapshot::{Snapshot, changed_columns};
 use crate::store::Values;
+use crate::store::row_write::ChildAction;
 
-/// The position of a child whose column is `NULL`.
-pub(super) const NO_POSITION: i64 = i64::MIN;
+/// Maximum number of children in one write.
+pub(super) const MAX_CHILDREN: usize = 256;
 
-/// The space that is reserved for the encoded columns of a child.
-const USUAL_BYTES: usize = 64;
-
-/// The children of one field at a load or a save. The aggregate's root keeps one for each such field.
-pub(super) struct StoredList {
-    /// The encoded columns of all children.
-    bytes: Vec<u8>,
-    rows: Vec<StoredRow>,
-    /// From [`ChildList::copy_ids`].
-    pub(super) ids: Box<dyn Any + Send + Sync>,
+pub(super) enum Step {
+    Write {
+        part: usize,
+        action: ChildAction,
+        /// For each written column of the table, whether the write has it. Empty if it has none.
+        columns: Vec<bool>,
+        rows: Vec<Target>,
+    },
+    /// A statement can write each row only once, and does not see its own writes.
+    EndStatement,
 }
 
+/// A row to write.
 #[derive(Clone, Copy)]
-struct StoredRow {
-    /// Where its id begins, where its other columns begin, and where they end.
-    offsets: [usize; 3],
-    position: i64,
+pub(super) struct Target {
+    /// Its index in the old snapshot, and its current position.
+    pub(super) old: Option<(usize, i64)>,
+    /// Its index in the new snapshot.
+    pub(super) new: Option<usize>,
+    /// The position that it gets.
+    pub(super) position: i64,
 }
 
-/// What to write, in the order of the fields. The numbers are indexes in the new list, except for `deleted`.
-#[derive(Debug, Default, PartialEq, Eq)]
-pub(super) struct Changes {
-    pub(super) deletes_all: bool,
-    pub(super) deleted: Vec<usize>,
-    /// Children whose position another one takes, each with a free position. A unique index that is not deferrable
-    /// would refuse the update otherwise.
-    pub(super) moved: Vec<(usize, i64)>,
-    pub(super) updated: Vec<usize>,
-    pub(super) inserted: Vec<usize>,
+pub(super) fn steps<DB: Values>(
+    facts: &Facts,
+    old: &Snapshot<DB>,
+    new: &Snapshot<DB>,
+    matches: &[Matches],
+) -> Vec<Step> {
+    let mut plan = Plan {
+        facts,
+        old,
+        new,
+        matches,
+        steps: Vec::new(),
+    };
+    let former_owners = plan.former_owners();
+    let mut postponed = Vec::new();
+    for (part, child) in facts.mapping.child_parts() {
+        // The others are removed with their owners.
+        let has_owner = |row: &usize| matches[child.owner].stays[old.parts[part].rows[*row].owner];
+        let removed = matches[part].removed().filter(has_owner);
+        let (later, now): (Vec<_>, Vec<_>) =
+            removed.partition(|row| former_owners.contains(&(part, *row)));
+        plan.remove(part, now);
+        plan.update(part, &later);
+        plan.insert(part);
+        postponed.extend((!later.is_empty()).then_some((part, later)));
+    }
+    for (part, rows) in postponed {
+        plan.steps.push(Step::EndStatement);
+        plan.remove(part, rows);
+    }
+    plan.steps
 }
 
-/// The indexes of two children with the same id.
-#[derive(Debug, PartialEq, Eq)]
-pub(super) struct SameId(pub(super) usize, pub(super) usize);
+struct Plan<'a, DB: Values> {
+    facts: &'a Facts,
+    old: &'a Snapshot<DB>,
+    new: &'a Snapshot<DB>,
+    matches: &'a [Matches],
+    steps: Vec<Step>,
+}
 
-impl StoredList {
-    /// The list of a new aggregate.
-    pub(super) fn empty() -> Self {
-        Self {
-            bytes: Vec::new(),
-            rows: Vec::new(),
-            ids: Box::new(()),
+impl<DB: Values> Plan<'_, DB> {
+    /// The old rows above an entity that has moved. They can be deleted only after its update.
+    fn former_owners(&self) -> HashSet<(usize, usize)> {
+        let mut owners = HashSet::new();
+        for part in (1..self.matches.len()).filter(|part| self.facts.parts[*part].can_change_owner)
+        {
+            for (old, _) in self.matches[part]
+                .pairs()
+                .filter(|(old, new)| self.has_moved(part, *old, *new))
+            {
+                let (mut part, mut row) = (part, old);
+                while part > 0 {
+                    (part, row) = (
+                        self.facts.mapping.child(part).owner,
+                        self.old.parts[part].rows[row].owner,
+                    );
+                    owners.insert((part, row));
+                }
+            }
+        }
+        owners
+    }
+
+    /// The old index of a new row's owner.
+    fn owner_of(&self, part: usize, new: usize) -> Option<usize> {
+        self.matches[self.facts.mapping.child(part).owner].old_of
+            [self.new.parts[part].rows[new].owner]
+    }
+
+    fn has_moved(&self, part: usize, old: usize, new: usize) -> bool {
+        self.owner_of(part, new) != Some(self.old.parts[part].rows[old].owner)
+    }
+
+    fn target(&self, part: usize, old: Option<usize>, new: Option<usize>) -> Target {
+        Target {
+            old: old.map(|old| (old, self.old.parts[part].rows[old].position)),
+            new,
+            position: new.map_or(0, |new| self.new.parts[part].rows[new].position),
         }
     }
 
-    /// Encodes the children. Also returns the first error; such a child counts as changed at the next save.
-    pub(super) fn encode<DB: Values>(
-        list: &dyn ChildList<DB>,
-        positions: impl Iterator<Item = i64>,
-    ) -> (Self, Option<BoxDynError>) {
-        let (ids, mut error) = (list.copy_ids(), None);
-        let mut bytes = Vec::with_capacity(list.count() * USUAL_BYTES);
-        let encode = |(index, position)| {
-            let start = bytes.len();
-            let id = list.write_id_at(&*ids, index, &mut Output::Bytes(&mut bytes));
-            let middle = bytes.len();
-            let fields = list.write_fields_at(index, &mut Output::Bytes(&mut bytes));
-            error = error.take().or(id.and(fields).err());
-            StoredRow {
-                offsets: [start, middle, bytes.len()],
-                position,
-            }
+    fn write(&mut self, part: usize, action: ChildAction, columns: Vec<bool>, rows: Vec<Target>) {
+        if !rows.is_empty() {
+            self.steps.push(Step::Write {
+                part,
+                action,
+                columns,
+                rows,
+            });
+        }
+    }
+
+    fn remove(&mut self, part: usize, removed: Vec<usize>) {
+        if removed.is_empty() {
+            return;
+        }
+        let (mapping, old) = (self.facts.mapping, &self.old.parts[part]);
+        let key = |row: usize| {
+            Some((
+                old.rows[row].owner,
+                old.fingerprint(row)?,
+                old.rows[row].position,
+            ))
         };
-        let rows = (0..list.count()).zip(positions).map(encode).collect();
-        (Self { bytes, rows, ids }, error)
-    }
-
-    pub(super) fn position(&self, index: usize) -> i64 {
-        self.rows.get(index).map_or(0, |row| row.position)
-    }
-
-    fn id(&self, row: &StoredRow) -> &[u8] {
-        let [start, middle, _] = row.offsets;
-        self.bytes.get(start..middle).unwrap_or_default()
-    }
-
-    fn fields(&self, row: &StoredRow) -> &[u8] {
-        let [_, middle, end] = row.offsets;
-        self.bytes.get(middle..end).unwrap_or_default()
-    }
-
-    /// Compares value objects. They have no identity, so all are replaced if one has changed.
-    pub(super) fn compare_values(&self, new: &Self) -> Changes {
-        if self.rows.len() == new.rows.len() && self.bytes == new.bytes {
-            return Changes::default();
-        }
-        Changes {
-            deletes_all: !self.rows.is_empty(),
-            inserted: (0..new.rows.len()).collect(),
-            ..Changes::default()
-        }
-    }
-
-    /// Compares entities by their ids. If these and their order are the same, `new` gets the stored positions, which
-    /// other programs may have numbered with gaps.
-    pub(super) fn compare_entities(&self, new: &mut Self) -> Result<Changes, SameId> {
-        let old_ids = self.rows.iter().map(|row| self.id(row));
-        let are_numbered = self.rows.iter().all(|row| row.position != NO_POSITION);
-        if are_numbered && old_ids.eq(new.rows.iter().map(|row| new.id(row))) {
-            for (row, old) in new.rows.iter_mut().zip(&self.rows) {
-                row.position = old.position;
+        let kept: HashSet<_> = self.matches[part]
+            .pairs()
+            .filter_map(|(row, _)| key(row))
+            .collect();
+        let (mut rows, mut twins, mut seen) =
+            (Vec::new(), BTreeMap::<_, Vec<_>>::new(), HashSet::new());
+        for row in removed {
+            let target = self.target(part, Some(row), None);
+            match key(row) {
+                Some(key) if kept.contains(&key) => twins.entry(key).or_default().push(target),
+                Some(key) if !seen.insert(key) => {}
+                _ => rows.push(target),
             }
         }
-        let mut indexes = HashMap::with_capacity(new.rows.len());
-        for (index, row) in new.rows.iter().enumerate() {
-            if let Some(first) = indexes.insert(new.id(row), (index, row)) {
-                return Err(SameId(first.0, index));
+        if mapping.child(part).archive.is_none() {
+            self.clear(part, mapping.below(part), &rows);
+        }
+        self.write(part, ChildAction::Remove, Vec::new(), rows);
+        for rows in twins.into_values() {
+            self.write(part, ChildAction::RemoveTwins, Vec::new(), rows);
+        }
+    }
+
+    /// Deletes what belongs to `rows` in these parts, from the bottom, because a foreign key may have no cascade.
+    fn clear(&mut self, part: usize, parts: std::ops::Range<usize>, rows: &[Target]) {
+        for below in parts.rev() {
+            self.write(
+                part,
+                ChildAction::Clear {
+                    below,
+                    archives: false,
+                },
+                Vec::new(),
+                rows.to_vec(),
+            );
+            if self.facts.parts[below].has_triggers() {
+                self.steps.push(Step::EndStatement);
             }
         }
-        let mut changes = Changes::default();
-        let mut moving = Vec::new();
-        for (old_index, old) in self.rows.iter().enumerate() {
-            let Some((index, row)) = indexes.remove(self.id(old)) else {
-                changes.deleted.push(old_index);
-                continue;
-            };
-            if row.position != old.position {
-                moving.push((index, old.position, row.position));
-            }
-            if row.position != old.position || new.fields(row) != self.fields(old) {
-                changes.updated.push(index);
+    }
+
+    /// Rows with the same changed columns share a write.
+    fn update(&mut self, part: usize, removed_later: &[usize]) {
+        let (old, new) = (&self.old.parts[part], &self.new.parts[part]);
+        let count = self.facts.mapping.table(part).columns.written.len();
+        let (mut kinds, mut targets) = (Vec::new(), Vec::new());
+        for (from, to) in self.matches[part].pairs() {
+            let owner = self.has_moved(part, from, to);
+            let position = old.rows[from].position != new.rows[to].position;
+            if owner || position || old.fields(from) != new.fields(to) {
+                kinds.push((
+                    owner,
+                    changed_columns(old.fields(from), new.fields(to), count),
+                ));
+                targets.push(self.target(part, Some(from), Some(to)));
             }
         }
-        changes.inserted = indexes.into_values().map(|(index, _)| index).collect();
-        changes.inserted.sort_unstable();
-        let targets: HashSet<i64> = moving.iter().map(|(.., to)| *to).collect();
-        let mut free =
-            (self.rows.iter().chain(&new.rows)).fold(0, |top, row| row.position.max(top));
-        for (index, ..) in moving.iter().filter(|(_, from, _)| targets.contains(from)) {
+        self.free_positions(part, &mut targets, removed_later);
+        let mut steps = HashMap::new();
+        for ((owner, columns), target) in kinds.into_iter().zip(targets) {
+            let position = target
+                .old
+                .is_some_and(|(_, current)| current != target.position);
+            let action = ChildAction::Update { owner, position };
+            let index = *steps
+                .entry((action, columns.clone()))
+                .or_insert(self.steps.len());
+            match self.steps.get_mut(index) {
+                Some(Step::Write { rows, .. }) => rows.push(target),
+                _ => self.write(part, action, columns, vec![target]),
+            }
+        }
+    }
+
+    /// Moves rows whose position another one takes to unused positions. A unique index would refuse the update otherwise,
+    /// and a later write of values would find two rows.
+    fn free_positions(&mut self, part: usize, targets: &mut [Target], removed_later: &[usize]) {
+        let child = self.facts.mapping.child(part);
+        let has_several_writes = child.has_fingerprints() && targets.len() > MAX_CHILDREN;
+        if child.position.is_none()
+            || !(self.facts.parts[part].has_unique_positions || has_several_writes)
+        {
+            return;
+        }
+        let (old, new) = (&self.old.parts[part].rows, &self.new.parts[part].rows);
+        let place = |target: &Target| {
+            Some((
+                (self.owner_of(part, target.new?)?, target.position),
+                target.old,
+            ))
+        };
+        let takers: HashMap<_, _> = targets.iter().filter_map(place).collect();
+        let mut free = old
+            .iter()
+            .chain(new)
+            .fold(0, |top, row| row.position.max(top));
+        let mut moves = Vec::new();
+        let mut move_away = |row: usize| {
             free = free.saturating_add(1);
-            changes.moved.push((*index, free));
-        }
-        Ok(changes)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::collections::BTreeMap;
-
-    use super::*;
-
-    /// Children as id, value and position.
-    fn list(children: &[(u8, u8, i64)]) -> StoredList {
-        let row = |(n, child): (usize, &(u8, u8, i64))| StoredRow {
-            offsets: [2 * n, 2 * n + 1, 2 * n + 2],
-            position: child.2,
+            moves.push(Target {
+                position: free,
+                ..self.target(part, Some(row), None)
+            });
+            free
         };
-        StoredList {
-            bytes: children.iter().flat_map(|c| [c.0, c.1]).collect(),
-            rows: children.iter().enumerate().map(row).collect(),
-            ids: Box::new(()),
+        for (row, position) in targets.iter_mut().filter_map(|target| target.old.as_mut()) {
+            if takers
+                .get(&(old[*row].owner, *position))
+                .is_some_and(|taker| *taker != Some((*row, *position)))
+            {
+                *position = move_away(*row);
+            }
+        }
+        for row in removed_later {
+            move_away(*row);
+        }
+        if !moves.is_empty() {
+            self.write(
+                part,
+                ChildAction::Update {
+                    owner: false,
+                    position: true,
+                },
+                Vec::new(),
+                moves,
+            );
+            self.steps.push(Step::EndStatement);
         }
     }
 
-    fn random(rng: &mut fastrand::Rng, step: i64) -> Vec<(u8, u8, i64)> {
-        let mut ids: Vec<u8> = (0..6).collect();
-        rng.shuffle(&mut ids);
-        ids.truncate(rng.usize(0..=6));
-        let children = ids.into_iter().zip(0..);
-        children
-            .map(|(id, n)| (id, rng.u8(0..2), n * step))
-            .collect()
-    }
-
-    #[test]
-    fn the_changes_lead_to_the_new_list_and_never_repeat_a_position() {
-        let mut rng = fastrand::Rng::with_seed(1);
-        for _ in 0..5_000 {
-            let step = rng.i64(1..3);
-            let (old, new) = (random(&mut rng, step), random(&mut rng, 1));
-            let mut stored = list(&new);
-            let mut changes = list(&old).compare_entities(&mut stored).unwrap();
-            let mut table: BTreeMap<_, _> = old.iter().map(|c| (c.0, (c.1, c.2))).collect();
-            for index in &changes.deleted {
-                assert!(new.iter().all(|child| child.0 != old[*index].0));
-                table.remove(&old[*index].0);
-            }
-            // A database writes the rows of a statement in any order.
-            rng.shuffle(&mut changes.updated);
-            let written = changes.updated.iter().chain(&changes.inserted);
-            let written = written.map(|index| (*index, stored.position(*index)));
-            for (index, position) in changes.moved.iter().copied().chain(written) {
-                let (id, value, _) = new[index];
-                let before = table.insert(id, (value, position));
-                assert_ne!(before, Some((value, position)), "an unchanged row");
-                assert_eq!(before.is_none(), changes.inserted.contains(&index));
-                assert_eq!(table.values().filter(|row| row.1 == position).count(), 1);
-            }
-            let mut rows: Vec<_> = table.into_iter().collect();
-            rows.sort_by_key(|(_, row)| row.1);
-            let rows = rows.into_iter().map(|(id, row)| (id, row.0));
-            assert!(rows.eq(new.iter().map(|c| (c.0, c.1))), "{old:?} {new:?}");
+    fn insert(&mut self, part: usize) {
+        let rows = Vec::from_iter(
+            self.matches[part]
+                .added()
+                .map(|new| self.target(part, None, Some(new))),
+        );
+        if rows.is_empty() {
+            return;
         }
-    }
-
-    #[test]
-    fn positions_with_gaps_stay_while_the_order_does() {
-        let mut new = list(&[(1, 0, 0), (2, 9, 1)]);
-        let changes = list(&[(1, 0, 10), (2, 0, 20)]).compare_entities(&mut new);
-        assert_eq!(changes.unwrap().updated, [1]);
-        assert_eq!(new.position(1), 20);
-    }
-
-    #[test]
-    fn a_list_with_a_missing_position_is_numbered() {
-        let mut new = list(&[(1, 9, 0), (2, 0, 1)]);
-        let changes = list(&[(1, 0, NO_POSITION), (2, 0, 1)]).compare_entities(&mut new);
-        assert_eq!(changes.unwrap().updated, [0]);
-        assert_eq!(new.position(0), 0);
-    }
-
-    #[test]
-    fn two_children_with_one_id_are_refused() {
-        let mut new = list(&[(1, 0, 0), (2, 0, 1), (1, 1, 2)]);
-        assert_eq!(list(&[]).compare_entities(&mut new), Err(SameId(0, 2)));
+        let mapping = self.facts.mapping;
+        let columns = vec![true; mapping.table(part).columns.written.len()];
+        if self.facts.parts[part].restore_key.is_none() {
+            self.write(part, ChildAction::Insert, columns, rows);
+        } else {
+            // A restored entity must not get its former children back.
+            for below in mapping.fields_of(part) {
+                match mapping.child(below).archive {
+                    Some(_) => self.write(
+                        part,
+                        ChildAction::Clear {
+                            below,
+                            archives: true,
+                        },
+                        Vec::new(),
+                        rows.clone(),
+                    ),
+                    None => self.clear(part, below..mapping.below(below).end, &rows),
+                }
+            }
+            let may_restore_removed =
+                !mapping.child(part).has_ids() && self.matches[part].stays.contains(&false);
+            if may_restore_removed || !mapping.below(part).is_empty() {
+                self.steps.push(Step::EndStatement);
+            }
+            self.write(part, ChildAction::Insert, columns.clone(), rows.clone());
+            self.write(part, ChildAction::Restore, columns, rows);
+        }
+        if self.facts.is_read_by_children(part) {
+            self.steps.push(Step::EndStatement);
+        }
     }
 }

@@ -1,72 +1,135 @@
+use std::cell::{Cell, RefCell};
+use std::collections::HashSet;
+
 use futures_util::future::BoxFuture;
 
 use super::TableMapping;
-use super::changes::{NO_POSITION, StoredList};
-use super::child::{ChildRow, Children};
+use super::child::{Children, Collection};
+use super::node::{Element, RootNode};
 use super::output::Output;
-use super::sql::{Selection, has_ranks, lock, select};
+use super::snapshot::{NO_POSITION, Snapshot};
+use super::sql::{Layout, Selection, lock, select};
 use super::unique_key::UniqueKey;
-use crate::domain::Aggregate;
-use crate::error::error_text::Reason;
+use crate::domain::{Aggregate, InvalidValue};
+use crate::error::error_text::{self, Reason};
 use crate::store::{Backend, Persist, Row, RowLock, SqlResult, Values};
 
-/// The rows of one aggregate in the result of a load.
+/// The row of an aggregate or a child in the result of a load, and the rows below it.
 pub struct AggregateRows<'r, DB: Values> {
-    table: &'r TableMapping,
-    root: &'r DB::Row,
-    /// Sorted by table and rank.
-    children: &'r [TaggedRow<'r, DB>],
+    load: &'r Load<'r, DB>,
+    part: usize,
+    own: &'r TaggedRow<'r, DB>,
 }
 
-/// A row of `sql::select` with its tag and rank.
+/// The state while one aggregate is read.
+struct Load<'r, DB: Values> {
+    table: &'static TableMapping,
+    layout: &'r Layout,
+    /// All rows of the query, sorted by tag and rank.
+    rows: &'r [TaggedRow<'r, DB>],
+    snapshot: RefCell<Snapshot<DB>>,
+    /// The part that is being read, for an error.
+    part: Cell<usize>,
+}
+
+/// A row of `sql::select` with the values that [`Layout`] describes.
 struct TaggedRow<'r, DB: Values> {
-    aggregate: usize,
-    /// 0 for the aggregate's own row, otherwise the index of the table of children plus 1.
-    part: usize,
+    tag: usize,
     rank: i64,
     row: &'r DB::Row,
 }
 
 impl<'r, DB: Values> AggregateRows<'r, DB> {
-    /// The row of the aggregate's own table. Its columns start at index 0.
+    /// The row of the aggregate or the child itself.
     pub fn root(&self) -> &'r DB::Row {
-        self.root
+        self.own.row
+    }
+
+    /// The index of its first column.
+    pub fn first_column(&self) -> usize {
+        self.load.layout.first[self.part]
     }
 
     /// Reads the field of children with this index.
     ///
     /// # Errors
-    /// The error of a field's `Decode`, or several rows for an `Option`.
-    pub fn children<L: Children<Child: ChildRow<DB>>>(&self, index: usize) -> SqlResult<L> {
-        let earlier = self.table.tables().take(index + 1);
-        // The version is the only other column before them.
-        let first = 1 + earlier.flat_map(|table| table.columns.all()).count();
-        let rows = self.of_table(index);
+    /// The error of a field's `Decode`, or rows that the field can't keep.
+    pub fn children<L: Children, E: Element<DB, L::Child>>(&self, field: usize) -> SqlResult<L> {
+        let (load, (part, rows)) = (self.load, self.rows_of(field)?);
+        let child = load.table.child(part);
+        let fingerprints = load.layout.fingerprint.filter(|_| child.has_fingerprints());
+        // The owner is added after its children.
+        let owner = load.snapshot.borrow().parts[self.part].rows.len();
+        load.snapshot.borrow_mut().parts[part].reserve(rows.len());
+        load.part.set(part);
         let mut children = Vec::with_capacity(rows.len());
-        for tagged in rows {
-            children.push(L::Child::read_child(tagged.row, first)?);
+        for own in rows {
+            let value = E::read(&AggregateRows { load, part, own })?;
+            let stored = &mut load.snapshot.borrow_mut().parts[part];
+            // A value that was loaded is valid, even if its type refuses to encode it.
+            let _ = stored.push(
+                &E::node(&value),
+                owner,
+                child.position.map_or(0, |_| own.rank),
+            );
+            if let Some(column) = fingerprints {
+                stored.set_fingerprint(stored.rows.len() - 1, Some(&own.row.bytes(column)?));
+            }
+            children.push(value);
         }
-        L::from_children(children).ok_or_else(|| self.too_many(index))
+        let children = L::from_children(children);
+        let kept = children.each_child().len();
+        if kept < rows.len() {
+            self.require_duplicates(part, owner, kept)?;
+        }
+        load.part.set(self.part);
+        Ok(children)
     }
 
-    fn of_table(&self, index: usize) -> &'r [TaggedRow<'r, DB>] {
-        let before = |part| self.children.partition_point(|row| row.part <= part);
-        let range = before(index)..before(index + 1);
-        self.children.get(range).unwrap_or_default()
-    }
-
-    fn too_many(&self, index: usize) -> sqlx::Error {
-        let describe = |child: &super::ChildTable| {
-            format!(
-                "the field `{}` is an `Option`, but the table `{}` has several rows for one aggregate; delete the \
-                 others and add a unique index on `{}`, or use a `Vec`",
-                child.field,
-                child.table,
-                child.parent.join("`, `"),
-            )
+    /// The part of a field, and its rows.
+    fn rows_of(&self, field: usize) -> SqlResult<(usize, &'r [TaggedRow<'r, DB>])> {
+        let Load {
+            table,
+            layout,
+            rows,
+            ..
+        } = self.load;
+        let part = table
+            .fields_of(self.part)
+            .nth(field)
+            .ok_or(sqlx::Error::RowNotFound)?;
+        let number = match layout.number.filter(|_| self.part > 0) {
+            Some(column) => read_tag::<DB>(self.own.row, column)?,
+            None => self.own.tag,
         };
-        let text = self.table.children.get(index).map(describe);
-        sqlx::Error::Decode(Reason(text.unwrap_or_default()).into())
+        let before = |tag| rows.partition_point(|row| row.tag < tag);
+        Ok((
+            part,
+            &rows[before(number + part)..before(number + part + 1)],
+        ))
+    }
+
+    /// Fails unless the rows that a field has dropped equal others, because the next save would delete them.
+    fn require_duplicates(&self, part: usize, owner: usize, kept: usize) -> SqlResult<()> {
+        let (child, rows) = (
+            self.load.table.child(part),
+            &self.load.snapshot.borrow().parts[part],
+        );
+        let (field, table) = (child.field, &child.table);
+        let distinct: HashSet<_> = rows.of_owner(owner).map(|row| rows.fields(row)).collect();
+        let text = match child.collection {
+            Collection::Optional => format!(
+                "the field `{field}` is an `Option`, but the table `{table}` has several rows for one aggregate; delete \
+                 the others and add a unique index on `{}`, or use a `Vec`",
+                child.parent.join("`, `"),
+            ),
+            _ if !child.has_ids() && distinct.len() == kept => return Ok(()),
+            _ => format!(
+                "the field `{field}` is a set, but different rows of the table `{table}` are equal in it; delete one of \
+                 them, or use a `Vec`"
+            ),
+        };
+        Err(sqlx::Error::Decode(Reason(text).into()))
     }
 }
 
@@ -122,63 +185,79 @@ pub(crate) fn load_by_key<'a, DB: Backend, A: Persist<DB>>(
 }
 
 fn read_all<DB: Backend, A: Persist<DB>>(
-    table: &TableMapping,
+    table: &'static TableMapping,
     rows: &[DB::Row],
 ) -> SqlResult<Vec<A>> {
-    let read = |root, children| {
-        let rows = AggregateRows {
+    let layout = &Layout::of::<DB>(table);
+    let rows = &sort_rows::<DB>(layout, rows)?;
+    let read = |own: &TaggedRow<'_, DB>| {
+        let snapshot = RefCell::new(Snapshot::empty(table));
+        let load = Load {
             table,
-            root,
-            children,
+            layout,
+            rows,
+            snapshot,
+            part: Cell::new(0),
         };
-        let mut aggregate = A::read(&rows)?;
-        remember_children(&mut aggregate, &rows);
+        let mut aggregate = A::read(&AggregateRows {
+            load: &load,
+            part: 0,
+            own,
+        })
+        .map_err(|error| {
+            let id = A::__read_id(own.row)
+                .map_or_else(|_| "with an invalid id".to_owned(), |id| id.to_string());
+            locate(
+                error,
+                format!("{} {id}, table `{}`", A::TYPE, table.table(load.part.get())),
+            )
+        })?;
+        let mut snapshot = load.snapshot.into_inner();
+        let _ = snapshot.parts[0].push(&RootNode(&aggregate), 0, 0);
+        Aggregate::root_mut(&mut aggregate).set_snapshot(Box::new(snapshot));
         Ok(aggregate)
     };
-    if table.children.is_empty() {
-        return rows.iter().map(|root| read(root, &[])).collect();
-    }
-    let tagged = sort_rows::<DB>(table, rows)?;
-    let groups = tagged.chunk_by(|a, b| a.aggregate == b.aggregate);
-    let groups = groups.filter_map(<[_]>::split_first);
-    groups.map(|(root, rest)| read(root.row, rest)).collect()
+    rows.iter()
+        .filter(|row| row.tag % layout.first.len() == 0)
+        .map(read)
+        .collect()
 }
 
-/// Sorts the rows so that each aggregate is followed by its children. Rows with equal ranks keep their order.
+/// Adds the aggregate to an error, and keeps the types that a program can match.
+fn locate(mut error: sqlx::Error, place: String) -> sqlx::Error {
+    if let sqlx::Error::ColumnDecode { source, .. } | sqlx::Error::Decode(source) = &mut error {
+        match source.downcast_mut::<InvalidValue>() {
+            Some(invalid) => invalid.set_place(place),
+            None => {
+                let reason = error_text::reason(&**source);
+                let reason = reason.strip_prefix(": ").unwrap_or("invalid value");
+                *source = Reason(format!("{reason} ({place})")).into();
+            }
+        }
+    }
+    error
+}
+
+/// Sorts the rows by tag and rank. Rows with equal ranks keep their order.
 fn sort_rows<'r, DB: Values>(
-    table: &TableMapping,
+    layout: &Layout,
     rows: &'r [DB::Row],
 ) -> SqlResult<Vec<TaggedRow<'r, DB>>> {
-    let tags = 1 + table.tables().flat_map(|table| table.columns.all()).count();
-    let (parts, has_ranks) = (table.tables().count(), has_ranks::<DB>(table));
     let mut tagged = Vec::with_capacity(rows.len());
     for row in rows {
-        let tag = usize::try_from(DB::get_i64(row, tags)?).unwrap_or(usize::MAX);
-        tagged.push(TaggedRow::<DB> {
-            aggregate: tag / parts,
-            part: tag % parts,
-            rank: match !has_ranks || row.is_null(tags + 1)? {
-                true => NO_POSITION,
-                false => DB::get_i64(row, tags + 1)?,
-            },
-            row,
-        });
+        let tag = layout
+            .tag
+            .map_or(Ok(0), |column| read_tag::<DB>(row, column))?;
+        let rank = match layout.rank {
+            Some(column) if !row.is_null(column)? => DB::get_i64(row, column)?,
+            _ => NO_POSITION,
+        };
+        tagged.push(TaggedRow::<DB> { tag, rank, row });
     }
-    tagged.sort_by_key(|row| (row.aggregate, row.part, row.rank));
+    tagged.sort_by_key(|row| (row.tag, row.rank));
     Ok(tagged)
 }
 
-fn remember_children<DB: Backend, A: Persist<DB>>(aggregate: &mut A, rows: &AggregateRows<'_, DB>) {
-    if rows.table.children.is_empty() {
-        return;
-    }
-    let tables = rows.table.children.iter().enumerate();
-    let stored = tables.filter_map(|(index, child)| {
-        let ranks = rows.of_table(index).iter().map(|row| row.rank);
-        let positions = ranks.map(|rank| child.position.map_or(0, |_| rank));
-        // A value that was loaded is valid, even if its type refuses to encode it.
-        Some(StoredList::encode(aggregate.child_list(index)?, positions).0)
-    });
-    let stored: Vec<_> = stored.collect();
-    Aggregate::root_mut(aggregate).set_stored_children(Box::new(stored));
+fn read_tag<DB: Values>(row: &DB::Row, column: usize) -> SqlResult<usize> {
+    usize::try_from(DB::get_i64(row, column)?).map_err(|error| sqlx::Error::Decode(error.into()))
 }

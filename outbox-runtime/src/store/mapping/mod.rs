@@ -4,41 +4,73 @@
 //! the fields. [`Stores`](super::Stores) is the same with database and aggregate swapped, so that `DB: Stores<Order>` can
 //! be a bound.
 //!
+//! A *part* is the number of a table: 0 for the aggregate's own, and then each table of children before those below it.
+//!
 //! | file | job |
 //! |---|---|
-//! | `table.rs` | the names of one table and its columns |
-//! | `value_object.rs`, `child.rs` | the traits that `#[value_object]` and `#[entity]` implement |
+//! | `table.rs`, `child_table.rs`, `names.rs` | the names of tables and columns |
+//! | `value_object.rs`, `child.rs`, `node.rs` | the traits that generated code implements |
 //! | `output.rs` | receives the values of fields |
-//! | `load.rs`, `sql/select.rs` | loads aggregates with their children, from one snapshot |
-//! | `changes.rs` | finds the changed children, without I/O |
-//! | `save.rs`, `sql/write.rs` | turns a saved aggregate into the writes of a commit |
-//! | `unique_key.rs`, `generated_id.rs` | `find_by` and `next_id` |
+//! | `load.rs` | loads aggregates with their children, in one query |
+//! | `snapshot.rs`, `reload.rs` | the rows as they were loaded or saved |
+//! | `facts.rs` | what the catalog says about the tables |
+//! | `matching.rs`, `changes.rs` | find the changed rows and columns, without I/O |
+//! | `save.rs`, `moves.rs`, `version.rs` | turn a saved aggregate into the writes of a commit |
+//! | `sql/` | all statements |
+//! | `unique_key.rs`, `id_query.rs`, `generated_id.rs` | `find_by`, `find_all` and `next_id` |
+#![allow(
+    clippy::indexing_slicing,
+    reason = "the mapping and the snapshots number their own parts and rows"
+)]
 
 mod changes;
 mod child;
+mod child_table;
+mod facts;
 mod generated_id;
+mod id_query;
 mod load;
+mod matching;
+mod moves;
+mod names;
+mod node;
 mod output;
 mod problem;
 mod registration;
+mod reload;
 mod save;
+mod snapshot;
 mod sql;
 mod table;
 mod unique_key;
 mod value_object;
+mod version;
 
-pub use child::{Child, ChildList, ChildRow, ChildTable, Children};
+use std::ops::Range;
+
+pub use child::{Child, ChildRow, Children, Collection};
+pub use child_table::ChildTable;
+pub(crate) use facts::{Facts, KnownFacts, TableFacts};
 pub(crate) use generated_id::table_of;
 pub use generated_id::{GeneratedId, Generates, IdSource};
+pub use id_query::IdQuery;
 pub(crate) use load::load_by_key;
 pub use load::{AggregateRows, load_mapped};
+pub(crate) use moves::EntityWrites;
+pub use names::{ColumnNames, ColumnRole, renamed};
+pub(super) use node::RootNode;
+pub use node::{AsRow, ChildList, Element, Node, Nodes, add_nodes};
 pub use output::Output;
 pub use problem::MappingProblem;
 pub use registration::AggregateRegistration;
-pub use table::{ColumnNames, ColumnRole, Table};
-pub(crate) use unique_key::MissedKey;
+pub(crate) use save::Save;
+pub(super) use sql::Syntax;
+pub(crate) use sql::create_statements;
+pub use table::Table;
 pub use unique_key::UniqueKey;
-pub use value_object::{CompositeId, IdPart, ValueObject, ValueObjectRow};
+pub(crate) use unique_key::{DeclaredKey, MissedKey};
+pub use value_object::{CompositeId, IdPart, ValueObject, ValueObjectRow, require_values};
+pub(super) use version::VersionCheck;
 
 /// The tables and columns of an aggregate. `#[aggregate]` generates it.
 ///
@@ -59,11 +91,20 @@ pub struct TableMapping {
     pub(crate) root: Table,
     /// The column that has the time at which the aggregate was removed.
     pub(crate) archive: Option<String>,
-    /// The columns of each unique key.
-    pub(crate) keys: Vec<Vec<String>>,
+    pub(crate) keys: Vec<DeclaredKey>,
+    /// The parts from 1 on.
     pub(crate) children: Vec<ChildTable>,
-    /// The problem if two fields have the same column. Only the runtime knows the columns of value objects.
-    pub(crate) duplicate: Option<MappingProblem>,
+    /// A problem that a macro can't see, because it needs the columns of several types.
+    pub(crate) problem: Option<MappingProblem>,
+}
+
+/// Where the value in a column of a foreign key comes from.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum Origin<'m> {
+    /// A part, and the index of a column of its id.
+    Id(usize, usize),
+    /// A part, and another one of its columns. A write must select it.
+    Column(usize, &'m str),
 }
 
 impl TableMapping {
@@ -83,7 +124,7 @@ impl TableMapping {
             id: root.columns.ids.first().cloned().unwrap_or_default(),
             version: version.to_owned(),
             others: root.columns.written.clone(),
-            duplicate: root.duplicate(root.columns.all().chain([version])),
+            problem: root.duplicate(root.columns.all().chain([version])),
             root,
             archive: None,
             keys: Vec::new(),
@@ -112,19 +153,31 @@ impl TableMapping {
         self
     }
 
-    /// Adds a unique key.
+    /// Adds a unique key. `fields` is the text in `unique(..)`.
     #[must_use]
-    pub fn unique(mut self, columns: &ColumnNames) -> Self {
-        self.keys.push(columns.all().map(str::to_owned).collect());
+    pub fn unique(mut self, aggregate_type: &str, fields: &str, columns: &ColumnNames) -> Self {
+        self.keys
+            .push(DeclaredKey::new(aggregate_type, fields, columns));
         self
     }
 
-    /// Adds a table of children.
+    /// Adds a table of children, and those below it.
     #[must_use]
-    pub fn children(mut self, table: ChildTable) -> Self {
-        self.duplicate = self.duplicate.or_else(|| table.duplicate());
+    pub fn children(mut self, mut table: ChildTable) -> Self {
+        if table.references.is_empty() {
+            table.references = match table.owner {
+                0 => self.root.columns.ids.clone(),
+                owner => self.child(owner).key_for(&table.parent),
+            };
+        }
+        self.problem = self.problem.or_else(|| table.problem());
+        let nested = (table.nested)();
         self.children.push(table);
-        self
+        let owner = self.children.len();
+        nested
+            .into_iter()
+            .map(|table| ChildTable { owner, ..table })
+            .fold(self, Self::children)
     }
 
     /// The columns of the aggregate's own table: id, version and the other fields.
@@ -144,5 +197,49 @@ impl TableMapping {
     pub(crate) fn tables(&self) -> impl Iterator<Item = &Table> {
         let children = self.children.iter().map(|child| &child.table);
         [&self.root].into_iter().chain(children)
+    }
+
+    pub(crate) fn table(&self, part: usize) -> &Table {
+        if part == 0 {
+            &self.root
+        } else {
+            &self.child(part).table
+        }
+    }
+
+    fn child(&self, part: usize) -> &ChildTable {
+        &self.children[part - 1]
+    }
+
+    pub(crate) fn child_parts(&self) -> impl Iterator<Item = (usize, &ChildTable)> {
+        (1..).zip(&self.children)
+    }
+
+    /// The part of each field with `children` in this part.
+    fn fields_of(&self, owner: usize) -> impl Iterator<Item = usize> {
+        self.child_parts()
+            .filter_map(move |(part, child)| (child.owner == owner).then_some(part))
+    }
+
+    /// The parts below this one, at any depth.
+    fn below(&self, part: usize) -> Range<usize> {
+        let count = self.children[part..]
+            .iter()
+            .take_while(|child| child.owner >= part)
+            .count();
+        part + 1..part + 1 + count
+    }
+
+    /// Follows a column through the foreign keys.
+    fn origin<'m>(&'m self, part: usize, column: &'m str) -> Origin<'m> {
+        let index_in = |names: &[String]| names.iter().position(|name| name == column);
+        let referenced = (part > 0)
+            .then(|| self.child(part))
+            .and_then(|child| Some((child.owner, child.references.get(index_in(&child.parent)?)?)));
+        match (referenced, index_in(&self.table(part).columns.ids)) {
+            (Some((owner, column)), _) => self.origin(owner, column),
+            (None, Some(index)) => Origin::Id(part, index),
+            (None, None) => Origin::Column(part, column),
+        }
     }
 }

@@ -1,15 +1,24 @@
 use sqlx::error::BoxDynError;
 use sqlx::{Encode, Type};
 
-use crate::store::{ColumnType, Values};
+use crate::store::{ColumnTypes, Values};
 
-/// Ends the bytes of a `NULL`. No value has this length.
-const NULL: u32 = u32::MAX;
+/// The bytes of each column end with their length. This bit is set instead for a `NULL`, which has none.
+const NULL: u32 = 1 << 31;
 
 /// Receives the values of columns, one after another.
 pub enum Output<'a, DB: Values> {
     /// Binds them to a statement.
     Arguments(&'a mut DB::Arguments),
+    /// Binds only some of them.
+    Selected {
+        /// The arguments of the statement.
+        arguments: &'a mut DB::Arguments,
+        /// For each of the next columns, whether it is bound. Those after the end are.
+        columns: &'a [bool],
+        /// Whether each is replaced by a `NULL` of its type.
+        as_nulls: bool,
+    },
     /// Binds them to a query that compares them with their columns.
     Compared(&'a mut DB::Arguments),
     /// Appends bytes that are equal only if the database would receive equal values.
@@ -18,57 +27,130 @@ pub enum Output<'a, DB: Values> {
     Nulls(&'a mut Vec<bool>),
 }
 
-impl<DB: Values> Output<'_, DB> {
+impl<'a, DB: Values> Output<'a, DB> {
+    pub(super) fn selecting(
+        arguments: &'a mut DB::Arguments,
+        columns: &'a [bool],
+        as_nulls: bool,
+    ) -> Self {
+        match as_nulls || columns.contains(&false) {
+            true => Self::Selected {
+                arguments,
+                columns,
+                as_nulls,
+            },
+            false => Self::Arguments(arguments),
+        }
+    }
+
     /// Adds a value.
     ///
     /// # Errors
     /// The error of the value's `Encode`.
-    pub fn add<T: for<'q> Encode<'q, DB> + Type<DB>>(
+    pub fn add<T: for<'q> Encode<'q, DB> + Type<DB> + 'static>(
         &mut self,
         value: &T,
     ) -> Result<(), BoxDynError> {
         match self {
-            Self::Arguments(arguments) => return DB::add(arguments, value),
-            Self::Compared(arguments) => return DB::add_compared(arguments, value),
+            Self::Compared(arguments) => DB::add_compared(arguments, value)?,
             Self::Bytes(bytes) => {
                 let start = bytes.len();
-                let length = match DB::encode(bytes, value)?.is_null() {
-                    true => NULL,
-                    false => u32::try_from(bytes.len() - start)?,
-                };
-                // Without the length, ("ab", "c") would equal ("a", "bc").
-                bytes.extend(length.to_le_bytes());
+                let is_null = DB::encode(bytes, value)?.is_null();
+                end_column(bytes, start, is_null)?;
             }
             Self::Nulls(nulls) => nulls.push(DB::encode(&mut Vec::new(), value)?.is_null()),
+            _ => {
+                if let Some(arguments) = self.next_argument(&T::type_info)? {
+                    DB::add(arguments, value)?;
+                }
+            }
         }
         Ok(())
+    }
+
+    /// The arguments to which the caller must bind the next column, unless that is skipped or replaced.
+    pub(crate) fn next_argument(
+        &mut self,
+        ty: &dyn Fn() -> DB::TypeInfo,
+    ) -> Result<Option<&mut DB::Arguments>, BoxDynError> {
+        match self {
+            Self::Arguments(arguments) | Self::Compared(arguments) => Ok(Some(arguments)),
+            Self::Selected {
+                arguments,
+                columns,
+                as_nulls,
+            } => match columns.split_off_first() {
+                Some(false) => Ok(None),
+                _ if *as_nulls => DB::add_null(arguments, &ty()).map(|()| None),
+                _ => Ok(Some(arguments)),
+            },
+            Self::Bytes(_) | Self::Nulls(_) => Ok(None),
+        }
     }
 
     /// Adds a JSON text that is not bound to a statement. JSON's `null` stands for `NULL` too.
-    pub(crate) fn compare_json(&mut self, json: &str) {
+    pub(crate) fn compare_json(&mut self, json: &str) -> Result<(), BoxDynError> {
         match self {
-            Self::Arguments(_) | Self::Compared(_) => {}
             Self::Bytes(bytes) => {
+                let start = bytes.len();
                 bytes.extend(json.as_bytes());
-                bytes.extend(json.len().to_le_bytes());
+                end_column(bytes, start, false)?;
             }
             Self::Nulls(nulls) => nulls.push(json == "null"),
+            _ => {}
         }
+        Ok(())
     }
 
-    /// Adds `NULL` for each of these columns.
-    pub(super) fn add_nulls(&mut self, types: &[ColumnType<DB>]) -> Result<(), BoxDynError> {
-        for column in types {
+    /// Adds `NULL` for columns that a value lacks. `variant` numbers the variants of an enum from 1. A load ignores such
+    /// columns, so they count as changed if the variant changes.
+    ///
+    /// # Errors
+    /// The error of sqlx.
+    pub fn add_absent(
+        &mut self,
+        variant: u32,
+        add_types: fn(&mut ColumnTypes<DB>),
+    ) -> Result<(), BoxDynError> {
+        let mut types = ColumnTypes::default();
+        add_types(&mut types);
+        for column in types.all() {
             match self {
-                Self::Arguments(arguments) | Self::Compared(arguments) => {
-                    DB::add_null(arguments, &column.written)?
-                }
-                Self::Bytes(bytes) => bytes.extend(NULL.to_le_bytes()),
+                Self::Bytes(bytes) => bytes.extend((NULL | variant).to_le_bytes()),
                 Self::Nulls(nulls) => nulls.push(true),
+                _ => {
+                    if let Some(arguments) = self.next_argument(&|| column.written.clone())? {
+                        DB::add_null(arguments, &column.written)?;
+                    }
+                }
             }
         }
         Ok(())
     }
+}
+
+#[inline]
+fn end_column(bytes: &mut Vec<u8>, start: usize, is_null: bool) -> Result<(), BoxDynError> {
+    let mut end = i32::try_from(bytes.len() - start)?.cast_unsigned();
+    if is_null {
+        bytes.truncate(start);
+        end = NULL;
+    }
+    bytes.extend(end.to_le_bytes());
+    Ok(())
+}
+
+/// Splits the result of [`Output::Bytes`]. Each column keeps its last four bytes.
+pub(super) fn split_columns(mut bytes: &[u8]) -> Vec<&[u8]> {
+    let mut columns = Vec::new();
+    while let Some(end) = bytes.last_chunk().copied().map(u32::from_le_bytes) {
+        let length = size_of_val(&end) + if end < NULL { end as usize } else { 0 };
+        let (earlier, column) = bytes.split_at(bytes.len().saturating_sub(length));
+        columns.push(column);
+        bytes = earlier;
+    }
+    columns.reverse();
+    columns
 }
 
 #[cfg(test)]
@@ -104,6 +186,7 @@ mod tests {
             output.add(&second.map(str::to_owned)).unwrap();
             output.add(&number).unwrap();
             output.add(&blob.to_vec()).unwrap();
+            assert_eq!(split_columns(&bytes).len(), 4);
             bytes
         };
         let twice: HashSet<_> = SAMPLES.iter().chain(&SAMPLES).map(bytes).collect();

@@ -62,4 +62,24 @@ pub enum MappingProblem {
          with `children = \"..\"`"
     )]
     NoTable,
+    /// An entity was removed from one owner and added to another, and its row has data that no field writes.
+    #[error(
+        "an entity in the table `{table}` has moved to another owner, and a new row for it would lose {lost}; update \
+         its foreign key with SQL on `uow.connection()`, and then load and save both aggregates"
+    )]
+    MovedChild {
+        /// The table.
+        table: String,
+        /// Describes the column or the dependent rows.
+        lost: String,
+    },
+    /// The foreign key of an entity's children does not identify one entity.
+    #[error(
+        "the `parent` of the table `{table}` refers to no unique key of its entity; list the columns for the entity's \
+         own `parent` and for its id, such as `parent = [\"order_id\", \"line_id\"]`, or write `references`"
+    )]
+    UnknownParent {
+        /// The table of the children.
+        table: String,
+    },
 }

@@ -1,269 +1,280 @@
 //! Turns a saved aggregate into writes of a batch, and binds their arguments.
 
-use std::iter;
+use std::sync::Arc;
+use std::sync::atomic::AtomicI64;
 
 use sqlx::error::BoxDynError;
 
-use super::TableMapping;
-use super::changes::{SameId, StoredList};
-use super::child::{ChildList, ChildTable};
+use super::changes::{MAX_CHILDREN, Step, Target, steps};
+use super::facts::Facts;
+use super::matching::match_rows;
+use super::moves::EntityWrites;
+use super::node::{Node, Nodes};
 use super::output::Output;
 use super::problem::MappingProblem;
-use crate::domain::Aggregate;
+use super::snapshot::{NO_POSITION, Snapshot, changed_columns};
+use super::version::VersionCheck;
+use crate::domain::{Aggregate, AggregateRoot};
+use crate::store::row_write::{ChildAction, ChildWrite, WriteStep};
 use crate::store::storable::UnstorableValue;
-use crate::store::write::{ChildAction, MAX_ARGUMENTS, WriteStep};
+use crate::store::write::MAX_ARGUMENTS;
 use crate::store::{Backend, Change, Error, RowWrite, Stores, WriteBatch};
-
-/// Maximum number of children in one write.
-const MAX_CHILDREN: usize = 256;
 
 type Bind<'a, DB> = &'a dyn Fn(&mut <DB as sqlx::Database>::Arguments) -> Result<(), BoxDynError>;
 
-/// A saved aggregate without its type.
-struct Saved<'a, DB: Backend> {
-    table: &'static TableMapping,
-    aggregate_type: &'static str,
-    aggregate_id: &'a str,
-    change: Change,
-    version: i64,
-    expected_version: i64,
-    bind_id: Bind<'a, DB>,
-    bind_others: Bind<'a, DB>,
-    lists: Vec<&'a dyn ChildList<DB>>,
-    /// `None` if they are unknown.
-    stored: Option<&'a Vec<StoredList>>,
+/// One change of an aggregate.
+pub(crate) struct Save<'a, DB: Backend> {
+    pub(crate) batch: &'a mut WriteBatch<DB>,
+    pub(crate) entities: &'a mut EntityWrites,
+    pub(crate) facts: &'a Arc<Facts>,
+    pub(crate) aggregate_type: &'static str,
+    pub(crate) aggregate_id: &'a str,
+    pub(crate) change: Change,
+    /// The version before the change.
+    pub(crate) expected_version: i64,
 }
 
-/// One field of children.
-struct Field<'a, DB: Backend> {
-    index: usize,
-    table: &'a ChildTable,
-    list: &'a dyn ChildList<DB>,
+/// The values that the writes of children bind.
+struct Sources<'s, 'n, DB: Backend> {
+    old: &'s Snapshot<DB>,
+    new: &'s Snapshot<DB>,
+    nodes: &'s [Nodes<'n, DB>],
 }
 
-impl<DB: Backend> WriteBatch<DB> {
-    /// Adds the writes for a change of an aggregate. `expected_version` is the version before the change.
-    pub(crate) fn add_aggregate<A: Aggregate>(
-        &mut self,
-        table: &'static TableMapping,
-        aggregate: &mut A,
-        aggregate_id: &str,
-        change: Change,
-        expected_version: i64,
-    ) -> Result<(), Error>
+impl<DB: Backend> Save<'_, DB> {
+    /// Adds the writes to the batch.
+    pub(crate) fn stage<A: Aggregate>(mut self, aggregate: &mut A) -> Result<(), Error>
     where
         DB: Stores<A>,
     {
-        let root = aggregate.root();
-        let lists = (0..table.children.len()).map(|index| DB::child_list(&*aggregate, index));
-        let saved = Saved {
-            table,
-            aggregate_type: A::TYPE,
-            aggregate_id,
-            change,
-            version: root.version(),
-            expected_version,
-            bind_id: &|arguments| DB::bind_id(&*aggregate, arguments),
-            bind_others: &|arguments| DB::bind_others(&*aggregate, arguments),
-            lists: lists.flatten().collect(),
-            stored: root.stored_children().and_then(|any| any.downcast_ref()),
-        };
-        let stored = saved.add_to(self)?;
-        if !stored.is_empty() {
-            aggregate.root_mut().set_stored_children(Box::new(stored));
+        if let Some(problem) = &self.facts.problem {
+            return Err(self.refused(problem.clone()));
+        }
+        if self.change == Change::Delete && self.facts.mapping.archive.is_none() {
+            return self.delete(&*DB::__node(aggregate), aggregate.root());
+        }
+        let checks = self.batch.version_checks.len();
+        let snapshot = self.write(DB::__node(aggregate), aggregate.root())?;
+        aggregate.root_mut().set_snapshot(Box::new(snapshot));
+        if let Some(check) = self.batch.version_checks.get(checks) {
+            aggregate
+                .root_mut()
+                .follow_version(Arc::clone(&check.version));
         }
         Ok(())
     }
-}
 
-impl<DB: Backend> Saved<'_, DB> {
-    /// Returns the children as they are stored after the writes.
-    fn add_to(&self, batch: &mut WriteBatch<DB>) -> Result<Vec<StoredList>, Error> {
-        if let Some(duplicate) = &self.table.duplicate {
-            return Err(self.refused(duplicate.clone()));
-        }
+    /// Returns the rows as they are stored after the writes.
+    fn write<'n>(
+        &mut self,
+        node: Box<dyn Node<'n, DB> + 'n>,
+        root: &AggregateRoot,
+    ) -> Result<Snapshot<DB>, Error> {
+        let (facts, mapping) = (self.facts, self.facts.mapping);
+        let (mut new, nodes) =
+            Snapshot::take(mapping, node).map_err(|error| self.not_encoded(error))?;
+        let (node, fields) = (&*nodes[0][0], new.parts[0].fields(0));
+        let old = Snapshot::of(root, mapping).filter(|_| self.change != Change::Insert);
+        let columns = changed_columns(
+            old.and_then(|old| old.parts[0].fields(0)),
+            fields,
+            mapping.others.len(),
+        );
         let step = match self.change {
             Change::Insert => WriteStep::Insert,
             Change::Update => WriteStep::Update,
-            Change::Delete if self.table.archive.is_some() => WriteStep::Archive,
-            Change::Delete => return self.delete(batch).map(|()| Vec::new()),
+            Change::Delete => WriteStep::Archive,
         };
-        self.add_root(batch, step)?;
-        let is_referenced = |child: &ChildTable| !child.references.is_empty();
-        if step == WriteStep::Insert && self.table.children.iter().any(is_referenced) {
-            // The children read a column of the new row, which its own statement can't see.
-            batch.end_statement();
+        facts.report_rounding::<DB>(0, fields);
+        self.add_root(step, node, &columns, root.version())?;
+        let mut changes_version = facts.parts[0].changes_version;
+        if !mapping.children.is_empty() {
+            changes_version |= match (old, step) {
+                (Some(old), _) => self.write_children(old, &mut new, &nodes)?,
+                (None, WriteStep::Insert) => {
+                    self.write_children(&Snapshot::empty(mapping), &mut new, &nodes)?
+                }
+                (None, _) => return Err(self.refused(MappingProblem::ChildrenNotLoaded)),
+            };
         }
-        let fields = self.fields();
-        fields.map(|field| self.add_field(batch, &field)).collect()
+        if changes_version {
+            let mut arguments = DB::Arguments::default();
+            let bound = node.write_id(&mut Output::Arguments(&mut arguments));
+            bound
+                .and(DB::add_i64(&mut arguments, root.version()))
+                .map_err(|error| self.not_encoded(error))?;
+            let version = Arc::new(AtomicI64::new(root.version()));
+            self.batch.version_checks.push(VersionCheck {
+                mapping,
+                arguments,
+                version,
+            });
+        }
+        Ok(new)
     }
 
-    fn fields(&self) -> impl Iterator<Item = Field<'_, DB>> {
-        let fields = self.table.children.iter().zip(&self.lists).enumerate();
-        fields.map(|(index, (table, list))| Field {
-            index,
-            table,
-            list: *list,
-        })
+    /// Returns whether a trigger may change the version.
+    fn write_children(
+        &mut self,
+        old: &Snapshot<DB>,
+        new: &mut Snapshot<DB>,
+        nodes: &[Nodes<'_, DB>],
+    ) -> Result<bool, Error> {
+        let facts = self.facts;
+        let all = match_rows(facts, old, new).map_err(|problem| self.refused(problem))?;
+        for (part, matches) in all.iter().enumerate().skip(1) {
+            let removed = self
+                .entities
+                .record(facts, old, part, matches.removed(), false);
+            let added = self
+                .entities
+                .record(facts, new, part, matches.added(), true);
+            removed
+                .and(added)
+                .map_err(|problem| self.refused(problem))?;
+        }
+        if self.change == Change::Insert && facts.is_read_by_children(0) {
+            self.batch.end_statement();
+        }
+        let steps = steps(facts, old, new, &all);
+        for step in &steps {
+            match step {
+                Step::Write {
+                    part,
+                    action,
+                    columns,
+                    rows,
+                } => {
+                    self.add_children(&Sources { old, new, nodes }, *part, *action, columns, rows)?;
+                }
+                Step::EndStatement => self.batch.end_statement(),
+            }
+        }
+        // One trigger can start another one.
+        Ok(!steps.is_empty() && facts.parts.iter().any(|part| part.changes_version))
     }
 
     /// Deletes the children first, because their foreign key may have no cascade. The version is checked before that.
-    fn delete(&self, batch: &mut WriteBatch<DB>) -> Result<(), Error> {
-        if !self.lists.is_empty() {
-            self.add_root(batch, WriteStep::Lock)?;
+    fn delete(&mut self, node: &dyn Node<'_, DB>, root: &AggregateRoot) -> Result<(), Error> {
+        let (facts, mapping) = (self.facts, self.facts.mapping);
+        if !mapping.children.is_empty() {
+            self.add_root(WriteStep::Lock, node, &[], 0)?;
         }
-        for field in self.fields() {
-            self.delete_children(batch, &field)?;
+        let parts = mapping
+            .fields_of(0)
+            .flat_map(|field| (field..mapping.below(field).end).rev());
+        for part in parts {
+            if let Some(old) = Snapshot::<DB>::of(root, mapping) {
+                let recorded =
+                    self.entities
+                        .record(facts, old, part, 0..old.parts[part].rows.len(), false);
+                recorded.map_err(|problem| self.refused(problem))?;
+            }
+            self.add(WriteStep::DeleteChildren { part }, &[], 0, &|arguments| {
+                node.write_id(&mut Output::Arguments(arguments))
+            })?;
+            if facts.parts[part].changes_version {
+                // A statement can't delete a row that one of its triggers has updated.
+                self.batch.end_statement();
+            }
         }
-        self.add_root(batch, WriteStep::Delete)
+        self.add_root(WriteStep::Delete, node, &[], 0)
     }
 
-    fn add_root(&self, batch: &mut WriteBatch<DB>, step: WriteStep) -> Result<(), Error> {
-        self.add(batch, step, 1, &|arguments| {
+    fn add_root(
+        &mut self,
+        step: WriteStep,
+        node: &dyn Node<'_, DB>,
+        columns: &[bool],
+        version: i64,
+    ) -> Result<(), Error> {
+        let expected_version = self.expected_version;
+        self.add(step, columns, 1, &|arguments| {
             if step == WriteStep::Insert {
-                (self.bind_id)(arguments)?;
+                node.write_id(&mut Output::Arguments(arguments))?;
             }
             if step.writes_fields() {
-                (self.bind_others)(arguments)?;
-                DB::add_i64(arguments, self.version)?;
+                node.write_fields(&mut Output::selecting(arguments, columns, false))?;
+                DB::add_i64(arguments, version)?;
             }
             if step != WriteStep::Insert {
-                (self.bind_id)(arguments)?;
-                DB::add_i64(arguments, self.expected_version)?;
+                node.write_id(&mut Output::Arguments(arguments))?;
+                DB::add_i64(arguments, expected_version)?;
             }
             Ok(())
         })
     }
 
-    /// Deletes, updates and inserts, in this order, so that a child can take a unique value of a removed one.
-    fn add_field(
-        &self,
-        batch: &mut WriteBatch<DB>,
-        field: &Field<'_, DB>,
-    ) -> Result<StoredList, Error> {
-        let empty = StoredList::empty();
-        let old = match self.stored.and_then(|lists| lists.get(field.index)) {
-            _ if self.change == Change::Insert => &empty,
-            Some(old) => old,
-            None => return Err(self.refused(MappingProblem::ChildrenNotLoaded)),
-        };
-        let first = field.table.position.map(|(_, first)| first);
-        let positions = (0..).map(|index: i64| first.map_or(0, |first| first + index));
-        let (mut new, error) = StoredList::encode(field.list, positions);
-        if let Some(error) = error {
-            return Err(self.not_encoded(error));
-        }
-        let changes = match field.table.has_ids() {
-            true => old.compare_entities(&mut new),
-            false => Ok(old.compare_values(&new)),
-        };
-        let changes = changes.map_err(|SameId(first, second)| {
-            self.refused(MappingProblem::DuplicateChild {
-                field: field.table.field,
-                first,
-                second,
-            })
-        })?;
-        let placed = |indexes: &[usize]| -> Vec<_> {
-            let indexes = indexes.iter();
-            indexes.map(|&index| (index, new.position(index))).collect()
-        };
-        if changes.deletes_all {
-            self.delete_children(batch, field)?;
-        }
-        for (action, ids, children) in [
-            (ChildAction::Delete, old, placed(&changes.deleted)),
-            (ChildAction::Move, &new, changes.moved),
-            (ChildAction::Update, &new, placed(&changes.updated)),
-            (ChildAction::Insert, &new, placed(&changes.inserted)),
-        ] {
-            self.add_children(batch, field, action, ids, &children)?;
-        }
-        Ok(new)
-    }
-
-    fn delete_children(
-        &self,
-        batch: &mut WriteBatch<DB>,
-        field: &Field<'_, DB>,
-    ) -> Result<(), Error> {
-        let step = WriteStep::DeleteChildren { table: field.index };
-        self.add(batch, step, 0, self.bind_id)
-    }
-
-    /// Adds the writes for `children`, each with its index in `stored` and its position.
-    ///
     /// Rows of `NULL` fill a write up to a power of two. So lists of all lengths share a few prepared statements.
     fn add_children(
-        &self,
-        batch: &mut WriteBatch<DB>,
-        field: &Field<'_, DB>,
+        &mut self,
+        sources: &Sources<'_, '_, DB>,
+        part: usize,
         action: ChildAction,
-        stored: &StoredList,
-        children: &[(usize, i64)],
+        columns: &[bool],
+        rows: &[Target],
     ) -> Result<(), Error> {
-        let columns = &field.table.table.columns;
-        let width = match action.writes_fields() {
-            true => columns.inserted().count(),
-            false => columns.ids.len(),
-        };
-        let has_position = field.table.position.is_some() && action != ChildAction::Delete;
-        let most = MAX_CHILDREN.min(1 << (MAX_ARGUMENTS / (width + 1)).max(1).ilog2());
-        for (number, chunk) in children.chunks(most).enumerate() {
-            let rows = chunk.len().next_power_of_two();
-            let bind = |arguments: &mut DB::Arguments| {
-                (self.bind_id)(arguments)?;
-                DB::add_i64(arguments, i64::try_from(chunk.len())?)?;
-                let types = (rows > chunk.len()).then(|| field.list.types());
-                let types = types.as_ref().and_then(|types| types.all().get(..width));
-                for child in chunk.iter().map(Some).chain(iter::repeat(None)).take(rows) {
-                    let output = &mut Output::Arguments(&mut *arguments);
-                    match child {
-                        Some(&(index, _)) => {
-                            field.list.write_id_at(&*stored.ids, index, output)?;
-                            if action.writes_fields() {
-                                field.list.write_fields_at(index, output)?;
-                            }
-                        }
-                        None => output.add_nulls(types.unwrap_or_default())?,
-                    }
-                    if has_position {
-                        DB::add_i64(arguments, child.map_or(0, |(_, position)| *position))?;
-                    }
-                }
-                Ok(())
+        let facts = self.facts;
+        // At most two paths of ids, the fields, a fingerprint and two positions.
+        let ids: usize = facts
+            .mapping
+            .tables()
+            .map(|table| table.columns.ids.len())
+            .sum();
+        let width = 2 * ids + columns.iter().filter(|is_written| **is_written).count() + 3;
+        let most = MAX_CHILDREN.min(1 << (MAX_ARGUMENTS / width).max(1).ilog2());
+        for (number, chunk) in rows.chunks(most).enumerate() {
+            let write = ChildWrite {
+                part,
+                action,
+                rows: chunk.len().next_power_of_two(),
+                lacks_positions: chunk
+                    .iter()
+                    .any(|row| matches!(row.old, Some((_, NO_POSITION)))),
             };
             if number > 0 {
-                batch.end_statement();
+                self.batch.end_statement();
             }
-            let step = WriteStep::Children {
-                table: field.index,
-                action,
-                rows,
-            };
-            self.add(batch, step, chunk.len(), &bind)?;
-        }
-        if action == ChildAction::Move && !children.is_empty() {
-            // A statement can write each row only once.
-            batch.end_statement();
+            self.add(
+                WriteStep::Children(write),
+                columns,
+                chunk.len(),
+                &|arguments| {
+                    sources.nodes[0][0].write_id(&mut Output::Arguments(arguments))?;
+                    DB::add_i64(arguments, i64::try_from(chunk.len())?)?;
+                    for (index, row) in chunk.iter().cycle().take(write.rows).enumerate() {
+                        sources.bind(
+                            facts,
+                            write,
+                            columns,
+                            *row,
+                            index >= chunk.len(),
+                            arguments,
+                        )?;
+                    }
+                    Ok(())
+                },
+            )?;
         }
         Ok(())
     }
 
     fn add(
-        &self,
-        batch: &mut WriteBatch<DB>,
+        &mut self,
         step: WriteStep,
+        columns: &[bool],
         count: usize,
         bind: Bind<'_, DB>,
     ) -> Result<(), Error> {
-        let (statement, first_argument) =
-            batch.bind(bind).map_err(|error| self.not_encoded(error))?;
-        batch.rows.push(RowWrite {
+        let bound = self.batch.bind(bind);
+        let (statement, first_argument) = bound.map_err(|error| self.not_encoded(error))?;
+        self.batch.rows.push(RowWrite {
             change: self.change,
             step,
+            columns: columns.into(),
             count,
-            table: self.table,
+            table: self.facts.mapping,
+            facts: Some(Arc::clone(self.facts)),
             aggregate_type: self.aggregate_type,
             aggregate_id: self.aggregate_id.to_owned(),
             expected_version: self.expected_version,
@@ -288,5 +299,49 @@ impl<DB: Backend> Saved<'_, DB> {
             aggregate_type: self.aggregate_type,
             problem,
         }
+    }
+}
+
+impl<DB: Backend> Sources<'_, '_, DB> {
+    /// Binds the arguments of one row, as [`ChildWrite`] lists them.
+    fn bind(
+        &self,
+        facts: &Facts,
+        write: ChildWrite,
+        columns: &[bool],
+        row: Target,
+        is_filler: bool,
+        arguments: &mut DB::Arguments,
+    ) -> Result<(), BoxDynError> {
+        let (part, child) = (write.part, facts.mapping.child(write.part));
+        if let Some((old, position)) = row.old {
+            self.old
+                .write_path(part, old, &mut Output::selecting(arguments, &[], is_filler))?;
+            if child.has_fingerprints() {
+                DB::add_bytes(
+                    arguments,
+                    self.old.parts[part].fingerprint(old).filter(|_| !is_filler),
+                )?;
+                DB::add_i64(arguments, position)?;
+            }
+        }
+        if let Some(new) = row.new {
+            if row.old.is_none() || write.action.sets_owner() {
+                self.new.write_path(
+                    part,
+                    new,
+                    &mut Output::selecting(arguments, &[], is_filler),
+                )?;
+            }
+            if columns.contains(&true) {
+                facts.report_rounding::<DB>(part, self.new.parts[part].fields(new));
+                self.nodes[part][new]
+                    .write_fields(&mut Output::selecting(arguments, columns, is_filler))?;
+            }
+        }
+        if child.position.is_some() && write.action.sets_position() {
+            DB::add_i64(arguments, row.position)?;
+        }
+        Ok(())
     }
 }

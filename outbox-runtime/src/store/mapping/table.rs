@@ -3,6 +3,7 @@ use std::collections::HashSet;
 use std::fmt;
 
 use super::generated_id::IdSource;
+use super::names::ColumnNames;
 use super::problem::MappingProblem;
 use crate::store::Dialect;
 
@@ -15,58 +16,6 @@ pub struct Table {
     pub(crate) id_source: Option<IdSource>,
     /// The Rust type of its rows.
     pub(super) rust_type: TypeId,
-}
-
-/// The columns of a struct's fields.
-#[derive(Debug, Default)]
-pub struct ColumnNames {
-    /// Empty for a value object.
-    pub(crate) ids: Vec<String>,
-    pub(crate) written: Vec<String>,
-    pub(crate) read_only: Vec<String>,
-    /// The written columns that belong to an optional value object, and so must accept `NULL`.
-    pub(crate) optional: Vec<String>,
-}
-
-/// What a column is for.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ColumnRole {
-    /// It is the id, or a part of it.
-    Id,
-    /// It is loaded and written.
-    Written,
-    /// It is only loaded.
-    ReadOnly,
-}
-
-impl ColumnNames {
-    /// Returns the columns that `add` adds.
-    pub fn collect(add: fn(&mut Self)) -> Self {
-        let mut names = Self::default();
-        add(&mut names);
-        names
-    }
-
-    /// Adds a column.
-    pub fn add(&mut self, role: ColumnRole, prefix: &str, name: &str) {
-        let columns = match role {
-            ColumnRole::Id => &mut self.ids,
-            ColumnRole::Written => &mut self.written,
-            ColumnRole::ReadOnly => &mut self.read_only,
-        };
-        columns.push(format!("{prefix}{name}"));
-    }
-
-    /// The columns that an insert writes.
-    pub(crate) fn inserted(&self) -> impl Iterator<Item = &str> {
-        self.ids.iter().chain(&self.written).map(String::as_str)
-    }
-
-    /// All columns, in the order in which they are loaded.
-    pub(crate) fn all(&self) -> impl Iterator<Item = &str> {
-        let read_only = self.read_only.iter().map(String::as_str);
-        self.inserted().chain(read_only)
-    }
 }
 
 impl Table {

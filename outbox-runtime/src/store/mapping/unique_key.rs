@@ -2,8 +2,8 @@ use std::any::Any;
 use std::fmt;
 use std::marker::PhantomData;
 
-use super::TableMapping;
-use crate::store::{ConflictMark, Error};
+use super::ColumnNames;
+use crate::store::{AdminStore, ConflictMark, Error, RowWrite, StoredIndex, WriteBatch, WriteStep};
 
 /// The values of a unique key of the aggregate `A`, for [`find_by`](crate::UnitOfWork::find_by).
 ///
@@ -48,7 +48,6 @@ impl<A> fmt::Debug for UniqueKey<A> {
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct MissedKey {
     pub(crate) aggregate_type: &'static str,
-    pub(crate) table: &'static TableMapping,
     pub(crate) columns: &'static [String],
 }
 
@@ -63,5 +62,66 @@ impl MissedKey {
 
     pub(crate) fn column_list(&self) -> String {
         format!("`{}`", self.columns.join("`, `"))
+    }
+}
+
+/// A key from `unique(..)`.
+#[derive(Debug)]
+pub(crate) struct DeclaredKey {
+    pub(crate) columns: Vec<String>,
+    /// The `operation` of the error for a violation.
+    operation: String,
+}
+
+impl DeclaredKey {
+    pub(super) fn new(aggregate_type: &str, fields: &str, columns: &ColumnNames) -> Self {
+        Self {
+            columns: columns.all().map(str::to_owned).collect(),
+            operation: Error::writing_key(aggregate_type, fields),
+        }
+    }
+}
+
+impl<DB: AdminStore> WriteBatch<DB> {
+    /// Explains a unique violation of one of the `rows`. `violated` returns the index if it belongs to that aggregate's own
+    /// table.
+    pub(in crate::store) fn explain_violation(
+        &self,
+        rows: &[RowWrite],
+        violated: impl Fn(&RowWrite) -> Option<StoredIndex>,
+        mut operation: &'static str,
+        source: sqlx::Error,
+    ) -> Error {
+        let mut found = rows
+            .iter()
+            .filter(|row| row.step.is_of_root())
+            .filter_map(|row| Some((row, violated(row)?)));
+        if let Some((row, index)) = found.next() {
+            let is_missed = |key: &&MissedKey| {
+                key.aggregate_type == row.aggregate_type && index.is_key::<DB>(key.columns)
+            };
+            if let Some(key) = self.missed_keys.iter().find(is_missed) {
+                return key.conflict();
+            }
+            let reads_all = |columns: &[String]| columns.iter().all(|name| index.reads::<DB>(name));
+            let keys =
+                row.table.keys.iter().filter(|key| {
+                    reads_all(&key.columns) || index.makes_unique::<DB>(&key.columns)
+                });
+            let ids = &row.table.root.columns.ids;
+            match keys.min_by_key(|key| key.columns.len().abs_diff(index.columns.len())) {
+                Some(key) => operation = &key.operation,
+                // A concurrent insert into a partitioned table.
+                None if row.step == WriteStep::Insert
+                    && reads_all(ids)
+                    && !index.has_expression()
+                    && found.next().is_none() =>
+                {
+                    return row.refused();
+                }
+                None => {}
+            }
+        }
+        Error::Database { operation, source }
     }
 }

@@ -1,8 +1,8 @@
 use sqlx::error::BoxDynError;
 use sqlx::{Column as _, Row as _};
 
+use super::names::{ColumnNames, ColumnRole};
 use super::output::Output;
-use super::table::{ColumnNames, ColumnRole};
 use crate::error::error_text::Reason;
 use crate::store::{ColumnTypes, Row as _, Values};
 
@@ -27,6 +27,10 @@ pub trait ValueObject: Sized {
     /// Whether `Some` could be loaded as `None`.
     #[doc(hidden)]
     const IS_AMBIGUOUS: bool = false;
+
+    /// Whether a column is named after the field that embeds it.
+    #[doc(hidden)]
+    const __HAS_OWN_COLUMN: bool = false;
 
     /// Adds all columns, in the order of the fields.
     #[doc(hidden)]
@@ -93,8 +97,8 @@ pub trait CompositeId {
 pub trait IdPart<const NAME: u64> {
     /// The field's type.
     type Value;
-    /// The field's column.
-    const COLUMN: &'static str;
+    /// The index of the field.
+    const INDEX: usize;
 }
 
 #[diagnostic::do_not_recommend]
@@ -102,12 +106,10 @@ impl<V: ValueObject> ValueObject for Option<V> {
     const COLUMNS: &'static [&'static str] = V::COLUMNS;
     const HAS_REQUIRED: bool = false;
     const IS_AMBIGUOUS: bool = !V::HAS_REQUIRED;
+    const __HAS_OWN_COLUMN: bool = V::__HAS_OWN_COLUMN;
 
     fn add_columns(names: &mut ColumnNames, role: ColumnRole, prefix: &str) {
-        let before = names.written.len();
-        V::add_columns(names, role, prefix);
-        let added = names.written.iter().skip(before);
-        names.optional.extend(added.cloned());
+        names.with_nulls(|names| V::add_columns(names, role, prefix));
     }
 }
 
@@ -118,30 +120,14 @@ impl<DB: Values, V: ValueObjectRow<DB>> ValueObjectRow<DB> for Option<V> {
         if let Some(value) = self {
             return value.write(output);
         }
-        let mut types = ColumnTypes::default();
-        V::column_types(&mut types);
-        output.add_nulls(types.all())
+        output.add_absent(0, V::column_types)
     }
 
     fn read(row: &DB::Row, first: usize) -> Result<Self, sqlx::Error> {
-        let is_null = |column: &usize| row.is_null(*column).unwrap_or(false);
-        let columns = first..first + V::COLUMN_COUNT;
-        let nulls = columns.clone().filter(is_null).count();
-        if nulls == V::COLUMN_COUNT {
+        if (first..first + V::COLUMN_COUNT).all(|column| row.is_null(column).unwrap_or(false)) {
             return Ok(None);
         }
-        let value = V::read(row, first)?;
-        if nulls == 0 || !DB::DECODES_NULL {
-            return Ok(Some(value));
-        }
-        // A field is optional if the value that it has got from `NULL` is written as `NULL`.
-        let mut written = Vec::new();
-        let _ = value.write(&mut Output::Nulls(&mut written));
-        let mut columns = columns.zip(written);
-        match columns.find(|(column, stays_null)| !stays_null && is_null(column)) {
-            Some((column, _)) => Err(incomplete::<DB>(row, column)),
-            None => Ok(Some(value)),
-        }
+        require_values(V::read(row, first)?, row, first).map(Some)
     }
 
     fn column_types(types: &mut ColumnTypes<DB>) {
@@ -149,9 +135,35 @@ impl<DB: Values, V: ValueObjectRow<DB>> ValueObjectRow<DB> for Option<V> {
     }
 }
 
+/// Returns a value object that was read from the columns from index `first` on.
+///
+/// # Errors
+/// If a required field was decoded from `NULL`.
+pub fn require_values<DB: Values, V: ValueObjectRow<DB>>(
+    value: V,
+    row: &DB::Row,
+    first: usize,
+) -> Result<V, sqlx::Error> {
+    let is_null = |column: usize| row.is_null(column).unwrap_or(false);
+    let columns = first..first + V::COLUMN_COUNT;
+    if !DB::DECODES_NULL || !columns.clone().any(is_null) {
+        return Ok(value);
+    }
+    // A field is optional if the value that it has got from `NULL` is written as `NULL`.
+    let mut written = Vec::new();
+    let _ = value.write(&mut Output::Nulls(&mut written));
+    match columns
+        .zip(written)
+        .find(|(column, stays_null)| !stays_null && is_null(*column))
+    {
+        Some((column, _)) => Err(incomplete::<DB>(row, column)),
+        None => Ok(value),
+    }
+}
+
 fn incomplete<DB: Values>(row: &DB::Row, column: usize) -> sqlx::Error {
     let name = row.columns().get(column).map(|column| column.name());
-    let reason = "unexpected NULL, although other columns of its optional value object have values";
+    let reason = "unexpected NULL, although other columns of its value object have values";
     sqlx::Error::ColumnDecode {
         index: name.unwrap_or("?").to_owned(),
         source: Reason(reason.to_owned()).into(),

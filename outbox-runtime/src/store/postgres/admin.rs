@@ -1,13 +1,14 @@
+use sqlx::postgres::PgArguments;
+use sqlx::query::Query;
 use sqlx::{
     AssertSqlSafe, Column, ConnectOptions, Connection, Executor, PgConnection, Pool, Postgres, Row,
     SqlSafeStr, Statement, TypeInfo,
 };
 
-use super::user_tables::{TableFacts, with_sequence};
 use crate::error::error_text::is_statement_lost;
-use crate::store::row::decode;
+use crate::store::row::{FromRow, decode};
 use crate::store::{
-    AdminStore, ColumnMismatch, ColumnType, Dialect, Error, SqlResult, StoredTable, Table,
+    AdminStore, ColumnMismatch, ColumnType, Dialect, Error, IdSource, SqlResult, StoredTable, Table,
 };
 
 impl AdminStore for Postgres {
@@ -44,16 +45,12 @@ impl AdminStore for Postgres {
         connection: &mut PgConnection,
         table: &Table,
     ) -> SqlResult<StoredTable> {
-        let columns = sqlx::query(include_str!("sql/table_columns.sql"))
-            .bind(table.quoted::<Self>())
-            .try_map(|row| decode(&row))
-            .fetch_all(&mut *connection)
-            .await?;
-        let mut stored = StoredTable {
-            indexes: TableFacts::read(connection, table).await?.indexes,
-            columns,
-            lacks_sequence: false,
-        };
+        let mut found = about(connection, table, include_str!("sql/table_kind.sql")).await?;
+        let mut stored: StoredTable = found.pop().unwrap_or_default();
+        stored.columns = about(connection, table, include_str!("sql/table_columns.sql")).await?;
+        if let Some(indexes) = &mut stored.indexes {
+            *indexes = about(connection, table, include_str!("sql/table_indexes.sql")).await?;
+        }
         let has_id = |id: &String| stored.column::<Self>(id).is_some();
         if table.id_source.is_some() && table.columns.ids.iter().all(has_id) {
             let query = with_sequence(table, "SELECT sequence IS NULL FROM s");
@@ -91,4 +88,36 @@ impl AdminStore for Postgres {
             })
             .collect())
     }
+}
+
+/// Runs a query whose argument is the name of a table.
+async fn about<T: FromRow + Send + Unpin>(
+    connection: &mut PgConnection,
+    table: &Table,
+    sql: &'static str,
+) -> SqlResult<Vec<T>> {
+    let query = sqlx::query(sql).bind(table.quoted::<Postgres>());
+    query
+        .try_map(|row| decode(&row))
+        .fetch_all(connection)
+        .await
+}
+
+/// A query that can read the sequence of the table's ids from `s`. Its own arguments start at `$4`.
+pub(super) fn with_sequence(table: &Table, select: &str) -> Query<'static, Postgres, PgArguments> {
+    let named = match table.id_source {
+        Some(IdSource::Sequence(name)) => {
+            let parts: Vec<_> = name.split('.').map(Postgres::quote_name).collect();
+            Some(parts.join("."))
+        }
+        _ => None,
+    };
+    let sql = format!(
+        "WITH s AS ({}) {select}",
+        include_str!("sql/table_sequence.sql")
+    );
+    sqlx::query(AssertSqlSafe(sql))
+        .bind(named)
+        .bind(table.quoted::<Postgres>())
+        .bind(table.columns.ids.first().cloned())
 }

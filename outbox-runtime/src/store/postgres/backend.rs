@@ -6,11 +6,16 @@ use sqlx::encode::IsNull;
 use sqlx::error::BoxDynError;
 use sqlx::postgres::types::Oid;
 use sqlx::postgres::{
-    PgArgumentBuffer, PgArguments, PgConnection, PgRow, PgTypeInfo, PgValueRef, Postgres,
+    PgArgumentBuffer, PgArguments, PgConnection, PgRow, PgTypeInfo, PgTypeKind, PgValueRef,
+    Postgres,
 };
+use sqlx::query::{Query, QueryScalar};
 use sqlx::types::Json;
-use sqlx::{Arguments, AssertSqlSafe, Connection, Decode, Encode, Executor, Pool, Row, Type};
+use sqlx::{
+    Arguments, AssertSqlSafe, Connection, Decode, Encode, Executor, Pool, Row, Type, TypeInfo,
+};
 
+use crate::store::backend::split_query;
 use crate::store::{Backend, ColumnType, ServerState, SqlResult, TransactionStore, Values};
 
 impl Backend for Postgres {}
@@ -107,7 +112,7 @@ impl Values for Postgres {
         arguments.add(Null(ty))
     }
 
-    fn encode<T: for<'q> Encode<'q, Self>>(
+    fn encode<T: for<'q> Encode<'q, Self> + 'static>(
         bytes: &mut Vec<u8>,
         value: &T,
     ) -> Result<IsNull, BoxDynError> {
@@ -116,6 +121,37 @@ impl Values for Postgres {
         let encoded = value.encode_by_ref(&mut buffer);
         *bytes = mem::take(&mut buffer);
         encoded
+    }
+
+    /// A `numeric` has 16-bit words: the number of digits in base 10,000, the exponent of the first one, the sign, the
+    /// displayed places, and the digits.
+    fn decimal_places(encoded: &[u8]) -> Option<i64> {
+        let mut words = encoded
+            .as_chunks()
+            .0
+            .iter()
+            .map(|word| i64::from(i16::from_be_bytes(*word)));
+        let (count, exponent) = (usize::try_from(words.next()?).ok()?, words.next()?);
+        let digits = words.skip(2).take(count).zip(0..);
+        let (last, index) = digits.filter(|(digit, _)| *digit != 0).last()?;
+        let zeros: i64 = [10, 100, 1_000]
+            .map(|power| i64::from(last % power == 0))
+            .iter()
+            .sum();
+        Some(4 * (index - exponent) - zeros)
+    }
+
+    /// `kind` panics for a type of which only the name or the number is known.
+    fn is_enum(ty: &PgTypeInfo) -> bool {
+        ty.oid().is_some() && ty.name() != "?" && matches!(ty.kind(), PgTypeKind::Enum(_))
+    }
+
+    fn add_bytes(arguments: &mut PgArguments, value: Option<&[u8]>) -> Result<(), BoxDynError> {
+        arguments.add(value)
+    }
+
+    fn clone_arguments(arguments: &PgArguments) -> PgArguments {
+        arguments.clone()
     }
 
     fn add_json(arguments: &mut PgArguments, value: Box<RawValue>) -> Result<(), BoxDynError> {
@@ -141,6 +177,16 @@ impl Values for Postgres {
 
     fn json_type() -> ColumnType<Self> {
         ColumnType::of::<Json<&RawValue>>()
+    }
+
+    fn split_query(query: Query<'_, Self, PgArguments>) -> SqlResult<(String, PgArguments)> {
+        split_query(query)
+    }
+
+    fn split_scalar<O: Send>(
+        query: QueryScalar<'_, Self, O, PgArguments>,
+    ) -> SqlResult<(String, PgArguments)> {
+        split_query(query)
     }
 
     fn fetch_all(

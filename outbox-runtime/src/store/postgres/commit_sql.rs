@@ -33,12 +33,12 @@ pub(super) fn statement(
     inserts: Inserts,
     answer: Option<usize>,
 ) -> Arc<str> {
-    let row = |row: &RowWrite| {
-        (
-            ptr::from_ref(row.table).addr(),
-            row.step,
-            row.first_argument,
-        )
+    let row = |row: &RowWrite| RowShape {
+        table: ptr::from_ref(row.table).addr(),
+        facts: row.facts.as_ref().map(|facts| facts.number),
+        step: row.step,
+        columns: Arc::clone(&row.columns),
+        first_argument: row.first_argument,
     };
     let shape = Shape {
         rows: rows.iter().map(row).collect(),
@@ -59,11 +59,21 @@ pub(super) fn lock_statement<'r>(rows: impl Iterator<Item = &'r RowWrite>) -> St
 /// Determines the SQL of a commit.
 #[derive(Debug, PartialEq, Eq, Hash)]
 struct Shape {
-    /// For each write: the address of its table, the step, and the number of arguments before its own.
-    rows: Vec<(usize, WriteStep, usize)>,
+    rows: Vec<RowShape>,
     locks: Vec<usize>,
     inserts: Inserts,
     answer: Option<usize>,
+}
+
+/// Determines the SQL of a write.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+struct RowShape {
+    /// The address of the mapping.
+    table: usize,
+    facts: Option<u64>,
+    step: WriteStep,
+    columns: Arc<[bool]>,
+    first_argument: usize,
 }
 
 /// A cache of statements by their shape, because creating the SQL takes longer than binding the arguments.
@@ -208,7 +218,16 @@ mod tests {
 
     fn shape(rows: usize, first_argument: usize) -> Shape {
         Shape {
-            rows: vec![(1, WriteStep::Update, first_argument); rows],
+            rows: vec![
+                RowShape {
+                    table: 1,
+                    facts: None,
+                    step: WriteStep::Update,
+                    columns: Arc::default(),
+                    first_argument
+                };
+                rows
+            ],
             locks: Vec::new(),
             inserts: [None; 3],
             answer: None,

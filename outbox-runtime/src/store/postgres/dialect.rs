@@ -7,8 +7,8 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::commit_sql::CommitStatements;
-use super::user_tables::KnownTables;
 use crate::store::error::{Cause, of_sqlstate};
+use crate::store::mapping::KnownFacts;
 use crate::store::query::Statement;
 use crate::store::statement::{Statements, include_statements, statements};
 use crate::store::{Dialect, ErrorClass, Names, Request, Response, Row, SqlResult, Store, Value};
@@ -27,7 +27,6 @@ statements! {
 pub struct Own {
     pub(super) sql: OwnStatements<Postgres>,
     pub(super) commits: CommitStatements,
-    pub(super) tables: KnownTables,
 }
 
 impl Dialect for Postgres {
@@ -38,11 +37,11 @@ impl Dialect for Postgres {
     fn new_store(names: &Names) -> Store<Self> {
         Store {
             names: names.clone(),
+            facts: KnownFacts::default(),
             sql: include_statements!(names),
             own: Own {
                 sql: include_own!(names),
                 commits: CommitStatements::default(),
-                tables: KnownTables::default(),
             },
         }
     }

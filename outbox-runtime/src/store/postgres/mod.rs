@@ -14,7 +14,7 @@ mod parking;
 mod relay;
 mod retention;
 mod schedule;
-mod user_tables;
+mod syntax;
 #[cfg(feature = "postgres-wal")]
 pub(super) mod wal;
 mod write;

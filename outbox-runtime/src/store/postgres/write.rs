@@ -1,18 +1,16 @@
 use std::ops::Range;
 use std::ptr;
-use std::sync::Arc;
 
 use sqlx::error::BoxDynError;
 use sqlx::postgres::{PgArguments, PgConnection, PgRow, PgTypeInfo, Postgres};
 use sqlx::{Arguments, AssertSqlSafe, TypeInfo};
 
+use super::admin::with_sequence;
 use super::commit_sql::{CONFLICT, Inserts, lock_statement, statement};
 use super::events::{bind_events, bind_scheduled};
-use super::user_tables::{TableFacts, with_sequence};
 use crate::store::write::SEVERAL_ROWS;
 use crate::store::{
-    AnswerRow, Change, Error, MissedKey, RowWrite, SqlResult, Store, Table, WriteBatch, WriteStore,
-    key_taken,
+    AnswerRow, Change, Error, RowWrite, SqlResult, Store, Table, WriteBatch, WriteStore, key_taken,
 };
 
 /// Marks the error that the statement raises on purpose if a business key is a duplicate.
@@ -31,11 +29,10 @@ impl WriteStore for Postgres {
         batch.check_keys()?;
         sort_new_aggregates(&mut batch.rows);
         let mut locks = lock_order(&batch.rows);
-        let mut keys = Vec::new();
-        if !locks.is_empty() || !batch.missed_keys.is_empty() {
+        if !locks.is_empty() {
             // Few commits need this, so it stays out of the future of the others.
-            let prepared = Box::pin(prepare(connection, store, &mut batch, &mut locks));
-            keys = prepared.await.map_err(Error::database(WRITING))?;
+            let prepared = Box::pin(lock_first(connection, &mut batch, &mut locks));
+            prepared.await.map_err(Error::database(WRITING))?;
         }
         let mut statements = std::mem::take(&mut batch.arguments).into_iter();
         let mut start = 0;
@@ -63,7 +60,7 @@ impl WriteStore for Postgres {
                 (Ok(done), [row]) if done.rows_affected() == 0 => return Err(row.refused()),
                 (Ok(_), _) if is_last => return Ok(()),
                 (Ok(_), _) => {}
-                (Err(error), _) => return Err(explain(error, store, &batch, rows, &keys)),
+                (Err(error), _) => return Err(explain(error, store, &batch, rows)),
             }
         }
     }
@@ -158,40 +155,27 @@ fn lock_order(rows: &[RowWrite]) -> Vec<usize> {
     existing.into_iter().map(|(index, _)| index).collect()
 }
 
-/// The keys that a write may violate, with the facts of their tables. These are read before the write, because a
-/// violation aborts the transaction.
-type Keys = Vec<(MissedKey, Arc<TableFacts>)>;
-
-/// Reads the facts that the batch needs. Leaves only those `locks` that its statement must take.
-async fn prepare(
+/// Takes the `locks` that the batch's statement can't take, and leaves the others.
+async fn lock_first(
     connection: &mut PgConnection,
-    store: &Store<Postgres>,
     batch: &mut WriteBatch<Postgres>,
     locks: &mut Vec<usize>,
-) -> SqlResult<Keys> {
-    let tables = &store.own.tables;
-    let mut keys = Vec::new();
-    for key in batch.keys_at_risk().copied().collect::<Vec<_>>() {
-        keys.push((key, tables.get_or_read(connection, &key.table.root).await?));
-    }
+) -> SqlResult<()> {
     let locked: Vec<_> = locks
         .iter()
         .filter_map(|index| batch.rows.get(*index))
         .collect();
-    let mut are_lockable = true;
-    for row in &locked {
-        are_lockable &= tables
-            .get_or_read(connection, &row.table.root)
-            .await?
-            .is_lockable;
-    }
-    if !are_lockable {
+    if locked
+        .iter()
+        .filter_map(|row| row.stored_table())
+        .any(|table| !table.is_lockable)
+    {
         // The writes themselves must lock in the right order.
         batch
             .rows
             .sort_by(|a, b| (a.statement, key(a)).cmp(&(b.statement, key(b))));
         locks.clear();
-    } else if !batch.is_one_statement() {
+    } else if batch.arguments.len() > 1 {
         let runs: Vec<_> = locked.chunk_by(|a, b| a.statement == b.statement).collect();
         for run in runs {
             let arguments = run
@@ -204,7 +188,7 @@ async fn prepare(
         }
         locks.clear();
     }
-    Ok(keys)
+    Ok(())
 }
 
 /// Explains the error of the statement that has written `rows`.
@@ -213,7 +197,6 @@ fn explain(
     store: &Store<Postgres>,
     batch: &WriteBatch<Postgres>,
     rows: &[RowWrite],
-    keys: &Keys,
 ) -> Error {
     let Some(database) = error.as_database_error() else {
         return Error::database(WRITING)(error);
@@ -237,11 +220,12 @@ fn explain(
     if let Some("outbox_message_business_key" | "outbox_scheduled_business_key") = of_outbox {
         return batch.duplicate_event(error);
     }
-    let is_violated =
-        |(key, facts): &&(MissedKey, Arc<TableFacts>)| facts.is_key(violated, key.columns);
-    if let Some((key, _)) = keys.iter().find(is_violated) {
-        return key.conflict();
-    }
-    store.own.tables.forget();
-    Error::database(WRITING)(error)
+    let name = database.is_unique_violation().then(|| violated.to_owned());
+    let violated = |row: &RowWrite| {
+        let mut indexes = row.stored_table()?.indexes.iter().flatten();
+        indexes
+            .find(|index| Some(&index.name) == name.as_ref())
+            .cloned()
+    };
+    batch.explain_violation(rows, violated, WRITING, error)
 }

@@ -3,8 +3,7 @@ use sqlx::{AssertSqlSafe, Pool, Sqlite, Type, TypeInfo};
 
 use crate::store::row::{FromRow, decode};
 use crate::store::{
-    AdminStore, ColumnMismatch, ColumnType, Dialect, Error, SqlResult, StoredIndex, StoredTable,
-    Table,
+    AdminStore, ColumnMismatch, ColumnType, Dialect, Error, SqlResult, StoredTable, Table,
 };
 
 impl AdminStore for Sqlite {
@@ -18,28 +17,42 @@ impl AdminStore for Sqlite {
         connection: &mut SqliteConnection,
         table: &Table,
     ) -> SqlResult<StoredTable> {
-        let found: Vec<(String, String, bool)> =
-            about(connection, table, include_str!("sql/table_find.sql")).await?;
-        // The other queries fail if the database of that name is not attached.
-        if found.is_empty() && table.schema.is_some() {
+        // It makes the connection notice that another one has changed the schema.
+        sqlx::query("SELECT 1 FROM sqlite_master LIMIT 1")
+            .execute(&mut *connection)
+            .await?;
+        let find = include_str!("sql/table_find.sql");
+        let found: Vec<(String, String)> =
+            about(connection, table, table.schema.as_deref(), find).await?;
+        let Some((schema, _)) = found.first() else {
             return Ok(StoredTable::default());
-        }
-        let columns = about(connection, table, include_str!("sql/table_columns.sql")).await?;
-        let indexes: Vec<(String, bool, bool, String)> =
-            about(connection, table, include_str!("sql/table_indexes.sql")).await?;
-        let index = |(name, is_unique, is_partial, columns): (_, _, _, String)| StoredIndex {
-            name,
-            is_unique,
-            is_partial,
-            // SQLite has built this JSON.
-            columns: serde_json::from_str(&columns).unwrap_or_default(),
         };
-        let has_indexes = matches!(found.as_slice(), [(.., true)]);
-        Ok(StoredTable {
-            columns,
-            indexes: has_indexes.then(|| indexes.into_iter().map(index).collect()),
-            lacks_sequence: false,
-        })
+        let schema = Some(schema.as_str());
+        let mut found = about(
+            connection,
+            table,
+            schema,
+            include_str!("sql/table_kind.sql"),
+        )
+        .await?;
+        let mut stored: StoredTable = found.pop().unwrap_or_default();
+        stored.columns = about(
+            connection,
+            table,
+            schema,
+            include_str!("sql/table_columns.sql"),
+        )
+        .await?;
+        if let Some(indexes) = &mut stored.indexes {
+            *indexes = about(
+                connection,
+                table,
+                schema,
+                include_str!("sql/table_indexes.sql"),
+            )
+            .await?;
+        }
+        Ok(stored)
     }
 
     async fn mismatches(
@@ -71,9 +84,13 @@ impl AdminStore for Sqlite {
 async fn about<T: FromRow + Send + Unpin>(
     connection: &mut SqliteConnection,
     table: &Table,
-    sql: &'static str,
+    schema: Option<&str>,
+    sql: &str,
 ) -> SqlResult<Vec<T>> {
-    let query = sqlx::query(sql).bind(&table.name).bind(&table.schema);
+    let sql = sql.replace("{schema}", &Sqlite::quote_name(schema.unwrap_or_default()));
+    let query = sqlx::query(AssertSqlSafe(sql))
+        .bind(&table.name)
+        .bind(schema);
     query
         .try_map(|row| decode(&row))
         .fetch_all(connection)

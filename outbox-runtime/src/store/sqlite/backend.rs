@@ -1,9 +1,11 @@
+use std::any::Any;
 use std::io::Write as _;
 
 use futures_util::future::BoxFuture;
 use serde_json::value::RawValue;
 use sqlx::encode::IsNull;
 use sqlx::error::BoxDynError;
+use sqlx::query::{Query, QueryScalar};
 use sqlx::sqlite::{
     Sqlite, SqliteArguments, SqliteArgumentsBuffer, SqliteConnection, SqliteRow,
     SqliteTransactionManager, SqliteTypeInfo,
@@ -12,6 +14,7 @@ use sqlx::types::Json;
 use sqlx::{Arguments, AssertSqlSafe, Decode, Encode, Executor, Pool, Row, Type};
 use sqlx_core::transaction::TransactionManager;
 
+use crate::store::backend::split_query;
 use crate::store::error::TRANSACTION_OVER;
 use crate::store::{Backend, ColumnType, ServerState, SqlResult, TransactionStore, Values};
 
@@ -123,16 +126,36 @@ impl Values for Sqlite {
     }
 
     /// sqlx shows the encoded value only through `Debug`. A test in `mapping/output.rs` checks that it is exact.
-    fn encode<T: for<'q> Encode<'q, Self>>(
+    fn encode<T: for<'q> Encode<'q, Self> + 'static>(
         bytes: &mut Vec<u8>,
         value: &T,
     ) -> Result<IsNull, BoxDynError> {
+        // `Debug` is slow, so the usual types don't use it.
+        let number = present::<i64>(value)
+            .copied()
+            .or_else(|| present::<i32>(value).copied().map(i64::from));
+        let number = number.map(i64::to_le_bytes);
+        let plain = present(value)
+            .map(String::as_bytes)
+            .or_else(|| present(value).map(Vec::<u8>::as_slice));
+        if let Some(plain) = plain.or(number.as_ref().map(|number| &number[..])) {
+            bytes.extend_from_slice(plain);
+            return Ok(IsNull::No);
+        }
         let mut buffer = SqliteArgumentsBuffer::default();
         let is_null = value.encode_by_ref(&mut buffer)?;
         if !is_null.is_null() {
             write!(bytes, "{buffer:?}")?;
         }
         Ok(is_null)
+    }
+
+    fn add_bytes(arguments: &mut SqliteArguments, value: Option<&[u8]>) -> Result<(), BoxDynError> {
+        arguments.add(value)
+    }
+
+    fn clone_arguments(arguments: &SqliteArguments) -> SqliteArguments {
+        arguments.clone()
     }
 
     fn add_json(arguments: &mut SqliteArguments, value: Box<RawValue>) -> Result<(), BoxDynError> {
@@ -160,6 +183,18 @@ impl Values for Sqlite {
         ColumnType::of::<String>()
     }
 
+    fn split_query(
+        query: Query<'_, Self, SqliteArguments>,
+    ) -> SqlResult<(String, SqliteArguments)> {
+        split_query(query)
+    }
+
+    fn split_scalar<O: Send>(
+        query: QueryScalar<'_, Self, O, SqliteArguments>,
+    ) -> SqlResult<(String, SqliteArguments)> {
+        split_query(query)
+    }
+
     fn fetch_all(
         connection: &mut SqliteConnection,
         sql: String,
@@ -171,6 +206,13 @@ impl Values for Sqlite {
                 .await
         })
     }
+}
+
+/// The value if it is a `T`, or `Some` of one.
+fn present<T: 'static>(value: &dyn Any) -> Option<&T> {
+    value
+        .downcast_ref()
+        .or_else(|| value.downcast_ref::<Option<T>>()?.as_ref())
 }
 
 /// Returns the error of [`check_transaction`](Backend::check_transaction) for a commit without a transaction.

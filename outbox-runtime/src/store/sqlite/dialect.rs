@@ -10,6 +10,7 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::store::error::Cause;
+use crate::store::mapping::KnownFacts;
 use crate::store::millis::millis_of_time;
 use crate::store::query::Statement;
 use crate::store::statement::{Statements, include_statements, statements};
@@ -40,6 +41,7 @@ impl Dialect for Sqlite {
     fn new_store(names: &Names) -> Store<Self> {
         Store {
             names: names.clone(),
+            facts: KnownFacts::default(),
             sql: include_statements!(names),
             own: include_own!(names),
         }

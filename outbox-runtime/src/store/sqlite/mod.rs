@@ -13,4 +13,5 @@ mod reading;
 mod relay;
 mod retention;
 mod schedule;
+mod syntax;
 mod write;

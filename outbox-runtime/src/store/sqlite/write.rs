@@ -6,8 +6,8 @@ use crate::store::error::violated_constraint;
 use crate::store::query::Statement;
 use crate::store::write::{SEVERAL_ROWS, headers_json};
 use crate::store::{
-    AnswerRow, Dialect, Due, Error, EventRow, MissedKey, REPEATED_KEY, RowWrite, ScheduledRow,
-    SharedColumns, SqlResult, Store, Table, WriteBatch, WriteStep, WriteStore, key_taken,
+    AnswerRow, Dialect, Due, Error, EventRow, REPEATED_KEY, RowWrite, ScheduledRow, SharedColumns,
+    SqlResult, Store, StoredIndex, Table, WriteBatch, WriteStep, WriteStore, key_taken,
 };
 
 /// The number of columns of an event.
@@ -183,29 +183,41 @@ fn is_only_row(row: &RowWrite) -> String {
 }
 
 fn explain_row(error: sqlx::Error, row: &RowWrite, batch: &WriteBatch<Sqlite>) -> Error {
-    if let Some(database) = error.as_database_error() {
-        if database.message().contains(SEVERAL_ROWS) {
-            return row.not_unique();
-        }
-        let columns = violated_constraint(database).filter(|_| database.is_unique_violation());
-        if let Some(key) = batch
-            .keys_at_risk()
-            .find(|key| columns.is_some_and(|text| is_key(text, key)))
-        {
-            return key.conflict();
-        }
+    let database = error.as_database_error();
+    if database.is_some_and(|database| database.message().contains(SEVERAL_ROWS)) {
+        return row.not_unique();
     }
-    Error::database("writing a commit's aggregates")(error)
+    let text = database
+        .filter(|database| database.is_unique_violation())
+        .and_then(violated_constraint);
+    let index = text.and_then(|text| named_index(text, row));
+    batch.explain_violation(
+        std::slice::from_ref(row),
+        |_| index.clone(),
+        "writing a commit's aggregates",
+        error,
+    )
 }
 
-/// Whether a text such as `buyers.tenant, buyers.email` names the columns of the key.
-fn is_key(text: &str, key: &MissedKey) -> bool {
-    let is_named = |column| {
-        let name = format!("{}.{column}", key.table.root.name);
-        text.split(", ")
-            .any(|part| part.eq_ignore_ascii_case(&name))
+/// The index of the aggregate's own table that an error names: `buyers.tenant, buyers.email`, or `index 'by_email'` if it
+/// has an expression.
+fn named_index(text: &str, row: &RowWrite) -> Option<StoredIndex> {
+    let mut indexes = row.stored_table()?.indexes.iter().flatten();
+    if let Some(index) = indexes.find(|index| text == format!("index '{}'", index.name)) {
+        return Some(index.clone());
+    }
+    let column = |part: &str| {
+        let (table, column) = part.split_once('.')?;
+        table
+            .eq_ignore_ascii_case(&row.table.root.name)
+            .then(|| column.to_owned())
     };
-    text.split(", ").count() == key.columns.len() && key.columns.iter().all(is_named)
+    let columns = text.split(", ").map(column).collect::<Option<_>>()?;
+    Some(StoredIndex {
+        is_unique: true,
+        columns,
+        ..StoredIndex::default()
+    })
 }
 
 fn insert(

@@ -119,6 +119,7 @@ pub(super) fn steps(
                 current::steps(workspace, policy, tests.env(SEED, seed.to_string()), report)?;
             }
             Part::Features => features::steps(workspace, policy, report)?,
+            Part::Releases => users::releases(workspace, report)?,
             Part::Users => users::steps(workspace, report)?,
             Part::Drivers => drivers::steps(workspace, policy, report)?,
         }

@@ -18,8 +18,10 @@ pub(crate) enum Part {
     Benchmarks,
     /// The API documentation, and each feature alone
     Features,
-    /// The installation from git and from packages, and the examples of the releases
+    /// The installation from git and from packages
     Users,
+    /// The examples and listings of the releases
+    Releases,
     /// SeaORM, Diesel and tokio-postgres
     Drivers,
 }

@@ -60,6 +60,16 @@ pub(super) fn steps(workspace: &Workspace, report: &mut Report) -> Result<()> {
     report.step("the packages, and the README's program with them", || {
         user.package()
     })?;
+    Ok(())
+}
+
+/// Compiles the examples and listings of each release with today's crates.
+pub(super) fn releases(workspace: &Workspace, report: &mut Report) -> Result<()> {
+    let home = tempfile::tempdir()?;
+    let user = User { workspace, home };
+    if !report.step("a copy of the repository", || user.copy_repository())? {
+        return Ok(());
+    }
     for (commit, changes) in RELEASES {
         let name = format!("the examples and listings of {commit}");
         report.step(&name, || user.check_release(commit, changes))?;

@@ -1,11 +1,18 @@
 //! The SQL for the tables of aggregates, as far as it is the same on each database. Names are quoted, and all values are
 //! arguments.
 
+mod children;
+mod create;
 mod select;
+mod syntax;
 mod write;
 
-pub(super) use select::{Selection, has_ranks, lock, select};
+pub(crate) use create::create_statements;
+pub(super) use select::{Layout, Selection, lock, select};
+pub(crate) use syntax::Syntax;
+pub(super) use write::version_statements;
 
+use super::{ChildTable, Collection};
 use crate::store::Dialect;
 
 /// The quoted names, each after `prefix`.
@@ -29,4 +36,19 @@ fn pairs(left: &[String], right: &[String], separator: &str) -> String {
     let pairs = left.iter().zip(right);
     let pairs: Vec<_> = pairs.map(|(a, b)| format!("{a} = {b}")).collect();
     pairs.join(separator)
+}
+
+/// The end of a condition that leaves out archived rows.
+fn is_live<DB: Dialect>(prefix: &str, archive: Option<&str>) -> String {
+    archive
+        .map(|name| format!(" AND {prefix}{} IS NULL", DB::quote_name(name)))
+        .unwrap_or_default()
+}
+
+/// The fingerprint of the row `c`. In a list, `order_by` tells equal values apart.
+fn fingerprint<DB: Syntax>(child: &ChildTable) -> String {
+    let order = child
+        .order_by
+        .filter(|_| child.collection == Collection::List);
+    DB::fingerprint(&quoted::<DB>("c.", child.table.columns.all().chain(order)))
 }

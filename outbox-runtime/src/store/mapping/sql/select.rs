@@ -1,10 +1,58 @@
 use std::fmt::Write as _;
 
-use super::{pairs, placeholders, quoted};
+use super::{fingerprint, is_live, pairs, placeholders, quoted};
 use crate::store::mapping::{ChildTable, TableMapping};
 use crate::store::{RowLock, Values};
 
-const NO_RANK: &str = "CAST(NULL AS bigint)";
+/// The indexes of the columns in the result of [`select`].
+///
+/// Each row comes from one table, and has `NULL` for the others. A row with children has a number, which is a multiple of
+/// the number of parts.
+pub(in crate::store::mapping) struct Layout {
+    /// The first column of each part.
+    pub(in crate::store::mapping) first: Vec<usize>,
+    /// The number of the row's owner plus the row's part. An aggregate has its own number.
+    pub(in crate::store::mapping) tag: Option<usize>,
+    /// The position or the rank of a child. Children without one arrive in their order.
+    pub(in crate::store::mapping) rank: Option<usize>,
+    /// The number of an entity.
+    pub(in crate::store::mapping) number: Option<usize>,
+    pub(in crate::store::mapping) fingerprint: Option<usize>,
+}
+
+impl Layout {
+    pub(in crate::store::mapping) fn of<DB: Values>(table: &TableMapping) -> Self {
+        let (mut first, mut next) = (vec![0], table.loaded_names().count());
+        for child in &table.children {
+            first.push(next);
+            next += child.table.columns.all().count();
+        }
+        let mut columns = next..;
+        let mut if_any = |needs: fn(&ChildTable) -> bool| {
+            table
+                .children
+                .iter()
+                .any(needs)
+                .then(|| columns.next())
+                .flatten()
+        };
+        Self {
+            first,
+            tag: if_any(|_| true),
+            rank: if_any(|child| !DB::HAS_LATERAL || child.position.is_some() || child.owner > 0),
+            number: if_any(|child| child.owner > 0),
+            fingerprint: if_any(ChildTable::has_fingerprints),
+        }
+    }
+
+    /// Those of the tag, the rank, the number and the fingerprint that the query has.
+    fn last_columns(&self, values: [&str; 4]) -> String {
+        let columns = [self.tag, self.rank, self.number, self.fingerprint]
+            .into_iter()
+            .zip(values);
+        Vec::from_iter(columns.filter_map(|(column, value)| column.and(Some(value)))).join(", ")
+    }
+}
 
 /// Which aggregates to load. The arguments are the columns of each id, or of the key.
 #[derive(Debug, Clone, Copy)]
@@ -28,11 +76,6 @@ pub(in crate::store::mapping) fn lock<DB: Values>(
 }
 
 /// The query for aggregates with their children. It locks only aggregates without tables of children.
-///
-/// Without such tables, a row has the columns of [`TableMapping::loaded_names`]. Otherwise, those of each table of
-/// children follow, a tag, and, if the query [has ranks](has_ranks), the child's rank or position. Each row comes from
-/// one table, and has `NULL` for the others. The tag is the aggregate's number times the number of tables, plus the
-/// table's index (0 for the aggregate's own). Children without a rank arrive in their order.
 pub(in crate::store::mapping) fn select<DB: Values>(
     table: &TableMapping,
     selection: Selection,
@@ -47,57 +90,62 @@ pub(in crate::store::mapping) fn select<DB: Values>(
         };
         return format!("SELECT {loaded} {from}{row_lock}");
     }
-    let (mut keys, mut empty_tables, mut children) = (String::new(), String::new(), String::new());
+    let layout = Layout::of::<DB>(table);
+    let mut owners = format!(
+        "outbox_part0 AS {} (SELECT {loaded}{}, {} * row_number() OVER () AS outbox_number {from})",
+        DB::MATERIALIZED,
+        keys::<DB>(table, 0, ""),
+        layout.first.len(),
+    );
+    let (mut empty_tables, mut children) = (String::new(), String::new());
     let mut columns = quoted::<DB>("r.", table.loaded_names());
-    for (index, child) in table.children.iter().enumerate() {
-        let referenced = match child.references {
-            [] => quoted::<DB>("", &table.root.columns.ids),
-            references => quoted::<DB>("", references),
-        };
-        for (n, column) in referenced.iter().enumerate() {
-            let _ = write!(keys, ", {column} AS outbox_key_{index}_{n}");
-        }
+    for (part, child) in table.child_parts() {
         // The first part of a union decides the types of the columns, so it needs those of the children.
         let _ = write!(
             empty_tables,
-            " LEFT JOIN (SELECT {} FROM {} LIMIT 0) AS c{index} ON true",
+            " LEFT JOIN (SELECT {} FROM {} LIMIT 0) AS c{part} ON true",
             quoted::<DB>("", child.table.columns.all()).join(", "),
             child.table.quoted::<DB>(),
         );
-        children.push_str(&select_children::<DB>(table, child, index, columns.len()));
-        let alias = format!("c{index}.");
-        columns.extend(quoted::<DB>(&alias, child.table.columns.all()));
+        children.push_str(&select_children::<DB>(table, &layout, part, &mut owners));
+        columns.extend(quoted::<DB>(
+            &format!("c{part}."),
+            child.table.columns.all(),
+        ));
     }
+    let (no_number, no_bytes) = (
+        format!("CAST(NULL AS {})", DB::BIGINT),
+        format!("CAST(NULL AS {})", DB::BYTES_TYPE),
+    );
+    let last = layout.last_columns(["r.outbox_number", &no_number, &no_number, &no_bytes]);
     format!(
-        "WITH outbox_root AS MATERIALIZED (SELECT {loaded}{keys}, {} * row_number() OVER () AS outbox_tag {from})\n\
-         SELECT {}, r.outbox_tag{} FROM outbox_root AS r{empty_tables}{children}",
-        table.tables().count(),
-        columns.join(", "),
-        rank_column::<DB>(table, NO_RANK),
+        "WITH {owners}\nSELECT {}, {last} FROM outbox_part0 AS r{empty_tables}{children}",
+        columns.join(", ")
     )
 }
 
-/// Whether the query for this aggregate has a column for ranks.
-pub(in crate::store::mapping) fn has_ranks<DB: Values>(table: &TableMapping) -> bool {
-    !DB::HAS_LATERAL || table.children.iter().any(|child| child.position.is_some())
-}
-
-fn rank_column<DB: Values>(table: &TableMapping, rank: &str) -> String {
-    match has_ranks::<DB>(table) {
-        true => format!(", {rank}"),
-        false => String::new(),
+/// The columns of a part to which its children refer.
+fn keys<DB: Values>(table: &TableMapping, owner: usize, prefix: &str) -> String {
+    let mut keys = String::new();
+    for part in table.fields_of(owner) {
+        for (n, column) in quoted::<DB>(prefix, &table.child(part).references)
+            .iter()
+            .enumerate()
+        {
+            let _ = write!(keys, ", {column} AS outbox_key_{part}_{n}");
+        }
     }
+    keys
 }
 
-/// The part of the union for one table of children, whose columns follow `before` others.
+/// The branch of the union for one table of children. If they have children too, it adds their rows to `owners`.
 fn select_children<DB: Values>(
     table: &TableMapping,
-    child: &ChildTable,
-    index: usize,
-    before: usize,
+    layout: &Layout,
+    part: usize,
+    owners: &mut String,
 ) -> String {
-    let later = table.children.iter().skip(index + 1);
-    let after = later.flat_map(|other| other.table.columns.all()).count();
+    let child = table.child(part);
     let ids = child.table.columns.ids.iter().map(String::as_str);
     let order = match child.position_column() {
         Some(position) => quoted::<DB>("c.", [position]),
@@ -107,33 +155,71 @@ fn select_children<DB: Values>(
         true => String::new(),
         false => format!("ORDER BY {}", order.join(", ")),
     };
-    let rank = match child.position {
-        Some(_) => format!("CAST({} AS bigint)", order.concat()),
-        None if DB::HAS_LATERAL => NO_RANK.to_owned(),
-        None => format!("row_number() OVER ({order_by})"),
-    };
-    let keys = (0..child.parent.len()).map(|n| format!("r.outbox_key_{index}_{n}"));
-    let keys: Vec<_> = keys.collect();
-    let of_parent = pairs(&quoted::<DB>("c.", child.parent), &keys, " AND ");
-    let name = child.table.quoted::<DB>();
+    let position = child
+        .position
+        .map(|_| format!("CAST({} AS {})", order.concat(), DB::BIGINT));
+    let counted = format!("row_number() OVER ({order_by})");
+    let rank = position.as_ref().unwrap_or(&counted);
+    let referenced =
+        Vec::from_iter((0..child.parent.len()).map(|n| format!("r.outbox_key_{part}_{n}")));
+    let of_owner = pairs(&quoted::<DB>("c.", &child.parent), &referenced, " AND ")
+        + &is_live::<DB>("c.", child.archive);
+    let (name, owner) = (
+        child.table.quoted::<DB>(),
+        format!("outbox_part{} AS r", child.owner),
+    );
     let columns = quoted::<DB>("c.", child.table.columns.all()).join(", ");
-    let (before, after) = ("NULL, ".repeat(before), "NULL, ".repeat(after));
-    let source = match DB::HAS_LATERAL {
-        // An index can give each aggregate's children in order, which saves sorting and numbering all of them.
-        true => {
-            let is_loaded = |name: &&str| child.table.columns.all().any(|other| other == *name);
-            let position = child.position_column().filter(|name| !is_loaded(name));
-            let position = quoted::<DB>(", c.", position).concat();
-            format!(
-                ", LATERAL (SELECT {columns}{position} FROM {name} AS c WHERE {of_parent} {order_by}) AS c"
-            )
-        }
-        false => format!(" JOIN {name} AS c ON {of_parent}"),
+    let tag = format!("r.outbox_number + {part}");
+    let fingerprint = if child.has_fingerprints() {
+        &fingerprint::<DB>(child)
+    } else {
+        "NULL"
     };
+    let joined = format!("{owner} JOIN {name} AS c ON {of_owner}");
+    let (last, source) = if !table.below(part).is_empty() {
+        let _ = write!(
+            owners,
+            ",\noutbox_part{part} AS {} (SELECT {columns}{}, {tag} AS outbox_tag, {rank} AS outbox_rank, \
+             {} * {counted} AS outbox_number FROM {joined})",
+            DB::MATERIALIZED,
+            keys::<DB>(table, part, "c."),
+            layout.first.len(),
+        );
+        (
+            ["c.outbox_tag", "c.outbox_rank", "c.outbox_number", "NULL"],
+            format!("outbox_part{part} AS c"),
+        )
+    } else if DB::HAS_LATERAL {
+        // An index can give each owner's children in order, which saves sorting and numbering all of them.
+        let is_loaded = |name: &&str| child.table.columns.all().any(|other| other == *name);
+        let order = child
+            .position_column()
+            .or(child.order_by)
+            .filter(|name| !is_loaded(name));
+        let order = quoted::<DB>(", c.", order).concat();
+        let source = format!(
+            "{owner}, LATERAL (SELECT {columns}{order} FROM {name} AS c WHERE {of_owner} {order_by}) AS c"
+        );
+        (
+            [
+                &tag,
+                position.as_deref().unwrap_or("NULL"),
+                "NULL",
+                fingerprint,
+            ],
+            source,
+        )
+    } else {
+        ([&tag, rank, "NULL", fingerprint], joined)
+    };
+    let after = table.children[part..]
+        .iter()
+        .flat_map(|other| other.table.columns.all())
+        .count();
+    let (before, after) = ("NULL, ".repeat(layout.first[part]), "NULL, ".repeat(after));
     format!(
-        "\nUNION ALL SELECT {before}{columns}, {after}r.outbox_tag + {}{} FROM outbox_root AS r{source}",
-        index + 1,
-        rank_column::<DB>(table, &rank),
+        "\nUNION ALL SELECT {before}{columns}, {after}{} FROM {source}",
+        layout.last_columns(last)
     )
 }
 
@@ -142,29 +228,28 @@ fn from<DB: Values>(table: &TableMapping, selection: Selection) -> String {
     let (columns, rows) = match selection {
         Selection::Ids(ids) => (quoted::<DB>("", &table.root.columns.ids), ids),
         Selection::Key(key) => (
-            quoted::<DB>("", table.keys.get(key).into_iter().flatten()),
+            quoted::<DB>(
+                "",
+                table.keys.get(key).into_iter().flat_map(|key| &key.columns),
+            ),
             1,
         ),
     };
     let width = columns.len();
-    let mut condition = match columns.as_slice() {
+    let condition = match columns.as_slice() {
         // PostgreSQL plans a query with such a list again for each load, which takes long with children.
         [id] if table.children.is_empty() => {
             format!("{id} IN ({})", placeholders(0, rows).join(", "))
         }
         _ if rows == 1 => pairs(&columns, &placeholders(0, width), " AND "),
         _ => {
-            let values = (0..rows).map(|row| placeholders(row * width, width).join(", "));
+            let list = DB::row_list(&Vec::from_iter(
+                (0..rows).map(|row| placeholders(row * width, width)),
+            ));
             // SQLite uses the index only with the `SELECT`.
-            format!(
-                "({}) IN (SELECT * FROM (VALUES ({})) AS v)",
-                columns.join(", "),
-                values.collect::<Vec<_>>().join("), ("),
-            )
+            format!("({}) IN (SELECT * FROM {list})", columns.join(", "))
         }
     };
-    if let Some(archive) = &table.archive {
-        let _ = write!(condition, " AND {} IS NULL", DB::quote_name(archive));
-    }
-    format!("FROM {} WHERE {condition}", table.root.quoted::<DB>())
+    let live = is_live::<DB>("", table.archive.as_deref());
+    format!("FROM {} WHERE {condition}{live}", table.root.quoted::<DB>())
 }

@@ -1,4 +1,25 @@
--- $1 table. Returns whether it is not a view or a foreign table, and whether this role can lock its rows.
-SELECT relkind IN ('r', 'p'), relkind IN ('r', 'p') AND has_any_column_privilege(oid, 'UPDATE')
-FROM pg_class
-WHERE oid = to_regclass($1)
+-- $1 table. Returns the fields of `StoredTable`. A trigger has the text of its function, and of the functions that this
+-- one names.
+SELECT relkind IN ('r', 'p') AS has_indexes,
+    relkind IN ('r', 'p') AND has_any_column_privilege(c.oid, 'UPDATE') AS is_lockable,
+    relkind IN ('r', 'p') AND has_table_privilege(c.oid, 'SELECT') AS has_row_id,
+    relkind = 'p' AS is_partitioned,
+    relrowsecurity AS has_row_security,
+    (
+        SELECT json_agg(dependant.relname)::text
+        FROM pg_constraint
+        JOIN pg_class AS dependant ON dependant.oid = conrelid
+        WHERE confrelid = c.oid AND conparentid = 0 AND confdeltype IN ('c', 'n', 'd')
+    ) AS dependants,
+    (
+        SELECT json_agg(concat_ws(' ', pg_get_triggerdef(t.oid), own.prosrc, (
+            SELECT string_agg(called.prosrc, ' ')
+            FROM regexp_matches(own.prosrc, '(\w+)"?\s*\(', 'g') AS word
+            JOIN pg_proc AS called ON called.proname IN (word[1]::name, lower(word[1])::name)
+        )))::text
+        FROM pg_trigger AS t
+        JOIN pg_proc AS own ON own.oid = tgfoid
+        WHERE tgrelid = c.oid AND NOT tgisinternal AND tgenabled <> 'D'
+    ) AS triggers
+FROM pg_class AS c
+WHERE c.oid = to_regclass($1)

@@ -1,5 +1,4 @@
--- $1 table, $2 schema. Without a schema (NULL), all attached databases are searched, like SQLite does for a statement.
--- Returns the fields of `StoredColumn`. An INTEGER PRIMARY KEY gets the row id.
+-- $1 table, $2 schema. Returns the fields of `StoredColumn`. An INTEGER PRIMARY KEY gets the row id.
 SELECT name,
     type AS declared_type,
     NOT "notnull" AS is_nullable,
@@ -7,5 +6,7 @@ SELECT name,
     hidden IN (2, 3) AS is_computed,
     false AS is_identity,
     name IN (SELECT "from" FROM pragma_foreign_key_list($1, $2)) AS has_foreign_key,
-    NOT (type LIKE '%INT%' OR type LIKE '%BOOL%' OR type LIKE '%REAL%') AS takes_time
+    NOT (type LIKE '%INT%' OR type LIKE '%BOOL%' OR type LIKE '%REAL%') AS takes_time,
+    NULL AS scale,
+    NULL AS labels
 FROM pragma_table_xinfo($1, $2)

@@ -1,20 +1,17 @@
-//! A field with `children = "..."`: its arguments, and its code.
+//! The arguments of a field with `children = "..."`.
 
-use proc_macro2::TokenStream;
-use quote::{quote, quote_spanned};
-use syn::spanned::Spanned;
 use syn::{Ident, LitInt, LitStr, Type};
 
 use crate::attribute::Arguments;
 use crate::diagnostics::Diagnostics;
-use crate::item::{
-    AnnotatedField, Column, ColumnKind, alias, check_identifier, check_qualified, declare_checked,
-    error_span, reject_keys, unraw,
+
+use super::{
+    AnnotatedField, Column, ColumnKind, check_identifier, check_qualified, name_and_argument,
+    reject_keys, snake_case, unraw,
 };
-use crate::runtime_path::RuntimePath;
 
 /// The keys that need `children`.
-pub(super) const CHILD_KEYS: [&str; 5] = [
+pub(crate) const CHILD_KEYS: [&str; 5] = [
     "parent",
     "references",
     "position",
@@ -22,26 +19,37 @@ pub(super) const CHILD_KEYS: [&str; 5] = [
     "order_by",
 ];
 
-/// A `Vec` or an `Option` that is stored in its own table.
-pub(super) struct ChildField {
+/// A list, a set or an `Option` that is stored in its own table.
+pub(crate) struct ChildField {
     pub(super) field: Ident,
-    ty: Type,
-    table: String,
-    parent: Vec<LitStr>,
-    references: Vec<LitStr>,
+    pub(super) ty: Type,
+    pub(super) table: String,
+    /// The column of plain values.
+    pub(super) column: Option<LitStr>,
+    pub(super) parent: Vec<LitStr>,
+    pub(super) has_default_parent: bool,
+    pub(super) references: Vec<LitStr>,
     /// The column, and the first position.
-    position: Option<(LitStr, i64)>,
-    order_by: Option<LitStr>,
+    pub(super) position: Option<(LitStr, i64)>,
+    pub(super) order_by: Option<LitStr>,
+    pub(super) archive: Option<LitStr>,
 }
 
 impl ChildField {
-    /// `aggregate` is the name of the aggregate in snake case.
-    pub(super) fn read(
+    /// `owner` is the struct, and `id` its id.
+    pub(crate) fn read(
         field: &AnnotatedField<'_>,
-        aggregate: &str,
+        owner: &Ident,
         id: &Column,
+        is_entity: bool,
         diagnostics: &Diagnostics,
     ) -> Option<Self> {
+        if let Some((_, Some(Type::Path(element)))) = name_and_argument(&field.field.ty)
+            && is_entity
+            && (element.path.is_ident(owner) || element.path.is_ident("Self"))
+        {
+            diagnostics.error(element, "an entity can't contain itself; store the tree as one list, with a field for the id of each parent");
+        }
         let arguments = &field.arguments;
         let table = arguments.get("children")?.string(diagnostics)?;
         check_qualified(&table, "table", diagnostics);
@@ -54,16 +62,21 @@ impl ChildField {
         let (mut parent, references) = (columns("parent"), columns("references"));
         let is_composite = id.kind == ColumnKind::Embedded && references.is_empty();
         let wanted = references.len().max(1);
+        // The key of an entity can include its own `parent`.
+        let is_open = is_composite || is_entity && references.is_empty();
         if arguments.is_missing("parent") && (is_composite || wanted > 1) {
             diagnostics.error(
                 &table,
                 "missing `parent`; list the columns of the foreign key in the order of the id's fields, such as `parent = [\"tenant_id\", \"order_id\"]`",
             );
         } else if arguments.is_missing("parent") {
-            parent.push(LitStr::new(&format!("{aggregate}_id"), table.span()));
+            parent.push(LitStr::new(
+                &format!("{}_id", snake_case(&unraw(owner))),
+                table.span(),
+            ));
         } else if let Some(first) = parent
             .first()
-            .filter(|_| !is_composite && parent.len() != wanted)
+            .filter(|_| !is_open && parent.len() != wanted)
         {
             diagnostics.error(
                 first,
@@ -93,7 +106,10 @@ impl ChildField {
             field: field.ident.clone(),
             ty: field.field.ty.clone(),
             table: table.value(),
+            column: column("column"),
             parent,
+            has_default_parent: arguments.is_missing("parent"),
+            archive: column("archive"),
             references,
             position: position.map(|column| (column, first_position(arguments, diagnostics))),
             order_by: column("order_by"),
@@ -101,7 +117,7 @@ impl ChildField {
     }
 
     /// Reports fields that would load and delete each other's rows.
-    pub(super) fn check_distinct(fields: &[Self], diagnostics: &Diagnostics) {
+    pub(crate) fn check_distinct(fields: &[Self], diagnostics: &Diagnostics) {
         let rows = |field: &Self| {
             let parent: Vec<_> = field.parent.iter().map(LitStr::value).collect();
             format!("{} {parent:?}", field.table).to_ascii_lowercase()
@@ -118,69 +134,6 @@ impl ChildField {
                 );
             }
         }
-    }
-
-    /// The alias of its type, which [`declare_alias`](Self::declare_alias) declares.
-    pub(super) fn checked(&self) -> Ident {
-        alias(&self.field, &self.ty)
-    }
-
-    /// The alias that checks its type. `aggregate` is the struct.
-    pub(super) fn declare_alias(&self, aggregate: &Ident, runtime: &RuntimePath) -> TokenStream {
-        let ty = &self.ty;
-        let span = error_span(ty.span());
-        let runtime = &runtime.at(span);
-        let check = quote_spanned!(span=> #runtime::is_children::<#ty>());
-        declare_checked(aggregate, &self.field, ty, &check, runtime)
-    }
-
-    /// The call that adds its table to a `TableMapping`.
-    pub(super) fn mapping(&self, runtime: &RuntimePath) -> TokenStream {
-        let Self {
-            table,
-            parent,
-            references,
-            ..
-        } = self;
-        let field = unraw(&self.field);
-        let optional = |value: Option<TokenStream>| match value {
-            Some(value) => quote!(::core::option::Option::Some(#value)),
-            None => quote!(::core::option::Option::None),
-        };
-        let position = optional(
-            self.position
-                .as_ref()
-                .map(|(column, first)| quote!((#column, #first))),
-        );
-        let order_by = optional(self.order_by.as_ref().map(|column| quote!(#column)));
-        let ty = self.checked();
-        quote! {
-            .children(#runtime::ChildTable::new::<#ty>(#field, #table, &[#(#parent),*], &[#(#references),*], #position, #order_by))
-        }
-    }
-
-    /// The bound under which a database `__DB` can store the children.
-    pub(super) fn bound(&self, runtime: &RuntimePath) -> TokenStream {
-        let ty = self.checked();
-        let span = ty.span();
-        let runtime = &runtime.at(span);
-        quote_spanned!(span=> <#ty as #runtime::Children>::Child: #runtime::ChildRow<__DB>,)
-    }
-
-    /// A constant that fails to compile if `parent` does not match a composite id.
-    pub(super) fn check_parent(&self, id: &Column, runtime: &RuntimePath) -> Option<TokenStream> {
-        let first = self
-            .parent
-            .first()
-            .filter(|_| id.kind == ColumnKind::Embedded && self.references.is_empty())?;
-        let (ty, count) = (id.checked(), self.parent.len());
-        let parts = quote!(<#ty as #runtime::CompositeId>::PARTS);
-        Some(quote_spanned! {error_span(first.span())=>
-            const _: () = ::core::assert!(
-                #parts == #count,
-                "`parent` needs one column for each field of the composite id; list them in the order of the fields"
-            );
-        })
     }
 }
 

@@ -1,0 +1,87 @@
+//! Listings on enums, sets, nested children and queries.
+
+use std::collections::BTreeSet;
+
+use book_listings::postgres;
+use outbox_runtime::entity;
+use outbox_runtime::prelude::*;
+
+typed_id! { pub struct DriverId(i64); }
+
+// ANCHOR: enums
+#[value_object]
+pub struct Plate(String);
+
+#[value_object(rename_all = "snake_case")]
+pub enum Usage {
+    Parked { dock: i32 },
+    Reserved { dock: i32, driver: DriverId },
+    Retired,
+}
+// ANCHOR_END: enums
+
+// ANCHOR: children
+#[aggregate]
+pub struct Fleet {
+    id: i64,
+    #[aggregate(children = "fleet_driver", column = "driver_id")]
+    drivers: BTreeSet<DriverId>,
+    #[aggregate(children = "vehicle", archive = "deleted_at")]
+    vehicles: Vec<Vehicle>,
+    root: AggregateRoot,
+}
+
+#[entity]
+pub struct Vehicle {
+    #[entity(generated)]
+    id: i64,
+    plate: Plate,
+    #[entity(embed, prefix = "")]
+    usage: Usage,
+    #[entity(children = "inspection", position = "position")]
+    inspections: Vec<Inspection>,
+}
+
+#[value_object]
+pub struct Inspection {
+    done_on: time::Date,
+    passed: bool,
+}
+// ANCHOR_END: children
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_fleet_is_created_found_and_guarded_by_a_trigger()
+-> Result<(), Box<dyn std::error::Error>> {
+    let pool = postgres("fleet", "SELECT 1").await;
+    let outbox = Outbox::new("rental", pool.clone());
+    // ANCHOR: tables
+    let tables = sqlx::AssertSqlSafe(outbox.table_sql::<Fleet>());
+    sqlx::raw_sql(tables).execute(&pool).await?;
+    // ANCHOR_END: tables
+    sqlx::raw_sql(include_str!("../../sql/fleet_version.sql"))
+        .execute(&pool)
+        .await?;
+    let rows = "INSERT INTO fleet VALUES (1, 1); INSERT INTO fleet_driver VALUES (1, 7), (1, 8)";
+    sqlx::raw_sql(rows).execute(&pool).await?;
+    let driver = DriverId::from(7);
+
+    // ANCHOR: query
+    let sql = "SELECT id FROM fleet
+               WHERE id IN (SELECT fleet_id FROM fleet_driver WHERE driver_id = $1)
+               ORDER BY id LIMIT 50
+               FOR UPDATE SKIP LOCKED";
+    let mut uow = outbox.begin(MessageContext::new()).await?;
+    let mut fleets: Vec<Fleet> = uow.find_all(sqlx::query(sql).bind(&driver)).await?;
+    for fleet in &mut fleets {
+        fleet.drivers.remove(&driver);
+        uow.save(fleet).await?;
+    }
+    uow.commit().await?;
+    // ANCHOR_END: query
+
+    let stored = "SELECT version, driver_id FROM fleet, fleet_driver";
+    let stored: Vec<(i64, i64)> = sqlx::query_as(stored).fetch_all(&pool).await?;
+    assert_eq!((stored, fleets[0].root.version()), (vec![(5, 8)], 5));
+    Ok(())
+}

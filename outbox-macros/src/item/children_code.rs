@@ -1,0 +1,139 @@
+//! The code of the fields with `children`.
+
+use proc_macro2::TokenStream;
+use quote::{quote, quote_spanned};
+use syn::Ident;
+use syn::spanned::Spanned;
+
+use crate::runtime_path::RuntimePath;
+
+use super::{ChildField, Column, ColumnKind, alias, declare_checked, error_span, unraw};
+
+/// What the fields add to the implementation that stores their aggregate or entity on `__DB`.
+#[derive(Default)]
+pub(crate) struct ChildrenCode {
+    /// The aliases that check their types.
+    pub(crate) aliases: TokenStream,
+    pub(crate) bounds: TokenStream,
+    /// The fields in a struct literal, read from `rows`.
+    pub(crate) reads: TokenStream,
+    /// The statements that add to `types`.
+    pub(crate) types: TokenStream,
+    /// The function `__add_children`.
+    pub(crate) function: Option<TokenStream>,
+}
+
+impl ChildrenCode {
+    pub(crate) fn new(owner: &Ident, fields: &[ChildField], runtime: &RuntimePath) -> Self {
+        let (mut code, mut arms) = (Self::default(), TokenStream::new());
+        for (index, child) in fields.iter().enumerate() {
+            let (field, ty) = (&child.field, alias(&child.field, &child.ty));
+            let at_type = runtime.at(ty.span());
+            let (element, bound) = match child.column {
+                Some(_) => (
+                    quote!(#runtime::AsColumn),
+                    Ident::new("ColumnValue", ty.span()),
+                ),
+                None => (quote!(#runtime::AsRow), Ident::new("ChildRow", ty.span())),
+            };
+            code.aliases.extend(child.declare_alias(owner, runtime));
+            code.bounds.extend(quote_spanned!(ty.span()=> <#ty as #at_type::Children>::Child: #at_type::#bound<__DB>,));
+            code.reads
+                .extend(quote!(#field: rows.children::<#ty, #element>(#index)?,));
+            code.types
+                .extend(quote!(#runtime::ColumnTypes::children::<#ty, #element>(types);));
+            arms.extend(quote!(#index => #runtime::add_nodes::<__DB, #ty, #element>(&self.#field, __nodes),));
+        }
+        code.function = (!fields.is_empty()).then(|| quote! {
+            fn __add_children<'a>(&'a self, index: ::core::primitive::usize, __nodes: &mut #runtime::Nodes<'a, __DB>) {
+                match index {
+                    #arms
+                    _ => {}
+                }
+            }
+        });
+        code
+    }
+}
+
+impl ChildField {
+    fn declare_alias(&self, owner: &Ident, runtime: &RuntimePath) -> TokenStream {
+        let ty = &self.ty;
+        let span = error_span(ty.span());
+        let runtime = &runtime.at(span);
+        let check = match self.column {
+            None => quote_spanned!(span=> #runtime::has_child_rows::<#ty>()),
+            Some(_) => quote_spanned!(span=> #runtime::is_children::<#ty>()),
+        };
+        // The other checks use this alias, so they are silent if it has an error.
+        let list =
+            quote_spanned!(span=> type __List = <#ty as #runtime::Checked<{ #check }>>::Type;);
+        let is_plain = self.column.as_ref().map(|column| quote_spanned! {error_span(column.span())=>
+            #[allow(unused_imports)]
+            use #runtime::ProbeDefaults as _;
+            type __Element = #runtime::Probe<<__List as #runtime::Children>::Child>;
+            ::core::assert!(
+                __Element::ON_SQLITE | __Element::ON_POSTGRES,
+                "`column` needs values that fit in one column, such as ids or texts; remove it for entities and value objects with fields"
+            );
+        });
+        let has_order = self.position.as_ref().map(|(column, _)| quote_spanned! {error_span(column.span())=>
+            ::core::assert!(
+                !::core::matches!(<__List as #runtime::Children>::COLLECTION, #runtime::Collection::Set),
+                "a set has no order to store; remove `position`, or use a `Vec`"
+            );
+        });
+        let check = match (&is_plain, &has_order) {
+            (None, None) => check,
+            _ => quote!(#list #is_plain #has_order true),
+        };
+        declare_checked(owner, &self.field, ty, &check, runtime)
+    }
+
+    /// The expression for its `ChildTable`. `rule` is the `rename_all` of its owner.
+    pub(crate) fn mapping(&self, rule: &str, runtime: &RuntimePath) -> TokenStream {
+        let Self {
+            table, references, ..
+        } = self;
+        let (field, ty) = (unraw(&self.field), alias(&self.field, &self.ty));
+        let new = match &self.column {
+            Some(column) => quote!(of_column::<#ty>(#field, #table, #column)),
+            None => quote!(of_rows::<#ty>(#field, #table)),
+        };
+        let parent = self
+            .parent
+            .iter()
+            .map(|name| match self.has_default_parent {
+                true => quote!(&#runtime::renamed(#rule, #name)),
+                false => quote!(#name),
+            });
+        let position = self
+            .position
+            .iter()
+            .map(|(column, first)| quote!(#column, #first));
+        let (order_by, archive) = (self.order_by.iter(), self.archive.iter());
+        quote! {
+            #runtime::ChildTable::#new
+                .parent(&[#(#parent),*], &[#(#references),*])
+                #(.position(#position))*
+                #(.order_by(#order_by))*
+                #(.archive(#archive))*
+        }
+    }
+
+    /// A constant that fails to compile if `parent` does not match an aggregate's composite id.
+    pub(crate) fn check_parent(&self, id: &Column, runtime: &RuntimePath) -> Option<TokenStream> {
+        let first = self
+            .parent
+            .first()
+            .filter(|_| id.kind == ColumnKind::Embedded && self.references.is_empty())?;
+        let (ty, count) = (id.checked(), self.parent.len());
+        let parts = quote!(<#ty as #runtime::CompositeId>::PARTS);
+        Some(quote_spanned! {error_span(first.span())=>
+            const _: () = ::core::assert!(
+                #parts == #count,
+                "`parent` needs one column for each field of the composite id; list them in the order of the fields"
+            );
+        })
+    }
+}

@@ -1,0 +1,127 @@
+//! sqlx's traits for a value object that is one column: a newtype, or an enum without data.
+
+use proc_macro2::TokenStream;
+use quote::quote;
+use syn::{Ident, Type};
+
+use crate::item::unraw;
+use crate::output::register;
+use crate::runtime_path::RuntimePath;
+
+use super::variants::Variant;
+
+pub(super) fn newtype(ident: &Ident, inner: &Type, runtime: &RuntimePath) -> TokenStream {
+    let name = unraw(ident);
+    let encoded = quote!({
+        #runtime::check_column::<__DB>(&self.0, #name)?;
+        &self.0
+    });
+    let decoded = quote!(::core::result::Result::Ok(Self(__stored)));
+    implement(
+        ident,
+        &quote!(#inner),
+        &TokenStream::new(),
+        &encoded,
+        &decoded,
+        runtime,
+    )
+}
+
+/// `ident` is an enum with these variants and without data.
+pub(super) fn labels(ident: &Ident, variants: &[Variant], runtime: &RuntimePath) -> TokenStream {
+    let (names, labels): (Vec<_>, Vec<_>) = variants
+        .iter()
+        .map(|variant| (&variant.ident, &variant.label))
+        .unzip();
+    let encoded =
+        quote!(&#runtime::ToOwned::to_owned(match self { #(Self::#names { .. } => #labels,)* }));
+    let decoded = quote! {
+        // A `char(n)` column appends spaces.
+        match __stored.trim_end_matches(' ') {
+            #(__label if __label == #labels.trim_end_matches(' ') => ::core::result::Result::Ok(Self::#names {}),)*
+            _ => ::core::result::Result::Err(::core::convert::From::from("unknown label")),
+        }
+    };
+    let or_enum = quote!(|| <__DB as #runtime::Values>::is_enum(__ty));
+    let mut code = implement(
+        ident,
+        &quote!(#runtime::String),
+        &or_enum,
+        &encoded,
+        &decoded,
+        runtime,
+    );
+    let registration = quote!(#runtime::EnumLabels { rust_type: ::core::any::type_name::<#ident>, labels: &[#(#labels),*] });
+    code.extend(register(runtime, registration));
+    code
+}
+
+/// Implementations for a value object with an error, so that the fields of its type have none.
+pub(super) fn stubs(ident: &Ident, runtime: &RuntimePath) -> TokenStream {
+    let (stored, decoded) = (
+        quote!(::core::primitive::i64),
+        quote!(::core::unreachable!()),
+    );
+    implement(
+        ident,
+        &stored,
+        &TokenStream::new(),
+        &quote!(&0),
+        &decoded,
+        runtime,
+    )
+}
+
+/// `encoded` is a reference to the `stored` type, and `decoded` converts `__stored`.
+fn implement(
+    ident: &Ident,
+    stored: &TokenStream,
+    or_compatible: &TokenStream,
+    encoded: &TokenStream,
+    decoded: &TokenStream,
+    runtime: &RuntimePath,
+) -> TokenStream {
+    let (sqlx, database) = (
+        quote!(#runtime::sqlx),
+        quote!(<__DB as #runtime::sqlx::Database>),
+    );
+    quote! {
+        #[automatically_derived]
+        impl<__DB: #runtime::Values> #sqlx::Type<__DB> for #ident
+        where
+            #stored: #sqlx::Type<__DB>,
+        {
+            fn type_info() -> #database::TypeInfo {
+                <#stored as #sqlx::Type<__DB>>::type_info()
+            }
+
+            fn compatible(__ty: &#database::TypeInfo) -> ::core::primitive::bool {
+                <#stored as #sqlx::Type<__DB>>::compatible(__ty) #or_compatible
+            }
+        }
+
+        #[automatically_derived]
+        impl<'q, __DB: #runtime::Values> #sqlx::Encode<'q, __DB> for #ident
+        where
+            #stored: #sqlx::Encode<'q, __DB>,
+        {
+            fn encode_by_ref(
+                &self,
+                __buffer: &mut #database::ArgumentBuffer,
+            ) -> ::core::result::Result<#sqlx::encode::IsNull, #runtime::BoxDynError> {
+                <#stored as #sqlx::Encode<'q, __DB>>::encode_by_ref(#encoded, __buffer)
+            }
+        }
+
+        #[automatically_derived]
+        impl<'r, __DB: #runtime::Values> #sqlx::Decode<'r, __DB> for #ident
+        where
+            #stored: #sqlx::Decode<'r, __DB>,
+        {
+            fn decode(__value: #database::ValueRef<'r>) -> ::core::result::Result<Self, #runtime::BoxDynError> {
+                let __stored = <#stored as #sqlx::Decode<'r, __DB>>::decode(__value)?;
+                #decoded
+            }
+        }
+    }
+}

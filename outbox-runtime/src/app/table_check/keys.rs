@@ -1,0 +1,184 @@
+//! Checks the indexes and the foreign keys.
+
+use super::{Check, list};
+use crate::store::{
+    AggregateRegistration, Backend, ChildTable, Facts, StoredIndex, StoredTable, TableFacts,
+};
+
+impl<DB: Backend> Check<'_, DB> {
+    pub(super) fn check_keys(&mut self, stored: &StoredTable, indexes: &[StoredIndex]) {
+        let (mapping, subject) = (self.mapping, self.subject(&self.mapping.root));
+        let ids = &mapping.root.columns.ids;
+        if !stored.keys().any(|index| index.makes_unique::<DB>(ids)) {
+            let message = format!("{subject} has no unique index on {} alone", list(ids));
+            match ids.len() {
+                // The unique indexes of a partitioned table must contain its partition key.
+                _ if stored.is_partitioned && mapping.root.id_source.is_some() => {}
+                _ if stored.is_partitioned => self.warn(format!(
+                    "{message}, so two concurrent calls of `add` can store one id twice; use generated or random ids"
+                )),
+                1 => self.warn(format!(
+                    "{message}, so an id can match several rows, and `add` fails; add a primary key or a unique index, or \
+                     map a composite key with `#[aggregate(id, embed)]`"
+                )),
+                _ => self.refuse(format!("{message}; add a primary key or a unique index")),
+            }
+        }
+        for child in mapping
+            .children
+            .iter()
+            .filter(|child| child.owner == 0 && child.references != *ids)
+        {
+            let columns = &child.references;
+            if !stored.keys().any(|index| index.makes_unique::<DB>(columns)) {
+                self.refuse(format!(
+                    "{subject} has no unique index on {}, so two aggregates can share the children in `{}`; add one",
+                    list(columns),
+                    child.table,
+                ));
+            }
+        }
+        let expressions = Vec::from_iter(
+            indexes
+                .iter()
+                .filter(|index| index.is_unique && index.has_expression()),
+        );
+        for key in mapping.keys.iter().map(|key| &key.columns) {
+            let mut found = indexes
+                .iter()
+                .filter(|index| index.makes_unique::<DB>(key))
+                .peekable();
+            let columns = list(key);
+            if let Some(index) = expressions
+                .iter()
+                .find(|index| key.iter().all(|name| index.reads::<DB>(name)))
+            {
+                self.warn(format!(
+                    "in {subject}, the index `{}` compares an expression of {columns}, so `find_by` can miss a row that \
+                     makes `add` fail; normalize the values, or search with `find_all`",
+                    index.name,
+                ));
+            } else if found.peek().is_none() {
+                let message = format!(
+                    "{subject} has no unique index on {columns}, so two aggregates can get the same key; add one, or \
+                     list all columns of the index in `unique(..)`"
+                );
+                // An expression can make them unique in a way that is not recognized here.
+                if expressions.is_empty() {
+                    self.refuse(message)
+                } else {
+                    self.warn(message)
+                }
+            } else if let Some(archive) = &mapping.archive
+                && found.any(|index| !index.is_partial)
+            {
+                self.warn(format!(
+                    "in {subject}, an archived row keeps its values of {columns}, so `find_by` finds nothing and `add` \
+                     fails; add `WHERE {archive} IS NULL` to the unique index"
+                ));
+            }
+        }
+    }
+
+    pub(super) fn check_child(&mut self, child: &ChildTable, facts: &TableFacts) {
+        let (subject, stored) = (self.subject(&child.table), &facts.stored);
+        if facts.has_order_counter && !facts.is_ordered_by_inserts {
+            self.warn(format!(
+                "{subject} has data without a field, so its rows are not replaced, and `order_by` loads new values last; \
+                 write `position` to store the order of the list"
+            ));
+        }
+        let is_parent = |column: &String| {
+            child
+                .parent
+                .iter()
+                .any(|name| DB::is_same_column(name, column))
+        };
+        let is_usable = |index: &StoredIndex| index.columns.first().is_some_and(is_parent);
+        let key = [&child.parent[..], &child.table.columns.ids].concat();
+        let is_key = |index: &StoredIndex| index.makes_unique::<DB>(&key);
+        match &stored.indexes {
+            Some(indexes) if child.has_ids() && !indexes.iter().any(is_key) => self.warn(format!(
+                "{subject} has no unique index on {}, so a save fails if another program has stored a child twice; add \
+                 one",
+                list(&key)
+            )),
+            Some(indexes) if !indexes.iter().any(is_usable) => self.warn(format!(
+                "{subject} has no index on {}, so each load reads all its rows; add one",
+                list(&child.parent)
+            )),
+            _ => {}
+        }
+        let written = &self.mapping.table(child.owner).columns.written;
+        for (parent, referenced) in child.parent.iter().zip(&child.references) {
+            let is_written = written
+                .iter()
+                .any(|name| DB::is_same_column(name, referenced));
+            let column = stored.column::<DB>(parent);
+            if is_written && column.is_some_and(|column| !column.has_foreign_key) {
+                self.warn(format!(
+                    "{subject} has no foreign key on `{parent}`, so the aggregate loses its children if its field for \
+                     `{referenced}` changes; add one that cascades updates"
+                ));
+            }
+        }
+        if let Some(archive) = child.archive
+            && let Some(index) = stored.keys().find(|index| {
+                !is_key(index)
+                    && child
+                        .position_column()
+                        .is_some_and(|name| index.reads::<DB>(name))
+            })
+        {
+            self.refuse(format!(
+                "in {subject}, an archived row keeps its position; add `WHERE {archive} IS NULL` to the unique index `{}`",
+                index.name
+            ));
+        }
+        let position = child
+            .position_column()
+            .and_then(|name| stored.column::<DB>(name));
+        if let Some(column) = position.filter(|column| !is_number(&column.declared_type)) {
+            self.refuse(format!(
+                "{subject} can't store a position in `{}`, which has the type {}; use an integer column, or `order_by` to \
+                 only sort",
+                column.name, column.declared_type,
+            ));
+        }
+    }
+
+    /// Warns about children whose foreign key refers to two tables. That works only if their ids never overlap.
+    pub(super) fn check_shared_tables(&self, all: &[&AggregateRegistration], facts: &Facts) {
+        for (child, facts) in self.mapping.children.iter().zip(facts.parts.iter().skip(1)) {
+            let (table, owner) = (
+                child.table.to_string(),
+                self.mapping.table(child.owner).to_string(),
+            );
+            let other_owner = |aggregate: &&AggregateRegistration| {
+                let mapping = (aggregate.table)();
+                let same = mapping.children.iter().filter(|other| {
+                    other.parent == child.parent && other.table.to_string() == table
+                });
+                same.map(|other| mapping.table(other.owner).to_string())
+                    .find(|other| *other > owner)
+            };
+            if let Some(other) = all
+                .iter()
+                .find_map(other_owner)
+                .filter(|_| !facts.stored.columns.is_empty())
+            {
+                self.warn(format!(
+                    "in {}, {} refers to both `{owner}` and `{other}`, so rows with equal ids load and delete each other's \
+                     children; give each its own column, table or view",
+                    self.subject(&child.table),
+                    list(&child.parent),
+                ));
+            }
+        }
+    }
+}
+
+fn is_number(declared_type: &str) -> bool {
+    let lower = declared_type.to_ascii_lowercase();
+    lower.is_empty() || ["int", "numeric"].iter().any(|word| lower.contains(word))
+}

@@ -1,0 +1,306 @@
+//! What a save needs to know about the tables of an aggregate. It comes from the catalog, and is cached.
+
+use std::collections::HashMap;
+use std::ptr;
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::{Arc, Mutex};
+use std::time::{Duration, Instant};
+
+use super::child::Collection;
+use super::output::split_columns;
+use super::problem::MappingProblem;
+use super::{Origin, TableMapping};
+use crate::lock::lock;
+use crate::store::admin::has_word;
+use crate::store::{Backend, SqlResult, StoredIndex, StoredTable};
+
+/// After this time, the catalog is read again, because a migration may have changed it.
+const MAX_AGE: Duration = Duration::from_secs(300);
+
+#[derive(Debug)]
+pub(crate) struct Facts {
+    pub(crate) mapping: &'static TableMapping,
+    pub(crate) parts: Vec<TableFacts>,
+    /// Unique in the process.
+    #[cfg_attr(
+        not(feature = "postgres"),
+        allow(dead_code, reason = "the key of cached SQL")
+    )]
+    pub(in crate::store) number: u64,
+    /// Why no aggregate can be saved.
+    pub(crate) problem: Option<MappingProblem>,
+    /// The columns on which an insert can ignore a conflict. `None` if it must look for the id instead.
+    pub(super) id_key: Option<Vec<String>>,
+    read_at: Instant,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct TableFacts {
+    pub(crate) stored: StoredTable,
+    /// `Some` if an entity's id is unique beyond its owner: within these columns of the aggregate's id, such as a tenant.
+    pub(super) id_scope: Option<Vec<usize>>,
+    /// Names something that a row would lose by a delete and an insert.
+    pub(super) unmapped_data: Option<String>,
+    /// Whether an update can move a row to another entity of its aggregate.
+    pub(super) can_change_owner: bool,
+    pub(super) has_unique_positions: bool,
+    /// Whether `order_by` names a counter, and the rows have nothing else to lose.
+    pub(crate) is_ordered_by_inserts: bool,
+    /// Whether `order_by` names a counter that no field has.
+    pub(crate) has_order_counter: bool,
+    /// The columns whose values an archived row keeps taken, so that an insert must restore it.
+    pub(super) restore_key: Option<Vec<String>>,
+    /// Whether a trigger may change the aggregate's version when this table is written.
+    pub(super) changes_version: bool,
+    /// The written columns that round: the index, the decimal places, and whether that was reported.
+    decimals: Vec<(usize, i64, AtomicBool)>,
+}
+
+impl TableFacts {
+    pub(super) fn has_triggers(&self) -> bool {
+        !self.stored.triggers.is_empty()
+    }
+}
+
+impl Facts {
+    fn new<DB: Backend>(mapping: &'static TableMapping, tables: Vec<StoredTable>) -> Self {
+        static NEXT: AtomicU64 = AtomicU64::new(0);
+        let part = |stored| TableFacts {
+            stored,
+            ..TableFacts::default()
+        };
+        let mut facts = Self {
+            mapping,
+            id_key: id_key::<DB>(&mapping.root.columns.ids, &tables[0]),
+            parts: tables.into_iter().map(part).collect(),
+            number: NEXT.fetch_add(1, Ordering::Relaxed),
+            problem: mapping.problem.clone(),
+            read_at: Instant::now(),
+        };
+        for (table, facts) in mapping.tables().zip(&mut facts.parts) {
+            for (index, name) in table.columns.written.iter().enumerate() {
+                let scale = facts
+                    .stored
+                    .column::<DB>(name)
+                    .and_then(|column| column.scale);
+                facts
+                    .decimals
+                    .extend(scale.map(|scale| (index, scale, AtomicBool::new(false))));
+            }
+        }
+        facts.find_version_triggers();
+        for part in (1..facts.parts.len()).rev() {
+            facts.find_keys::<DB>(part);
+            facts.find_unmapped_data::<DB>(part);
+        }
+        facts
+    }
+
+    fn find_version_triggers(&mut self) {
+        let (version, root) = (&self.mapping.version, &self.mapping.root.name);
+        let has_version = |trigger: &String| has_word(trigger, version);
+        let has_own = self.parts[0].stored.triggers.iter().any(has_version);
+        // A save changes the version, so a trigger with this condition does not run.
+        let conditions = ["new.{}=old.{}", "old.{}=new.{}"]
+            .map(|test| test.replace("{}", &version.to_lowercase()));
+        let is_for_others = |trigger: &String| {
+            let text = trigger
+                .to_lowercase()
+                .replace(|c: char| c.is_whitespace() || "()\"".contains(c), "");
+            let is_condition = |test| {
+                ["begin", "execute"]
+                    .iter()
+                    .any(|end| text.contains(&format!("when{test}{end}")))
+            };
+            conditions.iter().any(is_condition)
+        };
+        for (part, facts) in self.parts.iter_mut().enumerate() {
+            facts.changes_version = facts.stored.triggers.iter().any(|trigger| match part {
+                0 => has_version(trigger) && !is_for_others(trigger),
+                _ => has_version(trigger) || has_own && has_word(trigger, root),
+            });
+        }
+    }
+
+    fn find_keys<DB: Backend>(&mut self, part: usize) {
+        let (mapping, child) = (self.mapping, self.mapping.child(part));
+        let (owner, columns) = (&self.parts[child.owner].stored, &child.table.columns);
+        let is_unique = |index: &StoredIndex| index.makes_unique::<DB>(&child.references);
+        if child.owner > 0 && owner.indexes.is_some() && !owner.keys().any(is_unique) {
+            self.problem.get_or_insert(MappingProblem::UnknownParent {
+                table: child.table.to_string(),
+            });
+        }
+        let facts = &mut self.parts[part];
+        let own = if child.has_ids() {
+            &columns.ids
+        } else {
+            &columns.written
+        };
+        let key = [&child.parent[..], own].concat();
+        let indexes = facts
+            .stored
+            .keys()
+            .filter(|index| index.makes_unique::<DB>(&key));
+        let index = indexes.min_by_key(|index| index.columns.len());
+        let in_index = |name: &&String| index.is_some_and(|index| index.reads::<DB>(name));
+        if child.archive.is_some() && index.is_some() {
+            facts.restore_key = Some(
+                child
+                    .parent
+                    .iter()
+                    .chain(own.iter().filter(in_index))
+                    .cloned()
+                    .collect(),
+            );
+        }
+        let scope = Vec::from_iter(child.parent.iter().filter(in_index));
+        let in_root = |name: &&String| match mapping.origin(part, name) {
+            Origin::Id(0, column) => Some(column),
+            _ => None,
+        };
+        if child.table.id_source.is_some() {
+            facts.id_scope = Some(Vec::new());
+        } else if child.has_ids() && index.is_some() && scope.len() < child.parent.len() {
+            facts.id_scope = scope.iter().map(in_root).collect();
+        }
+        // The foreign keys below a row must stay valid.
+        let is_independent = |below| {
+            let mut origins = mapping
+                .child(below)
+                .parent
+                .iter()
+                .map(|name| mapping.origin(below, name));
+            origins.all(|origin| matches!(origin, Origin::Id(of, _) if of == 0 || of == part))
+        };
+        facts.can_change_owner = child.owner > 0
+            && facts.id_scope.is_some()
+            && mapping.fields_of(part).all(is_independent);
+        let has_position = |index: &StoredIndex| {
+            index.is_unique
+                && child
+                    .position_column()
+                    .is_some_and(|name| index.reads::<DB>(name))
+        };
+        facts.has_unique_positions = facts
+            .stored
+            .indexes
+            .as_ref()
+            .is_none_or(|all| all.iter().any(has_position));
+    }
+
+    /// The parts below it must be done.
+    fn find_unmapped_data<DB: Backend>(&mut self, part: usize) {
+        let (mapping, child) = (self.mapping, self.mapping.child(part));
+        let below = mapping
+            .fields_of(part)
+            .find_map(|below| self.parts[below].unmapped_data.clone());
+        let facts = &mut self.parts[part];
+        let is_written = |name| child.inserted().any(|own| DB::is_same_column(own, name));
+        let columns = facts.stored.columns.iter();
+        let columns = Vec::from_iter(
+            columns.filter(|column| !column.is_computed && !is_written(&column.name)),
+        );
+        let is_mapped = |name| {
+            mapping
+                .fields_of(part)
+                .any(|below| DB::is_same_column(&mapping.table(below).name, name))
+        };
+        let dependant = facts.stored.dependants.iter().find(|name| !is_mapped(name));
+        let order = child
+            .order_by
+            .filter(|name| !is_written(name))
+            .and_then(|name| facts.stored.column::<DB>(name));
+        facts.has_order_counter = !child.has_ids()
+            && child.collection == Collection::List
+            && order.is_some_and(|column| {
+                column.has_default && column.declared_type.to_lowercase().contains("int")
+            });
+        facts.is_ordered_by_inserts =
+            facts.has_order_counter && columns.len() == 1 && dependant.is_none();
+        let column = columns
+            .first()
+            .map(|column| format!("the column `{}` of `{}`", column.name, child.table));
+        facts.unmapped_data = dependant
+            .map(|name| format!("its rows in `{name}`"))
+            .or(column)
+            .or(below);
+    }
+
+    /// Whether the insert of a child reads a new row of this part, which it can't see in the same statement.
+    pub(super) fn is_read_by_children(&self, part: usize) -> bool {
+        let mapping = self.mapping;
+        mapping.below(part).any(|below| {
+            let is_read = |name: &String| matches!(mapping.origin(below, name), Origin::Column(of, _) if of == part);
+            self.parts[below].stored.has_row_security || mapping.child(below).parent.iter().any(is_read)
+        })
+    }
+
+    /// Warns if a column rounds one of the encoded `fields`.
+    pub(super) fn report_rounding<DB: Backend>(&self, part: usize, fields: Option<&[u8]>) {
+        let (table, decimals) = (self.mapping.table(part), &self.parts[part].decimals);
+        let values = fields
+            .filter(|_| !decimals.is_empty())
+            .map(split_columns)
+            .unwrap_or_default();
+        for (index, scale, is_reported) in decimals {
+            let places = values
+                .get(*index)
+                .and_then(|value| DB::decimal_places(value));
+            if places > Some(*scale) && !is_reported.swap(true, Ordering::Relaxed) {
+                tracing::warn!(
+                    "the column `{}` of the table `{table}` rounds a value to {scale} decimal places, so the row and its \
+                     events can have different numbers; round the value before you assign it",
+                    table.columns.written[*index],
+                );
+            }
+        }
+    }
+}
+
+fn id_key<DB: Backend>(ids: &[String], table: &StoredTable) -> Option<Vec<String>> {
+    let keys = table
+        .keys()
+        .filter(|index| index.makes_unique::<DB>(ids) && !index.is_deferrable);
+    match keys.max_by_key(|index| index.columns.len()) {
+        Some(index) => Some(index.columns.clone()),
+        None if table.is_partitioned || table.keys().any(|index| index.makes_unique::<DB>(ids)) => {
+            None
+        }
+        // The table behind a view can have the index. Otherwise, the insert fails instead of storing an id twice.
+        None => Some(ids.to_vec()),
+    }
+}
+
+/// The facts of each aggregate, by the address of its mapping.
+#[derive(Debug, Default)]
+pub(crate) struct KnownFacts(Mutex<HashMap<usize, Arc<Facts>>>);
+
+impl KnownFacts {
+    pub(crate) fn get(&self, mapping: &TableMapping) -> Option<Arc<Facts>> {
+        let facts = lock(&self.0).get(&ptr::from_ref(mapping).addr()).cloned();
+        facts.filter(|facts| facts.read_at.elapsed() < MAX_AGE)
+    }
+
+    pub(crate) async fn read<DB: Backend>(
+        &self,
+        connection: &mut DB::Connection,
+        mapping: &'static TableMapping,
+    ) -> SqlResult<Arc<Facts>> {
+        let mut tables = Vec::new();
+        for part in 0..=mapping.children.len() {
+            tables.push(DB::describe_table(connection, mapping.table(part)).await?);
+        }
+        let exist = tables.iter().all(|table| !table.columns.is_empty());
+        let facts = Arc::new(Facts::new::<DB>(mapping, tables));
+        if exist && facts.problem.is_none() {
+            lock(&self.0).insert(ptr::from_ref(mapping).addr(), Arc::clone(&facts));
+        }
+        Ok(facts)
+    }
+
+    /// Makes the next saves read the catalog again.
+    pub(in crate::store) fn forget(&self) {
+        lock(&self.0).clear();
+    }
+}

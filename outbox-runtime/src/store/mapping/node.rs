@@ -1,0 +1,129 @@
+//! An aggregate and its children without their types, so that the code that saves them is compiled once.
+
+use std::any::Any;
+
+use sqlx::error::BoxDynError;
+
+use super::child::{Child, ChildRow, Children};
+use super::load::AggregateRows;
+use super::output::Output;
+use crate::store::{Backend, ColumnTypes, Persist, Values};
+
+/// A value that has a row: an aggregate or a child.
+pub trait Node<'a, DB: Values> {
+    /// Adds the columns of its id.
+    fn write_id(&self, _output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
+        Ok(())
+    }
+
+    /// Adds the other written columns.
+    fn write_fields(&self, output: &mut Output<'_, DB>) -> Result<(), BoxDynError>;
+
+    /// Appends a copy of a child's id, with which its row can be deleted later.
+    fn keep_id(&self, _ids: &mut Option<Box<dyn Ids<DB>>>) {}
+
+    /// Adds the children in the field with this index.
+    fn add_children(&self, _field: usize, _nodes: &mut Nodes<'a, DB>) {}
+}
+
+/// The values for the rows of one table.
+pub type Nodes<'a, DB> = Vec<Box<dyn Node<'a, DB> + 'a>>;
+
+/// The ids of the children in one table.
+pub trait Ids<DB: Values>: Any + Send + Sync {
+    /// Adds the columns of one id.
+    fn write(&self, index: usize, output: &mut Output<'_, DB>) -> Result<(), BoxDynError>;
+}
+
+/// A way to store a `T` in a table of children.
+pub trait Element<DB: Values, T> {
+    /// Reads it.
+    fn read(rows: &AggregateRows<'_, DB>) -> Result<T, sqlx::Error>;
+
+    /// Hides its type.
+    fn node(value: &T) -> impl Node<'_, DB>;
+
+    /// Adds the types of its columns.
+    fn add_types(types: &mut ColumnTypes<DB>);
+}
+
+/// Adds the children in a field.
+pub fn add_nodes<'a, DB: Values, L: Children, E: Element<DB, L::Child> + 'static>(
+    list: &'a L,
+    nodes: &mut Nodes<'a, DB>,
+) {
+    nodes.extend(list.each_child().map(|child| Box::new(E::node(child)) as _));
+}
+
+/// Stores an entity or a value object.
+pub struct AsRow;
+
+impl<DB: Values, C: ChildRow<DB>> Element<DB, C> for AsRow {
+    fn read(rows: &AggregateRows<'_, DB>) -> Result<C, sqlx::Error> {
+        C::read_child(rows)
+    }
+
+    fn node(value: &C) -> impl Node<'_, DB> {
+        ChildNode(value)
+    }
+
+    fn add_types(types: &mut ColumnTypes<DB>) {
+        C::child_types(types);
+    }
+}
+
+struct ChildNode<'a, C>(&'a C);
+
+impl<'a, DB: Values, C: ChildRow<DB>> Node<'a, DB> for ChildNode<'a, C> {
+    fn write_id(&self, output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
+        C::write_id(C::child_id(self.0), output)
+    }
+
+    fn write_fields(&self, output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
+        self.0.write_fields(output)
+    }
+
+    fn keep_id(&self, ids: &mut Option<Box<dyn Ids<DB>>>) {
+        let ids: &mut dyn Any = &mut **ids.get_or_insert_with(|| Box::new(IdsOf::<C>(Vec::new())));
+        if let Some(IdsOf::<C>(ids)) = ids.downcast_mut() {
+            ids.push(C::child_id(self.0).clone());
+        }
+    }
+
+    fn add_children(&self, field: usize, nodes: &mut Nodes<'a, DB>) {
+        self.0.__add_children(field, nodes);
+    }
+}
+
+struct IdsOf<C: Child>(Vec<C::Id>);
+
+impl<DB: Values, C: ChildRow<DB>> Ids<DB> for IdsOf<C> {
+    fn write(&self, index: usize, output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
+        C::write_id(&self.0[index], output)
+    }
+}
+
+pub(in crate::store) struct RootNode<'a, A>(pub(in crate::store) &'a A);
+
+impl<'a, DB: Backend, A: Persist<DB>> Node<'a, DB> for RootNode<'a, A> {
+    fn write_id(&self, output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
+        match output {
+            Output::Arguments(arguments) => self.0.bind_id(arguments),
+            _ => A::write_id(self.0.id(), output),
+        }
+    }
+
+    fn write_fields(&self, output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
+        match output {
+            Output::Arguments(arguments) => self.0.bind_others(arguments),
+            _ => self.0.__write_fields(output),
+        }
+    }
+
+    fn add_children(&self, field: usize, nodes: &mut Nodes<'a, DB>) {
+        self.0.__add_children(field, nodes);
+    }
+}
+
+/// The result of `Persist::child_list`, whose signature is released.
+pub trait ChildList<DB> {}

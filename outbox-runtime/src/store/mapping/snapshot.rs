@@ -1,0 +1,184 @@
+//! The encoded rows of an aggregate at a load or a save. Its root keeps them until the next save.
+
+use std::ops::Range;
+
+use sqlx::error::BoxDynError;
+
+use super::TableMapping;
+use super::node::{Ids, Node, Nodes};
+use super::output::{Output, split_columns};
+use crate::domain::AggregateRoot;
+use crate::store::Values;
+
+/// The position of a child whose column is `NULL`.
+pub(super) const NO_POSITION: i64 = i64::MIN;
+
+/// The space that is reserved for the encoded columns of a row.
+const USUAL_BYTES: usize = 96;
+
+/// The rows of each part.
+pub(super) struct Snapshot<DB: Values> {
+    mapping: &'static TableMapping,
+    pub(super) parts: Vec<Rows<DB>>,
+}
+
+/// The rows of one table, sorted by their owners.
+pub(super) struct Rows<DB: Values> {
+    bytes: Vec<u8>,
+    pub(super) rows: Vec<Row>,
+    pub(super) ids: Option<Box<dyn Ids<DB>>>,
+}
+
+pub(super) struct Row {
+    /// The index of its owner's row.
+    pub(super) owner: usize,
+    /// 0 in a table without positions.
+    pub(super) position: i64,
+    /// `false` if the stored values of its fields are unknown, so that all count as changed.
+    pub(super) is_known: bool,
+    /// Where its id begins, where its other columns begin, and where they end.
+    offsets: [usize; 3],
+    /// Empty until a load has read it.
+    fingerprint: Range<usize>,
+}
+
+impl<DB: Values> Snapshot<DB> {
+    pub(super) fn empty(mapping: &'static TableMapping) -> Self {
+        let rows = |_| Rows {
+            bytes: Vec::new(),
+            rows: Vec::new(),
+            ids: None,
+        };
+        Self {
+            mapping,
+            parts: mapping.tables().map(rows).collect(),
+        }
+    }
+
+    /// The snapshot in a root. A program can move a root to an aggregate of another type, which then has none.
+    pub(super) fn of<'r>(root: &'r AggregateRoot, mapping: &TableMapping) -> Option<&'r Self> {
+        let snapshot: &Self = root.snapshot()?.downcast_ref()?;
+        std::ptr::eq(snapshot.mapping, mapping).then_some(snapshot)
+    }
+
+    /// Encodes an aggregate. Also returns the value of each row.
+    pub(super) fn take<'a>(
+        mapping: &'static TableMapping,
+        root: Box<dyn Node<'a, DB> + 'a>,
+    ) -> Result<(Self, Vec<Nodes<'a, DB>>), BoxDynError> {
+        let mut snapshot = Self::empty(mapping);
+        // After an error, all its columns are bound, which reports it.
+        let _ = snapshot.parts[0].push(&*root, 0, 0);
+        let mut all = vec![vec![root]];
+        for (part, child) in mapping.child_parts() {
+            let field = mapping
+                .fields_of(child.owner)
+                .take_while(|other| *other < part)
+                .count();
+            let (mut nodes, rows) = (Nodes::new(), &mut snapshot.parts[part]);
+            for (index, owner) in all[child.owner].iter().enumerate() {
+                let before = nodes.len();
+                owner.add_children(field, &mut nodes);
+                rows.reserve(nodes.len() - before);
+                for node in &nodes[before..] {
+                    rows.push(&**node, index, 0)?;
+                }
+            }
+            all.push(nodes);
+        }
+        Ok((snapshot, all))
+    }
+
+    /// Adds the ids of a row and of the entities above it, from the top.
+    pub(super) fn write_path(
+        &self,
+        part: usize,
+        index: usize,
+        output: &mut Output<'_, DB>,
+    ) -> Result<(), BoxDynError> {
+        if part == 0 {
+            return Ok(());
+        }
+        let rows = &self.parts[part];
+        self.write_path(
+            self.mapping.child(part).owner,
+            rows.rows[index].owner,
+            output,
+        )?;
+        rows.ids
+            .as_ref()
+            .map_or(Ok(()), |ids| ids.write(index, output))
+    }
+}
+
+impl<DB: Values> Rows<DB> {
+    pub(super) fn reserve(&mut self, rows: usize) {
+        self.rows.reserve(rows);
+        self.bytes.reserve(rows * USUAL_BYTES);
+    }
+
+    /// Adds a row, also after an error.
+    pub(super) fn push<'a>(
+        &mut self,
+        node: &(impl Node<'a, DB> + ?Sized),
+        owner: usize,
+        position: i64,
+    ) -> Result<(), BoxDynError> {
+        self.bytes.reserve(USUAL_BYTES);
+        let start = self.bytes.len();
+        let id = node.write_id(&mut Output::Bytes(&mut self.bytes));
+        let middle = self.bytes.len();
+        let fields = node.write_fields(&mut Output::Bytes(&mut self.bytes));
+        node.keep_id(&mut self.ids);
+        let offsets = [start, middle, self.bytes.len()];
+        self.rows.push(Row {
+            owner,
+            position,
+            is_known: fields.is_ok(),
+            offsets,
+            fingerprint: 0..0,
+        });
+        id.and(fields)
+    }
+
+    /// The indexes of an owner's children.
+    pub(super) fn of_owner(&self, owner: usize) -> Range<usize> {
+        let before = |owner| self.rows.partition_point(|row| row.owner < owner);
+        before(owner)..before(owner + 1)
+    }
+
+    pub(super) fn id(&self, index: usize) -> &[u8] {
+        let [start, middle, _] = self.rows[index].offsets;
+        &self.bytes[start..middle]
+    }
+
+    pub(super) fn fields(&self, index: usize) -> Option<&[u8]> {
+        let Row {
+            offsets: [_, middle, end],
+            is_known,
+            ..
+        } = self.rows[index];
+        is_known.then(|| &self.bytes[middle..end])
+    }
+
+    /// The stored values of a row without an id, as `Syntax::fingerprint` has computed them.
+    pub(super) fn fingerprint(&self, index: usize) -> Option<&[u8]> {
+        Some(&self.bytes[self.rows[index].fingerprint.clone()]).filter(|bytes| !bytes.is_empty())
+    }
+
+    pub(super) fn set_fingerprint(&mut self, index: usize, fingerprint: Option<&[u8]>) {
+        let start = self.bytes.len();
+        self.bytes
+            .extend_from_slice(fingerprint.unwrap_or_default());
+        self.rows[index].fingerprint = start..self.bytes.len();
+    }
+}
+
+/// For each of `count` columns, whether it differs between two results of [`Rows::fields`].
+pub(super) fn changed_columns(old: Option<&[u8]>, new: Option<&[u8]>, count: usize) -> Vec<bool> {
+    let Some((old, new)) = old.zip(new) else {
+        return vec![true; count];
+    };
+    let pairs = split_columns(old).into_iter().zip(split_columns(new));
+    pairs.map(|(old, new)| old != new).collect()
+}

@@ -1,0 +1,51 @@
+use crate::store::{Dialect, Table};
+
+/// The parts of the SQL for aggregates that depend on the database. The defaults suit PostgreSQL and SQLite.
+pub trait Syntax: Dialect {
+    /// The type of a 64-bit integer.
+    const BIGINT: &'static str;
+    /// The type of bytes.
+    const BYTES_TYPE: &'static str;
+    /// The type of a column for the current time.
+    const TIME_TYPE: &'static str;
+    /// The clause of a column whose values come from a sequence. Empty without sequences.
+    const IDENTITY: &'static str;
+    /// The columns that identify a row of `c` within one statement.
+    const ROW_ID: &'static str;
+    /// The word with which a common table expression is evaluated once.
+    const MATERIALIZED: &'static str = "MATERIALIZED";
+
+    /// An expression for bytes that are equal only if these columns have the same stored values. It must work for types
+    /// without equality, and not depend on the settings of the session.
+    fn fingerprint(columns: &[String]) -> String;
+
+    /// The name of a type in `CREATE TABLE`.
+    fn type_sql(ty: &Self::TypeInfo) -> String;
+
+    /// The part of `CREATE INDEX` before the columns. `name` is for a database that requires one.
+    fn index_on(table: &Table, name: &str) -> String;
+
+    /// The name of a table in a foreign key.
+    fn referenced(table: &Table) -> String;
+
+    /// The end of an insert that skips a row whose values of these columns exist.
+    fn ignore_conflict(columns: &str) -> String {
+        format!("ON CONFLICT ({columns}) DO NOTHING")
+    }
+
+    /// The table `v` with these rows, and the columns `column1`, `column2` and so on.
+    fn row_list(rows: &[Vec<String>]) -> String {
+        let rows = Vec::from_iter(rows.iter().map(|row| row.join(", ")));
+        format!("(VALUES ({})) AS v", rows.join("), ("))
+    }
+
+    /// An update of a table with the alias `c` that joins a [`row_list`](Self::row_list).
+    fn update_from(table: &str, sets: &str, list: &str, condition: &str) -> String {
+        format!("UPDATE {table} AS c SET {sets} FROM {list} WHERE {condition}")
+    }
+
+    /// A delete from a table with the alias `c`.
+    fn delete_from(table: &str, condition: &str) -> String {
+        format!("DELETE FROM {table} AS c WHERE {condition}")
+    }
+}

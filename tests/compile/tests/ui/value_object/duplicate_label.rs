@@ -1,0 +1,21 @@
+use outbox_runtime::prelude::*;
+
+#[value_object]
+pub enum Status {
+    Open,
+    #[value_object(rename = "Open")]
+    New,
+}
+
+#[aggregate]
+pub struct Order {
+    id: i64,
+    status: Status,
+    root: AggregateRoot,
+}
+
+pub async fn load(uow: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<Order> {
+    uow.get(&1).await
+}
+
+fn main() {}

@@ -1,0 +1,18 @@
+use outbox_runtime::prelude::*;
+
+#[value_object]
+pub struct Point(i32, i32);
+
+#[aggregate]
+pub struct Order {
+    id: i64,
+    #[aggregate(embed)]
+    point: Point,
+    root: AggregateRoot,
+}
+
+pub async fn load(uow: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<Order> {
+    uow.get(&1).await
+}
+
+fn main() {}

@@ -66,28 +66,17 @@ impl IntoResponse for Error {
     }
 }
 
-#[cfg(all(test, feature = "sqlite"))]
+#[cfg(test)]
 mod tests {
     use super::*;
 
     #[tokio::test]
     async fn a_response_has_the_status_and_no_value() {
-        let pool = sqlx::Pool::<sqlx::Sqlite>::connect("sqlite::memory:")
-            .await
-            .unwrap();
-        let twice =
-            "CREATE TABLE buyer (email UNIQUE); INSERT INTO buyer VALUES ('secret'), ('secret')";
-        let violation = sqlx::raw_sql(twice).execute(&pool).await.unwrap_err();
         let missing = Error::NotFound {
             aggregate_type: "Buyer",
             aggregate_id: "secret".to_owned(),
         };
         for (error, status, text) in [
-            (
-                Error::database(Error::writing_key("Buyer", "email").leak())(violation),
-                409,
-                "`email` is already taken",
-            ),
             (missing, 404, "not found"),
             (Error::ReadOnly, 503, "try again later"),
             (

@@ -3,6 +3,8 @@ use std::future::Future;
 use futures_util::future::BoxFuture;
 use sqlx::{Database, Pool};
 
+use super::Names;
+
 /// The server of a connection.
 #[derive(Debug, Default)]
 pub struct ServerState {
@@ -24,6 +26,14 @@ pub trait TransactionStore: Database {
     fn server_state(
         connection: &mut Self::Connection,
     ) -> impl Future<Output = Result<ServerState, sqlx::Error>> + Send;
+
+    /// Takes the lock of a database with a single writer. A deferred transaction can wait for it only before it reads.
+    fn take_write_lock(
+        _connection: &mut Self::Connection,
+        _names: &Names,
+    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send {
+        async { Ok(()) }
+    }
 
     /// Fails if the transaction has ended, or if an earlier statement aborted it. Later writes would not be part of it,
     /// and a COMMIT would silently roll back.

@@ -49,10 +49,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         };
         let connection = session.reader(outbox).await?;
         let read = async {
-            if DB::SINGLE_WRITER && is_joined {
-                // A deferred transaction that has read can't wait for the write lock, so it takes that first.
-                let table = outbox.names().qualified("outbox_message");
-                DB::run(connection, format!("DELETE FROM {table} WHERE false")).await?;
+            if is_joined {
+                DB::take_write_lock(connection, outbox.names()).await?;
             }
             outbox.inner.store.facts.read::<DB>(connection, table).await
         };

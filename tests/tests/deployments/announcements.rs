@@ -5,16 +5,16 @@ use std::time::Duration;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use outbox_tests::bank::Account;
-use outbox_tests::{Fixture, Log, TestDatabase, consumer_options, on_both_databases};
+use outbox_tests::{Fixture, Log, consumer_options, on_both_databases};
 
 use crate::program::{BILLING, SHOP, selection};
-use crate::site::{Site, note, start, stop};
+use crate::site::{Site, SiteDb, note, start, stop};
 
 on_both_databases!(an_old_worker_keeps_the_events_of_a_new_release);
 
 const HANDLERS: &str = "SELECT count(*) FROM inbox_consumer WHERE ended_at IS NULL";
 
-async fn an_old_worker_keeps_the_events_of_a_new_release<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn an_old_worker_keeps_the_events_of_a_new_release<DB: SiteDb>(fixture: Fixture<DB>) {
     let mut site = Site::new(fixture).await;
     let old = site.process(0).workers().await;
     let process = site.process(2);

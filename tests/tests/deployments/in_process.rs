@@ -9,10 +9,10 @@ use outbox_runtime::inspect::HandlerState;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::RetryPolicy;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, Log, TestDatabase, on_both_databases, quick};
+use outbox_tests::{Fixture, Log, on_both_databases, quick};
 
 use crate::program::{BILLING, SHOP};
-use crate::site::{Site, note, start, stop};
+use crate::site::{Site, SiteDb, note, start, stop};
 
 on_both_databases!(
     a_web_process_leaves_all_events_to_the_worker,
@@ -22,7 +22,7 @@ on_both_databases!(
     a_wrapper_and_a_module_that_never_started_are_reported,
 );
 
-async fn a_web_process_leaves_all_events_to_the_worker<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn a_web_process_leaves_all_events_to_the_worker<DB: SiteDb>(fixture: Fixture<DB>) {
     let mut site = Site::new(fixture).await;
     let process = site.process(0);
     let web = start(process.web(SHOP)).await;
@@ -40,7 +40,7 @@ async fn a_web_process_leaves_all_events_to_the_worker<DB: TestDatabase>(fixture
     assert_eq!((counts.published, counts.parked), (0, 0));
 }
 
-async fn only_the_events_of_an_absent_module_wait<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn only_the_events_of_an_absent_module_wait<DB: SiteDb>(fixture: Fixture<DB>) {
     let mut site = Site::new(fixture).await;
     let first = site.process(1).workers().await;
     eventually!(
@@ -76,7 +76,7 @@ async fn only_the_events_of_an_absent_module_wait<DB: TestDatabase>(fixture: Fix
     assert_eq!(shop.counts().relay.circuit_opened, 0);
 }
 
-async fn a_forgotten_module_holds_nothing_back<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn a_forgotten_module_holds_nothing_back<DB: SiteDb>(fixture: Fixture<DB>) {
     let mut site = Site::new(fixture).await;
     let broker = InProcessBroker::new();
     let without_inbox = Subscription::new("socket-4711", ["Rated"]);
@@ -107,9 +107,7 @@ async fn a_forgotten_module_holds_nothing_back<DB: TestDatabase>(fixture: Fixtur
     assert_eq!(states().await, []);
 }
 
-async fn an_instance_without_a_new_module_releases_its_shards<DB: TestDatabase>(
-    fixture: Fixture<DB>,
-) {
+async fn an_instance_without_a_new_module_releases_its_shards<DB: SiteDb>(fixture: Fixture<DB>) {
     let mut site = Site::new(fixture).await;
     let old = start(site.process(0).worker(SHOP)).await;
     let process = site.process(0);
@@ -130,9 +128,7 @@ impl Publisher for Wrapper {
     }
 }
 
-async fn a_wrapper_and_a_module_that_never_started_are_reported<DB: TestDatabase>(
-    fixture: Fixture<DB>,
-) {
+async fn a_wrapper_and_a_module_that_never_started_are_reported<DB: SiteDb>(fixture: Fixture<DB>) {
     let (log, _guard) = Log::record();
     let mut site = Site::new(fixture).await;
     let worker = start(site.process(0).worker(SHOP)).await;

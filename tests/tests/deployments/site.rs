@@ -22,7 +22,20 @@ pub const PREFIXES: [&str; 2] = ["", "billing_"];
 /// The sequences for each consumer and order.
 type Effects = BTreeMap<(String, u32), Vec<i64>>;
 
-pub struct Site<DB: TestDatabase> {
+/// Each accepted request adds its number.
+#[aggregate]
+pub struct Journal {
+    id: i64,
+    #[aggregate(children = "journal_entry", column = "number")]
+    entries: BTreeSet<i64>,
+    root: AggregateRoot,
+}
+
+pub trait SiteDb: TestDatabase + Stores<Journal> {}
+
+impl<DB: TestDatabase + Stores<Journal>> SiteDb for DB {}
+
+pub struct Site<DB: SiteDb> {
     pub fixture: Fixture<DB>,
     /// For each module.
     pub operator: [Outbox<DB>; 2],
@@ -47,9 +60,12 @@ fn outboxes<DB: Backend>(pool: &Pool<DB>) -> [Outbox<DB>; 2] {
     ]
 }
 
-impl<DB: TestDatabase> Site<DB> {
+impl<DB: SiteDb> Site<DB> {
     pub async fn new(fixture: Fixture<DB>) -> Self {
         fixture.run_sql(SCHEMA).await;
+        fixture
+            .run_sql(&(fixture.outbox.table_sql::<Journal>() + "INSERT INTO journal VALUES (1, 0)"))
+            .await;
         let operator = outboxes(&fixture.pool);
         operator[BILLING].migrate().await.unwrap();
         Self {
@@ -97,6 +113,11 @@ impl<DB: TestDatabase> Site<DB> {
             for order in orders.clone() {
                 raise(&mut uow, release, order, self.commits).unwrap();
             }
+            let add = |journal: &mut Journal| {
+                assert!(journal.entries.iter().copied().eq(1..self.commits));
+                journal.entries.insert(self.commits);
+            };
+            uow.update(&1, add).await.unwrap();
             match is_accepted {
                 true => uow.commit(()).await.unwrap(),
                 false => uow.reject(()).await.unwrap(),

@@ -200,6 +200,14 @@ async fn a_taken_key_is_named<DB: Db>(fixture: Fixture<DB>) {
             text.contains("is taken by another Menu") && !text.contains(title),
             "{text}"
         );
+        let response = axum::response::IntoResponse::into_response(error);
+        assert_eq!(response.status(), 409);
+        assert_eq!(
+            axum::body::to_bytes(response.into_body(), 100)
+                .await
+                .unwrap(),
+            "`id.tenant, title` is already taken"
+        );
         fixture.run_sql("DROP INDEX IF EXISTS any_case").await;
     }
 }

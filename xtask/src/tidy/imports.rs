@@ -23,7 +23,7 @@ const LAYERS: &[(&str, &str)] = &[
     ("broker", "domain error clock lock cooperative"),
     ("unit_of_work", "domain telemetry clock lock fault store"),
     ("handler", "domain error store unit_of_work"),
-    ("axum", "domain health unit_of_work"),
+    ("axum", "domain error store health unit_of_work"),
     ("coordination", "store health unit_of_work"),
     (
         "retention",

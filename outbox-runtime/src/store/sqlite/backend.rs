@@ -16,7 +16,7 @@ use sqlx_core::transaction::TransactionManager;
 
 use crate::store::backend::split_query;
 use crate::store::error::TRANSACTION_OVER;
-use crate::store::{Backend, ColumnType, ServerState, SqlResult, TransactionStore, Values};
+use crate::store::{Backend, ColumnType, Names, ServerState, SqlResult, TransactionStore, Values};
 
 /// The end of SQLite's error for `BEGIN` in a transaction.
 const WITHIN: &str = "within a transaction";
@@ -37,6 +37,11 @@ impl TransactionStore for Sqlite {
     /// SQLite has no server.
     async fn server_state(_: &mut SqliteConnection) -> SqlResult<ServerState> {
         Ok(ServerState::default())
+    }
+
+    async fn take_write_lock(connection: &mut SqliteConnection, names: &Names) -> SqlResult<()> {
+        let table = names.qualified("outbox_message");
+        Self::run(connection, format!("DELETE FROM {table} WHERE false")).await
     }
 
     /// Some errors end the whole transaction: a full disk, `ON CONFLICT ROLLBACK`, or `RAISE(ROLLBACK)` in a trigger.

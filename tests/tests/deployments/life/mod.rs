@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use outbox_runtime::broker::Broker;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, TestDatabase};
+use outbox_tests::Fixture;
 
 use self::steps::Life;
 use crate::site::Site;
@@ -30,7 +30,7 @@ fn real<B: outbox_tests::brokers::TestBroker + 'static>() -> Brokers {
 }
 
 /// Each third life has no fault.
-async fn play<DB: TestDatabase>(fixture: Fixture<DB>, brokers: Brokers, number: u64) {
+async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64) {
     let seed = outbox_test_support::seed()
         .wrapping_mul(1_000)
         .wrapping_add(number);

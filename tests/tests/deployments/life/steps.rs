@@ -9,12 +9,11 @@ use outbox_runtime::app::RunningApp;
 use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_runtime::operations::Mode;
 use outbox_test_support::eventually;
-use outbox_tests::TestDatabase;
 use uuid::Uuid;
 
 use super::Brokers;
 use crate::program::{BILLING, CONSUMERS, SHOP, selection};
-use crate::site::{PREFIXES, Process, Site, note, start, stop};
+use crate::site::{PREFIXES, Process, Site, SiteDb, note, start, stop};
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum Role {
@@ -24,14 +23,14 @@ enum Role {
     SlowWorker,
 }
 
-struct Instance<DB: TestDatabase> {
+struct Instance<DB: SiteDb> {
     role: Role,
     process: Process<DB>,
     apps: [RunningApp; 2],
     leases: BTreeSet<Uuid>,
 }
 
-pub struct Life<DB: TestDatabase> {
+pub struct Life<DB: SiteDb> {
     site: Site<DB>,
     brokers: Brokers,
     seed: u64,
@@ -43,7 +42,7 @@ pub struct Life<DB: TestDatabase> {
     paused: BTreeSet<(&'static str, usize)>,
 }
 
-impl<DB: TestDatabase> Life<DB> {
+impl<DB: SiteDb> Life<DB> {
     pub fn new(site: Site<DB>, brokers: Brokers, seed: u64, has_faults: bool) -> Self {
         let rng = Rng::with_seed(seed);
         Self {

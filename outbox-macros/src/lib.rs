@@ -486,7 +486,7 @@ pub fn add_external_call_to_this_function(input: TokenStream) -> TokenStream {
 
 #[doc(hidden)]
 #[proc_macro]
-pub fn id_without_duplicates(input: TokenStream) -> TokenStream {
+pub fn __id_without_duplicates(input: TokenStream) -> TokenStream {
     typed_id::without_duplicates(input.into()).into()
 }
 

@@ -87,7 +87,7 @@ pub use self::signature::{
 pub use self::transaction_end::TransactionEnd;
 pub use crate::__handler_entries as handler_entries;
 pub use crate::store::Stores;
-pub use outbox_macros::{add_external_call_to_this_function, id_without_duplicates};
+pub use outbox_macros::{__id_without_duplicates, add_external_call_to_this_function};
 
 /// Compares two strings at compile time.
 pub const fn str_eq(a: &str, b: &str) -> bool {

@@ -247,7 +247,7 @@ async fn a_failed_start_is_reported_by_health_readiness_and_liveness() {
     };
     assert!(problems.len() > 1 && problems.len() == reasons.len());
     for problem in problems {
-        let reason = format!("the app can't start: {problem}");
+        let reason = format!("the app can't start: {problem}").replace('\n', " ");
         assert!(reasons.contains(&reason), "{reasons:?}");
         for probe in [liveness.to_string(), readiness.to_string()] {
             assert!(probe.contains(&reason), "{probe}");

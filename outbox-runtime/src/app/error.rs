@@ -57,7 +57,7 @@ impl AppError {
         match self {
             Self::Startup(problems) => problems
                 .iter()
-                .map(|problem| format!("the app can't start: {problem}"))
+                .map(|problem| format!("the app can't start: {problem}").replace('\n', " "))
                 .collect(),
             other => vec![error_text::of_error(other)],
         }

@@ -8,7 +8,7 @@
 //!
 //! An invalid header is rejected with a [`HeaderError`]. [`health_router`] serves the probes, and
 //! [`services_health_router`] those of several services. A handler can return an [`Error`](crate::Error), which becomes a
-//! response with its [`status_code`](crate::Error::status_code).
+//! response with its [`status_code`].
 //!
 //! ```
 //! use axum::Router;
@@ -26,5 +26,6 @@ mod errors;
 mod headers;
 mod probes;
 
+pub use errors::status_code;
 pub use headers::HeaderError;
 pub use probes::{health_router, services_health_router};

@@ -20,7 +20,7 @@
 /// ```
 #[macro_export]
 macro_rules! typed_id {
-    ($($(#[$meta:meta])* $visibility:vis struct $name:ident($inner:ty);)+) => {$($crate::__private::id_without_duplicates! {
+    ($($(#[$meta:meta])* $visibility:vis struct $name:ident($inner:ty);)+) => {$($crate::__private::__id_without_duplicates! {
         $(#[$meta])*
         #[derive(
             ::core::fmt::Debug,

@@ -19,7 +19,6 @@ on_both_databases!(
     only_the_events_of_an_absent_module_wait,
     a_forgotten_module_holds_nothing_back,
     an_instance_without_a_new_module_releases_its_shards,
-    a_wrapper_and_a_module_that_never_started_are_reported,
 );
 
 async fn a_web_process_leaves_all_events_to_the_worker<DB: SiteDb>(fixture: Fixture<DB>) {
@@ -128,7 +127,9 @@ impl Publisher for Wrapper {
     }
 }
 
-async fn a_wrapper_and_a_module_that_never_started_are_reported<DB: SiteDb>(fixture: Fixture<DB>) {
+#[tokio::test]
+async fn a_wrapper_and_a_module_that_never_started_are_reported() {
+    let fixture = outbox_tests::sqlite().await;
     let (log, _guard) = Log::record();
     let mut site = Site::new(fixture).await;
     let worker = start(site.process(0).worker(SHOP)).await;

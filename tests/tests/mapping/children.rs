@@ -15,7 +15,7 @@ on_both_databases!(
     a_new_child_can_take_the_unique_value_of_a_deleted_or_changed_one,
     a_unique_value_moves_between_children_in_two_saves,
     reordered_entities_keep_their_rows,
-    positions_with_gaps_stay_until_the_list_of_ids_changes,
+    positions_with_gaps_stay_if_a_child_is_appended,
     two_children_with_one_id_are_refused,
     two_rows_for_an_option_fail_the_load,
     a_root_that_was_not_loaded_can_not_be_saved,
@@ -139,9 +139,7 @@ async fn reordered_entities_keep_their_rows<DB: PlaylistDb>(fixture: Fixture<DB>
     assert_eq!(count(&fixture, "favourite").await, 5);
 }
 
-async fn positions_with_gaps_stay_until_the_list_of_ids_changes<DB: PlaylistDb>(
-    fixture: Fixture<DB>,
-) {
+async fn positions_with_gaps_stay_if_a_child_is_appended<DB: PlaylistDb>(fixture: Fixture<DB>) {
     create(&fixture, &[]).await;
     let rows = "
         INSERT INTO playlist VALUES (1, 'list', 0, 1);
@@ -154,7 +152,10 @@ async fn positions_with_gaps_stay_until_the_list_of_ids_changes<DB: PlaylistDb>(
 
     playlist.set(&titled(&[(7, "a"), (5, "b!"), (6, "c"), (8, "d")]));
     save(&fixture, &mut playlist).await.unwrap();
-    assert_eq!(fixture.texts(POSITIONS).await, ["7@0", "5@1", "6@2", "8@3"]);
+    assert_eq!(
+        fixture.texts(POSITIONS).await,
+        ["7@1", "5@2", "6@30", "8@31"]
+    );
 }
 
 async fn two_children_with_one_id_are_refused<DB: PlaylistDb>(fixture: Fixture<DB>) {

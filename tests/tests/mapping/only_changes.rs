@@ -203,18 +203,6 @@ async fn a_move_between_aggregates_is_refused_if_it_loses_data<DB: Db>(fixture: 
     }
 }
 
-#[tokio::test]
-async fn values_are_written_through_a_view_on_sqlite() {
-    let fixture = outbox_tests::sqlite().await;
-    let view = "ALTER TABLE visit RENAME TO stay;
-        CREATE VIEW visit AS SELECT * FROM stay;
-        CREATE TRIGGER gone INSTEAD OF DELETE ON visit BEGIN DELETE FROM stay WHERE host = OLD.host; END";
-    let mut member = create(&fixture, view).await;
-    member.visits.pop_last();
-    save(&fixture, &mut member).await.unwrap();
-    assert_eq!(hosts(&fixture).await, "ab");
-}
-
 #[domain_event(version = 1)]
 struct Visited {
     days: i64,

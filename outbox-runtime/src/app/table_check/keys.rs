@@ -98,6 +98,7 @@ impl<DB: Backend> Check<'_, DB> {
         let key = [&child.parent[..], &child.table.columns.ids].concat();
         let is_key = |index: &StoredIndex| index.makes_unique::<DB>(&key);
         match &stored.indexes {
+            None if DB::SINGLE_WRITER => self.warn(format!("{subject} is a view, so updates and deletes of children fail; map its table")),
             Some(indexes) if child.has_ids() && !indexes.iter().any(is_key) => self.warn(format!(
                 "{subject} has no unique index on {}, so a save fails if another program has stored a child twice; add \
                  one",
@@ -169,7 +170,7 @@ impl<DB: Backend> Check<'_, DB> {
             {
                 self.warn(format!(
                     "in {}, {} refers to both `{owner}` and `{other}`, so rows with equal ids load and delete each other's \
-                     children; give each its own column, table or view",
+                     children; give each its own column or table",
                     self.subject(&child.table),
                     list(&child.parent),
                 ));

@@ -29,7 +29,7 @@ impl WriteStore for Sqlite {
         for (row, arguments) in batch.rows.iter().zip(arguments) {
             let written = write_row(connection, row, arguments).await;
             let written = written.map_err(|error| explain_row(error, row, &batch))?;
-            if row.step.needs_all_rows() && written < row.count as u64 && !writes_view(row) {
+            if row.step.needs_all_rows() && written < row.count as u64 {
                 return Err(row.refused());
             }
         }
@@ -170,17 +170,6 @@ async fn write_row(
         WriteStep::Lock => query.fetch_all(connection).await?.len() as u64,
         _ => query.execute(connection).await?.rows_affected(),
     })
-}
-
-/// Whether it writes children through a view. SQLite does not count the rows that its triggers write.
-fn writes_view(row: &RowWrite) -> bool {
-    let (WriteStep::Children(write), Some(facts)) = (row.step, &row.facts) else {
-        return false;
-    };
-    facts
-        .parts
-        .get(write.part)
-        .is_some_and(|table| table.stored.indexes.is_none())
 }
 
 /// If several rows have the id and the version, an invalid JSON path fails the statement on purpose.

@@ -14,7 +14,7 @@ use outbox_runtime::prelude::*;
 use outbox_tests::Fixture;
 
 use self::steps::Life;
-use crate::site::Site;
+use crate::site::{Site, SiteDb};
 
 /// Opens the broker of a process.
 type Brokers = Box<dyn Fn() -> Arc<dyn Broker>>;

@@ -60,7 +60,7 @@ pub use self::call::{AnswerCodec, CallFor, Returns, StorableAnswer};
 pub use self::column_types::{NotStorable, Storable, TypesOn};
 pub use self::columns::{
     AsColumn, ColumnValue, Columns, JsonValue, add_embedded, add_json, add_value, check_column,
-    has_child_rows, key_values,
+    has_child_rows, key_values, unknown_label,
 };
 pub use self::databases::{MaybePostgres, MaybeSqlite};
 pub use self::decode::{RaisedBy, UpcastFrom, open, open_all, upcast};

@@ -74,7 +74,7 @@ impl ChildField {
             type __Element = #runtime::Probe<<__List as #runtime::Children>::Child>;
             ::core::assert!(
                 __Element::ON_SQLITE | __Element::ON_POSTGRES,
-                "`column` needs values that fit in one column, such as ids or texts; remove it for entities and value objects with fields"
+                "`column` needs values that fit in one column, such as ids, `String` or `i64`; remove it for entities and value objects with fields"
             );
         });
         let has_order = self.position.as_ref().map(|(column, _)| quote_spanned! {error_span(column.span())=>

@@ -39,7 +39,7 @@ pub(super) fn labels(ident: &Ident, variants: &[Variant], runtime: &RuntimePath)
         // A `char(n)` column appends spaces.
         match __stored.trim_end_matches(' ') {
             #(__label if __label == #labels.trim_end_matches(' ') => ::core::result::Result::Ok(Self::#names {}),)*
-            _ => ::core::result::Result::Err(::core::convert::From::from("unknown label")),
+            _ => ::core::result::Result::Err(#runtime::unknown_label(&[#(#labels),*])),
         }
     };
     let or_enum = quote!(|| <__DB as #runtime::Values>::is_enum(__ty));

@@ -145,6 +145,11 @@ pub fn check_column<DB: Values>(value: &dyn Any, field: &str) -> Result<(), BoxD
     }
 }
 
+/// The error for a text that is not one of the labels of an enum.
+pub fn unknown_label(labels: &[&str]) -> BoxDynError {
+    InvalidValue::unknown_label(labels).into()
+}
+
 /// Stores a child that is a plain value.
 pub struct AsColumn;
 
@@ -238,6 +243,9 @@ impl<'r, DB: Values> Columns<'r, DB> {
         let sqlx::Error::ColumnDecode { source, .. } = error else {
             return error;
         };
+        if let Some(invalid) = source.downcast_ref::<InvalidValue>() {
+            return self.invalid(index, invalid.clone());
+        }
         let column = self.row.columns().get(index);
         let sql_type = column.map_or("?", |column| column.type_info().name());
         let is_null = source.is::<UnexpectedNullError>();

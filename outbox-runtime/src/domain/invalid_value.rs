@@ -53,6 +53,10 @@ impl InvalidValue {
         }
     }
 
+    pub(crate) fn unknown_label(labels: &[&str]) -> Self {
+        Self::expecting("unknown label", &format!("one of {labels:?}").as_str())
+    }
+
     /// Says where the value is stored.
     pub(crate) fn set_place(&mut self, place: String) {
         self.details.extend([" (", &place, ")"]);

@@ -28,6 +28,10 @@ pub struct StoredTable {
     pub(crate) dependants: Vec<String>,
     /// The source code of each trigger.
     pub(crate) triggers: Vec<String>,
+    /// Whether the role has the right to update, and a policy for it if it needs one.
+    pub(crate) is_updatable: bool,
+    /// The SQL of its `CHECK` constraints.
+    pub(crate) checks: Vec<String>,
 }
 
 /// A row of `table_kind.sql`. Other queries have the columns and the indexes.
@@ -41,6 +45,8 @@ impl FromRow for StoredTable {
             has_row_security: row.read()?,
             dependants: read_list(row)?,
             triggers: read_list(row)?,
+            is_updatable: row.read()?,
+            checks: read_list(row)?,
             ..Self::default()
         })
     }

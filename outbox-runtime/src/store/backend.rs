@@ -116,6 +116,10 @@ pub trait Values: Syntax {
         None
     }
 
+    /// Removes from such bytes how many zeros the decimal displays at its end.
+    #[doc(hidden)]
+    fn normalize_decimal(_encoded: &mut [u8]) {}
+
     /// Whether the type is an enum of the database.
     #[doc(hidden)]
     fn is_enum(_ty: &Self::TypeInfo) -> bool {

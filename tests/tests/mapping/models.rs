@@ -13,6 +13,7 @@ on_both_databases!(
     a_transition_clears_the_columns_of_other_variants,
     a_failed_load_names_the_aggregate_and_no_value,
     children_of_an_entity_need_its_whole_key,
+    an_entity_is_restored_only_if_its_children_lose_nothing,
 );
 
 #[value_object]
@@ -77,7 +78,7 @@ pub struct Scooter {
     home: Place,
     #[aggregate(read_only)]
     created_at: Option<time::OffsetDateTime>,
-    #[aggregate(children = "panel")]
+    #[aggregate(children = "panel", archive = "gone")]
     panels: Vec<Panel>,
     root: AggregateRoot,
 }
@@ -193,6 +194,11 @@ async fn a_failed_load_names_the_aggregate_and_no_value<DB: Db>(fixture: Fixture
             text.contains(&format!("(Scooter 4711, table `{table}`)")),
             "{text}"
         );
+        assert_eq!(
+            text.contains("unknown label: expected one of"),
+            value != "NULL",
+            "{text}"
+        );
         assert!(text.contains(column) && !text.contains("secret"), "{text}");
     }
 }
@@ -213,6 +219,25 @@ async fn children_of_an_entity_need_its_whole_key<DB: Db>(fixture: Fixture<DB>) 
         matches!(&*problems, [one] if one.contains("`coat` refers to no unique key")),
         "{problems:?}"
     );
+}
+
+async fn an_entity_is_restored_only_if_its_children_lose_nothing<DB: Db>(fixture: Fixture<DB>) {
+    let mut scooter = create(&fixture, &fixture.outbox.table_sql::<Scooter>()).await;
+    for (sql, paint, is_restored) in [
+        ("SELECT 1", Paint::DarkRed, true),
+        ("ALTER TABLE coat ADD note text", Paint::Blue, false),
+    ] {
+        fixture.run_sql(sql).await;
+        assert_tables_fit(&fixture, file!()).await;
+        scooter.panels.clear();
+        save(&fixture, &mut scooter).await.unwrap();
+        scooter.panels.push(Panel {
+            id: 1,
+            coats: [paint].into(),
+        });
+        assert_eq!(save(&fixture, &mut scooter).await.is_ok(), is_restored);
+        assert_eq!(fixture.texts("SELECT paint FROM coat").await, ["dark_red"]);
+    }
 }
 
 #[tokio::test]

@@ -19,6 +19,8 @@ on_both_databases!(
     values_are_found_in_any_spelling_and_with_duplicates,
     a_counter_keeps_the_order_of_values,
     a_long_list_with_missing_positions_is_shifted,
+    equal_positions_are_numbered_and_a_limit_on_them_holds,
+    rounded_values_keep_their_rows,
     a_move_between_aggregates_is_refused_if_it_loses_data,
     a_handler_keeps_the_other_rows,
 );
@@ -162,6 +164,38 @@ async fn a_long_list_with_missing_positions_is_shifted<DB: Db>(fixture: Fixture<
             .await,
         603
     );
+}
+
+async fn equal_positions_are_numbered_and_a_limit_on_them_holds<DB: Db>(fixture: Fixture<DB>) {
+    let table = "DROP TABLE score;
+        CREATE TABLE score (member_id bigint, points bigint, place int CHECK (place BETWEEN 0 AND 2), UNIQUE (points, place));
+        INSERT INTO score VALUES (1, 7, 0), (1, 8, 0)";
+    let mut member = create(&fixture, table).await;
+    for (scores, stored) in [([7, 8, 9], "70 81 92"), ([9, 8, 7], "72 81 90")] {
+        member.scores = scores.into();
+        save(&fixture, &mut member).await.unwrap();
+        assert_eq!(
+            fixture
+                .texts("SELECT points || '' || place FROM score ORDER BY 1")
+                .await
+                .join(" "),
+            stored
+        );
+    }
+}
+
+async fn rounded_values_keep_their_rows<DB: Db>(fixture: Fixture<DB>) {
+    let mut member = create(&fixture, "").await;
+    member
+        .visits
+        .extend([5_100, 6_100].map(|millis| member.since + time::Duration::milliseconds(millis)));
+    save(&fixture, &mut member).await.unwrap();
+    fixture
+        .run_sql("UPDATE visit SET host = 'x' WHERE host IS NULL")
+        .await;
+    member.visits.pop_first();
+    save(&fixture, &mut member).await.unwrap();
+    assert_eq!(hosts(&fixture).await, "cxx");
 }
 
 async fn a_move_between_aggregates_is_refused_if_it_loses_data<DB: Db>(fixture: Fixture<DB>) {

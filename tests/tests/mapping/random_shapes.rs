@@ -72,7 +72,7 @@ pub struct Van {
 #[derive(Debug, Default, PartialEq)]
 pub struct Bay {
     id: i64,
-    #[entity(children = "tool", column = "code", parent = ["garage_id", "bay_id"])]
+    #[entity(children = "tool", column = "code", parent = ["garage_id", "bay_id"], archive = "gone")]
     tools: HashSet<i64>,
     #[entity(
         children = "permit",
@@ -241,7 +241,9 @@ impl Garage {
 fn live(table: &str) -> &'static str {
     match table {
         "bay" => "gone IS NULL",
-        "tool" => "(garage_id, bay_id) IN (SELECT garage_id, id FROM bay WHERE gone IS NULL)",
+        "tool" => {
+            "gone IS NULL AND (garage_id, bay_id) IN (SELECT garage_id, id FROM bay WHERE gone IS NULL)"
+        }
         "permit" => "gone IS NULL AND bay_row IN (SELECT row_id FROM bay WHERE gone IS NULL)",
         _ => "true",
     }

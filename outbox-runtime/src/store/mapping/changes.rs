@@ -187,15 +187,17 @@ impl<DB: Values> Plan<'_, DB> {
     fn update(&mut self, part: usize, removed_later: &[usize]) {
         let (old, new) = (&self.old.parts[part], &self.new.parts[part]);
         let count = self.facts.mapping.table(part).columns.written.len();
+        // A value in a list keeps its row only if it is equal.
+        let has_fields = !self.facts.mapping.child(part).has_fingerprints();
         let (mut kinds, mut targets) = (Vec::new(), Vec::new());
         for (from, to) in self.matches[part].pairs() {
             let owner = self.has_moved(part, from, to);
             let position = old.rows[from].position != new.rows[to].position;
-            if owner || position || old.fields(from) != new.fields(to) {
-                kinds.push((
-                    owner,
-                    changed_columns(old.fields(from), new.fields(to), count),
-                ));
+            let (before, after) = (old.fields(from), new.fields(to));
+            let columns =
+                (has_fields && before != after).then(|| changed_columns(before, after, count));
+            if owner || position || columns.is_some() {
+                kinds.push((owner, columns.unwrap_or_default()));
                 targets.push(self.target(part, Some(from), Some(to)));
             }
         }

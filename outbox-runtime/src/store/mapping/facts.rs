@@ -1,5 +1,6 @@
 //! What a save needs to know about the tables of an aggregate. It comes from the catalog, and is cached.
 
+use std::borrow::Cow;
 use std::collections::HashMap;
 use std::ptr;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -9,10 +10,11 @@ use std::time::{Duration, Instant};
 use super::child::Collection;
 use super::output::split_columns;
 use super::problem::MappingProblem;
+use super::snapshot::Rows;
 use super::{Origin, TableMapping};
 use crate::lock::lock;
 use crate::store::admin::has_word;
-use crate::store::{Backend, SqlResult, StoredIndex, StoredTable};
+use crate::store::{Backend, SqlResult, StoredIndex, StoredTable, Values};
 
 /// After this time, the catalog is read again, because a migration may have changed it.
 const MAX_AGE: Duration = Duration::from_secs(300);
@@ -44,6 +46,8 @@ pub(crate) struct TableFacts {
     /// Whether an update can move a row to another entity of its aggregate.
     pub(super) can_change_owner: bool,
     pub(super) has_unique_positions: bool,
+    /// Whether values are deleted and inserted, because an update could fail, and the rows have nothing else to lose.
+    pub(super) replaces_rows: bool,
     /// Whether `order_by` names a counter, and the rows have nothing else to lose.
     pub(crate) is_ordered_by_inserts: bool,
     /// Whether `order_by` names a counter that no field has.
@@ -57,6 +61,23 @@ pub(crate) struct TableFacts {
 }
 
 impl TableFacts {
+    /// The fields of a row, in which 1.5 equals 1.50 if the column has fixed decimal places.
+    pub(super) fn value<'r, DB: Values>(
+        &self,
+        rows: &'r Rows<DB>,
+        index: usize,
+    ) -> Option<Cow<'r, [u8]>> {
+        let fields = rows.fields(index)?;
+        if self.decimals.is_empty() {
+            return Some(fields.into());
+        }
+        let mut columns = Vec::from_iter(split_columns(fields).into_iter().map(<[u8]>::to_vec));
+        for (index, ..) in &self.decimals {
+            DB::normalize_decimal(&mut columns[*index]);
+        }
+        Some(columns.concat().into())
+    }
+
     pub(super) fn has_triggers(&self) -> bool {
         !self.stored.triggers.is_empty()
     }
@@ -131,6 +152,11 @@ impl Facts {
                 table: child.table.to_string(),
             });
         }
+        // Restoring an entity deletes its former children, unless they are archived too.
+        let is_lossless = |below: usize| {
+            mapping.child(below).archive.is_some() || self.parts[below].unmapped_data.is_none()
+        };
+        let can_restore = child.archive.is_some() && mapping.fields_of(part).all(is_lossless);
         let facts = &mut self.parts[part];
         let own = if child.has_ids() {
             &columns.ids
@@ -144,7 +170,7 @@ impl Facts {
             .filter(|index| index.makes_unique::<DB>(&key));
         let index = indexes.min_by_key(|index| index.columns.len());
         let in_index = |name: &&String| index.is_some_and(|index| index.reads::<DB>(name));
-        if child.archive.is_some() && index.is_some() {
+        if can_restore && index.is_some() {
             facts.restore_key = Some(
                 child
                     .parent
@@ -225,6 +251,16 @@ impl Facts {
             .map(|name| format!("its rows in `{name}`"))
             .or(column)
             .or(below);
+        // A unique index needs temporary positions above the others.
+        let is_limit = |check: &String| {
+            check.contains('<')
+                && child
+                    .position_column()
+                    .is_some_and(|name| has_word(check, name))
+        };
+        let can_fail = !facts.stored.is_updatable
+            || facts.has_unique_positions && facts.stored.checks.iter().any(is_limit);
+        facts.replaces_rows = can_fail && !child.has_ids() && facts.unmapped_data.is_none();
     }
 
     /// Whether the insert of a child reads a new row of this part, which it can't see in the same statement.

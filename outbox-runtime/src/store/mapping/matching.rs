@@ -91,7 +91,8 @@ impl<DB: Values> Matcher<'_, DB> {
         if !self.child.has_fingerprints() {
             // A value in an `Option` has an empty id, so it keeps its row.
             self.match_ids(old.clone(), new.clone())?;
-            self.number(old, new);
+            self.number(old, new.clone());
+            self.replace_updated(new);
             return Ok(());
         }
         match self.facts.is_ordered_by_inserts {
@@ -99,6 +100,7 @@ impl<DB: Values> Matcher<'_, DB> {
             false => self.match_values(old.clone(), new.clone()),
         }
         self.number(old.clone(), new.clone());
+        self.replace_updated(new.clone());
         self.replace_twins(old.clone(), new.clone());
         for index in new.clone() {
             let fingerprint = self.matches.old_of[index].and_then(|old| self.old.fingerprint(old));
@@ -146,7 +148,8 @@ impl<DB: Values> Matcher<'_, DB> {
 
     /// Equal values at both ends come first, so that a change in one place leaves duplicates elsewhere alone.
     fn match_values(&mut self, mut old: Range<usize>, mut new: Range<usize>) {
-        let is_equal = |old, new| self.old.fields(old) == self.new.fields(new);
+        let is_equal =
+            |old, new| self.facts.value(self.old, old) == self.facts.value(self.new, new);
         while !old.is_empty() && !new.is_empty() {
             if is_equal(old.start, new.start) {
                 self.matches.link(old.start, new.start);
@@ -160,11 +163,13 @@ impl<DB: Values> Matcher<'_, DB> {
         }
         let mut rest: HashMap<_, VecDeque<_>> = HashMap::new();
         for old in old {
-            rest.entry(self.old.fields(old)).or_default().push_back(old);
+            rest.entry(self.facts.value(self.old, old))
+                .or_default()
+                .push_back(old);
         }
         for new in new {
             if let Some(old) = rest
-                .get_mut(&self.new.fields(new))
+                .get_mut(&self.facts.value(self.new, new))
                 .and_then(VecDeque::pop_front)
             {
                 self.matches.link(old, new);
@@ -175,7 +180,9 @@ impl<DB: Values> Matcher<'_, DB> {
     /// An insert appends to the list, so all values after the first inserted one are inserted too.
     fn match_in_order(&mut self, mut old: Range<usize>, new: Range<usize>) {
         for new in new {
-            if let Some(old) = old.find(|old| self.old.fields(*old) == self.new.fields(new)) {
+            if let Some(old) =
+                old.find(|old| self.facts.value(self.old, *old) == self.facts.value(self.new, new))
+            {
                 self.matches.link(old, new);
             }
         }
@@ -186,9 +193,14 @@ impl<DB: Values> Matcher<'_, DB> {
         let Some((_, mut next)) = self.child.position else {
             return;
         };
-        let mut is_start = old
+        let stored = || old.clone().map(|old| self.old.rows[old].position);
+        // Equal positions define no order, so a change of the list numbers it.
+        let is_same = old
             .clone()
-            .all(|old| self.old.rows[old].position != NO_POSITION);
+            .map(Some)
+            .eq(new.clone().map(|new| self.matches.old_of[new]));
+        let mut is_start = stored().all(|position| position != NO_POSITION)
+            && (is_same || stored().is_sorted_by(|a, b| a < b));
         for new in new {
             let same = old
                 .next()
@@ -196,6 +208,18 @@ impl<DB: Values> Matcher<'_, DB> {
             let position = same.map_or(next, |old| self.old.rows[old].position);
             self.new.rows[new].position = position;
             (is_start, next) = (same.is_some(), position.saturating_add(1));
+        }
+    }
+
+    fn replace_updated(&mut self, new: Range<usize>) {
+        for new in new.filter(|_| self.facts.replaces_rows) {
+            let is_updated = |old: &mut usize| {
+                self.old.rows[*old].position != self.new.rows[new].position
+                    || self.old.fields(*old) != self.new.fields(new)
+            };
+            if let Some(old) = self.matches.old_of[new].take_if(is_updated) {
+                self.matches.stays[old] = false;
+            }
         }
     }
 
@@ -232,9 +256,9 @@ impl<DB: Values> Matcher<'_, DB> {
         if removed.is_empty() {
             return;
         }
-        let values: HashSet<_> = new.map(|new| self.new.fields(new)).collect();
+        let values: HashSet<_> = new.map(|new| self.facts.value(self.new, new)).collect();
         for old in removed {
-            self.matches.stays[old] = values.contains(&self.old.fields(old));
+            self.matches.stays[old] = values.contains(&self.facts.value(self.old, old));
         }
     }
 }

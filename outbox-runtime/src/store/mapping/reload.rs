@@ -70,11 +70,12 @@ impl Facts {
                         .of_owner(loaded_owner)
                         .filter(|row| !matches.stays[*row]),
                 );
-                for (&row, &other) in missing
-                    .iter()
-                    .zip(&others)
-                    .filter(|_| missing.len() == others.len())
-                {
+                // Several can't be told apart, so the save replaces them, unless that loses data.
+                let is_safe = missing.len() == 1 || self.parts[part].unmapped_data.is_none();
+                if !is_safe || missing.len() != others.len() {
+                    continue;
+                }
+                for (&row, &other) in missing.iter().zip(&others) {
                     own.set_fingerprint(row, loaded.fingerprint(other));
                     own.rows[row].is_known = missing.len() == 1;
                 }

@@ -173,7 +173,7 @@ impl<DB: Backend> Save<'_, DB> {
             self.add(WriteStep::DeleteChildren { part }, &[], 0, &|arguments| {
                 node.write_id(&mut Output::Arguments(arguments))
             })?;
-            if facts.parts[part].changes_version {
+            if facts.parts[part].has_triggers() {
                 // A statement can't delete a row that one of its triggers has updated.
                 self.batch.end_statement();
             }

@@ -141,6 +141,12 @@ impl Values for Postgres {
         Some(4 * (index - exponent) - zeros)
     }
 
+    fn normalize_decimal(encoded: &mut [u8]) {
+        if let [_, _, _, displayed_places, ..] = encoded.as_chunks_mut().0 {
+            *displayed_places = [0, 0];
+        }
+    }
+
     /// `kind` panics for a type of which only the name or the number is known.
     fn is_enum(ty: &PgTypeInfo) -> bool {
         ty.oid().is_some() && ty.name() != "?" && matches!(ty.kind(), PgTypeKind::Enum(_))
@@ -253,5 +259,27 @@ impl Type<Postgres> for Integer {
 impl Decode<'_, Postgres> for Integer {
     fn decode(value: PgValueRef<'_>) -> Result<Self, BoxDynError> {
         <i64 as Decode<'_, Postgres>>::decode(value).map(Self)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn zeros_at_the_end_of_a_decimal_do_not_count() {
+        let decimal = |fraction: i16, displayed| {
+            let mut bytes = [2, 0, 0, displayed, 1, fraction]
+                .map(i16::to_be_bytes)
+                .concat();
+            Postgres::normalize_decimal(&mut bytes);
+            (Postgres::decimal_places(&bytes), bytes)
+        };
+        assert_eq!(decimal(5_000, 1), decimal(5_000, 2));
+        assert_ne!(decimal(5_000, 2), decimal(6_000, 2));
+        assert_eq!(
+            [0, 5_000, 500, 7_981].map(|fraction| decimal(fraction, 4).0),
+            [0, 1, 2, 4].map(Some)
+        );
     }
 }

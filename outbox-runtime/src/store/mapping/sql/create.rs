@@ -182,6 +182,10 @@ impl<'a, DB: Values> Tables<'a, DB> {
         if let Some(order) = child.order_by {
             self.add_counter(&mut definition, order);
         }
+        if definition.primary_key.is_empty() {
+            // Logical replication refuses deletes without a key.
+            self.add_counter(&mut definition, "row_id");
+        }
         let is_single =
             child.collection == Collection::Optional && definition.primary_key != parent;
         if is_single || !definition.primary_key.starts_with(parent) {
@@ -219,7 +223,7 @@ impl<'a, DB: Values> Tables<'a, DB> {
         }
     }
 
-    /// Defines a column that only `order_by` or `references` names. It becomes the primary key, because SQLite counts only
+    /// Defines a column that has no field. It becomes the primary key, because SQLite counts only
     /// there.
     fn add_counter(&self, definition: &mut Definition<'a>, name: &'a str) {
         if definition.columns.iter().any(|(other, _)| *other == name) {

@@ -20,6 +20,10 @@ SELECT relkind IN ('r', 'p') AS has_indexes,
         FROM pg_trigger AS t
         JOIN pg_proc AS own ON own.oid = tgfoid
         WHERE tgrelid = c.oid AND NOT tgisinternal AND tgenabled <> 'D'
-    ) AS triggers
+    ) AS triggers,
+    has_any_column_privilege(c.oid, 'UPDATE')
+        AND (NOT relrowsecurity OR EXISTS (SELECT 1 FROM pg_policy WHERE polrelid = c.oid AND polcmd IN ('w', '*')))
+        AS is_updatable,
+    (SELECT json_agg(pg_get_constraintdef(oid))::text FROM pg_constraint WHERE conrelid = c.oid AND contype = 'c') AS checks
 FROM pg_class AS c
 WHERE c.oid = to_regclass($1)

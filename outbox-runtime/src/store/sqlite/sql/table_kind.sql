@@ -11,6 +11,13 @@ SELECT type = 'table' AS has_indexes,
             AND reference.on_delete IN ('CASCADE', 'SET NULL', 'SET DEFAULT')
     ) AS dependants,
     (SELECT json_group_array(sql) FROM {schema}.sqlite_master WHERE type = 'trigger' AND tbl_name = $1 COLLATE NOCASE)
-        AS triggers
+        AS triggers,
+    true AS is_updatable,
+    -- The rest of the definition from its first CHECK on. PostgreSQL writes BETWEEN with comparisons too.
+    (
+        SELECT json_array(replace(substr(upper(sql), instr(upper(sql), 'CHECK')), 'BETWEEN', '<'))
+        FROM {schema}.sqlite_master
+        WHERE type = 'table' AND name = $1 COLLATE NOCASE AND sql LIKE '%CHECK%'
+    ) AS checks
 FROM pragma_table_list($1)
 WHERE schema = $2

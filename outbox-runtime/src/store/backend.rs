@@ -105,7 +105,7 @@ pub trait Values: Syntax {
 
     /// Appends bytes that are equal only for values that the database would receive as equal.
     #[doc(hidden)]
-    fn encode<T: for<'q> Encode<'q, Self> + 'static>(
+    fn encode<T: for<'q> Encode<'q, Self>>(
         bytes: &mut Vec<u8>,
         value: &T,
     ) -> Result<IsNull, BoxDynError>;

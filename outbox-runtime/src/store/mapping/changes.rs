@@ -202,14 +202,14 @@ impl<DB: Values> Plan<'_, DB> {
             }
         }
         self.free_positions(part, &mut targets, removed_later);
-        let mut steps = HashMap::new();
+        let mut steps = BTreeMap::new();
         for ((owner, columns), target) in kinds.into_iter().zip(targets) {
             let position = target
                 .old
                 .is_some_and(|(_, current)| current != target.position);
             let action = ChildAction::Update { owner, position };
             let index = *steps
-                .entry((action, columns.clone()))
+                .entry((owner, position, columns.clone()))
                 .or_insert(self.steps.len());
             match self.steps.get_mut(index) {
                 Some(Step::Write { rows, .. }) => rows.push(target),

@@ -217,8 +217,9 @@ fn read_all<DB: Backend, A: Persist<DB>>(
         Aggregate::root_mut(&mut aggregate).set_snapshot(Box::new(snapshot));
         Ok(aggregate)
     };
-    rows.iter()
-        .filter(|row| row.tag % layout.first.len() == 0)
+    let tags = rows.chunk_by(|a, b| a.tag == b.tag);
+    tags.filter(|rows| rows[0].tag % layout.first.len() == 0)
+        .flatten()
         .map(read)
         .collect()
 }

@@ -20,7 +20,7 @@ pub trait Node<'a, DB: Values> {
     fn write_fields(&self, output: &mut Output<'_, DB>) -> Result<(), BoxDynError>;
 
     /// Appends a copy of a child's id, with which its row can be deleted later.
-    fn keep_id(&self, _ids: &mut Option<Box<dyn Ids<DB>>>) {}
+    fn keep_id(&self, _ids: &mut Option<Box<dyn Ids<DB>>>, _capacity: usize) {}
 
     /// Adds the children in the field with this index.
     fn add_children(&self, _field: usize, _nodes: &mut Nodes<'a, DB>) {}
@@ -83,8 +83,9 @@ impl<'a, DB: Values, C: ChildRow<DB>> Node<'a, DB> for ChildNode<'a, C> {
         self.0.write_fields(output)
     }
 
-    fn keep_id(&self, ids: &mut Option<Box<dyn Ids<DB>>>) {
-        let ids: &mut dyn Any = &mut **ids.get_or_insert_with(|| Box::new(IdsOf::<C>(Vec::new())));
+    fn keep_id(&self, ids: &mut Option<Box<dyn Ids<DB>>>, capacity: usize) {
+        let ids: &mut dyn Any =
+            &mut **ids.get_or_insert_with(|| Box::new(IdsOf::<C>(Vec::with_capacity(capacity))));
         if let Some(IdsOf::<C>(ids)) = ids.downcast_mut() {
             ids.push(C::child_id(self.0).clone());
         }

@@ -1,3 +1,5 @@
+use std::any::Any;
+
 use sqlx::error::BoxDynError;
 use sqlx::{Encode, Type};
 
@@ -55,7 +57,7 @@ impl<'a, DB: Values> Output<'a, DB> {
             Self::Compared(arguments) => DB::add_compared(arguments, value)?,
             Self::Bytes(bytes) => {
                 let start = bytes.len();
-                let is_null = DB::encode(bytes, value)?.is_null();
+                let is_null = !append_plain(bytes, value) && DB::encode(bytes, value)?.is_null();
                 end_column(bytes, start, is_null)?;
             }
             Self::Nulls(nulls) => nulls.push(DB::encode(&mut Vec::new(), value)?.is_null()),
@@ -129,6 +131,30 @@ impl<'a, DB: Values> Output<'a, DB> {
     }
 }
 
+/// Appends a value of a usual type, which is faster than sqlx's buffers. Returns `false` for other types and `None`.
+#[inline]
+fn append_plain(bytes: &mut Vec<u8>, value: &impl Any) -> bool {
+    #[inline]
+    fn present<T: Any>(value: &impl Any) -> Option<&T> {
+        let value: &dyn Any = value;
+        value
+            .downcast_ref()
+            .or_else(|| value.downcast_ref::<Option<T>>()?.as_ref())
+    }
+    if let Some(number) = present::<i64>(value) {
+        bytes.extend_from_slice(&number.to_le_bytes());
+    } else if let Some(number) = present::<i32>(value) {
+        bytes.extend_from_slice(&number.to_le_bytes());
+    } else if let Some(text) = present::<String>(value) {
+        bytes.extend_from_slice(text.as_bytes());
+    } else if let Some(blob) = present::<Vec<u8>>(value) {
+        bytes.extend_from_slice(blob);
+    } else {
+        return false;
+    }
+    true
+}
+
 #[inline]
 fn end_column(bytes: &mut Vec<u8>, start: usize, is_null: bool) -> Result<(), BoxDynError> {
     let mut end = i32::try_from(bytes.len() - start)?.cast_unsigned();
@@ -191,6 +217,23 @@ mod tests {
         };
         let twice: HashSet<_> = SAMPLES.iter().chain(&SAMPLES).map(bytes).collect();
         assert_eq!(twice.len(), SAMPLES.len());
+        // A newtype of a text or a blob does not use `append_plain`.
+        let encoded = |text: &str| {
+            let (mut of_text, mut of_blob) = (Vec::new(), Vec::new());
+            assert!(
+                !DB::encode(&mut of_text, &Some(text.to_owned()))
+                    .unwrap()
+                    .is_null()
+            );
+            assert!(
+                !DB::encode(&mut of_blob, &Vec::from(text))
+                    .unwrap()
+                    .is_null()
+            );
+            (of_text, of_blob)
+        };
+        let (first, second) = (encoded("a\0b"), encoded("a\0c"));
+        assert!(first.0 != second.0 && first.1 != second.1);
     }
 
     #[test]

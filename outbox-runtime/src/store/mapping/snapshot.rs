@@ -14,7 +14,7 @@ use crate::store::Values;
 pub(super) const NO_POSITION: i64 = i64::MIN;
 
 /// The space that is reserved for the encoded columns of a row.
-const USUAL_BYTES: usize = 96;
+const USUAL_BYTES: usize = 64;
 
 /// The rows of each part.
 pub(super) struct Snapshot<DB: Values> {
@@ -26,6 +26,8 @@ pub(super) struct Snapshot<DB: Values> {
 pub(super) struct Rows<DB: Values> {
     bytes: Vec<u8>,
     pub(super) rows: Vec<Row>,
+    /// The place of each in `bytes`. Empty or missing until a load has read it.
+    fingerprints: Vec<Range<usize>>,
     pub(super) ids: Option<Box<dyn Ids<DB>>>,
 }
 
@@ -38,8 +40,6 @@ pub(super) struct Row {
     pub(super) is_known: bool,
     /// Where its id begins, where its other columns begin, and where they end.
     offsets: [usize; 3],
-    /// Empty until a load has read it.
-    fingerprint: Range<usize>,
 }
 
 impl<DB: Values> Snapshot<DB> {
@@ -47,6 +47,7 @@ impl<DB: Values> Snapshot<DB> {
         let rows = |_| Rows {
             bytes: Vec::new(),
             rows: Vec::new(),
+            fingerprints: Vec::new(),
             ids: None,
         };
         Self {
@@ -124,19 +125,20 @@ impl<DB: Values> Rows<DB> {
         owner: usize,
         position: i64,
     ) -> Result<(), BoxDynError> {
-        self.bytes.reserve(USUAL_BYTES);
+        if self.rows.capacity() == 0 {
+            (self.rows, self.bytes) = (Vec::with_capacity(1), Vec::with_capacity(USUAL_BYTES));
+        }
         let start = self.bytes.len();
         let id = node.write_id(&mut Output::Bytes(&mut self.bytes));
         let middle = self.bytes.len();
         let fields = node.write_fields(&mut Output::Bytes(&mut self.bytes));
-        node.keep_id(&mut self.ids);
+        node.keep_id(&mut self.ids, self.rows.capacity());
         let offsets = [start, middle, self.bytes.len()];
         self.rows.push(Row {
             owner,
             position,
             is_known: fields.is_ok(),
             offsets,
-            fingerprint: 0..0,
         });
         id.and(fields)
     }
@@ -163,14 +165,15 @@ impl<DB: Values> Rows<DB> {
 
     /// The stored values of a row without an id, as `Syntax::fingerprint` has computed them.
     pub(super) fn fingerprint(&self, index: usize) -> Option<&[u8]> {
-        Some(&self.bytes[self.rows[index].fingerprint.clone()]).filter(|bytes| !bytes.is_empty())
+        Some(&self.bytes[self.fingerprints.get(index)?.clone()]).filter(|bytes| !bytes.is_empty())
     }
 
     pub(super) fn set_fingerprint(&mut self, index: usize, fingerprint: Option<&[u8]>) {
         let start = self.bytes.len();
         self.bytes
             .extend_from_slice(fingerprint.unwrap_or_default());
-        self.rows[index].fingerprint = start..self.bytes.len();
+        self.fingerprints.resize(self.rows.len(), 0..0);
+        self.fingerprints[index] = start..self.bytes.len();
     }
 }
 

@@ -112,7 +112,7 @@ impl Values for Postgres {
         arguments.add(Null(ty))
     }
 
-    fn encode<T: for<'q> Encode<'q, Self> + 'static>(
+    fn encode<T: for<'q> Encode<'q, Self>>(
         bytes: &mut Vec<u8>,
         value: &T,
     ) -> Result<IsNull, BoxDynError> {

@@ -1,4 +1,3 @@
-use std::any::Any;
 use std::io::Write as _;
 
 use futures_util::future::BoxFuture;
@@ -131,22 +130,10 @@ impl Values for Sqlite {
     }
 
     /// sqlx shows the encoded value only through `Debug`. A test in `mapping/output.rs` checks that it is exact.
-    fn encode<T: for<'q> Encode<'q, Self> + 'static>(
+    fn encode<T: for<'q> Encode<'q, Self>>(
         bytes: &mut Vec<u8>,
         value: &T,
     ) -> Result<IsNull, BoxDynError> {
-        // `Debug` is slow, so the usual types don't use it.
-        let number = present::<i64>(value)
-            .copied()
-            .or_else(|| present::<i32>(value).copied().map(i64::from));
-        let number = number.map(i64::to_le_bytes);
-        let plain = present(value)
-            .map(String::as_bytes)
-            .or_else(|| present(value).map(Vec::<u8>::as_slice));
-        if let Some(plain) = plain.or(number.as_ref().map(|number| &number[..])) {
-            bytes.extend_from_slice(plain);
-            return Ok(IsNull::No);
-        }
         let mut buffer = SqliteArgumentsBuffer::default();
         let is_null = value.encode_by_ref(&mut buffer)?;
         if !is_null.is_null() {
@@ -211,13 +198,6 @@ impl Values for Sqlite {
                 .await
         })
     }
-}
-
-/// The value if it is a `T`, or `Some` of one.
-fn present<T: 'static>(value: &dyn Any) -> Option<&T> {
-    value
-        .downcast_ref()
-        .or_else(|| value.downcast_ref::<Option<T>>()?.as_ref())
 }
 
 /// Returns the error of [`check_transaction`](Backend::check_transaction) for a commit without a transaction.

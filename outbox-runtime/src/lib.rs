@@ -77,11 +77,13 @@ pub mod prelude;
 pub mod relay;
 pub mod retention;
 pub mod saga;
+mod service;
 #[cfg(not(doc))]
 #[doc(hidden)]
 pub mod store;
 #[cfg(doc)]
 mod store;
+mod task;
 pub mod telemetry;
 #[cfg(feature = "testing")]
 pub mod testing;

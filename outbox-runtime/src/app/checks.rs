@@ -68,7 +68,7 @@ pub(super) async fn check_tables_of_outbox<DB: Backend>(
 pub(super) async fn check_settings<DB: Backend>(
     outbox: &Outbox<DB>,
 ) -> Result<Vec<Problem>, Error> {
-    let settings = outbox.unsafe_settings().await?.into_iter();
+    let settings = outbox.inner.unsafe_settings().await?.into_iter();
     let critical = settings.filter(|(is_critical, ..)| *is_critical);
     let problem = |(_, _, problem, remedy)| Problem::new(format!("{problem}; {remedy}"));
     Ok(critical.map(problem).collect())
@@ -87,7 +87,7 @@ pub(super) async fn warn_about_unknown_events<DB: Backend>(
     let written = outbox
         .inner
         .store
-        .recent_event_types(outbox.pool(), outbox.service())
+        .recent_event_types(&mut *outbox.inner.acquire().await?, outbox.service())
         .await?;
     let unknown: Vec<_> = written
         .into_iter()

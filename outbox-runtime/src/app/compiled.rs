@@ -3,19 +3,12 @@
 //! Their code is generic, so each program would compile it again. Their public methods call the functions here, which
 //! have no type parameters. These return boxed futures, because the body of an `async fn` is compiled where it is polled.
 
-use std::pin::Pin;
-
 use futures_util::future::BoxFuture;
 use tokio_util::sync::CancellationToken;
 
 use crate::app::{App, AppError, RunningApp};
 use crate::inbox::{Consumer, ConsumerError};
-use crate::relay::Relay;
-use crate::retention::Cleaner;
-use crate::store::{Backend, Error};
-use crate::unit_of_work::Outbox;
-
-type Shutdown<'a> = Pin<&'a mut (dyn Future<Output = ()> + Send + 'a)>;
+use crate::store::Backend;
 
 /// The entry points of one database.
 pub trait Compiled: Sized {
@@ -24,29 +17,11 @@ pub trait Compiled: Sized {
     where
         Self: Backend;
 
-    /// The body of [`Relay::run_until`].
-    fn run_compiled_relay<'a>(relay: &'a Relay<Self>, shutdown: Shutdown<'a>) -> BoxFuture<'a, ()>
-    where
-        Self: Backend;
-
     /// The body of [`Consumer::run_until`].
     fn run_compiled_consumer(
         consumer: &Consumer<Self>,
         stop: CancellationToken,
     ) -> BoxFuture<'_, Result<(), ConsumerError>>
-    where
-        Self: Backend;
-
-    /// The body of [`Cleaner::run_until`].
-    fn run_compiled_cleaner<'a>(
-        cleaner: &'a Cleaner<Self>,
-        shutdown: Shutdown<'a>,
-    ) -> BoxFuture<'a, ()>
-    where
-        Self: Backend;
-
-    /// The body of [`Outbox::migrate`].
-    fn run_compiled_migrations(outbox: &Outbox<Self>) -> BoxFuture<'_, Result<(), Error>>
     where
         Self: Backend;
 }
@@ -64,32 +39,11 @@ macro_rules! compile_for {
             }
 
             #[inline(never)]
-            fn run_compiled_relay<'a>(
-                relay: &'a Relay<Self>,
-                shutdown: Shutdown<'a>,
-            ) -> BoxFuture<'a, ()> {
-                Box::pin(relay.run(shutdown))
-            }
-
-            #[inline(never)]
             fn run_compiled_consumer(
                 consumer: &Consumer<Self>,
                 stop: CancellationToken,
             ) -> BoxFuture<'_, Result<(), ConsumerError>> {
                 Box::pin(consumer.run(stop))
-            }
-
-            #[inline(never)]
-            fn run_compiled_cleaner<'a>(
-                cleaner: &'a Cleaner<Self>,
-                shutdown: Shutdown<'a>,
-            ) -> BoxFuture<'a, ()> {
-                Box::pin(cleaner.run(shutdown))
-            }
-
-            #[inline(never)]
-            fn run_compiled_migrations(outbox: &Outbox<Self>) -> BoxFuture<'_, Result<(), Error>> {
-                Box::pin(outbox.apply_migrations())
             }
         }
     };

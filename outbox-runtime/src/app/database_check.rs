@@ -50,16 +50,16 @@ pub(super) async fn check_database<DB: Backend>(
             sleep(INTERVAL).await;
         }
     };
-    let watching = outbox.watch_connections(WATCH_INTERVAL);
+    let watching = outbox.inner.watch_connections(WATCH_INTERVAL);
     stop.run_until_cancelled(async { tokio::join!(checking, watching) })
         .await;
 }
 
 async fn ping<DB: Backend>(outbox: &Outbox<DB>) -> Result<(), Error> {
-    let mut connection = outbox.acquire().await?;
+    let mut connection = outbox.inner.acquire().await?;
     if connection.is_read_only() {
         return Err(Error::ReadOnly);
     }
-    let answer = connection.ping().await;
+    let answer = outbox.inner.store.ping(&mut *connection).await;
     answer.map_err(Error::database("answering a ping"))
 }

@@ -10,8 +10,11 @@ pub(super) async fn check<DB: Backend>(
     outbox: &Outbox<DB>,
     slot: &str,
 ) -> Result<Vec<Problem>, Error> {
-    let replication =
-        DB::replication(&mut *outbox.connection().await?, outbox.names(), slot).await?;
+    let replication = outbox
+        .inner
+        .store
+        .replication(&mut *outbox.inner.connection().await?, slot)
+        .await?;
     let Some(replication) = replication else {
         return Ok(vec![Problem::new(format!(
             "Debezium can't publish an outbox on {}; set a broker with `.broker(..)`",
@@ -30,7 +33,7 @@ pub(super) async fn check<DB: Backend>(
              {table} WITH (publish = 'insert')` and name it in Debezium's `publication.name`"
         )));
     }
-    let parked = outbox.parked_summary(u32::MAX).await?;
+    let parked = outbox.inner.parked_summary(u32::MAX).await?;
     if parked.iter().any(|parked| parked.consumer.is_none()) {
         problems.push(Problem::new(
             "the relay has parked messages, which Debezium does not publish; publish them with \

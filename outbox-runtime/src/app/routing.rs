@@ -66,7 +66,7 @@ impl<DB: Backend> Outbox<DB> {
         loop {
             sleep(COMPARE_EVERY).await;
             let comparing = Box::pin(self.compare_routing(&own, &health));
-            if let Err(error) = self.unless_lost(COMPARING, comparing).await {
+            if let Err(error) = self.inner.unless_lost(COMPARING, comparing).await {
                 debug!(reason = error_text::of_error(&error), "{COMPARING} failed");
             }
         }
@@ -92,7 +92,11 @@ impl<DB: Backend> Outbox<DB> {
         let parse = |json: String| {
             serde_json::from_str(&json).map_err(|error| sqlx::Error::Decode(error.into()))
         };
-        let json = self.inner.store.routing(self.pool()).await;
+        let json = self
+            .inner
+            .store
+            .routing(&mut *self.inner.acquire().await?)
+            .await;
         json.and_then(|json| json.map(parse).transpose())
             .map_err(Error::database("reading the routing"))
     }
@@ -100,7 +104,7 @@ impl<DB: Backend> Outbox<DB> {
     async fn write_routing(&self, source: &str, routing: &Routing) -> Result<(), Error> {
         let json = serde_json::to_string(routing)
             .map_err(|error| Error::database(STORING)(sqlx::Error::Encode(error.into())))?;
-        let mut writing = self.write_connection().await?;
+        let mut writing = self.inner.write_connection().await?;
         self.inner
             .store
             .store_routing(writing.connection(), source, &json)

@@ -15,8 +15,8 @@ use super::supervisor::supervise;
 use crate::broker::{Routing, StartingApp};
 use crate::health::{HealthHandle, Milestone};
 use crate::inbox::{Consumer, ConsumerCounts, SUBSCRIPTION};
-use crate::relay::{Relay, RelayCounts};
-use crate::retention::Cleaner;
+use crate::relay::{RelayCounts, RelayPart};
+use crate::retention::CleanerPart;
 use crate::store::Backend;
 use crate::unit_of_work::Outbox;
 
@@ -73,11 +73,11 @@ pub struct AppCounts {
 /// The parts of an app.
 pub(super) struct AppParts<DB: Backend> {
     pub(super) outbox: Outbox<DB>,
-    pub(super) relay: Option<Relay<DB>>,
+    pub(super) relay: Option<RelayPart>,
     pub(super) consumer: Option<Consumer<DB>>,
     /// Dropped when the consumers have subscribed.
     pub(super) starting: Option<StartingApp>,
-    pub(super) cleaner: Option<Cleaner<DB>>,
+    pub(super) cleaner: Option<CleanerPart>,
     pub(super) brokers: Vec<CheckedBroker>,
     /// That of the relay.
     pub(super) routing: Option<Routing>,
@@ -144,7 +144,7 @@ impl RunningApp {
         Self {
             health,
             counts: Box::new(move || AppCounts {
-                relay: relay.as_deref().map(Relay::counts).unwrap_or_default(),
+                relay: relay.as_deref().map(RelayPart::counts).unwrap_or_default(),
                 consumers: consumer
                     .as_deref()
                     .map(Consumer::counts)
@@ -252,8 +252,8 @@ impl Drop for RunningApp {
 
 /// Runs the relay. With `waits`, it waits until the consumers of this app are subscribed. Before that, a broker without
 /// durable queues would drop published messages.
-async fn run_relay<DB: Backend>(
-    relay: Arc<Relay<DB>>,
+async fn run_relay(
+    relay: Arc<RelayPart>,
     waits: bool,
     health: HealthHandle,
     stop: CancellationToken,
@@ -265,7 +265,7 @@ async fn run_relay<DB: Backend>(
         }
     }
     supervise("relay", &health, &stop, || async {
-        relay.run_until(stop.cancelled()).await;
+        relay.run(stop.clone()).await;
         Ok(())
     })
     .await
@@ -283,13 +283,13 @@ async fn run_consumer<DB: Backend>(
     .await
 }
 
-async fn run_cleaner<DB: Backend>(
-    cleaner: Cleaner<DB>,
+async fn run_cleaner(
+    cleaner: CleanerPart,
     health: HealthHandle,
     stop: CancellationToken,
 ) -> Result<(), String> {
     supervise("retention", &health, &stop, || async {
-        cleaner.run_until(stop.cancelled()).await;
+        cleaner.run(stop.clone()).await;
         Ok(())
     })
     .await

@@ -56,7 +56,7 @@ impl<DB: Backend> Sampler<DB> {
         let mut findings = BTreeMap::new();
         loop {
             if let Some((status, oldest_dead)) = self.sample("database", self.read()).await {
-                let metrics = self.outbox.metrics();
+                let metrics = self.outbox.inner.metrics();
                 metrics.set(&OLDEST_DEAD, &[], oldest_dead.as_secs_f64());
                 self.report_findings(&status, &mut findings);
                 self.report_parked(&status);
@@ -81,7 +81,7 @@ impl<DB: Backend> Sampler<DB> {
             // A gauge can't be removed, and its last value would keep an alert firing.
             if unread.is_some() || was_known {
                 let value = unread.map_or(f64::NAN, |messages| messages as f64);
-                self.outbox.metrics().set(&UNREAD, &[], value);
+                self.outbox.inner.metrics().set(&UNREAD, &[], value);
             }
             was_known = unread.is_some();
         }
@@ -98,7 +98,7 @@ impl<DB: Backend> Sampler<DB> {
             Err(_) => Err(format!("no answer within {TIMEOUT:?}")),
         };
         let success = f64::from(u8::from(result.is_ok()));
-        let metrics = self.outbox.metrics();
+        let metrics = self.outbox.inner.metrics();
         metrics.set(&SAMPLE_SUCCESS, &[("source", source)], success);
         result
             .inspect_err(
@@ -110,9 +110,9 @@ impl<DB: Backend> Sampler<DB> {
     /// Reads the status, and the age of the oldest dead letter.
     async fn read(&self) -> Result<(Status, Duration), Error> {
         let status = Box::pin(self.outbox.status()).await?;
-        let mut connection = self.outbox.connection().await?;
-        let store = &self.outbox.inner.store;
-        let oldest = store.oldest_dead_letter(&mut connection).await;
+        let mut connection = self.outbox.inner.connection().await?;
+        let store = &*self.outbox.inner.store;
+        let oldest = store.oldest_dead_letter(&mut *connection).await;
         let oldest = oldest.map_err(Error::database("finding the oldest dead letter"))?;
         Ok((status, oldest.unwrap_or_default()))
     }
@@ -123,7 +123,7 @@ impl<DB: Backend> Sampler<DB> {
         for finding in status.findings(MAX_BACKLOG_AGE) {
             *counts.entry(finding.code).or_default() += 1;
         }
-        let metrics = self.outbox.metrics();
+        let metrics = self.outbox.inner.metrics();
         for (code, count) in counts.iter() {
             metrics.set(&FINDINGS, &[("code", code.as_str())], f64::from(*count));
         }
@@ -131,7 +131,7 @@ impl<DB: Backend> Sampler<DB> {
 
     /// Sets all gauges, so that those without messages return to 0.
     fn report_parked(&self, status: &Status) {
-        let metrics = self.outbox.metrics();
+        let metrics = self.outbox.inner.metrics();
         for (state, messages) in by_state(&[&status.relay.parked]) {
             metrics.set(&RELAY_PARKED_ROWS, &[("state", state)], messages as f64);
         }

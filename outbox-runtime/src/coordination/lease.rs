@@ -8,8 +8,8 @@ use tokio::time::Instant;
 use uuid::Uuid;
 
 use crate::health::HealthHandle;
-use crate::store::{Backend, Error, HealthReport, RelayReport, Renewal, Role, Signal, UsedList};
-use crate::unit_of_work::Outbox;
+use crate::service::Service;
+use crate::store::{Error, HealthReport, RelayReport, Renewal, Role, Signal, UsedList};
 
 /// The valid durations of a lease.
 pub(crate) const LEASE_DURATIONS: RangeInclusive<Duration> =
@@ -32,8 +32,8 @@ static PROCESS: LazyLock<String> = LazyLock::new(|| {
 /// While it is valid, no other instance claims its shards or partitions. It is valid for `duration` after the last
 /// successful [`renew`](Self::renew), measured with the monotonic clock. The database measures it with its own clock.
 #[derive(Debug)]
-pub(crate) struct Lease<DB: Backend> {
-    outbox: Outbox<DB>,
+pub(crate) struct Lease {
+    service: Service,
     role: Role,
     owner: Uuid,
     duration: Duration,
@@ -43,12 +43,12 @@ pub(crate) struct Lease<DB: Backend> {
     pub(crate) used_list: Option<UsedList>,
 }
 
-impl<DB: Backend> Lease<DB> {
+impl Lease {
     /// Creates a lease. It begins with the first renewal.
-    pub(crate) fn new(outbox: Outbox<DB>, role: Role, duration: Duration) -> Self {
+    pub(crate) fn new(service: Service, role: Role, duration: Duration) -> Self {
         Self {
-            owner: outbox.inner.clock.new_id(),
-            outbox,
+            owner: service.clock.new_id(),
+            service,
             role,
             duration,
             report: RelayReport::default(),
@@ -63,9 +63,9 @@ impl<DB: Backend> Lease<DB> {
     /// Renews the lease and returns its shards and partitions. If it had expired, it begins again
     /// without any. Also returns the time from which the new duration counts. `health` is stored for operators.
     pub(crate) async fn renew(&self, health: &HealthHandle) -> Result<(Instant, Renewal), Error> {
-        let store = &self.outbox.inner.store;
+        let store = &*self.service.store;
         // On SQLite, this can wait longer than the lease lasts.
-        let mut writing = self.outbox.write_connection().await?;
+        let mut writing = self.service.write_connection().await?;
         // Measured before the statement is sent, so that the lease expires here before it expires in the database.
         let renewed_at = Instant::now();
         let connection = writing.connection();
@@ -77,21 +77,24 @@ impl<DB: Backend> Lease<DB> {
             reasons: &reasons,
         };
         let renew = async {
-            let renewal =
-                DB::renew_lease(connection, store, owner, duration, report, used, health).await?;
+            let renewal = store
+                .renew_lease(connection, owner, duration, report, used, health)
+                .await?;
             if renewal.is_some() {
                 return Ok(renewal);
             }
             store
                 .begin_lease(connection, owner, self.role, duration, used)
                 .await?;
-            DB::renew_lease(connection, store, owner, duration, report, used, health).await
+            store
+                .renew_lease(connection, owner, duration, report, used, health)
+                .await
         };
         let renewal = renew.await.map_err(Error::database("renewing a lease"))?;
         writing.finish().await?;
         let renewal = renewal.unwrap_or_default();
         if renewal.has_expired {
-            self.outbox.inner.saw_crash.store(true, Ordering::Relaxed);
+            self.service.saw_crash.store(true, Ordering::Relaxed);
         }
         Ok((renewed_at, renewal))
     }
@@ -105,24 +108,23 @@ impl<DB: Backend> Lease<DB> {
     ) -> Result<T, Error> {
         // On SQLite, an operation waits in a queue for the write lock, which has its own time limit. After a shorter
         // one, it would begin at the end of the queue again and again.
-        let limit = match DB::SINGLE_WRITER {
+        let limit = match self.service.database.has_single_writer {
             true => Duration::MAX,
             false => self.duration / 3,
         };
-        self.outbox.in_time(limit, doing, operation).await
+        self.service.in_time(limit, doing, operation).await
     }
 
     /// Ends the lease and releases its shards and partitions.
     pub(crate) async fn end(&self) -> Result<(), Error> {
-        let mut writing = self.outbox.write_connection().await?;
-        self.outbox
-            .inner
+        let mut writing = self.service.write_connection().await?;
+        self.service
             .store
             .end_lease(writing.connection(), self.owner)
             .await
             .map_err(Error::database("ending a lease"))?;
         writing.finish().await?;
-        self.outbox.signal_now(Signal::Released).await;
+        self.service.signal_now(Signal::Released).await;
         Ok(())
     }
 }

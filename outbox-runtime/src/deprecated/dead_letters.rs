@@ -187,11 +187,11 @@ impl ParkedId {
         let Some(log_id) = self.log_id() else {
             return Ok(self);
         };
-        let mut connection = outbox.connection().await?;
+        let mut connection = outbox.inner.connection().await?;
         let found = outbox
             .inner
             .store
-            .parked_event(&mut connection, log_id)
+            .parked_event(&mut *connection, log_id)
             .await;
         let found = found.map_err(Error::database("reading a parked message"))?;
         Ok(found.map_or(self, Self::new))

@@ -76,7 +76,7 @@ impl<DB: Backend> Consumer<DB> {
     /// Creates a consumer for all handlers in the program, with the default options.
     pub fn new(outbox: Outbox<DB>, subscriber: impl Subscriber + 'static) -> Self {
         Self {
-            counters: Counters::new(outbox.metrics().clone()),
+            counters: Counters::new(outbox.inner.metrics().clone()),
             outbox,
             subscriber: Arc::new(subscriber),
             states: Arc::default(),
@@ -178,7 +178,7 @@ impl<DB: Backend> Consumer<DB> {
     pub(crate) async fn run(&self, stop: CancellationToken) -> Result<(), ConsumerError> {
         tokio::select! {
             result = self.run_unwatched(stop) => result,
-            () = self.outbox.watch_connections_later(self.options.lease / 6) => Ok(()),
+            () = self.outbox.inner.watch_connections_later(self.options.lease / 6) => Ok(()),
         }
     }
 
@@ -227,6 +227,7 @@ impl<DB: Backend> Consumer<DB> {
             };
             let registered = self
                 .outbox
+                .inner
                 .unless_lost("registering the consumers", registered);
             let error = match stop.run_until_cancelled(registered).await {
                 None => return Ok(None),

@@ -11,7 +11,7 @@ use crate::domain::Metadata;
 use crate::handler::States;
 use crate::health::HealthHandle;
 use crate::lock::lock;
-use crate::store::{Backend, Store};
+use crate::store::{Backend, Driver};
 use crate::unit_of_work::Outbox;
 
 /// The state that all parts of a running consumer share.
@@ -33,8 +33,8 @@ pub(super) struct Context<DB: Backend> {
 }
 
 impl<DB: Backend> Context<DB> {
-    pub(super) fn store(&self) -> &Store<DB> {
-        &self.outbox.inner.store
+    pub(super) fn store(&self) -> &dyn Driver {
+        &*self.outbox.inner.store
     }
 
     /// The consumers for which messages are handled or parked.

@@ -14,8 +14,8 @@ use super::failure::Failure;
 use super::handlers::Handler;
 use crate::domain::Message;
 use crate::error::error_text;
+use crate::service::WriteTransaction;
 use crate::store::{Backend, Claim, Error, TakenMessage};
-use crate::unit_of_work::WriteTransaction;
 
 const CHECKING: &str = "checking an idempotency key";
 
@@ -54,7 +54,7 @@ impl<'a, DB: Backend> KeyedMessage<'a, DB> {
     pub(super) async fn is_key_reused(
         self,
         context: &Context<DB>,
-        transaction: &mut WriteTransaction<DB>,
+        transaction: &mut WriteTransaction,
     ) -> Result<bool, Error> {
         let claim = self.claim(None);
         if !self.handler.registration.key_has_sequence || claim.metadata.aggregate.is_none() {
@@ -70,7 +70,7 @@ impl<'a, DB: Backend> KeyedMessage<'a, DB> {
     pub(super) async fn was_handled_without_id(
         self,
         context: &Context<DB>,
-        transaction: &mut WriteTransaction<DB>,
+        transaction: &mut WriteTransaction,
     ) -> Result<bool, Error> {
         let Some(key) = self.handler.registration.key_without_id(self.key) else {
             return Ok(false);
@@ -83,7 +83,7 @@ impl<'a, DB: Backend> KeyedMessage<'a, DB> {
     pub(super) async fn report_collision(
         self,
         context: &Context<DB>,
-        transaction: &mut WriteTransaction<DB>,
+        transaction: &mut WriteTransaction,
     ) -> Result<(), Error> {
         let (registration, consumer) = (self.handler.registration, self.handler.name);
         let can_collide = registration.template.is_some_and(|key| key.can_collide);
@@ -116,7 +116,7 @@ impl<'a, DB: Backend> KeyedMessage<'a, DB> {
     async fn owner(
         self,
         context: &Context<DB>,
-        transaction: &mut WriteTransaction<DB>,
+        transaction: &mut WriteTransaction,
     ) -> Result<Option<(Uuid, String)>, Error> {
         let consumer = self.handler.registration.consumer;
         let owner = context
@@ -137,7 +137,7 @@ impl<DB: Backend> Copy for KeyedMessage<'_, DB> {}
 /// The key under which a parked message is handled.
 pub(super) async fn key_of_parked<DB: Backend>(
     context: &Context<DB>,
-    transaction: &mut WriteTransaction<DB>,
+    transaction: &mut WriteTransaction,
     handler: Handler<DB>,
     taken: &TakenMessage,
 ) -> Result<String, Failure> {

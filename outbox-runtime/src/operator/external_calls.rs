@@ -17,8 +17,8 @@ use super::mode::Mode;
 use super::note::Note;
 use crate::domain::{InvalidValue, MessageId};
 use crate::handler::HandlerRegistration;
-use crate::store::storable;
 use crate::store::{Backend, CallRow, CallState, Error, Signal, next_call_key};
+use crate::store::{Session, storable};
 use crate::unit_of_work::Outbox;
 
 const MAX_LIMIT: u32 = 1_000;
@@ -198,9 +198,12 @@ impl<DB: Backend> ExternalCalls<DB> {
         if !(1..=MAX_LIMIT).contains(&limit) {
             return Err(ExternalCallsError::Limit(limit));
         }
-        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
+        let (mut connection, store) = (
+            self.outbox.inner.connection().await?,
+            &*self.outbox.inner.store,
+        );
         let rows = store
-            .unsettled_calls(&mut connection, after.unwrap_or(0), limit.into())
+            .unsettled_calls(&mut *connection, after.unwrap_or(0), limit.into())
             .await
             .map_err(Error::database("listing external calls"))?;
         Ok(rows.into_iter().map(describe).collect())
@@ -247,8 +250,8 @@ impl<DB: Backend> ExternalCalls<DB> {
         mode: Mode,
     ) -> Result<SettlementReport, ExternalCallsError> {
         let shape = self.expected_shape(id).await?;
-        let mut transaction = self.outbox.begin_write().await?;
-        let (connection, store) = (transaction.connection(), &self.outbox.inner.store);
+        let mut transaction = self.outbox.inner.begin_write().await?;
+        let (connection, store) = (transaction.connection(), &*self.outbox.inner.store);
         let report = self.plan(connection, id, settlement, shape).await?;
         let Mode::Apply(note) = mode else {
             transaction.rollback().await?;
@@ -270,26 +273,29 @@ impl<DB: Backend> ExternalCalls<DB> {
             action,
             "an operator settled an external call"
         );
-        self.outbox.signal_now(Signal::Parked).await;
+        self.outbox.inner.signal_now(Signal::Parked).await;
         Ok(report)
     }
 
     /// It can read many rows, so it runs before the call is locked.
     async fn expected_shape(&self, id: i64) -> Result<Option<Shape>, Error> {
-        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
-        let answers = store.earlier_answers(&mut connection, id).await;
+        let (mut connection, store) = (
+            self.outbox.inner.connection().await?,
+            &*self.outbox.inner.store,
+        );
+        let answers = store.earlier_answers(&mut *connection, id).await;
         Ok(Shape::of(&answers.map_err(Error::database(SETTLING))?))
     }
 
     /// Checks the call, and settles it without a commit. Only these statements show which messages continue.
     async fn plan(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         id: i64,
         settlement: &Settlement,
         shape: Option<Shape>,
     ) -> Result<SettlementReport, ExternalCallsError> {
-        let (answer, store) = (settlement.answer.as_deref(), &self.outbox.inner.store);
+        let (answer, store) = (settlement.answer.as_deref(), &*self.outbox.inner.store);
         let mut row = match store.lock_call(connection, id).await {
             Err(sqlx::Error::RowNotFound) => return Err(ExternalCallsError::NotFound(id)),
             row => row.map_err(Error::database(SETTLING))?,

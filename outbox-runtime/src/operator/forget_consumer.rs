@@ -25,8 +25,8 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// A cancelled call has its whole effect or none, and can be repeated.
     pub async fn forget_consumer(&self, consumer: &str, note: Note) -> Result<bool, Error> {
-        let mut writing = self.begin_write().await?;
-        let (connection, store) = (writing.connection(), &self.inner.store);
+        let mut writing = self.inner.begin_write().await?;
+        let (connection, store) = (writing.connection(), &*self.inner.store);
         let list = store.consumer_list(connection).await;
         let names = list.map_err(Error::database("ending a consumer"))?.names;
         let stored = names.stored(consumer);
@@ -49,7 +49,7 @@ impl<DB: Backend> Outbox<DB> {
         }
         writing.commit().await?;
         if ended {
-            self.signal_now(Signal::Consumers).await;
+            self.inner.signal_now(Signal::Consumers).await;
         }
         Ok(ended)
     }

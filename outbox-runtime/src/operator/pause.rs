@@ -10,7 +10,7 @@ use super::inspect::{Pause, ignored_warning, older_releases};
 use super::mode::Mode;
 use super::note::Note;
 use crate::saga::messages::TIMEOUT_EVENT;
-use crate::store::{Backend, ConsumerList, Error, Signal, SqlResult};
+use crate::store::{Backend, ConsumerList, Error, Session, Signal, SqlResult};
 use crate::unit_of_work::Outbox;
 
 /// Maximum time to wait for the instances. With the default lease, each reads the list of consumers twice in it.
@@ -126,14 +126,14 @@ impl<DB: Backend> Outbox<DB> {
         action: Action,
         mode: Mode,
     ) -> Result<PauseReport, PauseError> {
-        let store = &self.inner.store;
-        store.require_migration(self.pool(), ANY_ACTION).await?;
+        let store = &*self.inner.store;
+        store.require_migration(ANY_ACTION).await?;
         let Mode::Apply(note) = mode else {
-            let mut connection = self.connection().await?;
-            let list = store.consumer_list(&mut connection).await;
+            let mut connection = self.inner.connection().await?;
+            let list = store.consumer_list(&mut *connection).await;
             let list = list.map_err(Error::database(READING))?;
             let changed = is_change(&list, consumer, action)?;
-            let report = self.pause_report(&mut connection, consumer, action).await;
+            let report = self.pause_report(&mut *connection, consumer, action).await;
             return Ok(PauseReport {
                 dry_run: true,
                 changed,
@@ -142,11 +142,11 @@ impl<DB: Backend> Outbox<DB> {
         };
         let changed = self.store_pause(consumer, action, &note).await?;
         let mut changes = self.inner.signals.subscribe(Signal::Consumers);
-        self.signal_now(Signal::Consumers).await;
+        self.inner.signal_now(Signal::Consumers).await;
         let deadline = Instant::now() + MAX_WAIT;
         loop {
-            let mut connection = self.connection().await?;
-            let report = self.pause_report(&mut connection, consumer, action).await;
+            let mut connection = self.inner.connection().await?;
+            let report = self.pause_report(&mut *connection, consumer, action).await;
             drop(connection);
             let report = report.map_err(Error::database(CHECKING))?;
             let is_unconfirmed = |pause: &Pause| !pause.unconfirmed.is_empty();
@@ -167,8 +167,8 @@ impl<DB: Backend> Outbox<DB> {
         action: Action,
         note: &Note,
     ) -> Result<bool, PauseError> {
-        let mut transaction = self.begin_write().await?;
-        let (connection, store) = (transaction.connection(), &self.inner.store);
+        let mut transaction = self.inner.begin_write().await?;
+        let (connection, store) = (transaction.connection(), &*self.inner.store);
         let locked = store.change_list(connection).await;
         locked.map_err(Error::database(CHANGING))?;
         let list = store.consumer_list(connection).await;
@@ -201,11 +201,11 @@ impl<DB: Backend> Outbox<DB> {
     /// Reads the current state. The caller sets `dry_run` and `changed`.
     async fn pause_report(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         consumer: &str,
         action: Action,
     ) -> SqlResult<PauseReport> {
-        let store = &self.inner.store;
+        let store = &*self.inner.store;
         let list = store.consumer_list(connection).await?;
         let stored = list.names.stored(consumer);
         let row = list.pause_of(stored);

@@ -9,7 +9,7 @@ use super::dead_letters::MAX_COUNT;
 use super::mode::Mode;
 use super::note::Note;
 use crate::error::options_error::OptionsError;
-use crate::retention::{Cleaner, Removed};
+use crate::retention::{Cleaner, CleanerPart, Removed};
 use crate::store::{Backend, Error, NoteRow};
 
 /// An error of [`Operations::purge`](crate::operations::Operations::purge).
@@ -36,7 +36,7 @@ impl<DB: Backend> Cleaner<DB> {
     /// # Cancel safety
     /// Cancel safe: it only reads.
     pub async fn preview(&self) -> Result<Removed, Error> {
-        self.change(Mode::DryRun, |_| ()).await
+        self.part.change(Mode::DryRun, &mut |_| ()).await
     }
 
     /// Like [`clean_once`](Self::clean_once), with a note for the audit. `progress` gets the rows of each step.
@@ -52,20 +52,22 @@ impl<DB: Backend> Cleaner<DB> {
     pub async fn purge(
         &self,
         note: Note,
-        progress: impl FnMut(u64) + Send,
+        mut progress: impl FnMut(u64) + Send,
     ) -> Result<Removed, Error> {
-        self.change(Mode::Apply(note), progress).await
+        self.part.change(Mode::Apply(note), &mut progress).await
     }
+}
 
+impl CleanerPart {
     pub(super) async fn change(
         &self,
         mode: Mode,
-        progress: impl FnMut(u64) + Send,
+        progress: &mut (dyn FnMut(u64) + Send),
     ) -> Result<Removed, Error> {
         let Mode::Apply(note) = mode else {
             return self.plan().await;
         };
-        let run = self.outbox.inner.clock.new_id();
+        let run = self.service.clock.new_id();
         let is_noted = match self.write_note(run, &note).await {
             Err(error) if is_disk_full(&error) => false,
             result => result.map(|()| true)?,
@@ -80,14 +82,14 @@ impl<DB: Backend> Cleaner<DB> {
 
     /// Only estimates, because a purge can remove millions of rows.
     async fn plan(&self) -> Result<Removed, Error> {
-        let (mut removed, store) = (Removed::default(), &self.outbox.inner.store);
+        let (mut removed, store) = (Removed::default(), &*self.service.store);
         for (table, keep) in self.retention.tables() {
             if !self.has_table(table).await? {
                 continue;
             }
-            let mut connection = self.outbox.connection().await?;
+            let mut connection = self.service.connection().await?;
             let rows = store
-                .count_finished(&mut connection, table, keep.age, MAX_COUNT)
+                .count_finished(&mut *connection, table, keep.age, MAX_COUNT)
                 .await
                 .map_err(Error::database("counting finished rows"))?;
             removed.add(table, rows.unsigned_abs());
@@ -106,9 +108,8 @@ impl<DB: Backend> Cleaner<DB> {
             reason: &reason,
             ..note.row(run)
         };
-        let mut writing = self.outbox.write_connection().await?;
-        self.outbox
-            .inner
+        let mut writing = self.service.write_connection().await?;
+        self.service
             .store
             .add_note(writing.connection(), "purge", "", note)
             .await

@@ -81,8 +81,8 @@ pub(crate) trait Reader: Debug + Send + Sync {
 /// Calls a method of the store on a connection of the pool.
 macro_rules! read {
     ($outbox:ident, $method:ident($($argument:expr),*)) => {{
-        let mut connection = $outbox.connection().await?;
-        let result = $outbox.inner.store.$method(&mut connection, $($argument),*).await;
+        let mut connection = $outbox.inner.connection().await?;
+        let result = $outbox.inner.store.$method(&mut *connection, $($argument),*).await;
         result.map_err(BoxDynError::from)
     }};
 }
@@ -147,8 +147,8 @@ impl<DB: Backend> Reader for Outbox<DB> {
             max_row_bytes: usize::MAX,
             anchor: None,
         };
-        let mut connection = self.connection().await?;
-        let read = DB::read_log(&mut connection, &self.inner.store, &request).await;
+        let mut connection = self.inner.connection().await?;
+        let read = self.inner.store.read_log(&mut *connection, &request).await;
         let row = read?.rows.pop();
         Ok(match row.map(|row| row.content) {
             Some(LogContent::Message(message)) => Some(message),
@@ -183,8 +183,8 @@ impl<DB: Backend> Reader for Outbox<DB> {
     }
 
     async fn consumer_group(&self) -> Result<Option<String>, Error> {
-        let mut connection = self.connection().await?;
-        let list = self.inner.store.consumer_list(&mut connection).await;
+        let mut connection = self.inner.connection().await?;
+        let list = self.inner.store.consumer_list(&mut *connection).await;
         Ok(list.map_err(Error::database(READING_INBOX))?.group)
     }
 
@@ -209,11 +209,11 @@ impl<DB: Backend> Reader for Outbox<DB> {
         if ids.is_empty() {
             return Ok(received);
         }
-        let mut connection = self.connection().await?;
-        let list = self.inner.store.consumer_list(&mut connection).await;
+        let mut connection = self.inner.connection().await?;
+        let list = self.inner.store.consumer_list(&mut *connection).await;
         let names = list.map_err(Error::database(READING_INBOX))?.names;
         let consumer = names.stored(consumer);
-        let receipts = self.inner.store.receipts(&mut connection, ids).await;
+        let receipts = self.inner.store.receipts(&mut *connection, ids).await;
         let receipts = receipts
             .map_err(Error::database(READING_INBOX))?
             .into_iter();

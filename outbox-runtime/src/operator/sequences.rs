@@ -174,8 +174,11 @@ impl<DB: Backend> Sequences<DB> {
             most: limit,
             most_parked: MAX_LIMIT,
         };
-        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
-        let rows = store.list_streams(&mut connection, request).await;
+        let (mut connection, store) = (
+            self.outbox.inner.connection().await?,
+            &*self.outbox.inner.store,
+        );
+        let rows = store.list_streams(&mut *connection, request).await;
         let rows = rows.map_err(Error::database(READING))?.into_iter();
         let streams =
             rows.map(
@@ -235,7 +238,7 @@ impl<DB: Backend> Sequences<DB> {
         number: i64,
         mode: Mode,
     ) -> Result<StreamChange, SequencesError> {
-        let (outbox, store) = (&self.outbox, &self.outbox.inner.store);
+        let (outbox, store) = (&self.outbox, &*self.outbox.inner.store);
         let filter = StreamFilter::new().consumer(consumer).stream(stream);
         let Some(found) = self.list(&filter, 1).await?.pop() else {
             return Err(SequencesError::NotFound {
@@ -256,14 +259,14 @@ impl<DB: Backend> Sequences<DB> {
             later: later.unsigned_abs(),
         };
         let Mode::Apply(note) = mode else {
-            let mut connection = outbox.connection().await?;
-            let early = store.count_early(&mut connection, key, number).await;
+            let mut connection = outbox.inner.connection().await?;
+            let early = store.count_early(&mut *connection, key, number).await;
             return Ok(report(
                 found.number,
                 early.map_err(Error::database(READING))?,
             ));
         };
-        let mut transaction = outbox.begin_write().await?;
+        let mut transaction = outbox.inner.begin_write().await?;
         let connection = transaction.connection();
         let set = async {
             let previous = store
@@ -285,18 +288,16 @@ impl<DB: Backend> Sequences<DB> {
         };
         let change = set.await.map_err(Error::database(SETTING))?;
         transaction.commit().await?;
-        outbox.signal_now(Signal::Parked).await;
+        outbox.inner.signal_now(Signal::Parked).await;
         Ok(change)
     }
 
     /// Checks the migration, and reads the names of renamed consumers.
     async fn consumer_names(&self) -> Result<ConsumerNames, Error> {
-        let (outbox, store) = (&self.outbox, &self.outbox.inner.store);
-        store
-            .require_migration(outbox.pool(), SEQUENCES_MIGRATION)
-            .await?;
-        let mut connection = outbox.connection().await?;
-        let list = store.consumer_list(&mut connection).await;
+        let (outbox, store) = (&self.outbox, &*self.outbox.inner.store);
+        store.require_migration(SEQUENCES_MIGRATION).await?;
+        let mut connection = outbox.inner.connection().await?;
+        let list = store.consumer_list(&mut *connection).await;
         Ok(list.map_err(Error::database(READING))?.names)
     }
 }

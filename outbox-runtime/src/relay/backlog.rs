@@ -2,7 +2,7 @@ use tokio::time::Instant;
 
 use super::context::Context;
 use super::periodic_task::PeriodicTask;
-use crate::store::{Backend, Backlog, Error};
+use crate::store::{Backlog, Error};
 
 /// The health key of the backlog.
 const BACKLOG: &str = "the relay's backlog";
@@ -13,19 +13,14 @@ const BACKLOG: &str = "the relay's backlog";
 /// Every instance does it, because the health belongs to a process. There is no index by shard. So if one shard is far
 /// behind, published rows of the others can use up the limit of the count, but the age of the oldest row shows it.
 /// Parked messages are not counted. Otherwise, the ceiling could stay exceeded until an operator decides.
-pub(super) async fn measure<DB: Backend>(
-    task: &mut PeriodicTask,
-    context: &Context<DB>,
-    first_gap: Option<i64>,
-) {
+pub(super) async fn measure(task: &mut PeriodicTask, context: &Context, first_gap: Option<i64>) {
     let ceiling = context.options.backlog_ceiling;
     let query = async {
-        let mut connection = context.outbox.connection().await?;
+        let mut connection = context.service.connection().await?;
         context
-            .outbox
-            .inner
+            .service
             .store
-            .backlog(&mut connection, ceiling.rows_to_count())
+            .backlog(&mut *connection, ceiling.rows_to_count())
             .await
             .map_err(Error::database("querying the backlog"))
     };
@@ -43,12 +38,7 @@ pub(super) async fn measure<DB: Backend>(
     }
 }
 
-fn report<DB: Backend>(
-    context: &Context<DB>,
-    backlog: &Backlog,
-    exceeded: &str,
-    first_gap: Option<i64>,
-) {
+fn report(context: &Context, backlog: &Backlog, exceeded: &str, first_gap: Option<i64>) {
     let mut text = format!(
         "the relay's backlog is above its ceiling: {exceeded}; the lowest position is {} ids behind the \
          newest row",

@@ -7,12 +7,12 @@ use uuid::Uuid;
 use super::counters::Counters;
 use super::options::RelayOptions;
 use crate::health::HealthHandle;
-use crate::store::{Backend, Error};
-use crate::unit_of_work::Outbox;
+use crate::service::Service;
+use crate::store::Error;
 
 /// The state that all parts of the relay share.
-pub(super) struct Context<DB: Backend> {
-    pub(super) outbox: Outbox<DB>,
+pub(super) struct Context {
+    pub(super) service: Service,
     pub(super) options: RelayOptions,
     pub(super) health: HealthHandle,
     pub(super) counters: Counters,
@@ -29,14 +29,14 @@ pub(super) struct Memory {
     pub(super) bytes: usize,
 }
 
-impl<DB: Backend> Context<DB> {
+impl Context {
     /// Limits the time of a database operation, so that it can't delay the next renewal of the lease for too long.
     pub(super) fn in_time<T>(
         &self,
         doing: &'static str,
         operation: impl Future<Output = Result<T, Error>>,
     ) -> impl Future<Output = Result<T, Error>> {
-        self.outbox.in_time(self.time_limit(), doing, operation)
+        self.service.in_time(self.time_limit(), doing, operation)
     }
 
     /// The time limit of a database operation.

@@ -10,7 +10,7 @@ use super::periodic_task::PeriodicTask;
 use crate::broker::{PublishError, Publisher};
 use crate::coordination::incidents::IncidentKind;
 use crate::domain::{Message, Shard};
-use crate::store::{Backend, Error, Replication};
+use crate::store::{Error, Replication};
 
 /// The pause between two queries of the slot.
 const PAUSE: Duration = Duration::from_secs(1);
@@ -81,11 +81,7 @@ impl ReplicationSlot {
     }
 
     /// Queries which events Debezium has confirmed. `read` is the highest id of each shard that was read.
-    pub(super) async fn update<DB: Backend>(
-        &mut self,
-        context: &Context<DB>,
-        read: BTreeMap<Shard, i64>,
-    ) {
+    pub(super) async fn update(&mut self, context: &Context, read: BTreeMap<Shard, i64>) {
         let update = self.query_and_advance(context, read);
         match context.in_time(QUERYING, update).await {
             Ok(()) => self.task.succeeded(Instant::now() + PAUSE, context),
@@ -93,16 +89,19 @@ impl ReplicationSlot {
         }
     }
 
-    async fn query_and_advance<DB: Backend>(
+    async fn query_and_advance(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         read: BTreeMap<Shard, i64>,
     ) -> Result<(), Error> {
-        let (outbox, health) = (&context.outbox, &context.health);
-        let mut connection = outbox.connection().await?;
+        let (service, health) = (&context.service, &context.health);
+        let mut connection = service.connection().await?;
         // In this order, because another relay may store a newer state in between.
-        let row = outbox.read_incident(&mut connection, KIND).await?;
-        let state = DB::replication(&mut connection, outbox.names(), &self.name).await?;
+        let row = service.read_incident(&mut *connection, KIND).await?;
+        let state = service
+            .store
+            .replication(&mut *connection, &self.name)
+            .await?;
         let seen = state.as_ref().and_then(|state| Seen::of(&self.name, state));
         let before = Seen::parse(&row.last_seen);
         let mut doubt = match (&before, &seen, &state) {
@@ -115,7 +114,7 @@ impl ReplicationSlot {
         }
         let is_changed = doubt.is_some();
         if is_changed && seen.is_some() && row.open_detail().is_none() {
-            let backlog = outbox.inner.store.backlog(&mut connection, 1).await;
+            let backlog = service.store.backlog(&mut *connection, 1).await;
             // A slot can't have missed anything if all events are confirmed.
             doubt =
                 doubt.filter(|_| !matches!(&backlog, Ok(backlog) if backlog.watermark_lag == 0));
@@ -128,9 +127,9 @@ impl ReplicationSlot {
             )
         }));
         if let (Some(detail), None) = (&detail, row.open_detail()) {
-            outbox.open_incident(KIND, detail).await?;
+            service.open_incident(KIND, detail).await?;
         }
-        outbox.report_incident(health, KIND, detail.as_deref());
+        service.report_incident(health, KIND, detail.as_deref());
         let Some((seen, state)) = seen.zip(state) else {
             let slot = self.name.clone();
             return Err(Error::NoReplicationSlot { slot });
@@ -141,7 +140,7 @@ impl ReplicationSlot {
                 && (before.transactions == 0 || read != self.confirmed)
         };
         if is_changed || before.as_ref().is_none_or(is_news) {
-            outbox.store_last_seen(KIND, &seen.to_string()).await?;
+            service.store_last_seen(KIND, &seen.to_string()).await?;
         }
         match detail {
             Some(_) => self.forget(),

@@ -24,7 +24,7 @@ use super::subscribers::Subscribers;
 use crate::broker::Publisher;
 use crate::coordination::lease::Lease;
 use crate::health::Milestone;
-use crate::store::{Backend, Error, LogContent, LogRow, ShardSet};
+use crate::store::{Error, LogContent, LogRow, ShardSet};
 use crate::telemetry::metrics::{LEASE_CHANGES, LEASED_SHARDS};
 
 /// Small messages that wait for a retry don't count as messages in memory, up to this many times `max_held`. So the relay
@@ -38,13 +38,13 @@ const MAX_DELAYED: usize = 4;
 /// failure, [`Parking`] stores and retries it.
 ///
 /// A crash loses nothing: the database has the positions and the lease.
-pub(super) struct Engine<DB: Backend> {
-    context: Context<DB>,
-    leases: Leases<DB>,
+pub(super) struct Engine {
+    context: Context,
+    leases: Leases,
     /// The shards of this relay, and which of their events are not published yet.
     shards: Shards,
     source: Source,
-    log: LogReader<DB>,
+    log: LogReader,
     publishing: Publishing,
     parking: Parking,
     positions: Positions,
@@ -54,27 +54,27 @@ pub(super) struct Engine<DB: Backend> {
     history: HistoryCheck,
 }
 
-impl<DB: Backend> Engine<DB> {
+impl Engine {
     pub(super) fn new(
-        context: Context<DB>,
-        lease: Lease<DB>,
+        context: Context,
+        lease: Lease,
         publisher: Arc<dyn Publisher>,
         source: Source,
         subscribers: Option<Subscribers>,
     ) -> Self {
-        let (outbox, options) = (&context.outbox, &context.options);
+        let (service, options) = (&context.service, &context.options);
         let publisher = subscribers
             .as_ref()
             .map_or(publisher, Subscribers::publisher);
         Self {
-            leases: Leases::new(outbox, lease, subscribers),
+            leases: Leases::new(service, lease, subscribers),
             shards: Shards::default(),
             source,
-            log: LogReader::new(outbox),
+            log: LogReader::new(service),
             publishing: Publishing::new(publisher, &context),
-            parking: Parking::new(&outbox.inner.signals),
+            parking: Parking::new(&service.signals),
             positions: Positions::new(),
-            scheduling: Scheduling::new(outbox),
+            scheduling: Scheduling::new(service),
             backlog: PeriodicTask::new(
                 "the relay can't query its backlog",
                 Instant::now() + options.backlog_interval,
@@ -258,7 +258,7 @@ impl<DB: Backend> Engine<DB> {
         let started = self.start_shards(&changes).await;
         if started.is_ok() {
             self.shards.drain_surplus(changes.share);
-            let metrics = self.context.outbox.metrics();
+            let metrics = self.context.service.metrics();
             metrics.set(&LEASED_SHARDS, &[], self.shards.len() as f64);
             if !self.leases.plan.waits_for_others {
                 self.context.health.reach(Milestone::Relaying);
@@ -282,7 +282,7 @@ impl<DB: Backend> Engine<DB> {
         }
         if !new.is_empty() {
             tracing::debug!(shards = new.len(), from = cursor, "claimed shards");
-            let metrics = self.context.outbox.metrics();
+            let metrics = self.context.service.metrics();
             metrics.add(&LEASE_CHANGES, &[("change", "claimed")], new.len() as u64);
             self.log.cursors.add(new, cursor);
             self.log.task.run_now();
@@ -296,7 +296,7 @@ impl<DB: Backend> Engine<DB> {
             shards = lost.len(),
             "another relay took over shards, or the database has lost their progress"
         );
-        let metrics = self.context.outbox.metrics();
+        let metrics = self.context.service.metrics();
         metrics.add(&LEASE_CHANGES, &[("change", "lost")], lost.len() as u64);
         self.drop_shards(lost);
     }
@@ -309,7 +309,7 @@ impl<DB: Backend> Engine<DB> {
             .drop_keys(|key| gone.contains(key.shard));
         self.parking.drop_shards(&self.context, gone);
         self.publishing.report_outage(&self.context, None);
-        let metrics = self.context.outbox.metrics();
+        let metrics = self.context.service.metrics();
         metrics.set(&LEASED_SHARDS, &[], self.shards.len() as f64);
     }
 

@@ -2,7 +2,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::ranges::Ranges;
 use crate::domain::Shard;
-use crate::store::{ShardSet, Snapshot, Writers, Xid};
+use crate::store::{ShardSet, Snapshot, TransactionId, Writers};
 
 /// A generation with more ranges than this is left out of reads if that is safe.
 const MANY: usize = if cfg!(test) { 2 } else { 200 };
@@ -23,7 +23,7 @@ struct Generation {
     shards: ShardSet,
     /// The transactions that may still fill the gap; `None` before they were queried. After they have ended, one more
     /// read closes the gap.
-    remaining: Option<BTreeMap<String, BTreeSet<Xid>>>,
+    remaining: Option<Writers>,
     /// Whether a read has covered the ids since the last transaction left `remaining`. Until then, rows of transactions
     /// that have ended can be in the gap.
     is_read: bool,
@@ -43,7 +43,9 @@ impl Gaps {
         let mut skipped = SkippedGaps::default();
         for generation in &self.generations {
             match generation.skippable() {
-                Some(remaining) => skipped.writers.extend(remaining.values().cloned()),
+                Some(remaining) => skipped
+                    .writers
+                    .extend(remaining.values().map(|one| one.ids.clone())),
                 None => ids.extend(&generation.ids),
             }
         }
@@ -162,23 +164,23 @@ impl Gaps {
 impl Generation {
     fn observe(&mut self, writers: &Writers) {
         let Some(remaining) = &mut self.remaining else {
-            self.remaining = Some(writers.in_flight.clone());
+            self.remaining = Some(writers.clone());
             return;
         };
         let mut may_be_renamed = false;
-        remaining.retain(|writer, xids| {
-            if let Some(now) = writers.in_flight.get(writer) {
-                self.is_read &= xids.is_subset(now);
-                xids.clone_from(now);
+        remaining.retain(|name, writer| {
+            if let Some(now) = writers.get(name) {
+                self.is_read &= writer.ids.is_subset(&now.ids);
+                writer.clone_from(now);
                 return true;
             }
             self.is_read = false;
-            may_be_renamed |= !Writers::is_prepared(writer);
+            may_be_renamed |= !writer.is_renamed;
             false
         });
         if may_be_renamed {
-            let prepared = writers.prepared();
-            remaining.extend(prepared.map(|(name, xids)| (name.clone(), xids.clone())));
+            let renamed = writers.iter().filter(|(_, writer)| writer.is_renamed);
+            remaining.extend(renamed.map(|(name, writer)| (name.clone(), writer.clone())));
         }
     }
 
@@ -188,9 +190,9 @@ impl Generation {
     }
 
     /// The transactions that may fill the gaps, if the gaps are many and all transactions have numbers.
-    fn skippable(&self) -> Option<&BTreeMap<String, BTreeSet<Xid>>> {
+    fn skippable(&self) -> Option<&Writers> {
         let remaining = self.remaining.as_ref()?;
-        let known = !remaining.is_empty() && remaining.values().all(|xids| !xids.is_empty());
+        let known = !remaining.is_empty() && remaining.values().all(|one| !one.ids.is_empty());
         (self.is_read && known && self.ids.len() > MANY).then_some(remaining)
     }
 }
@@ -199,7 +201,7 @@ impl Generation {
 #[derive(Debug, Default)]
 pub(super) struct SkippedGaps {
     /// The numbers of each transaction.
-    writers: BTreeSet<BTreeSet<Xid>>,
+    writers: BTreeSet<BTreeSet<TransactionId>>,
 }
 
 impl SkippedGaps {
@@ -209,9 +211,9 @@ impl SkippedGaps {
 
     /// Whether a read with this snapshot was allowed to leave out the gaps, because all these
     /// transactions were still open.
-    pub(super) fn are_still_open(&self, snapshot: &Snapshot) -> bool {
+    pub(super) fn are_still_open(&self, snapshot: &dyn Snapshot) -> bool {
         let in_progress =
-            |xids: &BTreeSet<Xid>| xids.iter().any(|&xid| snapshot.is_in_progress(xid));
+            |ids: &BTreeSet<TransactionId>| ids.iter().any(|&id| snapshot.is_in_progress(id));
         self.writers.iter().all(in_progress)
     }
 }

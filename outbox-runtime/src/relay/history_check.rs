@@ -3,7 +3,7 @@ use tokio::time::Instant;
 use super::context::Context;
 use super::periodic_task::PeriodicTask;
 use crate::coordination::incidents::{IncidentKind, LogCheck, RELAY_STOPPED};
-use crate::store::{Anchor, Backend, Error};
+use crate::store::{Anchor, Error};
 
 /// The health key of unsafe settings.
 const SETTINGS: &str = "the settings of the outbox";
@@ -30,12 +30,12 @@ impl HistoryCheck {
     }
 
     /// Checks the outbox, and plans the next check. The caller reports an error.
-    pub(super) async fn check<DB: Backend>(
+    pub(super) async fn check(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         anchor: Anchor,
     ) -> Result<LogCheck, Error> {
-        let check = context.outbox.check_log(anchor);
+        let check = context.service.check_log(anchor);
         let check = context.in_time("checking the outbox", check).await?;
         let next = Instant::now() + context.options.lease;
         self.task.succeeded(next, context);
@@ -43,9 +43,9 @@ impl HistoryCheck {
         Ok(check)
     }
 
-    fn report<DB: Backend>(&mut self, context: &Context<DB>, check: &LogCheck) {
-        let (outbox, health) = (&context.outbox, &context.health);
-        outbox.report_incident(
+    fn report(&mut self, context: &Context, check: &LogCheck) {
+        let (service, health) = (&context.service, &context.health);
+        service.report_incident(
             health,
             IncidentKind::ReusedIds,
             check.state.incident.as_deref(),

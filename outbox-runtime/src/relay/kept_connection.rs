@@ -5,8 +5,8 @@ use tokio::time::{Instant, sleep_until};
 
 use crate::error::error_text;
 use crate::lock::lock;
-use crate::store::{Backend, Error, LogRead, LogRequest};
-use crate::unit_of_work::{Connection, Outbox};
+use crate::service::{Connection, Service};
+use crate::store::{Error, LogRead, LogRequest};
 
 /// Maximum idle time. Then the connection returns to the pool.
 const MAX_IDLE: Duration = Duration::from_millis(50);
@@ -21,24 +21,24 @@ pub(super) const READING: &str = "reading the outbox";
 ///
 /// It keeps the connection only if the pool has another one for other tasks.
 #[derive(Debug)]
-pub(super) struct KeptConnection<DB: Backend> {
-    outbox: Outbox<DB>,
-    kept: Mutex<Option<Kept<DB>>>,
+pub(super) struct KeptConnection {
+    service: Service,
+    kept: Mutex<Option<Kept>>,
 }
 
 #[derive(Debug)]
-struct Kept<DB: Backend> {
-    connection: Connection<DB>,
+struct Kept {
+    connection: Connection,
     /// When the pool returned it.
     since: Instant,
     /// When it returns to the pool.
     until: Instant,
 }
 
-impl<DB: Backend> KeptConnection<DB> {
-    pub(super) fn new(outbox: Outbox<DB>) -> Self {
+impl KeptConnection {
+    pub(super) fn new(service: Service) -> Self {
         Self {
-            outbox,
+            service,
             kept: Mutex::default(),
         }
     }
@@ -49,10 +49,13 @@ impl<DB: Backend> KeptConnection<DB> {
     /// If it is cancelled, the connection returns to the pool.
     pub(super) async fn read(self: &Arc<Self>, request: &LogRequest<'_>) -> Result<LogRead, Error> {
         let kept = lock(&self.kept).take();
-        let is_good =
-            |kept: &Kept<DB>| kept.until > Instant::now() && !self.outbox.pool().is_closed();
+        let is_good = |kept: &Kept| kept.until > Instant::now() && !self.service.store.is_closed();
         if let Some(mut kept) = kept.filter(is_good) {
-            let read = DB::read_log(&mut kept.connection, &self.outbox.inner.store, request).await;
+            let read = self
+                .service
+                .store
+                .read_log(&mut *kept.connection, request)
+                .await;
             match read {
                 Ok(read) => {
                     self.keep(kept.connection, kept.since);
@@ -65,19 +68,22 @@ impl<DB: Backend> KeptConnection<DB> {
             }
         }
         let since = Instant::now();
-        let mut connection = self.outbox.connection().await?;
-        let read = DB::read_log(&mut connection, &self.outbox.inner.store, request)
+        let mut connection = self.service.connection().await?;
+        let read = self
+            .service
+            .store
+            .read_log(&mut *connection, request)
             .await
             .map_err(Error::database(READING))?;
         self.keep(connection, since);
         Ok(read)
     }
 
-    fn keep(self: &Arc<Self>, connection: Connection<DB>, since: Instant) {
-        let pool = self.outbox.pool();
-        let has_others = pool.num_idle() > 0 || pool.size() < pool.options().get_max_connections();
-        // SQLite has no round trips to save.
-        if DB::SINGLE_WRITER || connection.has_transaction() || !has_others || pool.is_closed() {
+    fn keep(self: &Arc<Self>, connection: Connection, since: Instant) {
+        let store = &self.service.store;
+        // Without a server, there are no round trips to save.
+        let is_useful = self.service.database.has_server && !connection.has_transaction();
+        if !is_useful || !store.has_free_connection() || store.is_closed() {
             return;
         }
         let until = (since + MAX_KEPT).min(Instant::now() + MAX_IDLE);

@@ -11,9 +11,9 @@ use super::shards::Shards;
 use super::subscribers::{Plan, Subscribers, UPDATING};
 use crate::coordination::lease::{Lease, fair_share};
 use crate::domain::{SHARDS, Shard};
-use crate::store::{Backend, Error, Renewal, ShardLease, ShardSet, Signal, UsedList};
+use crate::service::Service;
+use crate::store::{Error, Renewal, ShardLease, ShardSet, Signal, UsedList};
 use crate::telemetry::metrics::{LEASE_CHANGES, LEASED_SHARDS};
-use crate::unit_of_work::Outbox;
 
 /// Interval of queries for released shards if other processes can't notify this one.
 const POLL: Duration = Duration::from_millis(400);
@@ -23,8 +23,8 @@ const LIMIT: &str = "the relay's limit on its shards";
 
 /// The lease of this relay, which gives it a part of the shards.
 #[derive(Debug)]
-pub(super) struct Leases<DB: Backend> {
-    lease: Lease<DB>,
+pub(super) struct Leases {
+    lease: Lease,
     limit: ShardLimit,
     /// When the lease expires, by this machine's monotonic clock. Until then, no other relay can
     /// own its shards.
@@ -52,12 +52,8 @@ pub(super) struct LeaseChanges {
     next_end: Option<Duration>,
 }
 
-impl<DB: Backend> Leases<DB> {
-    pub(super) fn new(
-        outbox: &Outbox<DB>,
-        lease: Lease<DB>,
-        subscribers: Option<Subscribers>,
-    ) -> Self {
+impl Leases {
+    pub(super) fn new(service: &Service, lease: Lease, subscribers: Option<Subscribers>) -> Self {
         let now = Instant::now();
         Self {
             lease,
@@ -65,7 +61,7 @@ impl<DB: Backend> Leases<DB> {
             until: watch::Sender::new(now),
             renewal: PeriodicTask::new("the relay can't renew its lease", now),
             poll: PeriodicTask::new("the relay can't look for free shards", now),
-            released: outbox.inner.signals.subscribe(Signal::Released),
+            released: service.signals.subscribe(Signal::Released),
             subscribers,
             plan: Plan::default(),
         }
@@ -90,7 +86,7 @@ impl<DB: Backend> Leases<DB> {
     }
 
     /// When the next renewal or the next query for free shards is due.
-    pub(super) fn due(&self, context: &Context<DB>, shards: &Shards) -> Instant {
+    pub(super) fn due(&self, context: &Context, shards: &Shards) -> Instant {
         match !self.plan.stands_by && must_poll(context, shards) {
             true => self.renewal.due().min(self.poll.due()),
             false => self.renewal.due(),
@@ -103,7 +99,7 @@ impl<DB: Backend> Leases<DB> {
     }
 
     /// Whether the renewal is due. Free shards make it due.
-    pub(super) async fn is_due(&mut self, context: &Context<DB>, shards: &Shards) -> bool {
+    pub(super) async fn is_due(&mut self, context: &Context, shards: &Shards) -> bool {
         if self.poll.is_due() && !self.plan.stands_by && must_poll(context, shards) {
             self.query_free_shards(context).await;
         }
@@ -113,7 +109,7 @@ impl<DB: Backend> Leases<DB> {
     /// Renews the lease, and claims free shards.
     pub(super) async fn renew(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         shards: &Shards,
         acceptance: Acceptance,
     ) -> Option<LeaseChanges> {
@@ -130,7 +126,7 @@ impl<DB: Backend> Leases<DB> {
 
     async fn renew_and_claim(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         shards: &Shards,
         acceptance: Acceptance,
         start: Instant,
@@ -141,7 +137,7 @@ impl<DB: Backend> Leases<DB> {
         let (renewed_at, renewal) = self.renew_lease(context, shards).await?;
         if has_new_plan {
             // The shares of the others depend on it.
-            context.outbox.signal(Signal::Released);
+            context.service.signal(Signal::Released);
         }
         // This is the limit that the others know. So they claim the shards that this relay releases.
         let share = match self.lease.report.max_shards {
@@ -161,7 +157,7 @@ impl<DB: Backend> Leases<DB> {
     }
 
     /// Follows the groups of an in-process broker. Returns whether this relay has other groups or another role.
-    async fn update_plan(&mut self, context: &Context<DB>) -> Result<bool, Error> {
+    async fn update_plan(&mut self, context: &Context) -> Result<bool, Error> {
         let Some(subscribers) = &mut self.subscribers else {
             return Ok(false);
         };
@@ -182,7 +178,7 @@ impl<DB: Backend> Leases<DB> {
     /// Returns whether the limit has changed.
     fn update_limit(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         acceptance: Acceptance,
         renewal: &Renewal,
     ) -> bool {
@@ -206,7 +202,7 @@ impl<DB: Backend> Leases<DB> {
     /// Records whether the relay could start with the new shards, and plans the next renewal.
     pub(super) fn finish(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         changes: &LeaseChanges,
         result: Result<(), Error>,
     ) {
@@ -220,7 +216,7 @@ impl<DB: Backend> Leases<DB> {
         self.poll.succeeded(next_poll(context), context);
     }
 
-    fn failed(&mut self, context: &Context<DB>, error: &Error, start: Instant) {
+    fn failed(&mut self, context: &Context, error: &Error, start: Instant) {
         self.renewal.failed(error, context);
         // The lease must not expire during a long backoff.
         self.renewal.run_by(start + context.options.lease / 3);
@@ -229,7 +225,7 @@ impl<DB: Backend> Leases<DB> {
     /// Renews the lease. If it had already ended, counts the shards that no other relay has claimed since.
     async fn renew_lease(
         &self,
-        context: &Context<DB>,
+        context: &Context,
         shards: &Shards,
     ) -> Result<(Instant, Renewal), Error> {
         let renew = self.lease.renew(&context.health);
@@ -239,7 +235,7 @@ impl<DB: Backend> Leases<DB> {
         let ended = self.until.send_replace(until);
         if ended < Instant::now() {
             let kept = shards.len() - shards.lost(&renewal.shards).len();
-            let metrics = context.outbox.metrics();
+            let metrics = context.service.metrics();
             metrics.add(&LEASE_CHANGES, &[("change", "renewed_late")], kept as u64);
         }
         Ok((renewed_at, renewal))
@@ -248,7 +244,7 @@ impl<DB: Backend> Leases<DB> {
     /// Claims free shards up to this relay's share, unless it has lost shards. Returns all changes since the last renewal.
     async fn claim_share(
         &self,
-        context: &Context<DB>,
+        context: &Context,
         shards: &Shards,
         renewal: Renewal,
         share: usize,
@@ -279,9 +275,9 @@ impl<DB: Backend> Leases<DB> {
         })
     }
 
-    async fn claim(&self, context: &Context<DB>, most: usize) -> Result<Vec<ShardLease>, Error> {
-        let mut writing = context.outbox.write_connection().await?;
-        let store = &context.outbox.inner.store;
+    async fn claim(&self, context: &Context, most: usize) -> Result<Vec<ShardLease>, Error> {
+        let mut writing = context.service.write_connection().await?;
+        let store = &*context.service.store;
         let claimed = store
             .claim_shards(writing.connection(), context.instance, most)
             .await
@@ -291,15 +287,14 @@ impl<DB: Backend> Leases<DB> {
     }
 
     /// Renews the lease early if there are free shards.
-    async fn query_free_shards(&mut self, context: &Context<DB>) {
+    async fn query_free_shards(&mut self, context: &Context) {
         const LOOKING: &str = "looking for free shards";
         let look = async {
-            let mut connection = context.outbox.connection().await?;
+            let mut connection = context.service.connection().await?;
             context
-                .outbox
-                .inner
+                .service
                 .store
-                .any_shard_free(&mut connection)
+                .any_shard_free(&mut *connection)
                 .await
                 .map_err(Error::database(LOOKING))
         };
@@ -317,33 +312,33 @@ impl<DB: Backend> Leases<DB> {
     /// Releases shards that this relay owns in these epochs. Their positions must be stored.
     pub(super) async fn release(
         &self,
-        context: &Context<DB>,
+        context: &Context,
         shards: &[(Shard, i64)],
     ) -> Result<(), Error> {
         const RELEASING: &str = "releasing shards";
         let release = async {
-            let mut writing = context.outbox.write_connection().await?;
-            let store = &context.outbox.inner.store;
+            let mut writing = context.service.write_connection().await?;
+            let store = &*context.service.store;
             store
                 .release_shards(writing.connection(), context.instance, shards)
                 .await
                 .map_err(Error::database(RELEASING))?;
             writing.finish().await?;
-            context.outbox.signal_now(Signal::Released).await;
+            context.service.signal_now(Signal::Released).await;
             Ok(())
         };
         self.lease.in_time(RELEASING, release).await?;
         tracing::debug!(shards = shards.len(), "released shards");
-        let metrics = context.outbox.metrics();
+        let metrics = context.service.metrics();
         let released = shards.len() as u64;
         metrics.add(&LEASE_CHANGES, &[("change", "released")], released);
         Ok(())
     }
 
     /// Ends the lease, which releases all shards.
-    pub(super) async fn end(&self, context: &Context<DB>, shards: &Shards) -> Result<(), Error> {
+    pub(super) async fn end(&self, context: &Context, shards: &Shards) -> Result<(), Error> {
         self.lease.end().await?;
-        let metrics = context.outbox.metrics();
+        let metrics = context.service.metrics();
         let released = shards.len() as u64;
         metrics.add(&LEASE_CHANGES, &[("change", "released")], released);
         metrics.set(&LEASED_SHARDS, &[], 0.0);
@@ -351,17 +346,17 @@ impl<DB: Backend> Leases<DB> {
     }
 }
 
-fn next_poll<DB: Backend>(context: &Context<DB>) -> Instant {
+fn next_poll(context: &Context) -> Instant {
     Instant::now() + POLL.min(context.options.lease / 12)
 }
 
 /// Whether this relay must poll for free shards, because other instances can release them without a signal.
-fn must_poll<DB: Backend>(context: &Context<DB>, shards: &Shards) -> bool {
-    shards.len() < usize::from(SHARDS) && !context.outbox.is_notified()
+fn must_poll(context: &Context, shards: &Shards) -> bool {
+    shards.len() < usize::from(SHARDS) && !context.service.is_notified()
 }
 
 /// Without the rows of its shards, no relay would read the outbox.
-fn check_shards_exist<DB: Backend>(context: &Context<DB>, owned: usize, others: usize) {
+fn check_shards_exist(context: &Context, owned: usize, others: usize) {
     const SHARDS_MISSING: &str = "the relay's shards";
     if owned == 0 && others == 0 {
         let text = "no shard is free although no other relay runs; check that the table outbox_shard has 64 \

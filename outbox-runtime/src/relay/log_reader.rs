@@ -12,8 +12,8 @@ use super::periodic_task::PeriodicTask;
 use super::shards::Shards;
 use super::size_limits::SizeLimits;
 use crate::domain::SHARDS;
-use crate::store::{Backend, Error, LogRead, LogRequest, LogRow, Signal};
-use crate::unit_of_work::Outbox;
+use crate::service::Service;
+use crate::store::{Error, LogRead, LogRequest, LogRow, Signal};
 
 /// Maximum pause while an id is missing. Its transaction may end at any time, and writers in other
 /// languages may send no notification.
@@ -28,12 +28,12 @@ const MAX_WIDENING: usize = 8;
 ///
 /// The statement runs in a task, so that the database reads the next rows while the engine distributes the last ones.
 #[derive(Debug)]
-pub(super) struct LogReader<DB: Backend> {
+pub(super) struct LogReader {
     pub(super) task: PeriodicTask,
     /// Signals new events.
     events: watch::Receiver<u64>,
     poll_pause: Duration,
-    connection: Arc<KeptConnection<DB>>,
+    connection: Arc<KeptConnection>,
     pub(super) cursors: Cursors,
     round: Option<Round>,
     statement: JoinSet<Result<(ReadRange, LogRead), Error>>,
@@ -78,13 +78,13 @@ struct NewRows {
     bytes: usize,
 }
 
-impl<DB: Backend> LogReader<DB> {
-    pub(super) fn new(outbox: &Outbox<DB>) -> Self {
+impl LogReader {
+    pub(super) fn new(service: &Service) -> Self {
         Self {
             task: PeriodicTask::new("the relay can't read the outbox", Instant::now()),
-            events: outbox.inner.signals.subscribe(Signal::Events),
+            events: service.signals.subscribe(Signal::Events),
             poll_pause: Duration::ZERO,
-            connection: Arc::new(KeptConnection::new(outbox.clone())),
+            connection: Arc::new(KeptConnection::new(service.clone())),
             cursors: Cursors::default(),
             round: None,
             statement: JoinSet::new(),
@@ -113,7 +113,7 @@ impl<DB: Backend> LogReader<DB> {
     }
 
     /// The free memory. `held` is the memory in use, without the rows of the reader.
-    pub(super) fn room(&self, context: &Context<DB>, held: Memory) -> Memory {
+    pub(super) fn room(&self, context: &Context, held: Memory) -> Memory {
         let options = &context.options;
         let messages = held.messages + self.rows.rows.len();
         Memory {
@@ -123,7 +123,7 @@ impl<DB: Backend> LogReader<DB> {
     }
 
     /// Whether there is enough room to make a read worthwhile.
-    pub(super) fn has_room(&self, context: &Context<DB>, held: Memory) -> bool {
+    pub(super) fn has_room(&self, context: &Context, held: Memory) -> bool {
         let most = context.options.max_held_bytes;
         let room = self.room(context, held);
         room.messages * 8 >= context.options.read_size()
@@ -153,7 +153,7 @@ impl<DB: Backend> LogReader<DB> {
     }
 
     /// Starts a round.
-    pub(super) async fn start(&mut self, context: &Context<DB>, held: Memory, shards: &mut Shards) {
+    pub(super) async fn start(&mut self, context: &Context, held: Memory, shards: &mut Shards) {
         // Events that are signalled later may be missing in the result of the next statement.
         self.events.mark_unchanged();
         self.sizes.no_room_for = 0;
@@ -189,12 +189,7 @@ impl<DB: Backend> LogReader<DB> {
     ///
     /// # Cancel safety
     /// If it is cancelled, the next call continues.
-    pub(super) async fn proceed(
-        &mut self,
-        context: &Context<DB>,
-        held: Memory,
-        shards: &mut Shards,
-    ) {
+    pub(super) async fn proceed(&mut self, context: &Context, held: Memory, shards: &mut Shards) {
         while let Some(mut round) = self.round.take() {
             if let Some(result) = self.result.take() {
                 if round.changes != self.cursors.changes() {
@@ -250,7 +245,7 @@ impl<DB: Backend> LogReader<DB> {
 
     fn receive(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         held: Memory,
         shards: &mut Shards,
         round: &mut Round,
@@ -260,7 +255,7 @@ impl<DB: Backend> LogReader<DB> {
         let are_still_open = |snapshot| range.skipped.are_still_open(snapshot);
         if !range.skipped.is_empty()
             && !read.rows.is_empty()
-            && !read.snapshot.as_ref().is_some_and(are_still_open)
+            && !read.snapshot.as_deref().is_some_and(are_still_open)
         {
             // A gap that the read left out may have been filled. Its rows must come before these.
             self.cursors.include_all_gaps(round.cursor, &mut range);
@@ -274,7 +269,7 @@ impl<DB: Backend> LogReader<DB> {
             // The read covered nothing, so it closes no gap either.
             return;
         }
-        let in_order = DB::COMMITS_IN_ID_ORDER;
+        let in_order = context.service.database.commits_in_id_order;
         let first_gap = self.cursors.first_gap();
         let new_rows = self.cursors.receive(round.cursor, &range, read, in_order);
         if first_gap.is_some() && self.cursors.first_gap() != first_gap {
@@ -294,13 +289,7 @@ impl<DB: Backend> LogReader<DB> {
 
     /// If messages are large, the next read asks for fewer rows, and the database measures them first, so that it does not
     /// send rows that don't fit into memory.
-    fn learn_sizes(
-        &mut self,
-        context: &Context<DB>,
-        shards: &Shards,
-        read: &LogRead,
-        limit: usize,
-    ) {
+    fn learn_sizes(&mut self, context: &Context, shards: &Shards, read: &LogRead, limit: usize) {
         let rows = read.rows.len();
         let read_size = context.options.read_size();
         let sizes = &mut self.sizes;
@@ -321,7 +310,7 @@ impl<DB: Backend> LogReader<DB> {
     }
 
     /// Starts to read a range.
-    fn start_read(&mut self, context: &Context<DB>, held: Memory, range: ReadRange, limit: usize) {
+    fn start_read(&mut self, context: &Context, held: Memory, range: ReadRange, limit: usize) {
         let connection = Arc::clone(&self.connection);
         let Memory { messages, bytes } = self.room(context, held);
         let first_is_free = held.bytes == 0 && self.rows.rows.is_empty();
@@ -350,21 +339,24 @@ impl<DB: Backend> LogReader<DB> {
             let read = connection.read(&request).await?;
             Ok((range, read))
         };
-        let (outbox, time) = (context.outbox.clone(), context.time_limit());
+        let (service, time) = (context.service.clone(), context.time_limit());
         self.started = Instant::now();
         self.statement
-            .spawn(async move { outbox.in_time(time, READING, read).await });
+            .spawn(async move { service.in_time(time, READING, read).await });
     }
 
     /// Queries which transactions may still fill the gaps. This must happen after the reads that found the gaps.
-    async fn query_writers(&mut self, context: &Context<DB>) -> Result<(), Error> {
+    async fn query_writers(&mut self, context: &Context) -> Result<(), Error> {
         const QUERYING: &str = "querying open transactions";
         if !self.cursors.has_gaps() {
             return Ok(());
         }
         let query = async {
-            let mut connection = context.outbox.connection().await?;
-            DB::writers_in_flight(&mut connection, &context.outbox.inner.store)
+            let mut connection = context.service.connection().await?;
+            context
+                .service
+                .store
+                .writers_in_flight(&mut *connection)
                 .await
                 .map_err(Error::database(QUERYING))
         };
@@ -376,7 +368,7 @@ impl<DB: Backend> LogReader<DB> {
     }
 
     /// The pause until the next round.
-    fn pause(&mut self, context: &Context<DB>, round: Round) -> Duration {
+    fn pause(&mut self, context: &Context, round: Round) -> Duration {
         let options = &context.options;
         if round.has_more || self.cursors.can_settle() || self.cursors.len() > 1 {
             self.poll_pause = Duration::ZERO;

@@ -112,6 +112,7 @@ mod log_reader;
 mod missing_subscriptions;
 mod options;
 mod parking;
+mod part;
 mod periodic_task;
 mod positions;
 mod publish_call;
@@ -128,27 +129,15 @@ mod subscribers;
 mod wal;
 
 use std::fmt;
-use std::pin::pin;
+use std::marker::PhantomData;
 use std::sync::Arc;
-use std::sync::atomic::AtomicBool;
-use std::time::Duration;
 
-use tokio::time::Instant;
-
-use self::context::Context;
-use self::counters::Counters;
-use self::debezium::{PublishedByDebezium, ReplicationSlot};
-use self::engine::Engine;
-use self::source::Source;
-use self::subscribers::Subscribers;
 use crate::broker::Publisher;
-use crate::coordination::lease::Lease;
-use crate::error::error_text;
 use crate::error::options_error::OptionsError;
 use crate::health::HealthHandle;
-use crate::policy::backoff::Backoff;
-use crate::store::{Backend, Role};
-use crate::unit_of_work::{Outbox, dead_connection};
+use crate::store::Backend;
+use crate::task::run_until;
+use crate::unit_of_work::Outbox;
 
 pub use crate::policy::circuit_breaker::Circuit;
 #[cfg(feature = "postgres-wal")]
@@ -156,6 +145,7 @@ pub use crate::store::WalOptions;
 pub use crate::store::{Backlog, OldestPending};
 pub use counters::RelayCounts;
 pub use options::RelayOptions;
+pub(crate) use part::RelayPart;
 
 #[doc(hidden)]
 #[allow(deprecated)]
@@ -182,44 +172,16 @@ pub use crate::deprecated::RelayOptionsError;
 /// # }
 /// ```
 pub struct Relay<DB: Backend> {
-    outbox: Outbox<DB>,
-    publisher: Arc<dyn Publisher>,
-    options: RelayOptions,
-    health: HealthHandle,
-    counters: Counters,
-    /// The source in its initial state. Each run starts with a copy.
-    source: Source,
-    /// `false` if the consumers of the service are known to read another kind of broker.
-    serves_own_inbox: bool,
+    pub(crate) part: RelayPart,
+    database: PhantomData<fn() -> DB>,
 }
 
 impl<DB: Backend> Relay<DB> {
     /// Creates a relay with default options.
     pub fn new(outbox: Outbox<DB>, publisher: impl Publisher + 'static) -> Self {
-        if let Some(broker) = publisher.__in_process_destination() {
-            broker.add_source(outbox.location());
-        }
         Self {
-            counters: Counters::new(outbox.metrics().clone()),
-            outbox,
-            publisher: Arc::new(publisher),
-            options: RelayOptions::default(),
-            health: HealthHandle::new(),
-            source: Source::Table,
-            serves_own_inbox: true,
-        }
-    }
-
-    pub(crate) const fn serving_own_inbox(mut self, serves: bool) -> Self {
-        self.serves_own_inbox = serves;
-        self
-    }
-
-    /// Creates a relay that publishes nothing, because Debezium reads the outbox from this replication slot.
-    pub(crate) fn published_by_debezium(outbox: Outbox<DB>, slot: String) -> Self {
-        Self {
-            source: Source::Debezium(ReplicationSlot::new(slot)),
-            ..Self::new(outbox, PublishedByDebezium)
+            part: RelayPart::new(outbox.inner.service.clone(), Arc::new(publisher)),
+            database: PhantomData,
         }
     }
 
@@ -229,36 +191,36 @@ impl<DB: Backend> Relay<DB> {
     /// [`OptionsError`] if an option is invalid.
     pub fn with_options(mut self, options: RelayOptions) -> Result<Self, OptionsError> {
         options.check()?;
-        self.options = options;
+        self.part.options = options;
         Ok(self)
     }
 
     /// Sets the health handle, to share it with other parts.
     #[must_use]
     pub fn with_health(mut self, health: HealthHandle) -> Self {
-        self.health = health;
+        self.part.health = health;
         self
     }
 
     /// The health of the relay.
     pub fn health(&self) -> HealthHandle {
-        self.health.clone()
+        self.part.health.clone()
     }
 
     /// The counters since the start.
     pub fn counts(&self) -> RelayCounts {
-        self.counters.latest().counts
+        self.part.counters.latest().counts
     }
 
     /// The state of the circuit breaker.
     pub fn circuit(&self) -> Circuit {
-        self.counters.latest().circuit
+        self.part.counters.latest().circuit
     }
 
     /// The latest sample of the backlog; `None` before the first one. See
     /// [`backlog_interval`](RelayOptions::backlog_interval).
     pub fn backlog(&self) -> Option<Backlog> {
-        self.counters.latest().backlog
+        self.part.counters.latest().backlog
     }
 
     /// Publishes events until `shutdown` resolves, then stops within [`RelayOptions::shutdown_deadline`].
@@ -268,64 +230,15 @@ impl<DB: Backend> Relay<DB> {
     /// # Cancel safety
     /// Cancelling it loses no events. But other instances must wait until the lease ends.
     pub async fn run_until(&self, shutdown: impl Future<Output = ()> + Send) {
-        DB::run_compiled_relay(self, pin!(shutdown)).await;
-    }
-
-    pub(crate) async fn run(&self, shutdown: impl Future<Output = ()> + Send) {
-        let duration = self.options.lease_duration();
-        let lease = Lease::new(self.outbox.clone(), Role::Relay, duration);
-        let context = Context {
-            instance: lease.owner(),
-            outbox: self.outbox.clone(),
-            options: self.options.clone(),
-            health: self.health.clone(),
-            counters: self.counters.clone(),
-            is_log_changed: AtomicBool::default(),
-        };
-        #[cfg(feature = "postgres-wal")]
-        let _follower = wal::start(&context);
-        let broker = self.publisher.__in_process_destination();
-        let subscribers = broker.map(|one| Subscribers::new(&context, one, self.serves_own_inbox));
-        let engine = Engine::new(
-            context,
-            lease,
-            Arc::clone(&self.publisher),
-            self.source.clone(),
-            subscribers,
-        );
-        tokio::select! {
-            () = engine.run_until(shutdown) => {}
-            () = self.listen() => {}
-            () = self.outbox.watch_connections_later(self.options.lease / 6) => {}
-        }
-    }
-
-    /// Receives signals of other processes. Reconnects after each failure.
-    async fn listen(&self) {
-        let backoff = Backoff::new(Duration::from_millis(200), Duration::from_secs(30));
-        let mut failures = 0_u32;
-        loop {
-            let start = Instant::now();
-            let (outbox, signals) = (&self.outbox, &self.outbox.inner.signals);
-            let error = tokio::select! {
-                error = DB::listen(outbox.pool(), outbox.names(), signals) => error,
-                () = outbox.connections_lost() => dead_connection(),
-            };
-            if start.elapsed() > backoff.max() {
-                failures = 0;
-            }
-            failures = failures.saturating_add(1);
-            tracing::debug!(failures, reason = %error_text::of_error(&error), "can't receive signals of other processes; polling");
-            tokio::time::sleep(backoff.delay(failures)).await;
-        }
+        run_until(shutdown, |stop| self.part.run(stop)).await;
     }
 }
 
 impl<DB: Backend> fmt::Debug for Relay<DB> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Relay")
-            .field("outbox", &self.outbox)
-            .field("options", &self.options)
+            .field("outbox", &self.part.service)
+            .field("options", &self.part.options)
             .finish_non_exhaustive()
     }
 }

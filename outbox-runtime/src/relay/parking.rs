@@ -45,11 +45,10 @@ use super::shards::Shards;
 use crate::domain::Shard;
 use crate::error::error_text;
 use crate::fault::Point;
+use crate::service::fault_point;
 use crate::store::{
-    Anchor, Backend, DueEvent, DueRequest, Error, FailedRetry, LogContent, RELAY, ShardLease,
-    ShardSet,
+    Anchor, DueEvent, DueRequest, Error, FailedRetry, LogContent, RELAY, ShardLease, ShardSet,
 };
-use crate::unit_of_work::fault_point;
 
 /// The health key of parked messages.
 const PARKED: &str = "the relay's parked messages";
@@ -57,7 +56,7 @@ const PARKING: &str = "parking messages";
 
 impl Parking {
     /// Removes shards that belong to another relay now.
-    pub(super) fn drop_shards<DB: Backend>(&mut self, context: &Context<DB>, gone: ShardSet) {
+    pub(super) fn drop_shards(&mut self, context: &Context, gone: ShardSet) {
         self.lanes.retain(|key| !gone.contains(key.shard));
         self.to_park.retain(|row| !gone.contains(row.shard));
         self.results.retain(|key, _| !gone.contains(key.shard));
@@ -65,9 +64,9 @@ impl Parking {
     }
 
     /// Reads which lanes of new shards are parked.
-    pub(super) async fn load<DB: Backend>(
+    pub(super) async fn load(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         new: &[ShardLease],
     ) -> Result<(), Error> {
         const READING: &str = "reading parked lanes";
@@ -76,12 +75,11 @@ impl Parking {
             return Ok(());
         }
         let read = async {
-            let mut connection = context.outbox.connection().await?;
+            let mut connection = context.service.connection().await?;
             context
-                .outbox
-                .inner
+                .service
                 .store
-                .parked_lanes(&mut connection, shards)
+                .parked_lanes(&mut *connection, shards)
                 .await
                 .map_err(Error::database(READING))
         };
@@ -98,9 +96,9 @@ impl Parking {
 
     /// Stores the next chunk of changes. Only then, positions pass the parked events. Returns the shards that belong to
     /// another relay.
-    pub(super) async fn store<DB: Backend>(
+    pub(super) async fn store(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         shards: &mut Shards,
         anchor: Anchor,
     ) -> Result<ShardSet, Error> {
@@ -138,9 +136,9 @@ impl Parking {
 
     /// Stores all changes before the relay stops. Repeats failed statements until it is cancelled, because a cancelled
     /// statement may still run in the server and hold locks.
-    pub(super) async fn store_all<DB: Backend>(
+    pub(super) async fn store_all(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         shards: &mut Shards,
         anchor: Anchor,
     ) {
@@ -163,15 +161,15 @@ impl Parking {
     }
 
     /// Returns the shards that this relay still owns with their numbers of parkings, and the lanes that are now empty.
-    async fn write<DB: Backend>(
+    async fn write(
         &self,
-        context: &Context<DB>,
+        context: &Context,
         owned: &Shards,
         anchor: Anchor,
         chunk: &Chunk,
     ) -> Result<(Vec<(Shard, i64)>, HashSet<String>), Error> {
         let failed = || Error::database(PARKING);
-        let store = &context.outbox.inner.store;
+        let store = &*context.service.store;
         let events = self.to_park.get(..chunk.rows).unwrap_or_default();
         let results = chunk.lanes.iter();
         let results = results.filter_map(|key| Some((key, self.results.get(key)?)));
@@ -188,9 +186,10 @@ impl Parking {
         );
 
         // The lock on the shards must last until all is written.
-        let mut transaction = context.outbox.begin_own().await?;
+        let mut transaction = context.service.begin_own().await?;
         let connection = transaction.connection();
-        let locked = DB::lock_shards(connection, store, context.instance, &shards, anchor)
+        let locked = store
+            .lock_shards(connection, context.instance, &shards, anchor)
             .await
             .map_err(failed())?;
         let owned: ShardSet = locked.iter().map(|&(shard, _)| shard).collect();
@@ -215,7 +214,7 @@ impl Parking {
             removed.map_err(failed())?;
         }
         if !failures.is_empty() {
-            let recorded = DB::record_failed_retries(connection, store, &failures).await;
+            let recorded = store.record_failed_retries(connection, &failures).await;
             recorded.map_err(failed())?;
         }
         let mut empty = Vec::new();
@@ -229,9 +228,9 @@ impl Parking {
 
     /// Moves parked messages that are due into `lanes`, and returns the pause until the next run. Needs all changes to be
     /// stored.
-    pub(super) async fn retry<DB: Backend>(
+    pub(super) async fn retry(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         shards: &Shards,
         lanes: &mut Lanes<Key, Item>,
         room: Memory,
@@ -263,8 +262,11 @@ impl Parking {
             max_row_bytes: self.limits.row_bytes(),
         };
         let read = async {
-            let mut connection = context.outbox.connection().await?;
-            DB::due_events(&mut connection, &context.outbox.inner.store, request)
+            let mut connection = context.service.connection().await?;
+            context
+                .service
+                .store
+                .due_events(&mut *connection, request)
                 .await
                 .map_err(Error::database(READING))
         };
@@ -337,7 +339,7 @@ impl Parking {
     }
 
     /// Reports the parked lanes to the health.
-    pub(super) fn report<DB: Backend>(&self, context: &Context<DB>) {
+    pub(super) fn report(&self, context: &Context) {
         if self.lanes.is_empty() {
             return context.health.recover(PARKED);
         }

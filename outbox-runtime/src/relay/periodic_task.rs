@@ -4,7 +4,7 @@ use tokio::time::Instant;
 
 use super::context::Context;
 use crate::error::error_text;
-use crate::store::{Backend, Error};
+use crate::store::Error;
 
 /// Plans when to repeat a database operation. After a failure, it waits with backoff and reports to
 /// the health.
@@ -49,7 +49,7 @@ impl PeriodicTask {
         self.due = self.due.min(latest);
     }
 
-    pub(super) fn succeeded<DB: Backend>(&mut self, next: Instant, context: &Context<DB>) {
+    pub(super) fn succeeded(&mut self, next: Instant, context: &Context) {
         if self.failures > 0 {
             tracing::info!(failures = self.failures, "recovered: {}", self.problem);
             context.health.recover(self.problem);
@@ -58,7 +58,7 @@ impl PeriodicTask {
         self.due = next;
     }
 
-    pub(super) fn failed<DB: Backend>(&mut self, error: &Error, context: &Context<DB>) {
+    pub(super) fn failed(&mut self, error: &Error, context: &Context) {
         if error.is_log_changed() {
             // It is no failure, and the engine reacts to it.
             context.is_log_changed.store(true, Ordering::Relaxed);

@@ -9,8 +9,8 @@ use super::periodic_task::PeriodicTask;
 use super::shards::Shards;
 use super::source::Source;
 use crate::fault::Point;
-use crate::store::{Backend, Error, JournalEntry, ShardLease, ShardSet};
-use crate::unit_of_work::fault_point;
+use crate::service::fault_point;
+use crate::store::{Error, JournalEntry, ShardLease, ShardSet};
 
 /// Minimum pause between two statements that store positions. After a crash, messages since the last one are published
 /// again.
@@ -77,9 +77,9 @@ impl Positions {
     }
 
     /// Starts to store the positions that changed since the last time, if there are any.
-    pub(super) fn store<DB: Backend>(
+    pub(super) fn store(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         shards: &mut Shards,
         cursors: &Cursors,
         source: &Source,
@@ -92,9 +92,9 @@ impl Positions {
     }
 
     /// Starts to store positions. Returns `false` if there is nothing to store.
-    pub(super) fn start<DB: Backend>(
+    pub(super) fn start(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         shards: &mut Shards,
         cursors: &Cursors,
         source: &Source,
@@ -109,31 +109,25 @@ impl Positions {
             // Nothing changed, or an unpublished event before the parked ones holds back the position.
             return false;
         }
-        let outbox = context.outbox.clone();
+        let service = context.service.clone();
         let (instance, anchor) = (context.instance, cursors.anchor());
         let stored = positions.clone();
         let store = async move {
             fault_point(Point::BeforeSettle, Error::database(STORING)).await?;
-            let mut writing = outbox.write_connection().await?;
+            let mut writing = service.write_connection().await?;
             let start = Instant::now();
-            let store = &outbox.inner.store;
-            let moved = DB::advance(
-                writing.connection(),
-                store,
-                instance,
-                &stored,
-                journal,
-                anchor,
-            )
-            .await
-            .map_err(Error::database(STORING))?;
+            let store = &*service.store;
+            let moved = store
+                .advance(writing.connection(), instance, &stored, journal, anchor)
+                .await
+                .map_err(Error::database(STORING))?;
             writing.finish().await?;
             let duration = start.elapsed();
             Ok(StoredPositions { moved, duration })
         };
-        let (outbox, time) = (context.outbox.clone(), context.time_limit());
+        let (service, time) = (context.service.clone(), context.time_limit());
         self.statement
-            .spawn(async move { outbox.in_time(time, STORING, store).await });
+            .spawn(async move { service.in_time(time, STORING, store).await });
         self.request = Some(Request {
             positions,
             journal,
@@ -144,9 +138,9 @@ impl Positions {
 
     /// Receives the result of a statement, and plans the next one. Returns the shards that belong to another relay. The
     /// caller reports an error to `task`.
-    pub(super) fn finish<DB: Backend>(
+    pub(super) fn finish(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         shards: &mut Shards,
         result: Result<StoredPositions, Error>,
     ) -> Result<ShardSet, Error> {
@@ -164,7 +158,7 @@ impl Positions {
         Ok(refused.map(|lease| lease.shard).collect())
     }
 
-    fn succeeded<DB: Backend>(&mut self, context: &Context<DB>, for_all: bool, pause: Duration) {
+    fn succeeded(&mut self, context: &Context, for_all: bool, pause: Duration) {
         let now = Instant::now();
         if for_all {
             self.next_for_all = now + ADVANCE_ALL;

@@ -20,7 +20,6 @@ use super::shards::Shards;
 use crate::broker::{PublishError, Publisher};
 use crate::error::error_text;
 use crate::policy::circuit_breaker::{Change, Circuit, CircuitBreaker, Outcome, Permit};
-use crate::store::Backend;
 use crate::telemetry::metrics::{PUBLISH_FAILURES, PUBLISH_RETRIES};
 
 /// The health key of messages that the broker does not accept.
@@ -65,9 +64,9 @@ struct Outage {
 pub(super) type PublishCallResult = Result<(PublishCall, Vec<PublishResult>), JoinError>;
 
 impl Publishing {
-    pub(super) fn new<DB: Backend>(publisher: Arc<dyn Publisher>, context: &Context<DB>) -> Self {
+    pub(super) fn new(publisher: Arc<dyn Publisher>, context: &Context) -> Self {
         let now = Instant::now();
-        let (options, metrics) = (&context.options, context.outbox.metrics());
+        let (options, metrics) = (&context.options, context.service.metrics());
         Self {
             publisher,
             lanes: Lanes::default(),
@@ -84,9 +83,9 @@ impl Publishing {
     }
 
     /// Starts as many calls as possible. They end when the lease ends.
-    pub(super) fn start_calls<DB: Backend>(
+    pub(super) fn start_calls(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         lease_until: &watch::Receiver<Instant>,
         shards: &mut Shards,
         parking: &Parking,
@@ -125,7 +124,7 @@ impl Publishing {
             };
             let limit = time_limit(now + context.options.publish_timeout, lease_until.clone());
             let publisher = Arc::clone(&self.publisher);
-            let metrics = context.outbox.metrics().clone();
+            let metrics = context.service.metrics().clone();
             let subscriptions = self.missing_subscriptions.clone();
             let publish = publish(publisher, batch, limit, metrics, subscriptions);
             self.calls.spawn(async move { (call, publish.await) });
@@ -202,9 +201,9 @@ impl Publishing {
     }
 
     /// Processes the result of a call: marks published messages as done, and retries or parks the others.
-    pub(super) fn finish<DB: Backend>(
+    pub(super) fn finish(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         shards: &mut Shards,
         parking: &mut Parking,
         result: PublishCallResult,
@@ -260,7 +259,7 @@ impl Publishing {
                 failure = Some(error_text::of_failure(&error, payload));
             }
             if rest.first().is_some_and(|first| is_ours(first.epoch)) {
-                let metrics = context.outbox.metrics();
+                let metrics = context.service.metrics();
                 let kind = match error.is_transient() {
                     true => "transient",
                     false => "permanent",
@@ -304,11 +303,7 @@ impl Publishing {
     }
 
     /// Reports the lanes that wait for the broker to the health.
-    pub(super) fn report_outage<DB: Backend>(
-        &mut self,
-        context: &Context<DB>,
-        failure: Option<String>,
-    ) {
+    pub(super) fn report_outage(&mut self, context: &Context, failure: Option<String>) {
         if failure.is_none() && !self.outage.is_reported {
             return;
         }
@@ -355,9 +350,9 @@ impl Publishing {
         }
     }
 
-    fn update_breaker<DB: Backend>(
+    fn update_breaker(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         permit: Permit,
         outcome: Outcome,
         now: Instant,
@@ -381,12 +376,12 @@ impl Publishing {
         context.counters.circuit(self.breaker.circuit());
     }
 
-    fn report_open<DB: Backend>(&self, context: &Context<DB>, now: Instant) {
+    fn report_open(&self, context: &Context, now: Instant) {
         let Circuit::Open { since, next_probe } = self.breaker.circuit() else {
             return;
         };
         let now = now.into_std();
-        let time = OffsetDateTime::from(context.outbox.inner.clock.now());
+        let time = OffsetDateTime::from(context.service.clock.now());
         let text = format!(
             "the circuit breaker opened at {} after repeated failures; the next probe is due at {}",
             as_text(time.checked_sub(as_signed(now - since))),

@@ -5,9 +5,9 @@ use tokio::time::Instant;
 
 use super::context::Context;
 use super::periodic_task::PeriodicTask;
-use crate::store::{Backend, Error, MovedEvents, Signal};
+use crate::service::Service;
+use crate::store::{Error, MovedEvents, Signal};
 use crate::telemetry::metrics::{SCHEDULED_DROPPED, SCHEDULED_MOVED};
-use crate::unit_of_work::Outbox;
 
 /// The number of events that one statement moves.
 const CHUNK: i64 = 1_000;
@@ -24,16 +24,16 @@ pub(super) struct Scheduling {
 }
 
 impl Scheduling {
-    pub(super) fn new<DB: Backend>(outbox: &Outbox<DB>) -> Self {
+    pub(super) fn new(service: &Service) -> Self {
         Self {
             task: PeriodicTask::new("the relay can't move scheduled events", Instant::now()),
-            scheduled: outbox.inner.signals.subscribe(Signal::Scheduled),
+            scheduled: service.signals.subscribe(Signal::Scheduled),
         }
     }
 
     /// Moves the events that are due, and plans the next run for the time of the next event. Returns whether the outbox
     /// has new events.
-    pub(super) async fn move_due<DB: Backend>(&mut self, context: &Context<DB>) -> bool {
+    pub(super) async fn move_due(&mut self, context: &Context) -> bool {
         self.scheduled.mark_unchanged();
         let (next_due, moved) = match query_and_move(context).await {
             Ok(result) => result,
@@ -42,14 +42,14 @@ impl Scheduling {
                 return false;
             }
         };
-        let metrics = context.outbox.metrics();
+        let metrics = context.service.metrics();
         let dropped = moved.taken.saturating_sub(moved.stored);
         metrics.add(&SCHEDULED_MOVED, &[], moved.stored);
         metrics.add(&SCHEDULED_DROPPED, &[], dropped);
         if moved.stored > 0 {
             tracing::debug!(events = moved.stored, "scheduled events are due");
             // They may belong to shards of other instances.
-            context.outbox.signal(Signal::Events);
+            context.service.signal(Signal::Events);
         }
         if moved.stored < moved.taken {
             tracing::warn!(
@@ -63,24 +63,23 @@ impl Scheduling {
     }
 }
 
-async fn query_and_move<DB: Backend>(
-    context: &Context<DB>,
-) -> Result<(Option<i64>, MovedEvents), Error> {
+async fn query_and_move(context: &Context) -> Result<(Option<i64>, MovedEvents), Error> {
     let doing = "moving scheduled events";
-    let outbox = &context.outbox;
-    let store = &outbox.inner.store;
+    let service = &context.service;
+    let store = &*service.store;
     let query_and_move = async {
-        let mut connection = outbox.connection().await?;
+        let mut connection = service.connection().await?;
         let next_due = store
-            .next_due(&mut connection)
+            .next_due(&mut *connection)
             .await
             .map_err(Error::database("querying scheduled events"))?;
         drop(connection);
         if next_due.is_none_or(|millis| millis > 0) {
             return Ok((next_due, MovedEvents::default()));
         }
-        let mut writing = outbox.write_connection().await?;
-        let moved = DB::move_due(writing.connection(), store, CHUNK)
+        let mut writing = service.write_connection().await?;
+        let moved = store
+            .move_due(writing.connection(), CHUNK)
             .await
             .map_err(Error::database(doing))?;
         writing.finish().await?;
@@ -89,16 +88,12 @@ async fn query_and_move<DB: Backend>(
     context.in_time(doing, query_and_move).await
 }
 
-fn pause<DB: Backend>(
-    context: &Context<DB>,
-    next_due: Option<i64>,
-    moved: MovedEvents,
-) -> Duration {
+fn pause(context: &Context, next_due: Option<i64>, moved: MovedEvents) -> Duration {
     if moved.taken > 0 {
         // More events may be due.
         return Duration::ZERO;
     }
-    let poll = match context.outbox.is_notified() {
+    let poll = match context.service.is_notified() {
         true => context.options.poll_max.max(POLL),
         false => context.options.poll_max,
     };

@@ -7,7 +7,6 @@ use super::cursors::Cursors;
 use super::debezium::ReplicationSlot;
 use super::shards::Shards;
 use crate::domain::Shard;
-use crate::store::Backend;
 
 /// Where the events that reach the broker come from.
 ///
@@ -47,12 +46,7 @@ impl Source {
     }
 
     /// Queries which events the source has confirmed, if that is due.
-    pub(super) async fn update<DB: Backend>(
-        &mut self,
-        context: &Context<DB>,
-        shards: &Shards,
-        cursors: &Cursors,
-    ) {
+    pub(super) async fn update(&mut self, context: &Context, shards: &Shards, cursors: &Cursors) {
         match self {
             Self::Debezium(slot) if slot.task.is_due() => {
                 let owned = shards.all().iter();

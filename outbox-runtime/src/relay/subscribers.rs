@@ -18,9 +18,7 @@ use super::context::Context;
 use crate::broker::{GroupTypes, InProcessBroker, Presence, PublishError, Publisher, StoredGroups};
 use crate::domain::Message;
 use crate::lock::lock;
-use crate::store::{
-    Backend, Error, MAX_UNSEEN, MIN_UPTIME, RelayRow, SEEN_INTERVAL, Signal, SubscriberRow,
-};
+use crate::store::{Error, MAX_UNSEEN, MIN_UPTIME, RelayRow, SEEN_INTERVAL, Signal, SubscriberRow};
 
 pub(super) const UPDATING: &str = "updating the groups of the in-process broker";
 /// The health key of absent groups.
@@ -61,11 +59,7 @@ impl Publisher for ToStoredGroups {
 }
 
 impl Subscribers {
-    pub(super) fn new<DB: Backend>(
-        context: &Context<DB>,
-        broker: &InProcessBroker,
-        serves_own_inbox: bool,
-    ) -> Self {
+    pub(super) fn new(context: &Context, broker: &InProcessBroker, serves_own_inbox: bool) -> Self {
         let stored = StoredGroups {
             event_types: GroupTypes::new(),
             since: Instant::now(),
@@ -78,7 +72,7 @@ impl Subscribers {
             }),
             serves_own_inbox,
             broker_changes: broker.changes(),
-            handler_changes: context.outbox.inner.signals.subscribe(Signal::Consumers),
+            handler_changes: context.service.signals.subscribe(Signal::Consumers),
             absent_since: None,
             reported: None,
             never_started: BTreeSet::new(),
@@ -99,10 +93,7 @@ impl Subscribers {
     }
 
     /// Stores the groups of the broker, and adopts those of the database.
-    pub(super) async fn update<DB: Backend>(
-        &mut self,
-        context: &Context<DB>,
-    ) -> Result<Plan, Error> {
+    pub(super) async fn update(&mut self, context: &Context) -> Result<Plan, Error> {
         let before = self.publisher.stored();
         // First, because an inbox registers its handlers before it subscribes. So it does not look like another one.
         let mut presence = self.publisher.broker.presence(before.grace);
@@ -150,12 +141,7 @@ impl Subscribers {
     }
 
     /// Reports absent groups after the grace period, because a restart is no problem.
-    fn report<DB: Backend>(
-        &mut self,
-        context: &Context<DB>,
-        absent: &BTreeSet<String>,
-        grace: Duration,
-    ) {
+    fn report(&mut self, context: &Context, absent: &BTreeSet<String>, grace: Duration) {
         if absent.is_empty() {
             (self.absent_since, self.reported) = (None, None);
             return context.health.recover(ABSENT);
@@ -177,19 +163,20 @@ impl Subscribers {
     }
 }
 
-async fn read<DB: Backend>(
-    context: &Context<DB>,
-) -> Result<(Vec<SubscriberRow>, Vec<RelayRow>), Error> {
-    let (store, failed) = (&context.outbox.inner.store, || Error::database(UPDATING));
-    let mut connection = context.outbox.connection().await?;
-    let rows = store.subscribers(&mut connection).await.map_err(failed())?;
-    let relays = store.running_relays(&mut connection).await;
+async fn read(context: &Context) -> Result<(Vec<SubscriberRow>, Vec<RelayRow>), Error> {
+    let (store, failed) = (&*context.service.store, || Error::database(UPDATING));
+    let mut connection = context.service.connection().await?;
+    let rows = store
+        .subscribers(&mut *connection)
+        .await
+        .map_err(failed())?;
+    let relays = store.running_relays(&mut *connection).await;
     Ok((rows, relays.map_err(failed())?))
 }
 
 /// Records the groups of other services, and ends those that are gone. Returns whether a row has changed.
-async fn store_changes<DB: Backend>(
-    context: &Context<DB>,
+async fn store_changes(
+    context: &Context,
     presence: &Presence,
     rows: &[SubscriberRow],
     before: &StoredGroups,
@@ -220,8 +207,8 @@ async fn store_changes<DB: Backend>(
     if new.is_empty() && gone.is_empty() {
         return Ok(false);
     }
-    let mut writing = context.outbox.write_connection().await?;
-    let (connection, store) = (writing.connection(), &context.outbox.inner.store);
+    let mut writing = context.service.write_connection().await?;
+    let (connection, store) = (writing.connection(), &*context.service.store);
     let mut has_changed = !new.is_empty();
     for (group, event_types) in new {
         let recorded = store.record_subscriber(connection, group, event_types);
@@ -242,7 +229,7 @@ async fn store_changes<DB: Backend>(
     }
     writing.finish().await?;
     if has_changed {
-        context.outbox.signal(Signal::Consumers);
+        context.service.signal(Signal::Consumers);
     }
     Ok(has_changed)
 }

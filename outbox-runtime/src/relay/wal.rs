@@ -17,11 +17,11 @@ use super::context::Context;
 use crate::error::error_text;
 use crate::health::HealthHandle;
 use crate::policy::backoff::Backoff;
+use crate::service::Service;
 use crate::store::{
-    Backend, Error, Signal, SlotState, Snapshot, WalError, WalMessage, WalOptions, WalSetup,
-    WalStore, WalStream, Xid,
+    Error, Signal, SlotState, Snapshot, TransactionId, WalError, WalMessage, WalOptions, WalSetup,
+    WalStore, WalStream,
 };
-use crate::unit_of_work::Outbox;
 
 const PROBLEM: &str = "the relay does not follow the write-ahead log, and only polls";
 const SLOT_WAITS: &str = "its replication slot waits for open transactions; end those with the oldest `backend_xid` \
@@ -38,16 +38,16 @@ const MAX_VISIBILITY_PAUSE: Duration = Duration::from_millis(100);
 const MAX_UNCHECKED: usize = 4_096;
 
 /// Follows the log, if the options say so, until the handle is dropped.
-pub(super) fn start<DB: Backend>(context: &Context<DB>) -> Option<AbortOnDropHandle<()>> {
+pub(super) fn start(context: &Context) -> Option<AbortOnDropHandle<()>> {
     let options = context.options.wal.clone()?;
-    let Some(store) = DB::wal() else {
+    let Some(store) = context.service.store.wal() else {
         report(&context.health, &WalError::Unsupported.to_string());
         return None;
     };
     let follower = WalFollower {
         store,
         options,
-        outbox: context.outbox.clone(),
+        service: context.service.clone(),
         health: context.health.clone(),
         backoff: context.options.backoff,
         interval: context.options.lease / CHECKS_PER_LEASE,
@@ -64,10 +64,10 @@ fn report(health: &HealthHandle, reason: &str) {
     health.degrade(PROBLEM, format!("{PROBLEM}: {reason}"));
 }
 
-struct WalFollower<DB: Backend> {
-    store: &'static dyn WalStore<DB>,
+struct WalFollower {
+    store: Box<dyn WalStore>,
     options: WalOptions,
-    outbox: Outbox<DB>,
+    service: Service,
     health: HealthHandle,
     backoff: Backoff,
     /// The time between two heartbeats, and between two checks of the setup.
@@ -80,7 +80,7 @@ struct WalFollower<DB: Backend> {
     problem: Option<String>,
 }
 
-impl<DB: Backend> WalFollower<DB> {
+impl WalFollower {
     /// Reconnects after each failure.
     async fn run(mut self, instance: Uuid) {
         let mut failures = 0_u32;
@@ -102,8 +102,8 @@ impl<DB: Backend> WalFollower<DB> {
     async fn follow(&mut self) -> Result<Infallible, WalError> {
         let setup = self.read_setup().await.map_err(unreadable)?;
         require_settings(&setup)?;
-        let (pool, patience) = (self.outbox.pool(), self.timeout * SERVER_PATIENCE);
-        let connect = self.store.connect(pool, &self.options, &setup, patience);
+        let patience = self.timeout * SERVER_PATIENCE;
+        let connect = self.store.connect(&self.options, &setup, patience);
         let mut stream = self.in_time(connect).await?;
         self.create_slot(&mut stream).await?;
         require_unchanged(&setup, &self.read_setup().await.map_err(unreadable)?)?;
@@ -149,7 +149,7 @@ impl<DB: Backend> WalFollower<DB> {
     async fn receive(
         &self,
         stream: &mut WalStream,
-        commits: mpsc::Sender<Xid>,
+        commits: mpsc::Sender<TransactionId>,
     ) -> Result<Infallible, WalError> {
         let mut heartbeat = pin!(sleep(self.interval));
         let mut last_message = Instant::now();
@@ -160,7 +160,7 @@ impl<DB: Backend> WalFollower<DB> {
                     match message? {
                         WalMessage::Commit(transaction) => {
                             self.signal();
-                            let _full = commits.try_send(transaction);
+                            let _full = commits.try_send(transaction.into());
                         }
                         WalMessage::ReplyRequested => self.in_time(stream.confirm(false)).await?,
                         WalMessage::Other => {}
@@ -190,7 +190,7 @@ impl<DB: Backend> WalFollower<DB> {
 
     /// Signals commits again when they are visible. The log has a commit before that: for a moment, or for as long as
     /// the commit waits for a synchronous standby.
-    async fn signal_when_visible(&self, mut commits: mpsc::Receiver<Xid>) -> Infallible {
+    async fn signal_when_visible(&self, mut commits: mpsc::Receiver<TransactionId>) -> Infallible {
         let mut invisible = Vec::new();
         let mut pause = MIN_VISIBILITY_PAUSE;
         loop {
@@ -203,7 +203,7 @@ impl<DB: Backend> WalFollower<DB> {
             }
             let before = invisible.len();
             match self.read_snapshot().await {
-                Ok(Some(snapshot)) => invisible.retain(|&xid| snapshot.is_in_progress(xid)),
+                Ok(Some(snapshot)) => invisible.retain(|&id| snapshot.is_in_progress(id)),
                 // Polling finds their rows.
                 Ok(None) | Err(_) => invisible.clear(),
             }
@@ -219,24 +219,24 @@ impl<DB: Backend> WalFollower<DB> {
     async fn read_setup(&self) -> Result<WalSetup, Error> {
         const READING: &str = "reading the settings of replication";
         let read = async {
-            let mut connection = self.outbox.connection().await?;
-            let (names, options) = (self.outbox.names(), &self.options);
+            let mut connection = self.service.connection().await?;
+            let (names, options) = (self.service.names(), &self.options);
             let read = self
                 .store
-                .setup(&mut connection, names, options, &self.slot);
+                .setup(&mut *connection, names, options, &self.slot);
             read.await.map_err(Error::database(READING))
         };
-        self.outbox.in_time(self.timeout, READING, read).await
+        self.service.in_time(self.timeout, READING, read).await
     }
 
-    async fn read_snapshot(&self) -> Result<Option<Snapshot>, Error> {
+    async fn read_snapshot(&self) -> Result<Option<Box<dyn Snapshot>>, Error> {
         const QUERYING: &str = "querying open transactions";
         let query = async {
-            let mut connection = self.outbox.connection().await?;
-            let query = self.store.snapshot(&mut connection);
+            let mut connection = self.service.connection().await?;
+            let query = self.store.snapshot(&mut *connection);
             query.await.map_err(Error::database(QUERYING))
         };
-        self.outbox.in_time(self.timeout, QUERYING, query).await
+        self.service.in_time(self.timeout, QUERYING, query).await
     }
 
     async fn in_time<T>(
@@ -249,7 +249,7 @@ impl<DB: Backend> WalFollower<DB> {
 
     /// Each relay has its own stream, so other processes are not notified.
     fn signal(&self) {
-        self.outbox.inner.signals.send(Signal::Events);
+        self.service.signals.send(Signal::Events);
     }
 
     /// Logs a problem only when it changes, because a missing setting can last for days.

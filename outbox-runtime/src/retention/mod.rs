@@ -13,9 +13,11 @@
 
 mod cleaner;
 mod options;
+mod passes;
 
 pub use cleaner::Cleaner;
 pub use options::{Keep, Removed, Retention};
+pub(crate) use passes::CleanerPart;
 
 #[doc(hidden)]
 #[allow(deprecated)]

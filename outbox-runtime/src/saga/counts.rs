@@ -1,7 +1,7 @@
 use serde::Serialize;
 
-use crate::store::{Backend, Error};
-use crate::unit_of_work::Outbox;
+use crate::service::Service;
+use crate::store::Error;
 
 const MAX_COUNTED: i64 = 10_000;
 
@@ -27,14 +27,13 @@ impl SagaCount {
     }
 }
 
-impl<DB: Backend> Outbox<DB> {
+impl Service {
     /// Counts the sagas of each name that has running ones.
     pub(crate) async fn saga_counts(&self) -> Result<Vec<SagaCount>, Error> {
         let mut connection = self.connection().await?;
         let rows = self
-            .inner
             .store
-            .count_sagas(&mut connection, MAX_COUNTED)
+            .count_sagas(&mut *connection, MAX_COUNTED)
             .await
             .map_err(Error::database("reading sagas"))?;
         Ok(rows.into_iter().map(SagaCount::new).collect())

@@ -143,7 +143,7 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
         }
         let mut behind = Vec::new();
         for _ in 0..all {
-            let taken = DB::take_message(connection, store, saga, &lane).await;
+            let taken = store.take_message(connection, saga, &lane).await;
             if let TakeResult::Message(taken) = taken.map_err(Error::database(PARKING))? {
                 behind.push(taken.message);
             }
@@ -176,16 +176,16 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
         let (saga, id) = (&row.saga, &row.id);
         let (connection, store) = self.unit_of_work.store().await?;
         if was_parked || row.progress.is_compensated {
-            for event_type in remove_duplicates::<DB>(connection, store, &mut events).await? {
+            for event_type in remove_duplicates(connection, store, &mut events).await? {
                 warn!(
                     saga,
                     id, event_type, "skipped an event of a saga, because its business key exists"
                 );
             }
-            cancel_scheduled::<DB>(connection, store, &events).await?;
+            cancel_scheduled(connection, store, &events).await?;
         }
         if events.iter().any(is_stored) {
-            for event_type in find_unhandled::<DB>(connection, store, &events).await? {
+            for event_type in find_unhandled(connection, store, &events).await? {
                 error!(
                     saga,
                     id,
@@ -269,7 +269,8 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
             ..MessageToPark::untried(&self.row.saga, Some(inbox_key), message)
         };
         let (connection, store) = self.unit_of_work.store().await?;
-        DB::park_message(connection, store, to_park)
+        store
+            .park_message(connection, to_park)
             .await
             .map_err(Error::database(PARKING))?;
         self.row.progress.has_parked = true;

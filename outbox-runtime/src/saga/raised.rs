@@ -3,16 +3,16 @@
 use std::collections::HashSet;
 use std::slice;
 
-use crate::store::{Backend, ConsumerList, EncodedEvent, Error, Store};
+use crate::store::{ConsumerList, Driver, EncodedEvent, Error, Session};
 
 const CHECKING: &str = "checking the events of a saga";
 
 /// Removes the events whose business key exists, also in an earlier one of them. Returns their types.
 ///
 /// The key says that the event was raised. A failed commit would block the other events for ever.
-pub(crate) async fn remove_duplicates<DB: Backend>(
-    connection: &mut DB::Connection,
-    store: &Store<DB>,
+pub(crate) async fn remove_duplicates(
+    connection: &mut dyn Session,
+    store: &dyn Driver,
     events: &mut Vec<EncodedEvent>,
 ) -> Result<Vec<String>, Error> {
     let (mut keys, mut removed) = (HashSet::new(), Vec::new());
@@ -35,14 +35,15 @@ pub(crate) async fn remove_duplicates<DB: Backend>(
 }
 
 /// Cancels the scheduled events with the business keys of these events, which are raised now.
-pub(crate) async fn cancel_scheduled<DB: Backend>(
-    connection: &mut DB::Connection,
-    store: &Store<DB>,
+pub(crate) async fn cancel_scheduled(
+    connection: &mut dyn Session,
+    store: &dyn Driver,
     events: &[EncodedEvent],
 ) -> Result<(), Error> {
     for event in events.iter().filter(|event| !event.has_undo) {
         if let Some(key) = &event.business_key {
-            DB::cancel_scheduled(connection, store, &event.event_type, slice::from_ref(key))
+            store
+                .cancel_scheduled(connection, &event.event_type, slice::from_ref(key))
                 .await
                 .map_err(Error::database(CHECKING))?;
         }
@@ -51,9 +52,9 @@ pub(crate) async fn cancel_scheduled<DB: Backend>(
 }
 
 /// Returns the types of the events whose handlers in this service have all ended, as after a rename.
-pub(crate) async fn find_unhandled<DB: Backend>(
-    connection: &mut DB::Connection,
-    store: &Store<DB>,
+pub(crate) async fn find_unhandled(
+    connection: &mut dyn Session,
+    store: &dyn Driver,
     events: &[EncodedEvent],
 ) -> Result<Vec<String>, Error> {
     let list = store

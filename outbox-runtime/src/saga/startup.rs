@@ -20,16 +20,16 @@ const CHECKING: &str = "checking the running sagas";
 /// Warns about running sagas that can't continue, and about compensations that can overtake their requests.
 pub(crate) async fn warn_about_sagas<DB: Backend>(outbox: &Outbox<DB>) -> Result<(), Error> {
     SagaRegistration::all().for_each(warn_about_undos);
-    let (mut connection, store) = (outbox.connection().await?, &outbox.inner.store);
+    let (mut connection, store) = (outbox.inner.connection().await?, &*outbox.inner.store);
     let kinds = store
-        .saga_kinds(&mut connection, MAX_CHECKED)
+        .saga_kinds(&mut *connection, MAX_CHECKED)
         .await
         .map_err(Error::database(CHECKING))?;
     if kinds.is_empty() {
         return Ok(());
     }
     let list = store
-        .consumer_list(&mut connection)
+        .consumer_list(&mut *connection)
         .await
         .map_err(Error::database(CHECKING))?;
     if kinds.iter().map(|(.., count)| count).sum::<i64>() >= MAX_CHECKED {
@@ -41,7 +41,7 @@ pub(crate) async fn warn_about_sagas<DB: Backend>(outbox: &Outbox<DB>) -> Result
         }
     }
     let undos = store
-        .saga_undos(&mut connection, MAX_CHECKED)
+        .saga_undos(&mut *connection, MAX_CHECKED)
         .await
         .map_err(Error::database(CHECKING))?;
     for (saga, event_type, count) in undos {
@@ -56,7 +56,7 @@ pub(crate) async fn warn_about_sagas<DB: Backend>(outbox: &Outbox<DB>) -> Result
         // Only sagas that started while the method existed can wait for its event.
         let filter = SagaFilter::new().saga(saga).status(SagaStatus::Running);
         let filter = filter.older_than(unseen_for.saturating_sub(SEEN_INTERVAL));
-        let older = store.list_sagas(&mut connection, &filter, "", 1).await;
+        let older = store.list_sagas(&mut *connection, &filter, "", 1).await;
         // An invalid row must not prevent the start.
         if older.is_ok_and(|older| !older.is_empty()) {
             warn!(

@@ -1,7 +1,7 @@
 use std::collections::BTreeMap;
 
 use super::row::{FromRow, RowReader};
-use super::{Dialect, SqlResult, Store, Value};
+use super::{Session, SqlResult, Store, Value};
 
 /// Which row `activity_probes.sql` returns for an id.
 #[derive(Debug, Clone, Copy)]
@@ -28,11 +28,11 @@ pub(crate) struct JournalInterval {
 }
 
 /// Reads the past from the outbox and the journal, with their primary keys.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Returns, for each id that has such a row, the row's id and its time in Unix milliseconds.
     pub(crate) async fn probe(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         probe: Probe,
         ids: &[i64],
     ) -> SqlResult<BTreeMap<i64, (i64, i64)>> {
@@ -53,7 +53,7 @@ impl<DB: Dialect> Store<DB> {
     /// mislead it.
     pub(crate) async fn ids_at(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         probe: Probe,
         times: &[i64],
     ) -> SqlResult<Vec<i64>> {
@@ -87,7 +87,7 @@ impl<DB: Dialect> Store<DB> {
     /// Describes intervals of the journal. Each is the id before its first entry, and its last id.
     pub(crate) async fn journal_intervals(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         intervals: &[(i64, i64)],
     ) -> SqlResult<Vec<JournalInterval>> {
         let rows = Value::Rows(vec![

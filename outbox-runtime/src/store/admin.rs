@@ -3,7 +3,7 @@ use std::future::Future;
 use sqlx::{Database, Pool};
 
 use super::row::{FromRow, RowReader};
-use super::{ColumnMismatch, ColumnType, Dialect, Error, SqlResult, Store, Table};
+use super::{ColumnMismatch, ColumnType, Error, Session, SqlResult, Store, Table};
 
 /// A table of the user, as the database describes it.
 #[derive(Debug, Default)]
@@ -209,21 +209,16 @@ pub trait AdminStore: Database {
     }
 }
 
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// The stored routing, as JSON.
-    pub(crate) async fn routing(&self, pool: &Pool<DB>) -> SqlResult<Option<String>> {
-        let mut connection = pool.acquire().await?;
-        self.sql
-            .routing_read
-            .query()
-            .optional(&mut connection)
-            .await
+    pub(crate) async fn routing(&self, connection: &mut dyn Session) -> SqlResult<Option<String>> {
+        self.sql.routing_read.query().optional(connection).await
     }
 
     /// Replaces the routing of a source.
     pub(crate) async fn store_routing(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         source: &str,
         routing: &str,
     ) -> SqlResult<()> {
@@ -234,12 +229,11 @@ impl<DB: Dialect> Store<DB> {
     /// The names of the latest events of a service.
     pub(crate) async fn recent_event_types(
         &self,
-        pool: &Pool<DB>,
+        connection: &mut dyn Session,
         producer: &str,
     ) -> Result<Vec<String>, Error> {
         let failed = |source| Error::database("reading the names of recent events")(source);
-        let mut connection = pool.acquire().await.map_err(failed)?;
         let query = self.sql.recent_event_types.query().bind(producer);
-        query.all(&mut connection).await.map_err(failed)
+        query.all(connection).await.map_err(failed)
     }
 }

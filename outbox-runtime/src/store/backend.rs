@@ -70,11 +70,6 @@ pub trait Values: Syntax {
     #[doc(hidden)]
     const DECODES_NULL: bool;
 
-    /// Whether only one transaction can write at a time. An outbox then queues its writers, so that they don't time out
-    /// on the lock of the database.
-    #[doc(hidden)]
-    const SINGLE_WRITER: bool;
-
     /// Whether a column of floats can contain NaN.
     #[doc(hidden)]
     const STORES_NAN: bool;

@@ -5,7 +5,7 @@ use uuid::{Builder, Uuid};
 
 use super::millis::{delay_millis, from_millis};
 use super::row::{FromRow, RowReader};
-use super::{Claim, Dialect, NoteRow, SqlResult, Store, TakenMessage};
+use super::{Claim, NoteRow, Session, SqlResult, Store, TakenMessage};
 use crate::error::error_text::Reason;
 
 /// What is known about an external call.
@@ -84,11 +84,11 @@ fn hashed(parts: &[&[u8]]) -> Uuid {
 }
 
 /// External calls. A transaction locks a call first, and the lanes of its messages afterwards.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Adds a call, unless one of this name exists for the message or its idempotency key. Returns its id.
     pub(crate) async fn add_call(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         name: &str,
         claim: Claim<'_>,
         key: Uuid,
@@ -121,7 +121,7 @@ impl<DB: Dialect> Store<DB> {
     /// Reads a call and locks it until the transaction ends. Fails with `RowNotFound` if it does not exist.
     pub(crate) async fn lock_call(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         id: i64,
     ) -> SqlResult<CallRow> {
         let query = self.sql.call_lock.query().bind(id);
@@ -131,7 +131,7 @@ impl<DB: Dialect> Store<DB> {
     /// Writes state, key, attempts, lease, last cause and answer of a locked call.
     pub(crate) async fn update_call(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         call: &CallRow,
         answer: Option<&str>,
     ) -> SqlResult<()> {
@@ -153,7 +153,7 @@ impl<DB: Dialect> Store<DB> {
     /// was changed or is no longer due. The caller must then roll back.
     pub(crate) async fn wait_for_call(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         taken: &TakenMessage,
         call: &CallRow,
     ) -> SqlResult<bool> {
@@ -165,13 +165,13 @@ impl<DB: Dialect> Store<DB> {
             .bind(taken.attempts)
             .bind(call.id)
             .bind(delay_millis(call.lease));
-        Ok(!query.rows(connection).await?.is_empty())
+        query.has_rows(connection).await
     }
 
     /// Makes the messages that are linked to a call due, also dead ones. Returns their number.
     pub(crate) async fn wake_messages(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         call: i64,
         resets_attempts: bool,
     ) -> SqlResult<u64> {
@@ -182,7 +182,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns running and unknown calls in the order of their ids.
     pub(crate) async fn unsettled_calls(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         after: i64,
         most: i64,
     ) -> SqlResult<Vec<CallRow>> {
@@ -193,7 +193,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the provider's newest answers to the calls with the name of this one.
     pub(crate) async fn earlier_answers(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         call: i64,
     ) -> SqlResult<Vec<String>> {
         let query = self.sql.call_answers.query().bind(call);
@@ -203,7 +203,7 @@ impl<DB: Dialect> Store<DB> {
     /// Stores an operator's note about a call.
     pub(crate) async fn note_call(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         call: i64,
         action: &str,
         note: NoteRow<'_>,

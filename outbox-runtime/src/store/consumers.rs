@@ -6,7 +6,7 @@ use time::OffsetDateTime;
 use super::millis::from_millis;
 use super::row::{FromRow, RowReader};
 use super::subscribers::GROUP_ROW;
-use super::{ConsumerNames, Dialect, PauseRow, SqlResult, Store, Value};
+use super::{ConsumerNames, PauseRow, Session, SqlResult, Store, Value};
 
 /// Interval at which instances record that their handlers exist.
 pub(crate) const SEEN_INTERVAL: Duration = Duration::from_secs(60 * 60);
@@ -83,11 +83,11 @@ impl ConsumerList {
 }
 
 /// The list of consumers.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Reads the list.
     pub(crate) async fn consumer_list(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
     ) -> SqlResult<ConsumerList> {
         let rows = self.sql.consumers_read.query().all(connection).await?;
         Ok(into_list(rows))
@@ -98,7 +98,7 @@ impl<DB: Dialect> Store<DB> {
     /// list belongs to another group.
     pub(crate) async fn register_handlers(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         group: &str,
         handlers: &[HandlerKey],
         is_change: bool,
@@ -132,7 +132,7 @@ impl<DB: Dialect> Store<DB> {
     /// Records that the consumer with a stored name is called `name`. Changes the number of the list.
     pub(crate) async fn record_name(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         stored: &str,
         name: &str,
     ) -> SqlResult<()> {
@@ -150,7 +150,7 @@ impl<DB: Dialect> Store<DB> {
     /// that are not paused. Returns whether there were any.
     pub async fn end_handlers(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         consumer: Option<&str>,
         unseen_for: Duration,
     ) -> SqlResult<bool> {

@@ -9,7 +9,10 @@ use super::parked_message::{
 };
 use super::query::{Query, Statement};
 use super::row::{Column, FromRow, Row, RowReader};
-use super::{CauseId, Criteria, Dialect, NoteRow, ParkedLookup, RELAY, SqlResult, Store, Value};
+use super::{
+    CauseId, Criteria, Dialect, NoteRow, ParkedLookup, RELAY, Session, SqlResult, Store,
+    TypedStore, Value,
+};
 use crate::domain::MessageId;
 
 /// Selects parked messages to read.
@@ -30,7 +33,7 @@ pub trait DeadLetterStore: Dialect {
     /// Returns the first `most` messages behind each message, as pairs of ids.
     fn parked_behind(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         ids: &[i64],
         most: i64,
     ) -> impl Future<Output = SqlResult<Vec<(i64, i64)>>> + Send;
@@ -39,14 +42,14 @@ pub trait DeadLetterStore: Dialect {
     /// Returns the ids of the messages whose lanes could be locked.
     fn lock_parked(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         ids: &[i64],
     ) -> impl Future<Output = SqlResult<Vec<i64>>> + Send;
 
     /// Requeues or discards messages and writes the notes. Returns the number of changed messages.
     fn change_parked(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         action: OperatorAction,
         ids: &[i64],
         note: NoteRow<'_>,
@@ -54,11 +57,11 @@ pub trait DeadLetterStore: Dialect {
 }
 
 /// Parked messages for operators.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Reads the database's clock.
     pub(crate) async fn current_time(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
     ) -> SqlResult<OffsetDateTime> {
         self.sql.now.query().one(connection).await
     }
@@ -67,7 +70,7 @@ impl<DB: Dialect> Store<DB> {
     /// an index ends at `scan_up_to`.
     pub(crate) async fn parked_candidates(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         lookup: ParkedLookup<'_>,
         after: i64,
         scan_up_to: i64,
@@ -94,7 +97,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the id of the message that is `rows` messages after `after`; `None` if there are fewer.
     pub(crate) async fn parked_window(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         after: i64,
         rows: i64,
     ) -> SqlResult<Option<i64>> {
@@ -110,7 +113,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the next group of failed lanes. `after` has the first three columns of the previous one.
     pub(crate) async fn next_cause(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         after: &(i64, String, String),
         ceiling: u32,
     ) -> SqlResult<Option<CauseColumns>> {
@@ -129,7 +132,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the last note of each run, newest first.
     pub(crate) async fn audit_runs(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         since: OffsetDateTime,
         operator: Option<&str>,
         limit: u32,
@@ -147,7 +150,7 @@ impl<DB: Dialect> Store<DB> {
     /// Counts the first notes of a run by consumer and event type.
     pub(crate) async fn audit_subjects(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         run: Uuid,
         ceiling: u32,
     ) -> SqlResult<Vec<(String, String, i64)>> {
@@ -159,7 +162,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns id, name and idempotency key of the calls that a run has settled.
     pub(crate) async fn audit_calls(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         run: Uuid,
     ) -> SqlResult<Vec<(i64, String, String)>> {
         self.sql.audit_calls.query().bind(run).all(connection).await
@@ -168,7 +171,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the kind and the text of the names in recent rows.
     pub(crate) async fn recent_names(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
     ) -> SqlResult<Vec<(String, String)>> {
         let names: Vec<RecentName> = self.sql.recent_names.query().all(connection).await?;
         Ok(names.into_iter().map(|name| (name.0, name.1)).collect())
@@ -177,7 +180,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns parked and discarded messages, ordered by id.
     pub(crate) async fn list_parked(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         request: &ParkedRequest<'_>,
     ) -> SqlResult<Vec<ParkedMessage>> {
         request.query(&self.sql.parked_list).all(connection).await
@@ -186,7 +189,7 @@ impl<DB: Dialect> Store<DB> {
     /// Counts parked and discarded messages.
     pub(crate) async fn count_parked(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         request: &ParkedRequest<'_>,
     ) -> SqlResult<i64> {
         let count = self.sql.count_rows.around(&self.sql.parked_list);
@@ -196,7 +199,7 @@ impl<DB: Dialect> Store<DB> {
     /// The id of the relay's message for an event of the outbox.
     pub(crate) async fn parked_event(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         log_id: i64,
     ) -> SqlResult<Option<i64>> {
         let query = self.sql.parked_of_event.query().bind(log_id);
@@ -206,7 +209,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the columns that [`list_parked`](Self::list_parked) leaves out.
     pub(crate) async fn parked_content(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         id: ParkedId,
     ) -> SqlResult<Option<ParkedContent>> {
         let query = self.sql.parked_content.query().bind(id.number());
@@ -216,7 +219,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the stored failed attempts, oldest first.
     pub(crate) async fn parked_attempts(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         id: ParkedId,
     ) -> SqlResult<Vec<FailedAttempt>> {
         let query = self.sql.parked_attempts.query().bind(id.number());
@@ -226,7 +229,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the newest notes about a message, newest first.
     pub(crate) async fn parked_notes(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         message: &ParkedMessage,
         most: i64,
     ) -> SqlResult<Vec<OperatorNote>> {
@@ -243,7 +246,7 @@ impl<DB: Dialect> Store<DB> {
 
 impl ParkedRequest<'_> {
     /// Binds the arguments of `parked_list.sql`.
-    fn query<'a, DB: Dialect>(&'a self, statement: &'a Statement<DB>) -> Query<'a, DB> {
+    fn query<'a>(&'a self, statement: &'a Statement) -> Query<'a> {
         let criteria = self.criteria;
         statement
             .query()

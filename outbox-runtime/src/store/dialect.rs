@@ -1,6 +1,7 @@
 //! What a database adds to the operations that are written once.
 
 use std::future::Future;
+use std::ops::Deref;
 use std::sync::Arc;
 
 use futures_util::TryStreamExt;
@@ -12,16 +13,58 @@ use sqlx::{AssertSqlSafe, Database, Either, IntoArguments};
 
 use super::mapping::KnownFacts;
 use super::statement::Statements;
-use super::{ErrorClass, Names, Row, SqlResult, Value};
+use super::{Driver, ErrorClass, Names, Row, SqlResult, TypedDriver, Value};
 
 /// The tables of one outbox. Its methods are the operations that are the same on each database.
 ///
 /// An operation can run several statements. The caller provides a transaction if they must be atomic.
-pub struct Store<DB: Dialect> {
-    pub(super) names: Names,
-    pub(super) sql: Statements<DB>,
+pub struct Store {
+    pub(crate) names: Names,
+    pub(super) sql: Statements,
     pub(crate) facts: KnownFacts,
+}
+
+impl Store {
+    pub(super) fn new(names: &Names, sql: Statements) -> Self {
+        Self {
+            names: names.clone(),
+            sql,
+            facts: KnownFacts::default(),
+        }
+    }
+}
+
+/// A store with what only its database has.
+pub struct TypedStore<DB: Dialect> {
+    pub(super) shared: Store,
     pub(super) own: DB::Own,
+}
+
+impl<DB: Dialect> Deref for TypedStore<DB> {
+    type Target = Store;
+
+    fn deref(&self) -> &Store {
+        &self.shared
+    }
+}
+
+/// What a database can do. Code outside of its folder asks for these, and never for its name.
+#[derive(Debug, Clone, Copy)]
+pub struct Capabilities {
+    /// Only one transaction can write at a time, so rows need no locks. An outbox queues its writers, so that they don't
+    /// time out on the lock of the database.
+    pub(crate) has_single_writer: bool,
+    /// Each statement is a round trip, and a connection can die or lead to a standby.
+    pub(crate) has_server: bool,
+    /// Ids can be taken without a write transaction.
+    pub(crate) has_sequences: bool,
+    pub(crate) has_schemas: bool,
+    /// A process can wake others.
+    pub(crate) has_notifications: bool,
+    /// A missing id of the outbox never appears later.
+    pub(crate) commits_in_id_order: bool,
+    /// A write through a view returns the number of changed rows.
+    pub(crate) counts_changes_in_views: bool,
 }
 
 /// Converts values and errors, and runs a statement. [`Row`] converts the results.
@@ -32,6 +75,12 @@ pub trait Dialect: Database<Row: Row> {
     /// The character around a quoted name.
     const QUOTE: char;
 
+    /// What the database can do.
+    const CAPABILITIES: Capabilities;
+
+    /// Returns its argument. In a generic or inlined function, each program would compile the driver again.
+    fn erase_driver(driver: Arc<TypedDriver<Self>>) -> Arc<dyn Driver>;
+
     /// Quotes a name.
     fn quote_name(name: &str) -> String {
         let quote = Self::QUOTE.to_string();
@@ -39,7 +88,7 @@ pub trait Dialect: Database<Row: Row> {
     }
 
     /// Creates the store of an outbox.
-    fn new_store(names: &Names) -> Store<Self>;
+    fn new_store(names: &Names) -> TypedStore<Self>;
 
     /// Adds a value to the arguments of a statement.
     ///
@@ -51,7 +100,7 @@ pub trait Dialect: Database<Row: Row> {
     fn run_query(
         connection: &mut Self::Connection,
         request: Request<'_>,
-    ) -> impl Future<Output = SqlResult<Response<Self>>> + Send;
+    ) -> impl Future<Output = SqlResult<Response<Self::Row>>> + Send;
 
     /// Classifies an error. `None` if it comes from another driver.
     fn classify_error(error: &(dyn DatabaseError + 'static)) -> Option<ErrorClass>;
@@ -83,12 +132,12 @@ impl Request<'_> {
 }
 
 /// The result of one statement.
-pub struct Response<DB: Database> {
-    pub(super) rows: Vec<DB::Row>,
+pub struct Response<R = Box<dyn Row + Send>> {
+    pub(super) rows: Vec<R>,
     pub(super) rows_affected: u64,
 }
 
-impl<DB: Database> Response<DB> {
+impl<R> Response<R> {
     pub(super) const fn empty() -> Self {
         Self {
             rows: Vec::new(),
@@ -97,9 +146,9 @@ impl<DB: Database> Response<DB> {
     }
 
     /// Collects the results of sqlx's `fetch_many`.
-    pub(super) async fn collect(
-        mut results: BoxStream<'_, SqlResult<Either<DB::QueryResult, DB::Row>>>,
-        rows_affected: fn(&DB::QueryResult) -> u64,
+    pub(super) async fn collect<D>(
+        mut results: BoxStream<'_, SqlResult<Either<D, R>>>,
+        rows_affected: fn(&D) -> u64,
     ) -> SqlResult<Self> {
         let mut response = Self::empty();
         while let Some(result) = results.try_next().await? {

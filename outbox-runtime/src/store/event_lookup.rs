@@ -1,6 +1,6 @@
 use uuid::Uuid;
 
-use super::{Dialect, FlowEvent, SqlResult, Store, Value};
+use super::{FlowEvent, Session, SqlResult, Store, Value};
 
 /// What events must have. `None` matches all.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -71,11 +71,11 @@ impl EventSource {
 }
 
 /// Searches events for operators. It only reads.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Returns the ids of candidates, the highest first.
     pub(crate) async fn event_ids(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         lookup: EventLookup<'_>,
     ) -> SqlResult<Vec<i64>> {
         let conditions = lookup.conditions;
@@ -99,7 +99,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns events without their payloads, the highest id first.
     pub(crate) async fn event_rows(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         is_scheduled: bool,
         ids: &[i64],
     ) -> SqlResult<Vec<FlowEvent>> {
@@ -110,7 +110,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the statement that creates the optional index for `source`; `None` if the index exists.
     pub(crate) async fn missing_event_index(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         is_scheduled: bool,
         source: EventSource,
     ) -> SqlResult<Option<String>> {

@@ -5,7 +5,7 @@ use uuid::Uuid;
 
 use super::millis::{from_millis, time_of_millis};
 use super::row::{FromRow, RowReader};
-use super::{CallRow, Dialect, SqlResult, Store};
+use super::{CallRow, Session, SqlResult, Store};
 use crate::domain::{MessageId, Shard, shard_of};
 
 /// A row of `outbox_message` or `outbox_scheduled`, without the payload.
@@ -52,11 +52,11 @@ pub struct Subscription {
 }
 
 /// Follows events from the outbox to the inbox. It only reads.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Returns up to 501 events and 501 scheduled events with this correlation id.
     pub(crate) async fn correlated_events(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         correlation_id: &str,
     ) -> SqlResult<Vec<FlowEvent>> {
         let query = self.sql.flow_correlated.query().bind(correlation_id);
@@ -66,7 +66,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the lowest and the highest id of the events of a time range, or 0.
     pub(crate) async fn ids_in_range(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         since: OffsetDateTime,
         before: Option<OffsetDateTime>,
     ) -> SqlResult<(i64, i64)> {
@@ -78,7 +78,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the first 1,000 events of a time range, with positions above the first and up to the second one.
     pub(crate) async fn events_in_range(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         positions: (i64, i64),
         since: OffsetDateTime,
         before: Option<OffsetDateTime>,
@@ -98,7 +98,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns what the consumers have stored about these messages.
     pub(crate) async fn receipts(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         ids: &[Uuid],
     ) -> SqlResult<Vec<Receipt>> {
         let query = self.sql.flow_receipts.query().bind(ids);
@@ -108,7 +108,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the consumers with their event types, without ended ones.
     pub(crate) async fn subscriptions(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
     ) -> SqlResult<Vec<Subscription>> {
         self.sql.flow_subscriptions.query().all(connection).await
     }
@@ -116,7 +116,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the external calls of these messages.
     pub(crate) async fn calls_of_messages(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         ids: &[Uuid],
     ) -> SqlResult<Vec<CallRow>> {
         let query = self.sql.flow_calls.query().bind(ids);

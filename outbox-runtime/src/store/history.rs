@@ -9,7 +9,7 @@ use uuid::Uuid;
 use super::millis::from_millis;
 use super::row::{FromRow, RowReader};
 use super::status::FindingRow;
-use super::{Dialect, SqlResult, Store, Value};
+use super::{Dialect, Session, SqlResult, Store, TypedStore, Value};
 use crate::domain::Shard;
 
 /// The highest row of the outbox up to an id. If it changes, the ids that a relay has passed may belong to new events.
@@ -170,29 +170,29 @@ pub trait HistoryStore: Dialect {
     /// Returns the settings under which events can be lost. Critical ones break the proof that the relay skips none.
     fn unsafe_settings(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
     ) -> impl Future<Output = SqlResult<Vec<FindingRow>>> + Send;
 
     /// Locks all shards until the transaction ends.
     fn lock_log(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
     ) -> impl Future<Output = SqlResult<()>> + Send;
 
     /// Copies the events above `after` to the end of the log, for a reader of the write-ahead log.
     fn backfill(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         after: i64,
     ) -> impl Future<Output = SqlResult<()>> + Send;
 }
 
 /// The history of the database, and incidents.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Compares the positions with the outbox. With an anchor, it fails on a standby.
     pub(crate) async fn log_state(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         anchor: Option<Anchor>,
     ) -> SqlResult<LogState> {
         let query = self
@@ -216,16 +216,12 @@ impl<DB: Dialect> Store<DB> {
     }
 
     /// Raises [`StoredAnchor::lowest_id`] after events were removed.
-    pub(crate) async fn store_lowest_id(&self, connection: &mut DB::Connection) -> SqlResult<()> {
+    pub(crate) async fn store_lowest_id(&self, connection: &mut dyn Session) -> SqlResult<()> {
         self.sql.log_trimmed.query().run(connection).await
     }
 
     /// Lowers the positions of locked shards to `after`, and makes their owners claim them again.
-    pub(crate) async fn rewind(
-        &self,
-        connection: &mut DB::Connection,
-        after: i64,
-    ) -> SqlResult<()> {
+    pub(crate) async fn rewind(&self, connection: &mut dyn Session, after: i64) -> SqlResult<()> {
         let query = self.sql.log_rewind.query().bind(after);
         query.run(connection).await
     }
@@ -234,7 +230,7 @@ impl<DB: Dialect> Store<DB> {
     /// that occurred after the last position was stored.
     pub(crate) async fn doubtful_events(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         after: i64,
         find_old: bool,
     ) -> SqlResult<(i64, i64, Option<i64>)> {
@@ -245,7 +241,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the rows of all kinds.
     pub(crate) async fn read_incidents(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
     ) -> SqlResult<Vec<IncidentRow>> {
         self.sql.incident_read.query().all(connection).await
     }
@@ -253,7 +249,7 @@ impl<DB: Dialect> Store<DB> {
     /// Opens an incident, unless one of its kind is open.
     pub(crate) async fn open_incident(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         kind: &str,
         detail: &str,
     ) -> SqlResult<()> {
@@ -264,7 +260,7 @@ impl<DB: Dialect> Store<DB> {
     /// Removes the row of a kind.
     pub(crate) async fn close_incident(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         kind: &str,
     ) -> SqlResult<()> {
         let query = self.sql.incident_close.query().bind(kind);
@@ -274,7 +270,7 @@ impl<DB: Dialect> Store<DB> {
     /// Stores [`IncidentRow::last_seen`].
     pub(crate) async fn store_last_seen(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         kind: &str,
         last_seen: &str,
     ) -> SqlResult<()> {
@@ -284,10 +280,7 @@ impl<DB: Dialect> Store<DB> {
 
     /// Returns when the consumer group was registered, which identifies the inbox, and the current time. Both are in
     /// Unix microseconds.
-    pub(crate) async fn inbox_times(
-        &self,
-        connection: &mut DB::Connection,
-    ) -> SqlResult<(i64, i64)> {
+    pub(crate) async fn inbox_times(&self, connection: &mut dyn Session) -> SqlResult<(i64, i64)> {
         self.sql.inbox_times.query().one(connection).await
     }
 
@@ -295,7 +288,7 @@ impl<DB: Dialect> Store<DB> {
     /// Fails on a standby.
     pub(crate) async fn missing_commits(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         commits: &[RecentCommit],
     ) -> SqlResult<(i64, String)> {
         let all = || commits.iter();

@@ -3,7 +3,7 @@ use std::future::Future;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::{Dialect, Error, SqlResult, Store};
+use super::{Dialect, Error, Session, SqlResult, Store, TypedStore};
 use crate::domain::Metadata;
 
 /// The inbox row that a handler's transaction writes first.
@@ -54,7 +54,7 @@ pub trait InboxStore: Dialect {
     /// does not abort the transaction.
     fn claim(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         claim: Claim<'_>,
     ) -> impl Future<Output = Result<ClaimResult, Error>> + Send;
 
@@ -62,18 +62,18 @@ pub trait InboxStore: Dialect {
     /// needs one statement for all.
     fn claim_all(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         claims: &[Claim<'_>],
     ) -> impl Future<Output = Result<Vec<ClaimResult>, Error>> + Send;
 }
 
 /// The inbox.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Returns whether a committed transaction has handled the message, and whether the next
     /// statement of this transaction will see newer commits. Does not write or wait.
     pub(crate) async fn is_handled(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         claim: Claim<'_>,
     ) -> Result<(bool, bool), Error> {
         let query = self
@@ -91,7 +91,7 @@ impl<DB: Dialect> Store<DB> {
     /// Whether another message was handled under the key of a claim, and this one was not handled.
     pub(crate) async fn is_key_reused(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         claim: Claim<'_>,
     ) -> SqlResult<bool> {
         let query = self
@@ -107,7 +107,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the id and the event type of the message that was handled under a key.
     pub(crate) async fn key_owner(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         consumer: &str,
         idempotency_key: &str,
     ) -> SqlResult<Option<(Uuid, String)>> {
@@ -123,7 +123,7 @@ impl<DB: Dialect> Store<DB> {
     /// Records a step of an attempt.
     pub(crate) async fn record_attempt(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         step: AttemptStep,
         consumer: &str,
         message_id: Uuid,
@@ -142,7 +142,7 @@ impl<DB: Dialect> Store<DB> {
     /// operator has discarded the message.
     pub(crate) async fn traces(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         consumer: &str,
         message_id: Uuid,
     ) -> SqlResult<(Option<OffsetDateTime>, bool)> {
@@ -158,7 +158,7 @@ impl<DB: Dialect> Store<DB> {
     /// Removes an inbox row that this transaction has inserted.
     pub(crate) async fn unclaim(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         consumer: &str,
         idempotency_key: &str,
     ) -> SqlResult<()> {

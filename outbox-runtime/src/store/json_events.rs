@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::write::headers_json;
-use super::{Error, Store, WriteBatch, WriteStore};
+use super::{Error, TypedStore, WriteBatch, WriteStore};
 use crate::domain::Shard;
 
 /// A row of `outbox_message`. Payload and headers are strings, so that the database stores them byte for byte.
@@ -28,7 +28,7 @@ struct JsonRow<'a> {
     headers: Option<&'a str>,
 }
 
-impl<DB: WriteStore> Store<DB> {
+impl<DB: WriteStore> TypedStore<DB> {
     /// The SQL, without comments. Its argument is [`WriteBatch::events_as_json`].
     pub(crate) fn insert_json_events(&self) -> String {
         let files = DB::insert_json_events(self);

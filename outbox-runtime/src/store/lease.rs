@@ -3,7 +3,7 @@ use std::time::Duration;
 
 use uuid::Uuid;
 
-use super::{Dialect, ShardLease, SqlResult, Store, Value};
+use super::{Dialect, Session, ShardLease, SqlResult, Store, TypedStore, Value};
 use crate::domain::Shard;
 
 /// The part of an instance that has a lease.
@@ -86,7 +86,7 @@ pub trait LeaseStore: Dialect {
     /// Renews a lease, and deletes the expired leases of others. Returns `None` if the owner no longer has a lease.
     fn renew_lease(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         owner: Uuid,
         lease: Duration,
         report: RelayReport,
@@ -96,11 +96,11 @@ pub trait LeaseStore: Dialect {
 }
 
 /// Leases of running instances, with their shards and partitions.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Begins a lease. Has no effect if the owner has one.
     pub async fn begin_lease(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         owner: Uuid,
         role: Role,
         lease: Duration,
@@ -121,7 +121,7 @@ impl<DB: Dialect> Store<DB> {
     /// Ends a lease and releases the shards and partitions of its owner.
     pub(crate) async fn end_lease(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         owner: Uuid,
     ) -> SqlResult<()> {
         let query = self.sql.lease_end.query().bind(owner);
@@ -129,14 +129,14 @@ impl<DB: Dialect> Store<DB> {
     }
 
     /// Whether there is a shard without an owner.
-    pub(crate) async fn any_shard_free(&self, connection: &mut DB::Connection) -> SqlResult<bool> {
+    pub(crate) async fn any_shard_free(&self, connection: &mut dyn Session) -> SqlResult<bool> {
         self.sql.relay_vacant.query().one(connection).await
     }
 
     /// Claims up to `most` shards without an owner.
     pub async fn claim_shards(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         owner: Uuid,
         most: usize,
     ) -> SqlResult<Vec<ShardLease>> {
@@ -147,7 +147,7 @@ impl<DB: Dialect> Store<DB> {
     /// Releases shards that the owner still has in the given epochs.
     pub(crate) async fn release_shards(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         owner: Uuid,
         shards: &[(Shard, i64)],
     ) -> SqlResult<()> {
@@ -165,7 +165,7 @@ impl<DB: Dialect> Store<DB> {
     /// Whether one of the broker's partitions has no owner.
     pub(crate) async fn any_partition_free(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         partitions: u16,
     ) -> SqlResult<bool> {
         let query = self
@@ -179,7 +179,7 @@ impl<DB: Dialect> Store<DB> {
     /// Claims up to `most` of the broker's partitions that have no owner.
     pub async fn claim_partitions(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         owner: Uuid,
         partitions: u16,
         most: usize,
@@ -200,7 +200,7 @@ impl<DB: Dialect> Store<DB> {
     /// Releases partitions, if the owner still has them.
     pub(crate) async fn release_partitions(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         owner: Uuid,
         partitions: &[u16],
     ) -> SqlResult<()> {

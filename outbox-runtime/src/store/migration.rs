@@ -3,7 +3,7 @@ use std::future::Future;
 
 use sqlx::Pool;
 
-use super::{CauseId, Dialect, Error, Names, SqlResult, Store, TransactionStore, Value};
+use super::{CauseId, Dialect, Error, Names, SqlResult, TransactionStore, TypedStore, Value};
 
 /// The migration that converts tables of format 1, which has used the numbers 1 to 7. It changes no other tables.
 const UPGRADE: i64 = 8;
@@ -55,9 +55,6 @@ pub struct Applied {
 
 /// Applies migrations and checks versions.
 pub trait MigrationStore: Dialect + TransactionStore {
-    /// Whether the database supports schemas.
-    const HAS_SCHEMAS: bool;
-
     /// The number, name and SQL of each migration, oldest first.
     const MIGRATIONS: &'static [(i64, &'static str, &'static str)];
 
@@ -93,7 +90,7 @@ pub(crate) fn missing_migrations<DB: MigrationStore>(
 }
 
 /// Migrations.
-impl<DB: MigrationStore> Store<DB> {
+impl<DB: MigrationStore> TypedStore<DB> {
     /// Applies the missing migrations in one transaction. Several processes can do it at the same time.
     pub(crate) async fn migrate(&self, pool: &Pool<DB>) -> Result<(), Error> {
         let failed = |source| Error::database("migrating the outbox tables")(source);
@@ -107,7 +104,7 @@ impl<DB: MigrationStore> Store<DB> {
                 .sql
                 .format_1_leases
                 .query()
-                .one::<i64>(&mut transaction)
+                .one::<i64>(&mut *transaction)
                 .await;
             if let leases @ 1.. = leases.map_err(failed)?.unsigned_abs() {
                 return Err(Error::OldInstances { leases });

@@ -19,6 +19,9 @@
 //! | `LeaseStore`, `RetentionStore` | renewing leases, and removing finished rows |
 //! | `MigrationStore`, `AdminStore` | migrations, and checks at startup |
 //!
+//! Only units of work know the type of the database. All other code has a [`Driver`], which offers both kinds of
+//! operations on a [`Session`], and the database's [`Capabilities`].
+//!
 //! The tables of aggregates belong to the user. `mapping/` generates their SQL.
 
 mod activity;
@@ -31,6 +34,7 @@ mod consumer_names;
 mod consumers;
 mod dead_letters;
 mod dialect;
+mod driver;
 mod error;
 mod event_lookup;
 mod flow;
@@ -65,6 +69,7 @@ mod sagas;
 mod schedule;
 #[cfg(feature = "sequences")]
 mod sequences;
+mod session;
 mod signal;
 mod statement;
 mod status;
@@ -98,7 +103,8 @@ pub use consumer_names::ConsumerNames;
 pub use consumers::{ConsumerList, HandlerKey, RegisteredHandler};
 pub(crate) use consumers::{MAX_UNSEEN, MIN_UPTIME, SEEN_INTERVAL};
 pub use dead_letters::{DeadLetterStore, ParkedRequest};
-pub use dialect::{Dialect, Request, Response, Store};
+pub use dialect::{Capabilities, Dialect, Request, Response, Store, TypedStore};
+pub use driver::{Driver, Steps, TypedDriver};
 pub(crate) use error::{Cause, TRANSACTION_OVER, classify};
 pub use error::{ConflictMark, Error, ErrorClass, OnceError};
 pub(crate) use event_lookup::{EventConditions, EventLookup, EventSource};
@@ -162,6 +168,7 @@ pub use sagas::{HistoryRow, SagaFilter, SagaKind};
 pub use schedule::{MovedEvents, ScheduleStore};
 #[cfg(feature = "sequences")]
 pub(crate) use sequences::{NumberedMessage, StreamKey, StreamRequest, StreamRow};
+pub use session::{PooledSession, Session};
 pub use signal::{ListeningGuard, Signal, Signals};
 pub(crate) use status::{FindingRow, InstanceRow, RateRow, created_objects};
 pub use stored_message::{LogContent, Unreadable};
@@ -174,7 +181,7 @@ pub use value::Value;
 pub use wal::{SlotState, WalSetup, WalStore};
 pub use write::{Due, EventRow, ScheduledRow, SharedColumns, WriteBatch, WriteStore};
 pub(crate) use write::{REPEATED_KEY, key_taken};
-pub use writers::{Snapshot, Writers, Xid};
+pub use writers::{Snapshot, TransactionId, Writer, Writers};
 
 #[allow(deprecated)]
 pub use crate::deprecated::{

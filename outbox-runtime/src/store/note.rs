@@ -1,6 +1,6 @@
 use uuid::Uuid;
 
-use super::{Dialect, SqlResult, Store};
+use super::{Session, SqlResult, Store};
 
 /// The operator's note on an action.
 #[derive(Debug, Clone, Copy)]
@@ -13,11 +13,11 @@ pub struct NoteRow<'a> {
     pub reason: &'a str,
 }
 
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Writes an operator's note that is not about a single message. `consumer` can be empty.
     pub(crate) async fn add_note(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         action: &str,
         consumer: &str,
         note: NoteRow<'_>,

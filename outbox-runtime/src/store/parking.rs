@@ -18,7 +18,10 @@ use self::requests::{
     ParkResult, TakeResult,
 };
 use super::parked_summary::MAX_COUNTED;
-use super::{Anchor, Dialect, ParkedSummary, ShardLease, ShardSet, SqlResult, Store, Value};
+use super::{
+    Anchor, Dialect, ParkedSummary, Session, ShardLease, ShardSet, SqlResult, Store, TypedStore,
+    Value,
+};
 use crate::domain::Shard;
 
 /// The number of failed attempts that are stored for each parked message.
@@ -30,7 +33,7 @@ pub trait ParkingStore: Dialect {
     /// their new [`parkings`](ShardLease::parkings). Fails unless the outbox matches the anchor.
     fn lock_shards(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         instance: Uuid,
         shards: &[ShardLease],
         anchor: Anchor,
@@ -39,14 +42,14 @@ pub trait ParkingStore: Dialect {
     /// Returns the first event of each lane that is due. If that event has not failed, the events behind it follow.
     fn due_events(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         request: DueRequest,
     ) -> impl Future<Output = SqlResult<Vec<DueEvent>>> + Send;
 
     /// Parks a message. Has no effect if it was already handled or parked.
     fn park_message(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         message: MessageToPark<'_>,
     ) -> impl Future<Output = SqlResult<ParkResult>> + Send;
 
@@ -54,7 +57,7 @@ pub trait ParkingStore: Dialect {
     /// ended, then the others in the order in which they are due.
     fn due_lanes(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         request: LaneRequest<'_>,
     ) -> impl Future<Output = SqlResult<Vec<DueLane>>> + Send;
 
@@ -62,7 +65,7 @@ pub trait ParkingStore: Dialect {
     /// due.
     fn take_message(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         consumer: &str,
         lane: &str,
     ) -> impl Future<Output = SqlResult<TakeResult>> + Send;
@@ -71,7 +74,7 @@ pub trait ParkingStore: Dialect {
     /// requeued, are left out.
     fn record_failed_retries(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         failed: &[&FailedRetry],
     ) -> impl Future<Output = SqlResult<usize>> + Send;
 
@@ -79,18 +82,18 @@ pub trait ParkingStore: Dialect {
     /// next statement sees all their messages.
     fn lock_lanes(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         consumer: &str,
         lanes: &[&str],
     ) -> impl Future<Output = SqlResult<Vec<String>>> + Send;
 }
 
 /// Parked messages.
-impl<DB: ParkingStore> Store<DB> {
+impl Store {
     /// Returns all lanes of these shards that have parked events, each with its shard.
     pub(crate) async fn parked_lanes(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         shards: ShardSet,
     ) -> SqlResult<Vec<(Shard, String)>> {
         let query = self.sql.parked_lanes.query().bind(shards.bits());
@@ -100,7 +103,7 @@ impl<DB: ParkingStore> Store<DB> {
     /// Parks events of locked shards. Has no effect on events that are already parked.
     pub(crate) async fn park_events(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         events: &[&EventToPark],
     ) -> SqlResult<()> {
         let all = || events.iter();
@@ -132,7 +135,7 @@ impl<DB: ParkingStore> Store<DB> {
     /// Deletes published events, by their ids in `outbox_message`. The events behind them are then due.
     pub(crate) async fn remove_published_events(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         ids: &[i64],
     ) -> SqlResult<()> {
         let query = self.sql.parked_published.query().bind(ids);
@@ -142,7 +145,7 @@ impl<DB: ParkingStore> Store<DB> {
     /// Counts the parked messages of each consumer. A message counts as failing after `failing` failed attempts.
     pub(crate) async fn parked_summary(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         failing: u32,
     ) -> SqlResult<Vec<ParkedSummary>> {
         let query = self
@@ -158,13 +161,15 @@ impl<DB: ParkingStore> Store<DB> {
     #[cfg(feature = "metrics")]
     pub(crate) async fn oldest_dead_letter(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
     ) -> SqlResult<Option<std::time::Duration>> {
         let query = self.sql.parked_oldest_dead.query().bind(MAX_COUNTED);
         let millis: Option<i64> = query.one(connection).await?;
         Ok(millis.map(super::from_millis))
     }
+}
 
+impl<DB: ParkingStore> TypedStore<DB> {
     /// Lets a lane that is due wait for a program that can read its first message. Has no effect if another instance
     /// uses the lane.
     pub(crate) async fn wait_for_program(

@@ -2,7 +2,7 @@
 
 use time::OffsetDateTime;
 
-use super::{Dialect, NoteRow, RegisteredHandler, SqlResult, Store, own_lane};
+use super::{Dialect, NoteRow, RegisteredHandler, Session, SqlResult, Store, own_lane};
 
 /// A row of `inbox_consumer` whose event type starts with this text pauses its consumer. The operator, a tab and the
 /// reason follow. It is stored as an ended handler, which older releases ignore. `consumers_end.sql` has this text too.
@@ -46,16 +46,16 @@ impl PauseRow {
 }
 
 /// Pauses. A transaction that adds or ends one begins with [`change_list`](Self::change_list).
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Locks the list of consumers, and gives it the next number, so that all instances read it again.
-    pub(crate) async fn change_list(&self, connection: &mut DB::Connection) -> SqlResult<()> {
+    pub(crate) async fn change_list(&self, connection: &mut dyn Session) -> SqlResult<()> {
         self.sql.consumers_change.query().run(connection).await
     }
 
     /// Pauses a consumer that has no pause.
     pub(crate) async fn add_pause(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         consumer: &str,
         note: NoteRow<'_>,
     ) -> SqlResult<()> {
@@ -67,7 +67,7 @@ impl<DB: Dialect> Store<DB> {
     /// Removes a pause, and extends the time limits of the consumer's failed messages by its duration.
     pub(crate) async fn end_pause(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         pause: &PauseRow,
     ) -> SqlResult<()> {
         let lane_prefix = own_lane("");
@@ -85,7 +85,7 @@ impl<DB: Dialect> Store<DB> {
     /// The running instances that have a consumer. `pause` is the id of its pause.
     pub(crate) async fn instances_of(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         consumer: &str,
         pause: Option<i64>,
     ) -> SqlResult<Vec<PauseInstance>> {

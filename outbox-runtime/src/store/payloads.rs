@@ -1,7 +1,7 @@
 //! Reads the payloads of a table in pages of a limited size.
 
 use super::row::{FromRow, RowReader};
-use super::{Dialect, SqlResult, Store};
+use super::{Session, SqlResult, Store};
 
 const PAGE_ROWS: i64 = 200;
 /// A page ends with the row that exceeds this size.
@@ -21,11 +21,11 @@ pub(crate) struct StoredPayload {
     pub(crate) payload: Option<Vec<u8>>,
 }
 
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Returns the newest rows with an id below `before`. `table` is `stored`, `scheduled` or `parked`.
     pub(crate) async fn payload_page(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         table: &str,
         before: i64,
     ) -> SqlResult<Vec<StoredPayload>> {

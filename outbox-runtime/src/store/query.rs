@@ -1,24 +1,22 @@
 //! Runs a statement: `statement.query().bind(value).all(connection)`.
 
-use std::marker::PhantomData;
 use std::sync::Arc;
 
 use sqlx::AssertSqlSafe;
 
 use super::row::{FromRow, decode};
-use super::{Dialect, Names, Request, Response, SqlResult, Value};
+use super::{Dialect, Names, Request, Response, Session, SqlResult, Value};
 
 /// An SQL file with the schema and the prefix of an outbox. It contains no user input.
-pub(super) struct Statement<DB> {
+pub(super) struct Statement {
     text: Arc<str>,
     /// The statements of the file. sqlx runs one at a time.
     parts: Vec<Arc<str>>,
-    database: PhantomData<fn() -> DB>,
 }
 
-impl<DB: Dialect> Statement<DB> {
-    pub(super) fn new(names: &Names, sql: &str) -> Self {
-        Self::rendered(names.render_quoted(DB::QUOTE, sql).into())
+impl Statement {
+    pub(super) fn new(names: &Names, quote: char, sql: &str) -> Self {
+        Self::rendered(names.render_quoted(quote, sql).into())
     }
 
     fn rendered(text: Arc<str>) -> Self {
@@ -28,7 +26,6 @@ impl<DB: Dialect> Statement<DB> {
                 false => vec![Arc::clone(&text)],
             },
             text,
-            database: PhantomData,
         }
     }
 
@@ -37,7 +34,7 @@ impl<DB: Dialect> Statement<DB> {
         Self::rendered(self.text.replace("{rows}", &rows.text).into())
     }
 
-    pub(super) const fn query(&self) -> Query<'_, DB> {
+    pub(super) const fn query(&self) -> Query<'_> {
         Query {
             statement: self,
             values: Vec::new(),
@@ -59,13 +56,13 @@ impl<DB: Dialect> Statement<DB> {
 ///
 /// If a file has several statements, each gets all values, and the result is that of the last one.
 #[must_use]
-pub(super) struct Query<'a, DB> {
-    statement: &'a Statement<DB>,
+pub(super) struct Query<'a> {
+    statement: &'a Statement,
     values: Vec<Value<'a>>,
     is_cached: bool,
 }
 
-impl<'a, DB: Dialect> Query<'a, DB> {
+impl<'a> Query<'a> {
     pub(super) fn bind(mut self, value: impl Into<Value<'a>>) -> Self {
         self.values.push(value.into());
         self
@@ -78,52 +75,63 @@ impl<'a, DB: Dialect> Query<'a, DB> {
     }
 
     /// Ignores the result.
-    pub(super) async fn run(self, connection: &mut DB::Connection) -> SqlResult<()> {
+    pub(super) async fn run(self, connection: &mut dyn Session) -> SqlResult<()> {
         self.send(connection).await.map(drop)
     }
 
     /// Returns the number of inserted, updated or deleted rows.
-    pub(super) async fn count_changes(self, connection: &mut DB::Connection) -> SqlResult<u64> {
+    pub(super) async fn count_changes(self, connection: &mut dyn Session) -> SqlResult<u64> {
         Ok(self.send(connection).await?.rows_affected)
     }
 
-    /// Returns the rows without decoding them.
-    pub(super) async fn rows(self, connection: &mut DB::Connection) -> SqlResult<Vec<DB::Row>> {
-        Ok(self.send(connection).await?.rows)
+    pub(super) async fn has_rows(self, connection: &mut dyn Session) -> SqlResult<bool> {
+        Ok(!self.send(connection).await?.rows.is_empty())
     }
 
-    pub(super) async fn all<T: FromRow>(
+    /// Returns the rows of a database without decoding them.
+    pub(super) async fn rows<DB: Dialect>(
         self,
         connection: &mut DB::Connection,
-    ) -> SqlResult<Vec<T>> {
-        let rows = self.rows(connection).await?;
-        rows.iter().map(|row| decode(row)).collect()
+    ) -> SqlResult<Vec<DB::Row>> {
+        let mut rows = Vec::new();
+        for sql in &self.statement.parts {
+            rows = DB::run_query(connection, self.request(sql)).await?.rows;
+        }
+        Ok(rows)
+    }
+
+    pub(super) async fn all<T: FromRow>(self, connection: &mut dyn Session) -> SqlResult<Vec<T>> {
+        let rows = self.send(connection).await?.rows;
+        rows.iter().map(|row| decode(&**row)).collect()
     }
 
     pub(super) async fn optional<T: FromRow>(
         self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
     ) -> SqlResult<Option<T>> {
-        let rows = self.rows(connection).await?;
-        rows.first().map(|row| decode(row)).transpose()
+        let rows = self.send(connection).await?.rows;
+        rows.first().map(|row| decode(&**row)).transpose()
     }
 
     /// Fails with `RowNotFound` if there is no row.
-    pub(super) async fn one<T: FromRow>(self, connection: &mut DB::Connection) -> SqlResult<T> {
+    pub(super) async fn one<T: FromRow>(self, connection: &mut dyn Session) -> SqlResult<T> {
         let row = self.optional(connection).await?;
         row.ok_or(sqlx::Error::RowNotFound)
     }
 
-    async fn send(self, connection: &mut DB::Connection) -> SqlResult<Response<DB>> {
+    async fn send(self, connection: &mut dyn Session) -> SqlResult<Response> {
         let mut response = Response::empty();
         for sql in &self.statement.parts {
-            let request = Request {
-                sql,
-                values: &self.values,
-                is_cached: self.is_cached,
-            };
-            response = DB::run_query(connection, request).await?;
+            response = connection.run(self.request(sql)).await?;
         }
         Ok(response)
+    }
+
+    fn request(&'a self, sql: &'a Arc<str>) -> Request<'a> {
+        Request {
+            sql,
+            values: &self.values,
+            is_cached: self.is_cached,
+        }
     }
 }

@@ -7,7 +7,7 @@ use uuid::Uuid;
 use super::row::{FromRow, RowReader};
 use super::stored_message::LogContent;
 use super::writers::{Snapshot, Writers};
-use super::{Anchor, Dialect, Error, Names, Signals, SqlResult, Store};
+use super::{Anchor, Dialect, Error, Names, Session, Signals, SqlResult, Store, TypedStore};
 use crate::domain::{SHARDS, Shard};
 
 /// A set of shards.
@@ -119,7 +119,7 @@ pub struct LogRead {
     /// The size of the first row that did not fit into `bytes`.
     pub no_room_for: Option<usize>,
     /// The snapshot of the read, if it was requested and there are rows.
-    pub snapshot: Option<Snapshot>,
+    pub snapshot: Option<Box<dyn Snapshot>>,
     /// The ids that the read has passed, if it left out the rows of other shards.
     pub passed: Option<PassedIds>,
 }
@@ -392,27 +392,24 @@ pub struct Replication {
 
 /// Reads the outbox, stores positions, and monitors both.
 pub trait RelayStore: Dialect {
-    /// Whether transactions commit in the order of their ids, so that a missing id never appears later.
-    const COMMITS_IN_ID_ORDER: bool;
-
     /// Reads events in the order of their ids, in one snapshot.
     fn read_log(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         request: &LogRequest<'_>,
     ) -> impl Future<Output = SqlResult<LogRead>> + Send;
 
     /// Returns the open transactions that write to the outbox.
     fn writers_in_flight(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
     ) -> impl Future<Output = SqlResult<Writers>> + Send;
 
     /// Stores new positions of the shards that the instance still owns in the given epochs, and returns these shards.
     /// Also writes the journal entry. Fails unless the outbox matches the anchor.
     fn advance(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         instance: Uuid,
         shards: &[ShardLease],
         journal: Option<JournalEntry>,
@@ -426,9 +423,6 @@ pub trait RelayStore: Dialect {
         names: &Names,
         slot: &str,
     ) -> impl Future<Output = Result<Option<Replication>, Error>> + Send;
-
-    /// Whether [`notify`](Self::notify) has any effect.
-    const NOTIFIES: bool;
 
     /// Notifies other processes: names of [`Signal`](super::Signal)s, separated by spaces.
     fn notify(
@@ -447,14 +441,14 @@ pub trait RelayStore: Dialect {
 
     /// The operations for following the write-ahead log, if the database has them.
     #[cfg(feature = "postgres-wal")]
-    fn wal() -> Option<&'static dyn super::WalStore<Self>> {
+    fn wal(_pool: &Pool<Self>) -> Option<Box<dyn super::WalStore>> {
         None
     }
 }
 
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Counts up to `most` events above the lowest position, without locks.
-    pub async fn backlog(&self, connection: &mut DB::Connection, most: u32) -> SqlResult<Backlog> {
+    pub async fn backlog(&self, connection: &mut dyn Session, most: u32) -> SqlResult<Backlog> {
         let query = self.sql.backlog.query().bind(most);
         query.one(connection).await
     }

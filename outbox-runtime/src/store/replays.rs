@@ -1,14 +1,14 @@
-use super::{CauseId, Dialect, SqlResult, Store, Value};
+use super::{CauseId, Session, SqlResult, Store, Value};
 
 /// A replay whose messages wait: its id, their number, and since when, in Unix milliseconds.
 pub(crate) type HeldReplay = (String, i64, Option<i64>);
 
 /// What consumers know about replays, in which a broker delivers acknowledged messages again.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Stores [`last_seen`](super::IncidentRow::last_seen) of several kinds. Each pair is a kind and its value.
     pub(crate) async fn store_all_seen(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         seen: &[(String, String)],
     ) -> SqlResult<()> {
         let seen = Value::Rows(vec![
@@ -22,7 +22,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns until when retention may have removed keys of a handler, in Unix milliseconds, and `last_seen` of `kind`.
     pub(crate) async fn replay_state(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         consumer: &str,
         event_type: &str,
         kind: &str,
@@ -40,7 +40,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the replays of up to `lanes` dead letters with this cause.
     pub(crate) async fn held_replays(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         cause: CauseId,
         lanes: i64,
     ) -> SqlResult<Vec<HeldReplay>> {
@@ -56,7 +56,7 @@ impl<DB: Dialect> Store<DB> {
     /// Makes the dead letters of a replay due. Returns their number.
     pub(crate) async fn release_replay(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         cause: CauseId,
         replay: &str,
     ) -> SqlResult<u64> {

@@ -5,7 +5,7 @@ use uuid::Uuid;
 
 use super::row::{FromRow, RowReader};
 use super::write::headers_json;
-use super::{Dialect, NoteRow, SqlResult, Store};
+use super::{NoteRow, Session, SqlResult, Store};
 
 /// Selects events of the outbox. `None` matches all.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -77,19 +77,16 @@ pub struct EventsToCopy<'a> {
 }
 
 /// Adds events to the outbox again.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Returns the ids of the oldest and the newest event, or 0.
-    pub(crate) async fn event_range(
-        &self,
-        connection: &mut DB::Connection,
-    ) -> SqlResult<(i64, i64)> {
+    pub(crate) async fn event_range(&self, connection: &mut dyn Session) -> SqlResult<(i64, i64)> {
         self.sql.republish_range.query().one(connection).await
     }
 
     /// Returns events in their order. Republished copies are left out.
     pub(crate) async fn find_events(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         request: &EventRequest<'_>,
     ) -> SqlResult<Vec<FoundEvent>> {
         let criteria = request.criteria;
@@ -113,7 +110,7 @@ impl<DB: Dialect> Store<DB> {
     /// Adds copies of events to the end of the log, in the same order, and writes the notes. Returns their number.
     pub(crate) async fn copy_events(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         events: &EventsToCopy<'_>,
     ) -> SqlResult<u64> {
         let headers = headers_json(events.headers);

@@ -2,7 +2,7 @@
 
 use uuid::Uuid;
 
-use super::{Dialect, SqlResult, Store, Value};
+use super::{Session, SqlResult, Store, Value};
 
 /// The table. Its migration is optional, so it can be missing.
 const REQUEST_TABLE: &str = "outbox_request";
@@ -24,12 +24,12 @@ pub(crate) struct AnswerRow {
 }
 
 /// Requests.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Inserts a request without an answer. Returns `false` if it exists or is being inserted; the caller must then roll
     /// back.
     pub(crate) async fn claim_request(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         request: RequestRow,
     ) -> SqlResult<bool> {
         let query = self
@@ -39,25 +39,22 @@ impl<DB: Dialect> Store<DB> {
             .bind(request.id)
             .bind(request.fingerprint)
             .bind(request.operation);
-        Ok(!query.rows(connection).await?.is_empty())
+        query.has_rows(connection).await
     }
 
     /// The fingerprint and the answer of a request.
     pub(crate) async fn read_request(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         id: Uuid,
     ) -> SqlResult<Option<(Uuid, String)>> {
         let query = self.sql.request_read.query().bind(id);
         query.optional(connection).await
     }
 
-    pub(crate) async fn has_request_table(
-        &self,
-        connection: &mut DB::Connection,
-    ) -> SqlResult<bool> {
+    pub(crate) async fn has_request_table(&self, connection: &mut dyn Session) -> SqlResult<bool> {
         let table = Value::Table(&self.names, REQUEST_TABLE);
         let query = self.sql.migration_columns.query().bind(table);
-        Ok(!query.rows(connection).await?.is_empty())
+        query.has_rows(connection).await
     }
 }

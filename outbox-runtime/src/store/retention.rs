@@ -2,7 +2,7 @@ use std::future::Future;
 use std::time::Duration;
 
 use super::query::Statement;
-use super::{Dialect, SqlResult, Store};
+use super::{Dialect, Session, SqlResult, Store, TypedStore};
 
 /// A table, or a part of one, from which retention deletes finished rows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -75,17 +75,17 @@ pub trait RetentionStore: Dialect {
     /// instances can do it at the same time.
     fn remove_finished(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         request: &RemovalRequest,
     ) -> impl Future<Output = SqlResult<RemovalResult>> + Send;
 }
 
 /// Finished rows.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Counts the rows that are older than `age` among the first `ceiling` finished rows.
     pub(crate) async fn count_finished(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         table: RetentionTable,
         age: Duration,
         ceiling: u32,
@@ -106,7 +106,7 @@ impl<DB: Dialect> Store<DB> {
     }
 
     /// The statement that deletes finished rows of a table. Its arguments depend on the database.
-    pub(super) const fn removal(&self, table: RetentionTable) -> &Statement<DB> {
+    pub(super) const fn removal(&self, table: RetentionTable) -> &Statement {
         match table {
             RetentionTable::Outbox => &self.sql.retention_outbox,
             RetentionTable::Journal => &self.sql.retention_journal,

@@ -2,7 +2,7 @@
 
 use uuid::Uuid;
 
-use super::{Dialect, SqlResult, Store, own_lane};
+use super::{Session, SqlResult, Store, own_lane};
 
 /// A row of `saga_instances.sql`: owner, end of the lease, number of partitions, and lag in milliseconds. A release that
 /// does not wait for the backlog reports no lag.
@@ -25,12 +25,12 @@ pub struct ReadyRequest<'a> {
 }
 
 /// Finds the messages that must precede a timeout.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Returns the current time, and the time before which all events of these types are published. It checks up to
     /// `most` rows.
     pub(crate) async fn published_until(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         event_types: &[&str],
         most: i64,
     ) -> SqlResult<(i64, i64)> {
@@ -46,7 +46,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the instances that run consumers, ordered by owner.
     pub(crate) async fn instance_lags(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
     ) -> SqlResult<Vec<InstanceLag>> {
         self.sql.saga_instances.query().all(connection).await
     }
@@ -54,7 +54,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the sagas whose next timeout can fire, the earliest first.
     pub(crate) async fn ready_timeouts(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         request: ReadyRequest<'_>,
     ) -> SqlResult<Vec<ReadyTimeout>> {
         let lane_prefix = own_lane("");
@@ -73,7 +73,7 @@ impl<DB: Dialect> Store<DB> {
     /// Counts up to `most` messages of a lane, and the events among them that occurred before `deadline`.
     pub(crate) async fn count_lane(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         consumer: &str,
         lane: &str,
         deadline: i64,
@@ -93,7 +93,7 @@ impl<DB: Dialect> Store<DB> {
     /// Makes a lane due after `millis`, unless its first message has failed.
     pub(crate) async fn hold_lane(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         consumer: &str,
         lane: &str,
         millis: i64,

@@ -5,7 +5,7 @@ use std::time::Duration;
 use uuid::Uuid;
 
 use super::millis::delay_millis;
-use super::{Dialect, NoteRow, SagaRow, SagaStatus, SqlResult, Store};
+use super::{Dialect, NoteRow, SagaRow, SagaStatus, Session, SqlResult, Store};
 
 /// Fewer overdue sagas are read by their deadline and sorted. More are found among the running ones.
 const FEW_OVERDUE: i64 = 10_000;
@@ -70,11 +70,11 @@ pub type HistoryRow = (i64, Uuid, String, String, Option<String>);
 pub type SagaKind = (String, i64, String, i64);
 
 /// Sagas.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Reads a saga.
     pub(crate) async fn find_saga(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         key: &str,
     ) -> SqlResult<Option<SagaRow>> {
         let query = self.sql.saga_find.query().bind(key);
@@ -84,7 +84,7 @@ impl<DB: Dialect> Store<DB> {
     /// Reads a saga, and locks it until the transaction ends.
     pub(crate) async fn lock_saga(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         key: &str,
     ) -> SqlResult<Option<SagaRow>> {
         let query = self.sql.saga_lock.query().bind(key);
@@ -94,7 +94,7 @@ impl<DB: Dialect> Store<DB> {
     /// Like [`lock_saga`](Self::lock_saga), but returns `None` if another transaction has the lock.
     pub(crate) async fn try_lock_saga(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         key: &str,
     ) -> SqlResult<Option<SagaRow>> {
         let query = self.sql.saga_try_lock.query().bind(key);
@@ -104,7 +104,7 @@ impl<DB: Dialect> Store<DB> {
     /// Inserts a saga that has not started, unless it exists. Returns the locked row.
     pub(crate) async fn add_saga(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         key: &str,
         saga: &str,
         id: &str,
@@ -116,7 +116,7 @@ impl<DB: Dialect> Store<DB> {
     /// Whether a lane has parked messages.
     pub(crate) async fn has_parked(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         consumer: &str,
         lane: &str,
     ) -> SqlResult<bool> {
@@ -127,7 +127,7 @@ impl<DB: Dialect> Store<DB> {
     /// Makes a waiting lane due and resets its attempts, even if its first message is dead.
     pub(crate) async fn wake_lane(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         consumer: &str,
         lane: &str,
     ) -> SqlResult<()> {
@@ -138,7 +138,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the keys of the sagas with the next timeouts, and the milliseconds until they are due.
     pub(crate) async fn next_timeouts(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         saga: &str,
         most: i64,
     ) -> SqlResult<Vec<(String, i64)>> {
@@ -149,7 +149,7 @@ impl<DB: Dialect> Store<DB> {
     /// Counts the running and the overdue sagas of each name, up to `most`.
     pub(crate) async fn count_sagas(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         most: i64,
     ) -> SqlResult<Vec<(String, i64, i64)>> {
         let query = self.sql.saga_count.query().bind(most);
@@ -159,7 +159,7 @@ impl<DB: Dialect> Store<DB> {
     /// Groups up to `most` running sagas by what a program must know to continue them.
     pub(crate) async fn saga_kinds(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         most: i64,
     ) -> SqlResult<Vec<SagaKind>> {
         let query = self.sql.saga_kinds.query().bind(most);
@@ -169,7 +169,7 @@ impl<DB: Dialect> Store<DB> {
     /// Counts the stored compensations of up to `most` running sagas, by saga and event type.
     pub(crate) async fn saga_undos(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         most: i64,
     ) -> SqlResult<Vec<(String, String, i64)>> {
         let query = self.sql.saga_undos.query().bind(most);
@@ -179,7 +179,7 @@ impl<DB: Dialect> Store<DB> {
     /// Whether an event in the outbox has this business key.
     pub(crate) async fn is_key_taken(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         event_type: &str,
         business_key: &str,
     ) -> SqlResult<bool> {
@@ -195,7 +195,7 @@ impl<DB: Dialect> Store<DB> {
     /// Lists the sagas whose keys follow `after`.
     pub(crate) async fn list_sagas(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         filter: &SagaFilter,
         after: &str,
         most: i64,
@@ -228,7 +228,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns the handled messages of a saga and the operators' notes, the newest first.
     pub(crate) async fn saga_history(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         row: &SagaRow,
         most: i64,
     ) -> SqlResult<Vec<HistoryRow>> {
@@ -246,7 +246,7 @@ impl<DB: Dialect> Store<DB> {
     /// Stores an operator's note about a saga.
     pub(crate) async fn note_saga(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         row: &SagaRow,
         action: &str,
         note: NoteRow<'_>,

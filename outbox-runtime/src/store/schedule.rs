@@ -1,6 +1,6 @@
 use std::future::Future;
 
-use super::{Dialect, SqlResult, Store};
+use super::{Dialect, Session, SqlResult, Store, TypedStore};
 
 /// The result of moving due events.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -20,7 +20,7 @@ pub trait ScheduleStore: Dialect {
     /// If a relay is moving the event to the outbox, or another transaction is replacing it, the call waits for it.
     fn cancel_scheduled(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         event_type: &str,
         keys: &[String],
     ) -> impl Future<Output = SqlResult<bool>> + Send;
@@ -29,17 +29,17 @@ pub trait ScheduleStore: Dialect {
     /// the caller.
     fn move_due(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         most: i64,
     ) -> impl Future<Output = SqlResult<MovedEvents>> + Send;
 }
 
 /// Scheduled events.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Whether an event with one of these keys is scheduled.
     pub(crate) async fn is_scheduled(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         event_type: &str,
         keys: &[String],
     ) -> SqlResult<bool> {
@@ -54,7 +54,7 @@ impl<DB: Dialect> Store<DB> {
 
     /// Returns the milliseconds until the next event is due, by the database's clock. Negative if it is overdue, `None`
     /// if no event is scheduled.
-    pub(crate) async fn next_due(&self, connection: &mut DB::Connection) -> SqlResult<Option<i64>> {
+    pub(crate) async fn next_due(&self, connection: &mut dyn Session) -> SqlResult<Option<i64>> {
         self.sql.scheduled_next.query().one(connection).await
     }
 }

@@ -5,7 +5,7 @@
 
 use time::OffsetDateTime;
 
-use super::{Dialect, SqlResult, Store};
+use super::{Session, SqlResult, Store};
 
 /// The beginning of the lanes of early messages. No other lane begins with it.
 const LANE_PREFIX: &str = "\u{1f}\u{1f}\u{1f}";
@@ -98,12 +98,12 @@ fn lane_of(stream: &str, number: i64) -> String {
 }
 
 /// Streams.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Locks a stream until the transaction ends, and stores the number if it is the turn of the message. Returns
     /// `None` if it is not.
     pub(crate) async fn advance_stream(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         key: StreamKey<'_>,
         message: NumberedMessage<'_>,
     ) -> SqlResult<Option<AdvancedStream>> {
@@ -127,7 +127,7 @@ impl<DB: Dialect> Store<DB> {
     /// Reads a stream, and locks it until the transaction ends.
     pub(crate) async fn lock_stream(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         key: StreamKey<'_>,
     ) -> SqlResult<Option<StreamRow>> {
         let query = self.sql.sequence_lock.query();
@@ -143,7 +143,7 @@ impl<DB: Dialect> Store<DB> {
     /// Locks a stream, and makes the messages before `number` wake their successors. Returns the stream's number.
     pub(crate) async fn expect_early(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         key: StreamKey<'_>,
         number: i64,
     ) -> SqlResult<Option<i64>> {
@@ -158,7 +158,7 @@ impl<DB: Dialect> Store<DB> {
     /// while it waited for the lock.
     pub(crate) async fn wake_stream(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         key: StreamKey<'_>,
         number: i64,
     ) -> SqlResult<bool> {
@@ -171,7 +171,7 @@ impl<DB: Dialect> Store<DB> {
     /// Counts the messages that came early: those up to `number`, those with the next one, and later ones.
     pub(crate) async fn count_early(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         key: StreamKey<'_>,
         number: i64,
     ) -> SqlResult<(i64, i64, i64)> {
@@ -190,7 +190,7 @@ impl<DB: Dialect> Store<DB> {
     /// Sets the number of a stream, and forgets its aggregate.
     pub(crate) async fn set_stream(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         key: StreamKey<'_>,
         number: i64,
     ) -> SqlResult<()> {
@@ -201,7 +201,7 @@ impl<DB: Dialect> Store<DB> {
 
     pub(crate) async fn list_streams(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         request: StreamRequest<'_>,
     ) -> SqlResult<Vec<ListedStream>> {
         let query = self

@@ -7,15 +7,15 @@ use super::query::Statement;
 macro_rules! statements {
     ($(#[$attribute:meta])* $visibility:vis struct $type:ident, $include:ident; $($(#[$cfg:meta])* $name:ident)*) => {
         $(#[$attribute])*
-        $visibility struct $type<DB> {
-            $($(#[$cfg])* pub(super) $name: Statement<DB>,)*
+        $visibility struct $type {
+            $($(#[$cfg])* pub(super) $name: Statement,)*
         }
 
         #[allow(unused_macros, reason = "a build can have no database")]
         macro_rules! $include {
             ($names:expr) => {
                 $type {
-                    $($(#[$cfg])* $name: Statement::new($names, include_str!(concat!("sql/", stringify!($name), ".sql"))),)*
+                    $($(#[$cfg])* $name: Statement::new($names, Self::QUOTE, include_str!(concat!("sql/", stringify!($name), ".sql"))),)*
                 }
             };
         }

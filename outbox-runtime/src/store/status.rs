@@ -1,7 +1,7 @@
 use uuid::Uuid;
 
 use super::migration::creating_sql;
-use super::{Dialect, MigrationStore, Names, SqlResult, Store};
+use super::{MigrationStore, Names, Session, SqlResult, Store};
 
 /// A lease: owner, role, process, health, milliseconds until it ends, and the number of its partitions.
 pub(crate) type InstanceRow = (Uuid, String, String, String, i64, i64);
@@ -15,11 +15,11 @@ pub(crate) type FindingRow = (bool, String, String, String);
 pub(crate) type ObjectRow = (String, Option<i64>, Option<i64>);
 
 /// The state of a service and of its database, for operators. No method writes or locks rows.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// The database's version, and its time in milliseconds since 1970.
     pub(crate) async fn server_info(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
     ) -> SqlResult<(String, i64)> {
         self.sql.server_info.query().one(connection).await
     }
@@ -27,7 +27,7 @@ impl<DB: Dialect> Store<DB> {
     /// The leases of relays and consumers.
     pub(crate) async fn list_instances(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
     ) -> SqlResult<Vec<InstanceRow>> {
         self.sql.status_instances.query().all(connection).await
     }
@@ -35,20 +35,20 @@ impl<DB: Dialect> Store<DB> {
     /// All shards.
     pub(crate) async fn list_shards(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
     ) -> SqlResult<Vec<ShardRow>> {
         self.sql.status_shards.query().all(connection).await
     }
 
     /// The messages that were recently published and handled.
-    pub(crate) async fn rates(&self, connection: &mut DB::Connection) -> SqlResult<Vec<RateRow>> {
+    pub(crate) async fn rates(&self, connection: &mut dyn Session) -> SqlResult<Vec<RateRow>> {
         self.sql.status_rates.query().all(connection).await
     }
 
     /// Checks the server's settings, and the privileges on those `objects` that exist.
     pub(crate) async fn check_server(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         objects: &[String],
     ) -> SqlResult<Vec<FindingRow>> {
         let query = self
@@ -63,7 +63,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns those `objects` that exist.
     pub(crate) async fn find_objects(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         objects: &[String],
     ) -> SqlResult<Vec<ObjectRow>> {
         let query = self

@@ -8,7 +8,7 @@ use uuid::Uuid;
 
 use super::millis::from_millis;
 use super::row::{FromRow, RowReader};
-use super::{Dialect, SqlResult, Store, Value};
+use super::{Session, SqlResult, Store, Value};
 
 /// A row of `inbox_consumer` whose consumer starts with this text is an event type of another service's group. It is
 /// stored as an ended handler, which older releases ignore. `subscribers_*.sql` have this text too.
@@ -72,18 +72,18 @@ impl FromRow for RelayRow {
     }
 }
 
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// The event types of the own inbox, and those of the recorded groups.
     pub(crate) async fn subscribers(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
     ) -> SqlResult<Vec<SubscriberRow>> {
         self.sql.subscribers_read.query().all(connection).await
     }
 
     pub(crate) async fn running_relays(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
     ) -> SqlResult<Vec<RelayRow>> {
         self.sql.subscribers_relays.query().all(connection).await
     }
@@ -91,7 +91,7 @@ impl<DB: Dialect> Store<DB> {
     /// Records that a group of another service wants these event types.
     pub(crate) async fn record_subscriber(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         group: &str,
         event_types: &BTreeSet<String>,
     ) -> SqlResult<()> {
@@ -104,7 +104,7 @@ impl<DB: Dialect> Store<DB> {
     /// Returns whether there were any.
     pub(crate) async fn end_subscriber(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         group: &str,
         unseen_for: Duration,
     ) -> SqlResult<bool> {

@@ -3,18 +3,18 @@ use std::time::Duration;
 use uuid::Uuid;
 
 use super::millis::MAX_DELAY;
-use super::{Dialect, SqlResult, Store};
+use super::{Session, SqlResult, Store};
 
 /// An event that is not published according to the position of its shard: the message id, the run that republished it,
 /// the event type, and the aggregate's type and id.
 pub type PendingEvent = (Uuid, Option<String>, String, Option<String>);
 
 /// The operations of the test kit.
-impl<DB: Dialect> Store<DB> {
+impl Store {
     /// Returns up to `most` events that are not published according to the positions of their shards.
     pub(crate) async fn pending_events(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         most: i64,
     ) -> SqlResult<Vec<PendingEvent>> {
         let query = self.sql.testing_pending_events.query().bind(most);
@@ -22,11 +22,7 @@ impl<DB: Dialect> Store<DB> {
     }
 
     /// Moves the times of scheduled events, external calls and retries back, as if `time` had passed.
-    pub async fn pass_time(
-        &self,
-        connection: &mut DB::Connection,
-        time: Duration,
-    ) -> SqlResult<()> {
+    pub async fn pass_time(&self, connection: &mut dyn Session, time: Duration) -> SqlResult<()> {
         for statement in [
             &self.sql.testing_advance_scheduled,
             &self.sql.testing_advance_calls,
@@ -43,7 +39,7 @@ impl<DB: Dialect> Store<DB> {
     }
 
     /// Makes all retries due.
-    pub(crate) async fn make_retries_due(&self, connection: &mut DB::Connection) -> SqlResult<()> {
+    pub(crate) async fn make_retries_due(&self, connection: &mut dyn Session) -> SqlResult<()> {
         self.sql.testing_calls_due.query().run(connection).await?;
         self.sql.testing_retries_due.query().run(connection).await
     }

@@ -3,9 +3,8 @@
 use std::time::Duration;
 
 use async_trait::async_trait;
-use sqlx::{Database, Pool};
 
-use super::{Names, Snapshot, SqlResult, WalError, WalOptions, WalStream};
+use super::{Names, Session, Snapshot, SqlResult, WalError, WalOptions, WalStream};
 
 /// What the database offers for following its log.
 #[derive(Debug)]
@@ -35,23 +34,22 @@ pub enum SlotState {
 
 /// The operations of a database whose log can be followed.
 #[async_trait]
-pub trait WalStore<DB: Database>: Sync {
+pub trait WalStore: Send + Sync {
     /// Reads the settings, the publication and the state of `slot`.
     async fn setup(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         names: &Names,
         options: &WalOptions,
         slot: &str,
     ) -> SqlResult<WalSetup>;
 
     /// The transactions whose rows a read would not see.
-    async fn snapshot(&self, connection: &mut DB::Connection) -> SqlResult<Option<Snapshot>>;
+    async fn snapshot(&self, connection: &mut dyn Session) -> SqlResult<Option<Box<dyn Snapshot>>>;
 
     /// Opens a replication connection. The server ends it if it receives nothing for `timeout`.
     async fn connect(
         &self,
-        pool: &Pool<DB>,
         options: &WalOptions,
         setup: &WalSetup,
         timeout: Duration,

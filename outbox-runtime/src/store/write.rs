@@ -8,7 +8,9 @@ use sqlx::{Arguments, Database};
 use time::OffsetDateTime;
 
 use super::mapping::VersionCheck;
-use super::{AnswerRow, Backend, Dialect, Error, MissedKey, RowWrite, SqlResult, Store, Table};
+use super::{
+    AnswerRow, Backend, Dialect, Error, MissedKey, RowWrite, SqlResult, Table, TypedStore,
+};
 use crate::domain::{CHAIN_HEADER, MessageId, SOURCE_TIME_HEADER, Shard};
 
 /// Number of arguments after which a statement ends. PostgreSQL's limit is 65,535, and one more write must fit.
@@ -146,12 +148,12 @@ pub trait WriteStore: Dialect {
     /// it back after an error. Rows are locked in the order of table and id, so that two commits can't deadlock.
     fn write(
         connection: &mut Self::Connection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         batch: WriteBatch<Self>,
     ) -> impl Future<Output = Result<(), Error>> + Send;
 
     /// The SQL files that together insert the events of one JSON argument.
-    fn insert_json_events(store: &Store<Self>) -> Vec<&str>;
+    fn insert_json_events(store: &TypedStore<Self>) -> Vec<&str>;
 
     /// Takes `count` ids for a table, each in a row. They are `NULL` if its sequence is missing.
     ///
@@ -233,7 +235,7 @@ impl<DB: Backend> WriteBatch<DB> {
     pub(crate) async fn write(
         mut self,
         connection: &mut DB::Connection,
-        store: &Store<DB>,
+        store: &TypedStore<DB>,
     ) -> Result<(), Error> {
         let checks = std::mem::take(&mut self.version_checks);
         let written = DB::write(connection, store, self).await;

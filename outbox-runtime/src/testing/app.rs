@@ -239,7 +239,7 @@ impl<DB: Backend> TestApp<DB> {
             self.outbox.inner.signals.send(Signal::Events);
             sleep(PAUSE).await;
         }
-        let mut writing = self.outbox.write_connection().await?;
+        let mut writing = self.outbox.inner.write_connection().await?;
         self.outbox
             .inner
             .store
@@ -247,13 +247,13 @@ impl<DB: Backend> TestApp<DB> {
             .await
             .map_err(Error::database("advancing the time"))?;
         writing.finish().await?;
-        self.outbox.signal(Signal::Scheduled);
-        self.outbox.signal(Signal::Parked);
+        self.outbox.inner.signal(Signal::Scheduled);
+        self.outbox.inner.signal(Signal::Parked);
         Ok(())
     }
 
     async fn make_retries_due(&self) -> Result<(), Error> {
-        let mut writing = self.outbox.write_connection().await?;
+        let mut writing = self.outbox.inner.write_connection().await?;
         self.outbox
             .inner
             .store

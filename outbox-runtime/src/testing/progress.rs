@@ -125,11 +125,11 @@ pub(super) async fn has_saga_backlog<DB: Backend>(
 }
 
 async fn next_timeout<DB: Backend>(outbox: &Outbox<DB>, saga: &str) -> Result<Option<i64>, Error> {
-    let mut connection = outbox.connection().await?;
+    let mut connection = outbox.inner.connection().await?;
     let next = outbox
         .inner
         .store
-        .next_timeouts(&mut connection, saga, 1)
+        .next_timeouts(&mut *connection, saga, 1)
         .await
         .map_err(Error::database("querying the timeouts of sagas"))?;
     Ok(next.first().map(|&(_, wait)| wait))
@@ -150,17 +150,17 @@ async fn is_timeout_due<DB: Backend>(outbox: &Outbox<DB>) -> Result<bool, Error>
 async fn query_events<DB: Backend>(
     outbox: &Outbox<DB>,
 ) -> Result<(Option<i64>, Vec<PendingEvent>), Error> {
-    let mut connection = outbox.connection().await?;
+    let mut connection = outbox.inner.connection().await?;
     let next_due = outbox
         .inner
         .store
-        .next_due(&mut connection)
+        .next_due(&mut *connection)
         .await
         .map_err(Error::database("querying scheduled events"))?;
     let events = outbox
         .inner
         .store
-        .pending_events(&mut connection, MAX_QUERIED.into())
+        .pending_events(&mut *connection, MAX_QUERIED.into())
         .await
         .map_err(Error::database("querying unpublished events"))?;
     Ok((next_due, events))

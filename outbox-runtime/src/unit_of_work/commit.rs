@@ -3,13 +3,12 @@ use std::time::{Duration, Instant};
 
 use tracing::{Instrument, Span};
 
-use super::connection::{dead_connection, fault_point};
-use super::outbox::Outbox;
 use super::saga_effects::SagaEffects;
-use super::session::{AfterCommit, Session, WriteTransaction};
+use super::session::Session;
 use super::work::UnitOfWork;
 use crate::domain::CommitFlag;
 use crate::fault::Point;
+use crate::service::{AfterCommit, Service, WriteTransaction, dead_connection, fault_point};
 use crate::store::{self, Backend, Error, Signal};
 use crate::telemetry::metrics::{COMMIT_DURATION, EVENTS};
 use crate::telemetry::spans;
@@ -77,7 +76,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         self,
         after: AfterCommit,
         progress: &CommitProgress,
-    ) -> Result<Option<WriteTransaction<DB>>, Error> {
+    ) -> Result<Option<WriteTransaction>, Error> {
         let (outbox, start) = (self.outbox.clone(), Instant::now());
         let (span, is_joined) = (self.stage.commit_span(), self.is_joined);
         let lost = self.session.lost(&outbox);
@@ -98,7 +97,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             outbox.notice(error);
             spans::failed(&span, outcome);
         }
-        outbox.record_commit(outcome, start.elapsed());
+        outbox.inner.record_commit(outcome, start.elapsed());
         result
     }
 
@@ -106,7 +105,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         mut self,
         after: AfterCommit,
         progress: &CommitProgress,
-    ) -> Result<Option<WriteTransaction<DB>>, Error> {
+    ) -> Result<Option<WriteTransaction>, Error> {
         let written = self.write_staged(self.is_joined).await?;
         progress.set_committing();
         if self.is_joined {
@@ -117,11 +116,13 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         let next = match std::mem::replace(&mut self.session, Session::Idle) {
             // If the transaction still needs a check, nothing was written since then, so the commit can do it.
             Session::Transaction(transaction) => {
-                transaction.commit_then(after, written.needs_check).await?
+                transaction
+                    .commit_then(&*self.outbox.inner.store, after, written.needs_check)
+                    .await?
             }
             _ => None,
         };
-        self.outbox.committed(&written).await?;
+        self.outbox.inner.committed(&written).await?;
         self.step.tracker.committed();
         Ok(next)
     }
@@ -147,7 +148,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
                 fault_point(Point::BeforeCommit, Error::committing).await?;
                 let connection = self.session.reader(&self.outbox).await?;
                 batch
-                    .write(connection, &self.outbox.inner.store)
+                    .write(connection, &self.outbox.inner.typed.store)
                     .await
                     .map_err(mark_unknown_outcome)?;
             } else {
@@ -168,13 +169,13 @@ impl<DB: Backend> UnitOfWork<'static, DB> {
     /// Writes all staged changes and events, and returns the open transaction for the caller to commit.
     pub(crate) async fn into_transaction(
         mut self,
-    ) -> Result<(WriteTransaction<DB>, WrittenChanges), Error> {
+    ) -> Result<(WriteTransaction, WrittenChanges), Error> {
         let span = match self.stage.is_empty() {
             true => Span::none(),
             false => self.stage.commit_span(),
         };
-        // On SQLite the check costs no round trip. Otherwise, without writes, the commit does it.
-        let write = self.write_staged(DB::SINGLE_WRITER);
+        // Without a server, the check costs no round trip. Otherwise, without writes, the commit does it.
+        let write = self.write_staged(!DB::CAPABILITIES.has_server);
         let written = write.instrument(span.clone()).await;
         let written = written.inspect_err(|_| spans::failed(&span, "transient"))?;
         match self.session {
@@ -188,7 +189,7 @@ impl<DB: Backend> UnitOfWork<'static, DB> {
     }
 }
 
-impl<DB: Backend> Outbox<DB> {
+impl Service {
     /// Finishes a commit: the aggregates can be saved again, and the relays are notified.
     pub(crate) async fn committed(&self, written: &WrittenChanges) -> Result<(), Error> {
         fault_point(Point::AfterCommit, Error::committing).await?;

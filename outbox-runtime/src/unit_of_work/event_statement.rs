@@ -118,7 +118,7 @@ impl<DB: Backend> EventStatementBuilder<'_, DB> {
         let batch = stage.take();
         self.outbox.inner.limits.check(&batch)?;
         Ok(EventStatement {
-            sql: self.outbox.inner.store.insert_json_events(),
+            sql: self.outbox.inner.typed.store.insert_json_events(),
             parameter: batch.events_as_json()?,
             events: batch.events.len(),
         })

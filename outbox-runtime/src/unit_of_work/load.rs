@@ -1,8 +1,8 @@
 use std::collections::{HashMap, HashSet};
 
-use super::connection::dead_connection;
 use super::work::UnitOfWork;
 use crate::domain::Aggregate;
+use crate::service::dead_connection;
 use crate::store::{
     Backend, Error, IdQuery, MappingProblem, MissedKey, RowLock, Stores, UniqueKey, has_word,
 };
@@ -231,7 +231,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             rows.and_then(|rows| rows.iter().map(Q::read).collect())
                 .map_err(Error::database(SELECTING))
         };
-        let ids = self.outbox.unless_lost(SELECTING, select).await?;
+        let ids = self.outbox.inner.unless_lost(SELECTING, select).await?;
         self.step.finish();
         Ok(ids)
     }

@@ -11,14 +11,8 @@
 //! - `event_statement.rs` uses a `Stage` without a session: another database library writes its events.
 //! - `once/` adds the key and the answer of a request to the transaction.
 //! - `forgotten/` reports new aggregates and units of work that are dropped by mistake.
-//!
-//! Relays and consumers use the same [`Outbox`]. They write with a `WriteTransaction` (`session.rs`) or a
-//! `WriteConnection`, which wait for their turn on SQLite. `signals.rs` notifies other processes. `connection.rs` keeps
-//! dead, blocked and read-only connections out of the pool.
 
 mod commit;
-mod connection;
-mod connection_watch;
 mod event_statement;
 mod forgotten;
 mod forward;
@@ -28,10 +22,8 @@ mod joined_units;
 mod limits;
 mod load;
 mod next_id;
-mod notifier;
 mod once;
 mod outbox;
-mod pool_state;
 mod retry;
 mod saga;
 mod saga_effects;
@@ -39,16 +31,13 @@ mod save;
 mod savepoint;
 mod schedule;
 mod session;
-mod signals;
 mod stage;
 mod step;
 mod tables;
 mod update;
 mod work;
-mod write_connection;
 
 pub(crate) use commit::{CommitProgress, WrittenChanges};
-pub(crate) use connection::{Connection, dead_connection, fault_point};
 pub use event_statement::{EventStatement, EventStatementBuilder};
 pub(crate) use forgotten::{Notes, scoped};
 pub use limits::EventLimits;
@@ -58,6 +47,5 @@ pub(crate) use retry::is_database_failure;
 pub use retry::is_version_conflict;
 pub(crate) use saga_effects::SagaEffects;
 pub use savepoint::Savepoint;
-pub(crate) use session::{AfterCommit, WriteTransaction};
 pub use update::ChangeResult;
 pub use work::UnitOfWork;

@@ -1,7 +1,7 @@
 use std::any::TypeId;
 
-use super::connection::dead_connection;
 use super::work::UnitOfWork;
+use crate::service::dead_connection;
 use crate::store::{Backend, Error, GeneratedId, Generates, Row, table_of};
 
 /// Ids from the database.
@@ -55,18 +55,18 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             aggregate_type: T::TYPE_NAME,
             problem,
         };
-        let table = table_of(TypeId::of::<T>(), !DB::SINGLE_WRITER).map_err(refused)?;
+        let table = table_of(TypeId::of::<T>(), DB::CAPABILITIES.has_sequences).map_err(refused)?;
         if count == 0 {
             return Ok(Vec::new());
         }
         self.step.begin()?;
-        if DB::SINGLE_WRITER {
+        if !DB::CAPABILITIES.has_sequences {
             self.check_transaction().await?;
         }
         let lost = self.session.lost(&self.outbox);
-        let connection = match DB::SINGLE_WRITER {
-            true => self.session.writer(&self.outbox).await?,
-            false => self.session.reader(&self.outbox).await?,
+        let connection = match DB::CAPABILITIES.has_sequences {
+            true => self.session.reader(&self.outbox).await?,
+            false => self.session.writer(&self.outbox).await?,
         };
         let (id_type, count) = (DB::id_type(), i64::try_from(count).unwrap_or(i64::MAX));
         let rows = tokio::select! {

@@ -1,22 +1,15 @@
 use std::fmt;
+use std::ops::Deref;
 use std::sync::Arc;
-use std::sync::atomic::AtomicBool;
-use std::time::Duration;
 
 use sqlx::Pool;
-use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use super::joined_units::JoinedUnits;
 use super::limits::{EventLimits, LimitCheck};
-use super::notifier::Notifier;
-use super::pool_state::PoolState;
 use crate::clock::Clock;
 use crate::domain::PropagatedHeaders;
-use crate::store::{self, Backend, Error, Migration, Names, Signals, Store};
-use crate::telemetry::metrics::Metrics;
-
-/// Timeout for SQLite's write lock.
-const WRITE_LOCK_TIMEOUT: Duration = Duration::from_secs(30);
+use crate::service::Service;
+use crate::store::{self, Backend, Error, Migration, Names, Signal, TypedDriver};
 
 /// The outbox of a service. It begins units of work, and its tables store their events until a relay has
 /// published them.
@@ -40,26 +33,21 @@ pub struct Outbox<DB: Backend> {
     pub(crate) inner: Arc<Inner<DB>>,
 }
 
+/// The service, with what only units of work need.
 pub(crate) struct Inner<DB: Backend> {
-    pub(crate) service: String,
-    pub(crate) pool: Pool<DB>,
-    pub(crate) pool_state: Arc<PoolState>,
+    pub(crate) service: Service,
+    pub(super) typed: Arc<TypedDriver<DB>>,
     pub(super) limits: LimitCheck,
-    pub(crate) propagated: PropagatedHeaders,
-    pub(crate) names: Names,
-    pub(crate) store: Store<DB>,
     pub(super) saga_table: &'static store::TableMapping,
-    pub(crate) clock: Clock,
-    pub(crate) metrics: Metrics,
-    pub(crate) signals: Signals,
-    /// Set when a lease of another owner has expired. The consumer resets it, and watches for crashes.
-    pub(crate) saw_crash: AtomicBool,
-    /// Notifies other processes. `None` if notifications are disabled or not supported.
-    pub(super) notifier: Option<Notifier>,
     pub(super) joined: JoinedUnits,
-    /// One permit for the write lock of SQLite. Writers wait here in order, instead of failing if the lock
-    /// of the file is not released in time.
-    write_lock: Arc<Semaphore>,
+}
+
+impl<DB: Backend> Deref for Inner<DB> {
+    type Target = Service;
+
+    fn deref(&self) -> &Service {
+        &self.service
+    }
 }
 
 /// Options of an [`Outbox`].
@@ -109,22 +97,17 @@ impl<DB: Backend> Outbox<DB> {
 
     /// The service's name.
     pub fn service(&self) -> &str {
-        &self.inner.service
+        self.inner.name()
     }
 
     /// The connection pool.
     pub fn pool(&self) -> &Pool<DB> {
-        &self.inner.pool
-    }
-
-    /// The metrics of the service.
-    pub(crate) fn metrics(&self) -> &Metrics {
-        &self.inner.metrics
+        &self.inner.typed.pool
     }
 
     /// The schema and the names of the outbox tables.
     pub fn names(&self) -> &Names {
-        &self.inner.names
+        self.inner.names()
     }
 
     /// Creates the outbox tables, or migrates them to the version of this program. Several processes can
@@ -138,30 +121,13 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// All migrations run in one transaction, so a cancelled call applies all of them or none.
     pub async fn migrate(&self) -> Result<(), Error> {
-        DB::run_compiled_migrations(self).await
-    }
-
-    pub(crate) async fn apply_migrations(&self) -> Result<(), Error> {
-        DB::check_version(&self.inner.pool).await?;
-        self.inner.store.migrate(&self.inner.pool).await?;
-        self.complete_upgrade().await.map(drop)
-    }
-
-    /// Checks the migrations, and does the part of an upgrade from format 1 that SQL can't do. Returns whether the
-    /// tables had that format.
-    pub(crate) async fn complete_upgrade(&self) -> Result<bool, Error> {
-        let Inner { pool, store, .. } = &*self.inner;
-        let was_format_1 = store.check_migrations(pool).await?.was_format_1;
-        if was_format_1 {
-            store.complete_upgrade(pool).await?;
-        }
-        Ok(was_format_1)
+        self.inner.store.migrate().await
     }
 
     /// The SQL of all migrations. Add it to your own migrations if you do not call
     /// [`migrate`](Self::migrate).
     pub fn migrations(&self) -> Vec<Migration> {
-        store::missing_migrations::<DB>(&self.inner.names, store::Applied::default())
+        store::missing_migrations::<DB>(self.inner.names(), store::Applied::default())
     }
 
     /// The SQL of the migrations that this database lacks, which [`migrate`](Self::migrate) would apply.
@@ -173,8 +139,8 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// Cancelling it has no effect.
     pub async fn missing_migrations(&self) -> Result<Vec<Migration>, Error> {
-        let applied = self.inner.store.read_applied(&self.inner.pool).await?;
-        Ok(store::missing_migrations::<DB>(&self.inner.names, applied))
+        let applied = self.inner.store.read_applied().await?;
+        Ok(store::missing_migrations::<DB>(self.inner.names(), applied))
     }
 
     /// Checks that this program supports the database version and the outbox tables.
@@ -190,23 +156,21 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// Cancelling it has no effect.
     pub async fn check_migrations(&self) -> Result<(), Error> {
-        let applied = self.inner.store.check_migrations(&self.inner.pool);
-        applied.await.map(drop)
+        self.inner.store.check_migrations().await
     }
 
-    /// Waits for the permit to write; `None` on a database with concurrent writers.
-    pub(super) async fn write_permit(&self) -> Result<Option<OwnedSemaphorePermit>, Error> {
-        if !DB::SINGLE_WRITER {
-            return Ok(None);
-        }
-        let permit = Arc::clone(&self.inner.write_lock).acquire_owned();
-        match tokio::time::timeout(WRITE_LOCK_TIMEOUT, permit).await {
-            Ok(Ok(permit)) => Ok(Some(permit)),
-            // The semaphore is never closed, so this is always the timeout.
-            _ => Err(Error::Busy {
-                seconds: WRITE_LOCK_TIMEOUT.as_secs(),
-            }),
-        }
+    /// Notifies the relays of new events. Call it after the commit of a [`statement`](Self::statement), and of a
+    /// joined transaction that you did not commit with [`commit`](Self::commit). Otherwise, the relays find the events
+    /// by polling.
+    pub fn wake(&self) {
+        self.inner.signal(Signal::Events);
+        self.inner.signal(Signal::Scheduled);
+    }
+
+    /// Notes an error for "find or create", and for the pool.
+    pub(super) fn notice(&self, error: &Error) {
+        super::forgotten::note_error(error);
+        self.inner.notice(error);
     }
 }
 
@@ -220,11 +184,7 @@ impl<DB: Backend> Clone for Outbox<DB> {
 
 impl<DB: Backend> fmt::Debug for Outbox<DB> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Outbox")
-            .field("service", &self.inner.service)
-            .field("database", &DB::NAME)
-            .field("names", &self.inner.names)
-            .finish_non_exhaustive()
+        self.inner.service.fmt(f)
     }
 }
 
@@ -294,30 +254,29 @@ impl<DB: Backend> OutboxBuilder<DB> {
     pub fn build(self) -> Result<Outbox<DB>, Error> {
         self.propagated.check()?;
         let names = Names::new(self.schema.as_deref(), &self.prefix)?;
-        if !DB::HAS_SCHEMAS && names.schema().is_some() {
+        if !DB::CAPABILITIES.has_schemas && names.schema().is_some() {
             return Err(Error::NoSchemas);
         }
         Ok(self.with_names(names))
     }
 
     fn with_names(self, names: Names) -> Outbox<DB> {
+        let (pool, store) = (self.pool, DB::new_store(&names));
+        let typed = Arc::new(TypedDriver { pool, store });
+        let driver = DB::erase_driver(Arc::clone(&typed));
         Outbox {
             inner: Arc::new(Inner {
-                metrics: Metrics::new(&self.service, &self.clock),
-                service: self.service,
-                store: DB::new_store(&names),
-                saga_table: store::saga_table(&names),
-                clock: self.clock,
-                pool: self.pool,
-                pool_state: Arc::default(),
+                service: Service::new(
+                    self.service,
+                    driver,
+                    self.clock,
+                    self.propagated,
+                    self.notify,
+                ),
+                typed,
                 limits: LimitCheck::new(self.limits),
-                propagated: self.propagated,
-                names,
-                signals: Signals::default(),
-                saw_crash: AtomicBool::new(false),
-                notifier: (self.notify && DB::NOTIFIES).then(Notifier::default),
+                saga_table: store::saga_table(&names),
                 joined: JoinedUnits::default(),
-                write_lock: Arc::new(Semaphore::new(1)),
             }),
         }
     }

@@ -1,15 +1,15 @@
 use super::outbox::Outbox;
 use super::saga_effects::SagaEffects;
 use super::work::UnitOfWork;
-use crate::store::{Backend, EncodedEvent, Error, SagaRow, Store};
+use crate::store::{Backend, Driver, EncodedEvent, Error, SagaRow, Session};
 
 impl<DB: Backend> UnitOfWork<'_, DB> {
     /// The connection of the transaction for the runtime's own statements, which need no check afterwards.
-    pub(crate) async fn store(&mut self) -> Result<(&mut DB::Connection, &Store<DB>), Error> {
+    pub(crate) async fn store(&mut self) -> Result<(&mut dyn Session, &dyn Driver), Error> {
         self.step.begin()?;
         let connection = self.session.writer(&self.outbox).await?;
         self.step.finish();
-        Ok((connection, &self.outbox.inner.store))
+        Ok((connection, &*self.outbox.inner.store))
     }
 
     pub(crate) const fn outbox(&self) -> &Outbox<DB> {

@@ -1,7 +1,7 @@
 use std::time::Duration;
 
-use super::outbox::Outbox;
-use crate::store::{Backend, SagaStatus, Signal};
+use crate::service::Service;
+use crate::store::{SagaStatus, Signal};
 use crate::telemetry::metrics::{ENDED_SAGAS, SAGA_DURATION};
 
 /// What a step of a saga reports after its commit.
@@ -16,14 +16,14 @@ pub(crate) struct SagaEffects {
 }
 
 impl SagaEffects {
-    pub(super) fn report<DB: Backend>(&self, outbox: &Outbox<DB>) {
+    pub(super) fn report(&self, service: &Service) {
         if self.has_work {
-            outbox.signal(Signal::Parked);
+            service.signal(Signal::Parked);
         }
         if let Some((saga, status, duration)) = &self.ended {
             let labels = [("saga", saga.as_str()), ("status", status.as_str())];
-            outbox.metrics().add(&ENDED_SAGAS, &labels, 1);
-            let series = outbox.metrics().series(&SAGA_DURATION, &labels);
+            service.metrics().add(&ENDED_SAGAS, &labels, 1);
+            let series = service.metrics().series(&SAGA_DURATION, &labels);
             series.record(duration.as_secs_f64());
         }
     }

@@ -177,10 +177,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             certain: mut keys,
             ambiguous,
         } = lookup;
-        let is_cancelled =
-            DB::cancel_scheduled(connection, store, event_type, &with_repeated(&keys))
-                .await
-                .map_err(Error::database(CANCELLING))?;
+        let is_cancelled = store
+            .cancel_scheduled(connection, event_type, &with_repeated(&keys))
+            .await
+            .map_err(Error::database(CANCELLING))?;
         if !is_cancelled && !ambiguous.is_empty() {
             let is_missed = store
                 .is_scheduled(connection, event_type, &with_repeated(&ambiguous))

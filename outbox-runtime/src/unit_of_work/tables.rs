@@ -55,6 +55,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             outbox.inner.store.facts.read::<DB>(connection, table).await
         };
         let facts = outbox
+            .inner
             .unless_lost(READING, async {
                 read.await.map_err(Error::database(READING))
             })

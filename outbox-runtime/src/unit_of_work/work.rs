@@ -2,14 +2,14 @@ use std::fmt;
 
 use uuid::Uuid;
 
-use super::connection::dead_connection;
 use super::forgotten::Tracker;
 use super::outbox::Outbox;
 use super::saga_effects::SagaEffects;
-use super::session::{Session, WriteTransaction};
+use super::session::Session;
 use super::stage::Stage;
 use super::step::Step;
 use crate::domain::{CommitFlag, DomainEvent, HandledMessage, MessageContext};
+use crate::service::{WriteTransaction, dead_connection};
 use crate::store::{self, Backend, Error, WriteBatch};
 use crate::telemetry::trace_context;
 
@@ -102,7 +102,7 @@ impl<DB: Backend> Outbox<DB> {
     /// Begins a unit of work in a handler's transaction.
     pub(crate) fn begin_within(
         &self,
-        transaction: WriteTransaction<DB>,
+        transaction: WriteTransaction,
         context: MessageContext,
     ) -> UnitOfWork<'static, DB> {
         UnitOfWork::new(self.clone(), Session::Transaction(transaction), context)
@@ -260,7 +260,9 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
             if needs_savepoint {
                 return Box::pin(write_atomically(connection, &self.outbox, batch)).await;
             }
-            batch.write(connection, &self.outbox.inner.store).await
+            batch
+                .write(connection, &self.outbox.inner.typed.store)
+                .await
         };
         let written = tokio::select! {
             biased;
@@ -324,7 +326,7 @@ async fn write_atomically<DB: Backend>(
     DB::run(connection, "SAVEPOINT outbox_write".to_owned())
         .await
         .map_err(failed)?;
-    let written = batch.write(connection, &outbox.inner.store).await;
+    let written = batch.write(connection, &outbox.inner.typed.store).await;
     let end = match written {
         Ok(()) => "RELEASE SAVEPOINT outbox_write",
         Err(_) => "ROLLBACK TO SAVEPOINT outbox_write; RELEASE SAVEPOINT outbox_write",

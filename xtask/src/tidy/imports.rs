@@ -18,30 +18,38 @@ const LAYERS: &[(&str, &str)] = &[
     ("policy", "domain"),
     ("fault", "lock"),
     ("telemetry", "domain clock"),
-    ("health", "domain"),
+    ("health", "domain error lock telemetry"),
     ("store", "domain error lock"),
     ("broker", "domain error clock lock cooperative"),
-    ("unit_of_work", "domain telemetry clock lock fault store"),
+    ("service", "domain telemetry clock lock fault store"),
+    ("task", "error policy store health service"),
+    (
+        "unit_of_work",
+        "domain telemetry clock lock fault store service",
+    ),
     ("handler", "domain error store unit_of_work"),
     ("axum", "domain error store health unit_of_work"),
-    ("coordination", "store health unit_of_work"),
+    ("coordination", "lock store health service"),
     (
         "retention",
-        "domain error telemetry clock store health unit_of_work coordination",
+        "domain error telemetry clock policy store health service task unit_of_work coordination",
     ),
-    ("saga", "domain error telemetry store unit_of_work handler"),
+    (
+        "saga",
+        "domain error telemetry store service unit_of_work handler",
+    ),
     (
         "relay",
-        "domain error telemetry clock lock policy fault store broker health unit_of_work coordination",
+        "domain error telemetry clock lock policy fault store broker health service task unit_of_work coordination",
     ),
     (
         "inbox",
-        "domain error telemetry clock lock cooperative policy fault store broker health unit_of_work coordination \
+        "domain error telemetry clock lock cooperative policy fault store broker health service task unit_of_work coordination \
          handler saga",
     ),
     (
         "operator",
-        "domain error store broker health unit_of_work handler coordination retention saga relay",
+        "domain error store broker health service unit_of_work handler coordination retention saga relay",
     ),
     // The backends: each knows only its port.
     ("store/*", "domain error lock store"),

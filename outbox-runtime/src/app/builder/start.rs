@@ -12,8 +12,8 @@ use crate::broker::Publisher;
 use crate::error::error_text::NO_PREPARED_STATEMENTS;
 use crate::error::problem::Problem;
 use crate::inbox::{Announcement, Consumer, Handlers, register_program};
-use crate::relay::Relay;
-use crate::retention::{Cleaner, Retention};
+use crate::relay::RelayPart;
+use crate::retention::{CleanerPart, Retention};
 use crate::saga::startup::warn_about_sagas;
 use crate::store::{Backend, Error};
 use crate::telemetry::metrics;
@@ -60,7 +60,7 @@ impl<DB: Backend> App<DB> {
             .await
             .map_err(AppError::Database)?;
         // The programs of format 1 rely on inbox keys that are never deleted.
-        let was_format_1 = self.outbox.complete_upgrade().await;
+        let was_format_1 = self.outbox.inner.store.complete_upgrade().await;
         if was_format_1.map_err(AppError::Database)? && self.has_default_retention {
             self.retention = None;
         }
@@ -99,26 +99,22 @@ impl<DB: Backend> App<DB> {
                 )
                 .with_health(self.health.clone())
         });
-        // `check` has already reported invalid options.
-        let cleaner = self
-            .retention
-            .map(|retention| Cleaner::new(self.outbox.clone(), retention))
-            .transpose()
-            .map_err(AppError::of_problem)?
-            .map(|cleaner| cleaner.with_health(self.health.clone()));
-        let relay = match (self.debezium_slot, self.publisher) {
+        let service = &self.outbox.inner.service;
+        let cleaner = self.retention.map(|retention| {
+            let mut cleaner = CleanerPart::new(service.clone(), retention);
+            cleaner.health = self.health.clone();
+            cleaner
+        });
+        let mut relay = match (self.debezium_slot, self.publisher) {
             _ if !self.with_relay => None,
-            (Some(slot), _) => Some(Relay::published_by_debezium(self.outbox, slot)),
-            (None, publisher) => {
-                publisher.map(|to| Relay::new(self.outbox, to).serving_own_inbox(serves_own_inbox))
-            }
+            (Some(slot), _) => Some(RelayPart::published_by_debezium(service.clone(), slot)),
+            (None, publisher) => publisher.map(|to| RelayPart::new(service.clone(), to)),
         };
-        let relay_options = self.relay_options.shutdown_deadline(self.deadline);
-        let relay = relay
-            .map(|relay| relay.with_options(relay_options))
-            .transpose()
-            .map_err(AppError::of_problem)?
-            .map(|relay| relay.with_health(self.health.clone()));
+        if let Some(relay) = &mut relay {
+            relay.options = self.relay_options.shutdown_deadline(self.deadline);
+            relay.options.check().map_err(AppError::of_problem)?;
+            (relay.health, relay.serves_own_inbox) = (self.health.clone(), serves_own_inbox);
+        }
         Ok(RunningApp::start(AppParts {
             outbox,
             relay,
@@ -187,7 +183,7 @@ impl<DB: Backend> App<DB> {
     }
 
     async fn check_database(&self, own: Option<&Handlers<DB>>) -> Result<Vec<Problem>, Error> {
-        if !DB::keeps_prepared_statements(self.outbox.pool()).await? {
+        if !self.outbox.inner.store.keeps_prepared_statements().await? {
             return Ok(vec![Problem::new(NO_PREPARED_STATEMENTS)]);
         }
         let mut problems = checks::check_tables_of_outbox(&self.outbox, own).await?;

@@ -9,8 +9,8 @@ use std::time::Duration;
 use tokio::time::timeout;
 
 use super::IncidentKind;
-use crate::store::{Anchor, Backend, Error, FindingRow, LogState, ShardState, Signal};
-use crate::unit_of_work::Outbox;
+use crate::service::Service;
+use crate::store::{Anchor, Error, FindingRow, LogState, Session, ShardState, Signal};
 
 const CHECKING: &str = "checking the positions of the outbox";
 const STORE_TIMEOUT: Duration = Duration::from_secs(5);
@@ -87,11 +87,11 @@ impl LogCheck {
     }
 }
 
-impl<DB: Backend> Outbox<DB> {
+impl Service {
     /// Returns the settings under which events can be lost.
     pub(crate) async fn unsafe_settings(&self) -> Result<Vec<FindingRow>, Error> {
         let mut connection = self.connection().await?;
-        let settings = DB::unsafe_settings(&mut connection, &self.inner.store).await;
+        let settings = self.store.unsafe_settings(&mut *connection).await;
         settings.map_err(Error::database("checking the settings of the outbox"))
     }
 
@@ -110,8 +110,8 @@ impl<DB: Backend> Outbox<DB> {
 
     async fn repair_log(&self, anchor: Anchor, sees_all: bool) -> Result<LogState, Error> {
         let mut transaction = self.begin_own().await?;
-        let (connection, store) = (transaction.connection(), &self.inner.store);
-        let locked = DB::lock_log(connection, store).await;
+        let (connection, store) = (transaction.connection(), &*self.store);
+        let locked = store.lock_log(connection).await;
         locked.map_err(Error::database(CHECKING))?;
         // Another instance may have been faster.
         let state = self.log_state(connection, anchor).await?;
@@ -140,10 +140,10 @@ impl<DB: Backend> Outbox<DB> {
 
     async fn log_state(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         anchor: Anchor,
     ) -> Result<LogState, Error> {
-        let state = self.inner.store.log_state(connection, Some(anchor)).await;
+        let state = self.store.log_state(connection, Some(anchor)).await;
         state.map_err(Error::database(CHECKING))
     }
 
@@ -165,7 +165,7 @@ impl<DB: Backend> Outbox<DB> {
 
     pub(crate) async fn store_lowest_id(&self) -> Result<(), Error> {
         let mut writing = self.write_connection().await?;
-        let stored = self.inner.store.store_lowest_id(writing.connection()).await;
+        let stored = self.store.store_lowest_id(writing.connection()).await;
         stored.map_err(Error::database(CHECKING))?;
         writing.finish().await
     }
@@ -179,7 +179,7 @@ impl<DB: Backend> Outbox<DB> {
         let mut connection = self.connection().await?;
         for kind in [IncidentKind::ReusedIds, IncidentKind::ReplacedSlot] {
             if let Some(detail) = self
-                .read_incident(&mut connection, kind)
+                .read_incident(&mut *connection, kind)
                 .await?
                 .open_detail()
             {

@@ -13,8 +13,8 @@ pub(crate) use log_check::LogCheck;
 pub(crate) use replay::Replay;
 
 use crate::health::HealthHandle;
-use crate::store::{Backend, Error, IncidentRow};
-use crate::unit_of_work::Outbox;
+use crate::service::Service;
+use crate::store::{Backend, Error, IncidentRow, Session};
 
 /// Begins the health's reason while an unsafe setting stops the relay.
 pub(crate) const RELAY_STOPPED: &str = "the relay has stopped: ";
@@ -120,19 +120,19 @@ impl Resolution {
     }
 }
 
-impl<DB: Backend> Outbox<DB> {
+impl Service {
     /// Whether the tables are older than migration 9, which stores incidents. Operators can still work on them.
     pub(crate) async fn predates_incidents(&self) -> bool {
-        let checked = self.check_migrations().await;
+        let checked = self.store.check_migrations().await;
         matches!(checked, Err(Error::NotMigrated { found: 1 | 8, .. }))
     }
 
     pub(crate) async fn read_incident(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         kind: IncidentKind,
     ) -> Result<IncidentRow, Error> {
-        let rows = self.inner.store.read_incidents(connection).await;
+        let rows = self.store.read_incidents(connection).await;
         let mut rows = rows.map_err(Error::database(READING))?.into_iter();
         Ok(rows
             .find(|row| row.kind == kind.as_str())
@@ -152,12 +152,11 @@ impl<DB: Backend> Outbox<DB> {
 
     async fn open_incident_on(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         kind: IncidentKind,
         detail: &str,
     ) -> Result<(), Error> {
         let opened = self
-            .inner
             .store
             .open_incident(connection, kind.as_str(), detail)
             .await;
@@ -177,8 +176,7 @@ impl<DB: Backend> Outbox<DB> {
     /// Like [`store_last_seen`](Self::store_last_seen), for any row.
     pub(crate) async fn store_last_seen_of(&self, kind: &str, seen: &str) -> Result<(), Error> {
         let mut writing = self.write_connection().await?;
-        self.inner
-            .store
+        self.store
             .store_last_seen(writing.connection(), kind, seen)
             .await
             .map_err(Error::database(STORING))?;
@@ -188,13 +186,13 @@ impl<DB: Backend> Outbox<DB> {
     /// The address of the database, and the outbox table in it.
     pub(crate) fn location(&self) -> (String, String) {
         (
-            DB::address(self.pool()),
+            self.store.address(),
             self.names().qualified("outbox_message"),
         )
     }
 
     pub(crate) fn describe_incident(&self, kind: IncidentKind, detail: &str) -> String {
-        format!("{detail}; {}", kind.remedy(self.service()))
+        format!("{detail}; {}", kind.remedy(self.name()))
     }
 
     /// Degrades the health while the incident is open.

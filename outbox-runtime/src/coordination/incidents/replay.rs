@@ -4,8 +4,8 @@
 //! decision is a row for each replay, because it also applies to messages that arrive later.
 
 use super::{IncidentKind, Resolution};
-use crate::store::{Backend, CauseId};
-use crate::unit_of_work::Outbox;
+use crate::service::Service;
+use crate::store::{CauseId, Session};
 
 pub(crate) const DETAIL: &str = "the consumer group's position at the broker was lost or rewound, and messages from before the \
                       oldest inbox key wait, because they may have been handled";
@@ -33,30 +33,29 @@ impl Replay<'_> {
     }
 
     /// Makes its dead letters due, so that the consumers apply the decision. Returns their number.
-    pub(crate) async fn release<DB: Backend>(
+    pub(crate) async fn release(
         self,
-        outbox: &Outbox<DB>,
-        connection: &mut DB::Connection,
+        service: &Service,
+        connection: &mut dyn Session,
     ) -> Result<u64, sqlx::Error> {
-        outbox
-            .inner
+        service
             .store
             .release_replay(connection, cause_id(), self.0)
             .await
     }
 
     /// Stores the decision, and releases the dead letters.
-    pub(crate) async fn decide<DB: Backend>(
+    pub(crate) async fn decide(
         self,
-        outbox: &Outbox<DB>,
-        connection: &mut DB::Connection,
+        service: &Service,
+        connection: &mut dyn Session,
         decision: Resolution,
     ) -> Result<(), sqlx::Error> {
-        let store = &outbox.inner.store;
+        let store = &*service.store;
         store
             .store_last_seen(connection, &self.row(), decision.as_str())
             .await?;
-        self.release(outbox, connection).await.map(drop)
+        self.release(service, connection).await.map(drop)
     }
 }
 

@@ -12,10 +12,11 @@ use crate::handler::BatchEntry;
 use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
 use crate::inbox::keys::KeyedMessage;
-use crate::inbox::limits::{HandlerSlot, OpenTransaction, return_to_pool};
+use crate::inbox::limits::{HandlerSlot, OpenTransaction};
+use crate::service::WriteTransaction;
 use crate::store::{Backend, Claim, ClaimResult};
 use crate::telemetry::spans;
-use crate::unit_of_work::{CommitProgress, WriteTransaction, WrittenChanges};
+use crate::unit_of_work::{CommitProgress, WrittenChanges};
 
 /// An attempt with several delivered messages of a consumer, in one transaction. No two of them have the same key.
 pub(crate) struct Batch<'a, DB: Backend> {
@@ -95,7 +96,7 @@ impl<'a, DB: Backend> Batch<'a, DB> {
             .iter()
             .all(|&result| result == ClaimResult::Duplicate)
         {
-            return_to_pool(transaction).await;
+            transaction.abandon();
             return Ok(vec![Effect::Duplicate; self.items.len()]);
         }
         let start = Instant::now();
@@ -138,7 +139,7 @@ impl<'a, DB: Backend> Batch<'a, DB> {
     }
 
     /// Returns the results in the order of the items.
-    async fn claim(&self) -> Result<(OpenTransaction<DB>, Vec<ClaimResult>), Failure> {
+    async fn claim(&self) -> Result<(OpenTransaction, Vec<ClaimResult>), Failure> {
         // All batches claim in the order of the keys, so that they don't deadlock.
         let mut by_key: Vec<_> = self.items.iter().enumerate().collect();
         by_key.sort_unstable_by_key(|(_, item)| item.keyed.key);
@@ -164,11 +165,11 @@ impl<'a, DB: Backend> Batch<'a, DB> {
     /// Calls the handler and writes its changes. The transaction stays open.
     async fn call(
         &self,
-        transaction: WriteTransaction<DB>,
+        transaction: WriteTransaction,
         item: &Item<'_, DB>,
         origin: Origin<'_>,
         process: Option<i32>,
-    ) -> Result<(Effect, (WriteTransaction<DB>, WrittenChanges)), Failure> {
+    ) -> Result<(Effect, (WriteTransaction, WrittenChanges)), Failure> {
         let caller = &self.attempts.caller;
         // The batch commits after all handlers.
         let progress = CommitProgress::default();
@@ -183,10 +184,10 @@ impl<'a, DB: Backend> Batch<'a, DB> {
     /// Like [`call`](Self::call), for a batch handler. Its span and its reports name the first message.
     async fn call_with_all(
         &self,
-        transaction: WriteTransaction<DB>,
+        transaction: WriteTransaction,
         slice: &Slice<'_, DB>,
         process: Option<i32>,
-    ) -> Result<(WriteTransaction<DB>, WrittenChanges), Failure> {
+    ) -> Result<(WriteTransaction, WrittenChanges), Failure> {
         let (caller, first) = (&self.attempts.caller, slice.first.keyed);
         let progress = CommitProgress::default();
         let handle = Box::pin(async {
@@ -200,7 +201,7 @@ impl<'a, DB: Backend> Batch<'a, DB> {
     /// Commits, and keeps the connection if another message waits for one. `start` is when the first handler began.
     async fn commit(
         &self,
-        transaction: WriteTransaction<DB>,
+        transaction: WriteTransaction,
         connected_at: Instant,
         written: &WrittenChanges,
         start: Instant,
@@ -211,14 +212,17 @@ impl<'a, DB: Backend> Batch<'a, DB> {
         );
         let after = connections.after_commit(connected_at);
         let commit = async {
-            if let Some(next) = transaction.commit_then(after, written.needs_check).await? {
-                connections.keep(next, connected_at).await;
+            if let Some(next) = transaction
+                .commit_then(&*outbox.inner.store, after, written.needs_check)
+                .await?
+            {
+                connections.keep(next, connected_at);
             }
-            outbox.committed(written).await
+            outbox.inner.committed(written).await
         };
         let committed = commit.await;
         let outcome = committed.as_ref().map_or("transient", |()| "committed");
-        outbox.record_commit(outcome, start.elapsed());
+        outbox.inner.record_commit(outcome, start.elapsed());
         committed.map_err(Failure::of_commit)
     }
 }

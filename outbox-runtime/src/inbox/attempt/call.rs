@@ -20,10 +20,9 @@ use crate::inbox::keys::KeyedMessage;
 use crate::inbox::limits::Limits;
 #[cfg(feature = "sequences")]
 use crate::inbox::sequence;
+use crate::service::{WriteTransaction, fault_point};
 use crate::store::{Backend, Error};
-use crate::unit_of_work::{
-    CommitProgress, Notes, UnitOfWork, WriteTransaction, fault_point, scoped,
-};
+use crate::unit_of_work::{CommitProgress, Notes, UnitOfWork, scoped};
 
 /// Timeout for ending the server process of a cancelled handler.
 const END_TIMEOUT: Duration = Duration::from_secs(10);
@@ -56,7 +55,10 @@ impl<DB: Backend> HandlerCaller<DB> {
             context: Arc::clone(context),
             limits: Arc::clone(limits),
             loops: Arc::clone(loops),
-            running: RunningHandlers::new(context.health.clone(), context.outbox.metrics().clone()),
+            running: RunningHandlers::new(
+                context.health.clone(),
+                context.outbox.inner.metrics().clone(),
+            ),
         }
     }
 
@@ -64,7 +66,7 @@ impl<DB: Backend> HandlerCaller<DB> {
     /// commits.
     pub(super) async fn call(
         &self,
-        mut transaction: WriteTransaction<DB>,
+        mut transaction: WriteTransaction,
         keyed: KeyedMessage<'_, DB>,
         origin: Origin<'_>,
     ) -> Result<Called<DB>, Failure> {
@@ -118,7 +120,7 @@ impl<DB: Backend> HandlerCaller<DB> {
     /// Calls a batch handler once with all its messages, in a transaction that has claimed them. The caller commits.
     pub(super) async fn call_with_all(
         &self,
-        mut transaction: WriteTransaction<DB>,
+        mut transaction: WriteTransaction,
         entry: &BatchEntry<DB>,
         all: &[KeyedMessage<'_, DB>],
         first: KeyedMessage<'_, DB>,
@@ -193,7 +195,7 @@ impl<DB: Backend> HandlerCaller<DB> {
 
     /// Ends a server process. Otherwise, a running statement would continue, and the retry would wait for its locks.
     async fn end_process(&self, process: i32) {
-        let ending = DB::end_process(self.context.outbox.pool(), process);
+        let ending = self.context.outbox.inner.store.end_process(process);
         let reason = match timeout(END_TIMEOUT, ending).await {
             Ok(Ok(())) => return,
             Ok(Err(error)) => error_text::of_error(&error),

@@ -9,9 +9,9 @@ use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::incidents::ReplayCheck;
 use crate::inbox::keys::{KeyedMessage, key_of_parked, reused_key};
-use crate::inbox::limits::{Limits, OpenTransaction, return_to_pool};
+use crate::inbox::limits::{Limits, OpenTransaction};
+use crate::service::WriteTransaction;
 use crate::store::{Backend, Claim, ClaimResult, Error, TakenMessage};
-use crate::unit_of_work::WriteTransaction;
 
 /// Inserts the inbox rows of messages. A row is the first write of an attempt, so a second attempt with the same key
 /// waits for the first one, and is a duplicate if that commits.
@@ -23,11 +23,11 @@ pub(super) struct Claims<DB: Backend> {
 }
 
 /// Where the message of an attempt comes from.
-pub(crate) enum Source<'a, DB: Backend> {
+pub(crate) enum Source<'a> {
     Broker,
     /// The attempt continues the transaction that has taken the message out of its lane.
     Parked {
-        transaction: WriteTransaction<DB>,
+        transaction: WriteTransaction,
         lane: &'a str,
         taken: &'a TakenMessage,
     },
@@ -46,16 +46,16 @@ pub(super) enum Origin<'a> {
 }
 
 /// The result of [`Claims::claim`].
-pub(super) enum Claimed<'a, DB: Backend> {
+pub(super) enum Claimed<'a> {
     /// A delivered message was handled before. There is nothing to commit.
     Redelivery,
     /// The attempt continues in this transaction.
-    Open(OpenClaim<'a, DB>),
+    Open(OpenClaim<'a>),
 }
 
 /// A transaction that has tried to insert an inbox row.
-pub(super) struct OpenClaim<'a, DB: Backend> {
-    pub(super) transaction: WriteTransaction<DB>,
+pub(super) struct OpenClaim<'a> {
+    pub(super) transaction: WriteTransaction,
     pub(super) origin: Origin<'a>,
     pub(super) key: String,
     pub(super) result: ClaimResult,
@@ -69,7 +69,7 @@ enum InboxRow {
     New(ClaimResult),
 }
 
-impl<DB: Backend> Source<'_, DB> {
+impl Source<'_> {
     /// Attempts that are repeated without parking, after a version conflict for example, have the same number.
     pub(super) const fn attempt_number(&self) -> u32 {
         match self {
@@ -104,8 +104,8 @@ impl<DB: Backend> Claims<DB> {
         &self,
         handler: Handler<DB>,
         message: &Message,
-        source: Source<'a, DB>,
-    ) -> Result<Claimed<'a, DB>, Failure> {
+        source: Source<'a>,
+    ) -> Result<Claimed<'a>, Failure> {
         let Source::Parked {
             mut transaction,
             lane,
@@ -116,7 +116,11 @@ impl<DB: Backend> Claims<DB> {
         };
         let key = key_of_parked(&self.context, &mut transaction, handler, taken).await?;
         let claim = KeyedMessage::new(handler, message, &key).claim(None);
-        let result = DB::claim(transaction.connection(), self.context.store(), claim).await?;
+        let result = self
+            .context
+            .store()
+            .claim(transaction.connection(), claim)
+            .await?;
         let answer = taken.answer.as_deref();
         Ok(Claimed::Open(OpenClaim {
             transaction,
@@ -130,7 +134,7 @@ impl<DB: Backend> Claims<DB> {
         &self,
         handler: Handler<DB>,
         message: &Message,
-    ) -> Result<Claimed<'a, DB>, Failure> {
+    ) -> Result<Claimed<'a>, Failure> {
         let (key, lane) = (handler.key(message)?, message.metadata.lane());
         let keyed = KeyedMessage::new(handler, message, &key);
         let connections = &self.limits.connections;
@@ -161,8 +165,8 @@ impl<DB: Backend> Claims<DB> {
                 let open = self.confirm_duplicate(open, keyed).await?;
                 // Nothing was written. The next message can use the transaction if it sees newer commits.
                 match sees_commits {
-                    true => connections.keep_unused(open).await,
-                    false => return_to_pool(open.transaction).await,
+                    true => connections.keep_unused(open),
+                    false => open.transaction.abandon(),
                 }
                 Ok(Claimed::Redelivery)
             }
@@ -171,7 +175,7 @@ impl<DB: Backend> Claims<DB> {
 
     async fn insert(
         &self,
-        transaction: &mut WriteTransaction<DB>,
+        transaction: &mut WriteTransaction,
         claim: Claim<'_>,
     ) -> Result<InboxRow, Error> {
         let (connection, store) = (transaction.connection(), self.context.store());
@@ -182,8 +186,8 @@ impl<DB: Backend> Claims<DB> {
                 return Ok(InboxRow::Exists { sees_commits });
             }
         }
-        let result = DB::claim(connection, store, claim).await;
-        match result.inspect_err(|error| self.context.outbox.notice(error))? {
+        let result = store.claim(connection, claim).await;
+        match result.inspect_err(|error| self.context.outbox.inner.notice(error))? {
             ClaimResult::Duplicate => Ok(InboxRow::Exists {
                 sees_commits: false,
             }),
@@ -196,14 +200,16 @@ impl<DB: Backend> Claims<DB> {
     pub(super) async fn claim_all(
         &self,
         claims: &[Claim<'_>],
-    ) -> Result<(OpenTransaction<DB>, Vec<ClaimResult>), Error> {
+    ) -> Result<(OpenTransaction, Vec<ClaimResult>), Error> {
         let (connections, store) = (&self.limits.connections, self.context.store());
         let mut open = connections.begin().await?;
         let results = loop {
-            match DB::claim_all(open.transaction.connection(), store, claims).await {
+            match store.claim_all(open.transaction.connection(), claims).await {
                 // The kept connection may be broken. Nothing was written yet.
                 Err(_) if open.is_reused => open = connections.replace(open).await?,
-                results => break results.inspect_err(|error| self.context.outbox.notice(error))?,
+                results => {
+                    break results.inspect_err(|error| self.context.outbox.inner.notice(error))?;
+                }
             }
         };
         Ok((open, results))
@@ -212,12 +218,12 @@ impl<DB: Backend> Claims<DB> {
     /// Checks a delivered message whose key is in the inbox. Fails if the key belongs to another message.
     pub(super) async fn confirm_duplicate(
         &self,
-        mut open: OpenTransaction<DB>,
+        mut open: OpenTransaction,
         keyed: KeyedMessage<'_, DB>,
-    ) -> Result<OpenTransaction<DB>, Failure> {
+    ) -> Result<OpenTransaction, Failure> {
         let (context, transaction) = (&self.context, &mut open.transaction);
         if keyed.is_key_reused(context, transaction).await? {
-            return_to_pool(open.transaction).await;
+            open.transaction.abandon();
             return Err(reused_key());
         }
         keyed.report_collision(context, transaction).await?;
@@ -228,7 +234,7 @@ impl<DB: Backend> Claims<DB> {
     /// if an operator has dropped its replay.
     pub(super) async fn verify(
         &self,
-        transaction: &mut WriteTransaction<DB>,
+        transaction: &mut WriteTransaction,
         keyed: KeyedMessage<'_, DB>,
         result: ClaimResult,
     ) -> Result<ClaimResult, Failure> {

@@ -20,7 +20,7 @@ use crate::domain::MessageId;
 use crate::error::error_text;
 use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
-use crate::inbox::limits::{Limits, count_down, return_to_pool};
+use crate::inbox::limits::{Limits, count_down};
 use crate::lock::lock;
 use crate::store::{AttemptStep, Backend, Error, Receipt};
 
@@ -134,7 +134,7 @@ impl<DB: Backend> CrashWatch<DB> {
             Ok(shared) => shared,
             Err(_) => {
                 // On SQLite, a kept transaction would block the attempts that are running.
-                Box::pin(self.limits.connections.return_kept()).await;
+                self.limits.connections.return_kept();
                 self.running.read().await
             }
         };
@@ -199,10 +199,10 @@ impl<DB: Backend> CrashWatch<DB> {
             let (connection, store) = (open.transaction.connection(), self.context.store());
             let receipts = store.receipts(connection, &[id.as_uuid()]).await;
             let receipts = receipts.map_err(Error::database(RECORDING))?;
-            return_to_pool(open.transaction).await;
+            open.transaction.abandon();
             Ok(receipts)
         };
-        let receipts = self.context.outbox.unless_lost(RECORDING, read).await;
+        let receipts = self.context.outbox.inner.unless_lost(RECORDING, read).await;
         let is_own = |one: &Receipt| one.consumer == consumer && one.is_discarded.is_none();
         receipts.is_ok_and(|receipts| receipts.iter().any(is_own))
     }
@@ -216,7 +216,7 @@ impl<DB: Backend> CrashWatch<DB> {
             return Ok(guard);
         }
         guard.unlock();
-        self.limits.connections.return_kept().await;
+        self.limits.connections.return_kept();
         if begun.is_none() && rivals == Rivals::OtherInstances {
             lock(&self.own_rows).remove(&attempt);
             sleep(BUSY_DELAY).await;
@@ -258,6 +258,7 @@ impl<DB: Backend> CrashWatch<DB> {
         };
         self.context
             .outbox
+            .inner
             .unless_lost(RECORDING, Box::pin(store))
             .await
     }

@@ -1,8 +1,8 @@
 use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::keys::KeyedMessage;
+use crate::service::WriteTransaction;
 use crate::store::{Backend, Error};
-use crate::unit_of_work::WriteTransaction;
 
 /// Why a republished event becomes a dead letter.
 const FORGOTTEN: &str = "the inbox has removed keys since this republished event occurred, so the event may have been \
@@ -16,7 +16,7 @@ const DISCARDED: &str = "an operator has discarded this event; discard it again,
 /// event is on its way, and the operator may have republished it in another service.
 pub(crate) async fn check_republished<DB: Backend>(
     context: &Context<DB>,
-    transaction: &mut WriteTransaction<DB>,
+    transaction: &mut WriteTransaction,
     keyed: KeyedMessage<'_, DB>,
 ) -> Result<(), Failure> {
     let (consumer, metadata) = (keyed.handler.registration.consumer, &keyed.message.metadata);

@@ -19,8 +19,9 @@ use crate::inbox::incidents::{RecentCommits, ReplayCheck};
 use crate::inbox::keys::KeyedMessage;
 use crate::inbox::limits::{HandlerSlot, Limits};
 use crate::inbox::parking::Parking;
+use crate::service::{AfterCommit, WriteTransaction, dead_connection};
 use crate::store::{Backend, ClaimResult, ConsumerList, Error, MessageToPark, ParkResult};
-use crate::unit_of_work::{AfterCommit, CommitProgress, WriteTransaction, dead_connection};
+use crate::unit_of_work::CommitProgress;
 
 /// Makes attempts with delivered and parked messages.
 pub(crate) struct Attempts<DB: Backend> {
@@ -43,7 +44,10 @@ impl<DB: Backend> Attempts<DB> {
         replays: &Arc<ReplayCheck<DB>>,
         list: &ConsumerList,
     ) -> Self {
-        let (health, metrics) = (context.health.clone(), context.outbox.metrics().clone());
+        let (health, metrics) = (
+            context.health.clone(),
+            context.outbox.inner.metrics().clone(),
+        );
         let loops = Arc::new(Loops::new(context.options.loop_threshold, health, metrics));
         let claims = Arc::new(Claims::new(context, limits, replays));
         Self {
@@ -67,7 +71,7 @@ impl<DB: Backend> Attempts<DB> {
         slot: &mut HandlerSlot<'_>,
         handler: Handler<DB>,
         message: &Message,
-        source: Source<'_, DB>,
+        source: Source<'_>,
     ) -> Result<Effect, Failure> {
         let (context, claims, caller) = (&self.context, &self.claims, &self.caller);
         let attempt = Attempt::begin(handler, message, source.attempt_number(), Instant::now());
@@ -127,7 +131,7 @@ impl<DB: Backend> Attempts<DB> {
             Failure::of_commit(error).with_notes(&notes)
         })?;
         if let (Some(next), Origin::Delivered { connected_at }) = (next, origin) {
-            connections.keep(next, connected_at).await;
+            connections.keep(next, connected_at);
         }
         Ok(called.effect)
     }
@@ -135,7 +139,7 @@ impl<DB: Backend> Attempts<DB> {
     /// Parks a message behind another one of its lane.
     pub(super) async fn park_behind(
         &self,
-        transaction: &mut WriteTransaction<DB>,
+        transaction: &mut WriteTransaction,
         keyed: KeyedMessage<'_, DB>,
     ) -> Result<Effect, Error> {
         let consumer = keyed.handler.registration.consumer;
@@ -154,7 +158,7 @@ impl<DB: Backend> Attempts<DB> {
         tokio::select! {
             biased;
             result = attempt => result,
-            () = self.context.outbox.connections_lost() => {
+            () = self.context.outbox.inner.connections_lost() => {
                 Err(Failure::of_commit(Error::database("handling a message")(dead_connection())))
             }
         }

@@ -85,9 +85,12 @@ impl<DB: Backend> AckCheck<DB> {
         let has_new_handlers = !next.handlers.is_subset(&baseline.handlers);
         for found in streams {
             let verdict = self.judge(&found, Some(&baseline));
-            let is_lost = outbox.unless_lost(CHECKING, verdict).await? == Verdict::Lost;
+            let is_lost = outbox.inner.unless_lost(CHECKING, verdict).await? == Verdict::Lost;
             if is_lost {
-                outbox.unless_lost(CHECKING, self.report(&found)).await?;
+                outbox
+                    .inner
+                    .unless_lost(CHECKING, self.report(&found))
+                    .await?;
             }
             let before = baseline.offsets.get(&found.stream).copied();
             // Acknowledged messages can follow an unacknowledged one. Those without a row must not be checked again.
@@ -105,7 +108,8 @@ impl<DB: Backend> AckCheck<DB> {
         {
             let row = row_of(subscription);
             outbox
-                .unless_lost(CHECKING, outbox.store_last_seen_of(&row, &next))
+                .inner
+                .unless_lost(CHECKING, outbox.inner.store_last_seen_of(&row, &next))
                 .await?;
         }
         Ok(())
@@ -145,11 +149,13 @@ impl<DB: Backend> AckCheck<DB> {
     ) -> Result<(Baseline, Vec<Acknowledged>), AckCheckError> {
         let (outbox, store) = (&self.context.outbox, self.context.store());
         let rows = async {
-            let rows = store.read_incidents(&mut *outbox.connection().await?).await;
+            let rows = store
+                .read_incidents(&mut *outbox.inner.connection().await?)
+                .await;
             rows.map_err(Error::database(CHECKING))
         };
         let (rows, kind) = (
-            outbox.unless_lost(CHECKING, rows).await?,
+            outbox.inner.unless_lost(CHECKING, rows).await?,
             row_of(subscription),
         );
         let row = rows.iter().find(|row| row.kind == kind);
@@ -205,13 +211,14 @@ impl<DB: Backend> AckCheck<DB> {
                 commits.len() > before && context.consumers_elsewhere(metadata).is_empty();
         }
         if !commits.is_empty() {
-            let (mut connection, store) = (context.outbox.connection().await?, context.store());
+            let (mut connection, store) =
+                (context.outbox.inner.connection().await?, context.store());
             // Retention can remove keys during the query, so it is repeated without those that may be gone.
             loop {
                 let asked = Vec::from_iter(commits.iter().map(|(commit, _)| commit.clone()));
-                let missing = store.missing_commits(&mut connection, &asked).await;
+                let missing = store.missing_commits(&mut *connection, &asked).await;
                 let (missing, _) = missing.map_err(Error::database(CHECKING))?;
-                let traces = store.traces(&mut connection, "", Uuid::nil()).await;
+                let traces = store.traces(&mut *connection, "", Uuid::nil()).await;
                 let (removed_until, _) = traces.map_err(Error::database(CHECKING))?;
                 commits.retain(|(_, oldest)| Some(*oldest) > removed_until);
                 is_certain &= commits.len() == asked.len();
@@ -246,8 +253,10 @@ impl<DB: Backend> AckCheck<DB> {
              database has taken them from the consumer group",
             found.stream
         );
-        outbox.open_incident(kind, &detail).await?;
-        outbox.report_incident(&self.context.health, kind, Some(&detail));
+        outbox.inner.open_incident(kind, &detail).await?;
+        outbox
+            .inner
+            .report_incident(&self.context.health, kind, Some(&detail));
         self.opened.notify_one();
         Ok(())
     }

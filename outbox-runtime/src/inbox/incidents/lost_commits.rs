@@ -162,6 +162,7 @@ impl<DB: Backend> CommitCheckTask<DB> {
     async fn try_check(&mut self, trusts_marks: bool) {
         let outbox = self.context.outbox.clone();
         if let Err(error) = outbox
+            .inner
             .unless_lost(CHECKING, Box::pin(self.check(trusts_marks)))
             .await
         {
@@ -189,7 +190,7 @@ impl<DB: Backend> CommitCheckTask<DB> {
         self.is_in_doubt
             && match self.subscriber.__group_storage() {
                 GroupStorage::InProcess(broker) => {
-                    let (own, all) = (self.context.outbox.location(), broker.sources());
+                    let (own, all) = (self.context.outbox.inner.location(), broker.sources());
                     let is_included = |one: &(String, String)| {
                         *one == own || self.is_whole_database && one.0 == own.0
                     };
@@ -202,16 +203,21 @@ impl<DB: Backend> CommitCheckTask<DB> {
     /// Stores the address of the database, and returns whether it had another one.
     async fn has_moved(&self) -> Result<bool, Error> {
         let (outbox, store) = (&self.context.outbox, self.context.store());
-        let rows = store.read_incidents(&mut *outbox.connection().await?).await;
+        let rows = store
+            .read_incidents(&mut *outbox.inner.connection().await?)
+            .await;
         let mut rows = rows.map_err(Error::database(CHECKING))?.into_iter();
         let before = rows
             .find(|row| row.kind == ADDRESS_ROW)
             .map(|row| row.last_seen);
-        let (address, _) = outbox.location();
+        let (address, _) = outbox.inner.location();
         if before.as_ref() == Some(&address) {
             return Ok(false);
         }
-        outbox.store_last_seen_of(ADDRESS_ROW, &address).await?;
+        outbox
+            .inner
+            .store_last_seen_of(ADDRESS_ROW, &address)
+            .await?;
         Ok(before.is_some())
     }
 
@@ -228,19 +234,19 @@ impl<DB: Backend> CommitCheckTask<DB> {
             self.idle_rounds -= 1;
             return Ok(());
         }
-        let (mut connection, store) = (outbox.connection().await?, self.context.store());
-        let row = outbox.read_incident(&mut connection, KIND).await?;
-        let found = store.missing_commits(&mut connection, &self.commits).await;
+        let (mut connection, store) = (outbox.inner.connection().await?, self.context.store());
+        let row = outbox.inner.read_incident(&mut *connection, KIND).await?;
+        let found = store.missing_commits(&mut *connection, &self.commits).await;
         let (mut missing, identity) = found.map_err(Error::database(CHECKING))?;
         if self.parked.is_some() && self.identity.as_ref() != Some(&identity) {
             let parked = self.parked.as_slice();
-            let found = store.missing_commits(&mut connection, parked).await;
+            let found = store.missing_commits(&mut *connection, parked).await;
             missing += found.map_err(Error::database(CHECKING))?.0;
         }
         drop(connection);
         let is_replaced = !row.last_seen.is_empty() && row.last_seen != identity;
         let is_in_process = self.subscriber.__group_storage().in_process().is_some();
-        if self.identity.is_none() && is_in_process && !DB::SINGLE_WRITER {
+        if self.identity.is_none() && is_in_process && outbox.inner.database.has_server {
             // The identity begins with the OID of the inbox.
             let has_same_tables = row.last_seen.split(' ').next() == identity.split(' ').next();
             self.is_whole_database |= self.has_moved().await? || has_same_tables;
@@ -259,7 +265,7 @@ impl<DB: Backend> CommitCheckTask<DB> {
             _ => None,
         };
         if let Some(detail) = detail {
-            outbox.open_incident(KIND, detail).await?;
+            outbox.inner.open_incident(KIND, detail).await?;
             self.commits.clear();
             (self.parked, self.is_in_doubt) = (None, false);
             if missing > 0 {
@@ -267,7 +273,7 @@ impl<DB: Backend> CommitCheckTask<DB> {
             }
         }
         if row.last_seen != identity {
-            outbox.store_last_seen(KIND, &identity).await?;
+            outbox.inner.store_last_seen(KIND, &identity).await?;
         }
         if let Some(last) = self
             .commits
@@ -285,7 +291,7 @@ impl<DB: Backend> CommitCheckTask<DB> {
         let detail = row.open_detail().or(detail);
         (self.identity, self.is_open) = (Some(identity), detail.is_some());
         self.idle_rounds = IDLE_ROUNDS - 1;
-        outbox.report_incident(health, KIND, detail);
+        outbox.inner.report_incident(health, KIND, detail);
         Ok(())
     }
 }

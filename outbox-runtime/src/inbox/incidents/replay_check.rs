@@ -16,8 +16,8 @@ use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::keys::KeyedMessage;
 use crate::lock::lock;
+use crate::service::WriteTransaction;
 use crate::store::{Backend, Error};
-use crate::unit_of_work::WriteTransaction;
 
 /// How far the broker's clock may be ahead of the database's, in milliseconds.
 const CLOCK_SKEW: i64 = 60_000;
@@ -44,7 +44,7 @@ impl<DB: Backend> ReplayCheck<DB> {
     /// Like [`is_dropped`](Self::is_dropped), after the claim. A dropped message leaves no key in the inbox.
     pub(crate) async fn unclaim_if_dropped(
         &self,
-        transaction: &mut WriteTransaction<DB>,
+        transaction: &mut WriteTransaction,
         keyed: KeyedMessage<'_, DB>,
     ) -> Result<bool, Failure> {
         if !self.is_dropped(transaction, keyed).await? {
@@ -60,7 +60,7 @@ impl<DB: Backend> ReplayCheck<DB> {
     /// Whether an operator has dropped a message whose key is not in the inbox. Fails if it needs a decision.
     pub(crate) async fn is_dropped(
         &self,
-        transaction: &mut WriteTransaction<DB>,
+        transaction: &mut WriteTransaction,
         keyed: KeyedMessage<'_, DB>,
     ) -> Result<bool, Failure> {
         let (consumer, metadata) = (keyed.handler.registration.consumer, &keyed.message.metadata);

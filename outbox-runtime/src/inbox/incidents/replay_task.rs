@@ -53,6 +53,7 @@ impl<DB: Backend> ReplayTask<DB> {
                 let Err(error) = self
                     .context
                     .outbox
+                    .inner
                     .unless_lost(TRACKING, Box::pin(round))
                     .await
                 else {
@@ -96,7 +97,7 @@ impl<DB: Backend> ReplayTask<DB> {
             Some((row.to_string(), serde_json::to_string(progress).ok()?))
         });
         let rows: Vec<_> = rows.collect();
-        let mut writing = self.context.outbox.write_connection().await?;
+        let mut writing = self.context.outbox.inner.write_connection().await?;
         self.context
             .store()
             .store_all_seen(writing.connection(), &rows)
@@ -113,8 +114,8 @@ impl<DB: Backend> ReplayTask<DB> {
         if !is_due && refused.is_empty() {
             return Ok(());
         }
-        let mut connection = self.context.outbox.connection().await?;
-        let rows = self.context.store().read_incidents(&mut connection).await;
+        let mut connection = self.context.outbox.inner.connection().await?;
+        let rows = self.context.store().read_incidents(&mut *connection).await;
         drop(connection);
         let rows = rows.map_err(Error::database(TRACKING))?;
         self.tracker.load(&rows);
@@ -135,9 +136,9 @@ impl<DB: Backend> ReplayTask<DB> {
         if rows.iter().all(|row| row.kind != decision) {
             return Ok(());
         }
-        let mut writing = self.context.outbox.write_connection().await?;
+        let mut writing = self.context.outbox.inner.write_connection().await?;
         let requeued = replay
-            .release(&self.context.outbox, writing.connection())
+            .release(&self.context.outbox.inner, writing.connection())
             .await;
         let requeued = requeued.map_err(Error::database(TRACKING))?;
         writing.finish().await?;
@@ -152,11 +153,11 @@ impl<DB: Backend> ReplayTask<DB> {
         let Some(oldest) = self.tracker.take_oldest_without_time() else {
             return Ok(false);
         };
-        let mut connection = self.context.outbox.connection().await?;
+        let mut connection = self.context.outbox.inner.connection().await?;
         let traces = self
             .context
             .store()
-            .traces(&mut connection, "", Uuid::nil())
+            .traces(&mut *connection, "", Uuid::nil())
             .await;
         let (removed_until, _) = traces.map_err(Error::database(TRACKING))?;
         let is_old = Some(oldest) <= removed_until;

@@ -9,8 +9,8 @@ use tokio_util::task::TaskTracker;
 use tokio_util::task::task_tracker::TaskTrackerToken;
 
 use crate::lock::lock;
-use crate::store::{Backend, Error};
-use crate::unit_of_work::{AfterCommit, Outbox, WriteTransaction};
+use crate::service::{AfterCommit, Service, WriteTransaction};
+use crate::store::Error;
 
 /// Maximum time for which a connection is kept if the pool has no other one.
 const MAX_KEPT_ALONE: Duration = Duration::from_millis(100);
@@ -28,8 +28,8 @@ pub(crate) const MAX_TRANSACTION_AGE: Duration = Duration::from_millis(100);
 ///
 /// The holder of a permit must begin its transactions here. With another connection it could deadlock: the kept one can
 /// be the last one of the pool, and on SQLite its transaction holds the write lock.
-pub(crate) struct Connections<DB: Backend> {
-    outbox: Outbox<DB>,
+pub(crate) struct Connections {
+    service: Service,
     permits: Arc<Semaphore>,
     /// The number of permits above the concurrency.
     extra: Mutex<usize>,
@@ -37,7 +37,7 @@ pub(crate) struct Connections<DB: Backend> {
     surplus: AtomicUsize,
     /// Has a token for each message and task that waits for a permit or a slot.
     waiting: TaskTracker,
-    kept: Mutex<Vec<OpenTransaction<DB>>>,
+    kept: Mutex<Vec<OpenTransaction>>,
     /// Extends the times for which connections and transactions are kept. Only tests set it.
     margin: Duration,
 }
@@ -46,8 +46,8 @@ pub(crate) struct Connections<DB: Backend> {
 pub(crate) type Permit = OwnedSemaphorePermit;
 
 /// A transaction without writes.
-pub(crate) struct OpenTransaction<DB: Backend> {
-    pub(crate) transaction: WriteTransaction<DB>,
+pub(crate) struct OpenTransaction {
+    pub(crate) transaction: WriteTransaction,
     /// When the connection left the pool.
     pub(crate) connected_at: Instant,
     begun_at: Instant,
@@ -55,10 +55,10 @@ pub(crate) struct OpenTransaction<DB: Backend> {
     pub(crate) is_reused: bool,
 }
 
-impl<DB: Backend> Connections<DB> {
-    pub(crate) fn new(outbox: Outbox<DB>, concurrency: usize, margin: Duration) -> Self {
+impl Connections {
+    pub(crate) fn new(service: Service, concurrency: usize, margin: Duration) -> Self {
         Self {
-            outbox,
+            service,
             permits: Arc::new(Semaphore::new(concurrency.min(Semaphore::MAX_PERMITS))),
             extra: Mutex::default(),
             surplus: AtomicUsize::new(0),
@@ -75,7 +75,7 @@ impl<DB: Backend> Connections<DB> {
         drop(waiting);
         if permit.is_none() {
             // A connection may have been kept for this task.
-            self.return_unused().await;
+            self.return_unused();
         }
         permit?
     }
@@ -115,7 +115,7 @@ impl<DB: Backend> Connections<DB> {
     }
 
     /// Returns a kept transaction or begins one.
-    pub(crate) async fn begin(&self) -> Result<OpenTransaction<DB>, Error> {
+    pub(crate) async fn begin(&self) -> Result<OpenTransaction, Error> {
         let (kept, old) = {
             let mut all = lock(&self.kept);
             let kept = all.pop();
@@ -127,9 +127,9 @@ impl<DB: Backend> Connections<DB> {
             (kept, all.drain(..old).collect::<Vec<_>>())
         };
         for open in old {
-            return_to_pool(open.transaction).await;
+            open.transaction.abandon();
         }
-        self.return_unused().await;
+        self.return_unused();
         match kept {
             Some(open) if !open.is_too_old(self.margin) => Ok(open),
             Some(open) => self.replace(open).await,
@@ -139,7 +139,7 @@ impl<DB: Backend> Connections<DB> {
 
     /// Begins a transaction on a connection that the pool has checked, for work that is not repeated on a broken
     /// connection.
-    pub(crate) async fn begin_checked(&self) -> Result<WriteTransaction<DB>, Error> {
+    pub(crate) async fn begin_checked(&self) -> Result<WriteTransaction, Error> {
         let mut open = self.begin().await?;
         if open.is_reused {
             open = self.replace(open).await?;
@@ -148,18 +148,15 @@ impl<DB: Backend> Connections<DB> {
     }
 
     /// Ends a transaction without writes, and begins another one on a connection that the pool has checked.
-    pub(crate) async fn replace(
-        &self,
-        open: OpenTransaction<DB>,
-    ) -> Result<OpenTransaction<DB>, Error> {
-        return_to_pool(open.transaction).await;
+    pub(crate) async fn replace(&self, open: OpenTransaction) -> Result<OpenTransaction, Error> {
+        open.transaction.abandon();
         self.begin_new().await
     }
 
-    async fn begin_new(&self) -> Result<OpenTransaction<DB>, Error> {
+    async fn begin_new(&self) -> Result<OpenTransaction, Error> {
         let now = Instant::now();
         Ok(OpenTransaction {
-            transaction: self.outbox.begin_write().await?,
+            transaction: self.service.begin_write().await?,
             connected_at: now,
             begun_at: now,
             is_reused: false,
@@ -175,15 +172,14 @@ impl<DB: Backend> Connections<DB> {
     }
 
     fn should_keep(&self, connected_at: Instant) -> bool {
-        let pool = self.outbox.pool();
-        let max_size = pool.options().get_max_connections();
-        let has_others = || !DB::SINGLE_WRITER && (pool.num_idle() > 0 || pool.size() < max_size);
+        let has_others =
+            || !self.service.database.has_single_writer && self.service.store.has_free_connection();
         let age = connected_at.elapsed().saturating_sub(self.margin);
         self.is_awaited() && age < MAX_KEPT && (age < MAX_KEPT_ALONE || has_others())
     }
 
     /// Keeps a transaction that a commit has just begun.
-    pub(crate) async fn keep(&self, transaction: WriteTransaction<DB>, connected_at: Instant) {
+    pub(crate) fn keep(&self, transaction: WriteTransaction, connected_at: Instant) {
         lock(&self.kept).push(OpenTransaction {
             transaction,
             connected_at,
@@ -191,32 +187,32 @@ impl<DB: Backend> Connections<DB> {
             is_reused: true,
         });
         // The waiting tasks may have stopped.
-        self.return_unused().await;
+        self.return_unused();
     }
 
     /// Keeps a transaction without writes for the next message, or returns it to the pool.
-    pub(crate) async fn keep_unused(&self, mut open: OpenTransaction<DB>) {
+    pub(crate) fn keep_unused(&self, mut open: OpenTransaction) {
         if !open.is_too_old(self.margin) && self.should_keep(open.connected_at) {
             open.is_reused = true;
             lock(&self.kept).push(open);
-            self.return_unused().await;
+            self.return_unused();
         } else {
-            return_to_pool(open.transaction).await;
+            open.transaction.abandon();
         }
     }
 
     /// Returns the kept connections to the pool if no message waits for a permit or a slot.
-    pub(crate) async fn return_unused(&self) {
+    pub(crate) fn return_unused(&self) {
         if !self.is_awaited() {
-            self.return_kept().await;
+            self.return_kept();
         }
     }
 
     /// Returns the kept connections to the pool. The holder of a permit calls it before a long wait.
-    pub(crate) async fn return_kept(&self) {
+    pub(crate) fn return_kept(&self) {
         let kept = std::mem::take(&mut *lock(&self.kept));
         for open in kept {
-            return_to_pool(open.transaction).await;
+            open.transaction.abandon();
         }
     }
 }
@@ -228,19 +224,8 @@ pub(crate) fn count_down(counter: &AtomicUsize) -> bool {
     updated.is_ok()
 }
 
-impl<DB: Backend> OpenTransaction<DB> {
+impl OpenTransaction {
     fn is_too_old(&self, margin: Duration) -> bool {
         self.begun_at.elapsed().saturating_sub(margin) >= MAX_TRANSACTION_AGE
-    }
-}
-
-/// Ends a transaction without writes, and returns its connection to the pool.
-///
-/// On PostgreSQL, the pool rolls it back when it checks the connection. On SQLite, the next writer must not find the
-/// file locked, so this function waits for the rollback.
-pub(crate) async fn return_to_pool<DB: Backend>(transaction: WriteTransaction<DB>) {
-    if DB::SINGLE_WRITER {
-        // Without writes, a failed rollback loses nothing.
-        let _ = Box::pin(transaction.rollback()).await;
     }
 }

@@ -21,7 +21,7 @@ use tokio::time::{sleep_until, timeout};
 use self::call_limits::CallLimit;
 pub(crate) use self::call_limits::CallSlot;
 use self::connections::{Connections, MAX_TRANSACTION_AGE};
-pub(crate) use self::connections::{OpenTransaction, Permit, count_down, return_to_pool};
+pub(crate) use self::connections::{OpenTransaction, Permit, count_down};
 pub(crate) use self::consumer_circuit::Retries;
 use self::consumer_limits::ConsumerLimits;
 pub(crate) use self::consumer_limits::HandlerSlot;
@@ -36,7 +36,7 @@ pub(crate) struct Limits<DB: Backend> {
     context: Arc<Context<DB>>,
     /// The number of permits.
     pub(crate) concurrency: usize,
-    pub(crate) connections: Connections<DB>,
+    pub(crate) connections: Connections,
     pub(crate) consumers: ConsumerLimits,
     /// The limits of each external call, by its name.
     pub(crate) calls: BTreeMap<&'static str, CallLimit>,
@@ -46,11 +46,11 @@ pub(crate) struct Limits<DB: Backend> {
 impl<DB: Backend> Limits<DB> {
     pub(crate) fn new(context: &Arc<Context<DB>>, delay: HandlerDelay) -> Self {
         let (outbox, options, handlers) = (&context.outbox, &context.options, &context.handlers);
-        let (health, metrics) = (&context.health, outbox.metrics());
+        let (health, metrics) = (&context.health, outbox.inner.metrics());
         let max_connections = outbox.pool().options().get_max_connections();
         let concurrency = options.concurrency_with(max_connections);
         // On SQLite, a handler that hangs holds the write lock, so a limit has no use.
-        let concurrent_handlers = match DB::SINGLE_WRITER {
+        let concurrent_handlers = match DB::CAPABILITIES.has_single_writer {
             true => 1,
             false => concurrency.min(options.prefetch),
         };
@@ -67,7 +67,7 @@ impl<DB: Backend> Limits<DB> {
         Self {
             context: Arc::clone(context),
             concurrency,
-            connections: Connections::new(outbox.clone(), concurrency, margin),
+            connections: Connections::new(outbox.inner.service.clone(), concurrency, margin),
             consumers,
             calls: calls.collect(),
             delay,
@@ -96,14 +96,14 @@ impl<DB: Backend> Limits<DB> {
             }
             // The transactions that were kept for this message are too old now.
             waiting = None;
-            self.connections.return_unused().await;
+            self.connections.return_unused();
             slot.await
         };
         let slot = self.context.stop.run_until_cancelled(slot).await;
         let permit = self.acquire_permit().await;
         drop(waiting);
         if permit.is_none() {
-            self.connections.return_unused().await;
+            self.connections.return_unused();
         }
         Some((slot.flatten(), permit?))
     }
@@ -112,7 +112,7 @@ impl<DB: Backend> Limits<DB> {
     pub(crate) async fn wait_for_handler_delay(&self) {
         let stop = &self.context.stop;
         while let Some(end) = self.delay.end().filter(|_| !stop.is_cancelled()) {
-            Box::pin(self.connections.return_kept()).await;
+            self.connections.return_kept();
             Box::pin(stop.run_until_cancelled(sleep_until(end))).await;
         }
     }

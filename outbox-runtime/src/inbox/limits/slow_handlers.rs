@@ -5,19 +5,18 @@
 
 use super::connections::Connections;
 use super::consumer_limits::ConsumerLimits;
-use crate::store::Backend;
 
 /// Counts a handler as slow until it is dropped.
-pub(super) struct SlowHandler<'a, DB: Backend> {
+pub(super) struct SlowHandler<'a> {
     limits: &'a ConsumerLimits,
-    connections: &'a Connections<DB>,
+    connections: &'a Connections,
     consumer: &'a str,
 }
 
-impl<'a, DB: Backend> SlowHandler<'a, DB> {
+impl<'a> SlowHandler<'a> {
     pub(super) fn new(
         limits: &'a ConsumerLimits,
-        connections: &'a Connections<DB>,
+        connections: &'a Connections,
         consumer: &'a str,
     ) -> Self {
         limits.of(consumer).slow_handler_began();
@@ -36,7 +35,7 @@ impl<'a, DB: Backend> SlowHandler<'a, DB> {
     }
 }
 
-impl<DB: Backend> Drop for SlowHandler<'_, DB> {
+impl Drop for SlowHandler<'_> {
     fn drop(&mut self) {
         self.limits.of(self.consumer).slow_handler_ended();
         self.update_permits();

@@ -13,11 +13,11 @@ use super::keys::KeyedMessage;
 use super::limits::Limits;
 use crate::domain::Message;
 use crate::fault::Point;
+use crate::service::{WriteTransaction, fault_point};
 use crate::store::{
     Backend, DueLane, Error, FailedRetry, MessageToPark, ParkResult, ParkedFailure, Signal,
     TakenMessage, own_lane,
 };
-use crate::unit_of_work::{WriteTransaction, fault_point};
 
 const PARKING: &str = "parking a message";
 
@@ -59,7 +59,11 @@ impl<DB: Backend> Parking<DB> {
             transaction.commit().await?;
             Ok(parked)
         };
-        let parked = context.outbox.unless_lost(PARKING, Box::pin(park)).await?;
+        let parked = context
+            .outbox
+            .inner
+            .unless_lost(PARKING, Box::pin(park))
+            .await?;
         let (consumer, failure) = (to_park.consumer, to_park.failure);
         let is_for_others = failure.map_or(to_park.waits_for_program, waits_for_release);
         if let ParkResult::First | ParkResult::Behind = parked {
@@ -78,7 +82,7 @@ impl<DB: Backend> Parking<DB> {
                 self.count_failure(consumer, failure);
             }
             if is_for_others {
-                context.outbox.signal(Signal::Parked);
+                context.outbox.inner.signal(Signal::Parked);
             }
         }
         Ok(parked)
@@ -87,7 +91,7 @@ impl<DB: Backend> Parking<DB> {
     /// Parks a message that had no consumer for each of its current consumers, and commits.
     pub(crate) async fn park_for_recipients(
         &self,
-        mut transaction: WriteTransaction<DB>,
+        mut transaction: WriteTransaction,
         message: &Message,
     ) -> Result<(), Error> {
         for handler in self.context.handlers.accepting(&message.metadata) {
@@ -101,14 +105,14 @@ impl<DB: Backend> Parking<DB> {
             self.park_in(&mut transaction, to_park).await?;
         }
         transaction.commit().await?;
-        self.context.outbox.signal(Signal::Parked);
+        self.context.outbox.inner.signal(Signal::Parked);
         Ok(())
     }
 
     /// Parks a message in the caller's transaction.
     pub(crate) async fn park_in(
         &self,
-        transaction: &mut WriteTransaction<DB>,
+        transaction: &mut WriteTransaction,
         to_park: MessageToPark<'_>,
     ) -> Result<ParkResult, Error> {
         let (context, metadata) = (&self.context, &to_park.message.metadata);
@@ -122,7 +126,7 @@ impl<DB: Backend> Parking<DB> {
             ..to_park
         };
         let store = context.store();
-        let parked = DB::park_message(transaction.connection(), store, to_park).await;
+        let parked = store.park_message(transaction.connection(), to_park).await;
         let parked = parked.map_err(Error::database(PARKING))?;
         if parked != ParkResult::AlreadyHandled {
             return Ok(parked);
@@ -139,7 +143,7 @@ impl<DB: Backend> Parking<DB> {
             idempotency_key: Some(&key),
             ..to_park
         };
-        let parked = DB::park_message(transaction.connection(), store, to_park).await;
+        let parked = store.park_message(transaction.connection(), to_park).await;
         parked.map_err(Error::database(PARKING))
     }
 
@@ -222,7 +226,7 @@ impl<DB: Backend> Parking<DB> {
     /// Like [`store_failure`](Self::store_failure), as the end of the caller's transaction.
     pub(crate) async fn commit_failure(
         &self,
-        mut transaction: WriteTransaction<DB>,
+        mut transaction: WriteTransaction,
         lane: &DueLane,
         taken: &TakenMessage,
         failed: &FailedRetry,
@@ -234,11 +238,12 @@ impl<DB: Backend> Parking<DB> {
 
     async fn record_failure(
         &self,
-        transaction: &mut WriteTransaction<DB>,
+        transaction: &mut WriteTransaction,
         failed: &FailedRetry,
     ) -> Result<StoredFailure, Error> {
         let store = self.context.store();
-        let recorded = DB::record_failed_retries(transaction.connection(), store, &[failed])
+        let recorded = store
+            .record_failed_retries(transaction.connection(), &[failed])
             .await
             .map_err(Error::database("recording a failed attempt"))?;
         Ok(match recorded {
@@ -263,7 +268,7 @@ impl<DB: Backend> Parking<DB> {
             self.count_failure(&lane.consumer, &failed.failure);
         }
         if waits_for_release(&failed.failure) {
-            self.context.outbox.signal(Signal::Parked);
+            self.context.outbox.inner.signal(Signal::Parked);
         }
         stored
     }

@@ -137,13 +137,13 @@ impl<DB: Backend> Pipeline<DB> {
             loop {
                 for mut recipient in pending.begin_round() {
                     if context.stop.is_cancelled() {
-                        limits.connections.return_unused().await;
+                        limits.connections.return_unused();
                         return None;
                     }
                     let outcome = dispatcher.handle_or_park(&mut recipient, received).await;
                     pending.add_outcome(recipient, outcome);
                 }
-                limits.connections.return_unused().await;
+                limits.connections.return_unused();
                 drop(permit);
                 if pending.is_empty() {
                     return Some(());
@@ -186,7 +186,7 @@ impl<DB: Backend> Pipeline<DB> {
         let limits = &self.limits;
         while let Some((slot, permit)) = limits.acquire(queue.consumer).await {
             let Some((token, lanes)) = queue.take(worker) else {
-                return limits.connections.return_unused().await;
+                return limits.connections.return_unused();
             };
             worker = token;
             let must_park = limits.consumers.of(queue.consumer).must_park();
@@ -201,7 +201,7 @@ impl<DB: Backend> Pipeline<DB> {
         // Dropped before the queue is cleared. Otherwise, a later message would start no worker and stay in the queue.
         drop(worker);
         queue.clear();
-        limits.connections.return_unused().await;
+        limits.connections.return_unused();
     }
 
     /// Handles the current messages of these lanes together if possible, otherwise one by one.

@@ -18,13 +18,13 @@ pub(super) async fn report_calls<DB: Backend>(
     if limits.calls.is_empty() {
         return Ok(());
     }
-    let mut connection = context.outbox.connection().await?;
+    let mut connection = context.outbox.inner.connection().await?;
     let all = context
         .store()
-        .unsettled_calls(&mut connection, 0, MAX_COUNTED)
+        .unsettled_calls(&mut *connection, 0, MAX_COUNTED)
         .await
         .map_err(Error::database("counting external calls"))?;
-    let metrics = context.outbox.metrics();
+    let metrics = context.outbox.inner.metrics();
     for (&name, limit) in &limits.calls {
         let calls = || all.iter().filter(|call| call.name == name);
         let count = |state| calls().filter(|call| call.state == state).count();

@@ -69,7 +69,11 @@ impl<DB: Backend> PendingCall<'_, DB> {
         };
         spans::outcome(&span, outcome);
         let labels = [("call", name), ("outcome", outcome)];
-        let duration = context.outbox.metrics().series(&CALL_DURATION, &labels);
+        let duration = context
+            .outbox
+            .inner
+            .metrics()
+            .series(&CALL_DURATION, &labels);
         duration.record(start.elapsed().as_secs_f64());
         match &result {
             Ok(_) => slot.succeeded(),

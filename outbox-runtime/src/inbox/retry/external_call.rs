@@ -26,11 +26,11 @@ use crate::inbox::incidents::ReplayCheck;
 use crate::inbox::keys::{KeyedMessage, key_of_parked};
 use crate::inbox::limits::Limits;
 use crate::inbox::parking::Parking;
+use crate::service::WriteTransaction;
 use crate::store::{
-    Backend, CallRow, CallState, DueLane, Error, Signal, TakenMessage, first_call_key,
+    Backend, CallRow, CallState, DueLane, Error, Session, Signal, TakenMessage, first_call_key,
     next_call_key,
 };
-use crate::unit_of_work::WriteTransaction;
 
 const WITHOUT_CALL: &str = "another release has started an external call for this message, but the handler of this \
                             release has no `after`; deploy a release with the call, or discard the message";
@@ -74,7 +74,7 @@ impl<DB: Backend> ExternalCalls<DB> {
     /// Returns the call that must be made before the handler can run, if any.
     pub(super) async fn pending<'a>(
         &self,
-        transaction: &mut WriteTransaction<DB>,
+        transaction: &mut WriteTransaction,
         handler: Handler<DB>,
         taken: &'a TakenMessage,
     ) -> Result<Option<PendingCall<'a, DB>>, Failure> {
@@ -125,7 +125,7 @@ impl<DB: Backend> ExternalCalls<DB> {
         };
         // With a stricter isolation level, two instances can conflict.
         let claim = outbox.retry(|| self.claim_call(lane, &pending));
-        let Some(claimed) = outbox.unless_lost(CLAIMING, claim).await? else {
+        let Some(claimed) = outbox.inner.unless_lost(CLAIMING, claim).await? else {
             return Ok(CallOutcome::NotMade);
         };
         // The guard of a request that crashes the process must last until its dead letter is stored.
@@ -151,7 +151,7 @@ impl<DB: Backend> ExternalCalls<DB> {
                     Err(failed) => self.store_failure(lane, &pending, &claimed, failed).await,
                 }
             };
-            let Err(error) = outbox.unless_lost(STORING, store).await else {
+            let Err(error) = outbox.inner.unless_lost(STORING, store).await else {
                 break;
             };
             failures = failures.saturating_add(1);
@@ -191,7 +191,7 @@ impl<DB: Backend> ExternalCalls<DB> {
         pending: &PendingCall<'_, DB>,
     ) -> Result<Option<ClaimedCall>, Error> {
         let PendingCall { call, taken, .. } = *pending;
-        let mut transaction = self.context.outbox.begin_own().await?;
+        let mut transaction = self.context.outbox.inner.begin_own().await?;
         let (connection, store) = (transaction.connection(), self.context.store());
         let claimed_at = Instant::now();
         let row = self.lock_call_of(connection, pending).await;
@@ -236,7 +236,7 @@ impl<DB: Backend> ExternalCalls<DB> {
     /// Finds or adds the call of a message. A message keeps its call, even if a release changes names or keys.
     async fn lock_call_of(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         pending: &PendingCall<'_, DB>,
     ) -> Result<CallRow, sqlx::Error> {
         let (taken, store) = (pending.taken, self.context.store());
@@ -261,7 +261,7 @@ impl<DB: Backend> ExternalCalls<DB> {
         claimed: &ClaimedCall,
         lookup: &Lookup<String>,
     ) -> Result<(), Error> {
-        let mut transaction = self.context.outbox.begin_write().await?;
+        let mut transaction = self.context.outbox.inner.begin_write().await?;
         let (connection, store) = (transaction.connection(), self.context.store());
         let row = store.lock_call(connection, claimed.row.id).await;
         let Some(mut row) = claimed.own_row(row)? else {
@@ -305,7 +305,7 @@ impl<DB: Backend> ExternalCalls<DB> {
             .map_err(Error::database(STORING))?;
         transaction.commit().await?;
         if woken > 1 {
-            self.context.outbox.signal(Signal::Parked);
+            self.context.outbox.inner.signal(Signal::Parked);
         } else if woken == 0 && answer.is_some() {
             error!(call = row.name, key = %row.key, "an external call happened, but its message is no longer parked; no handler receives the answer");
         }
@@ -324,7 +324,7 @@ impl<DB: Backend> ExternalCalls<DB> {
             .parking
             .failed_retry(lane, pending.taken, &request.failure)
             .await;
-        let mut transaction = self.context.outbox.begin_write().await?;
+        let mut transaction = self.context.outbox.inner.begin_write().await?;
         let (connection, store) = (transaction.connection(), self.context.store());
         let row = store.lock_call(connection, claimed.row.id).await;
         let Some(mut row) = claimed.own_row(row)? else {

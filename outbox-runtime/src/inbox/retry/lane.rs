@@ -15,8 +15,8 @@ use crate::inbox::incidents::ReplayCheck;
 use crate::inbox::limits::{HandlerSlot, Limits, Permit};
 use crate::inbox::parking::{Parking, StoredFailure};
 use crate::inbox::pause_gates::Pass;
+use crate::service::{WriteTransaction, dead_connection};
 use crate::store::{Backend, DueLane, Error, Signal, TakeResult, TakenMessage};
-use crate::unit_of_work::{WriteTransaction, dead_connection};
 
 /// Delay before the retry of a lane that another instance is handling.
 const BUSY_DELAY: Duration = Duration::from_millis(200);
@@ -74,8 +74,8 @@ impl<DB: Backend> LaneRetries<DB> {
         loop {
             tokio::select! {
                 biased;
-                result = &mut retry => return result.inspect_err(|error| outbox.notice(error)),
-                () = outbox.connections_lost() => if !is_calling.load(Ordering::Relaxed) {
+                result = &mut retry => return result.inspect_err(|error| outbox.inner.notice(error)),
+                () = outbox.inner.connections_lost() => if !is_calling.load(Ordering::Relaxed) {
                     return Err(Error::database("retrying a parked message")(dead_connection()));
                 }
             }
@@ -94,7 +94,7 @@ impl<DB: Backend> LaneRetries<DB> {
         while let Some((slot, permit)) = self.limits.acquire(&lane.consumer).await {
             let pass = self.context.gates.pass(&lane.consumer);
             let Some((slot, pass)) = slot.and_then(HandlerSlot::for_retry).zip(pass) else {
-                self.limits.connections.return_unused().await;
+                self.limits.connections.return_unused();
                 return Ok(());
             };
             let (mut guard, transaction, taken) = self.take_guarded(&lane).await?;
@@ -145,7 +145,7 @@ impl<DB: Backend> LaneRetries<DB> {
         &self,
         retry: Retry<'_>,
         guard: &mut RunGuard<'_>,
-        mut transaction: WriteTransaction<DB>,
+        mut transaction: WriteTransaction,
         mut slot: HandlerSlot<'_>,
         permit: Permit,
         pass: Pass<'_>,
@@ -247,7 +247,7 @@ impl<DB: Backend> LaneRetries<DB> {
     async fn take_guarded(
         &self,
         lane: &DueLane,
-    ) -> Result<(RunGuard<'_>, WriteTransaction<DB>, TakeResult), Error> {
+    ) -> Result<(RunGuard<'_>, WriteTransaction, TakeResult), Error> {
         let crashes = &self.attempts.crashes;
         let (mut guard, mut is_watched) = (crashes.begin_unwatched().await, false);
         loop {
@@ -272,10 +272,11 @@ impl<DB: Backend> LaneRetries<DB> {
         }
     }
 
-    async fn take(&self, lane: &DueLane) -> Result<(WriteTransaction<DB>, TakeResult), Error> {
+    async fn take(&self, lane: &DueLane) -> Result<(WriteTransaction, TakeResult), Error> {
         let mut transaction = self.limits.connections.begin_checked().await?;
         let (connection, store) = (transaction.connection(), self.context.store());
-        let taken = DB::take_message(connection, store, &lane.consumer, &lane.lane)
+        let taken = store
+            .take_message(connection, &lane.consumer, &lane.lane)
             .await
             .map_err(Error::database("taking a parked message"))?;
         Ok((transaction, taken))
@@ -308,14 +309,14 @@ impl<DB: Backend> LaneRetries<DB> {
         }
         transaction.commit().await?;
         if has_program {
-            self.context.outbox.signal(Signal::Parked);
+            self.context.outbox.inner.signal(Signal::Parked);
         }
         Ok(has_program)
     }
 
     /// Waits before the next attempt at a lane that another transaction uses. The lane is still due.
     async fn wait_for_others(&self, slot: HandlerSlot<'_>, permit: Permit) {
-        self.limits.connections.return_unused().await;
+        self.limits.connections.return_unused();
         drop((slot, permit));
         self.context
             .stop
@@ -326,7 +327,7 @@ impl<DB: Backend> LaneRetries<DB> {
     /// Removes an empty lane, unless a message was parked in it since. Returns whether it is gone.
     async fn remove_lane(
         &self,
-        mut transaction: WriteTransaction<DB>,
+        mut transaction: WriteTransaction,
         lane: &DueLane,
     ) -> Result<bool, Error> {
         let (connection, store) = (transaction.connection(), self.context.store());

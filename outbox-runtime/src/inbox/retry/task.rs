@@ -84,7 +84,7 @@ impl<DB: Backend> RetryTask<DB> {
         drop(stop.run_until_cancelled(filter.next()).await);
         loop {
             self.loops.forget_ended();
-            let work = context.outbox.unless_lost(QUERYING, self.work());
+            let work = context.outbox.inner.unless_lost(QUERYING, self.work());
             let pause = match stop.run_until_cancelled(work).await {
                 None => break,
                 Some(Ok(pause)) => pause,
@@ -178,8 +178,10 @@ impl<DB: Backend> RetryTask<DB> {
     }
 
     async fn due_lanes(&self, request: LaneRequest<'_>) -> Result<Vec<DueLane>, Error> {
-        let mut connection = self.context.outbox.connection().await?;
-        DB::due_lanes(&mut connection, self.context.store(), request)
+        let mut connection = self.context.outbox.inner.connection().await?;
+        self.context
+            .store()
+            .due_lanes(&mut *connection, request)
             .await
             .map_err(Error::database(QUERYING))
     }
@@ -192,6 +194,7 @@ impl<DB: Backend> RetryTask<DB> {
             let mut summary = self
                 .context
                 .outbox
+                .inner
                 .parked_summary(MAX_HEALTHY_ATTEMPTS)
                 .await?;
             let known = self.context.consumers();

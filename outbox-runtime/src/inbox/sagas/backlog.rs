@@ -104,12 +104,12 @@ impl SagaBacklog {
         due_for: i64,
         resumed_at: Option<Instant>,
     ) -> Result<Vec<Ready>, Error> {
-        let (mut connection, store) = (outbox.connection().await?, &outbox.inner.store);
+        let (mut connection, store) = (outbox.inner.connection().await?, &*outbox.inner.store);
         let mut wait = self.waits.remove(saga).unwrap_or_default();
         // While a checkpoint is open, only the time is needed.
         let most = wait.checkpoint.as_ref().map_or(MAX_CHECKED, |_| 1);
         let (now, until) = store
-            .published_until(&mut connection, event_types, most)
+            .published_until(&mut *connection, event_types, most)
             .await
             .map_err(Error::database(QUERYING))?;
         if self.options.has_test_broker {
@@ -117,7 +117,7 @@ impl SagaBacklog {
         } else if wait.checkpoint.is_some() || until >= now.saturating_sub(due_for) {
             let queried_at = Instant::now();
             let leases = store
-                .instance_lags(&mut connection)
+                .instance_lags(&mut *connection)
                 .await
                 .map_err(Error::database(QUERYING))?;
             let instances: Vec<_> = leases.iter().map(|lease| (lease.0, lease.2)).collect();
@@ -148,7 +148,7 @@ impl SagaBacklog {
             most: MAX_DUE,
         };
         let ready = store
-            .ready_timeouts(&mut connection, request)
+            .ready_timeouts(&mut *connection, request)
             .await
             .map_err(Error::database(QUERYING))?;
         let ready = ready.into_iter().map(|(key, deadline, has_parked)| Ready {
@@ -191,7 +191,7 @@ impl SagaBacklog {
                 .is_none_or(|at| now - at >= REQUEST_INTERVAL)
         {
             // They renew their leases.
-            outbox.signal(Signal::Consumers);
+            outbox.inner.signal(Signal::Consumers);
             self.requested_at = Some(now);
         }
         have_finished

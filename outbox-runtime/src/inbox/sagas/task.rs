@@ -47,7 +47,12 @@ impl<DB: Backend> SagaTask<DB> {
         let watch = async {
             loop {
                 let check = self.check();
-                match context.outbox.unless_lost("checking sagas", check).await {
+                match context
+                    .outbox
+                    .inner
+                    .unless_lost("checking sagas", check)
+                    .await
+                {
                     Ok(pause) => {
                         failures = 0;
                         context.health.recover(TIMEOUTS);
@@ -140,10 +145,10 @@ impl<DB: Backend> SagaTask<DB> {
 
     /// The milliseconds until the next timeout is due.
     async fn next_timeout(&self, saga: &str) -> Result<Option<i64>, Error> {
-        let mut connection = self.context.outbox.connection().await?;
+        let mut connection = self.context.outbox.inner.connection().await?;
         self.context
             .store()
-            .next_timeouts(&mut connection, saga, 1)
+            .next_timeouts(&mut *connection, saga, 1)
             .await
             .map(|next| next.first().map(|&(_, wait)| wait))
             .map_err(Error::database("querying the timeouts of sagas"))
@@ -151,8 +156,8 @@ impl<DB: Backend> SagaTask<DB> {
 
     async fn report_sagas(&self) -> Result<(), Error> {
         let (counts, metrics) = (
-            self.context.outbox.saga_counts().await?,
-            self.context.outbox.metrics(),
+            self.context.outbox.inner.saga_counts().await?,
+            self.context.outbox.inner.metrics(),
         );
         for saga in self.context.handlers.sagas() {
             let count = counts.iter().find(|count| count.saga == saga);

@@ -22,10 +22,12 @@ use super::handlers::{Handler, Handlers};
 use super::keys::KeyedMessage;
 use crate::domain::Message;
 use crate::handler::{FailureKind, SequenceRule};
+use crate::service::WriteTransaction;
 use crate::store::{
-    Backend, Error, MessageToPark, ParkResult, ParkedFailure, SEQUENCES_MIGRATION, Store, StreamKey,
+    Backend, Driver, Error, MessageToPark, ParkResult, ParkedFailure, SEQUENCES_MIGRATION, Session,
+    StreamKey,
 };
-use crate::unit_of_work::{Outbox, UnitOfWork, WriteTransaction};
+use crate::unit_of_work::{Outbox, UnitOfWork};
 
 const CHECKING: &str = "checking the sequence of a message";
 
@@ -134,7 +136,7 @@ async fn take_turn<DB: Backend>(
 /// Replaces the inbox row of a message by a parked message in the lane of its number.
 async fn park_early<DB: Backend>(
     context: &Context<DB>,
-    connection: &mut DB::Connection,
+    connection: &mut dyn Session,
     keyed: KeyedMessage<'_, DB>,
     (key, number): (StreamKey<'_>, i64),
     cause: String,
@@ -155,7 +157,7 @@ async fn park_early<DB: Backend>(
         lane: Some(&lane),
         ..MessageToPark::failed(key.consumer, Some(keyed.key), keyed.message, &failure)
     };
-    Ok(match DB::park_message(connection, store, to_park).await? {
+    Ok(match store.park_message(connection, to_park).await? {
         ParkResult::First | ParkResult::Behind => Effect::Parked,
         ParkResult::AlreadyParked | ParkResult::AlreadyHandled => Effect::Duplicate,
     })
@@ -165,10 +167,10 @@ impl EarlyMessage {
     /// Whether its predecessor has committed since its attempt. That one has not woken it, because it was due.
     ///
     /// Call it in the transaction that delays the next retry, after the lane is locked.
-    pub(super) async fn can_run<DB: Backend>(
+    pub(super) async fn can_run(
         &self,
-        transaction: &mut WriteTransaction<DB>,
-        store: &Store<DB>,
+        transaction: &mut WriteTransaction,
+        store: &dyn Driver,
         consumer: &str,
     ) -> Result<bool, Error> {
         let stream = &self.stream;
@@ -203,8 +205,6 @@ pub(crate) async fn check_sequence_table<DB: Backend>(
     if handlers.registrations().all(|one| one.sequence().is_none()) {
         return Ok(());
     }
-    let store = &outbox.inner.store;
-    store
-        .require_migration(outbox.pool(), SEQUENCES_MIGRATION)
-        .await
+    let store = &*outbox.inner.store;
+    store.require_migration(SEQUENCES_MIGRATION).await
 }

@@ -48,7 +48,7 @@ impl<DB: Backend> Outbox<DB> {
     pub async fn announce_handlers(&self, wanted: impl Fn(&str) -> bool) -> Result<(), Error> {
         let handlers = Announcement::new::<DB>(|handler| wanted(handler.consumer));
         let announce = async { handlers.add_to(self, &read_list(self).await?).await };
-        self.in_time(TIMEOUT, ANNOUNCING, announce).await
+        self.inner.in_time(TIMEOUT, ANNOUNCING, announce).await
     }
 }
 
@@ -89,7 +89,7 @@ impl Announcement {
             }
             Ok(())
         };
-        if let Err(error) = outbox.in_time(TIMEOUT, ANNOUNCING, announce).await {
+        if let Err(error) = outbox.inner.in_time(TIMEOUT, ANNOUNCING, announce).await {
             let reason = error_text::of_error(&error);
             warn!(
                 reason,
@@ -102,6 +102,7 @@ impl Announcement {
     /// events before it is ready. The consumers wait again, and report a failure.
     pub(crate) async fn wait<DB: Backend>(outbox: &Outbox<DB>, group: &str) {
         let _ = outbox
+            .inner
             .in_time(TIMEOUT, ANNOUNCING, wait_for_instances(outbox, group))
             .await;
     }
@@ -117,8 +118,8 @@ impl Announcement {
         let new = self.new_keys(list)?;
         if !new.is_empty() {
             let register = || async {
-                let mut writing = outbox.write_connection().await?;
-                let store = &outbox.inner.store;
+                let mut writing = outbox.inner.write_connection().await?;
+                let store = &*outbox.inner.store;
                 let registered = store.register_handlers(writing.connection(), group, &new, true);
                 registered.await.map_err(Error::database(ANNOUNCING))?;
                 writing.finish().await
@@ -128,7 +129,7 @@ impl Announcement {
                 consumers = names(&new),
                 "announced new handlers of these consumers"
             );
-            outbox.signal_now(Signal::Consumers).await;
+            outbox.inner.signal_now(Signal::Consumers).await;
         }
         // Another process may have announced them a moment ago.
         wait_for_instances(outbox, group).await.map(drop)
@@ -154,8 +155,8 @@ impl Announcement {
 }
 
 async fn read_list<DB: Backend>(outbox: &Outbox<DB>) -> Result<ConsumerList, Error> {
-    let mut connection = outbox.connection().await?;
-    let list = outbox.inner.store.consumer_list(&mut connection).await;
+    let mut connection = outbox.inner.connection().await?;
+    let list = outbox.inner.store.consumer_list(&mut *connection).await;
     list.map_err(Error::database(ANNOUNCING))
 }
 

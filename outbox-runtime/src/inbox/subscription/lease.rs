@@ -32,7 +32,7 @@ pub(crate) struct InstanceLease<'a, DB: Backend> {
     context: &'a Context<DB>,
     lag: &'a SubscriptionLag,
     registration: Registration<'a, DB>,
-    lease: Lease<DB>,
+    lease: Lease,
     duration: Duration,
     /// The number of the list of consumers that the other instances know to be used by this one.
     reported_list: Option<i64>,
@@ -51,9 +51,9 @@ impl<'a, DB: Backend> InstanceLease<'a, DB> {
         registration: Registration<'a, DB>,
         all: u16,
     ) -> Self {
-        let (outbox, now) = (context.outbox.clone(), Instant::now());
+        let (outbox, now) = (context.outbox.inner.service.clone(), Instant::now());
         let mut duration = context.options.lease_duration();
-        if DB::SINGLE_WRITER && all == 0 {
+        if DB::CAPABILITIES.has_single_writer && all == 0 {
             duration *= SINGLE_WRITER_FACTOR;
         }
         let mut lease = Lease::new(outbox, Role::Consumer, duration);
@@ -148,7 +148,7 @@ impl<'a, DB: Backend> InstanceLease<'a, DB> {
             }
             self.renew(begin).await
         });
-        let result = outbox.in_time(limit, RENEWING, updated).await;
+        let result = outbox.inner.in_time(limit, RENEWING, updated).await;
         let (health, options) = (&self.context.health, &self.context.options);
         match result {
             Ok(()) => {
@@ -184,7 +184,7 @@ impl<'a, DB: Backend> InstanceLease<'a, DB> {
         let (renewed_at, mut renewal) = renewed?;
         if self.reported_list.replace(list) != Some(list) {
             // Instances that are starting wait for it.
-            self.context.outbox.signal(Signal::Consumers);
+            self.context.outbox.inner.signal(Signal::Consumers);
         }
         let follow = self.registration.follow(renewal.consumer_list);
         self.lease.in_time(RENEWING, follow).await?;

@@ -157,6 +157,7 @@ impl<DB: Backend> GroupOwnership<DB> {
         let (label, is_new) = match state.label {
             Some(label) => (label, false),
             None => outbox
+                .inner
                 .unless_lost(CLAIMING, self.read_label(&row))
                 .await
                 .map_err(failed)?,
@@ -171,8 +172,8 @@ impl<DB: Backend> GroupOwnership<DB> {
         }
         if state.label.is_none() {
             let since = label.since.to_string();
-            let stored = outbox.store_last_seen_of(&row, &since);
-            match outbox.unless_lost(CLAIMING, stored).await {
+            let stored = outbox.inner.store_last_seen_of(&row, &since);
+            match outbox.inner.unless_lost(CLAIMING, stored).await {
                 Err(error) if error.is_transient() => return Err(failed(error)),
                 // A role that can't write incidents can still handle messages.
                 Err(error) => warn!(reason = error_text::of_error(&error), "{CLAIMING} failed"),
@@ -198,12 +199,12 @@ impl<DB: Backend> GroupOwnership<DB> {
     /// Also returns whether the inbox has never read at this broker.
     async fn read_label(&self, row: &str) -> Result<(InboxLabel, bool), Error> {
         let (mut connection, store) = (
-            self.context.outbox.connection().await?,
+            self.context.outbox.inner.connection().await?,
             self.context.store(),
         );
-        let times = store.inbox_times(&mut connection).await;
+        let times = store.inbox_times(&mut *connection).await;
         let (registered_at, now) = times.map_err(Error::database(CLAIMING))?;
-        let rows = store.read_incidents(&mut connection).await;
+        let rows = store.read_incidents(&mut *connection).await;
         let rows = rows.map_err(Error::database(CLAIMING))?;
         let id = registered_at.unsigned_abs();
         let stored = rows.iter().find(|it| it.kind == row);

@@ -66,7 +66,7 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
     }
 
     /// Frees the partitions that were stopped and have no messages in progress.
-    pub(super) async fn free_finished(&mut self, lease: &Lease<DB>) -> Result<(), Error> {
+    pub(super) async fn free_finished(&mut self, lease: &Lease) -> Result<(), Error> {
         let finished = |owned: &&OwnedPartition| owned.finished.is_cancelled();
         let finished: Vec<u16> = self
             .owned
@@ -79,7 +79,7 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
         }
         let outbox = &self.context.outbox;
         let free = async {
-            let mut writing = outbox.write_connection().await?;
+            let mut writing = outbox.inner.write_connection().await?;
             outbox
                 .inner
                 .store
@@ -87,7 +87,7 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
                 .await
                 .map_err(Error::database("releasing partitions"))?;
             writing.finish().await?;
-            outbox.signal_now(Signal::Released).await;
+            outbox.inner.signal_now(Signal::Released).await;
             Ok(())
         };
         lease.in_time(RENEWING, free).await?;
@@ -99,21 +99,21 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
 
     /// Whether this instance must poll for free partitions.
     pub(super) fn must_poll(&self) -> bool {
-        self.owned.len() < usize::from(self.all) && !self.context.outbox.is_notified()
+        self.owned.len() < usize::from(self.all) && !self.context.outbox.inner.is_notified()
     }
 
     /// Whether there are free partitions. Returns `false` if no poll is due.
-    pub(super) async fn poll(&mut self, lease: &Lease<DB>) -> Result<bool, Error> {
+    pub(super) async fn poll(&mut self, lease: &Lease) -> Result<bool, Error> {
         if !self.must_poll() || self.next_poll > Instant::now() {
             return Ok(false);
         }
         let outbox = &self.context.outbox;
         let any_free = async {
-            let mut connection = outbox.connection().await?;
+            let mut connection = outbox.inner.connection().await?;
             outbox
                 .inner
                 .store
-                .any_partition_free(&mut connection, self.all)
+                .any_partition_free(&mut *connection, self.all)
                 .await
                 .map_err(Error::database("looking for free partitions"))
         };
@@ -122,9 +122,9 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
         Ok(any_free)
     }
 
-    pub(super) async fn claim(&self, lease: &Lease<DB>, most: usize) -> Result<Vec<u16>, Error> {
+    pub(super) async fn claim(&self, lease: &Lease, most: usize) -> Result<Vec<u16>, Error> {
         let outbox = &self.context.outbox;
-        let mut writing = outbox.write_connection().await?;
+        let mut writing = outbox.inner.write_connection().await?;
         let claimed = outbox
             .inner
             .store

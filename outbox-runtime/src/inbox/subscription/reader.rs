@@ -68,7 +68,10 @@ impl<DB: Backend> Subscriptions<DB> {
             opener: Opener::new(context, subscriber, acks),
             prefetch: PrefetchLimit::new(options.prefetch, options.prefetch_bytes),
             replays: Arc::clone(replays),
-            lost: LostMessages::new(context.health.clone(), context.outbox.metrics().clone()),
+            lost: LostMessages::new(
+                context.health.clone(),
+                context.outbox.inner.metrics().clone(),
+            ),
             pipeline: Arc::clone(pipeline),
         }
     }

@@ -30,7 +30,7 @@ use crate::inbox::handlers::{
 };
 use crate::store::{
     Backend, ConsumerList, Error, HandlerKey, MAX_UNSEEN, MIN_UPTIME, RegisteredHandler,
-    SEEN_INTERVAL, Signal, UsedList,
+    SEEN_INTERVAL, Session, Signal, UsedList,
 };
 use crate::unit_of_work::Outbox;
 
@@ -73,7 +73,10 @@ impl<'a, DB: Backend> Registration<'a, DB> {
             .into_iter()
             .filter(|name| !name.is_empty());
         let labels = named.map(|name| (name, handlers.names.shown(name).to_owned()));
-        let (health, metrics) = (context.health.clone(), context.outbox.metrics().clone());
+        let (health, metrics) = (
+            context.health.clone(),
+            context.outbox.inner.metrics().clone(),
+        );
         let mut registration = Self {
             context,
             filter,
@@ -183,7 +186,7 @@ impl<'a, DB: Backend> Registration<'a, DB> {
         if self.started_at.elapsed() < MIN_UPTIME || unseen.is_empty() {
             return Ok(());
         }
-        let mut writing = self.context.outbox.write_connection().await?;
+        let mut writing = self.context.outbox.inner.write_connection().await?;
         let (connection, store) = (writing.connection(), self.context.store());
         let ended = store
             .end_handlers(connection, None, MAX_UNSEEN)
@@ -195,7 +198,7 @@ impl<'a, DB: Backend> Registration<'a, DB> {
                 consumers = join(&unseen),
                 "no instance has had handlers of these consumers for 7 days; they get no more messages"
             );
-            self.context.outbox.signal(Signal::Consumers);
+            self.context.outbox.inner.signal(Signal::Consumers);
         }
         Ok(())
     }
@@ -257,7 +260,7 @@ pub(crate) async fn register_program<DB: Backend>(
     let list = register_handlers(outbox, &handlers.group, &own, list).await?;
     for (stored, name) in handlers.renamed() {
         if list.names.shown(stored) != name {
-            let mut writing = outbox.write_connection().await?;
+            let mut writing = outbox.inner.write_connection().await?;
             outbox
                 .inner
                 .store
@@ -266,7 +269,7 @@ pub(crate) async fn register_program<DB: Backend>(
                 .map_err(Error::database("renaming a consumer"))?;
             writing.finish().await?;
             info!(consumer = name, stored, "renamed a consumer");
-            outbox.signal(Signal::Consumers);
+            outbox.inner.signal(Signal::Consumers);
         }
     }
     Ok(handlers)
@@ -293,8 +296,8 @@ async fn register_handlers<DB: Backend>(
     if new.is_empty() && list.current().all(is_refreshed) {
         return Ok(list);
     }
-    let mut writing = outbox.write_connection().await?;
-    let (connection, store) = (writing.connection(), &outbox.inner.store);
+    let mut writing = outbox.inner.write_connection().await?;
+    let (connection, store) = (writing.connection(), &*outbox.inner.store);
     store
         .register_handlers(connection, group, own, !new.is_empty())
         .await
@@ -307,7 +310,7 @@ async fn register_handlers<DB: Backend>(
             consumers = join(&new),
             "registered new handlers of these consumers"
         );
-        outbox.signal(Signal::Consumers);
+        outbox.inner.signal(Signal::Consumers);
     }
     Ok(list)
 }
@@ -323,7 +326,7 @@ pub(crate) async fn read_consumer_list<DB: Backend>(
     outbox: &Outbox<DB>,
     group: &str,
 ) -> Result<ConsumerList, Error> {
-    read_on(&mut *outbox.connection().await?, outbox, group).await
+    read_on(&mut *outbox.inner.connection().await?, outbox, group).await
 }
 
 /// Like [`read_consumer_list`], for a list by which messages are handled. That of a standby can lack a consumer.
@@ -331,8 +334,8 @@ async fn read_from_primary<DB: Backend>(
     outbox: &Outbox<DB>,
     group: &str,
 ) -> Result<ConsumerList, Error> {
-    let mut connection = outbox.connection().await?;
-    let server = DB::server_state(&mut connection).await;
+    let mut connection = outbox.inner.connection().await?;
+    let server = outbox.inner.store.server_state(&mut *connection).await;
     if server.map_err(Error::database(READING))?.is_read_only {
         return Err(Error::ReadOnly);
     }
@@ -340,7 +343,7 @@ async fn read_from_primary<DB: Backend>(
 }
 
 async fn read_on<DB: Backend>(
-    connection: &mut DB::Connection,
+    connection: &mut dyn Session,
     outbox: &Outbox<DB>,
     group: &str,
 ) -> Result<ConsumerList, Error> {

@@ -65,15 +65,15 @@ impl<DB: Backend> Outbox<DB> {
         limit: u32,
     ) -> Result<Vec<AuditEntry>, DeadLetterError> {
         check_range("limit", limit, MAX_COUNT)?;
-        let (mut connection, store) = (self.connection().await?, &self.inner.store);
+        let (mut connection, store) = (self.inner.connection().await?, &*self.inner.store);
         let runs = store
-            .audit_runs(&mut connection, since, operator, limit)
+            .audit_runs(&mut *connection, since, operator, limit)
             .await
             .map_err(Error::database(READING))?;
         let mut entries = Vec::new();
         for (run, at, action, operator, reason, saga_id) in runs {
             let subjects = store
-                .audit_subjects(&mut connection, run, MAX_COUNT)
+                .audit_subjects(&mut *connection, run, MAX_COUNT)
                 .await
                 .map_err(Error::database(READING))?;
             let (mut messages, mut consumers, mut event_types) =
@@ -89,7 +89,7 @@ impl<DB: Backend> Outbox<DB> {
             }
             let mut calls = Vec::new();
             if matches!(action.as_str(), "happened" | "did_not_happen") {
-                let rows = store.audit_calls(&mut connection, run).await;
+                let rows = store.audit_calls(&mut *connection, run).await;
                 let rows = rows.map_err(Error::database(READING))?.into_iter();
                 calls.extend(rows.map(|(id, name, idempotency_key)| SettledCall {
                     id,

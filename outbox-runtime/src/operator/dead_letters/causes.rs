@@ -54,12 +54,15 @@ impl<DB: Backend> DeadLetters<DB> {
     /// Cancel safe: it changes nothing.
     pub async fn causes(&self, limit: u32) -> Result<Causes, DeadLetterError> {
         check_range("limit", limit, MAX_COUNT)?;
-        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
+        let (mut connection, store) = (
+            self.outbox.inner.connection().await?,
+            &*self.outbox.inner.store,
+        );
         let mut causes = BTreeMap::new();
         let mut after = (i64::MIN, String::new(), String::new());
         let has_more = loop {
             let next = store
-                .next_cause(&mut connection, &after, MAX_COUNT)
+                .next_cause(&mut *connection, &after, MAX_COUNT)
                 .await
                 .map_err(Error::database(READING))?;
             let Some((id, consumer, waits_for, count, example_id, (example, call))) = next else {
@@ -88,7 +91,7 @@ impl<DB: Backend> DeadLetters<DB> {
             }
         };
         let mut causes: Vec<_> = causes.into_values().collect();
-        let list = store.consumer_list(&mut connection).await;
+        let list = store.consumer_list(&mut *connection).await;
         let names = list.map_err(Error::database(READING))?.names;
         for cause in &mut causes {
             names.show(&mut cause.consumer);

@@ -8,7 +8,7 @@ use crate::operator::mode::Mode;
 use crate::operator::note::Note;
 use crate::store::{
     Backend, Error, OperatorAction, ParkedDetails, ParkedId, ParkedMessage, ParkedRequest,
-    ParkedState,
+    ParkedState, Session,
 };
 use crate::unit_of_work::Outbox;
 
@@ -165,8 +165,8 @@ impl<DB: Backend> DeadLetters<DB> {
         id: impl Into<ParkedId>,
     ) -> Result<Option<ParkedDetails>, DeadLetterError> {
         let id = id.into().resolve(&self.outbox).await?;
-        let mut connection = self.outbox.connection().await?;
-        self.read_details(&mut connection, id)
+        let mut connection = self.outbox.inner.connection().await?;
+        self.read_details(&mut *connection, id)
             .await
             .map_err(|error| Error::database("reading a parked message")(error).into())
     }
@@ -220,10 +220,10 @@ impl<DB: Backend> DeadLetters<DB> {
 
     async fn read_details(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         id: ParkedId,
     ) -> Result<Option<ParkedDetails>, sqlx::Error> {
-        let store = &self.outbox.inner.store;
+        let store = &*self.outbox.inner.store;
         let number = id.number();
         let any = ParkedFilter::new().states(ParkedState::ALL);
         let request = ParkedRequest {
@@ -240,7 +240,11 @@ impl<DB: Backend> DeadLetters<DB> {
         };
         let behind = match message.behind {
             0 => Vec::new(),
-            _ => DB::parked_behind(connection, store, &[number], MAX_SHOWN).await?,
+            _ => {
+                store
+                    .parked_behind(connection, &[number], MAX_SHOWN)
+                    .await?
+            }
         };
         let notes = store.parked_notes(connection, &message, MAX_SHOWN).await?;
         let list = store.consumer_list(connection).await?;

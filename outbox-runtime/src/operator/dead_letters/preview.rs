@@ -48,9 +48,9 @@ impl<DB: Backend> DeadLetters<DB> {
         let (selected, is_partial) = if let Some(ids) = &selection.ids {
             (ids.len() as u64, false)
         } else {
-            let store = &self.outbox.inner.store;
+            let store = &*self.outbox.inner.store;
             let now = store
-                .current_time(&mut *self.outbox.connection().await?)
+                .current_time(&mut *self.outbox.inner.connection().await?)
                 .await
                 .map_err(Error::database(READING))?;
             selection.filter.criteria.as_of = Some(now);

@@ -7,10 +7,11 @@ use super::filter::ParkedFilter;
 use super::report::{ChunkReport, Outcome, Refusal, Target, Totals, find_refusal};
 use super::search::{Search, use_stored_name};
 use crate::operator::mode::Mode;
+use crate::service::WriteTransaction;
 use crate::store::{
     Backend, Error, OperatorAction, ParkedId, ParkedMessage, ParkedRequest, ParkedState, Signal,
 };
-use crate::unit_of_work::{Outbox, WriteTransaction};
+use crate::unit_of_work::Outbox;
 
 /// Maximum number of messages in a chunk.
 const MAX_CHUNK: u32 = 1_000;
@@ -207,7 +208,7 @@ impl<DB: Backend> Run<DB> {
 
     /// Processes a chunk in one transaction.
     async fn change(&self, numbers: &[i64]) -> Result<Vec<Outcome>, DeadLetterError> {
-        let mut transaction = self.outbox.begin_write().await?;
+        let mut transaction = self.outbox.inner.begin_write().await?;
         let outcomes = self
             .plan(&mut transaction, numbers)
             .await
@@ -221,8 +222,9 @@ impl<DB: Backend> Run<DB> {
                 return Ok(outcomes);
             }
         };
-        let store = &self.outbox.inner.store;
-        let found = DB::change_parked(transaction.connection(), store, self.action, &done, note)
+        let store = &*self.outbox.inner.store;
+        let found = store
+            .change_parked(transaction.connection(), self.action, &done, note)
             .await
             .map_err(Error::database("changing parked messages"))?;
         if usize::try_from(found).ok() != Some(done.len()) {
@@ -242,19 +244,19 @@ impl<DB: Backend> Run<DB> {
             messages = done.len(),
             "an operator changed parked messages"
         );
-        self.outbox.signal_now(Signal::Parked).await;
+        self.outbox.inner.signal_now(Signal::Parked).await;
         Ok(outcomes)
     }
 
     /// Locks the messages and checks what can be done to each.
     async fn plan(
         &self,
-        transaction: &mut WriteTransaction<DB>,
+        transaction: &mut WriteTransaction,
         numbers: &[i64],
     ) -> Result<Vec<Outcome>, sqlx::Error> {
-        let store = &self.outbox.inner.store;
+        let store = &*self.outbox.inner.store;
         let connection = transaction.connection();
-        let locked = DB::lock_parked(connection, store, numbers).await?;
+        let locked = store.lock_parked(connection, numbers).await?;
         let mut criteria = self.selection.filter.criteria.clone();
         let names = use_stored_name(&self.outbox, connection, &mut criteria).await?;
         let request = ParkedRequest {
@@ -272,7 +274,7 @@ impl<DB: Backend> Run<DB> {
             .map(|message| message.id.number())
             .collect();
         let mut behind: HashMap<i64, Vec<ParkedId>> = HashMap::new();
-        for (number, later) in DB::parked_behind(connection, store, &first, MAX_BEHIND).await? {
+        for (number, later) in store.parked_behind(connection, &first, MAX_BEHIND).await? {
             behind.entry(number).or_default().push(ParkedId::new(later));
         }
         let mut messages: HashMap<i64, ParkedMessage> = messages

@@ -3,7 +3,9 @@
 
 use super::error::{DeadLetterError, READING};
 use super::filter::ParkedFilter;
-use crate::store::{Backend, ConsumerNames, Criteria, Error, ParkedMessage, ParkedRequest};
+use crate::store::{
+    Backend, ConsumerNames, Criteria, Error, ParkedMessage, ParkedRequest, Session,
+};
 use crate::unit_of_work::Outbox;
 
 /// Maximum number of candidates in a step.
@@ -57,14 +59,17 @@ impl<'a, DB: Backend> Search<'a, DB> {
     }
 
     pub(super) async fn list(&mut self, limit: u32) -> Result<Vec<ParkedMessage>, Error> {
-        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
-        let names = use_stored_name(self.outbox, &mut connection, &mut self.criteria).await;
+        let (mut connection, store) = (
+            self.outbox.inner.connection().await?,
+            &*self.outbox.inner.store,
+        );
+        let names = use_stored_name(self.outbox, &mut *connection, &mut self.criteria).await;
         let names = names.map_err(Error::database(READING))?;
         self.step = limit.min(MAX_STEP);
         let (mut messages, mut limit) = (Vec::new(), i64::from(limit));
         while limit > 0
             && let Some(ids) = self
-                .next_candidates(&mut connection)
+                .next_candidates(&mut *connection)
                 .await
                 .map_err(Error::database(READING))?
         {
@@ -74,7 +79,7 @@ impl<'a, DB: Backend> Search<'a, DB> {
                 criteria: &self.criteria,
             };
             let found = store
-                .list_parked(&mut connection, &request)
+                .list_parked(&mut *connection, &request)
                 .await
                 .map_err(Error::database(READING))?;
             limit -= i64::try_from(found.len()).unwrap_or(limit);
@@ -87,13 +92,16 @@ impl<'a, DB: Backend> Search<'a, DB> {
     }
 
     pub(super) async fn count(&mut self, ceiling: i64) -> Result<u64, Error> {
-        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
-        let names = use_stored_name(self.outbox, &mut connection, &mut self.criteria).await;
+        let (mut connection, store) = (
+            self.outbox.inner.connection().await?,
+            &*self.outbox.inner.store,
+        );
+        let names = use_stored_name(self.outbox, &mut *connection, &mut self.criteria).await;
         names.map_err(Error::database(READING))?;
         let mut count = 0;
         while count < ceiling
             && let Some(ids) = self
-                .next_candidates(&mut connection)
+                .next_candidates(&mut *connection)
                 .await
                 .map_err(Error::database(READING))?
         {
@@ -103,7 +111,7 @@ impl<'a, DB: Backend> Search<'a, DB> {
                 criteria: &self.criteria,
             };
             count += store
-                .count_parked(&mut connection, &request)
+                .count_parked(&mut *connection, &request)
                 .await
                 .map_err(Error::database(READING))?;
         }
@@ -113,12 +121,12 @@ impl<'a, DB: Backend> Search<'a, DB> {
     /// The candidates of the lookup that gets furthest.
     async fn next_candidates(
         &mut self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
     ) -> Result<Option<Vec<i64>>, sqlx::Error> {
         let Some(after) = self.after.filter(|_| self.steps_left != Some(0)) else {
             return Ok(None);
         };
-        let store = &self.outbox.inner.store;
+        let store = &*self.outbox.inner.store;
         let (mut best, mut furthest) = (Vec::new(), after);
         for lookup in self.criteria.lookups() {
             let mut end = i64::MAX;
@@ -159,7 +167,7 @@ impl<'a, DB: Backend> Search<'a, DB> {
 /// Replaces the consumer of the criteria by its stored name. Returns the names of all renamed consumers.
 pub(super) async fn use_stored_name<DB: Backend>(
     outbox: &Outbox<DB>,
-    connection: &mut DB::Connection,
+    connection: &mut dyn Session,
     criteria: &mut Criteria,
 ) -> Result<ConsumerNames, sqlx::Error> {
     let list = outbox.inner.store.consumer_list(connection).await?;

@@ -5,7 +5,7 @@ use time::OffsetDateTime;
 
 use crate::coordination::incidents::{IncidentKind, log_check, replay};
 use crate::operator::inspect::text::option;
-use crate::store::{Backend, from_millis};
+use crate::store::{Backend, Session, from_millis};
 use crate::unit_of_work::Outbox;
 
 /// An open incident. [`Incidents`](super::Incidents) has an example.
@@ -42,7 +42,7 @@ impl<DB: Backend> Outbox<DB> {
     /// The open incidents, including reused ids that no relay has seen yet.
     pub(crate) async fn open_incidents(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
     ) -> Result<Vec<Incident>, sqlx::Error> {
         let rows = self.inner.store.read_incidents(connection).await?;
         let open = rows.into_iter().filter_map(|row| {
@@ -71,7 +71,7 @@ impl<DB: Backend> Outbox<DB> {
     /// Reads up to `lanes` dead letters. Returns `None` if no replay has one.
     pub(super) async fn held_replays(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         lanes: i64,
     ) -> Result<Option<HeldReplays>, sqlx::Error> {
         let held = self

@@ -8,7 +8,7 @@ use crate::coordination::incidents::{IncidentKind, READING, Replay, Resolution};
 use crate::operator::inspect::text::option;
 use crate::operator::mode::Mode;
 use crate::operator::note::Note;
-use crate::store::{Backend, Error, NoteRow, Signal};
+use crate::store::{Backend, Error, NoteRow, Session, Signal};
 use crate::unit_of_work::Outbox;
 
 const RESOLVING: &str = "resolving an incident";
@@ -66,8 +66,8 @@ impl<DB: Backend> Incidents<DB> {
     /// # Cancel safety
     /// Cancel safe: it only reads.
     pub async fn list(&self) -> Result<Vec<Incident>, Error> {
-        let mut connection = self.outbox.connection().await?;
-        let open = self.outbox.open_incidents(&mut connection).await;
+        let mut connection = self.outbox.inner.connection().await?;
+        let open = self.outbox.open_incidents(&mut *connection).await;
         open.map_err(Error::database(READING))
     }
 
@@ -113,29 +113,27 @@ impl<DB: Backend> Incidents<DB> {
         mode: Mode,
     ) -> Result<Resolved, IncidentError> {
         let Mode::Apply(note) = mode else {
-            let mut connection = self.outbox.connection().await?;
-            return Ok(self.plan(&mut connection, kind, resolution).await?.report);
+            let mut connection = self.outbox.inner.connection().await?;
+            return Ok(self.plan(&mut *connection, kind, resolution).await?.report);
         };
         let failed = |source| Error::database(RESOLVING)(source);
-        let mut transaction = self.outbox.begin_with(DB::BEGIN_WITH_LOCK_TIMEOUT).await?;
-        let (connection, store) = (transaction.connection(), &self.outbox.inner.store);
+        let mut transaction = self.outbox.inner.begin_with(true).await?;
+        let (connection, store) = (transaction.connection(), &*self.outbox.inner.store);
         if kind != IncidentKind::Replay {
-            DB::lock_log(connection, store).await.map_err(failed)?;
+            store.lock_log(connection).await.map_err(failed)?;
         }
         let plan = self.plan(connection, kind, resolution).await?;
         let is_accepted = resolution == Resolution::Accept;
         match (kind, is_accepted) {
             (IncidentKind::ReusedIds, true) => store.rewind(connection, plan.last_id).await,
             (IncidentKind::ReusedIds, false) => store.rewind(connection, plan.after).await,
-            (IncidentKind::ReplacedSlot, false) => {
-                DB::backfill(connection, store, plan.after).await
-            }
+            (IncidentKind::ReplacedSlot, false) => store.backfill(connection, plan.after).await,
             _ => Ok(()),
         }
         .map_err(failed)?;
         for id in &plan.replays {
             let decided = Replay(id)
-                .decide(&self.outbox, connection, resolution)
+                .decide(&self.outbox.inner, connection, resolution)
                 .await;
             decided.map_err(failed)?;
         }
@@ -161,21 +159,21 @@ impl<DB: Backend> Incidents<DB> {
             action,
             "an operator resolved an incident"
         );
-        self.outbox.signal_now(Signal::Released).await;
-        self.outbox.signal_now(Signal::Consumers).await;
-        self.outbox.signal_now(Signal::Parked).await;
+        self.outbox.inner.signal_now(Signal::Released).await;
+        self.outbox.inner.signal_now(Signal::Consumers).await;
+        self.outbox.inner.signal_now(Signal::Parked).await;
         Ok(plan.report)
     }
 
     async fn plan(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         kind: IncidentKind,
         resolution: Resolution,
     ) -> Result<Plan, IncidentError> {
         let (failed, store) = (
             |source| Error::database(RESOLVING)(source),
-            &self.outbox.inner.store,
+            &*self.outbox.inner.store,
         );
         let is_decision = matches!(resolution, Resolution::Handle | Resolution::Drop);
         if is_decision != (kind == IncidentKind::Replay) {
@@ -203,7 +201,7 @@ impl<DB: Backend> Incidents<DB> {
             .map_err(failed)?;
         let incident = open.into_iter().find(|incident| incident.kind == kind);
         let incident = incident.ok_or(IncidentError::NotOpen(kind))?;
-        let row = self.outbox.read_incident(connection, kind).await?;
+        let row = self.outbox.inner.read_incident(connection, kind).await?;
         let after = match (kind, resolution) {
             (IncidentKind::LostCommits, Resolution::Accept) => i64::MAX,
             (IncidentKind::LostCommits | IncidentKind::Replay, _) => {
@@ -235,21 +233,26 @@ impl<DB: Backend> Incidents<DB> {
     /// Fails while the same would happen again.
     async fn require_repair(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         kind: IncidentKind,
         last_seen: &str,
     ) -> Result<(), IncidentError> {
         let found = match kind {
             IncidentKind::LostCommits | IncidentKind::Replay => None,
             IncidentKind::ReusedIds => {
-                let settings = DB::unsafe_settings(connection, &self.outbox.inner.store).await;
+                let settings = self.outbox.inner.store.unsafe_settings(connection).await;
                 let mut settings = settings.map_err(Error::database(RESOLVING))?.into_iter();
                 let critical = settings.find(|setting| setting.0);
                 critical.map(|(_, _, problem, remedy)| (problem, remedy))
             }
             IncidentKind::ReplacedSlot => {
                 let slot = last_seen.split(' ').next().unwrap_or_default();
-                let state = DB::replication(connection, self.outbox.names(), slot).await?;
+                let state = self
+                    .outbox
+                    .inner
+                    .store
+                    .replication(connection, slot)
+                    .await?;
                 let is_missing =
                     !slot.is_empty() && state.is_some_and(|state| state.confirmed.is_none());
                 let problem = format!("the replication slot `{slot}` is missing or invalid");

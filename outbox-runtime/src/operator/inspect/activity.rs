@@ -7,7 +7,8 @@ use time::OffsetDateTime;
 
 use crate::domain::SHARDS;
 use crate::store::{
-    Backend, Error, JournalInterval, Probe, SqlResult, from_millis, millis_of_time, time_of_millis,
+    Backend, Error, JournalInterval, Probe, Session, SqlResult, from_millis, millis_of_time,
+    time_of_millis,
 };
 use crate::unit_of_work::Outbox;
 
@@ -77,19 +78,19 @@ impl<DB: Backend> Outbox<DB> {
         Error::check_range("points", points.into(), MAX_POINTS)?;
         Error::check_range("window in seconds", window.as_secs(), MAX_WINDOW_SECONDS)?;
         let step = i64::try_from((window / points).as_millis()).unwrap_or_default();
-        let mut connection = self.connection().await?;
-        let activity = self.read_activity(&mut connection, step, points).await;
+        let mut connection = self.inner.connection().await?;
+        let activity = self.read_activity(&mut *connection, step, points).await;
         activity.map_err(Error::database("reading the relay's activity"))
     }
 
     /// `step` is in milliseconds.
     async fn read_activity(
         &self,
-        connection: &mut DB::Connection,
+        connection: &mut dyn Session,
         step: i64,
         points: u32,
     ) -> SqlResult<Vec<ActivityPoint>> {
-        let store = &self.inner.store;
+        let store = &*self.inner.store;
         // The time is first: events up to it that are no longer pending are then in the journal.
         let now = millis_of_time(store.current_time(connection).await?);
         let backlog = store.backlog(connection, MAX_BACKLOG).await?;

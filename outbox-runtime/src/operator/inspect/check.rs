@@ -49,7 +49,7 @@ impl<DB: Backend> Outbox<DB> {
     /// Cancel safe. Its only write is one transaction, which stores an [incident](crate::incidents) of reused ids.
     pub async fn check_database(&self) -> Result<DatabaseCheck, Error> {
         let mut check = DatabaseCheck::default();
-        if !DB::keeps_prepared_statements(self.pool()).await? {
+        if !self.inner.store.keeps_prepared_statements().await? {
             check.findings.push(Finding::critical(
                 "pooler",
                 "a connection pooler loses prepared statements",
@@ -67,9 +67,9 @@ impl<DB: Backend> Outbox<DB> {
             match self.check_schema(&missing).await? {
                 Some(finding) => check.findings.push(finding),
                 None => {
-                    let settings = self.unsafe_settings().await?;
+                    let settings = self.inner.unsafe_settings().await?;
                     check.findings.extend(settings.into_iter().map(finding));
-                    self.try_to_store_reused_ids().await;
+                    self.inner.try_to_store_reused_ids().await;
                 }
             }
         }
@@ -78,9 +78,9 @@ impl<DB: Backend> Outbox<DB> {
     }
 
     async fn check_clock(&self, check: &mut DatabaseCheck) -> Result<(), Error> {
-        let mut connection = self.connection().await?;
+        let mut connection = self.inner.connection().await?;
         let before = self.inner.clock.now();
-        let info = self.inner.store.server_info(&mut connection).await;
+        let info = self.inner.store.server_info(&mut *connection).await;
         let (version, millis) = info.map_err(Error::database(CHECKING))?;
         let time = SystemTime::UNIX_EPOCH + from_millis(millis);
         // The duration of the query does not count.
@@ -100,16 +100,16 @@ impl<DB: Backend> Outbox<DB> {
 
     /// Checks what needs no privileges. Returns the missing tables, views and indexes.
     async fn check_catalogs(&self, check: &mut DatabaseCheck) -> Result<Vec<String>, Error> {
-        let (mut connection, store) = (self.connection().await?, &self.inner.store);
+        let (mut connection, store) = (self.inner.connection().await?, &*self.inner.store);
         let mut objects = created_objects::<DB>(self.names());
-        let findings = store.check_server(&mut connection, &objects).await;
+        let findings = store.check_server(&mut *connection, &objects).await;
         check.findings.extend(
             findings
                 .map_err(Error::database(CHECKING))?
                 .into_iter()
                 .map(finding),
         );
-        let found = store.find_objects(&mut connection, &objects).await;
+        let found = store.find_objects(&mut *connection, &objects).await;
         for (name, rows, bytes) in found.map_err(Error::database(CHECKING))? {
             objects.retain(|object| *object != name);
             check.tables.extend(bytes.map(|bytes| TableSize {
@@ -171,8 +171,8 @@ impl<DB: Backend> Outbox<DB> {
     }
 
     async fn check_shards(&self) -> Result<Option<Finding>, Error> {
-        let mut connection = self.connection().await?;
-        let shards = self.inner.store.list_shards(&mut connection).await;
+        let mut connection = self.inner.connection().await?;
+        let shards = self.inner.store.list_shards(&mut *connection).await;
         let shards = shards.map_err(Error::database(CHECKING))?;
         let is_missing = |number: &i16| shards.iter().all(|(shard, ..)| shard != number);
         let missing: Vec<_> = (0..SHARDS.cast_signed()).filter(is_missing).collect();

@@ -86,10 +86,10 @@ impl<DB: Backend> Outbox<DB> {
     /// Cancel safe: it only reads.
     pub async fn known_names(&self) -> Result<KnownNames, Error> {
         const READING: &str = "reading the known names";
-        let (mut connection, store) = (self.connection().await?, &self.inner.store);
-        let list = store.consumer_list(&mut connection).await;
+        let (mut connection, store) = (self.inner.connection().await?, &*self.inner.store);
+        let list = store.consumer_list(&mut *connection).await;
         let list = list.map_err(Error::database(READING))?;
-        let recent = store.recent_names(&mut connection).await;
+        let recent = store.recent_names(&mut *connection).await;
         let mut known = KnownNames::default();
         known.add(NameKind::Consumer, RELAY);
         for key in list.handlers.iter().map(|handler| &handler.key) {

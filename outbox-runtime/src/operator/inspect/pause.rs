@@ -1,7 +1,7 @@
 use serde::Serialize;
 use time::OffsetDateTime;
 
-use crate::store::{Backend, PauseInstance, PauseRow, SqlResult, Store};
+use crate::store::{Backend, Driver, PauseInstance, PauseRow, Session, SqlResult};
 
 /// An operator's pause of a consumer, see [`Outbox::pause_consumer`](crate::Outbox::pause_consumer).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -27,9 +27,9 @@ impl Pause {
     }
 
     /// Reads which instances follow a pause.
-    pub(super) async fn read<DB: Backend>(
-        store: &Store<DB>,
-        connection: &mut DB::Connection,
+    pub(super) async fn read(
+        store: &dyn Driver,
+        connection: &mut dyn Session,
         row: &PauseRow,
     ) -> SqlResult<Self> {
         let instances = store.instances_of(connection, &row.consumer, Some(row.id));

@@ -3,7 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 
 use super::HandlerState;
-use crate::store::{Backend, Store};
+use crate::store::{Backend, Driver, Session};
 
 /// The consumer group of another service on an [`InProcessBroker`](crate::broker::InProcessBroker), in the
 /// [`Status`](super::Status).
@@ -19,9 +19,9 @@ pub struct SubscriberStatus {
 }
 
 impl SubscriberStatus {
-    pub(super) async fn read<DB: Backend>(
-        store: &Store<DB>,
-        connection: &mut DB::Connection,
+    pub(super) async fn read(
+        store: &dyn Driver,
+        connection: &mut dyn Session,
     ) -> Result<Vec<Self>, sqlx::Error> {
         let mut rows = store.subscribers(connection).await?;
         rows.retain(|row| !row.is_own);

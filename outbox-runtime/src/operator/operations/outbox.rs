@@ -229,7 +229,7 @@ impl<DB: Backend> Operations for Outbox<DB> {
         progress: &mut (dyn FnMut(u64) + Send),
     ) -> Result<Removed, PurgeError> {
         let cleaner = Cleaner::new(self.clone(), retention)?;
-        Ok(cleaner.change(mode, progress).await?)
+        Ok(cleaner.part.change(mode, progress).await?)
     }
 
     async fn check_tables(&self) -> Result<(), Error> {

@@ -118,12 +118,12 @@ impl<DB: Backend> Republish<DB> {
         limit: i64,
     ) -> Result<Vec<FoundEvent>, Error> {
         let request = self.request(criteria, *after, last, limit);
-        let mut connection = self.outbox.connection().await?;
+        let mut connection = self.outbox.inner.connection().await?;
         let page = self
             .outbox
             .inner
             .store
-            .find_events(&mut connection, &request)
+            .find_events(&mut *connection, &request)
             .await;
         let page = page.map_err(Error::database(READING))?;
         let is_full = i64::try_from(page.len()) == Ok(limit);

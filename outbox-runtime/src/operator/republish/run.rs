@@ -329,8 +329,8 @@ impl<DB: Backend> Republish<DB> {
 
     /// The ids of the oldest and the newest event.
     pub(super) async fn outbox_range(&self) -> Result<(i64, i64), Error> {
-        let mut connection = self.outbox.connection().await?;
-        let range = self.outbox.inner.store.event_range(&mut connection).await;
+        let mut connection = self.outbox.inner.connection().await?;
+        let range = self.outbox.inner.store.event_range(&mut *connection).await;
         range.map_err(Error::database(READING))
     }
 
@@ -372,12 +372,12 @@ impl<DB: Backend> Republish<DB> {
         if self.other_group.is_some() {
             return Ok(criteria);
         }
-        let mut connection = self.outbox.connection().await?;
+        let mut connection = self.outbox.inner.connection().await?;
         let list = self
             .outbox
             .inner
             .store
-            .consumer_list(&mut connection)
+            .consumer_list(&mut *connection)
             .await
             .map_err(Error::database(READING))?;
         let handlers = || list.current().map(|handler| &handler.key);
@@ -403,8 +403,8 @@ impl<DB: Backend> Republish<DB> {
 
     /// Adds events to the end of the outbox, in one transaction with the notes.
     async fn copy_events(&self, ids: &[i64], note: &Note) -> Result<u64, Error> {
-        let store = &self.outbox.inner.store;
-        let mut transaction = self.outbox.begin_write().await?;
+        let store = &*self.outbox.inner.store;
+        let mut transaction = self.outbox.inner.begin_write().await?;
         let connection = transaction.connection();
         let group = match &self.other_group {
             Some(group) => Some(group.clone()),
@@ -434,7 +434,7 @@ impl<DB: Backend> Republish<DB> {
             .map_err(Error::database("republishing events"))?;
         transaction.commit().await?;
         // A command can exit right after this.
-        self.outbox.signal_now(Signal::Events).await;
+        self.outbox.inner.signal_now(Signal::Events).await;
         Ok(copied)
     }
 }

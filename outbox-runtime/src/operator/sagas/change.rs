@@ -6,7 +6,7 @@ use crate::operator::mode::Mode;
 use crate::operator::note::Note;
 use crate::saga::locked::LockedSaga;
 use crate::saga::raised::{cancel_scheduled, find_unhandled, remove_duplicates};
-use crate::store::{Backend, EncodedEvent, Error, SagaRow, SagaStatus, Signal, Store};
+use crate::store::{Backend, Driver, EncodedEvent, Error, SagaRow, SagaStatus, Session, Signal};
 
 const CHANGING: &str = "changing a saga";
 
@@ -59,14 +59,14 @@ impl<DB: Backend> Sagas<DB> {
         action: &SagaAction,
         mode: Mode,
     ) -> Result<SagaReport, SagasError> {
-        let store = &self.outbox.inner.store;
+        let store = &*self.outbox.inner.store;
         let Mode::Apply(note) = mode else {
             let mut row = self.find(saga, id).await?;
-            let mut connection = self.outbox.connection().await?;
-            let (report, _) = action.plan::<DB>(&mut connection, store, &mut row).await?;
+            let mut connection = self.outbox.inner.connection().await?;
+            let (report, _) = action.plan(&mut *connection, store, &mut row).await?;
             return Ok(report);
         };
-        let mut transaction = self.outbox.begin_write().await?;
+        let mut transaction = self.outbox.inner.begin_write().await?;
         let connection = transaction.connection();
         let row = store
             .lock_saga(connection, &SagaRow::key_of(saga, id)?)
@@ -83,8 +83,8 @@ impl<DB: Backend> Sagas<DB> {
             .correlation_id(&row.progress.correlation_id)
             .causation_id(run.to_string());
         let mut changed = row.clone();
-        let (report, events) = action.plan::<DB>(connection, store, &mut changed).await?;
-        cancel_scheduled::<DB>(connection, store, &events).await?;
+        let (report, events) = action.plan(connection, store, &mut changed).await?;
+        cancel_scheduled(connection, store, &events).await?;
         let mut unit_of_work = self.outbox.begin_within(transaction, context);
         let mut locked = LockedSaga::new(&mut unit_of_work, row);
         locked.row = changed;
@@ -94,8 +94,8 @@ impl<DB: Backend> Sagas<DB> {
         locked.save(events)?;
         unit_of_work.commit().await?;
         // The commit signals in the background, and this process may end before.
-        self.outbox.signal_now(Signal::Events).await;
-        self.outbox.signal_now(Signal::Parked).await;
+        self.outbox.inner.signal_now(Signal::Events).await;
+        self.outbox.inner.signal_now(Signal::Parked).await;
         tracing::info!(
             target: "outbox_runtime::saga::operations",
             saga,
@@ -118,10 +118,10 @@ impl SagaAction {
     }
 
     /// Changes the row in memory. Returns the report, and the events to raise.
-    async fn plan<DB: Backend>(
+    async fn plan(
         &self,
-        connection: &mut DB::Connection,
-        store: &Store<DB>,
+        connection: &mut dyn Session,
+        store: &dyn Driver,
         row: &mut SagaRow,
     ) -> Result<(SagaReport, Vec<EncodedEvent>), SagasError> {
         if row.status != SagaStatus::Running {
@@ -137,8 +137,8 @@ impl SagaAction {
             }
             Self::FireTimeout(name) => make_due(row, name)?,
         }
-        let skipped = remove_duplicates::<DB>(connection, store, &mut events).await?;
-        let unhandled = find_unhandled::<DB>(connection, store, &events).await?;
+        let skipped = remove_duplicates(connection, store, &mut events).await?;
+        let unhandled = find_unhandled(connection, store, &events).await?;
         let raised = events.iter().map(|event| event.event_type.to_string());
         let report = SagaReport {
             saga: SagaSummary::new(row),

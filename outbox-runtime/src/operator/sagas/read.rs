@@ -48,7 +48,7 @@ impl<DB: Backend> Sagas<DB> {
     /// # Errors
     /// [`Error::Database`] if the database fails.
     pub async fn counts(&self) -> Result<Vec<SagaCount>, Error> {
-        self.outbox.saga_counts().await
+        self.outbox.inner.saga_counts().await
     }
 
     /// Lists up to `limit` sagas by name and id. For the next page, pass the last one as `after`.
@@ -66,9 +66,12 @@ impl<DB: Backend> Sagas<DB> {
         }
         let after = after.map(|last| SagaRow::key_of(&last.saga, &last.id));
         let after = after.transpose()?.unwrap_or_default();
-        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
+        let (mut connection, store) = (
+            self.outbox.inner.connection().await?,
+            &*self.outbox.inner.store,
+        );
         let rows = store
-            .list_sagas(&mut connection, filter, &after, limit.into())
+            .list_sagas(&mut *connection, filter, &after, limit.into())
             .await
             .map_err(Error::database(READING))?;
         Ok(rows.iter().map(SagaSummary::new).collect())
@@ -114,9 +117,12 @@ impl<DB: Backend> Sagas<DB> {
 
     /// The details without the parked events.
     pub(crate) async fn details(&self, row: SagaRow) -> Result<SagaDetails, Error> {
-        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
+        let (mut connection, store) = (
+            self.outbox.inner.connection().await?,
+            &*self.outbox.inner.store,
+        );
         let history = store
-            .saga_history(&mut connection, &row, MAX_LIMIT.into())
+            .saga_history(&mut *connection, &row, MAX_LIMIT.into())
             .await
             .map_err(Error::database(READING))?;
         Ok(SagaDetails {
@@ -128,9 +134,12 @@ impl<DB: Backend> Sagas<DB> {
     }
 
     pub(super) async fn find(&self, saga: &str, id: &str) -> Result<SagaRow, SagasError> {
-        let (mut connection, store) = (self.outbox.connection().await?, &self.outbox.inner.store);
+        let (mut connection, store) = (
+            self.outbox.inner.connection().await?,
+            &*self.outbox.inner.store,
+        );
         let row = store
-            .find_saga(&mut connection, &SagaRow::key_of(saga, id)?)
+            .find_saga(&mut *connection, &SagaRow::key_of(saga, id)?)
             .await
             .map_err(Error::database(READING))?;
         row.ok_or_else(|| not_found(saga, id))

@@ -1,7 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::*;
-use crate::store::{LogContent, LogRead, PassedIds, Snapshot, Writers};
+use crate::store::{LogContent, LogRead, PassedIds, TransactionId, Writer};
 
 fn row(id: i64, shard: Shard) -> LogRow {
     LogRow {
@@ -80,17 +80,23 @@ impl Log {
         cursors.receive(index, &range, read, false)
     }
 
-    fn snapshot(&self) -> Snapshot {
-        let open = self.open.keys().map(|name| self.numbers[name].to_string());
-        let list: Vec<String> = open.collect();
-        Snapshot::parse(&format!("0:{}:{}", self.next + 1, list.join(","))).unwrap()
+    fn snapshot(&self) -> Vec<TransactionId> {
+        self.open
+            .keys()
+            .map(|name| self.numbers[name].into())
+            .collect()
     }
 
     fn observe(&self, cursors: &mut Cursors) {
-        let numbered = |name: &String| (name.clone(), [self.numbers[name]].into());
-        let writers = Writers {
-            in_flight: self.open.keys().map(numbered).collect(),
+        let writer = |name| Writer {
+            ids: [self.numbers[name].into()].into(),
+            is_renamed: false,
         };
+        let writers = self
+            .open
+            .keys()
+            .map(|name| (name.clone(), writer(name)))
+            .collect();
         for gaps in cursors.gaps_mut() {
             gaps.observe(&writers);
         }

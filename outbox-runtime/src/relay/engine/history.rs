@@ -12,12 +12,12 @@ use tokio::time::Instant;
 
 use super::Engine;
 use crate::coordination::incidents::LogCheck;
-use crate::store::{Backend, Error, ShardLease};
+use crate::store::{Error, ShardLease};
 
 /// The pause before the relay starts again.
 const PAUSE: Duration = Duration::from_millis(50);
 
-impl<DB: Backend> Engine<DB> {
+impl Engine {
     /// Forgets everything if the outbox has changed, and starts again when nothing runs any more.
     pub(super) fn follow_history(&mut self) {
         if self.context.is_log_changed.swap(false, Ordering::Relaxed) {

@@ -4,9 +4,9 @@ use tokio::time::{Instant, sleep, timeout_at};
 
 use super::Engine;
 use crate::error::error_text;
-use crate::store::{Backend, Error};
+use crate::store::Error;
 
-impl<DB: Backend> Engine<DB> {
+impl Engine {
     /// Finishes the calls in progress, stores the parked messages and the positions, and ends the lease.
     pub(super) async fn shut_down(mut self, deadline: Instant) {
         // A quarter of the time is for the positions and the lease.
@@ -62,7 +62,7 @@ impl<DB: Backend> Engine<DB> {
     }
 
     fn is_worth_a_retry(&self, error: &Error) -> bool {
-        error.is_transient() && self.shards.len() > 0 && !self.context.outbox.pool().is_closed()
+        error.is_transient() && self.shards.len() > 0 && !self.context.service.store.is_closed()
     }
 
     async fn store_positions_and_end_lease(&mut self) -> Result<(), Error> {

@@ -1,12 +1,15 @@
 use super::*;
+use crate::store::Writer;
 
 fn writers(names: &[&str]) -> Writers {
-    Writers {
-        in_flight: names
-            .iter()
-            .map(|&name| (name.to_owned(), BTreeSet::new()))
-            .collect(),
-    }
+    let writer = |name: &str| Writer {
+        is_renamed: name.starts_with("-1/"),
+        ..Writer::default()
+    };
+    names
+        .iter()
+        .map(|&name| (name.to_owned(), writer(name)))
+        .collect()
 }
 
 /// A read passed `ranges`, and then these transactions were open.
@@ -121,8 +124,15 @@ fn a_row_is_new_only_for_shards_that_still_need_it() {
 #[test]
 fn many_gaps_are_left_out_while_their_transaction_is_open() {
     let mut gaps = Gaps::default();
-    let numbered = |xids: &[Xid]| Writers {
-        in_flight: [("3/7".to_owned(), xids.iter().copied().collect())].into(),
+    let numbered = |ids: &[TransactionId]| {
+        let ids = ids.iter().copied().collect();
+        Writers::from([(
+            "3/7".to_owned(),
+            Writer {
+                ids,
+                is_renamed: false,
+            },
+        )])
     };
     gaps.open(ids(&[(1, 1), (3, 3), (5, 5)]), shards(&[1]));
     assert_eq!(
@@ -141,9 +151,8 @@ fn many_gaps_are_left_out_while_their_transaction_is_open() {
     gaps.settle(i64::MAX);
     let (missing, skipped) = gaps.ids();
     assert!(missing.is_empty() && !skipped.is_empty());
-    let is_open = |text: &str| skipped.are_still_open(&Snapshot::parse(text).unwrap());
-    assert!(is_open("90:95:90"));
-    assert!(!is_open("95:95:"));
+    assert!(skipped.are_still_open(&vec![90]));
+    assert!(!skipped.are_still_open(&vec![91]));
     gaps.observe(&writers(&[]));
     assert_eq!(
         gaps.ids().0,

@@ -8,15 +8,15 @@ use crate::error::error_text;
 use crate::relay::context::Context;
 use crate::relay::item::{Item, Key};
 use crate::relay::lanes::Lanes;
-use crate::store::{Backend, FailedRetry, ParkedFailure};
+use crate::store::{FailedRetry, ParkedFailure};
 use crate::telemetry::metrics::PUBLISH_RETRIES;
 
 impl Parking {
     /// Parks the first message of `rest`, which failed with `error`. The others and all later messages of the lane wait
     /// behind it, unless it is dead and its policy lets them continue.
-    pub(in crate::relay) fn park<DB: Backend>(
+    pub(in crate::relay) fn park(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         lanes: &mut Lanes<Key, Item>,
         key: Key,
         rest: Vec<Item>,
@@ -68,9 +68,9 @@ impl Parking {
 
     /// Decides whether to retry an event, and whether the later events of its lane continue without
     /// it.
-    fn apply_retry_policy<DB: Backend>(
+    fn apply_retry_policy(
         &mut self,
-        context: &Context<DB>,
+        context: &Context,
         item: &Item,
         error: &PublishError,
     ) -> (ParkedFailure, bool) {
@@ -110,7 +110,7 @@ impl Parking {
             Some(_) if is_group_absent => {}
             Some(_) => {
                 tracing::warn!(id = item.id, event_type, attempts, %reason, "parked a message");
-                let metrics = context.outbox.metrics();
+                let metrics = context.service.metrics();
                 metrics.add(&PUBLISH_RETRIES, &[], 1);
             }
             None => {

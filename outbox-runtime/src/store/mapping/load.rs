@@ -152,8 +152,9 @@ pub fn load_mapped<'a, DB: Backend, A: Persist<DB>>(
         };
         let selection = Selection::Ids(ids.len());
         // A statement that has waited for a lock sees the newest row, but the children of its older snapshot.
-        let locks_first =
-            row_lock == RowLock::ForUpdate && !DB::SINGLE_WRITER && !table.children.is_empty();
+        let locks_first = row_lock == RowLock::ForUpdate
+            && !DB::CAPABILITIES.has_single_writer
+            && !table.children.is_empty();
         if locks_first {
             let locked = DB::fetch_all(connection, lock::<DB>(table, selection), bind()?);
             if locked.await?.is_empty() {

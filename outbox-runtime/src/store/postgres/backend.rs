@@ -89,7 +89,6 @@ impl TransactionStore for Postgres {
 }
 
 impl Values for Postgres {
-    const SINGLE_WRITER: bool = false;
     const STORES_NAN: bool = true;
     const FOR_UPDATE: &'static str = " FOR UPDATE";
     const NOW: &'static str = "now()";

@@ -16,7 +16,7 @@ use sqlx::Postgres;
 use super::events::InsertShape;
 use crate::lock::lock;
 use crate::store::write::SEVERAL_ROWS;
-use crate::store::{Change, RowWrite, Store, WriteStep};
+use crate::store::{Change, RowWrite, TypedStore, WriteStep};
 
 /// Marks the error that the statement raises on purpose if a row has another version or already exists.
 pub(super) const CONFLICT: &str = "outbox-conflict:";
@@ -27,7 +27,7 @@ pub(super) type Inserts = [Option<InsertShape>; 3];
 /// The statement for `rows`. It first locks those with the indexes `locks`, in this order. `answer` is the
 /// number of arguments before those of a request's answer.
 pub(super) fn statement(
-    store: &Store<Postgres>,
+    store: &TypedStore<Postgres>,
     rows: &[RowWrite],
     locks: Vec<usize>,
     inserts: Inserts,
@@ -106,7 +106,7 @@ impl CommitStatements {
 /// A name and its query.
 type Cte = (String, String);
 
-fn text(store: &Store<Postgres>, rows: &[RowWrite], shape: &Shape) -> String {
+fn text(store: &TypedStore<Postgres>, rows: &[RowWrite], shape: &Shape) -> String {
     let has_inserts = shape.inserts.iter().any(Option::is_some);
     if let ([row], false, None) = (rows, has_inserts, shape.answer)
         && row.step == WriteStep::Insert

@@ -1,12 +1,12 @@
 use sqlx::Executor;
 use sqlx::postgres::{PgConnection, Postgres};
 
-use crate::store::{DeadLetterStore, NoteRow, OperatorAction, SqlResult, Store};
+use crate::store::{DeadLetterStore, NoteRow, OperatorAction, SqlResult, TypedStore};
 
 impl DeadLetterStore for Postgres {
     async fn parked_behind(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         ids: &[i64],
         most: i64,
     ) -> SqlResult<Vec<(i64, i64)>> {
@@ -16,7 +16,7 @@ impl DeadLetterStore for Postgres {
 
     async fn lock_parked(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         ids: &[i64],
     ) -> SqlResult<Vec<i64>> {
         // Later reads must see the state after the locks, also if the server's default is a stricter level.
@@ -34,7 +34,7 @@ impl DeadLetterStore for Postgres {
 
     async fn change_parked(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         action: OperatorAction,
         ids: &[i64],
         note: NoteRow<'_>,

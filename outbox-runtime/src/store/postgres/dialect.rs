@@ -1,3 +1,4 @@
+use std::sync::Arc;
 use std::time::Duration;
 
 use sqlx::error::{BoxDynError, DatabaseError};
@@ -8,10 +9,12 @@ use uuid::Uuid;
 
 use super::commit_sql::CommitStatements;
 use crate::store::error::{Cause, of_sqlstate};
-use crate::store::mapping::KnownFacts;
 use crate::store::query::Statement;
 use crate::store::statement::{Statements, include_statements, statements};
-use crate::store::{Dialect, ErrorClass, Names, Request, Response, Row, SqlResult, Store, Value};
+use crate::store::{
+    Capabilities, Dialect, Driver, ErrorClass, Names, Request, Response, Row, SqlResult, Store,
+    TypedDriver, TypedStore, Value,
+};
 
 statements! {
     /// The statements that only the code in this folder runs.
@@ -25,7 +28,7 @@ statements! {
 
 /// What a store on PostgreSQL has in addition.
 pub struct Own {
-    pub(super) sql: OwnStatements<Postgres>,
+    pub(super) sql: OwnStatements,
     pub(super) commits: CommitStatements,
 }
 
@@ -34,11 +37,24 @@ impl Dialect for Postgres {
 
     const QUOTE: char = '"';
 
-    fn new_store(names: &Names) -> Store<Self> {
-        Store {
-            names: names.clone(),
-            facts: KnownFacts::default(),
-            sql: include_statements!(names),
+    const CAPABILITIES: Capabilities = Capabilities {
+        has_single_writer: false,
+        has_server: true,
+        has_sequences: true,
+        has_schemas: true,
+        has_notifications: true,
+        commits_in_id_order: false,
+        counts_changes_in_views: true,
+    };
+
+    #[inline(never)]
+    fn erase_driver(driver: Arc<TypedDriver<Self>>) -> Arc<dyn Driver> {
+        driver
+    }
+
+    fn new_store(names: &Names) -> TypedStore<Self> {
+        TypedStore {
+            shared: Store::new(names, include_statements!(names)),
             own: Own {
                 sql: include_own!(names),
                 commits: CommitStatements::default(),
@@ -70,7 +86,7 @@ impl Dialect for Postgres {
     async fn run_query(
         connection: &mut PgConnection,
         request: Request<'_>,
-    ) -> SqlResult<Response<Self>> {
+    ) -> SqlResult<Response<Self::Row>> {
         let results = connection.fetch_many(request.numbered::<Self>()?);
         Response::collect(results, PgQueryResult::rows_affected).await
     }

@@ -5,7 +5,7 @@ use sqlx::postgres::{PgArguments, PgHasArrayType, Postgres};
 use sqlx::{Arguments, Encode, Type};
 
 use crate::store::write::headers_json;
-use crate::store::{Due, EventRow, ScheduledRow, SharedColumns, Store};
+use crate::store::{Due, EventRow, ScheduledRow, SharedColumns, TypedStore};
 
 /// An `INSERT ... SELECT` without its `FROM`.
 pub(super) struct Insert {
@@ -113,7 +113,7 @@ pub(super) fn bind_scheduled(
 
 impl InsertShape {
     /// Creates the SQL of the insert.
-    pub(super) fn insert(self, store: &Store<Postgres>) -> Insert {
+    pub(super) fn insert(self, store: &TypedStore<Postgres>) -> Insert {
         let template = match self.of {
             InsertOf::Events => store.own.sql.insert_events.as_str(),
             InsertOf::KeyedEvents => store.own.sql.insert_keyed_events.as_str(),
@@ -148,7 +148,7 @@ impl InsertShape {
     }
 
     /// The SQL that follows the `SELECT` of the insert.
-    pub(super) fn on_conflict(self, store: &Store<Postgres>) -> &str {
+    pub(super) fn on_conflict(self, store: &TypedStore<Postgres>) -> &str {
         match self.of {
             InsertOf::Rescheduled => store.own.sql.insert_rescheduled_conflict.as_str(),
             _ => "",

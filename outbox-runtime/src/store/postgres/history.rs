@@ -1,14 +1,14 @@
 use sqlx::postgres::{PgArguments, PgConnection, Postgres};
 use sqlx::query::Query;
 
-use crate::store::{Anchor, FindingRow, HistoryStore, SqlResult, Store, Value};
+use crate::store::{Anchor, FindingRow, HistoryStore, SqlResult, TypedStore, Value};
 
 pub(super) const LOG: &str = "outbox_message";
 
 /// Binds the four arguments of `outbox_require_log`, which are the last ones of a statement.
 pub(super) fn require<'q>(
     query: Query<'q, Postgres, PgArguments>,
-    store: &Store<Postgres>,
+    store: &TypedStore<Postgres>,
     anchor: Option<Anchor>,
 ) -> Query<'q, Postgres, PgArguments> {
     query
@@ -28,7 +28,7 @@ impl HistoryStore for Postgres {
 
     async fn unsafe_settings(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
     ) -> SqlResult<Vec<FindingRow>> {
         let query = store
             .own
@@ -40,13 +40,13 @@ impl HistoryStore for Postgres {
         query.all(connection).await
     }
 
-    async fn lock_log(connection: &mut PgConnection, store: &Store<Self>) -> SqlResult<()> {
+    async fn lock_log(connection: &mut PgConnection, store: &TypedStore<Self>) -> SqlResult<()> {
         store.own.sql.log_lock.query().run(connection).await
     }
 
     async fn backfill(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         after: i64,
     ) -> SqlResult<()> {
         let query = store.own.sql.log_backfill.query().bind(after);

@@ -1,7 +1,7 @@
 use sqlx::Postgres;
 
 use crate::store::inbox::CLAIMING;
-use crate::store::{Claim, ClaimResult, Error, InboxStore, Store};
+use crate::store::{Claim, ClaimResult, Error, InboxStore, TypedStore};
 
 /// Maximum number of attempts if the lane of a message is parked and released again between two
 /// statements.
@@ -12,7 +12,7 @@ impl InboxStore for Postgres {
     /// be released between the two. Then there is no reason any more, and the claim is repeated.
     async fn claim(
         connection: &mut sqlx::PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         claim: Claim<'_>,
     ) -> Result<ClaimResult, Error> {
         for _ in 0..MAX_ATTEMPTS {
@@ -47,7 +47,7 @@ impl InboxStore for Postgres {
 
     async fn claim_all(
         connection: &mut sqlx::PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         claims: &[Claim<'_>],
     ) -> Result<Vec<ClaimResult>, Error> {
         let consumers: Vec<_> = claims.iter().map(|claim| claim.consumer).collect();

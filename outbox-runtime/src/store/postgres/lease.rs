@@ -6,13 +6,13 @@ use uuid::Uuid;
 
 use crate::store::lease::partition_numbers;
 use crate::store::{
-    HealthReport, LeaseStore, RelayReport, Renewal, ShardLease, SqlResult, Store, UsedList,
+    HealthReport, LeaseStore, RelayReport, Renewal, ShardLease, SqlResult, TypedStore, UsedList,
 };
 
 impl LeaseStore for Postgres {
     async fn renew_lease(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         owner: Uuid,
         lease: Duration,
         report: RelayReport,

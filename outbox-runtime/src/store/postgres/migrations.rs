@@ -6,8 +6,6 @@ use crate::store::{Error, MigrationStore, Names};
 const OLDEST: u32 = 14;
 
 impl MigrationStore for Postgres {
-    const HAS_SCHEMAS: bool = true;
-
     const MIGRATIONS: &'static [(i64, &'static str, &'static str)] = &[
         (1, "outbox", include_str!("migrations/0001_outbox.sql")),
         (8, "upgrade", include_str!("migrations/0008_upgrade.sql")),

@@ -15,6 +15,7 @@ mod relay;
 mod retention;
 mod schedule;
 mod syntax;
+mod transactions;
 #[cfg(feature = "postgres-wal")]
 pub(super) mod wal;
 mod write;

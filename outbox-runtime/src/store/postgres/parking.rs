@@ -11,13 +11,13 @@ use crate::store::parking::{ATTEMPTS_KEPT, lane_rows};
 use crate::store::row::decode;
 use crate::store::{
     Anchor, DueEvent, DueLane, DueRequest, FailedRetry, LaneRequest, MessageToPark, ParkResult,
-    ParkedFailure, ParkingStore, ShardLease, SqlResult, Store, TakeResult, Value,
+    ParkedFailure, ParkingStore, ShardLease, SqlResult, TakeResult, TypedStore, Value,
 };
 
 impl ParkingStore for Postgres {
     async fn lock_shards(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         instance: Uuid,
         shards: &[ShardLease],
         anchor: Anchor,
@@ -35,7 +35,7 @@ impl ParkingStore for Postgres {
 
     async fn due_events(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         request: DueRequest,
     ) -> SqlResult<Vec<DueEvent>> {
         let query = store
@@ -49,12 +49,17 @@ impl ParkingStore for Postgres {
             .bind(request.most)
             .bind(request.bytes)
             .bind(request.max_row_bytes);
-        query.rows(connection).await?.iter().map(read_due).collect()
+        query
+            .rows::<Postgres>(connection)
+            .await?
+            .iter()
+            .map(read_due)
+            .collect()
     }
 
     async fn park_message(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         to_park: MessageToPark<'_>,
     ) -> SqlResult<ParkResult> {
         let metadata = &to_park.message.metadata;
@@ -99,7 +104,7 @@ impl ParkingStore for Postgres {
 
     async fn due_lanes(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         request: LaneRequest<'_>,
     ) -> SqlResult<Vec<DueLane>> {
         let (paused, readable, ended) = (request.paused, request.readable, request.ended);
@@ -129,12 +134,12 @@ impl ParkingStore for Postgres {
 
     async fn take_message(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         consumer: &str,
         lane: &str,
     ) -> SqlResult<TakeResult> {
         let query = store.own.sql.parked_take.query().bind(consumer).bind(lane);
-        match query.rows(connection).await?.first() {
+        match query.rows::<Postgres>(connection).await?.first() {
             Some(row) => into_take_result(decode(row)?, || read_columns(row, 8)),
             None => Ok(TakeResult::Busy),
         }
@@ -142,7 +147,7 @@ impl ParkingStore for Postgres {
 
     async fn record_failed_retries(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         failed: &[&FailedRetry],
     ) -> SqlResult<usize> {
         let all = || failed.iter();
@@ -162,12 +167,12 @@ impl ParkingStore for Postgres {
             ))
             .bind(Value::integers(failures().map(ParkedFailure::cause_id)))
             .bind(ATTEMPTS_KEPT);
-        Ok(query.rows(connection).await?.len())
+        Ok(query.rows::<Postgres>(connection).await?.len())
     }
 
     async fn lock_lanes(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         consumer: &str,
         lanes: &[&str],
     ) -> SqlResult<Vec<String>> {

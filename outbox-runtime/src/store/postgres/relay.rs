@@ -6,13 +6,14 @@ use sqlx::{Pool, Row};
 use uuid::Uuid;
 
 use super::history::{LOG, require};
+use super::transactions;
 use crate::error::error_text::Reason;
 use crate::store::stored_message::StoredMessage;
 use crate::store::value::as_i64;
 use crate::store::{
     Anchor, Error, JournalEntry, LogContent, LogRead, LogRequest, LogRow, Names, PassedIds,
-    RelayStore, Replication, RowCollector, ShardLease, ShardSet, Signals, Snapshot, SqlResult,
-    Store, Writers,
+    RelayStore, Replication, RowCollector, ShardLease, ShardSet, Signals, SqlResult, TypedStore,
+    Writers,
 };
 
 const OUT_OF_RANGE: &str = "`occurred_at` must be between the years 1 and 9999";
@@ -22,13 +23,9 @@ const CHANNEL: &str = "SELECT 'outbox_' || $1::text::regclass::oid::text";
 const NOTIFY: &str = "SELECT pg_notify('outbox_' || $1::text::regclass::oid::text, $2)";
 
 impl RelayStore for Postgres {
-    const COMMITS_IN_ID_ORDER: bool = false;
-
-    const NOTIFIES: bool = true;
-
     async fn read_log(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         request: &LogRequest<'_>,
     ) -> SqlResult<LogRead> {
         if request.gaps.is_empty() && !request.measured && !request.with_snapshot {
@@ -60,31 +57,25 @@ impl RelayStore for Postgres {
         let last = rows.last().map(sizes).transpose()?;
         let rows: Result<_, _> = rows.iter().map(read_row).collect();
         Ok(LogRead {
-            snapshot: snapshot.as_deref().and_then(Snapshot::parse),
+            snapshot: snapshot.as_deref().and_then(transactions::parse_snapshot),
             ..request.result(rows?, last)
         })
     }
 
     async fn writers_in_flight(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
     ) -> SqlResult<Writers> {
         let writers: Vec<(String, Vec<i64>)> = sqlx::query_as(store.own.sql.relay_writers.sql())
             .bind(store.names.qualified(LOG))
             .fetch_all(connection)
             .await?;
-        let numbers = |xids: Vec<i64>| xids.into_iter().filter_map(|xid| xid.try_into().ok());
-        Ok(Writers {
-            in_flight: writers
-                .into_iter()
-                .map(|(name, xids)| (name, numbers(xids).collect()))
-                .collect(),
-        })
+        Ok(transactions::writers(writers))
     }
 
     async fn advance(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         instance: Uuid,
         shards: &[ShardLease],
         journal: Option<JournalEntry>,
@@ -151,8 +142,8 @@ impl RelayStore for Postgres {
     }
 
     #[cfg(feature = "postgres-wal")]
-    fn wal() -> Option<&'static dyn crate::store::WalStore<Self>> {
-        Some(&super::wal::PostgresWal)
+    fn wal(pool: &sqlx::PgPool) -> Option<Box<dyn crate::store::WalStore>> {
+        Some(Box::new(super::wal::PostgresWal(pool.clone())))
     }
 }
 
@@ -184,7 +175,7 @@ async fn listen_on(own: &Pool<Postgres>, names: &Names, signals: &Signals) -> sq
 /// Reads the events of all shards, without gaps.
 async fn read_on(
     connection: &mut PgConnection,
-    store: &Store<Postgres>,
+    store: &TypedStore<Postgres>,
     request: &LogRequest<'_>,
 ) -> SqlResult<LogRead> {
     let query = sqlx::query(store.own.sql.relay_read_on.sql())
@@ -206,7 +197,7 @@ async fn read_on(
 /// Reads the events of some shards, and the ids that have no row.
 async fn read_shards(
     connection: &mut PgConnection,
-    store: &Store<Postgres>,
+    store: &TypedStore<Postgres>,
     request: &LogRequest<'_>,
 ) -> SqlResult<LogRead> {
     let query = sqlx::query(store.own.sql.relay_read_shards.sql())

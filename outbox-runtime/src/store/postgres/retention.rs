@@ -1,11 +1,11 @@
 use sqlx::postgres::{PgConnection, Postgres};
 
-use crate::store::{RemovalRequest, RemovalResult, RetentionStore, SqlResult, Store};
+use crate::store::{RemovalRequest, RemovalResult, RetentionStore, SqlResult, TypedStore};
 
 impl RetentionStore for Postgres {
     async fn remove_finished(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         request: &RemovalRequest,
     ) -> SqlResult<RemovalResult> {
         let query = store

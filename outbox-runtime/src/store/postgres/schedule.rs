@@ -1,6 +1,6 @@
 use sqlx::postgres::{PgConnection, Postgres};
 
-use crate::store::{MovedEvents, ScheduleStore, SqlResult, Store};
+use crate::store::{MovedEvents, ScheduleStore, SqlResult, TypedStore};
 
 /// Maximum number of attempts to cancel an event that other transactions keep replacing.
 const MAX_ATTEMPTS: usize = 100;
@@ -8,7 +8,7 @@ const MAX_ATTEMPTS: usize = 100;
 impl ScheduleStore for Postgres {
     async fn cancel_scheduled(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         event_type: &str,
         keys: &[String],
     ) -> SqlResult<bool> {
@@ -32,7 +32,7 @@ impl ScheduleStore for Postgres {
 
     async fn move_due(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         most: i64,
     ) -> SqlResult<MovedEvents> {
         let query = store.own.sql.scheduled_move.query().bind(most);

@@ -10,7 +10,8 @@ use super::commit_sql::{CONFLICT, Inserts, lock_statement, statement};
 use super::events::{bind_events, bind_scheduled};
 use crate::store::write::SEVERAL_ROWS;
 use crate::store::{
-    AnswerRow, Change, Error, RowWrite, SqlResult, Store, Table, WriteBatch, WriteStore, key_taken,
+    AnswerRow, Change, Error, RowWrite, SqlResult, Table, TypedStore, WriteBatch, WriteStore,
+    key_taken,
 };
 
 /// Marks the error that the statement raises on purpose if a business key is a duplicate.
@@ -23,7 +24,7 @@ impl WriteStore for Postgres {
     /// Usually writes everything in one statement (`commit_sql.rs`). With several, the last one has the events.
     async fn write(
         connection: &mut PgConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         mut batch: WriteBatch<Self>,
     ) -> Result<(), Error> {
         batch.check_keys()?;
@@ -65,7 +66,7 @@ impl WriteStore for Postgres {
         }
     }
 
-    fn insert_json_events(store: &Store<Self>) -> Vec<&str> {
+    fn insert_json_events(store: &TypedStore<Self>) -> Vec<&str> {
         let insert = store.own.sql.insert_keyed_events.as_str();
         vec![insert, include_str!("sql/json_events.sql")]
     }
@@ -194,7 +195,7 @@ async fn lock_first(
 /// Explains the error of the statement that has written `rows`.
 fn explain(
     error: sqlx::Error,
-    store: &Store<Postgres>,
+    store: &TypedStore<Postgres>,
     batch: &WriteBatch<Postgres>,
     rows: &[RowWrite],
 ) -> Error {

@@ -117,7 +117,6 @@ impl TransactionStore for Sqlite {
 }
 
 impl Values for Sqlite {
-    const SINGLE_WRITER: bool = true;
     const STORES_NAN: bool = false;
     const FOR_UPDATE: &'static str = "";
     const NOW: &'static str = "strftime('%Y-%m-%dT%H:%M:%fZ')";

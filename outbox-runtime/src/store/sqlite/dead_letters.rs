@@ -1,11 +1,11 @@
 use sqlx::sqlite::{Sqlite, SqliteConnection};
 
-use crate::store::{DeadLetterStore, NoteRow, OperatorAction, SqlResult, Store};
+use crate::store::{DeadLetterStore, NoteRow, OperatorAction, SqlResult, TypedStore};
 
 impl DeadLetterStore for Sqlite {
     async fn parked_behind(
         connection: &mut SqliteConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         ids: &[i64],
         most: i64,
     ) -> SqlResult<Vec<(i64, i64)>> {
@@ -21,7 +21,7 @@ impl DeadLetterStore for Sqlite {
     /// The caller's write transaction is the lock.
     async fn lock_parked(
         connection: &mut SqliteConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         ids: &[i64],
     ) -> SqlResult<Vec<i64>> {
         store
@@ -35,7 +35,7 @@ impl DeadLetterStore for Sqlite {
 
     async fn change_parked(
         connection: &mut SqliteConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         action: OperatorAction,
         ids: &[i64],
         note: NoteRow<'_>,

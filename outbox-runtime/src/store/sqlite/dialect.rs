@@ -1,3 +1,4 @@
+use std::sync::Arc;
 use std::time::Duration;
 
 use serde_json::json;
@@ -10,11 +11,13 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::store::error::Cause;
-use crate::store::mapping::KnownFacts;
 use crate::store::millis::millis_of_time;
 use crate::store::query::Statement;
 use crate::store::statement::{Statements, include_statements, statements};
-use crate::store::{Dialect, ErrorClass, Names, Request, Response, Row, SqlResult, Store, Value};
+use crate::store::{
+    Capabilities, Dialect, Driver, ErrorClass, Names, Request, Response, Row, SqlResult, Store,
+    TypedDriver, TypedStore, Value,
+};
 
 statements! {
     /// The statements that only the code in this folder runs.
@@ -34,15 +37,28 @@ const LOCKED: u32 = 6;
 const FULL: u32 = 13;
 
 impl Dialect for Sqlite {
-    type Own = OwnStatements<Self>;
+    type Own = OwnStatements;
 
     const QUOTE: char = '"';
 
-    fn new_store(names: &Names) -> Store<Self> {
-        Store {
-            names: names.clone(),
-            facts: KnownFacts::default(),
-            sql: include_statements!(names),
+    const CAPABILITIES: Capabilities = Capabilities {
+        has_single_writer: true,
+        has_server: false,
+        has_sequences: false,
+        has_schemas: false,
+        has_notifications: false,
+        commits_in_id_order: true,
+        counts_changes_in_views: false,
+    };
+
+    #[inline(never)]
+    fn erase_driver(driver: Arc<TypedDriver<Self>>) -> Arc<dyn Driver> {
+        driver
+    }
+
+    fn new_store(names: &Names) -> TypedStore<Self> {
+        TypedStore {
+            shared: Store::new(names, include_statements!(names)),
             own: include_own!(names),
         }
     }
@@ -63,7 +79,7 @@ impl Dialect for Sqlite {
     async fn run_query(
         connection: &mut SqliteConnection,
         request: Request<'_>,
-    ) -> SqlResult<Response<Self>> {
+    ) -> SqlResult<Response<Self::Row>> {
         let results = connection.fetch_many(request.numbered::<Self>()?);
         Response::collect(results, SqliteQueryResult::rows_affected).await
     }

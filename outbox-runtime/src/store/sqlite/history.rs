@@ -1,12 +1,12 @@
 use sqlx::sqlite::{Sqlite, SqliteConnection};
 
 use crate::store::error::LOG_CHANGED;
-use crate::store::{Anchor, FindingRow, HistoryStore, SqlResult, Store};
+use crate::store::{Anchor, FindingRow, HistoryStore, SqlResult, TypedStore};
 
 /// Fails unless the outbox matches the anchor. Call it after a read, or in the transaction of a write.
 pub(super) async fn require(
     connection: &mut SqliteConnection,
-    store: &Store<Sqlite>,
+    store: &TypedStore<Sqlite>,
     anchor: Anchor,
 ) -> SqlResult<()> {
     let query = sqlx::query_scalar(store.own.log_require.sql());
@@ -32,18 +32,18 @@ impl HistoryStore for Sqlite {
     /// Every connection sees all rows, and a new id is higher than all others.
     async fn unsafe_settings(
         _: &mut SqliteConnection,
-        _: &Store<Self>,
+        _: &TypedStore<Self>,
     ) -> SqlResult<Vec<FindingRow>> {
         Ok(Vec::new())
     }
 
     /// The write transaction is the lock.
-    async fn lock_log(_: &mut SqliteConnection, _: &Store<Self>) -> SqlResult<()> {
+    async fn lock_log(_: &mut SqliteConnection, _: &TypedStore<Self>) -> SqlResult<()> {
         Ok(())
     }
 
     /// No program reads SQLite's write-ahead log.
-    async fn backfill(_: &mut SqliteConnection, _: &Store<Self>, _: i64) -> SqlResult<()> {
+    async fn backfill(_: &mut SqliteConnection, _: &TypedStore<Self>, _: i64) -> SqlResult<()> {
         Ok(())
     }
 }

@@ -1,12 +1,12 @@
 use sqlx::Sqlite;
 
 use crate::store::inbox::CLAIMING;
-use crate::store::{Claim, ClaimResult, Error, InboxStore, Store};
+use crate::store::{Claim, ClaimResult, Error, InboxStore, TypedStore};
 
 impl InboxStore for Sqlite {
     async fn claim(
         connection: &mut sqlx::SqliteConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         claim: Claim<'_>,
     ) -> Result<ClaimResult, Error> {
         let result = sqlx::query(store.own.inbox_claim.sql())
@@ -36,7 +36,7 @@ impl InboxStore for Sqlite {
 
     async fn claim_all(
         connection: &mut sqlx::SqliteConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         claims: &[Claim<'_>],
     ) -> Result<Vec<ClaimResult>, Error> {
         let mut claimed = Vec::with_capacity(claims.len());

@@ -5,12 +5,14 @@ use uuid::Uuid;
 
 use crate::store::lease::partition_numbers;
 use crate::store::millis::from_millis;
-use crate::store::{HealthReport, LeaseStore, RelayReport, Renewal, SqlResult, Store, UsedList};
+use crate::store::{
+    HealthReport, LeaseStore, RelayReport, Renewal, SqlResult, TypedStore, UsedList,
+};
 
 impl LeaseStore for Sqlite {
     async fn renew_lease(
         connection: &mut SqliteConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         owner: Uuid,
         lease: Duration,
         report: RelayReport,

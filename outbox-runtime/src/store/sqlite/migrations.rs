@@ -7,8 +7,6 @@ use crate::store::{Error, MigrationStore, Names};
 const OLDEST: (u32, u32) = (3, 43);
 
 impl MigrationStore for Sqlite {
-    const HAS_SCHEMAS: bool = false;
-
     const MIGRATIONS: &'static [(i64, &'static str, &'static str)] = &[
         (1, "outbox", include_str!("migrations/0001_outbox.sql")),
         (8, "upgrade", include_str!("migrations/0008_upgrade.sql")),

@@ -12,14 +12,14 @@ use crate::store::row::decode;
 use crate::store::value::as_i64;
 use crate::store::{
     Anchor, DueEvent, DueLane, DueRequest, FailedRetry, LaneRequest, MessageToPark, ParkResult,
-    ParkedFailure, ParkingStore, Row, ShardLease, SqlResult, Store, TakeResult,
+    ParkedFailure, ParkingStore, Row, ShardLease, SqlResult, TakeResult, TypedStore,
 };
 
 impl ParkingStore for Sqlite {
     /// The write transaction is the lock.
     async fn lock_shards(
         connection: &mut SqliteConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         instance: Uuid,
         shards: &[ShardLease],
         anchor: Anchor,
@@ -35,7 +35,7 @@ impl ParkingStore for Sqlite {
 
     async fn due_events(
         connection: &mut SqliteConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         request: DueRequest,
     ) -> SqlResult<Vec<DueEvent>> {
         let first = store
@@ -45,7 +45,7 @@ impl ParkingStore for Sqlite {
             .bind(request.shards.bits())
             .bind(request.lanes.min(request.most))
             .bind(request.bytes);
-        let first = first.rows(connection).await?;
+        let first = first.rows::<Sqlite>(connection).await?;
         let bytes_of = |row: &SqliteRow| row.integer(20);
         let mut bytes = as_i64(request.bytes);
         for row in &first {
@@ -70,7 +70,7 @@ impl ParkingStore for Sqlite {
                 .bind(&lane)
                 .bind(behind)
                 .bind(bytes);
-            let rows = query.rows(connection).await?;
+            let rows = query.rows::<Sqlite>(connection).await?;
             left -= rows.len().min(left);
             for row in &rows {
                 bytes -= bytes_of(row)?;
@@ -85,7 +85,7 @@ impl ParkingStore for Sqlite {
 
     async fn park_message(
         connection: &mut SqliteConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         to_park: MessageToPark<'_>,
     ) -> SqlResult<ParkResult> {
         let (sql, metadata) = (&store.own, &to_park.message.metadata);
@@ -147,7 +147,7 @@ impl ParkingStore for Sqlite {
 
     async fn due_lanes(
         connection: &mut SqliteConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         request: LaneRequest<'_>,
     ) -> SqlResult<Vec<DueLane>> {
         let readable = json!(request.readable).to_string();
@@ -184,12 +184,12 @@ impl ParkingStore for Sqlite {
 
     async fn take_message(
         connection: &mut SqliteConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         consumer: &str,
         lane: &str,
     ) -> SqlResult<TakeResult> {
         let query = store.own.parked_take.query().bind(consumer).bind(lane);
-        let rows = query.rows(connection).await?;
+        let rows = query.rows::<Sqlite>(connection).await?;
         let Some(row) = rows.first() else {
             return Ok(TakeResult::Busy);
         };
@@ -208,7 +208,7 @@ impl ParkingStore for Sqlite {
 
     async fn record_failed_retries(
         connection: &mut SqliteConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         failed: &[&FailedRetry],
     ) -> SqlResult<usize> {
         let sql = &store.own;
@@ -240,7 +240,7 @@ impl ParkingStore for Sqlite {
     /// The write transaction is the lock.
     async fn lock_lanes(
         _: &mut SqliteConnection,
-        _: &Store<Self>,
+        _: &TypedStore<Self>,
         _: &str,
         lanes: &[&str],
     ) -> SqlResult<Vec<String>> {
@@ -250,7 +250,7 @@ impl ParkingStore for Sqlite {
 
 async fn record_failure(
     connection: &mut SqliteConnection,
-    store: &Store<Sqlite>,
+    store: &TypedStore<Sqlite>,
     id: i64,
     attempt: u32,
     failure: &ParkedFailure,

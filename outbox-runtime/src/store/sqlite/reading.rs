@@ -8,7 +8,7 @@ use super::dialect::as_time;
 use crate::error::error_text::Reason;
 use crate::store::stored_message::StoredMessage;
 use crate::store::value::as_i64;
-use crate::store::{LogContent, LogRead, LogRequest, LogRow, RowCollector, SqlResult, Store};
+use crate::store::{LogContent, LogRead, LogRequest, LogRow, RowCollector, SqlResult, TypedStore};
 
 /// Maximum size of the rows that are read as one JSON array, in bytes. While it is parsed, it is in memory several
 /// times.
@@ -20,7 +20,7 @@ const MAX_ARRAY_BYTES: usize = 4 << 20;
 /// all rows as one JSON array. If the array would be too large, or contains invalid rows, the rows are read one by one.
 pub(super) async fn read_on(
     connection: &mut SqliteConnection,
-    store: &Store<Sqlite>,
+    store: &TypedStore<Sqlite>,
     request: &LogRequest<'_>,
 ) -> SqlResult<LogRead> {
     match read_together(connection, store, request).await {
@@ -32,7 +32,7 @@ pub(super) async fn read_on(
 /// Returns `None` after an error. Reading the rows one by one then reports the cause.
 async fn read_together(
     connection: &mut SqliteConnection,
-    store: &Store<Sqlite>,
+    store: &TypedStore<Sqlite>,
     request: &LogRequest<'_>,
 ) -> Option<LogRead> {
     let found = sqlx::query(store.own.relay_read_together.sql())
@@ -58,7 +58,7 @@ async fn read_together(
 
 async fn read_one_by_one(
     connection: &mut SqliteConnection,
-    store: &Store<Sqlite>,
+    store: &TypedStore<Sqlite>,
     request: &LogRequest<'_>,
 ) -> SqlResult<LogRead> {
     let mut rows = sqlx::query(store.own.relay_read_on.sql())
@@ -84,7 +84,7 @@ fn read_alone(row: &SqliteRow) -> SqlResult<LogRow> {
 
 pub(super) async fn read_measured(
     connection: &mut SqliteConnection,
-    store: &Store<Sqlite>,
+    store: &TypedStore<Sqlite>,
     request: &LogRequest<'_>,
 ) -> SqlResult<LogRead> {
     let rows = sqlx::query(store.own.relay_read.sql())

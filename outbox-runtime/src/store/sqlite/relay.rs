@@ -11,18 +11,13 @@ use crate::domain::Shard;
 use crate::store::value::as_i64;
 use crate::store::{
     Anchor, Error, JournalEntry, LogRead, LogRequest, Names, RelayStore, Replication, ShardLease,
-    ShardSet, Signals, SqlResult, Store, Writers,
+    ShardSet, Signals, SqlResult, TypedStore, Writers,
 };
 
 impl RelayStore for Sqlite {
-    /// Only one transaction can write at a time, and `AUTOINCREMENT` continues after the highest committed id.
-    const COMMITS_IN_ID_ORDER: bool = true;
-
-    const NOTIFIES: bool = false;
-
     async fn read_log(
         connection: &mut SqliteConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         request: &LogRequest<'_>,
     ) -> SqlResult<LogRead> {
         let read = match request.shards == ShardSet::ALL && !request.measured {
@@ -37,14 +32,14 @@ impl RelayStore for Sqlite {
 
     async fn writers_in_flight(
         _connection: &mut SqliteConnection,
-        _store: &Store<Self>,
+        _store: &TypedStore<Self>,
     ) -> SqlResult<Writers> {
         Ok(Writers::default())
     }
 
     async fn advance(
         connection: &mut SqliteConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         instance: Uuid,
         shards: &[ShardLease],
         journal: Option<JournalEntry>,

@@ -2,13 +2,13 @@ use sqlx::sqlite::{Sqlite, SqliteConnection};
 
 use super::dialect::as_millis;
 use crate::store::{
-    RemovalRequest, RemovalResult, RetentionStore, RetentionTable, SqlResult, Store,
+    RemovalRequest, RemovalResult, RetentionStore, RetentionTable, SqlResult, TypedStore,
 };
 
 impl RetentionStore for Sqlite {
     async fn remove_finished(
         connection: &mut SqliteConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         request: &RemovalRequest,
     ) -> SqlResult<RemovalResult> {
         let see = match request.table {

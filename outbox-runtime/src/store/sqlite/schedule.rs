@@ -1,11 +1,11 @@
 use sqlx::sqlite::{Sqlite, SqliteConnection};
 
-use crate::store::{MovedEvents, ScheduleStore, SqlResult, Store, TransactionStore};
+use crate::store::{MovedEvents, ScheduleStore, SqlResult, TransactionStore, TypedStore};
 
 impl ScheduleStore for Sqlite {
     async fn cancel_scheduled(
         connection: &mut SqliteConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         event_type: &str,
         keys: &[String],
     ) -> SqlResult<bool> {
@@ -21,7 +21,7 @@ impl ScheduleStore for Sqlite {
 
     async fn move_due(
         connection: &mut SqliteConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         most: i64,
     ) -> SqlResult<MovedEvents> {
         // Both statements must select the same rows, so the clock is read once.

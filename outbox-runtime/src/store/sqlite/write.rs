@@ -7,7 +7,7 @@ use crate::store::query::Statement;
 use crate::store::write::{SEVERAL_ROWS, headers_json};
 use crate::store::{
     AnswerRow, Dialect, Due, Error, EventRow, REPEATED_KEY, RowWrite, ScheduledRow, SharedColumns,
-    SqlResult, Store, StoredIndex, Table, WriteBatch, WriteStep, WriteStore, key_taken,
+    SqlResult, StoredIndex, Table, TypedStore, WriteBatch, WriteStep, WriteStore, key_taken,
 };
 
 /// The number of columns of an event.
@@ -22,7 +22,7 @@ impl WriteStore for Sqlite {
     /// fast.
     async fn write(
         connection: &mut SqliteConnection,
-        store: &Store<Self>,
+        store: &TypedStore<Self>,
         mut batch: WriteBatch<Self>,
     ) -> Result<(), Error> {
         let arguments = std::mem::take(&mut batch.arguments);
@@ -83,7 +83,7 @@ impl WriteStore for Sqlite {
         Ok(())
     }
 
-    fn insert_json_events(store: &Store<Self>) -> Vec<&str> {
+    fn insert_json_events(store: &TypedStore<Self>) -> Vec<&str> {
         vec![store.own.insert_json_events.as_str()]
     }
 
@@ -127,7 +127,7 @@ async fn find_counter(
 /// at the same time.
 async fn check_free<'e>(
     connection: &mut SqliteConnection,
-    count: &Statement<Sqlite>,
+    count: &Statement,
     batch: &WriteBatch<Sqlite>,
     events: impl Iterator<Item = &'e EventRow>,
 ) -> Result<(), Error> {
@@ -140,7 +140,7 @@ async fn check_free<'e>(
 /// Whether the statement `count` finds the business key of one of the events.
 async fn is_taken<'e>(
     connection: &mut SqliteConnection,
-    count: &Statement<Sqlite>,
+    count: &Statement,
     events: impl Iterator<Item = &'e EventRow>,
 ) -> Result<bool, Error> {
     let keys: Vec<_> = events.filter_map(EventRow::key).collect();
@@ -221,7 +221,7 @@ fn named_index(text: &str, row: &RowWrite) -> Option<StoredIndex> {
 }
 
 fn insert(
-    store: &Store<Sqlite>,
+    store: &TypedStore<Sqlite>,
     events: &[EventRow],
     shared: &SharedColumns,
 ) -> Result<(String, SqliteArguments), sqlx::error::BoxDynError> {
@@ -240,7 +240,7 @@ fn insert(
 }
 
 fn insert_scheduled(
-    store: &Store<Sqlite>,
+    store: &TypedStore<Sqlite>,
     rows: &[ScheduledRow],
     shared: &SharedColumns,
 ) -> Result<(String, SqliteArguments), sqlx::error::BoxDynError> {

@@ -3,8 +3,9 @@ use std::time::Duration;
 use backon::{BackoffBuilder, ExponentialBuilder};
 use tokio::time::{Instant, sleep_until, timeout_at};
 
+use crate::service::WriteTransaction;
 use crate::store::{self, Backend, Cause, Error, OnceError, REQUESTS_MIGRATION, RequestRow};
-use crate::unit_of_work::{Outbox, WriteTransaction};
+use crate::unit_of_work::Outbox;
 
 const CLAIMING: &str = "claiming the key of a request";
 /// The delays between the attempts of a duplicate. Jitter can double them.
@@ -16,9 +17,9 @@ const BACKOFF: ExponentialBuilder = ExponentialBuilder::new()
 /// The time after the deadline for the last attempt.
 const GRACE: Duration = Duration::from_secs(1);
 
-pub(super) enum Claim<DB: Backend> {
+pub(super) enum Claim {
     /// This transaction has the key.
-    New(WriteTransaction<DB>),
+    New(WriteTransaction),
     /// The stored answer as JSON.
     Done(String),
 }
@@ -29,7 +30,7 @@ impl<DB: Backend> Outbox<DB> {
         &self,
         request: RequestRow,
         max_wait: Duration,
-    ) -> Result<Claim<DB>, Error> {
+    ) -> Result<Claim, Error> {
         let deadline = Instant::now() + max_wait;
         for delay in BACKOFF.build() {
             match self.try_claim(request, deadline).await {
@@ -66,15 +67,15 @@ impl<DB: Backend> Outbox<DB> {
         &self,
         request: RequestRow,
         deadline: Instant,
-    ) -> Result<Option<Claim<DB>>, Error> {
+    ) -> Result<Option<Claim>, Error> {
         let (store, operation) = (&self.inner.store, request.operation);
-        let mut transaction = match DB::SINGLE_WRITER {
+        let mut transaction = match DB::CAPABILITIES.has_single_writer {
             // The write lock is what a duplicate waits for.
-            true => match timeout_at(deadline + GRACE, self.begin_write()).await {
+            true => match timeout_at(deadline + GRACE, self.inner.begin_write()).await {
                 Ok(begun) => begun?,
                 Err(_) => return Ok(None),
             },
-            false => self.begin_write().await?,
+            false => self.inner.begin_write().await?,
         };
         // It waits if the row is written without the advisory lock, as retention and older releases do.
         let claim = store.claim_request(transaction.connection(), request);
@@ -105,7 +106,7 @@ impl<DB: Backend> Outbox<DB> {
         if error.is_transient() {
             return error;
         }
-        match self.inner.store.read_applied(self.pool()).await {
+        match self.inner.store.read_applied().await {
             Ok(applied) if applied.newest < REQUESTS_MIGRATION => Error::NotMigrated {
                 found: applied.newest,
                 needed: REQUESTS_MIGRATION,

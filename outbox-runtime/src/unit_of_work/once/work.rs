@@ -98,7 +98,7 @@ impl<DB: Backend> Outbox<DB> {
         let mut inner = self.begin(context).await?;
         if let Some(row) = request {
             let claim = Box::pin(self.claim_request(row, max_wait));
-            match self.unless_lost("beginning a request", claim).await? {
+            match self.inner.unless_lost("beginning a request", claim).await? {
                 Claim::New(transaction) => inner.session = Session::Transaction(transaction),
                 Claim::Done(json) => {
                     // An aggregate that the caller has created in advance was not forgotten.

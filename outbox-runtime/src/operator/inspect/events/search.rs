@@ -4,7 +4,8 @@
 use crate::domain::Shard;
 use crate::operator::inspect::PublishState;
 use crate::store::{
-    Backend, Error, EventConditions, EventLookup, EventSource, FlowEvent, SqlResult, Store,
+    Backend, Driver, Error, EventConditions, EventLookup, EventSource, FlowEvent, Session,
+    SqlResult,
 };
 use crate::unit_of_work::Outbox;
 
@@ -43,15 +44,15 @@ impl<'a> EventSearch<'a> {
         if self.conditions.has_nul() {
             return Ok(FoundEvents::default());
         }
-        let mut connection = outbox.connection().await?;
-        let found = self.read(&outbox.inner.store, &mut connection).await;
+        let mut connection = outbox.inner.connection().await?;
+        let found = self.read(&*outbox.inner.store, &mut *connection).await;
         found.map_err(Error::database("searching events"))
     }
 
-    async fn read<DB: Backend>(
+    async fn read(
         self,
-        store: &Store<DB>,
-        connection: &mut DB::Connection,
+        store: &dyn Driver,
+        connection: &mut dyn Session,
     ) -> SqlResult<FoundEvents> {
         let shards = store.list_shards(connection).await?.into_iter();
         let positions: Vec<_> = shards.map(|(shard, up_to, _)| (shard, up_to)).collect();
@@ -111,10 +112,10 @@ impl<'a> EventSearch<'a> {
     }
 
     /// Chooses the index. Without one, it also returns the statement for an optional index that would help.
-    async fn source<DB: Backend>(
+    async fn source(
         self,
-        store: &Store<DB>,
-        connection: &mut DB::Connection,
+        store: &dyn Driver,
+        connection: &mut dyn Session,
         scan: EventLookup<'_>,
     ) -> SqlResult<(EventSource, Option<String>)> {
         if self.conditions.correlation_id.is_some() {

@@ -14,10 +14,10 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use sqlx::postgres::types::Oid;
-use sqlx::{PgConnection, PgPool, Postgres};
+use sqlx::{PgPool, Postgres};
 
 use super::history::LOG;
-use crate::store::{Names, SlotState, Snapshot, SqlResult, WalSetup, WalStore};
+use crate::store::{Names, Session, SlotState, Snapshot, SqlResult, WalSetup, WalStore};
 
 pub use decoder::WalMessage;
 pub use error::WalError;
@@ -27,13 +27,13 @@ pub use stream::WalStream;
 /// The `application_name` of replication connections.
 const APPLICATION: &str = "outbox_wake";
 
-pub(super) struct PostgresWal;
+pub(super) struct PostgresWal(pub(super) PgPool);
 
 #[async_trait]
-impl WalStore<Postgres> for PostgresWal {
+impl WalStore for PostgresWal {
     async fn setup(
         &self,
-        connection: &mut PgConnection,
+        connection: &mut dyn Session,
         names: &Names,
         options: &WalOptions,
         slot: &str,
@@ -44,7 +44,7 @@ impl WalStore<Postgres> for PostgresWal {
                 .bind(&options.publication)
                 .bind(slot)
                 .bind(APPLICATION)
-                .fetch_one(connection)
+                .fetch_one(connection.typed::<Postgres>()?)
                 .await?;
         let slot = match is_waiting {
             None => SlotState::Missing,
@@ -60,22 +60,21 @@ impl WalStore<Postgres> for PostgresWal {
         })
     }
 
-    async fn snapshot(&self, connection: &mut PgConnection) -> SqlResult<Option<Snapshot>> {
+    async fn snapshot(&self, connection: &mut dyn Session) -> SqlResult<Option<Box<dyn Snapshot>>> {
         let query = sqlx::query_scalar(include_str!("../sql/wal_snapshot.sql"));
-        let text: String = query.fetch_one(connection).await?;
-        Ok(Snapshot::parse(&text))
+        let text: String = query.fetch_one(connection.typed::<Postgres>()?).await?;
+        Ok(super::transactions::parse_snapshot(&text))
     }
 
     async fn connect(
         &self,
-        pool: &PgPool,
         options: &WalOptions,
         setup: &WalSetup,
         timeout: Duration,
     ) -> Result<WalStream, WalError> {
         let target = match options.parse_url() {
             Some(parsed) => parsed?,
-            None => (*pool.connect_options()).clone(),
+            None => (*self.0.connect_options()).clone(),
         };
         WalStream::connect(&target, &options.publication, setup, timeout).await
     }

@@ -10,13 +10,13 @@ use std::time::Duration;
 use sqlx::{ConnectOptions, Connection};
 use tokio::time::{sleep, timeout};
 
-use super::outbox::Outbox;
+use super::Service;
 use super::pool_state::ANSWER_TIMEOUT;
-use crate::store::Backend;
+use crate::store::Session;
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 
-impl<DB: Backend> Outbox<DB> {
+impl Service {
     /// Like [`watch_connections`](Self::watch_connections), but lets the watch of an app go first.
     pub(crate) async fn watch_connections_later(&self, interval: Duration) {
         sleep(interval).await;
@@ -25,10 +25,10 @@ impl<DB: Backend> Outbox<DB> {
 
     /// Pings the database at this interval, and never returns. Only one call at a time has a connection.
     pub(crate) async fn watch_connections(&self, interval: Duration) {
-        if DB::SINGLE_WRITER {
+        if !self.database.has_server {
             return pending().await;
         }
-        let _only = self.inner.pool_state.watching.lock().await;
+        let _only = self.pool_state.watching.lock().await;
         let mut known_server = None;
         loop {
             let (mut connection, server) = self.connect_apart().await;
@@ -40,7 +40,7 @@ impl<DB: Backend> Outbox<DB> {
                 sleep(interval).await;
                 tokio::select! {
                     biased;
-                    answer = connection.ping() => if answer.is_err() { break },
+                    answer = self.store.ping(&mut *connection) => if answer.is_err() { break },
                     server = self.new_connection_answers() => {
                         self.lose_connections("open connections to the database no longer answer");
                         known_server = Some(server);
@@ -55,17 +55,17 @@ impl<DB: Backend> Outbox<DB> {
     async fn new_connection_answers(&self) -> String {
         sleep(ANSWER_TIMEOUT).await;
         let (connection, server) = self.connect_apart().await;
-        let _ = timeout(ANSWER_TIMEOUT, connection.close()).await;
+        let _ = timeout(ANSWER_TIMEOUT, self.store.close(connection)).await;
         sleep(ANSWER_TIMEOUT).await;
         server
     }
 
     /// Opens a connection outside of the pool, which may be full. Returns it with the start time of its server.
-    async fn connect_apart(&self) -> (DB::Connection, String) {
+    async fn connect_apart(&self) -> (Box<dyn Session>, String) {
         loop {
             let connect = async {
-                let mut connection = self.pool().connect_options().connect().await?;
-                let server = DB::server_state(&mut connection).await?;
+                let mut connection = self.store.connect().await?;
+                let server = self.store.server_state(&mut *connection).await?;
                 Ok::<_, sqlx::Error>((connection, server.started_at))
             };
             match timeout(CONNECT_TIMEOUT, connect).await {
@@ -78,9 +78,7 @@ impl<DB: Backend> Outbox<DB> {
 
     fn lose_connections(&self, why: &str) {
         tracing::warn!("{why}; replacing the connections of the pool");
-        for _ in 0..self.pool().num_idle() {
-            drop(self.pool().try_acquire().map(|idle| idle.detach()));
-        }
-        self.inner.pool_state.lose_connections();
+        self.store.close_idle();
+        self.pool_state.lose_connections();
     }
 }

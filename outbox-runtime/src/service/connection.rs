@@ -15,16 +15,14 @@ use std::ops::{Deref, DerefMut};
 use std::sync::Arc;
 use std::time::Duration;
 
-use sqlx::SqlSafeStr;
-use sqlx::pool::PoolConnection;
 use sqlx_core::transaction::TransactionManager;
 use tokio::runtime::Handle;
 use tokio::time::timeout;
 
-use super::outbox::Outbox;
+use super::Service;
 use super::pool_state::{ANSWER_TIMEOUT, PoolState};
 use crate::fault::{self, Point};
-use crate::store::{Backend, Error};
+use crate::store::{Error, PooledSession, Session};
 
 /// Maximum number of read-only connections that one acquisition closes.
 const MAX_REPLACED: usize = 3;
@@ -32,16 +30,17 @@ const MAX_REPLACED: usize = 3;
 const ACQUIRING: &str = "taking a connection from the pool";
 
 /// A connection of the pool. Dropping it rolls its transaction back.
-pub(crate) struct Connection<DB: Backend> {
-    inner: PoolConnection<DB>,
+pub(crate) struct Connection {
+    pub(super) pooled: Box<dyn PooledSession>,
     pool: Arc<PoolState>,
-    pub(super) generation: u64,
+    pub(crate) generation: u64,
+    has_server: bool,
     has_transaction: bool,
     /// Known only while the pool is suspect.
     is_read_only: bool,
 }
 
-impl<DB: Backend> Connection<DB> {
+impl Connection {
     pub(crate) const fn has_transaction(&self) -> bool {
         self.has_transaction
     }
@@ -54,7 +53,8 @@ impl<DB: Backend> Connection<DB> {
     pub(super) async fn begin(&mut self, statement: &'static str) -> Result<(), Error> {
         // Set first, because the statement may succeed although this call is cancelled.
         self.has_transaction = true;
-        DB::TransactionManager::begin(&mut *self.inner, Some(statement.into_sql_str()))
+        self.pooled
+            .begin(statement)
             .await
             .map_err(Error::database("beginning a transaction"))
     }
@@ -62,34 +62,33 @@ impl<DB: Backend> Connection<DB> {
     /// Commits the transaction, if there is one.
     pub(super) async fn commit(mut self) -> Result<(), sqlx::Error> {
         if self.has_transaction {
-            DB::TransactionManager::commit(&mut *self.inner).await?;
+            self.pooled.commit().await?;
             self.has_transaction = false;
         }
         Ok(())
     }
 
     pub(super) async fn rollback(mut self) -> Result<(), sqlx::Error> {
-        DB::TransactionManager::rollback(&mut *self.inner).await?;
+        self.pooled.rollback().await?;
         self.has_transaction = false;
         Ok(())
     }
 }
 
-impl<DB: Backend> Drop for Connection<DB> {
+impl Drop for Connection {
     fn drop(&mut self) {
         if self.has_transaction {
-            DB::TransactionManager::start_rollback(&mut *self.inner);
+            self.pooled.start_rollback();
         }
-        // SQLite has no network, and a database in memory ends with its last connection.
-        if DB::SINGLE_WRITER {
+        // A database in memory ends with its last connection.
+        if !self.has_server {
             return;
         }
         if self.is_read_only || self.generation != self.pool.generation() {
-            return self.inner.close_on_drop();
+            return self.pooled.close_on_drop();
         }
         if let Ok(runtime) = Handle::try_current() {
-            // The future is large, and spawning copies it several times.
-            let returning = Box::pin(self.inner.return_to_pool());
+            let returning = self.pooled.return_to_pool();
             let pool = Arc::clone(&self.pool);
             runtime.spawn(async move {
                 // Dropping the future closes the connection.
@@ -101,30 +100,30 @@ impl<DB: Backend> Drop for Connection<DB> {
     }
 }
 
-impl<DB: Backend> Deref for Connection<DB> {
-    type Target = DB::Connection;
+impl Deref for Connection {
+    type Target = dyn Session;
 
     fn deref(&self) -> &Self::Target {
-        &self.inner
+        self.pooled.session()
     }
 }
 
-impl<DB: Backend> DerefMut for Connection<DB> {
+impl DerefMut for Connection {
     fn deref_mut(&mut self) -> &mut Self::Target {
-        &mut self.inner
+        self.pooled.session_mut()
     }
 }
 
-impl<DB: Backend> fmt::Debug for Connection<DB> {
+impl fmt::Debug for Connection {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Connection").finish_non_exhaustive()
     }
 }
 
-impl<DB: Backend> Outbox<DB> {
+impl Service {
     /// Acquires a connection for a unit of work.
-    pub(crate) async fn acquire(&self) -> Result<Connection<DB>, Error> {
-        let pool = &self.inner.pool_state;
+    pub(crate) async fn acquire(&self) -> Result<Connection, Error> {
+        let pool = &self.pool_state;
         loop {
             let generation = pool.generation();
             tokio::select! {
@@ -139,19 +138,19 @@ impl<DB: Backend> Outbox<DB> {
     }
 
     /// Returns a read-only connection only if it finds no other.
-    async fn acquire_writable(&self, generation: u64) -> Result<Connection<DB>, sqlx::Error> {
+    async fn acquire_writable(&self, generation: u64) -> Result<Connection, sqlx::Error> {
         let mut replaced = 0;
         loop {
             let mut connection = Connection {
-                // The pool's future is 8 kB. Each caller would contain it, and copy it when it moves.
-                inner: Box::pin(self.pool().acquire()).await?,
-                pool: Arc::clone(&self.inner.pool_state),
+                pooled: self.store.acquire().await?,
+                has_server: self.database.has_server,
+                pool: Arc::clone(&self.pool_state),
                 generation,
                 has_transaction: false,
                 is_read_only: false,
             };
-            if !DB::SINGLE_WRITER && self.inner.pool_state.is_suspect() {
-                let server = Box::pin(DB::server_state(&mut connection)).await?;
+            if self.database.has_server && self.pool_state.is_suspect() {
+                let server = self.store.server_state(&mut *connection).await?;
                 connection.is_read_only = server.is_read_only;
             }
             if !connection.is_read_only || replaced == MAX_REPLACED {
@@ -162,17 +161,17 @@ impl<DB: Backend> Outbox<DB> {
     }
 
     /// Acquires a connection for the runtime's own statements. Writes need [`write_connection`](Self::write_connection).
-    pub(crate) async fn connection(&self) -> Result<Connection<DB>, Error> {
+    pub(crate) async fn connection(&self) -> Result<Connection, Error> {
         let mut connection = self.acquire().await?;
-        if !DB::SINGLE_WRITER && self.inner.pool_state.is_suspect() {
-            connection.begin(DB::BEGIN_WITH_LOCK_TIMEOUT).await?;
+        if self.database.has_server && self.pool_state.is_suspect() {
+            connection.begin(self.store.begin_statement(true)).await?;
         }
         Ok(connection)
     }
 
     /// Waits until the connections that are open now are found dead.
     pub(crate) fn connections_lost(&self) -> impl Future<Output = ()> {
-        let pool = &self.inner.pool_state;
+        let pool = &self.pool_state;
         pool.lost(pool.generation())
     }
 
@@ -208,19 +207,18 @@ impl<DB: Backend> Outbox<DB> {
         self.unless_lost(doing, Box::pin(limited)).await
     }
 
-    /// Notes an error for "find or create", and makes the pool suspect if the error calls for it.
+    /// Makes the pool suspect if the error calls for it.
     pub(crate) fn notice(&self, error: &Error) {
-        super::forgotten::note_error(error);
-        if DB::SINGLE_WRITER || !(error.is_timeout() || error.is_read_only()) {
+        if !self.database.has_server || !(error.is_timeout() || error.is_read_only()) {
             return;
         }
-        self.inner.pool_state.suspect();
+        self.pool_state.suspect();
         // A program that only joins its own transactions acquires no connection here.
         if let (true, Ok(runtime)) = (error.is_read_only(), Handle::try_current()) {
-            let outbox = self.clone();
+            let service = self.clone();
             runtime.spawn(async move {
-                if let Ok(_only) = outbox.inner.pool_state.replacing.try_lock() {
-                    let _ = timeout(ANSWER_TIMEOUT, outbox.acquire()).await;
+                if let Ok(_only) = service.pool_state.replacing.try_lock() {
+                    let _ = timeout(ANSWER_TIMEOUT, service.acquire()).await;
                 }
             });
         }

@@ -26,7 +26,7 @@ pub(crate) struct PoolState {
 }
 
 impl PoolState {
-    pub(super) fn generation(&self) -> u64 {
+    pub(crate) fn generation(&self) -> u64 {
         self.generation.load(Ordering::Acquire)
     }
 
@@ -37,7 +37,7 @@ impl PoolState {
     }
 
     /// Waits until the connections of `generation` are found dead, and then gives a working one the time to answer.
-    pub(super) async fn lost(&self, generation: u64) {
+    pub(crate) async fn lost(&self, generation: u64) {
         let lost = self.lost.notified();
         if self.generation() == generation {
             lost.await;

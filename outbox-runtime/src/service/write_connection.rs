@@ -1,21 +1,19 @@
-use sqlx::Database;
-
+use super::Service;
 use super::connection::Connection;
-use super::outbox::Outbox;
-use super::session::WriteTransaction;
-use crate::store::{Backend, Error, ParkedSummary};
+use super::transaction::WriteTransaction;
+use crate::store::{Error, ParkedSummary, Session};
 
 /// A connection for writing outside of a unit of work. On SQLite it has a transaction, which holds the permit
 /// to write.
-pub(crate) enum WriteConnection<DB: Backend> {
-    Connection(Connection<DB>),
-    Transaction(WriteTransaction<DB>),
+pub(crate) enum WriteConnection {
+    Connection(Connection),
+    Transaction(WriteTransaction),
 }
 
-impl<DB: Backend> WriteConnection<DB> {
-    pub(crate) fn connection(&mut self) -> &mut <DB as Database>::Connection {
+impl WriteConnection {
+    pub(crate) fn connection(&mut self) -> &mut dyn Session {
         match self {
-            Self::Connection(connection) => connection,
+            Self::Connection(connection) => &mut **connection,
             Self::Transaction(transaction) => transaction.connection(),
         }
     }
@@ -28,20 +26,19 @@ impl<DB: Backend> WriteConnection<DB> {
     }
 }
 
-impl<DB: Backend> Outbox<DB> {
+impl Service {
     /// Counts the parked messages of each consumer. A message counts as failing after `failing` attempts.
     pub(crate) async fn parked_summary(&self, failing: u32) -> Result<Vec<ParkedSummary>, Error> {
         let mut connection = self.connection().await?;
-        self.inner
-            .store
-            .parked_summary(&mut connection, failing)
+        self.store
+            .parked_summary(&mut *connection, failing)
             .await
             .map_err(Error::database("counting parked messages"))
     }
 
     /// Acquires a connection for writing outside of a unit of work.
-    pub(crate) async fn write_connection(&self) -> Result<WriteConnection<DB>, Error> {
-        if DB::SINGLE_WRITER {
+    pub(crate) async fn write_connection(&self) -> Result<WriteConnection, Error> {
+        if self.database.has_single_writer {
             return self.begin_write().await.map(WriteConnection::Transaction);
         }
         self.connection().await.map(WriteConnection::Connection)

@@ -1,0 +1,120 @@
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
+use std::time::Duration;
+
+use futures_util::future::BoxFuture;
+use tokio::time::Instant;
+use tokio_util::sync::CancellationToken;
+
+use super::context::Context;
+use super::counters::{Counters, RelayCounts};
+use super::debezium::{PublishedByDebezium, ReplicationSlot};
+use super::engine::Engine;
+use super::options::RelayOptions;
+use super::source::Source;
+use super::subscribers::Subscribers;
+use crate::broker::Publisher;
+use crate::coordination::lease::Lease;
+use crate::error::error_text;
+use crate::health::HealthHandle;
+use crate::policy::backoff::Backoff;
+use crate::service::{Service, dead_connection};
+use crate::store::Role;
+
+/// A [`Relay`](super::Relay) without the type of its database.
+pub(crate) struct RelayPart {
+    pub(crate) service: Service,
+    publisher: Arc<dyn Publisher>,
+    pub(crate) options: RelayOptions,
+    pub(crate) health: HealthHandle,
+    pub(super) counters: Counters,
+    /// The source in its initial state. Each run starts with a copy.
+    source: Source,
+    /// `false` if the consumers of the service are known to read another kind of broker.
+    pub(crate) serves_own_inbox: bool,
+}
+
+impl RelayPart {
+    /// Creates a relay with default options.
+    pub(crate) fn new(service: Service, publisher: Arc<dyn Publisher>) -> Self {
+        if let Some(broker) = publisher.__in_process_destination() {
+            broker.add_source(service.location());
+        }
+        Self {
+            counters: Counters::new(service.metrics().clone()),
+            service,
+            publisher,
+            options: RelayOptions::default(),
+            health: HealthHandle::new(),
+            source: Source::Table,
+            serves_own_inbox: true,
+        }
+    }
+
+    /// Creates a relay that publishes nothing, because Debezium reads the outbox from this replication slot.
+    pub(crate) fn published_by_debezium(service: Service, slot: String) -> Self {
+        Self {
+            source: Source::Debezium(ReplicationSlot::new(slot)),
+            ..Self::new(service, Arc::new(PublishedByDebezium))
+        }
+    }
+
+    pub(crate) fn counts(&self) -> RelayCounts {
+        self.counters.latest().counts
+    }
+
+    /// Publishes events until `stop` is cancelled. Each program would compile an `async fn` or an inlined one again.
+    #[inline(never)]
+    pub(crate) fn run(&self, stop: CancellationToken) -> BoxFuture<'_, ()> {
+        Box::pin(self.publish(stop))
+    }
+
+    async fn publish(&self, stop: CancellationToken) {
+        let duration = self.options.lease_duration();
+        let lease = Lease::new(self.service.clone(), Role::Relay, duration);
+        let context = Context {
+            instance: lease.owner(),
+            service: self.service.clone(),
+            options: self.options.clone(),
+            health: self.health.clone(),
+            counters: self.counters.clone(),
+            is_log_changed: AtomicBool::default(),
+        };
+        #[cfg(feature = "postgres-wal")]
+        let _follower = super::wal::start(&context);
+        let broker = self.publisher.__in_process_destination();
+        let subscribers = broker.map(|one| Subscribers::new(&context, one, self.serves_own_inbox));
+        let engine = Engine::new(
+            context,
+            lease,
+            Arc::clone(&self.publisher),
+            self.source.clone(),
+            subscribers,
+        );
+        tokio::select! {
+            () = engine.run_until(stop.cancelled()) => {}
+            () = self.listen() => {}
+            () = self.service.watch_connections_later(self.options.lease / 6) => {}
+        }
+    }
+
+    /// Receives signals of other processes. Reconnects after each failure.
+    async fn listen(&self) {
+        let backoff = Backoff::new(Duration::from_millis(200), Duration::from_secs(30));
+        let mut failures = 0_u32;
+        loop {
+            let start = Instant::now();
+            let (service, signals) = (&self.service, &self.service.signals);
+            let error = tokio::select! {
+                error = service.store.listen(signals) => error,
+                () = service.connections_lost() => dead_connection(),
+            };
+            if start.elapsed() > backoff.max() {
+                failures = 0;
+            }
+            failures = failures.saturating_add(1);
+            tracing::debug!(failures, reason = %error_text::of_error(&error), "can't receive signals of other processes; polling");
+            tokio::time::sleep(backoff.delay(failures)).await;
+        }
+    }
+}

@@ -1,0 +1,181 @@
+use std::future::Future;
+use std::pin::pin;
+use std::time::Duration;
+
+use futures_util::future::BoxFuture;
+use tokio::time::{Instant, sleep};
+use tokio_util::sync::CancellationToken;
+
+use super::options::{CHUNK, Removed, Retention};
+use crate::coordination::lease::Lease;
+use crate::health::HealthHandle;
+use crate::service::Service;
+use crate::store::{Error, RemovalRequest, RemovalResult, RetentionTable, Role};
+use crate::telemetry::metrics::REMOVED;
+
+/// Duration of the lease. Each step renews it. After a crash, other instances wait until it
+/// expires.
+const LEASE: Duration = Duration::from_secs(60);
+/// Maximum time between the start and the first pass. Until then, the broker redelivers messages that were not
+/// acknowledged before the last shutdown. Their inbox keys must still exist, regardless of their age.
+const FIRST_PASS: Duration = Duration::from_secs(60);
+/// Time until a failed pass is retried.
+const RETRY: Duration = Duration::from_secs(10);
+/// The interval at which a pass checks that the positions are true.
+const CHECK_INTERVAL: Duration = Duration::from_secs(10);
+/// The number of steps on a table after which retention counts as behind.
+const GENTLE_STEPS: u32 = 10;
+const PROBLEM: &str = "retention failed";
+
+/// A [`Cleaner`](super::Cleaner) without the type of its database.
+#[derive(Debug)]
+pub(crate) struct CleanerPart {
+    pub(crate) service: Service,
+    pub(crate) retention: Retention,
+    pub(crate) health: HealthHandle,
+    lease: Lease,
+}
+
+impl CleanerPart {
+    pub(crate) fn new(service: Service, retention: Retention) -> Self {
+        Self {
+            lease: Lease::new(service.clone(), Role::Retention, LEASE),
+            service,
+            retention,
+            health: HealthHandle::new(),
+        }
+    }
+
+    /// Runs passes until `stop` is cancelled. Each program would compile an `async fn` or an inlined one again.
+    #[inline(never)]
+    pub(crate) fn run(&self, stop: CancellationToken) -> BoxFuture<'_, ()> {
+        Box::pin(self.run_passes(stop.cancelled_owned()))
+    }
+
+    async fn run_passes(&self, shutdown: impl Future<Output = ()> + Send) {
+        let mut shutdown = pin!(shutdown);
+        let interval = self.retention.pass.interval;
+        let mut pause = interval.min(FIRST_PASS);
+        loop {
+            tokio::select! {
+                biased;
+                () = &mut shutdown => break,
+                succeeded = self.run_pass(pause) => pause = if succeeded { interval } else { interval.min(RETRY) },
+            }
+        }
+        // If this fails, the lease expires.
+        let _ = self.lease.end().await;
+    }
+
+    /// Runs a pass after `pause`. Returns whether it succeeded.
+    async fn run_pass(&self, pause: Duration) -> bool {
+        sleep(pause).await;
+        match self
+            .service
+            .unless_lost("deleting finished rows", self.clean(true, &mut |_| ()))
+            .await
+        {
+            Ok(removed) => {
+                self.health.recover(PROBLEM);
+                if let Some(removed) = removed.filter(|removed| *removed != Removed::default()) {
+                    tracing::debug!(?removed, "deleted or archived finished rows");
+                }
+                true
+            }
+            Err(error) => {
+                tracing::warn!(%error, "{PROBLEM}");
+                self.health.degrade(PROBLEM, format!("{PROBLEM}: {error}"));
+                false
+            }
+        }
+    }
+
+    /// Deletes all finished rows. Returns `None` if an older instance is responsible.
+    pub(crate) async fn clean(
+        &self,
+        leased: bool,
+        progress: &mut (dyn FnMut(u64) + Send),
+    ) -> Result<Option<Removed>, Error> {
+        let (mut removed, mut refusal, pass) = (Removed::default(), None, self.retention.pass);
+        for (table, keep) in self.retention.tables() {
+            if !self.has_table(table).await? {
+                continue;
+            }
+            let mut request = RemovalRequest {
+                table,
+                age: keep.age,
+                floor: i64::from(keep.floor),
+                chunk: i64::from(self.retention.pass.chunk),
+                after: 0,
+                archive: self.retention.archive,
+            };
+            let mut next_check = Instant::now();
+            for step in 1_u32.. {
+                if leased && self.lease.renew(&self.health).await?.1.older > 0 {
+                    return Ok(None);
+                }
+                if table == RetentionTable::Outbox && next_check <= Instant::now() {
+                    match self.service.require_true_positions().await {
+                        Err(error @ Error::DoubtfulPositions { .. }) => {
+                            refusal = Some(error);
+                            break;
+                        }
+                        result => result?,
+                    }
+                    next_check = Instant::now() + CHECK_INTERVAL;
+                }
+                let start = Instant::now();
+                let result = self.remove_finished(&request).await?;
+                removed.add(table, result.removed);
+                progress(result.removed);
+                let metrics = self.service.metrics();
+                metrics.add(&REMOVED, &[("table", table.name())], result.removed);
+                if !result.more {
+                    break;
+                }
+                request.after = result.up_to;
+                let is_behind = pass.catches_up && step >= GENTLE_STEPS;
+                // On SQLite, all writers wait for the step.
+                if is_behind && !self.service.database.has_single_writer {
+                    request.chunk = i64::from(*CHUNK.end());
+                }
+                sleep(if is_behind {
+                    start.elapsed() / 4
+                } else {
+                    pass.pause
+                })
+                .await;
+            }
+            if table == RetentionTable::Outbox && removed.outbox > 0 {
+                // The role may lack the privilege. Then the next stored position has the id.
+                let _ = self.service.store_lowest_id().await;
+            }
+        }
+        refusal.map_or(Ok(Some(removed)), Err)
+    }
+
+    /// Whether the table exists. Only the migration for requests is optional.
+    pub(crate) async fn has_table(&self, table: RetentionTable) -> Result<bool, Error> {
+        if table != RetentionTable::Requests {
+            return Ok(true);
+        }
+        let mut connection = self.service.connection().await?;
+        let found = self.service.store.has_request_table(&mut *connection);
+        found
+            .await
+            .map_err(Error::database("looking for the table of requests"))
+    }
+
+    async fn remove_finished(&self, request: &RemovalRequest) -> Result<RemovalResult, Error> {
+        let _task = self.health.track_task("a step of retention");
+        let mut writing = self.service.write_connection().await?;
+        let result = self
+            .service
+            .store
+            .remove_finished(writing.connection(), request)
+            .await
+            .map_err(Error::database("deleting finished rows"))?;
+        writing.finish().await?;
+        Ok(result)
+    }
+}

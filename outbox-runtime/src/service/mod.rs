@@ -1,0 +1,106 @@
+//! What all parts of a process share: an `Outbox` without the type of its database.
+//!
+//! The runtime writes with a `WriteTransaction` or a `WriteConnection`, which wait for their turn on SQLite.
+//! `signals.rs` notifies other processes. `connection.rs` keeps dead, blocked and read-only connections out of the pool.
+
+mod connection;
+mod connection_watch;
+mod notifier;
+mod pool_state;
+mod signals;
+mod transaction;
+mod write_connection;
+
+use std::fmt;
+use std::ops::Deref;
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
+
+use tokio::sync::Semaphore;
+
+pub(crate) use self::connection::{Connection, dead_connection, fault_point};
+use self::notifier::Notifier;
+use self::pool_state::PoolState;
+pub(crate) use self::transaction::{AfterCommit, WriteTransaction};
+use crate::clock::Clock;
+use crate::domain::PropagatedHeaders;
+use crate::store::{Capabilities, Driver, Names, Signals};
+use crate::telemetry::metrics::Metrics;
+
+/// The tables, connections and signals of a service. Clones share them.
+#[derive(Clone)]
+pub(crate) struct Service(Arc<Shared>);
+
+pub(crate) struct Shared {
+    name: String,
+    pub(crate) store: Arc<dyn Driver>,
+    pub(crate) database: Capabilities,
+    pub(crate) pool_state: Arc<PoolState>,
+    pub(crate) propagated: PropagatedHeaders,
+    pub(crate) clock: Clock,
+    metrics: Metrics,
+    pub(crate) signals: Signals,
+    /// Set when a lease of another owner has expired. The consumer resets it, and watches for crashes.
+    pub(crate) saw_crash: AtomicBool,
+    /// Notifies other processes. `None` if notifications are disabled or not supported.
+    notifier: Option<Notifier>,
+    /// One permit for a database with a single writer. Writers wait here in order, instead of failing if the lock
+    /// of the file is not released in time.
+    write_lock: Arc<Semaphore>,
+}
+
+impl Service {
+    pub(crate) fn new(
+        name: String,
+        store: Arc<dyn Driver>,
+        clock: Clock,
+        propagated: PropagatedHeaders,
+        notifies: bool,
+    ) -> Self {
+        let database = store.capabilities();
+        Self(Arc::new(Shared {
+            metrics: Metrics::new(&name, &clock),
+            name,
+            store,
+            database,
+            pool_state: Arc::default(),
+            propagated,
+            clock,
+            signals: Signals::default(),
+            saw_crash: AtomicBool::new(false),
+            notifier: (notifies && database.has_notifications).then(Notifier::default),
+            write_lock: Arc::new(Semaphore::new(1)),
+        }))
+    }
+
+    pub(crate) fn name(&self) -> &str {
+        &self.name
+    }
+
+    pub(crate) fn names(&self) -> &Names {
+        &self.store.names
+    }
+
+    pub(crate) fn metrics(&self) -> &Metrics {
+        &self.metrics
+    }
+}
+
+impl Deref for Service {
+    type Target = Shared;
+
+    fn deref(&self) -> &Shared {
+        &self.0
+    }
+}
+
+/// Users know it as their outbox.
+impl fmt::Debug for Service {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Outbox")
+            .field("service", &self.name)
+            .field("database", &self.store.database_name())
+            .field("names", self.names())
+            .finish_non_exhaustive()
+    }
+}

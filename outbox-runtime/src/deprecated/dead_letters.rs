@@ -11,6 +11,7 @@ use crate::operator::dead_letters::{
     DeadLetters, OperatorAction, Outcome, ParkedContent, ParkedDetails, ParkedFilter, ParkedId,
     ParkedMessage, ParkedState, Refusal, Selection,
 };
+use crate::service::Service;
 use crate::store::{Backend, Error};
 use crate::unit_of_work::Outbox;
 
@@ -183,27 +184,23 @@ impl ParkedId {
     }
 
     /// Looks up an id of the relay. Other ids, and one without a message, stay as they are.
-    pub(crate) async fn resolve<DB: Backend>(self, outbox: &Outbox<DB>) -> Result<Self, Error> {
+    pub(crate) async fn resolve(self, service: &Service) -> Result<Self, Error> {
         let Some(log_id) = self.log_id() else {
             return Ok(self);
         };
-        let mut connection = outbox.inner.connection().await?;
-        let found = outbox
-            .inner
-            .store
-            .parked_event(&mut *connection, log_id)
-            .await;
+        let mut connection = service.connection().await?;
+        let found = service.store.parked_event(&mut *connection, log_id).await;
         let found = found.map_err(Error::database("reading a parked message"))?;
         Ok(found.map_or(self, Self::new))
     }
 
-    pub(crate) async fn resolve_all<DB: Backend>(
+    pub(crate) async fn resolve_all(
         ids: &BTreeSet<Self>,
-        outbox: &Outbox<DB>,
+        service: &Service,
     ) -> Result<BTreeSet<Self>, Error> {
         let mut resolved = BTreeSet::new();
         for id in ids {
-            resolved.insert(id.resolve(outbox).await?);
+            resolved.insert(id.resolve(service).await?);
         }
         Ok(resolved)
     }

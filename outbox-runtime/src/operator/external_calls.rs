@@ -17,6 +17,7 @@ use super::mode::Mode;
 use super::note::Note;
 use crate::domain::{InvalidValue, MessageId};
 use crate::handler::HandlerRegistration;
+use crate::service::Service;
 use crate::store::{Backend, CallRow, CallState, Error, Signal, next_call_key};
 use crate::store::{Session, storable};
 use crate::unit_of_work::Outbox;
@@ -195,18 +196,7 @@ impl<DB: Backend> ExternalCalls<DB> {
         after: Option<i64>,
         limit: u32,
     ) -> Result<Vec<UnsettledCall>, ExternalCallsError> {
-        if !(1..=MAX_LIMIT).contains(&limit) {
-            return Err(ExternalCallsError::Limit(limit));
-        }
-        let (mut connection, store) = (
-            self.outbox.inner.connection().await?,
-            &*self.outbox.inner.store,
-        );
-        let rows = store
-            .unsettled_calls(&mut *connection, after.unwrap_or(0), limit.into())
-            .await
-            .map_err(Error::database("listing external calls"))?;
-        Ok(rows.into_iter().map(describe).collect())
+        self.outbox.inner.list_calls(after, limit).await
     }
 
     /// Reports what [`settle`](Self::settle) would do. It runs the same checks and statements, and rolls back.
@@ -221,7 +211,10 @@ impl<DB: Backend> ExternalCalls<DB> {
         id: i64,
         settlement: &Settlement,
     ) -> Result<SettlementReport, ExternalCallsError> {
-        self.change(id, settlement, Mode::DryRun).await
+        self.outbox
+            .inner
+            .settle_call(id, settlement, Mode::DryRun)
+            .await
     }
 
     /// Settles a call whose result is unknown, requeues its messages, and stores the note.
@@ -240,27 +233,47 @@ impl<DB: Backend> ExternalCalls<DB> {
         settlement: &Settlement,
         note: Note,
     ) -> Result<SettlementReport, ExternalCallsError> {
-        self.change(id, settlement, Mode::Apply(note)).await
+        self.outbox
+            .inner
+            .settle_call(id, settlement, Mode::Apply(note))
+            .await
+    }
+}
+
+impl Service {
+    pub(crate) async fn list_calls(
+        &self,
+        after: Option<i64>,
+        limit: u32,
+    ) -> Result<Vec<UnsettledCall>, ExternalCallsError> {
+        if !(1..=MAX_LIMIT).contains(&limit) {
+            return Err(ExternalCallsError::Limit(limit));
+        }
+        let (mut connection, store) = (self.connection().await?, &*self.store);
+        let rows = store
+            .unsettled_calls(&mut *connection, after.unwrap_or(0), limit.into())
+            .await
+            .map_err(Error::database("listing external calls"))?;
+        Ok(rows.into_iter().map(describe).collect())
     }
 
-    pub(super) async fn change(
+    pub(super) async fn settle_call(
         &self,
         id: i64,
         settlement: &Settlement,
         mode: Mode,
     ) -> Result<SettlementReport, ExternalCallsError> {
         let shape = self.expected_shape(id).await?;
-        let mut transaction = self.outbox.inner.begin_write().await?;
-        let (connection, store) = (transaction.connection(), &*self.outbox.inner.store);
-        let report = self.plan(connection, id, settlement, shape).await?;
+        let mut transaction = self.begin_write().await?;
+        let (connection, store) = (transaction.connection(), &*self.store);
+        let report = self
+            .plan_settlement(connection, id, settlement, shape)
+            .await?;
         let Mode::Apply(note) = mode else {
             transaction.rollback().await?;
             return Ok(report);
         };
-        let (note, action) = (
-            note.row(self.outbox.inner.clock.new_id()),
-            settlement.action(),
-        );
+        let (note, action) = (note.row(self.clock.new_id()), settlement.action());
         store
             .note_call(connection, id, action, note)
             .await
@@ -273,29 +286,26 @@ impl<DB: Backend> ExternalCalls<DB> {
             action,
             "an operator settled an external call"
         );
-        self.outbox.inner.signal_now(Signal::Parked).await;
+        self.signal_now(Signal::Parked).await;
         Ok(report)
     }
 
     /// It can read many rows, so it runs before the call is locked.
     async fn expected_shape(&self, id: i64) -> Result<Option<Shape>, Error> {
-        let (mut connection, store) = (
-            self.outbox.inner.connection().await?,
-            &*self.outbox.inner.store,
-        );
+        let (mut connection, store) = (self.connection().await?, &*self.store);
         let answers = store.earlier_answers(&mut *connection, id).await;
         Ok(Shape::of(&answers.map_err(Error::database(SETTLING))?))
     }
 
     /// Checks the call, and settles it without a commit. Only these statements show which messages continue.
-    async fn plan(
+    async fn plan_settlement(
         &self,
         connection: &mut dyn Session,
         id: i64,
         settlement: &Settlement,
         shape: Option<Shape>,
     ) -> Result<SettlementReport, ExternalCallsError> {
-        let (answer, store) = (settlement.answer.as_deref(), &*self.outbox.inner.store);
+        let (answer, store) = (settlement.answer.as_deref(), &*self.store);
         let mut row = match store.lock_call(connection, id).await {
             Err(sqlx::Error::RowNotFound) => return Err(ExternalCallsError::NotFound(id)),
             row => row.map_err(Error::database(SETTLING))?,

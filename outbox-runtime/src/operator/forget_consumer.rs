@@ -1,6 +1,7 @@
 use std::time::Duration;
 
 use super::note::Note;
+use crate::service::Service;
 use crate::store::{Backend, Error, Signal};
 use crate::unit_of_work::Outbox;
 
@@ -25,8 +26,14 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// A cancelled call has its whole effect or none, and can be repeated.
     pub async fn forget_consumer(&self, consumer: &str, note: Note) -> Result<bool, Error> {
-        let mut writing = self.inner.begin_write().await?;
-        let (connection, store) = (writing.connection(), &*self.inner.store);
+        self.inner.forget_consumer(consumer, note).await
+    }
+}
+
+impl Service {
+    pub(crate) async fn forget_consumer(&self, consumer: &str, note: Note) -> Result<bool, Error> {
+        let mut writing = self.begin_write().await?;
+        let (connection, store) = (writing.connection(), &*self.store);
         let list = store.consumer_list(connection).await;
         let names = list.map_err(Error::database("ending a consumer"))?.names;
         let stored = names.stored(consumer);
@@ -41,7 +48,7 @@ impl<DB: Backend> Outbox<DB> {
                 .await
                 .map_err(Error::database("ending a consumer group"))?;
         if ended {
-            let note = note.row(self.inner.clock.new_id());
+            let note = note.row(self.clock.new_id());
             store
                 .add_note(connection, "forget_consumer", consumer, note)
                 .await
@@ -49,7 +56,7 @@ impl<DB: Backend> Outbox<DB> {
         }
         writing.commit().await?;
         if ended {
-            self.inner.signal_now(Signal::Consumers).await;
+            self.signal_now(Signal::Consumers).await;
         }
         Ok(ended)
     }

@@ -23,7 +23,6 @@ pub use super::mode::Mode;
 use super::note::Note;
 pub use super::pause::{PauseError, PauseReport};
 pub use super::purge::PurgeError;
-use super::reader::Reader;
 use super::republish::{RepublishError, RepublishRequest, Republished};
 use super::sagas::{SagaAction, SagaDetails, SagaReport, SagaSummary, SagasError};
 #[cfg(feature = "sequences")]
@@ -33,21 +32,33 @@ use crate::error::options_error::OptionsError;
 use crate::health::HealthHandle;
 use crate::relay::RelayOptions;
 use crate::retention::{Removed, Retention};
+use crate::service::Service;
 use crate::store::{Backend, Error, Migration, SagaFilter};
 use crate::unit_of_work::Outbox;
 
 impl<DB: Backend> Outbox<DB> {
     /// Returns a handle to this outbox whose type does not name the database, for tools such as the `outbox` command.
     pub fn operations(&self) -> Arc<dyn Operations> {
-        // Not in `app/compiled.rs`, so that only the programs that call it compile the operations.
+        // It is generic, so that only the programs that call it compile the operations.
         Arc::new(self.clone())
+    }
+}
+
+/// The private part of [`Operations`].
+pub(crate) trait HasService {
+    fn __service(&self) -> Service;
+}
+
+impl<DB: Backend> HasService for Outbox<DB> {
+    fn __service(&self) -> Service {
+        self.inner.service.clone()
     }
 }
 
 impl Services {
     /// Like [`add`](Self::add), with the result of [`Outbox::operations`].
     pub fn add_operations(&mut self, name: impl Into<String>, operations: Arc<dyn Operations>) {
-        self.add_reader(name.into(), operations);
+        self.add_reader(name.into(), operations.__service());
     }
 }
 
@@ -75,9 +86,9 @@ impl Services {
 ///     Ok(())
 /// }
 /// ```
-#[allow(private_bounds, reason = "`Reader` seals the trait")]
+#[allow(private_bounds, reason = "`HasService` seals the trait")]
 #[async_trait]
-pub trait Operations: Reader + Debug + Send + Sync {
+pub trait Operations: HasService + Debug + Send + Sync {
     /// The service's name.
     fn service(&self) -> &str;
 

@@ -10,6 +10,7 @@ use super::inspect::{Pause, ignored_warning, older_releases};
 use super::mode::Mode;
 use super::note::Note;
 use crate::saga::messages::TIMEOUT_EVENT;
+use crate::service::Service;
 use crate::store::{Backend, ConsumerList, Error, Session, Signal, SqlResult};
 use crate::unit_of_work::Outbox;
 
@@ -100,7 +101,7 @@ impl<DB: Backend> Outbox<DB> {
         consumer: &str,
         mode: Mode,
     ) -> Result<PauseReport, PauseError> {
-        self.change_pause(consumer, Action::Pause, mode).await
+        self.inner.change_pause(consumer, Action::Pause, mode).await
     }
 
     /// Ends the pause of a consumer. It handles the waiting messages of each aggregate in order, before newer ones.
@@ -117,19 +118,23 @@ impl<DB: Backend> Outbox<DB> {
         consumer: &str,
         mode: Mode,
     ) -> Result<PauseReport, PauseError> {
-        self.change_pause(consumer, Action::Resume, mode).await
+        self.inner
+            .change_pause(consumer, Action::Resume, mode)
+            .await
     }
+}
 
+impl Service {
     async fn change_pause(
         &self,
         consumer: &str,
         action: Action,
         mode: Mode,
     ) -> Result<PauseReport, PauseError> {
-        let store = &*self.inner.store;
+        let store = &*self.store;
         store.require_migration(ANY_ACTION).await?;
         let Mode::Apply(note) = mode else {
-            let mut connection = self.inner.connection().await?;
+            let mut connection = self.connection().await?;
             let list = store.consumer_list(&mut *connection).await;
             let list = list.map_err(Error::database(READING))?;
             let changed = is_change(&list, consumer, action)?;
@@ -141,11 +146,11 @@ impl<DB: Backend> Outbox<DB> {
             });
         };
         let changed = self.store_pause(consumer, action, &note).await?;
-        let mut changes = self.inner.signals.subscribe(Signal::Consumers);
-        self.inner.signal_now(Signal::Consumers).await;
+        let mut changes = self.signals.subscribe(Signal::Consumers);
+        self.signal_now(Signal::Consumers).await;
         let deadline = Instant::now() + MAX_WAIT;
         loop {
-            let mut connection = self.inner.connection().await?;
+            let mut connection = self.connection().await?;
             let report = self.pause_report(&mut *connection, consumer, action).await;
             drop(connection);
             let report = report.map_err(Error::database(CHECKING))?;
@@ -167,8 +172,8 @@ impl<DB: Backend> Outbox<DB> {
         action: Action,
         note: &Note,
     ) -> Result<bool, PauseError> {
-        let mut transaction = self.inner.begin_write().await?;
-        let (connection, store) = (transaction.connection(), &*self.inner.store);
+        let mut transaction = self.begin_write().await?;
+        let (connection, store) = (transaction.connection(), &*self.store);
         let locked = store.change_list(connection).await;
         locked.map_err(Error::database(CHANGING))?;
         let list = store.consumer_list(connection).await;
@@ -178,10 +183,7 @@ impl<DB: Backend> Outbox<DB> {
             transaction.rollback().await?;
             return checked;
         }
-        let (stored, note) = (
-            list.names.stored(consumer),
-            note.row(self.inner.clock.new_id()),
-        );
+        let (stored, note) = (list.names.stored(consumer), note.row(self.clock.new_id()));
         let (name, changed) = match list.pause_of(stored) {
             None => {
                 let added = store.add_pause(connection, stored, note).await;
@@ -205,7 +207,7 @@ impl<DB: Backend> Outbox<DB> {
         consumer: &str,
         action: Action,
     ) -> SqlResult<PauseReport> {
-        let store = &*self.inner.store;
+        let store = &*self.store;
         let list = store.consumer_list(connection).await?;
         let stored = list.names.stored(consumer);
         let row = list.pause_of(stored);

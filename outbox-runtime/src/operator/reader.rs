@@ -10,6 +10,7 @@ use super::dead_letters::{Page, ParkedFilter, ParkedState};
 use super::inspect::{EventSearch, FoundEvents};
 use super::sagas::SagaDetails;
 use crate::domain::{Message, Shard};
+use crate::service::Service;
 #[cfg(feature = "contracts")]
 use crate::store::payloads::StoredPayload;
 use crate::store::{
@@ -36,64 +37,24 @@ impl Received {
     }
 }
 
-/// The private part of `Operations`: the reads with which trace, reconcile and republish compare several services.
-///
-/// Most methods are those of the store with the same name.
-#[async_trait]
-pub(crate) trait Reader: Debug + Send + Sync {
-    async fn correlated_events(&self, id: &str) -> Result<Vec<FlowEvent>>;
-    async fn events_in_range(
-        &self,
-        positions: (i64, i64),
-        since: OffsetDateTime,
-        before: Option<OffsetDateTime>,
-    ) -> Result<Vec<FlowEvent>>;
-    async fn ids_in_range(
-        &self,
-        since: OffsetDateTime,
-        before: Option<OffsetDateTime>,
-    ) -> Result<(i64, i64)>;
-    async fn published_positions(&self) -> Result<Vec<(Shard, i64)>>;
-    async fn subscriptions(&self) -> Result<Vec<Subscription>>;
-    async fn receipts(&self, ids: &[Uuid]) -> Result<Vec<Receipt>>;
-    async fn calls_of_messages(&self, ids: &[Uuid]) -> Result<Vec<CallRow>>;
-    async fn is_handled(&self, claim: Claim<'_>) -> Result<bool>;
-    async fn message(&self, position: i64) -> Result<Option<Box<Message>>>;
-    /// Lists the parked messages of a filter, in all states.
-    async fn parked(&self, filter: ParkedFilter, limit: u32) -> Result<Page>;
-    async fn search_events(&self, search: EventSearch<'_>) -> Result<FoundEvents>;
-    async fn event_row(&self, is_scheduled: bool, id: i64) -> Result<Option<FlowEvent>>;
-    /// The id of an event that occurred near a time in Unix milliseconds.
-    async fn position_at(&self, time: i64) -> Result<i64>;
-    /// Returns a saga, and the id of the message that started it.
-    async fn saga(&self, key: &str) -> Result<Option<(SagaDetails, Uuid)>>;
-    /// The consumer group that uses the inbox.
-    async fn consumer_group(&self) -> Result<Option<String>, Error>;
-    /// Whether messages of the consumer wait for a missing number of their stream.
-    async fn waits_for_gap(&self, consumer: &str) -> Result<bool, Error>;
-    /// Which of these messages the consumer has handled or parked.
-    async fn received(&self, consumer: &str, ids: &[Uuid]) -> Result<Received, Error>;
-    async fn consumer_list(&self) -> Result<ConsumerList>;
-    #[cfg(feature = "contracts")]
-    async fn payload_page(&self, table: &str, before: i64) -> Result<Vec<StoredPayload>>;
-}
-
 /// Calls a method of the store on a connection of the pool.
 macro_rules! read {
-    ($outbox:ident, $method:ident($($argument:expr),*)) => {{
-        let mut connection = $outbox.inner.connection().await?;
-        let result = $outbox.inner.store.$method(&mut *connection, $($argument),*).await;
+    ($service:ident, $method:ident($($argument:expr),*)) => {{
+        let mut connection = $service.connection().await?;
+        let result = $service.store.$method(&mut *connection, $($argument),*).await;
         result.map_err(BoxDynError::from)
     }};
 }
 
-#[async_trait]
-impl<DB: Backend> Reader for Outbox<DB> {
-    async fn correlated_events(&self, id: &str) -> Result<Vec<FlowEvent>> {
+/// The reads with which trace, reconcile and republish compare several services.
+///
+/// Most methods are those of the store with the same name.
+impl Service {
+    pub(super) async fn correlated_events(&self, id: &str) -> Result<Vec<FlowEvent>> {
         read!(self, correlated_events(id))
     }
 
-    async fn events_in_range(
+    pub(super) async fn events_in_range(
         &self,
         positions: (i64, i64),
         since: OffsetDateTime,
@@ -102,7 +63,7 @@ impl<DB: Backend> Reader for Outbox<DB> {
         read!(self, events_in_range(positions, since, before))
     }
 
-    async fn ids_in_range(
+    pub(super) async fn ids_in_range(
         &self,
         since: OffsetDateTime,
         before: Option<OffsetDateTime>,
@@ -110,30 +71,30 @@ impl<DB: Backend> Reader for Outbox<DB> {
         read!(self, ids_in_range(since, before))
     }
 
-    async fn published_positions(&self) -> Result<Vec<(Shard, i64)>> {
+    pub(super) async fn published_positions(&self) -> Result<Vec<(Shard, i64)>> {
         let shards = read!(self, list_shards())?.into_iter();
         Ok(shards
             .map(|(shard, position, _)| (shard, position))
             .collect())
     }
 
-    async fn subscriptions(&self) -> Result<Vec<Subscription>> {
+    pub(super) async fn subscriptions(&self) -> Result<Vec<Subscription>> {
         read!(self, subscriptions())
     }
 
-    async fn receipts(&self, ids: &[Uuid]) -> Result<Vec<Receipt>> {
+    pub(super) async fn receipts(&self, ids: &[Uuid]) -> Result<Vec<Receipt>> {
         read!(self, receipts(ids))
     }
 
-    async fn calls_of_messages(&self, ids: &[Uuid]) -> Result<Vec<CallRow>> {
+    pub(super) async fn calls_of_messages(&self, ids: &[Uuid]) -> Result<Vec<CallRow>> {
         read!(self, calls_of_messages(ids))
     }
 
-    async fn is_handled(&self, claim: Claim<'_>) -> Result<bool> {
+    pub(super) async fn is_handled(&self, claim: Claim<'_>) -> Result<bool> {
         Ok(read!(self, is_handled(claim))?.0)
     }
 
-    async fn message(&self, position: i64) -> Result<Option<Box<Message>>> {
+    pub(super) async fn message(&self, position: i64) -> Result<Option<Box<Message>>> {
         let request = LogRequest {
             after: position.saturating_sub(1),
             up_to: position,
@@ -147,8 +108,8 @@ impl<DB: Backend> Reader for Outbox<DB> {
             max_row_bytes: usize::MAX,
             anchor: None,
         };
-        let mut connection = self.inner.connection().await?;
-        let read = self.inner.store.read_log(&mut *connection, &request).await;
+        let mut connection = self.connection().await?;
+        let read = self.store.read_log(&mut *connection, &request).await;
         let row = read?.rows.pop();
         Ok(match row.map(|row| row.content) {
             Some(LogContent::Message(message)) => Some(message),
@@ -156,43 +117,48 @@ impl<DB: Backend> Reader for Outbox<DB> {
         })
     }
 
-    async fn parked(&self, filter: ParkedFilter, limit: u32) -> Result<Page> {
+    /// Lists the parked messages of a filter, in all states.
+    pub(super) async fn parked(&self, filter: ParkedFilter, limit: u32) -> Result<Page> {
         let filter = filter.states(ParkedState::ALL);
-        Ok(self.dead_letters().list(&filter, None, limit).await?)
+        Ok(self.list_messages(&filter, None, limit).await?)
     }
 
-    async fn search_events(&self, search: EventSearch<'_>) -> Result<FoundEvents> {
+    pub(super) async fn search_events(&self, search: EventSearch<'_>) -> Result<FoundEvents> {
         Ok(search.run(self).await?)
     }
 
-    async fn event_row(&self, is_scheduled: bool, id: i64) -> Result<Option<FlowEvent>> {
+    pub(super) async fn event_row(&self, is_scheduled: bool, id: i64) -> Result<Option<FlowEvent>> {
         Ok(read!(self, event_rows(is_scheduled, &[id]))?.pop())
     }
 
-    async fn position_at(&self, time: i64) -> Result<i64> {
+    /// The id of an event that occurred near a time in Unix milliseconds.
+    pub(super) async fn position_at(&self, time: i64) -> Result<i64> {
         let ids = read!(self, ids_at(Probe::EventUpTo, &[time]))?;
         Ok(ids.first().copied().unwrap_or_default())
     }
 
-    async fn saga(&self, key: &str) -> Result<Option<(SagaDetails, Uuid)>> {
+    /// Returns a saga, and the id of the message that started it.
+    pub(super) async fn saga(&self, key: &str) -> Result<Option<(SagaDetails, Uuid)>> {
         let Some(row) = read!(self, find_saga(key))? else {
             return Ok(None);
         };
         let start = row.progress.run;
-        Ok(Some((self.sagas().details(row).await?, start)))
+        Ok(Some((self.saga_details(row).await?, start)))
     }
 
-    async fn consumer_group(&self) -> Result<Option<String>, Error> {
-        let mut connection = self.inner.connection().await?;
-        let list = self.inner.store.consumer_list(&mut *connection).await;
+    /// The consumer group that uses the inbox.
+    pub(super) async fn consumer_group(&self) -> Result<Option<String>, Error> {
+        let mut connection = self.connection().await?;
+        let list = self.store.consumer_list(&mut *connection).await;
         Ok(list.map_err(Error::database(READING_INBOX))?.group)
     }
 
+    /// Whether messages of the consumer wait for a missing number of their stream.
     #[cfg(feature = "sequences")]
-    async fn waits_for_gap(&self, consumer: &str) -> Result<bool, Error> {
+    pub(super) async fn waits_for_gap(&self, consumer: &str) -> Result<bool, Error> {
         use super::sequences::{SequencesError, StreamFilter};
         let filter = StreamFilter::new().consumer(consumer).waiting();
-        match self.sequences().list(&filter, 1).await {
+        match self.list_sequences(&filter, 1).await {
             Err(SequencesError::Store(Error::NotMigrated { .. })) => Ok(false),
             Err(SequencesError::Store(error)) => Err(error),
             streams => Ok(streams.is_ok_and(|streams| !streams.is_empty())),
@@ -200,20 +166,21 @@ impl<DB: Backend> Reader for Outbox<DB> {
     }
 
     #[cfg(not(feature = "sequences"))]
-    async fn waits_for_gap(&self, _: &str) -> Result<bool, Error> {
+    pub(super) async fn waits_for_gap(&self, _: &str) -> Result<bool, Error> {
         Ok(false)
     }
 
-    async fn received(&self, consumer: &str, ids: &[Uuid]) -> Result<Received, Error> {
+    /// Which of these messages the consumer has handled or parked.
+    pub(super) async fn received(&self, consumer: &str, ids: &[Uuid]) -> Result<Received, Error> {
         let mut received = Received::default();
         if ids.is_empty() {
             return Ok(received);
         }
-        let mut connection = self.inner.connection().await?;
-        let list = self.inner.store.consumer_list(&mut *connection).await;
+        let mut connection = self.connection().await?;
+        let list = self.store.consumer_list(&mut *connection).await;
         let names = list.map_err(Error::database(READING_INBOX))?.names;
         let consumer = names.stored(consumer);
-        let receipts = self.inner.store.receipts(&mut *connection, ids).await;
+        let receipts = self.store.receipts(&mut *connection, ids).await;
         let receipts = receipts
             .map_err(Error::database(READING_INBOX))?
             .into_iter();
@@ -228,12 +195,16 @@ impl<DB: Backend> Reader for Outbox<DB> {
         Ok(received)
     }
 
-    async fn consumer_list(&self) -> Result<ConsumerList> {
+    pub(super) async fn consumer_list(&self) -> Result<ConsumerList> {
         read!(self, consumer_list())
     }
 
     #[cfg(feature = "contracts")]
-    async fn payload_page(&self, table: &str, before: i64) -> Result<Vec<StoredPayload>> {
+    pub(super) async fn payload_page(
+        &self,
+        table: &str,
+        before: i64,
+    ) -> Result<Vec<StoredPayload>> {
         read!(self, payload_page(table, before))
     }
 }

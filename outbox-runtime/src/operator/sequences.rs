@@ -5,6 +5,7 @@ use time::OffsetDateTime;
 
 use super::mode::Mode;
 use super::note::Note;
+use crate::service::Service;
 use crate::store::{
     Backend, ConsumerNames, Error, NoteRow, SEQUENCES_MIGRATION, Signal, StreamKey, StreamRequest,
 };
@@ -159,39 +160,7 @@ impl<DB: Backend> Sequences<DB> {
         filter: &StreamFilter,
         limit: u32,
     ) -> Result<Vec<StreamSummary>, SequencesError> {
-        if !(1..=MAX_LIMIT).contains(&limit) {
-            return Err(SequencesError::Limit(limit));
-        }
-        let names = self.consumer_names().await?;
-        let request = StreamRequest {
-            consumer: filter.consumer.as_deref().map(|name| names.stored(name)),
-            stream: filter.stream.as_deref(),
-            only_waiting: filter.is_waiting,
-            after: filter.after.as_ref().map(|(consumer, stream)| StreamKey {
-                consumer: names.stored(consumer),
-                stream,
-            }),
-            most: limit,
-            most_parked: MAX_LIMIT,
-        };
-        let (mut connection, store) = (
-            self.outbox.inner.connection().await?,
-            &*self.outbox.inner.store,
-        );
-        let rows = store.list_streams(&mut *connection, request).await;
-        let rows = rows.map_err(Error::database(READING))?.into_iter();
-        let streams =
-            rows.map(
-                |(consumer, stream, number, changed_at, waiting, lane)| StreamSummary {
-                    consumer: names.shown(&consumer).to_owned(),
-                    stream,
-                    number,
-                    changed_at,
-                    waiting: waiting.unsigned_abs(),
-                    first_waiting: lane.as_deref().and_then(StreamKey::number_of),
-                },
-            );
-        Ok(streams.collect())
+        self.outbox.inner.list_sequences(filter, limit).await
     }
 
     /// Reports what [`set`](Self::set) would do.
@@ -207,7 +176,10 @@ impl<DB: Backend> Sequences<DB> {
         stream: &str,
         number: i64,
     ) -> Result<StreamChange, SequencesError> {
-        self.change(consumer, stream, number, Mode::DryRun).await
+        self.outbox
+            .inner
+            .set_sequence(consumer, stream, number, Mode::DryRun)
+            .await
     }
 
     /// Sets the last number of a stream, wakes the messages that are then no longer early, and stores the note. It
@@ -227,20 +199,61 @@ impl<DB: Backend> Sequences<DB> {
         number: i64,
         note: Note,
     ) -> Result<StreamChange, SequencesError> {
-        self.change(consumer, stream, number, Mode::Apply(note))
+        self.outbox
+            .inner
+            .set_sequence(consumer, stream, number, Mode::Apply(note))
             .await
     }
+}
 
-    pub(super) async fn change(
+impl Service {
+    pub(crate) async fn list_sequences(
+        &self,
+        filter: &StreamFilter,
+        limit: u32,
+    ) -> Result<Vec<StreamSummary>, SequencesError> {
+        if !(1..=MAX_LIMIT).contains(&limit) {
+            return Err(SequencesError::Limit(limit));
+        }
+        let names = self.consumer_names().await?;
+        let request = StreamRequest {
+            consumer: filter.consumer.as_deref().map(|name| names.stored(name)),
+            stream: filter.stream.as_deref(),
+            only_waiting: filter.is_waiting,
+            after: filter.after.as_ref().map(|(consumer, stream)| StreamKey {
+                consumer: names.stored(consumer),
+                stream,
+            }),
+            most: limit,
+            most_parked: MAX_LIMIT,
+        };
+        let (mut connection, store) = (self.connection().await?, &*self.store);
+        let rows = store.list_streams(&mut *connection, request).await;
+        let rows = rows.map_err(Error::database(READING))?.into_iter();
+        let streams =
+            rows.map(
+                |(consumer, stream, number, changed_at, waiting, lane)| StreamSummary {
+                    consumer: names.shown(&consumer).to_owned(),
+                    stream,
+                    number,
+                    changed_at,
+                    waiting: waiting.unsigned_abs(),
+                    first_waiting: lane.as_deref().and_then(StreamKey::number_of),
+                },
+            );
+        Ok(streams.collect())
+    }
+
+    pub(super) async fn set_sequence(
         &self,
         consumer: &str,
         stream: &str,
         number: i64,
         mode: Mode,
     ) -> Result<StreamChange, SequencesError> {
-        let (outbox, store) = (&self.outbox, &*self.outbox.inner.store);
+        let (service, store) = (self, &*self.store);
         let filter = StreamFilter::new().consumer(consumer).stream(stream);
-        let Some(found) = self.list(&filter, 1).await?.pop() else {
+        let Some(found) = self.list_sequences(&filter, 1).await?.pop() else {
             return Err(SequencesError::NotFound {
                 consumer: consumer.to_owned(),
                 stream: stream.to_owned(),
@@ -259,14 +272,14 @@ impl<DB: Backend> Sequences<DB> {
             later: later.unsigned_abs(),
         };
         let Mode::Apply(note) = mode else {
-            let mut connection = outbox.inner.connection().await?;
+            let mut connection = service.connection().await?;
             let early = store.count_early(&mut *connection, key, number).await;
             return Ok(report(
                 found.number,
                 early.map_err(Error::database(READING))?,
             ));
         };
-        let mut transaction = outbox.inner.begin_write().await?;
+        let mut transaction = service.begin_write().await?;
         let connection = transaction.connection();
         let set = async {
             let previous = store
@@ -279,7 +292,7 @@ impl<DB: Backend> Sequences<DB> {
             let reason = change.reason(&note);
             let note = NoteRow {
                 reason: &reason,
-                ..note.row(outbox.inner.clock.new_id())
+                ..note.row(service.clock.new_id())
             };
             store
                 .add_note(connection, "set_sequence", &change.consumer, note)
@@ -288,15 +301,15 @@ impl<DB: Backend> Sequences<DB> {
         };
         let change = set.await.map_err(Error::database(SETTING))?;
         transaction.commit().await?;
-        outbox.inner.signal_now(Signal::Parked).await;
+        service.signal_now(Signal::Parked).await;
         Ok(change)
     }
 
     /// Checks the migration, and reads the names of renamed consumers.
     async fn consumer_names(&self) -> Result<ConsumerNames, Error> {
-        let (outbox, store) = (&self.outbox, &*self.outbox.inner.store);
+        let (service, store) = (self, &*self.store);
         store.require_migration(SEQUENCES_MIGRATION).await?;
-        let mut connection = outbox.inner.connection().await?;
+        let mut connection = service.connection().await?;
         let list = store.consumer_list(&mut *connection).await;
         Ok(list.map_err(Error::database(READING))?.names)
     }

@@ -13,10 +13,10 @@ use uuid::Uuid;
 use super::{
     Anchor, Applied, Backend, Capabilities, Claim, ClaimResult, Dialect, DueEvent, DueLane,
     DueRequest, Error, FailedRetry, FindingRow, HealthReport, JournalEntry, LaneRequest, LogRead,
-    LogRequest, MessageToPark, MovedEvents, NoteRow, OperatorAction, ParkResult, PooledSession,
-    RelayReport, RemovalRequest, RemovalResult, Renewal, Replication, ServerState, Session,
-    ShardLease, ShardSet, Signals, SqlResult, Store, TakeResult, TypedStore, UsedList, Writers,
-    created_objects,
+    LogRequest, MessageToPark, Migration, MovedEvents, NoteRow, OperatorAction, ParkResult,
+    PooledSession, RelayReport, RemovalRequest, RemovalResult, Renewal, Replication, ServerState,
+    Session, ShardLease, ShardSet, Signals, SqlResult, Store, TakeResult, TypedStore, UsedList,
+    Writers, created_objects, missing_migrations,
 };
 use crate::domain::Shard;
 
@@ -63,6 +63,7 @@ pub trait Driver: Steps + Deref<Target = Store> + Send + Sync {
     /// tables had that format.
     async fn complete_upgrade(&self) -> Result<bool, Error>;
     async fn read_applied(&self) -> Result<Applied, Error>;
+    async fn missing_migrations(&self) -> Result<Vec<Migration>, Error>;
     async fn check_migrations(&self) -> Result<(), Error>;
     async fn require_migration(&self, needed: i64) -> Result<(), Error>;
 }
@@ -158,6 +159,13 @@ impl<DB: Backend<Connection: Sync>> Driver for TypedDriver<DB> {
 
     async fn read_applied(&self) -> Result<Applied, Error> {
         self.store.read_applied(&self.pool).await
+    }
+
+    async fn missing_migrations(&self) -> Result<Vec<Migration>, Error> {
+        Ok(missing_migrations::<DB>(
+            &self.names,
+            self.read_applied().await?,
+        ))
     }
 
     async fn check_migrations(&self) -> Result<(), Error> {

@@ -139,8 +139,7 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// Cancelling it has no effect.
     pub async fn missing_migrations(&self) -> Result<Vec<Migration>, Error> {
-        let applied = self.inner.store.read_applied().await?;
-        Ok(store::missing_migrations::<DB>(self.inner.names(), applied))
+        self.inner.store.missing_migrations().await
     }
 
     /// Checks that this program supports the database version and the outbox tables.

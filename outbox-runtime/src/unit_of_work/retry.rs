@@ -47,40 +47,49 @@ impl<DB: Backend> Outbox<DB> {
     ///
     /// # Cancel safety
     /// The same as for the operation.
-    pub async fn retry<T, E, F>(&self, mut operation: impl FnMut() -> F) -> Result<T, E>
+    pub async fn retry<T, E, F>(&self, operation: impl FnMut() -> F) -> Result<T, E>
     where
         E: StdError + 'static,
         F: Future<Output = Result<T, E>>,
     {
-        let mut delays = ExponentialBuilder::default()
-            .with_min_delay(MIN_DELAY)
-            .with_max_delay(MAX_DELAY)
-            .with_max_times(MAX_ATTEMPTS - 1)
-            .with_jitter()
-            .build();
-        let mut races = LostRaces::default();
-        loop {
-            // The result ends with this block, so it need not be `Send`.
-            let delay = {
-                let mut attempt = pin!(scoped(operation()));
-                let result = attempt.as_mut().await;
-                let notes = Notes::of(attempt);
-                let Err(error) = &result else {
-                    if let Some(forgotten) = notes.forgotten {
-                        forgotten.warn();
-                    }
-                    return result;
-                };
-                let repeats = is_version_conflict(error)
-                    || is_serialization_failure(error)
-                    || notes.lost_race.is_some_and(|id| races.repeats(id));
-                match delays.next() {
-                    Some(delay) if repeats => delay,
-                    _ => return result,
+        retry(operation).await
+    }
+}
+
+/// See [`Outbox::retry`].
+pub(crate) async fn retry<T, E, F>(mut operation: impl FnMut() -> F) -> Result<T, E>
+where
+    E: StdError + 'static,
+    F: Future<Output = Result<T, E>>,
+{
+    let mut delays = ExponentialBuilder::default()
+        .with_min_delay(MIN_DELAY)
+        .with_max_delay(MAX_DELAY)
+        .with_max_times(MAX_ATTEMPTS - 1)
+        .with_jitter()
+        .build();
+    let mut races = LostRaces::default();
+    loop {
+        // The result ends with this block, so it need not be `Send`.
+        let delay = {
+            let mut attempt = pin!(scoped(operation()));
+            let result = attempt.as_mut().await;
+            let notes = Notes::of(attempt);
+            let Err(error) = &result else {
+                if let Some(forgotten) = notes.forgotten {
+                    forgotten.warn();
                 }
+                return result;
             };
-            tokio::time::sleep(delay).await;
-        }
+            let repeats = is_version_conflict(error)
+                || is_serialization_failure(error)
+                || notes.lost_race.is_some_and(|id| races.repeats(id));
+            match delays.next() {
+                Some(delay) if repeats => delay,
+                _ => return result,
+            }
+        };
+        tokio::time::sleep(delay).await;
     }
 }
 

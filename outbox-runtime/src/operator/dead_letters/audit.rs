@@ -6,6 +6,7 @@ use uuid::Uuid;
 
 use super::error::{DeadLetterError, check_range};
 use super::messages::MAX_COUNT;
+use crate::service::Service;
 use crate::store::{Backend, Error};
 use crate::unit_of_work::Outbox;
 
@@ -64,8 +65,19 @@ impl<DB: Backend> Outbox<DB> {
         operator: Option<&str>,
         limit: u32,
     ) -> Result<Vec<AuditEntry>, DeadLetterError> {
+        self.inner.audit(since, operator, limit).await
+    }
+}
+
+impl Service {
+    pub(crate) async fn audit(
+        &self,
+        since: OffsetDateTime,
+        operator: Option<&str>,
+        limit: u32,
+    ) -> Result<Vec<AuditEntry>, DeadLetterError> {
         check_range("limit", limit, MAX_COUNT)?;
-        let (mut connection, store) = (self.inner.connection().await?, &*self.inner.store);
+        let (mut connection, store) = (self.connection().await?, &*self.store);
         let runs = store
             .audit_runs(&mut *connection, since, operator, limit)
             .await

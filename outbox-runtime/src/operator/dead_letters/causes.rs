@@ -5,6 +5,8 @@ use serde::Serialize;
 
 use super::error::{DeadLetterError, READING, check_range};
 use super::messages::{DeadLetters, MAX_COUNT};
+use super::next_step::NextStep;
+use crate::service::Service;
 use crate::store::{Backend, CauseId, Error, OpenCall, ParkedId, RELAY};
 
 /// The result of [`DeadLetters::causes`].
@@ -34,13 +36,23 @@ pub struct Cause {
     /// Its last error.
     pub example: String,
     #[serde(skip)]
-    pub(super) call: Option<OpenCall>,
+    call: Option<OpenCall>,
 }
 
 impl Cause {
     /// Whether its messages were no valid events when they arrived. They can only be discarded.
     pub fn is_of_invalid_messages(&self) -> bool {
         crate::store::is_cause_of_invalid(self.consumer.as_deref(), &self.example)
+    }
+}
+
+impl Cause {
+    /// What an operator should do about its example. The id of a call is that of the example.
+    pub fn next_step(&self) -> NextStep {
+        match self.dead {
+            0 => NextStep::Retrying,
+            _ => NextStep::of_dead(self.consumer.as_deref(), &self.example, self.call),
+        }
     }
 }
 
@@ -53,11 +65,14 @@ impl<DB: Backend> DeadLetters<DB> {
     /// # Cancel safety
     /// Cancel safe: it changes nothing.
     pub async fn causes(&self, limit: u32) -> Result<Causes, DeadLetterError> {
+        self.outbox.inner.message_causes(limit).await
+    }
+}
+
+impl Service {
+    pub(crate) async fn message_causes(&self, limit: u32) -> Result<Causes, DeadLetterError> {
         check_range("limit", limit, MAX_COUNT)?;
-        let (mut connection, store) = (
-            self.outbox.inner.connection().await?,
-            &*self.outbox.inner.store,
-        );
+        let (mut connection, store) = (self.connection().await?, &*self.store);
         let mut causes = BTreeMap::new();
         let mut after = (i64::MIN, String::new(), String::new());
         let has_more = loop {

@@ -6,6 +6,7 @@ use super::run::{Run, Selection};
 use super::search::Search;
 use crate::operator::mode::Mode;
 use crate::operator::note::Note;
+use crate::service::Service;
 use crate::store::{
     Backend, Error, OperatorAction, ParkedDetails, ParkedId, ParkedMessage, ParkedRequest,
     ParkedState, Session,
@@ -119,25 +120,7 @@ impl<DB: Backend> DeadLetters<DB> {
         after: Option<ParkedId>,
         limit: u32,
     ) -> Result<Page, DeadLetterError> {
-        check_range("limit", limit, MAX_PAGE)?;
-        let after = after.map_or(i64::MIN, ParkedId::number);
-        // One more message shows whether there is a next page.
-        let mut search = Search::new(&self.outbox, filter, after)?.bounded(filter.is_bounded);
-        let mut messages = search.list(limit + 1).await?;
-        let wanted = usize::try_from(limit).unwrap_or(usize::MAX);
-        let has_more = messages.len() > wanted;
-        messages.truncate(wanted);
-        let next = match has_more {
-            true => messages.last().map(|message| message.id),
-            false => search.stopped_at().map(ParkedId::new),
-        };
-        #[allow(deprecated)]
-        Ok(Page {
-            letters: messages.clone(),
-            messages,
-            next,
-            is_partial: next.is_some() && !has_more,
-        })
+        self.outbox.inner.list_messages(filter, after, limit).await
     }
 
     /// Counts messages, for example for a progress bar.
@@ -148,7 +131,7 @@ impl<DB: Backend> DeadLetters<DB> {
     /// # Cancel safety
     /// Cancel safe: it only reads.
     pub async fn count(&self, filter: &ParkedFilter) -> Result<u64, DeadLetterError> {
-        let mut search = Search::new(&self.outbox, filter, i64::MIN)?;
+        let mut search = Search::new(&self.outbox.inner, filter, i64::MIN)?;
         Ok(search.count(i64::MAX).await?)
     }
 
@@ -164,9 +147,11 @@ impl<DB: Backend> DeadLetters<DB> {
         &self,
         id: impl Into<ParkedId>,
     ) -> Result<Option<ParkedDetails>, DeadLetterError> {
-        let id = id.into().resolve(&self.outbox).await?;
+        let id = id.into().resolve(&self.outbox.inner).await?;
         let mut connection = self.outbox.inner.connection().await?;
-        self.read_details(&mut *connection, id)
+        self.outbox
+            .inner
+            .read_message(&mut *connection, id)
             .await
             .map_err(|error| Error::database("reading a parked message")(error).into())
     }
@@ -217,13 +202,42 @@ impl<DB: Backend> DeadLetters<DB> {
     pub fn dry_run(&self, action: OperatorAction, messages: impl Into<Selection>) -> Run<DB> {
         Run::new(&self.outbox, action, messages.into(), Mode::DryRun)
     }
+}
 
-    async fn read_details(
+impl Service {
+    pub(crate) async fn list_messages(
+        &self,
+        filter: &ParkedFilter,
+        after: Option<ParkedId>,
+        limit: u32,
+    ) -> Result<Page, DeadLetterError> {
+        check_range("limit", limit, MAX_PAGE)?;
+        let after = after.map_or(i64::MIN, ParkedId::number);
+        // One more message shows whether there is a next page.
+        let mut search = Search::new(self, filter, after)?.bounded(filter.is_bounded);
+        let mut messages = search.list(limit + 1).await?;
+        let wanted = usize::try_from(limit).unwrap_or(usize::MAX);
+        let has_more = messages.len() > wanted;
+        messages.truncate(wanted);
+        let next = match has_more {
+            true => messages.last().map(|message| message.id),
+            false => search.stopped_at().map(ParkedId::new),
+        };
+        #[allow(deprecated)]
+        Ok(Page {
+            letters: messages.clone(),
+            messages,
+            next,
+            is_partial: next.is_some() && !has_more,
+        })
+    }
+
+    async fn read_message(
         &self,
         connection: &mut dyn Session,
         id: ParkedId,
     ) -> Result<Option<ParkedDetails>, sqlx::Error> {
-        let store = &*self.outbox.inner.store;
+        let store = &*self.store;
         let number = id.number();
         let any = ParkedFilter::new().states(ParkedState::ALL);
         let request = ParkedRequest {

@@ -58,6 +58,7 @@ pub use messages::{DeadLetters, MAX_COUNT, Page};
 pub use next_step::NextStep;
 pub use preview::Preview;
 pub use report::{ChunkReport, Outcome, Refusal, RefusalCount, Target, Totals};
+pub(crate) use run::RunState;
 pub use run::{Run, Selection};
 
 #[doc(hidden)]

@@ -1,4 +1,3 @@
-use super::causes::Cause;
 use crate::store::{
     INVALID_ROW, OpenCall, ParkedId, ParkedMessage, ParkedState, UNDECODABLE_ANSWER,
     is_cause_of_invalid,
@@ -31,7 +30,7 @@ pub enum NextStep {
 }
 
 impl NextStep {
-    fn of_dead(consumer: Option<&str>, cause: &str, call: Option<OpenCall>) -> Self {
+    pub(super) fn of_dead(consumer: Option<&str>, cause: &str, call: Option<OpenCall>) -> Self {
         match call {
             Some(OpenCall::Unknown(id)) => Self::SettleCall(id),
             Some(OpenCall::Settled(id)) if cause.contains(UNDECODABLE_ANSWER) => {
@@ -56,16 +55,6 @@ impl ParkedMessage {
             (ParkedState::Dead, _) => NextStep::of_dead(self.consumer.as_deref(), cause, self.call),
             (ParkedState::Retrying, _) => NextStep::Retrying,
             (ParkedState::Waiting, _) => NextStep::Nothing,
-        }
-    }
-}
-
-impl Cause {
-    /// What an operator should do about its example. The id of a call is that of the example.
-    pub fn next_step(&self) -> NextStep {
-        match self.dead {
-            0 => NextStep::Retrying,
-            _ => NextStep::of_dead(self.consumer.as_deref(), &self.example, self.call),
         }
     }
 }

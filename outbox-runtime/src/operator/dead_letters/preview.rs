@@ -4,8 +4,10 @@ use time::OffsetDateTime;
 use super::error::{DeadLetterError, READING};
 use super::messages::{DeadLetters, MAX_COUNT};
 use super::report::Outcome;
-use super::run::Selection;
+use super::run::{RunState, Selection};
 use super::search::Search;
+use crate::operator::mode::Mode;
+use crate::service::Service;
 use crate::store::{Backend, Error, OperatorAction};
 
 const SAMPLE: u32 = 20;
@@ -43,25 +45,35 @@ impl<DB: Backend> DeadLetters<DB> {
     pub async fn preview(
         &self,
         action: OperatorAction,
+        selection: Selection,
+    ) -> Result<Preview, DeadLetterError> {
+        self.outbox.inner.preview_messages(action, selection).await
+    }
+}
+
+impl Service {
+    pub(crate) async fn preview_messages(
+        &self,
+        action: OperatorAction,
         mut selection: Selection,
     ) -> Result<Preview, DeadLetterError> {
         let (selected, is_partial) = if let Some(ids) = &selection.ids {
             (ids.len() as u64, false)
         } else {
-            let store = &*self.outbox.inner.store;
+            let store = &*self.store;
             let now = store
-                .current_time(&mut *self.outbox.inner.connection().await?)
+                .current_time(&mut *self.connection().await?)
                 .await
                 .map_err(Error::database(READING))?;
             selection.filter.criteria.as_of = Some(now);
             let filter = &selection.filter;
-            let mut search =
-                Search::new(&self.outbox, filter, i64::MIN)?.bounded(filter.is_bounded);
+            let mut search = Search::new(self, filter, i64::MIN)?.bounded(filter.is_bounded);
             let count = search.count(MAX_COUNT.into()).await?;
             let has_stopped = search.stopped_at().is_some();
             (count, has_stopped && count < u64::from(MAX_COUNT))
         };
-        let mut run = self.dry_run(action, selection.clone()).chunk_size(SAMPLE);
+        let mut run = RunState::new(self, action, selection.clone(), Mode::DryRun);
+        run.chunk = SAMPLE;
         let chunk = match selected {
             0 => None,
             _ => run.next_chunk().await?,

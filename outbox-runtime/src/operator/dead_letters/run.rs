@@ -1,4 +1,5 @@
 use std::collections::{BTreeSet, HashMap};
+use std::marker::PhantomData;
 
 use uuid::Uuid;
 
@@ -7,11 +8,12 @@ use super::filter::ParkedFilter;
 use super::report::{ChunkReport, Outcome, Refusal, Target, Totals, find_refusal};
 use super::search::{Search, use_stored_name};
 use crate::operator::mode::Mode;
-use crate::service::WriteTransaction;
+use crate::service::{Service, WriteTransaction};
 use crate::store::{
     Backend, Error, OperatorAction, ParkedId, ParkedMessage, ParkedRequest, ParkedState, Signal,
 };
 use crate::unit_of_work::Outbox;
+use crate::unit_of_work::retry;
 
 /// Maximum number of messages in a chunk.
 const MAX_CHUNK: u32 = 1_000;
@@ -90,45 +92,46 @@ impl From<ParkedFilter> for Selection {
 #[derive(Debug)]
 #[must_use = "a `Run` does nothing until you call `finish` or `next_chunk`"]
 pub struct Run<DB: Backend> {
-    outbox: Outbox<DB>,
+    pub(super) state: RunState,
+    database: PhantomData<fn() -> DB>,
+}
+
+/// A [`Run`] without the type of its database.
+#[derive(Debug)]
+pub(crate) struct RunState {
+    service: Service,
     action: OperatorAction,
     selection: Selection,
     mode: Mode,
     id: Uuid,
-    chunk: u32,
+    pub(crate) chunk: u32,
     /// The last id that was processed.
     position: i64,
     totals: Totals,
 }
 
 impl<DB: Backend> Run<DB> {
-    pub(crate) fn new(
+    pub(super) fn new(
         outbox: &Outbox<DB>,
         action: OperatorAction,
         selection: Selection,
         mode: Mode,
     ) -> Self {
         Self {
-            id: outbox.inner.clock.new_id(),
-            outbox: outbox.clone(),
-            action,
-            selection,
-            mode,
-            chunk: DEFAULT_CHUNK,
-            position: i64::MIN,
-            totals: Totals::default(),
+            state: RunState::new(&outbox.inner, action, selection, mode),
+            database: PhantomData,
         }
     }
 
     /// Maximum number of messages in one chunk. Default: 100. Range: 1 to 1,000.
     pub fn chunk_size(mut self, messages: u32) -> Self {
-        self.chunk = messages;
+        self.state.chunk = messages;
         self
     }
 
     /// The id of this run, which its notes contain.
     pub fn id(&self) -> Uuid {
-        self.id
+        self.state.id
     }
 
     /// Processes the next chunk. Returns `None` when no messages are left.
@@ -140,10 +143,46 @@ impl<DB: Backend> Run<DB> {
     /// # Cancel safety
     /// Cancel safe: a chunk is committed as a whole or not at all, and the next call processes it again.
     pub async fn next_chunk(&mut self) -> Result<Option<ChunkReport>, DeadLetterError> {
+        self.state.next_chunk().await
+    }
+
+    /// Processes all remaining chunks.
+    ///
+    /// # Errors
+    /// The errors of [`next_chunk`](Self::next_chunk). Earlier chunks stay committed.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: each chunk is committed as a whole or not at all. A new run over the same messages does the rest.
+    pub async fn finish(mut self) -> Result<Totals, DeadLetterError> {
+        while self.state.next_chunk().await?.is_some() {}
+        Ok(self.state.totals)
+    }
+}
+
+impl RunState {
+    pub(crate) fn new(
+        service: &Service,
+        action: OperatorAction,
+        selection: Selection,
+        mode: Mode,
+    ) -> Self {
+        Self {
+            id: service.clock.new_id(),
+            service: service.clone(),
+            action,
+            selection,
+            mode,
+            chunk: DEFAULT_CHUNK,
+            position: i64::MIN,
+            totals: Totals::default(),
+        }
+    }
+
+    pub(crate) async fn next_chunk(&mut self) -> Result<Option<ChunkReport>, DeadLetterError> {
         check_range("chunk_size", self.chunk, MAX_CHUNK)?;
         self.selection.filter.check()?;
         if let (Some(ids), i64::MIN) = (&mut self.selection.ids, self.position) {
-            *ids = ParkedId::resolve_all(ids, &self.outbox).await?;
+            *ids = ParkedId::resolve_all(ids, &self.service).await?;
         }
         if self.totals.is_partial {
             return Ok(None);
@@ -154,7 +193,7 @@ impl<DB: Backend> Run<DB> {
             return Ok(None);
         };
         // It can conflict with another transaction.
-        let outcomes = self.outbox.retry(|| self.change(&numbers)).await?;
+        let outcomes = retry(|| self.change(&numbers)).await?;
         self.position = last;
         self.totals.add(&outcomes);
         self.totals.is_partial = has_stopped;
@@ -167,18 +206,6 @@ impl<DB: Backend> Run<DB> {
             outcomes,
             so_far: self.totals.clone(),
         }))
-    }
-
-    /// Processes all remaining chunks.
-    ///
-    /// # Errors
-    /// The errors of [`next_chunk`](Self::next_chunk). Earlier chunks stay committed.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: each chunk is committed as a whole or not at all. A new run over the same messages does the rest.
-    pub async fn finish(mut self) -> Result<Totals, DeadLetterError> {
-        while self.next_chunk().await?.is_some() {}
-        Ok(self.totals)
     }
 
     pub(crate) fn into_totals(self) -> Totals {
@@ -195,7 +222,7 @@ impl<DB: Backend> Run<DB> {
         }
         let filter = &self.selection.filter;
         let is_bounded = filter.is_bounded && self.mode == Mode::DryRun;
-        let mut search = Search::new(&self.outbox, filter, self.position)?.bounded(is_bounded);
+        let mut search = Search::new(&self.service, filter, self.position)?.bounded(is_bounded);
         if is_bounded && self.totals.done + self.totals.refused >= MAX_BOUNDED {
             let has_more = !search.list(1).await?.is_empty();
             return Ok((Vec::new(), has_more || search.stopped_at().is_some()));
@@ -208,7 +235,7 @@ impl<DB: Backend> Run<DB> {
 
     /// Processes a chunk in one transaction.
     async fn change(&self, numbers: &[i64]) -> Result<Vec<Outcome>, DeadLetterError> {
-        let mut transaction = self.outbox.inner.begin_write().await?;
+        let mut transaction = self.service.begin_write().await?;
         let outcomes = self
             .plan(&mut transaction, numbers)
             .await
@@ -222,7 +249,7 @@ impl<DB: Backend> Run<DB> {
                 return Ok(outcomes);
             }
         };
-        let store = &*self.outbox.inner.store;
+        let store = &*self.service.store;
         let found = store
             .change_parked(transaction.connection(), self.action, &done, note)
             .await
@@ -244,7 +271,7 @@ impl<DB: Backend> Run<DB> {
             messages = done.len(),
             "an operator changed parked messages"
         );
-        self.outbox.inner.signal_now(Signal::Parked).await;
+        self.service.signal_now(Signal::Parked).await;
         Ok(outcomes)
     }
 
@@ -254,11 +281,11 @@ impl<DB: Backend> Run<DB> {
         transaction: &mut WriteTransaction,
         numbers: &[i64],
     ) -> Result<Vec<Outcome>, sqlx::Error> {
-        let store = &*self.outbox.inner.store;
+        let store = &*self.service.store;
         let connection = transaction.connection();
         let locked = store.lock_parked(connection, numbers).await?;
         let mut criteria = self.selection.filter.criteria.clone();
-        let names = use_stored_name(&self.outbox, connection, &mut criteria).await?;
+        let names = use_stored_name(&self.service, connection, &mut criteria).await?;
         let request = ParkedRequest {
             limit: i64::MAX,
             ids: numbers,

@@ -3,6 +3,7 @@
 
 use super::error::{DeadLetterError, READING};
 use super::filter::ParkedFilter;
+use crate::service::Service;
 use crate::store::{
     Backend, ConsumerNames, Criteria, Error, ParkedMessage, ParkedRequest, Session,
 };
@@ -18,8 +19,8 @@ const MAX_STEPS: u32 = 20;
 /// Maximum number of messages that a bounded search reads for a condition without an index.
 const MAX_SCANNED: i64 = 100_000;
 
-pub(super) struct Search<'a, DB: Backend> {
-    outbox: &'a Outbox<DB>,
+pub(super) struct Search<'a> {
+    service: &'a Service,
     criteria: Criteria,
     /// The position of the last candidate. `None` at the end.
     after: Option<i64>,
@@ -31,15 +32,15 @@ pub(super) struct Search<'a, DB: Backend> {
     scan_end: Option<i64>,
 }
 
-impl<'a, DB: Backend> Search<'a, DB> {
+impl<'a> Search<'a> {
     pub(super) fn new(
-        outbox: &'a Outbox<DB>,
+        service: &'a Service,
         filter: &'a ParkedFilter,
         after: i64,
     ) -> Result<Self, DeadLetterError> {
         filter.check()?;
         Ok(Self {
-            outbox,
+            service,
             criteria: filter.criteria.clone(),
             after: Some(after),
             step: MAX_STEP,
@@ -59,11 +60,8 @@ impl<'a, DB: Backend> Search<'a, DB> {
     }
 
     pub(super) async fn list(&mut self, limit: u32) -> Result<Vec<ParkedMessage>, Error> {
-        let (mut connection, store) = (
-            self.outbox.inner.connection().await?,
-            &*self.outbox.inner.store,
-        );
-        let names = use_stored_name(self.outbox, &mut *connection, &mut self.criteria).await;
+        let (mut connection, store) = (self.service.connection().await?, &*self.service.store);
+        let names = use_stored_name(self.service, &mut *connection, &mut self.criteria).await;
         let names = names.map_err(Error::database(READING))?;
         self.step = limit.min(MAX_STEP);
         let (mut messages, mut limit) = (Vec::new(), i64::from(limit));
@@ -92,11 +90,8 @@ impl<'a, DB: Backend> Search<'a, DB> {
     }
 
     pub(super) async fn count(&mut self, ceiling: i64) -> Result<u64, Error> {
-        let (mut connection, store) = (
-            self.outbox.inner.connection().await?,
-            &*self.outbox.inner.store,
-        );
-        let names = use_stored_name(self.outbox, &mut *connection, &mut self.criteria).await;
+        let (mut connection, store) = (self.service.connection().await?, &*self.service.store);
+        let names = use_stored_name(self.service, &mut *connection, &mut self.criteria).await;
         names.map_err(Error::database(READING))?;
         let mut count = 0;
         while count < ceiling
@@ -126,7 +121,7 @@ impl<'a, DB: Backend> Search<'a, DB> {
         let Some(after) = self.after.filter(|_| self.steps_left != Some(0)) else {
             return Ok(None);
         };
-        let store = &*self.outbox.inner.store;
+        let store = &*self.service.store;
         let (mut best, mut furthest) = (Vec::new(), after);
         for lookup in self.criteria.lookups() {
             let mut end = i64::MAX;
@@ -165,12 +160,12 @@ impl<'a, DB: Backend> Search<'a, DB> {
 }
 
 /// Replaces the consumer of the criteria by its stored name. Returns the names of all renamed consumers.
-pub(super) async fn use_stored_name<DB: Backend>(
-    outbox: &Outbox<DB>,
+pub(super) async fn use_stored_name(
+    service: &Service,
     connection: &mut dyn Session,
     criteria: &mut Criteria,
 ) -> Result<ConsumerNames, sqlx::Error> {
-    let list = outbox.inner.store.consumer_list(connection).await?;
+    let list = service.store.consumer_list(connection).await?;
     if let Some(consumer) = &mut criteria.consumer {
         *consumer = list.names.stored(consumer).to_owned();
     }

@@ -5,6 +5,7 @@ use time::OffsetDateTime;
 
 use crate::coordination::incidents::{IncidentKind, log_check, replay};
 use crate::operator::inspect::text::option;
+use crate::service::Service;
 use crate::store::{Backend, Session, from_millis};
 use crate::unit_of_work::Outbox;
 
@@ -38,13 +39,13 @@ pub(super) struct HeldReplays {
     pub(super) messages: u64,
 }
 
-impl<DB: Backend> Outbox<DB> {
+impl Service {
     /// The open incidents, including reused ids that no relay has seen yet.
     pub(crate) async fn open_incidents(
         &self,
         connection: &mut dyn Session,
     ) -> Result<Vec<Incident>, sqlx::Error> {
-        let rows = self.inner.store.read_incidents(connection).await?;
+        let rows = self.store.read_incidents(connection).await?;
         let open = rows.into_iter().filter_map(|row| {
             Some(Incident {
                 kind: row.kind.parse().ok()?,
@@ -53,7 +54,7 @@ impl<DB: Backend> Outbox<DB> {
             })
         });
         let mut open: Vec<_> = open.collect();
-        let state = self.inner.store.log_state(connection, None).await?;
+        let state = self.store.log_state(connection, None).await?;
         if state.incident.is_none()
             && let Some(detail) = log_check::verdict(&state).detail()
         {
@@ -75,7 +76,6 @@ impl<DB: Backend> Outbox<DB> {
         lanes: i64,
     ) -> Result<Option<HeldReplays>, sqlx::Error> {
         let held = self
-            .inner
             .store
             .held_replays(connection, replay::cause_id(), lanes)
             .await?;

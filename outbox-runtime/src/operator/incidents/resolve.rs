@@ -8,6 +8,7 @@ use crate::coordination::incidents::{IncidentKind, READING, Replay, Resolution};
 use crate::operator::inspect::text::option;
 use crate::operator::mode::Mode;
 use crate::operator::note::Note;
+use crate::service::Service;
 use crate::store::{Backend, Error, NoteRow, Session, Signal};
 use crate::unit_of_work::Outbox;
 
@@ -67,7 +68,7 @@ impl<DB: Backend> Incidents<DB> {
     /// Cancel safe: it only reads.
     pub async fn list(&self) -> Result<Vec<Incident>, Error> {
         let mut connection = self.outbox.inner.connection().await?;
-        let open = self.outbox.open_incidents(&mut *connection).await;
+        let open = self.outbox.inner.open_incidents(&mut *connection).await;
         open.map_err(Error::database(READING))
     }
 
@@ -83,7 +84,10 @@ impl<DB: Backend> Incidents<DB> {
         kind: IncidentKind,
         resolution: Resolution,
     ) -> Result<Resolved, IncidentError> {
-        self.change(kind, resolution, Mode::DryRun).await
+        self.outbox
+            .inner
+            .resolve_incident(kind, resolution, Mode::DryRun)
+            .await
     }
 
     /// Ends an incident, and stores the note.
@@ -103,26 +107,34 @@ impl<DB: Backend> Incidents<DB> {
         resolution: Resolution,
         note: Note,
     ) -> Result<Resolved, IncidentError> {
-        self.change(kind, resolution, Mode::Apply(note)).await
+        self.outbox
+            .inner
+            .resolve_incident(kind, resolution, Mode::Apply(note))
+            .await
     }
+}
 
-    pub(crate) async fn change(
+impl Service {
+    pub(crate) async fn resolve_incident(
         &self,
         kind: IncidentKind,
         resolution: Resolution,
         mode: Mode,
     ) -> Result<Resolved, IncidentError> {
         let Mode::Apply(note) = mode else {
-            let mut connection = self.outbox.inner.connection().await?;
-            return Ok(self.plan(&mut *connection, kind, resolution).await?.report);
+            let mut connection = self.connection().await?;
+            return Ok(self
+                .plan_resolution(&mut *connection, kind, resolution)
+                .await?
+                .report);
         };
         let failed = |source| Error::database(RESOLVING)(source);
-        let mut transaction = self.outbox.inner.begin_with(true).await?;
-        let (connection, store) = (transaction.connection(), &*self.outbox.inner.store);
+        let mut transaction = self.begin_with(true).await?;
+        let (connection, store) = (transaction.connection(), &*self.store);
         if kind != IncidentKind::Replay {
             store.lock_log(connection).await.map_err(failed)?;
         }
-        let plan = self.plan(connection, kind, resolution).await?;
+        let plan = self.plan_resolution(connection, kind, resolution).await?;
         let is_accepted = resolution == Resolution::Accept;
         match (kind, is_accepted) {
             (IncidentKind::ReusedIds, true) => store.rewind(connection, plan.last_id).await,
@@ -132,9 +144,7 @@ impl<DB: Backend> Incidents<DB> {
         }
         .map_err(failed)?;
         for id in &plan.replays {
-            let decided = Replay(id)
-                .decide(&self.outbox.inner, connection, resolution)
-                .await;
+            let decided = Replay(id).decide(self, connection, resolution).await;
             decided.map_err(failed)?;
         }
         store
@@ -145,7 +155,7 @@ impl<DB: Backend> Incidents<DB> {
         let reason = format!("{} ({kind}, {} events)", note.reason(), plan.report.events);
         let row = NoteRow {
             reason: &reason,
-            ..note.row(self.outbox.inner.clock.new_id())
+            ..note.row(self.clock.new_id())
         };
         store
             .add_note(connection, action, "", row)
@@ -159,29 +169,26 @@ impl<DB: Backend> Incidents<DB> {
             action,
             "an operator resolved an incident"
         );
-        self.outbox.inner.signal_now(Signal::Released).await;
-        self.outbox.inner.signal_now(Signal::Consumers).await;
-        self.outbox.inner.signal_now(Signal::Parked).await;
+        self.signal_now(Signal::Released).await;
+        self.signal_now(Signal::Consumers).await;
+        self.signal_now(Signal::Parked).await;
         Ok(plan.report)
     }
 
-    async fn plan(
+    async fn plan_resolution(
         &self,
         connection: &mut dyn Session,
         kind: IncidentKind,
         resolution: Resolution,
     ) -> Result<Plan, IncidentError> {
-        let (failed, store) = (
-            |source| Error::database(RESOLVING)(source),
-            &*self.outbox.inner.store,
-        );
+        let (failed, store) = (|source| Error::database(RESOLVING)(source), &*self.store);
         let is_decision = matches!(resolution, Resolution::Handle | Resolution::Drop);
         if is_decision != (kind == IncidentKind::Replay) {
-            let remedy = kind.remedy_with(&option("--service", self.outbox.service()));
+            let remedy = kind.remedy_with(&option("--service", self.name()));
             return Err(IncidentError::WrongResolution { kind, remedy });
         }
         if is_decision {
-            let held = self.outbox.held_replays(connection, i64::MAX).await;
+            let held = self.held_replays(connection, i64::MAX).await;
             let held = held.map_err(failed)?.ok_or(IncidentError::NotOpen(kind))?;
             return Ok(Plan {
                 report: Resolved {
@@ -194,14 +201,10 @@ impl<DB: Backend> Incidents<DB> {
                 replays: held.ids,
             });
         }
-        let open = self
-            .outbox
-            .open_incidents(connection)
-            .await
-            .map_err(failed)?;
+        let open = self.open_incidents(connection).await.map_err(failed)?;
         let incident = open.into_iter().find(|incident| incident.kind == kind);
         let incident = incident.ok_or(IncidentError::NotOpen(kind))?;
-        let row = self.outbox.inner.read_incident(connection, kind).await?;
+        let row = self.read_incident(connection, kind).await?;
         let after = match (kind, resolution) {
             (IncidentKind::LostCommits, Resolution::Accept) => i64::MAX,
             (IncidentKind::LostCommits | IncidentKind::Replay, _) => {
@@ -240,19 +243,14 @@ impl<DB: Backend> Incidents<DB> {
         let found = match kind {
             IncidentKind::LostCommits | IncidentKind::Replay => None,
             IncidentKind::ReusedIds => {
-                let settings = self.outbox.inner.store.unsafe_settings(connection).await;
+                let settings = self.store.unsafe_settings(connection).await;
                 let mut settings = settings.map_err(Error::database(RESOLVING))?.into_iter();
                 let critical = settings.find(|setting| setting.0);
                 critical.map(|(_, _, problem, remedy)| (problem, remedy))
             }
             IncidentKind::ReplacedSlot => {
                 let slot = last_seen.split(' ').next().unwrap_or_default();
-                let state = self
-                    .outbox
-                    .inner
-                    .store
-                    .replication(connection, slot)
-                    .await?;
+                let state = self.store.replication(connection, slot).await?;
                 let is_missing =
                     !slot.is_empty() && state.is_some_and(|state| state.confirmed.is_none());
                 let problem = format!("the replication slot `{slot}` is missing or invalid");

@@ -6,6 +6,7 @@ use serde::Serialize;
 use time::OffsetDateTime;
 
 use crate::domain::SHARDS;
+use crate::service::Service;
 use crate::store::{
     Backend, Error, JournalInterval, Probe, Session, SqlResult, from_millis, millis_of_time,
     time_of_millis,
@@ -75,10 +76,20 @@ impl<DB: Backend> Outbox<DB> {
         window: Duration,
         points: u32,
     ) -> Result<Vec<ActivityPoint>, Error> {
+        self.inner.activity(window, points).await
+    }
+}
+
+impl Service {
+    pub(crate) async fn activity(
+        &self,
+        window: Duration,
+        points: u32,
+    ) -> Result<Vec<ActivityPoint>, Error> {
         Error::check_range("points", points.into(), MAX_POINTS)?;
         Error::check_range("window in seconds", window.as_secs(), MAX_WINDOW_SECONDS)?;
         let step = i64::try_from((window / points).as_millis()).unwrap_or_default();
-        let mut connection = self.inner.connection().await?;
+        let mut connection = self.connection().await?;
         let activity = self.read_activity(&mut *connection, step, points).await;
         activity.map_err(Error::database("reading the relay's activity"))
     }
@@ -90,7 +101,7 @@ impl<DB: Backend> Outbox<DB> {
         step: i64,
         points: u32,
     ) -> SqlResult<Vec<ActivityPoint>> {
-        let store = &*self.inner.store;
+        let store = &*self.store;
         // The time is first: events up to it that are no longer pending are then in the journal.
         let now = millis_of_time(store.current_time(connection).await?);
         let backlog = store.backlog(connection, MAX_BACKLOG).await?;

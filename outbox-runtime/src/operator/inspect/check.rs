@@ -5,6 +5,7 @@ use serde::Serialize;
 use super::Finding;
 use super::text::option;
 use crate::domain::SHARDS;
+use crate::service::Service;
 use crate::store::{Backend, Error, FindingRow, created_objects, from_millis};
 use crate::unit_of_work::Outbox;
 
@@ -48,8 +49,14 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// Cancel safe. Its only write is one transaction, which stores an [incident](crate::incidents) of reused ids.
     pub async fn check_database(&self) -> Result<DatabaseCheck, Error> {
+        self.inner.check_database().await
+    }
+}
+
+impl Service {
+    pub(crate) async fn check_database(&self) -> Result<DatabaseCheck, Error> {
         let mut check = DatabaseCheck::default();
-        if !self.inner.store.keeps_prepared_statements().await? {
+        if !self.store.keeps_prepared_statements().await? {
             check.findings.push(Finding::critical(
                 "pooler",
                 "a connection pooler loses prepared statements",
@@ -67,9 +74,9 @@ impl<DB: Backend> Outbox<DB> {
             match self.check_schema(&missing).await? {
                 Some(finding) => check.findings.push(finding),
                 None => {
-                    let settings = self.inner.unsafe_settings().await?;
+                    let settings = self.unsafe_settings().await?;
                     check.findings.extend(settings.into_iter().map(finding));
-                    self.inner.try_to_store_reused_ids().await;
+                    self.try_to_store_reused_ids().await;
                 }
             }
         }
@@ -78,13 +85,13 @@ impl<DB: Backend> Outbox<DB> {
     }
 
     async fn check_clock(&self, check: &mut DatabaseCheck) -> Result<(), Error> {
-        let mut connection = self.inner.connection().await?;
-        let before = self.inner.clock.now();
-        let info = self.inner.store.server_info(&mut *connection).await;
+        let mut connection = self.connection().await?;
+        let before = self.clock.now();
+        let info = self.store.server_info(&mut *connection).await;
         let (version, millis) = info.map_err(Error::database(CHECKING))?;
         let time = SystemTime::UNIX_EPOCH + from_millis(millis);
         // The duration of the query does not count.
-        let ahead = time.duration_since(self.inner.clock.now());
+        let ahead = time.duration_since(self.clock.now());
         let offset = ahead.or(before.duration_since(time)).unwrap_or_default();
         if offset > MAX_CLOCK_OFFSET {
             check.findings.push(Finding::warning(
@@ -93,15 +100,15 @@ impl<DB: Backend> Outbox<DB> {
                 "synchronize both with NTP",
             ));
         }
-        check.server = Some(format!("{} {version}", DB::NAME));
+        check.server = Some(format!("{} {version}", self.store.database_name()));
         check.clock_offset = Some(offset);
         Ok(())
     }
 
     /// Checks what needs no privileges. Returns the missing tables, views and indexes.
     async fn check_catalogs(&self, check: &mut DatabaseCheck) -> Result<Vec<String>, Error> {
-        let (mut connection, store) = (self.inner.connection().await?, &*self.inner.store);
-        let mut objects = created_objects::<DB>(self.names());
+        let (mut connection, store) = (self.connection().await?, &*self.store);
+        let mut objects = self.store.created_objects();
         let findings = store.check_server(&mut *connection, &objects).await;
         check.findings.extend(
             findings
@@ -122,8 +129,8 @@ impl<DB: Backend> Outbox<DB> {
     }
 
     async fn check_schema(&self, missing: &[String]) -> Result<Option<Finding>, Error> {
-        let migrate = format!("outbox migrate {}", option("--service", self.service()));
-        let (code, problem, remedy) = match self.check_migrations().await {
+        let migrate = format!("outbox migrate {}", option("--service", self.name()));
+        let (code, problem, remedy) = match self.store.check_migrations().await {
             Ok(()) if missing.is_empty() => return self.check_shards().await,
             Ok(()) if self.are_optional(missing).await? => return self.check_shards().await,
             Ok(()) => (
@@ -155,7 +162,7 @@ impl<DB: Backend> Outbox<DB> {
             ),
             Err(Error::DatabaseTooOld { found, oldest, .. }) => (
                 "version",
-                format!("{} {found} is too old", DB::NAME),
+                format!("{} {found} is too old", self.store.database_name()),
                 format!("upgrade it to {oldest} or newer"),
             ),
             Err(error) => return Err(error),
@@ -165,14 +172,14 @@ impl<DB: Backend> Outbox<DB> {
 
     /// Whether these objects belong to migrations that are not applied. Those are optional if the program can start.
     async fn are_optional(&self, objects: &[String]) -> Result<bool, Error> {
-        let migrations = self.missing_migrations().await?;
+        let migrations = self.store.missing_migrations().await?;
         let is_pending = |name: &String| migrations.iter().any(|one| creates(&one.sql, name));
         Ok(objects.iter().all(is_pending))
     }
 
     async fn check_shards(&self) -> Result<Option<Finding>, Error> {
-        let mut connection = self.inner.connection().await?;
-        let shards = self.inner.store.list_shards(&mut *connection).await;
+        let mut connection = self.connection().await?;
+        let shards = self.store.list_shards(&mut *connection).await;
         let shards = shards.map_err(Error::database(CHECKING))?;
         let is_missing = |number: &i16| shards.iter().all(|(shard, ..)| shard != number);
         let missing: Vec<_> = (0..SHARDS.cast_signed()).filter(is_missing).collect();

@@ -12,6 +12,7 @@ use time::OffsetDateTime;
 pub(crate) use self::search::{EventSearch, FoundEvents, MAX_SCANNED};
 use super::PublishState;
 use crate::domain::MessageId;
+use crate::service::Service;
 use crate::store::{Backend, Error, EventConditions, FlowEvent};
 use crate::unit_of_work::Outbox;
 
@@ -163,6 +164,17 @@ impl<DB: Backend> Outbox<DB> {
         after: Option<&EventCursor>,
         limit: u32,
     ) -> Result<EventPage, Error> {
+        self.inner.list_events(filter, after, limit).await
+    }
+}
+
+impl Service {
+    pub(crate) async fn list_events(
+        &self,
+        filter: &EventFilter,
+        after: Option<&EventCursor>,
+        limit: u32,
+    ) -> Result<EventPage, Error> {
         Error::check_range("limit", limit.into(), MAX_PAGE.into())?;
         let conditions = EventConditions {
             event_type: filter.event_type.clone(),
@@ -181,7 +193,7 @@ impl<DB: Backend> Outbox<DB> {
             events: found.events.into_iter().map(EventSummary::new).collect(),
             next: found.next.map(EventCursor),
             search_limit: found.is_partial.then(|| SearchLimit {
-                service: self.service().to_owned(),
+                service: self.name().to_owned(),
                 problem: "Older events were not searched; the next page continues with them."
                     .to_owned(),
                 create_index: found.create_index,

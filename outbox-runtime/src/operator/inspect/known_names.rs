@@ -1,6 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::text::nearest;
+use crate::service::Service;
 use crate::store::{Backend, Error, RELAY};
 use crate::unit_of_work::Outbox;
 
@@ -85,8 +86,14 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// Cancel safe: it only reads.
     pub async fn known_names(&self) -> Result<KnownNames, Error> {
+        self.inner.known_names().await
+    }
+}
+
+impl Service {
+    pub(crate) async fn known_names(&self) -> Result<KnownNames, Error> {
         const READING: &str = "reading the known names";
-        let (mut connection, store) = (self.inner.connection().await?, &*self.inner.store);
+        let (mut connection, store) = (self.connection().await?, &*self.store);
         let list = store.consumer_list(&mut *connection).await;
         let list = list.map_err(Error::database(READING))?;
         let recent = store.recent_names(&mut *connection).await;

@@ -29,7 +29,7 @@ pub use self::problems::{ProblemKind, TraceProblem};
 pub use self::reconcile::{ConsumerTotals, EventTotals, MissingEvent, Reconciliation};
 pub use self::repairs::Repair;
 pub use self::trace::{Trace, TraceStep, TracedSaga};
-use crate::operator::reader::Reader;
+use crate::service::Service;
 use crate::store::Backend;
 use crate::unit_of_work::Outbox;
 
@@ -87,10 +87,10 @@ impl Services {
 
     /// Adds a service, or replaces the one with this name.
     pub fn add<DB: Backend>(&mut self, name: impl Into<String>, outbox: Outbox<DB>) {
-        self.add_reader(name.into(), Arc::new(outbox));
+        self.add_reader(name.into(), outbox.inner.service.clone());
     }
 
-    pub(crate) fn add_reader(&mut self, name: String, reader: Arc<dyn Reader>) {
+    pub(crate) fn add_reader(&mut self, name: String, reader: Service) {
         self.databases.retain(|other| other.name != name);
         self.databases.push(Database { name, reader });
     }

@@ -11,6 +11,7 @@ use crate::broker::Subscription;
 use crate::operator::incidents::Incident;
 use crate::saga::counts::SagaCount;
 use crate::saga::messages::TIMEOUT_EVENT;
+use crate::service::Service;
 use crate::store::{Backend, CallState, Error, InstanceRow, Session, from_millis};
 use crate::unit_of_work::Outbox;
 
@@ -141,24 +142,30 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// Cancel safe. Its only write is one transaction, which stores an [incident](crate::incidents) of reused ids.
     pub async fn status(&self) -> Result<Status, Error> {
+        self.inner.status().await
+    }
+}
+
+impl Service {
+    pub(crate) async fn status(&self) -> Result<Status, Error> {
         const READING: &str = "reading the status";
-        let mut connection = self.inner.connection().await?;
+        let mut connection = self.connection().await?;
         let status = self.read_status(&mut *connection).await;
         let mut status = status.map_err(Error::database(READING))?;
         let incidents = self.open_incidents(&mut *connection).await;
         drop(connection);
         match incidents {
-            Err(_) if self.inner.predates_incidents().await => {}
+            Err(_) if self.predates_incidents().await => {}
             incidents => status.incidents = incidents.map_err(Error::database(READING))?,
         }
         if status.incidents.iter().any(|one| one.detected_at.is_none()) {
-            self.inner.try_to_store_reused_ids().await;
+            self.try_to_store_reused_ids().await;
         }
         Ok(status)
     }
 
     async fn read_status(&self, connection: &mut dyn Session) -> Result<Status, sqlx::Error> {
-        let (store, most) = (&*self.inner.store, Status::MAX_COUNTED.cast_signed());
+        let (store, most) = (&*self.store, Status::MAX_COUNTED.cast_signed());
         let read_at = store.current_time(connection).await?;
         let backlog = store.backlog(connection, MAX_BACKLOG).await?;
         let rates = store.rates(connection).await?;
@@ -181,7 +188,7 @@ impl<DB: Backend> Outbox<DB> {
             owner,
         };
         Ok(Status {
-            service: self.service().to_owned(),
+            service: self.name().to_owned(),
             read_at,
             relay: RelayStatus {
                 pending: backlog.pending,

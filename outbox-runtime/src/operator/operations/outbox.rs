@@ -1,4 +1,4 @@
-//! Passes each operation on to the generic code.
+//! Passes each operation on to the outbox.
 
 use std::pin::Pin;
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use crate::error::options_error::OptionsError;
 use crate::health::HealthHandle;
 use crate::operator::dead_letters::{
     AuditEntry, Causes, DeadLetterError, OperatorAction, Page, ParkedDetails, ParkedFilter,
-    ParkedId, ParkedMessage, Preview, Run, Selection, Totals,
+    ParkedId, ParkedMessage, Preview, RunState, Selection, Totals,
 };
 use crate::operator::external_calls::{
     ExternalCallsError, Settlement, SettlementReport, UnsettledCall,
@@ -25,7 +25,6 @@ use crate::operator::mode::Mode;
 use crate::operator::note::Note;
 use crate::operator::pause::{PauseError, PauseReport};
 use crate::operator::purge::PurgeError;
-use crate::operator::reader::Reader;
 use crate::operator::republish::{RepublishError, RepublishRequest, Republished};
 use crate::operator::sagas::{SagaAction, SagaDetails, SagaReport, SagaSummary, SagasError};
 #[cfg(feature = "sequences")]
@@ -110,7 +109,8 @@ impl<DB: Backend> Operations for Outbox<DB> {
         mode: Mode,
         progress: &mut (dyn FnMut(Totals) + Send),
     ) -> Result<Totals, DeadLetterError> {
-        let mut run = Run::new(self, action, selection, mode).chunk_size(CHUNK);
+        let mut run = RunState::new(&self.inner, action, selection, mode);
+        run.chunk = CHUNK;
         while let Some(chunk) = run.next_chunk().await? {
             progress(chunk.so_far);
         }
@@ -131,7 +131,7 @@ impl<DB: Backend> Operations for Outbox<DB> {
         settlement: &Settlement,
         mode: Mode,
     ) -> Result<SettlementReport, ExternalCallsError> {
-        self.external_calls().change(id, settlement, mode).await
+        self.inner.settle_call(id, settlement, mode).await
     }
 
     async fn list_sagas(
@@ -182,8 +182,8 @@ impl<DB: Backend> Operations for Outbox<DB> {
         number: i64,
         mode: Mode,
     ) -> Result<StreamChange, SequencesError> {
-        self.sequences()
-            .change(consumer, stream, number, mode)
+        self.inner
+            .set_sequence(consumer, stream, number, mode)
             .await
     }
 
@@ -193,7 +193,7 @@ impl<DB: Backend> Operations for Outbox<DB> {
         resolution: Resolution,
         mode: Mode,
     ) -> Result<Resolved, IncidentError> {
-        self.incidents().change(kind, resolution, mode).await
+        self.inner.resolve_incident(kind, resolution, mode).await
     }
 
     async fn forget_consumer(&self, consumer: &str, note: Note) -> Result<bool, Error> {
@@ -215,10 +215,7 @@ impl<DB: Backend> Operations for Outbox<DB> {
         mode: Mode,
         progress: &mut (dyn FnMut(Republished) + Send),
     ) -> Result<Republished, RepublishError> {
-        let inboxes = others
-            .iter()
-            .map(|other| Arc::clone(other) as Arc<dyn Reader>)
-            .collect();
+        let inboxes = others.iter().map(|other| other.__service()).collect();
         request.change(self, inboxes, mode, progress).await
     }
 

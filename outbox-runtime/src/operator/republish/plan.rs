@@ -6,8 +6,9 @@
 use std::collections::{BTreeSet, HashMap};
 
 use super::error::RepublishError;
-use super::run::{READING, Republish};
-use crate::operator::reader::{Reader, Received};
+use super::run::{READING, RepublishState};
+use crate::operator::reader::Received;
+use crate::service::Service;
 use crate::store::{Backend, Error, EventCriteria, FoundEvent};
 
 /// The number of events that one statement returns.
@@ -31,7 +32,7 @@ pub(super) struct Plan {
 /// The log ids of the events that the consumer lacks, in their order, by aggregate.
 type Lacking = HashMap<(String, String), Vec<i64>>;
 
-impl<DB: Backend> Republish<DB> {
+impl RepublishState {
     /// Plans the run for the selected events with log ids above `after`, up to `last`.
     pub(super) async fn plan(&self, mut after: i64, last: i64) -> Result<Plan, RepublishError> {
         let criteria = self.handled_events().await?;
@@ -68,7 +69,7 @@ impl<DB: Backend> Republish<DB> {
 
     async fn find_passed(
         &self,
-        inbox: Option<&dyn Reader>,
+        inbox: Option<&Service>,
         mut lacking: Lacking,
     ) -> Result<BTreeSet<i64>, Error> {
         let mut passed = BTreeSet::new();
@@ -118,10 +119,9 @@ impl<DB: Backend> Republish<DB> {
         limit: i64,
     ) -> Result<Vec<FoundEvent>, Error> {
         let request = self.request(criteria, *after, last, limit);
-        let mut connection = self.outbox.inner.connection().await?;
+        let mut connection = self.service.connection().await?;
         let page = self
-            .outbox
-            .inner
+            .service
             .store
             .find_events(&mut *connection, &request)
             .await;
@@ -135,13 +135,13 @@ impl<DB: Backend> Republish<DB> {
     }
 
     /// The inbox of the consumer's group, if it is known.
-    async fn consumer_inbox(&self) -> Result<Option<&dyn Reader>, Error> {
-        if self.other_group.is_none() || self.outbox.consumer_group().await? == self.other_group {
-            return Ok(Some(&self.outbox));
+    async fn consumer_inbox(&self) -> Result<Option<&Service>, Error> {
+        if self.other_group.is_none() || self.service.consumer_group().await? == self.other_group {
+            return Ok(Some(&self.service));
         }
         for inbox in &self.other_inboxes {
             if inbox.consumer_group().await? == self.other_group {
-                return Ok(Some(inbox.as_ref()));
+                return Ok(Some(inbox));
             }
         }
         Ok(None)
@@ -150,7 +150,7 @@ impl<DB: Backend> Republish<DB> {
     /// Which events the consumer has handled or parked; `None` without its inbox.
     async fn received(
         &self,
-        inbox: Option<&dyn Reader>,
+        inbox: Option<&Service>,
         events: &[FoundEvent],
     ) -> Result<Option<Received>, Error> {
         let Some(inbox) = inbox else { return Ok(None) };

@@ -7,7 +7,7 @@ use super::error::RepublishError;
 use super::report::Republished;
 use super::run::Republish;
 use crate::operator::mode::Mode;
-use crate::operator::reader::Reader;
+use crate::service::Service;
 use crate::store::Backend;
 use crate::unit_of_work::Outbox;
 
@@ -58,15 +58,15 @@ impl RepublishRequest {
     pub(crate) async fn change<DB: Backend>(
         &mut self,
         outbox: &Outbox<DB>,
-        other_inboxes: Vec<Arc<dyn Reader>>,
+        other_inboxes: Vec<Service>,
         mode: Mode,
         progress: &mut (dyn FnMut(Republished) + Send),
     ) -> Result<Republished, RepublishError> {
         let mut run = self.select(outbox);
-        run.other_inboxes = other_inboxes;
+        run.state.other_inboxes = other_inboxes;
         let Mode::Apply(note) = mode else {
             run.exclude_later_events().await?;
-            self.positions = *self.positions.start()..=run.up_to;
+            self.positions = *self.positions.start()..=run.state.up_to;
             return run.dry_run_newest(self.dry_run_limit).await;
         };
         let mut totals = Republished::default();

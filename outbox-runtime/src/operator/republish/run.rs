@@ -1,4 +1,5 @@
 use std::collections::{BTreeMap, BTreeSet};
+use std::marker::PhantomData;
 use std::ops::{Bound, RangeBounds};
 use std::sync::{Arc, OnceLock};
 
@@ -9,9 +10,10 @@ use super::error::RepublishError;
 use super::report::Republished;
 use crate::domain::{REPEATED_EFFECTS, REPUBLISH_RUN, REPUBLISHED_FOR, REPUBLISHED_GROUP};
 use crate::operator::note::Note;
-use crate::operator::reader::Reader;
+use crate::service::Service;
 use crate::store::{Backend, Error, EventCriteria, EventRequest, EventsToCopy, FoundEvent, Signal};
 use crate::unit_of_work::Outbox;
+use crate::unit_of_work::retry;
 
 /// The number of events in a transaction.
 const CHUNK: i64 = 500;
@@ -46,14 +48,21 @@ pub(super) const READING: &str = "reading events to republish";
 #[derive(Debug)]
 #[must_use = "a `Republish` does nothing until you call `finish` or `next_chunk`"]
 pub struct Republish<DB: Backend> {
-    pub(super) outbox: Outbox<DB>,
+    pub(super) state: RepublishState,
+    database: PhantomData<fn() -> DB>,
+}
+
+/// A [`Republish`] without the type of its database.
+#[derive(Debug)]
+pub(crate) struct RepublishState {
+    pub(super) service: Service,
     pub(super) consumer: String,
     /// Its name in the tables, once that was read. It stays empty for a consumer of another service.
     stored_name: OnceLock<String>,
     /// The consumer group, if the consumer belongs to another service.
     pub(super) other_group: Option<String>,
     /// The databases in which to find the inbox of that group.
-    pub(super) other_inboxes: Vec<Arc<dyn Reader>>,
+    pub(super) other_inboxes: Vec<Service>,
     allows_repeated_effects: bool,
     skips_passed: bool,
     /// The ids of the passed events. `None` before the first chunk.
@@ -74,8 +83,8 @@ impl<DB: Backend> Outbox<DB> {
     ///
     /// Choose the events with the methods of [`Republish`], and call [`Republish::finish`].
     pub fn republish(&self, consumer: impl Into<String>) -> Republish<DB> {
-        Republish {
-            outbox: self.clone(),
+        let state = RepublishState {
+            service: self.inner.service.clone(),
             consumer: consumer.into(),
             stored_name: OnceLock::new(),
             other_group: None,
@@ -88,6 +97,10 @@ impl<DB: Backend> Outbox<DB> {
             up_to: i64::MAX,
             run: self.inner.clock.new_id(),
             so_far: Republished::default(),
+        };
+        Republish {
+            state,
+            database: PhantomData,
         }
     }
 }
@@ -96,7 +109,7 @@ impl<DB: Backend> Republish<DB> {
     /// Only events of these types. Types that the consumer does not handle are left out, unless it belongs to another
     /// service.
     pub fn event_types(mut self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
-        self.criteria.event_types = Some(names.into_iter().map(Into::into).collect());
+        self.state.criteria.event_types = Some(names.into_iter().map(Into::into).collect());
         self
     }
 
@@ -106,31 +119,31 @@ impl<DB: Backend> Republish<DB> {
         aggregate_type: impl Into<String>,
         aggregate_id: impl Into<String>,
     ) -> Self {
-        self.criteria.aggregate_type = Some(aggregate_type.into());
-        self.criteria.aggregate_id = Some(aggregate_id.into());
+        self.state.criteria.aggregate_type = Some(aggregate_type.into());
+        self.state.criteria.aggregate_id = Some(aggregate_id.into());
         self
     }
 
     /// Only events that occurred at this time or later, by the database's clock.
     pub fn since(mut self, time: impl Into<OffsetDateTime>) -> Self {
-        self.criteria.since = Some(time.into());
+        self.state.criteria.since = Some(time.into());
         self
     }
 
     /// Only events that occurred before this time, by the database's clock.
     pub fn before(mut self, time: impl Into<OffsetDateTime>) -> Self {
-        self.criteria.before = Some(time.into());
+        self.state.criteria.before = Some(time.into());
         self
     }
 
     /// Only events with these log ids: their ids in `outbox_message`.
     pub fn positions(mut self, positions: impl RangeBounds<i64>) -> Self {
-        self.after = match positions.start_bound() {
+        self.state.after = match positions.start_bound() {
             Bound::Included(first) => first.saturating_sub(1),
             Bound::Excluded(after) => *after,
             Bound::Unbounded => i64::MIN,
         };
-        self.up_to = match positions.end_bound() {
+        self.state.up_to = match positions.end_bound() {
             Bound::Included(last) => *last,
             Bound::Excluded(end) => end.saturating_sub(1),
             Bound::Unbounded => i64::MAX,
@@ -145,7 +158,7 @@ impl<DB: Backend> Republish<DB> {
     /// inbox of the other service. So only events are refused that were discarded before they were published. The
     /// consumer makes events that it may have handled before dead letters.
     pub fn of_other_service(mut self, group: impl Into<String>) -> Self {
-        self.other_group = Some(group.into());
+        self.state.other_group = Some(group.into());
         self
     }
 
@@ -156,7 +169,7 @@ impl<DB: Backend> Republish<DB> {
     ///
     /// The consumer still skips [duplicates](Republished::duplicates): events whose keys are in its inbox.
     pub fn allow_repeated_effects(mut self) -> Self {
-        self.allows_repeated_effects = true;
+        self.state.allows_repeated_effects = true;
         self
     }
 
@@ -165,7 +178,7 @@ impl<DB: Backend> Republish<DB> {
     /// For a consumer of another service, also call [`with_inbox_of`](Self::with_inbox_of). Otherwise, only the newest
     /// event of each aggregate is republished.
     pub fn skip_passed(mut self) -> Self {
-        self.skips_passed = true;
+        self.state.skips_passed = true;
         self
     }
 
@@ -173,13 +186,13 @@ impl<DB: Backend> Republish<DB> {
     /// inbox shows which events are [duplicates](Republished::duplicates) or [passed](Republished::passed). It is only
     /// read.
     pub fn with_inbox_of<Other: Backend>(mut self, service: &Outbox<Other>) -> Self {
-        self.other_inboxes.push(Arc::new(service.clone()));
+        self.state.other_inboxes.push(service.inner.service.clone());
         self
     }
 
     /// The id of this run, which its notes and the events have.
     pub fn id(&self) -> Uuid {
-        self.run
+        self.state.run
     }
 
     /// Counts what [`finish`](Self::finish) would do, without doing it.
@@ -190,7 +203,7 @@ impl<DB: Backend> Republish<DB> {
     /// # Cancel safety
     /// Cancel safe: it only reads.
     pub async fn dry_run(&self) -> Result<Republished, RepublishError> {
-        self.dry_run_newest(u64::MAX).await
+        self.state.dry_run_newest(u64::MAX).await
     }
 
     /// Like [`dry_run`](Self::dry_run), but searches only the newest log ids, so it is quick on a large outbox.
@@ -203,6 +216,56 @@ impl<DB: Backend> Republish<DB> {
     /// # Cancel safety
     /// Cancel safe: it only reads.
     pub async fn dry_run_newest(&self, positions: u64) -> Result<Republished, RepublishError> {
+        self.state.dry_run_newest(positions).await
+    }
+
+    /// Leaves out the events that are committed from now on. Call it before a dry run that an operator confirms.
+    ///
+    /// # Errors
+    /// [`Error::Database`] if the database fails.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it only reads.
+    pub async fn exclude_later_events(&mut self) -> Result<(), Error> {
+        (_, self.state.up_to) = self.state.existing_events().await?;
+        Ok(())
+    }
+
+    /// Republishes the next events, up to 500, in one transaction. Returns the totals so far, and `None` when no
+    /// events are left.
+    ///
+    /// The note is stored in `outbox_operator_note` for each event.
+    ///
+    /// # Errors
+    /// [`RepublishError::UnknownConsumer`], or [`RepublishError::Store`] if the database fails. The next call repeats
+    /// the failed chunk. If the connection was lost during its commit, its events may be published twice. The consumer
+    /// recognises the duplicates.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: a chunk is committed as a whole or not at all, and the next call processes it again.
+    pub async fn next_chunk(&mut self, note: &Note) -> Result<Option<Republished>, RepublishError> {
+        self.state.next_chunk(note).await
+    }
+
+    /// Republishes all events.
+    ///
+    /// # Errors
+    /// The errors of [`next_chunk`](Self::next_chunk). Earlier chunks stay committed.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: each chunk is committed as a whole or not at all. A new run republishes the finished chunks again,
+    /// unless you pass the ids after them to [`positions`](Self::positions). The consumer recognises the duplicates.
+    pub async fn finish(mut self, note: &Note) -> Result<Republished, RepublishError> {
+        while self.state.next_chunk(note).await?.is_some() {}
+        Ok(self.state.so_far)
+    }
+}
+
+impl RepublishState {
+    pub(crate) async fn dry_run_newest(
+        &self,
+        positions: u64,
+    ) -> Result<Republished, RepublishError> {
         let (start, last) = self.existing_events().await?;
         let after = start.max(last.saturating_sub_unsigned(positions));
         let plan = self.plan(after, last).await?;
@@ -221,31 +284,10 @@ impl<DB: Backend> Republish<DB> {
         })
     }
 
-    /// Leaves out the events that are committed from now on. Call it before a dry run that an operator confirms.
-    ///
-    /// # Errors
-    /// [`Error::Database`] if the database fails.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: it only reads.
-    pub async fn exclude_later_events(&mut self) -> Result<(), Error> {
-        (_, self.up_to) = self.existing_events().await?;
-        Ok(())
-    }
-
-    /// Republishes the next events, up to 500, in one transaction. Returns the totals so far, and `None` when no
-    /// events are left.
-    ///
-    /// The note is stored in `outbox_operator_note` for each event.
-    ///
-    /// # Errors
-    /// [`RepublishError::UnknownConsumer`], or [`RepublishError::Store`] if the database fails. The next call repeats
-    /// the failed chunk. If the connection was lost during its commit, its events may be published twice. The consumer
-    /// recognises the duplicates.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: a chunk is committed as a whole or not at all, and the next call processes it again.
-    pub async fn next_chunk(&mut self, note: &Note) -> Result<Option<Republished>, RepublishError> {
+    pub(crate) async fn next_chunk(
+        &mut self,
+        note: &Note,
+    ) -> Result<Option<Republished>, RepublishError> {
         let mut events = self.find_events().await?;
         let Some(last) = events.last().map(|event| event.id) else {
             return Ok(None);
@@ -260,7 +302,7 @@ impl<DB: Backend> Republish<DB> {
         let duplicates = self.count_duplicates(&events).await?;
         let ids: Vec<i64> = events.iter().map(|event| event.id).collect();
         if !ids.is_empty() {
-            let copied = self.outbox.retry(|| self.copy_events(&ids, note)).await?;
+            let copied = retry(|| self.copy_events(&ids, note)).await?;
             self.so_far.events += copied;
         }
         self.so_far.refused += refused;
@@ -285,19 +327,6 @@ impl<DB: Backend> Republish<DB> {
             "an operator republishes events"
         );
         Ok(Some(self.so_far))
-    }
-
-    /// Republishes all events.
-    ///
-    /// # Errors
-    /// The errors of [`next_chunk`](Self::next_chunk). Earlier chunks stay committed.
-    ///
-    /// # Cancel safety
-    /// Cancel safe: each chunk is committed as a whole or not at all. A new run republishes the finished chunks again,
-    /// unless you pass the ids after them to [`positions`](Self::positions). The consumer recognises the duplicates.
-    pub async fn finish(mut self, note: &Note) -> Result<Republished, RepublishError> {
-        while self.next_chunk(note).await?.is_some() {}
-        Ok(self.so_far)
     }
 
     /// The next events. The first call also finds the passed ones, before any copy has an effect.
@@ -329,8 +358,8 @@ impl<DB: Backend> Republish<DB> {
 
     /// The ids of the oldest and the newest event.
     pub(super) async fn outbox_range(&self) -> Result<(i64, i64), Error> {
-        let mut connection = self.outbox.inner.connection().await?;
-        let range = self.outbox.inner.store.event_range(&mut *connection).await;
+        let mut connection = self.service.connection().await?;
+        let range = self.service.store.event_range(&mut *connection).await;
         range.map_err(Error::database(READING))
     }
 
@@ -372,10 +401,9 @@ impl<DB: Backend> Republish<DB> {
         if self.other_group.is_some() {
             return Ok(criteria);
         }
-        let mut connection = self.outbox.inner.connection().await?;
+        let mut connection = self.service.connection().await?;
         let list = self
-            .outbox
-            .inner
+            .service
             .store
             .consumer_list(&mut *connection)
             .await
@@ -403,8 +431,8 @@ impl<DB: Backend> Republish<DB> {
 
     /// Adds events to the end of the outbox, in one transaction with the notes.
     async fn copy_events(&self, ids: &[i64], note: &Note) -> Result<u64, Error> {
-        let store = &*self.outbox.inner.store;
-        let mut transaction = self.outbox.inner.begin_write().await?;
+        let store = &*self.service.store;
+        let mut transaction = self.service.begin_write().await?;
         let connection = transaction.connection();
         let group = match &self.other_group {
             Some(group) => Some(group.clone()),
@@ -413,7 +441,7 @@ impl<DB: Backend> Republish<DB> {
                 list.map_err(Error::database(READING))?.group
             }
         };
-        let group = group.unwrap_or_else(|| self.outbox.service().to_owned());
+        let group = group.unwrap_or_else(|| self.service.name().to_owned());
         let mut headers = BTreeMap::from([
             (REPUBLISHED_FOR.to_owned(), self.stored_name().to_owned()),
             (REPUBLISHED_GROUP.to_owned(), group),
@@ -434,7 +462,7 @@ impl<DB: Backend> Republish<DB> {
             .map_err(Error::database("republishing events"))?;
         transaction.commit().await?;
         // A command can exit right after this.
-        self.outbox.inner.signal_now(Signal::Events).await;
+        self.service.signal_now(Signal::Events).await;
         Ok(copied)
     }
 }

@@ -61,7 +61,7 @@ impl<DB: Backend> Sagas<DB> {
     ) -> Result<SagaReport, SagasError> {
         let store = &*self.outbox.inner.store;
         let Mode::Apply(note) = mode else {
-            let mut row = self.find(saga, id).await?;
+            let mut row = self.outbox.inner.find_saga(saga, id).await?;
             let mut connection = self.outbox.inner.connection().await?;
             let (report, _) = action.plan(&mut *connection, store, &mut row).await?;
             return Ok(report);

@@ -2,6 +2,7 @@ use super::error::{MAX_LIMIT, SagasError, not_found};
 use super::report::{HistoryEntry, SagaDetails, SagaSummary};
 use crate::operator::dead_letters::{DeadLetterError, ParkedFilter};
 use crate::saga::counts::SagaCount;
+use crate::service::Service;
 use crate::store::{Backend, Error, ParkedMessage, ParkedState, SagaFilter, SagaRow};
 use crate::unit_of_work::Outbox;
 
@@ -61,20 +62,7 @@ impl<DB: Backend> Sagas<DB> {
         after: Option<&SagaSummary>,
         limit: u32,
     ) -> Result<Vec<SagaSummary>, SagasError> {
-        if !(1..=MAX_LIMIT).contains(&limit) {
-            return Err(SagasError::Limit(limit));
-        }
-        let after = after.map(|last| SagaRow::key_of(&last.saga, &last.id));
-        let after = after.transpose()?.unwrap_or_default();
-        let (mut connection, store) = (
-            self.outbox.inner.connection().await?,
-            &*self.outbox.inner.store,
-        );
-        let rows = store
-            .list_sagas(&mut *connection, filter, &after, limit.into())
-            .await
-            .map_err(Error::database(READING))?;
-        Ok(rows.iter().map(SagaSummary::new).collect())
+        self.outbox.inner.list_sagas(filter, after, limit).await
     }
 
     /// Returns a saga with its state, its history and its parked events.
@@ -82,8 +70,12 @@ impl<DB: Backend> Sagas<DB> {
     /// # Errors
     /// [`SagasError`] if the saga is unknown, or if the database fails.
     pub async fn show(&self, saga: &str, id: &str) -> Result<SagaDetails, SagasError> {
-        let mut details = self.details(self.find(saga, id).await?).await?;
-        details.parked_events = self.parked_events(saga, id).await?;
+        let mut details = self
+            .outbox
+            .inner
+            .saga_details(self.outbox.inner.find_saga(saga, id).await?)
+            .await?;
+        details.parked_events = self.outbox.inner.parked_saga_events(saga, id).await?;
         Ok(details)
     }
 
@@ -99,16 +91,40 @@ impl<DB: Backend> Sagas<DB> {
         saga: &str,
         id: &str,
     ) -> Result<Vec<ParkedMessage>, SagasError> {
+        self.outbox.inner.parked_saga_events(saga, id).await
+    }
+}
+
+impl Service {
+    pub(crate) async fn list_sagas(
+        &self,
+        filter: &SagaFilter,
+        after: Option<&SagaSummary>,
+        limit: u32,
+    ) -> Result<Vec<SagaSummary>, SagasError> {
+        if !(1..=MAX_LIMIT).contains(&limit) {
+            return Err(SagasError::Limit(limit));
+        }
+        let after = after.map(|last| SagaRow::key_of(&last.saga, &last.id));
+        let after = after.transpose()?.unwrap_or_default();
+        let (mut connection, store) = (self.connection().await?, &*self.store);
+        let rows = store
+            .list_sagas(&mut *connection, filter, &after, limit.into())
+            .await
+            .map_err(Error::database(READING))?;
+        Ok(rows.iter().map(SagaSummary::new).collect())
+    }
+
+    pub(crate) async fn parked_saga_events(
+        &self,
+        saga: &str,
+        id: &str,
+    ) -> Result<Vec<ParkedMessage>, SagasError> {
         let filter = ParkedFilter::new().states(ParkedState::ALL);
         let filter = filter
             .aggregate_type(saga)
             .aggregate_id(id.replace('\0', "\u{fffd}"));
-        match self
-            .outbox
-            .dead_letters()
-            .list(&filter, None, MAX_LIMIT)
-            .await
-        {
+        match self.list_messages(&filter, None, MAX_LIMIT).await {
             Ok(page) => Ok(page.messages),
             Err(DeadLetterError::Store(error)) => Err(error.into()),
             Err(_) => Err(not_found(saga, id)),
@@ -116,11 +132,8 @@ impl<DB: Backend> Sagas<DB> {
     }
 
     /// The details without the parked events.
-    pub(crate) async fn details(&self, row: SagaRow) -> Result<SagaDetails, Error> {
-        let (mut connection, store) = (
-            self.outbox.inner.connection().await?,
-            &*self.outbox.inner.store,
-        );
+    pub(crate) async fn saga_details(&self, row: SagaRow) -> Result<SagaDetails, Error> {
+        let (mut connection, store) = (self.connection().await?, &*self.store);
         let history = store
             .saga_history(&mut *connection, &row, MAX_LIMIT.into())
             .await
@@ -133,11 +146,8 @@ impl<DB: Backend> Sagas<DB> {
         })
     }
 
-    pub(super) async fn find(&self, saga: &str, id: &str) -> Result<SagaRow, SagasError> {
-        let (mut connection, store) = (
-            self.outbox.inner.connection().await?,
-            &*self.outbox.inner.store,
-        );
+    pub(super) async fn find_saga(&self, saga: &str, id: &str) -> Result<SagaRow, SagasError> {
+        let (mut connection, store) = (self.connection().await?, &*self.store);
         let row = store
             .find_saga(&mut *connection, &SagaRow::key_of(saga, id)?)
             .await

@@ -3,6 +3,7 @@
 
 use crate::domain::Shard;
 use crate::operator::inspect::PublishState;
+use crate::service::Service;
 use crate::store::{
     Backend, Driver, Error, EventConditions, EventLookup, EventSource, FlowEvent, Session,
     SqlResult,
@@ -40,12 +41,12 @@ pub(crate) struct FoundEvents {
 }
 
 impl<'a> EventSearch<'a> {
-    pub(crate) async fn run<DB: Backend>(self, outbox: &Outbox<DB>) -> Result<FoundEvents, Error> {
+    pub(crate) async fn run(self, service: &Service) -> Result<FoundEvents, Error> {
         if self.conditions.has_nul() {
             return Ok(FoundEvents::default());
         }
-        let mut connection = outbox.inner.connection().await?;
-        let found = self.read(&*outbox.inner.store, &mut *connection).await;
+        let mut connection = service.connection().await?;
+        let found = self.read(&*service.store, &mut *connection).await;
         found.map_err(Error::database("searching events"))
     }
 

@@ -13,7 +13,7 @@ use self::program::{Problem, Program, Table};
 use super::{Database, ServiceError, Services, UnreachableService};
 use crate::error::error_text;
 use crate::operator::inspect::Finding;
-use crate::operator::reader::Reader;
+use crate::service::Service;
 use crate::store::{ConsumerList, RegisteredHandler};
 
 const QUERY_TIMEOUT: Duration = Duration::from_secs(60);
@@ -232,9 +232,9 @@ impl ContractCheck {
     }
 }
 
-fn read<'a, T: Send + 'a>(
+fn read<'a, T: Send + 'a, F: Future<Output = Result<T, BoxDynError>> + Send + 'a>(
     database: &'a Database,
-    query: impl FnOnce(&'a dyn Reader) -> BoxFuture<'a, Result<T, BoxDynError>>,
+    query: impl FnOnce(&'a Service) -> F,
 ) -> BoxFuture<'a, Result<T, ServiceError>> {
     database.read(|reader| {
         let query = tokio::time::timeout(QUERY_TIMEOUT, query(reader));

@@ -4,13 +4,13 @@ use futures_util::TryFutureExt;
 use futures_util::future::BoxFuture;
 use sqlx::error::BoxDynError;
 
-use crate::operator::reader::Reader;
+use crate::service::Service;
 
 /// The database of a service, under the name that results and errors show.
 #[derive(Debug)]
 pub(super) struct Database {
     pub(super) name: String,
-    pub(super) reader: Arc<dyn Reader>,
+    pub(super) reader: Service,
 }
 
 /// The database of a service failed.
@@ -25,11 +25,11 @@ pub struct ServiceError {
 
 impl Database {
     /// Calls a method of the reader, and adds the service's name to its error.
-    pub(super) fn read<'a, T: 'a>(
+    pub(super) fn read<'a, T: 'a, F: Future<Output = Result<T, BoxDynError>> + Send + 'a>(
         &'a self,
-        read: impl FnOnce(&'a dyn Reader) -> BoxFuture<'a, Result<T, BoxDynError>>,
+        read: impl FnOnce(&'a Service) -> F,
     ) -> BoxFuture<'a, Result<T, ServiceError>> {
-        Box::pin(read(&*self.reader).map_err(|source| ServiceError {
+        Box::pin(read(&self.reader).map_err(|source| ServiceError {
             service: self.name.clone(),
             source,
         }))

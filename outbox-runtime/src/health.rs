@@ -8,7 +8,9 @@
 //!
 //! The reasons can contain host names and error texts, but no payloads. Show them only to operators.
 
+mod log;
 mod probes;
+mod problems;
 #[cfg(feature = "axum")]
 mod services;
 
@@ -19,9 +21,12 @@ use std::time::Duration;
 
 use tokio::sync::watch;
 use tokio::time::Instant;
+use tracing::Level;
 
+use self::log::{Line, ProblemLog, Report};
 pub(crate) use probes::{DATABASE, Milestone};
 pub use probes::{Liveness, Readiness};
+pub(crate) use problems::Problems;
 #[cfg(feature = "axum")]
 pub(crate) use services::ServicesHealth;
 
@@ -29,6 +34,8 @@ pub(crate) use services::ServicesHealth;
 const MAX_REASONS: usize = 10;
 /// Maximum length of a reason in a probe's response, in characters.
 const MAX_REASON_CHARS: usize = 500;
+/// The interval at which the log looks for due summaries.
+const SUMMARY_CHECK: Duration = Duration::from_secs(2);
 
 /// The health of a running app.
 ///
@@ -101,6 +108,7 @@ pub struct HealthHandle {
 struct State {
     /// The problems, by part.
     problems: BTreeMap<String, String>,
+    log: ProblemLog,
     /// The parts whose problems `outbox status` reads from the tables.
     in_tables: BTreeSet<String>,
     /// The reasons why the process is not ready, by key.
@@ -155,13 +163,54 @@ impl HealthHandle {
         }
     }
 
-    /// Reports a problem of `part`. It replaces an earlier problem of the same part.
+    /// Reports a problem of `part`, also to the log. It replaces an earlier problem of the same part.
     pub(crate) fn degrade(&self, part: &str, reason: impl Into<String>) {
-        let reason = reason.into();
-        self.state.send_if_modified(|state| {
-            let before = state.problems.insert(part.to_owned(), reason.clone());
-            before.as_ref() != Some(&reason)
+        self.degrade_at(Level::WARN, part, reason.into());
+    }
+
+    /// Like [`degrade`](Self::degrade), with an ERROR in the log.
+    pub(crate) fn alarm(&self, part: &str, reason: String) {
+        self.degrade_at(Level::ERROR, part, reason);
+    }
+
+    fn degrade_at(&self, level: Level, part: &str, reason: String) {
+        self.change(|state, lines| {
+            let report = match state.problems.insert(part.to_owned(), reason.clone()) {
+                Some(before) if before == reason => return false,
+                Some(_) => Report::Changes,
+                None => Report::Begins,
+            };
+            lines.extend(state.log.report(part, report, level, reason));
+            true
         });
+    }
+
+    /// Logs something that can happen to many messages, if its cause is new in `topic`. The health stays.
+    pub(crate) fn log(&self, level: Level, topic: &str, text: String) {
+        self.change(|state, lines| {
+            lines.extend(state.log.report(topic, Report::Happens, level, text));
+            false
+        });
+    }
+
+    /// Logs the summaries when they are due. It never returns.
+    pub(crate) async fn log_summaries(&self) {
+        loop {
+            tokio::time::sleep(SUMMARY_CHECK).await;
+            self.change(|state, lines| {
+                *lines = state.log.summaries();
+                false
+            });
+        }
+    }
+
+    /// `change` returns whether the health has changed. Its lines are written without the lock, because a subscriber
+    /// can read the health.
+    fn change(&self, change: impl FnOnce(&mut State, &mut Vec<Line>) -> bool) {
+        let mut lines = Vec::new();
+        self.state
+            .send_if_modified(|state| change(state, &mut lines));
+        lines.into_iter().for_each(Line::write);
     }
 
     /// Like [`degrade`](Self::degrade), for a problem that `outbox status` reads from the tables. It is not stored with
@@ -180,10 +229,24 @@ impl HealthHandle {
         limited(grouped(own.map(|(_, reason)| reason))).join("\n")
     }
 
-    /// Removes the problem of `part`.
+    /// Removes the problem of `part`, and logs that it is resolved.
     pub(crate) fn recover(&self, part: &str) {
-        self.state
-            .send_if_modified(|state| state.problems.remove(part).is_some());
+        self.remove(part, true);
+    }
+
+    /// Removes the problem of a part that has stopped.
+    pub(crate) fn withdraw(&self, part: &str) {
+        self.remove(part, false);
+    }
+
+    fn remove(&self, part: &str, is_resolved: bool) {
+        self.change(|state, lines| {
+            let existed = state.problems.remove(part).is_some();
+            if existed {
+                lines.extend(state.log.end(part).filter(|_| is_resolved));
+            }
+            existed
+        });
     }
 }
 

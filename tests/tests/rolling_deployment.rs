@@ -531,7 +531,7 @@ async fn a_consumer_without_an_instance_ends_after_a_week<DB: TestDatabase>(fixt
     let end_unseen = async || {
         let week = Duration::from_secs(7 * 24 * 3600);
         let mut connection = service.fixture.pool.acquire().await.unwrap();
-        let ended = store.end_handlers(&mut connection, None, week).await;
+        let ended = store.end_handlers(&mut *connection, None, week).await;
         ended.unwrap()
     };
     assert!(!end_unseen().await);

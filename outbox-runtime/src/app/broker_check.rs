@@ -4,12 +4,15 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use tokio::time::{sleep, timeout};
-use tracing::{debug, error};
+use async_trait::async_trait;
+use tokio::time::timeout;
+use tracing::debug;
 
-use crate::broker::{BrokerCheck, BrokerError, Publisher, Subscriber};
+use crate::broker::{Publisher, Subscriber};
 use crate::error::error_text;
 use crate::health::HealthHandle;
+use crate::store::Error;
+use crate::task::Task;
 
 /// Operators change settings while services run.
 const INTERVAL: Duration = Duration::from_secs(60);
@@ -38,50 +41,58 @@ impl CheckedBroker {
             .collect()
     }
 
-    /// Checks the broker repeatedly. If a check fails, the last result stays.
-    pub(super) async fn watch(self, health: HealthHandle) {
-        let part = match self {
-            Self::Source(_) => "the settings of the consumers' broker",
-            Self::Destination(_) => "the settings of the relay's broker",
-        };
-        let (mut known, mut interval) = (BTreeSet::new(), SHORT_INTERVAL);
-        loop {
-            match timeout(TIMEOUT, self.check()).await {
-                Ok(Ok(check)) => {
-                    let critical = check.findings.into_iter().filter(|it| it.is_critical);
-                    let found: BTreeSet<_> = critical
-                        .map(|it| format!("{}; {}", it.problem, it.remedy))
-                        .collect();
-                    for problem in found.difference(&known) {
-                        error!("{problem}");
-                    }
-                    known = found;
-                    if known.is_empty() {
-                        health.recover(part);
-                        interval = INTERVAL;
-                    } else {
-                        health.degrade(
-                            part,
-                            Vec::from_iter(known.iter().map(String::as_str)).join("; "),
-                        );
-                        interval = SHORT_INTERVAL;
-                    }
-                }
-                Ok(Err(error)) => debug!(
-                    reason = error_text::of_error(&error),
-                    "can't check the broker's settings"
-                ),
-                Err(_) => debug!("checking the broker's settings timed out"),
-            }
-            sleep(interval).await;
+    pub(super) fn into_task(self, health: &HealthHandle) -> impl Task + use<> {
+        SettingsCheck {
+            broker: self,
+            health: health.clone(),
+            interval: SHORT_INTERVAL,
+        }
+    }
+}
+
+/// Checks a broker. If a check fails, the last result stays.
+struct SettingsCheck {
+    broker: CheckedBroker,
+    health: HealthHandle,
+    interval: Duration,
+}
+
+#[async_trait]
+impl Task for SettingsCheck {
+    fn name(&self) -> &'static str {
+        match self.broker {
+            CheckedBroker::Source(_) => "checking the consumers' broker",
+            CheckedBroker::Destination(_) => "checking the relay's broker",
         }
     }
 
-    async fn check(&self) -> Result<BrokerCheck, BrokerError> {
-        match self {
-            Self::Source(subscriber) => subscriber.check().await,
-            Self::Destination(publisher) => publisher.check_destination().await,
+    async fn tick(&mut self) -> Result<Duration, Error> {
+        let part = format!("the result of {}", self.name());
+        let check = match &self.broker {
+            CheckedBroker::Source(subscriber) => subscriber.check(),
+            CheckedBroker::Destination(publisher) => publisher.check_destination(),
+        };
+        match timeout(TIMEOUT, check).await {
+            Ok(Ok(check)) => {
+                let critical = check.findings.into_iter().filter(|it| it.is_critical);
+                let found: BTreeSet<_> = critical
+                    .map(|it| format!("{}; {}", it.problem, it.remedy))
+                    .collect();
+                if found.is_empty() {
+                    self.health.recover(&part);
+                    self.interval = INTERVAL;
+                } else {
+                    self.health.alarm(&part, Vec::from_iter(found).join("; "));
+                    self.interval = SHORT_INTERVAL;
+                }
+            }
+            Ok(Err(error)) => debug!(
+                reason = error_text::of_error(&error),
+                "can't check the broker's settings"
+            ),
+            Err(_) => debug!("checking the broker's settings timed out"),
         }
+        Ok(self.interval)
     }
 }
 
@@ -90,7 +101,7 @@ mod tests {
     use std::sync::atomic::{AtomicUsize, Ordering};
 
     use super::*;
-    use crate::broker::{InProcessBroker, PublishError};
+    use crate::broker::{BrokerCheck, BrokerError, InProcessBroker, PublishError};
     use crate::domain::Message;
 
     /// It evicts, is unreachable, and is repaired.
@@ -119,12 +130,11 @@ mod tests {
     async fn a_critical_finding_stays_in_the_health_until_a_check_lacks_it() {
         let health = HealthHandle::new();
         let broker = CheckedBroker::Destination(Arc::new(Evicting::default()));
-        tokio::spawn(broker.watch(health.clone()));
-        sleep(SHORT_INTERVAL / 2).await;
+        let mut task = broker.into_task(&health);
         let degraded = "degraded: it evicts; turn that off";
         for expected in [degraded, degraded, "healthy"] {
+            task.tick().await.unwrap();
             assert_eq!(health.get().to_string(), expected);
-            sleep(SHORT_INTERVAL).await;
         }
     }
 

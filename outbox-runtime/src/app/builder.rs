@@ -12,13 +12,15 @@ use super::running::{APP, RunningApp};
 #[cfg(feature = "metrics")]
 use super::sampling;
 use super::signal::shutdown_signal;
+use super::table_check::check_aggregate_tables;
 use crate::broker::{Broker, InProcessBroker, Publisher, StartingApp, Subscriber};
 use crate::domain::Aggregate;
 use crate::handler::{HandlerRegistration, States};
 use crate::health::HealthHandle;
-use crate::inbox::{ConsumerOptions, Selection};
+use crate::inbox::{ConsumerOptions, Selection, TypedOutbox};
 use crate::relay::RelayOptions;
 use crate::retention::Retention;
+use crate::service::Service;
 use crate::store::Backend;
 use crate::unit_of_work::Outbox;
 
@@ -54,6 +56,13 @@ const DEFAULT_RETENTION_INTERVAL: Duration = Duration::from_secs(3_600);
 /// ```
 pub struct App<DB: Backend> {
     outbox: Outbox<DB>,
+    setup: Setup,
+}
+
+/// An [`App`] without the type of its database.
+struct Setup {
+    service: Service,
+    typed: Arc<dyn TypedOutbox>,
     publisher: Option<Arc<dyn Publisher>>,
     debezium_slot: Option<String>,
     subscriber: Option<Arc<dyn Subscriber>>,
@@ -80,8 +89,9 @@ impl<DB: Backend> App<DB> {
     pub fn new(outbox: Outbox<DB>) -> Self {
         let health = HealthHandle::new();
         health.make_unready(APP, "the app has not started yet");
-        Self {
-            outbox,
+        let setup = Setup {
+            service: outbox.inner.service.clone(),
+            typed: Arc::new(outbox.clone()),
             publisher: None,
             debezium_slot: None,
             subscriber: None,
@@ -102,21 +112,22 @@ impl<DB: Backend> App<DB> {
             health,
             #[cfg(feature = "metrics")]
             metrics_interval: Some(sampling::INTERVAL),
-        }
+        };
+        Self { outbox, setup }
     }
 
     /// Sets the broker for the relay and the consumers.
     #[must_use]
     pub fn broker(mut self, broker: impl Broker + 'static) -> Self {
         let broker = Arc::new(broker);
-        self.publisher = Some(Arc::clone(&broker) as Arc<dyn Publisher>);
+        self.setup.publisher = Some(Arc::clone(&broker) as Arc<dyn Publisher>);
         self.subscriber(broker)
     }
 
     /// Sets the broker to which the relay publishes.
     #[must_use]
     pub fn publisher(mut self, publisher: impl Publisher + 'static) -> Self {
-        self.publisher = Some(Arc::new(publisher));
+        self.setup.publisher = Some(Arc::new(publisher));
         self
     }
 
@@ -127,25 +138,25 @@ impl<DB: Backend> App<DB> {
     /// supported. A [`broker`](Self::broker) is then used only by the consumers.
     #[must_use]
     pub fn published_by_debezium(mut self, slot: impl Into<String>) -> Self {
-        self.debezium_slot = Some(slot.into());
+        self.setup.debezium_slot = Some(slot.into());
         self
     }
 
     /// Sets the broker from which the consumers receive messages.
     #[must_use]
     pub fn subscriber(mut self, subscriber: impl Subscriber + 'static) -> Self {
-        self.starting = subscriber
+        self.setup.starting = subscriber
             .__group_storage()
             .in_process()
             .map(InProcessBroker::expect_app);
-        self.subscriber = Some(Arc::new(subscriber));
+        self.setup.subscriber = Some(Arc::new(subscriber));
         self
     }
 
     /// Runs no relay. Another process must publish the events.
     #[must_use]
     pub fn without_relay(mut self) -> Self {
-        self.with_relay = false;
+        self.setup.with_relay = false;
         self
     }
 
@@ -155,21 +166,21 @@ impl<DB: Backend> App<DB> {
     /// events wait if it starts before the workers of its release.
     #[must_use]
     pub fn without_consumers(mut self) -> Self {
-        self.with_consumers = false;
+        self.setup.with_consumers = false;
         self
     }
 
     /// Sets the options of the relay.
     #[must_use]
     pub fn relay_options(mut self, options: RelayOptions) -> Self {
-        self.relay_options = options;
+        self.setup.relay_options = options;
         self
     }
 
     /// Sets the options of the consumers.
     #[must_use]
     pub fn consumer_options(mut self, options: ConsumerOptions) -> Self {
-        self.consumer_options = options.within_limits();
+        self.setup.consumer_options = options.within_limits();
         self
     }
 
@@ -180,21 +191,21 @@ impl<DB: Backend> App<DB> {
     /// retention in all processes of a service. To keep all rows, call [`keep_everything`](Self::keep_everything).
     #[must_use]
     pub fn retention(mut self, retention: Retention) -> Self {
-        (self.retention, self.has_default_retention) = (Some(retention), false);
+        (self.setup.retention, self.setup.has_default_retention) = (Some(retention), false);
         self
     }
 
     /// Turns retention off. The outbox and inbox tables then grow until you delete rows yourself.
     #[must_use]
     pub fn keep_everything(mut self) -> Self {
-        self.retention = None;
+        self.setup.retention = None;
         self
     }
 
     /// Sets the state that handlers with an argument `State<T>` receive.
     #[must_use]
     pub fn state<T: Clone + Send + Sync + 'static>(mut self, state: T) -> Self {
-        self.states.insert(state);
+        self.setup.states.insert(state);
         self
     }
 
@@ -205,15 +216,16 @@ impl<DB: Backend> App<DB> {
         mut self,
         wanted: impl Fn(&str) -> bool + Send + Sync + 'static,
     ) -> Self {
-        self.selection = Box::new(move |handler: &HandlerRegistration| wanted(handler.consumer));
-        self.has_default_selection = false;
+        self.setup.selection =
+            Box::new(move |handler: &HandlerRegistration| wanted(handler.consumer));
+        self.setup.has_default_selection = false;
         self
     }
 
     /// Skips the startup check of the table of `A`. Use it if the table is in the database of another service.
     #[must_use]
     pub fn without_table_check<A: Aggregate>(mut self) -> Self {
-        self.unchecked_tables.insert(A::TYPE);
+        self.setup.unchecked_tables.insert(A::TYPE);
         self
     }
 
@@ -222,7 +234,7 @@ impl<DB: Backend> App<DB> {
     /// Handlers get three quarters of it. The rest is for storing the relay's positions and releasing leases.
     #[must_use]
     pub fn shutdown_deadline(mut self, deadline: Duration) -> Self {
-        self.deadline = deadline;
+        self.setup.deadline = deadline;
         self
     }
 
@@ -231,7 +243,8 @@ impl<DB: Backend> App<DB> {
     #[cfg(feature = "metrics")]
     #[must_use]
     pub fn metrics_interval(mut self, interval: Option<Duration>) -> Self {
-        self.metrics_interval = interval.map(|interval| interval.max(Duration::from_millis(100)));
+        self.setup.metrics_interval =
+            interval.map(|interval| interval.max(Duration::from_millis(100)));
         self
     }
 
@@ -239,23 +252,23 @@ impl<DB: Backend> App<DB> {
     /// [`Liveness`](crate::health::Liveness) fail. Default: 5 minutes.
     #[must_use]
     pub fn stuck_after(self, limit: Duration) -> Self {
-        self.health.stuck_after(limit);
+        self.setup.health.stuck_after(limit);
         self
     }
 
     /// For the test kit: runs the app with a broker in this process. Also returns its outbox.
     #[cfg(feature = "testing")]
     pub(crate) fn for_tests(mut self, broker: impl Broker + 'static) -> (Outbox<DB>, Self) {
-        (self.with_relay, self.debezium_slot) = (true, None);
+        (self.setup.with_relay, self.setup.debezium_slot) = (true, None);
         #[cfg(feature = "postgres-wal")]
-        self.relay_options.wal.take();
-        self.consumer_options = self.consumer_options.for_tests();
+        self.setup.relay_options.wal.take();
+        self.setup.consumer_options = self.setup.consumer_options.for_tests();
         (self.outbox.clone(), self.broker(broker))
     }
 
     /// A handle to the app's health, readiness and liveness.
     pub fn health(&self) -> HealthHandle {
-        self.health.clone()
+        self.setup.health.clone()
     }
 
     /// Runs the app until the process receives SIGINT (Ctrl-C) or SIGTERM, then shuts it down
@@ -312,8 +325,10 @@ impl<DB: Backend> App<DB> {
     /// # Cancel safety
     /// If it is cancelled, the app does not start.
     pub async fn start(self) -> Result<RunningApp, AppError> {
-        let health = self.health.clone();
-        let started = DB::start_compiled_app(self).await;
+        let health = self.setup.health.clone();
+        let skipped = self.setup.unchecked_tables.clone();
+        let tables = Box::pin(check_aggregate_tables(&self.outbox, &skipped));
+        let started = self.setup.start(tables).await;
         if let Err(error) = &started {
             let reasons = error.reasons();
             for reason in &reasons {
@@ -330,8 +345,8 @@ impl<DB: Backend> fmt::Debug for App<DB> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("App")
             .field("outbox", &self.outbox)
-            .field("with_relay", &self.with_relay)
-            .field("with_consumers", &self.with_consumers)
+            .field("with_relay", &self.setup.with_relay)
+            .field("with_consumers", &self.setup.with_consumers)
             .finish_non_exhaustive()
     }
 }

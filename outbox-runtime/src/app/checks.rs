@@ -3,8 +3,8 @@ use std::collections::BTreeMap;
 use crate::error::problem::Problem;
 use crate::handler::{AggregateRegistration, EventRegistration};
 use crate::inbox::{Handlers, read_consumer_list};
-use crate::store::{Backend, Error};
-use crate::unit_of_work::Outbox;
+use crate::service::Service;
+use crate::store::Error;
 
 /// Reports event types with the same name and version, and aggregates with the same type name, because consumers could
 /// not distinguish their messages.
@@ -41,18 +41,18 @@ pub(super) fn check_names() -> Vec<Problem> {
 ///
 /// # Errors
 /// If the database can't be read.
-pub(super) async fn check_tables_of_outbox<DB: Backend>(
-    outbox: &Outbox<DB>,
-    handlers: Option<&Handlers<DB>>,
+pub(super) async fn check_tables_of_outbox(
+    service: &Service,
+    handlers: Option<&Handlers>,
 ) -> Result<Vec<Problem>, Error> {
     let checked = async {
-        outbox.check_migrations().await?;
+        service.store.check_migrations().await?;
         let Some(handlers) = handlers else {
             return Ok(());
         };
         #[cfg(feature = "sequences")]
-        crate::inbox::check_sequence_table(outbox, handlers).await?;
-        read_consumer_list(outbox, &handlers.group).await.map(drop)
+        crate::inbox::check_sequence_table(service, handlers).await?;
+        read_consumer_list(service, &handlers.group).await.map(drop)
     };
     match checked.await {
         Ok(()) => Ok(Vec::new()),
@@ -65,10 +65,8 @@ pub(super) async fn check_tables_of_outbox<DB: Backend>(
 ///
 /// # Errors
 /// If the database can't be read.
-pub(super) async fn check_settings<DB: Backend>(
-    outbox: &Outbox<DB>,
-) -> Result<Vec<Problem>, Error> {
-    let settings = outbox.inner.unsafe_settings().await?.into_iter();
+pub(super) async fn check_settings(service: &Service) -> Result<Vec<Problem>, Error> {
+    let settings = service.unsafe_settings().await?.into_iter();
     let critical = settings.filter(|(is_critical, ..)| *is_critical);
     let problem = |(_, _, problem, remedy)| Problem::new(format!("{problem}; {remedy}"));
     Ok(critical.map(problem).collect())
@@ -81,13 +79,10 @@ pub(super) async fn check_settings<DB: Backend>(
 ///
 /// # Errors
 /// If the database can't be read.
-pub(super) async fn warn_about_unknown_events<DB: Backend>(
-    outbox: &Outbox<DB>,
-) -> Result<(), Error> {
-    let written = outbox
-        .inner
+pub(super) async fn warn_about_unknown_events(service: &Service) -> Result<(), Error> {
+    let written = service
         .store
-        .recent_event_types(&mut *outbox.inner.acquire().await?, outbox.service())
+        .recent_event_types(&mut *service.acquire().await?, service.name())
         .await?;
     let unknown: Vec<_> = written
         .into_iter()

@@ -1,24 +1,20 @@
 use crate::error::problem::Problem;
-use crate::store::{Backend, Error};
-use crate::unit_of_work::Outbox;
+use crate::service::Service;
+use crate::store::Error;
 
 /// Checks that Debezium can publish all events. Otherwise, unpublished events would count as published.
 ///
 /// # Errors
 /// If the database can't be read.
-pub(super) async fn check<DB: Backend>(
-    outbox: &Outbox<DB>,
-    slot: &str,
-) -> Result<Vec<Problem>, Error> {
-    let replication = outbox
-        .inner
+pub(super) async fn check(service: &Service, slot: &str) -> Result<Vec<Problem>, Error> {
+    let replication = service
         .store
-        .replication(&mut *outbox.inner.connection().await?, slot)
+        .replication(&mut *service.connection().await?, slot)
         .await?;
     let Some(replication) = replication else {
         return Ok(vec![Problem::new(format!(
             "Debezium can't publish an outbox on {}; set a broker with `.broker(..)`",
-            DB::NAME
+            service.store.database_name()
         ))]);
     };
     let mut problems = Vec::new();
@@ -27,13 +23,13 @@ pub(super) async fn check<DB: Backend>(
         problems.push(Problem::new(Error::NoReplicationSlot { slot }.to_string()));
     }
     if !replication.is_published {
-        let table = outbox.names().qualified("outbox_message");
+        let table = service.names().qualified("outbox_message");
         problems.push(Problem::new(format!(
             "no publication covers inserts into {table} with their payloads; run `CREATE PUBLICATION outbox FOR TABLE \
              {table} WITH (publish = 'insert')` and name it in Debezium's `publication.name`"
         )));
     }
-    let parked = outbox.inner.parked_summary(u32::MAX).await?;
+    let parked = service.parked_summary(u32::MAX).await?;
     if parked.iter().any(|parked| parked.consumer.is_none()) {
         problems.push(Problem::new(
             "the relay has parked messages, which Debezium does not publish; publish them with \

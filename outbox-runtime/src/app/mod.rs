@@ -5,8 +5,6 @@
 mod broker_check;
 mod builder;
 mod checks;
-#[allow(unreachable_pub, reason = "it has a supertrait of `Backend`")]
-pub(crate) mod compiled;
 mod database_check;
 mod debezium;
 mod error;
@@ -16,7 +14,6 @@ mod running;
 #[cfg(feature = "metrics")]
 mod sampling;
 mod signal;
-mod supervisor;
 mod table_check;
 pub(crate) mod unused;
 

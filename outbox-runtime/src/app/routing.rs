@@ -2,18 +2,22 @@
 
 use std::time::Duration;
 
+use async_trait::async_trait;
 use tokio::time::sleep;
-use tracing::{debug, error, warn};
+use tracing::{debug, warn};
 
 use crate::broker::Routing;
 use crate::error::error_text;
 use crate::health::HealthHandle;
+use crate::service::Service;
 use crate::store::{Backend, Error};
+use crate::task::Task;
 use crate::unit_of_work::Outbox;
+use crate::unit_of_work::retry;
 
 const STORING: &str = "storing the routing";
-/// Also the health key.
-const COMPARING: &str = "comparing the routing";
+/// The health key.
+const ROUTING: &str = "routing";
 const COMPARE_EVERY: Duration = Duration::from_secs(30);
 
 impl<DB: Backend> Outbox<DB> {
@@ -29,7 +33,7 @@ impl<DB: Backend> Outbox<DB> {
         if let Err(Error::NotMigrated { .. }) = self.check_migrations().await {
             return Ok(None);
         }
-        self.read_routing().await
+        self.inner.read_routing().await
     }
 
     /// Stores the routing of a [`Relay`](crate::relay::Relay) that runs without an [`App`](super::App).
@@ -40,9 +44,11 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// After a cancelled call, the routing may or may not be stored.
     pub async fn store_relay_routing(&self, routing: &Routing) -> Result<(), Error> {
-        self.write_routing("relay", routing).await
+        self.inner.write_routing("relay", routing).await
     }
+}
 
+impl Service {
     /// Stores the routing of an app. A failure is only logged, because the app does not need it.
     pub(super) async fn store_app_routing(&self, routing: &Routing) {
         let store = async {
@@ -50,7 +56,7 @@ impl<DB: Backend> Outbox<DB> {
             if let Some(before) = before.filter(|before| !before.agrees_with(routing)) {
                 warn!(%before, now = %routing, "the routing of events has changed; all their consumers need the new one");
             }
-            self.retry(|| self.write_routing("app", routing)).await
+            retry(|| self.write_routing("app", routing)).await
         };
         if let Err(error) = store.await {
             let reason = error_text::of_error(&error);
@@ -61,30 +67,18 @@ impl<DB: Backend> Outbox<DB> {
         }
     }
 
-    /// Reports other instances that publish with another routing. It never returns.
-    pub(super) async fn watch_routing(self, own: Routing, health: HealthHandle) {
-        loop {
-            sleep(COMPARE_EVERY).await;
-            let comparing = Box::pin(self.compare_routing(&own, &health));
-            if let Err(error) = self.inner.unless_lost(COMPARING, comparing).await {
-                debug!(reason = error_text::of_error(&error), "{COMPARING} failed");
-            }
-        }
-    }
-
     /// Each instance stores its routing again. So they notice each other, and the routing of a stopped one disappears.
     async fn compare_routing(&self, own: &Routing, health: &HealthHandle) -> Result<(), Error> {
         let stored = self.read_routing().await?;
         let Some(other) = stored.filter(|stored| !stored.agrees_with(own)) else {
-            health.recover(COMPARING);
+            health.recover(ROUTING);
             return Ok(());
         };
         let problem = format!(
             "another instance publishes to ({other}) instead of ({own}), so consumers miss events; give all \
              instances the same options, and republish the events"
         );
-        error!("{problem}");
-        health.degrade(COMPARING, problem);
+        health.alarm(ROUTING, problem);
         self.write_routing("app", own).await
     }
 
@@ -92,11 +86,7 @@ impl<DB: Backend> Outbox<DB> {
         let parse = |json: String| {
             serde_json::from_str(&json).map_err(|error| sqlx::Error::Decode(error.into()))
         };
-        let json = self
-            .inner
-            .store
-            .routing(&mut *self.inner.acquire().await?)
-            .await;
+        let json = self.store.routing(&mut *self.acquire().await?).await;
         json.and_then(|json| json.map(parse).transpose())
             .map_err(Error::database("reading the routing"))
     }
@@ -104,13 +94,42 @@ impl<DB: Backend> Outbox<DB> {
     async fn write_routing(&self, source: &str, routing: &Routing) -> Result<(), Error> {
         let json = serde_json::to_string(routing)
             .map_err(|error| Error::database(STORING)(sqlx::Error::Encode(error.into())))?;
-        let mut writing = self.inner.write_connection().await?;
-        self.inner
-            .store
+        let mut writing = self.write_connection().await?;
+        self.store
             .store_routing(writing.connection(), source, &json)
             .await
             .map_err(Error::database(STORING))?;
         writing.finish().await
+    }
+}
+
+/// Reports other instances that publish with another routing.
+pub(super) struct RoutingCheck(
+    pub(super) Service,
+    pub(super) HealthHandle,
+    pub(super) Routing,
+);
+
+#[async_trait]
+impl Task for RoutingCheck {
+    fn name(&self) -> &'static str {
+        "comparing the routing"
+    }
+
+    async fn begin(&mut self) {
+        sleep(COMPARE_EVERY).await;
+    }
+
+    async fn tick(&mut self) -> Result<Duration, Error> {
+        let Self(service, health, own) = &*self;
+        // The role may lack the privileges, and the app does not need them.
+        if let Err(error) = service.compare_routing(own, health).await {
+            debug!(
+                reason = error_text::of_error(&error),
+                "can't compare the routing"
+            );
+        }
+        Ok(COMPARE_EVERY)
     }
 }
 
@@ -130,15 +149,15 @@ mod tests {
             };
             (routing, HealthHandle::new())
         });
-        outbox.store_app_routing(&first.0).await;
-        outbox.store_app_routing(&second.0).await;
+        outbox.inner.store_app_routing(&first.0).await;
+        outbox.inner.store_app_routing(&second.0).await;
         for ((routing, health), is_healthy) in [
             (&first, false),
             (&second, false),
             (&first, false),
             (&first, true),
         ] {
-            outbox.compare_routing(routing, health).await.unwrap();
+            outbox.inner.compare_routing(routing, health).await.unwrap();
             assert_eq!(health.get().is_healthy(), is_healthy, "{}", health.get());
         }
         assert_eq!(outbox.stored_routing().await.unwrap(), Some(first.0));

@@ -2,26 +2,30 @@ use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures_util::FutureExt;
-use tokio::task::JoinSet;
+use futures_util::future::join;
+use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
+use tracing::Span;
 
 use super::broker_check::CheckedBroker;
-use super::database_check::check_database;
+use super::database_check::DatabaseCheck;
 use super::error::AppError;
+use super::routing::RoutingCheck;
 #[cfg(feature = "metrics")]
 use super::sampling::Sampler;
-use super::supervisor::supervise;
 use crate::broker::{Routing, StartingApp};
 use crate::health::{HealthHandle, Milestone};
-use crate::inbox::{Consumer, ConsumerCounts, SUBSCRIPTION};
+use crate::inbox::{ConsumerCounts, ConsumerPart, SUBSCRIPTION};
+use crate::policy::backoff::Backoff;
 use crate::relay::{RelayCounts, RelayPart};
 use crate::retention::CleanerPart;
-use crate::store::Backend;
-use crate::unit_of_work::Outbox;
+use crate::service::Service;
+use crate::task::{Runner, supervise};
 
 /// Additional time after the deadline, for the parts to report unfinished work.
 const REPORT_TIMEOUT: Duration = Duration::from_secs(2);
+/// The interval of the pings that find dead connections.
+const WATCH_INTERVAL: Duration = Duration::from_secs(2);
 
 /// A running [`App`](super::App).
 ///
@@ -41,12 +45,12 @@ const REPORT_TIMEOUT: Duration = Duration::from_secs(2);
 /// ```
 #[must_use = "dropping it cancels the app"]
 pub struct RunningApp {
-    health: HealthHandle,
     counts: Box<dyn Fn() -> AppCounts + Send + Sync>,
     /// The steps after which the app has started.
     start: Vec<Milestone>,
-    stop: CancellationToken,
-    parts: JoinSet<Result<(), String>>,
+    runner: Runner,
+    /// Its error names the unfinished messages.
+    consumer: Option<JoinHandle<Option<Result<(), String>>>>,
     deadline: Duration,
 }
 
@@ -71,10 +75,10 @@ pub struct AppCounts {
 }
 
 /// The parts of an app.
-pub(super) struct AppParts<DB: Backend> {
-    pub(super) outbox: Outbox<DB>,
+pub(super) struct AppParts {
+    pub(super) service: Service,
     pub(super) relay: Option<RelayPart>,
-    pub(super) consumer: Option<Consumer<DB>>,
+    pub(super) consumer: Option<ConsumerPart>,
     /// Dropped when the consumers have subscribed.
     pub(super) starting: Option<StartingApp>,
     pub(super) cleaner: Option<CleanerPart>,
@@ -82,19 +86,27 @@ pub(super) struct AppParts<DB: Backend> {
     /// That of the relay.
     pub(super) routing: Option<Routing>,
     #[cfg(feature = "metrics")]
-    pub(super) sampler: Option<Sampler<DB>>,
+    pub(super) sampler: Option<Sampler>,
     pub(super) health: HealthHandle,
     pub(super) deadline: Duration,
+    pub(super) span: Span,
 }
 
 /// The readiness key of the app itself.
 pub(super) const APP: &str = "app";
 
 impl RunningApp {
-    pub(super) fn start<DB: Backend>(app: AppParts<DB>) -> Self {
-        let (health, stop) = (app.health, CancellationToken::new());
+    pub(super) fn start(app: AppParts) -> Self {
+        let (service, health) = (app.service, app.health);
+        let mut runner = Runner::new(
+            &service,
+            &health,
+            CancellationToken::new(),
+            Backoff::default(),
+        );
+        runner.span = app.span;
         let (relay, consumer) = (app.relay.map(Arc::new), app.consumer.map(Arc::new));
-        let (mut start, mut parts) = (Vec::new(), JoinSet::new());
+        let mut start = Vec::new();
         if relay.is_some() {
             start.push(Milestone::Relaying);
         }
@@ -104,62 +116,52 @@ impl RunningApp {
         }
         health.make_ready(APP);
         if let Some(routing) = app.routing {
-            let watching = app.outbox.clone().watch_routing(routing, health.clone());
-            parts.spawn(
-                stop.clone()
-                    .run_until_cancelled_owned(watching)
-                    .map(|_| Ok(())),
-            );
+            runner.start(RoutingCheck(service.clone(), health.clone(), routing));
         }
-        parts.spawn(check_database(app.outbox, health.clone(), stop.clone()).map(Ok));
+        runner.start(DatabaseCheck(service.clone(), health.clone()));
         for broker in app.brokers {
-            let watching = stop
-                .clone()
-                .run_until_cancelled_owned(broker.watch(health.clone()));
-            parts.spawn(watching.map(|_| Ok(())));
+            runner.start(broker.into_task(&health));
         }
         #[cfg(feature = "metrics")]
         if let Some(sampler) = app.sampler {
-            parts.spawn(sampler.run(stop.clone()).map(Ok));
+            sampler.start(&runner);
         }
+        runner.spawn(watch(service, runner.clone()));
         if let Some(relay) = relay.clone() {
-            let waits = consumer.is_some();
-            parts.spawn(run_relay(relay, waits, health.clone(), stop.clone()));
-        }
-        if let Some(consumer) = consumer.clone() {
-            parts.spawn(run_consumer(consumer, health.clone(), stop.clone()));
+            runner.spawn(run_relay(relay, consumer.is_some(), runner.clone()));
         }
         if let Some(starting) = app.starting {
-            let (health, stop) = (health.clone(), stop.clone());
-            parts.spawn(async move {
+            let stop = runner.stop.clone();
+            runner.spawn(async move {
                 let subscribed = health.reached(&[Milestone::Subscribed]);
                 stop.run_until_cancelled(subscribed).await;
                 drop(starting);
-                Ok(())
             });
         }
         if let Some(cleaner) = app.cleaner {
-            parts.spawn(run_cleaner(cleaner, health.clone(), stop.clone()));
+            let stop = runner.stop.clone();
+            runner.spawn(async move { cleaner.run(stop).await });
         }
         Self {
-            health,
+            consumer: consumer
+                .clone()
+                .map(|one| runner.spawn(run_consumer(one, runner.clone()))),
             counts: Box::new(move || AppCounts {
                 relay: relay.as_deref().map(RelayPart::counts).unwrap_or_default(),
                 consumers: consumer
                     .as_deref()
-                    .map(Consumer::counts)
+                    .map(ConsumerPart::counts)
                     .unwrap_or_default(),
             }),
             start,
-            stop,
-            parts,
+            runner,
             deadline: app.deadline,
         }
     }
 
     /// The health of the app.
     pub fn health(&self) -> HealthHandle {
-        self.health.clone()
+        self.runner.health.clone()
     }
 
     /// Waits until the consumers are subscribed and the relay has claimed its shards.
@@ -180,12 +182,12 @@ impl RunningApp {
     /// # Cancel safety
     /// Cancelling it has no effect.
     pub async fn started(&self) {
-        self.health.reached(&self.start).await;
+        self.runner.health.reached(&self.start).await;
     }
 
     /// Whether [`started`](Self::started) would return immediately.
     pub fn is_started(&self) -> bool {
-        self.health.has_reached(&self.start)
+        self.runner.health.has_reached(&self.start)
     }
 
     /// The counters of the app.
@@ -205,19 +207,19 @@ impl RunningApp {
     pub async fn shutdown(mut self) -> Result<(), AppError> {
         self.begin_shutdown();
         let mut unfinished = Vec::new();
-        let finished = async {
-            while let Some(result) = self.parts.join_next().await {
-                match result {
-                    Ok(Ok(())) => {}
-                    Ok(Err(reason)) => unfinished.push(reason),
-                    Err(error) => unfinished.push(error.to_string()),
-                }
-            }
-        };
         let limit = self.deadline.saturating_add(REPORT_TIMEOUT);
-        if tokio::time::timeout(limit, finished).await.is_err() {
-            unfinished.push(format!("{} part(s) did not stop", self.parts.len()));
-            self.parts.shutdown().await;
+        if tokio::time::timeout(limit, self.runner.finish())
+            .await
+            .is_err()
+        {
+            unfinished.push(format!("{} part(s) did not stop", self.runner.len()));
+            self.runner.cancel();
+            self.runner.finish().await;
+        }
+        if let Some(consumer) = self.consumer.take()
+            && let Ok(Some(Err(reason))) = consumer.await
+        {
+            unfinished.push(reason);
         }
         if unfinished.is_empty() {
             return Ok(());
@@ -229,16 +231,17 @@ impl RunningApp {
     }
 
     fn begin_shutdown(&self) {
-        self.health
+        self.runner
+            .health
             .make_unready(APP, "the app is stopping or has stopped");
-        self.stop.cancel();
+        self.runner.stop.cancel();
     }
 }
 
 impl fmt::Debug for RunningApp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("RunningApp")
-            .field("health", &self.health)
+            .field("health", &self.runner.health)
             .field("counts", &self.counts())
             .finish_non_exhaustive()
     }
@@ -247,6 +250,7 @@ impl fmt::Debug for RunningApp {
 impl Drop for RunningApp {
     fn drop(&mut self) {
         self.begin_shutdown();
+        self.runner.cancel();
     }
 }
 
@@ -255,8 +259,7 @@ impl Drop for RunningApp {
 async fn run_relay(
     relay: Arc<RelayPart>,
     waits: bool,
-    health: HealthHandle,
-    stop: CancellationToken,
+    Runner { health, stop, .. }: Runner,
 ) -> Result<(), String> {
     if waits {
         let subscribed = health.reached(&[Milestone::Subscribed]);
@@ -271,10 +274,9 @@ async fn run_relay(
     .await
 }
 
-async fn run_consumer<DB: Backend>(
-    consumer: Arc<Consumer<DB>>,
-    health: HealthHandle,
-    stop: CancellationToken,
+async fn run_consumer(
+    consumer: Arc<ConsumerPart>,
+    Runner { health, stop, .. }: Runner,
 ) -> Result<(), String> {
     supervise("consumer", &health, &stop, || async {
         let result = consumer.run(stop.clone()).await;
@@ -283,13 +285,14 @@ async fn run_consumer<DB: Backend>(
     .await
 }
 
-async fn run_cleaner(
-    cleaner: CleanerPart,
-    health: HealthHandle,
-    stop: CancellationToken,
-) -> Result<(), String> {
-    supervise("retention", &health, &stop, || async {
-        cleaner.run(stop.clone()).await;
+/// Looks for dead connections, and writes the summaries of the log.
+async fn watch(service: Service, Runner { health, stop, .. }: Runner) -> Result<(), String> {
+    supervise("database check", &health, &stop, || async {
+        let watching = join(
+            service.watch_connections(WATCH_INTERVAL),
+            health.log_summaries(),
+        );
+        stop.run_until_cancelled(watching).await;
         Ok(())
     })
     .await

@@ -4,19 +4,20 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use tokio::time::{sleep, timeout};
-use tokio_util::sync::CancellationToken;
+use async_trait::async_trait;
+use tokio::time::timeout;
 use tracing::debug;
 
 use crate::broker::{Subscriber, Subscription};
 use crate::error::error_text;
 use crate::lock::lock;
 use crate::operator::inspect::{ParkedCounts, Status};
-use crate::store::{Backend, Error};
+use crate::service::Service;
+use crate::store::Error;
+use crate::task::{Runner, Task};
 use crate::telemetry::metrics::{
     FINDINGS, INBOX_PARKED_ROWS, OLDEST_DEAD, RELAY_PARKED_ROWS, SAMPLE_SUCCESS, UNREAD,
 };
-use crate::unit_of_work::Outbox;
 
 /// The default interval.
 pub(super) const INTERVAL: Duration = Duration::from_secs(15);
@@ -30,8 +31,9 @@ const MAX_BACKLOG_AGE: Duration = Duration::from_secs(300);
 const OTHER: &str = "(other)";
 
 /// Sets the sampled gauges regularly.
-pub(super) struct Sampler<DB: Backend> {
-    pub(super) outbox: Outbox<DB>,
+#[derive(Clone)]
+pub(super) struct Sampler {
+    pub(super) service: Service,
     pub(super) interval: Duration,
     /// The consumers of this program, and the empty name for events without a handler, each with its label.
     pub(super) consumers: BTreeMap<&'static str, &'static str>,
@@ -39,52 +41,76 @@ pub(super) struct Sampler<DB: Backend> {
     pub(super) subscriber: Option<Arc<dyn Subscriber>>,
 }
 
-impl<DB: Backend> Sampler<DB> {
-    /// Samples until `stop` is cancelled. A broker that hangs does not delay the samples of the database.
-    pub(super) async fn run(self, stop: CancellationToken) {
-        let subscription = Mutex::new(None);
-        let sampling = async {
-            tokio::join!(
-                self.watch_database(&subscription),
-                self.watch_broker(&subscription)
-            )
-        };
-        stop.run_until_cancelled(sampling).await;
+/// The subscription that the last sample of the database has found.
+type KnownSubscription = Arc<Mutex<Option<Subscription>>>;
+
+struct DatabaseSamples {
+    sampler: Sampler,
+    subscription: KnownSubscription,
+    findings: BTreeMap<String, u32>,
+}
+
+struct BrokerSamples {
+    sampler: Sampler,
+    subscription: KnownSubscription,
+    was_known: bool,
+}
+
+#[async_trait]
+impl Task for DatabaseSamples {
+    fn name(&self) -> &'static str {
+        "sampling the database"
     }
 
-    async fn watch_database(&self, subscription: &Mutex<Option<Subscription>>) {
-        let mut findings = BTreeMap::new();
-        loop {
-            if let Some((status, oldest_dead)) = self.sample("database", self.read()).await {
-                let metrics = self.outbox.inner.metrics();
-                metrics.set(&OLDEST_DEAD, &[], oldest_dead.as_secs_f64());
-                self.report_findings(&status, &mut findings);
-                self.report_parked(&status);
-                *lock(subscription) = status.subscription();
-            }
-            sleep(self.interval).await;
+    async fn tick(&mut self) -> Result<Duration, Error> {
+        let sampler = &self.sampler;
+        if let Some((status, oldest_dead)) = sampler.sample("database", sampler.read()).await {
+            let metrics = sampler.service.metrics();
+            metrics.set(&OLDEST_DEAD, &[], oldest_dead.as_secs_f64());
+            sampler.report_findings(&status, &mut self.findings);
+            sampler.report_parked(&status);
+            *lock(&self.subscription) = status.subscription();
         }
+        Ok(sampler.interval)
+    }
+}
+
+#[async_trait]
+impl Task for BrokerSamples {
+    fn name(&self) -> &'static str {
+        "sampling the broker"
     }
 
-    async fn watch_broker(&self, subscription: &Mutex<Option<Subscription>>) {
-        let Some(subscriber) = &self.subscriber else {
-            return;
-        };
-        let mut was_known = false;
-        loop {
-            sleep(self.interval.saturating_mul(BROKER_INTERVALS)).await;
-            let Some(subscription) = lock(subscription).clone() else {
-                continue;
-            };
-            let unread = self.sample("broker", subscriber.unread(&subscription));
+    async fn tick(&mut self) -> Result<Duration, Error> {
+        let (sampler, subscription) = (&self.sampler, lock(&self.subscription).clone());
+        if let (Some(subscriber), Some(subscription)) = (&sampler.subscriber, subscription) {
+            let unread = sampler.sample("broker", subscriber.unread(&subscription));
             let unread = unread.await.flatten();
             // A gauge can't be removed, and its last value would keep an alert firing.
-            if unread.is_some() || was_known {
+            if unread.is_some() || self.was_known {
                 let value = unread.map_or(f64::NAN, |messages| messages as f64);
-                self.outbox.inner.metrics().set(&UNREAD, &[], value);
+                sampler.service.metrics().set(&UNREAD, &[], value);
             }
-            was_known = unread.is_some();
+            self.was_known = unread.is_some();
         }
+        Ok(sampler.interval.saturating_mul(BROKER_INTERVALS))
+    }
+}
+
+impl Sampler {
+    /// Starts two tasks, so that a broker that hangs does not delay the samples of the database.
+    pub(super) fn start(self, runner: &Runner) {
+        let subscription = KnownSubscription::default();
+        runner.start(BrokerSamples {
+            sampler: self.clone(),
+            subscription: Arc::clone(&subscription),
+            was_known: false,
+        });
+        runner.start(DatabaseSamples {
+            sampler: self,
+            subscription,
+            findings: BTreeMap::new(),
+        });
     }
 
     /// Runs a query with a time limit, and reports whether it has succeeded.
@@ -98,7 +124,7 @@ impl<DB: Backend> Sampler<DB> {
             Err(_) => Err(format!("no answer within {TIMEOUT:?}")),
         };
         let success = f64::from(u8::from(result.is_ok()));
-        let metrics = self.outbox.inner.metrics();
+        let metrics = self.service.metrics();
         metrics.set(&SAMPLE_SUCCESS, &[("source", source)], success);
         result
             .inspect_err(
@@ -109,9 +135,9 @@ impl<DB: Backend> Sampler<DB> {
 
     /// Reads the status, and the age of the oldest dead letter.
     async fn read(&self) -> Result<(Status, Duration), Error> {
-        let status = Box::pin(self.outbox.status()).await?;
-        let mut connection = self.outbox.inner.connection().await?;
-        let store = &*self.outbox.inner.store;
+        let status = Box::pin(self.service.status()).await?;
+        let mut connection = self.service.connection().await?;
+        let store = &*self.service.store;
         let oldest = store.oldest_dead_letter(&mut *connection).await;
         let oldest = oldest.map_err(Error::database("finding the oldest dead letter"))?;
         Ok((status, oldest.unwrap_or_default()))
@@ -123,7 +149,7 @@ impl<DB: Backend> Sampler<DB> {
         for finding in status.findings(MAX_BACKLOG_AGE) {
             *counts.entry(finding.code).or_default() += 1;
         }
-        let metrics = self.outbox.inner.metrics();
+        let metrics = self.service.metrics();
         for (code, count) in counts.iter() {
             metrics.set(&FINDINGS, &[("code", code.as_str())], f64::from(*count));
         }
@@ -131,7 +157,7 @@ impl<DB: Backend> Sampler<DB> {
 
     /// Sets all gauges, so that those without messages return to 0.
     fn report_parked(&self, status: &Status) {
-        let metrics = self.outbox.inner.metrics();
+        let metrics = self.service.metrics();
         for (state, messages) in by_state(&[&status.relay.parked]) {
             metrics.set(&RELAY_PARKED_ROWS, &[("state", state)], messages as f64);
         }

@@ -1,13 +1,15 @@
 use std::ops::RangeInclusive;
-use std::sync::LazyLock;
 use std::sync::atomic::Ordering;
+use std::sync::{LazyLock, Mutex};
 use std::time::Duration;
 use std::{env, fs, process};
 
 use tokio::time::Instant;
+use tracing::{Level, info, warn};
 use uuid::Uuid;
 
 use crate::health::HealthHandle;
+use crate::lock::lock;
 use crate::service::Service;
 use crate::store::{Error, HealthReport, RelayReport, Renewal, Role, Signal, UsedList};
 
@@ -41,6 +43,8 @@ pub(crate) struct Lease {
     pub(crate) report: RelayReport,
     /// The list of consumers that this instance uses, if any. Sent with each renewal.
     pub(crate) used_list: Option<UsedList>,
+    /// The level at which the current wait for other instances was logged.
+    logged_wait: Mutex<Option<Level>>,
 }
 
 impl Lease {
@@ -53,6 +57,7 @@ impl Lease {
             duration,
             report: RelayReport::default(),
             used_list: None,
+            logged_wait: Mutex::default(),
         }
     }
 
@@ -97,6 +102,28 @@ impl Lease {
             self.service.saw_crash.store(true, Ordering::Relaxed);
         }
         Ok((renewed_at, renewal))
+    }
+
+    /// Logs that other instances have `missing` shards or partitions of this one's share. `next_end` is the time until
+    /// the first of their leases ends.
+    pub(crate) fn log_wait(&self, missing: usize, of: &str, next_end: Option<Duration>) {
+        let mut logged = lock(&self.logged_wait);
+        let Some(end) = next_end.filter(|_| missing > 0) else {
+            if logged.take().is_some() {
+                info!("no longer waiting for {of} of other instances");
+            }
+            return;
+        };
+        let seconds = end.as_secs() + 1;
+        // A running instance renews its lease after a third of it.
+        if end < self.duration / 2 && logged.replace(Level::WARN) != Some(Level::WARN) {
+            warn!("waiting for {of} of an instance that seems dead; its lease ends in {seconds} s");
+        } else if logged.is_none() {
+            *logged = Some(Level::INFO);
+            info!(
+                "waiting for {of} of another instance; if it is dead, its lease ends in {seconds} s"
+            );
+        }
     }
 
     /// Limits the time of an operation on the lease, its shards or its partitions, so that it can't delay the next

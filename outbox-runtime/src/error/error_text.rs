@@ -196,6 +196,33 @@ fn without_credentials(word: &str) -> String {
     }
 }
 
+/// Replaces quoted text, and words with a digit or an `@`, by `?`. Stored cause ids depend on the result.
+pub(crate) fn pattern(cause: &str) -> String {
+    let mut pattern = String::new();
+    let mut chars = cause.chars().peekable();
+    while let Some(first) = chars.next() {
+        if matches!(first, '"' | '\'' | '`') {
+            while let Some(quoted) = chars.next().filter(|&c| c != first) {
+                if quoted == '\\' {
+                    chars.next();
+                }
+            }
+            pattern.push('?');
+        } else if first.is_alphanumeric() || first == '-' {
+            // An apostrophe inside a word starts no quote.
+            let mut word = String::from(first);
+            while let Some(next) = chars.next_if(|&c| c.is_alphanumeric() || "-_.@'".contains(c)) {
+                word.push(next);
+            }
+            let is_value = word.contains(|c: char| c.is_ascii_digit() || c == '@');
+            pattern.push_str(if is_value { "?" } else { &word });
+        } else {
+            pattern.push(first);
+        }
+    }
+    pattern
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

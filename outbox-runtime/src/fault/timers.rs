@@ -15,15 +15,18 @@ pub struct Timers {
     /// Extends the time for which a consumer keeps a connection for its next message. Tests that count round trips set
     /// it. Default: 0.
     pub connection_margin: Duration,
+    /// Maximum time between two probes of an open circuit. Every second one takes the newest untried message.
+    pub(crate) probe_interval: Duration,
 }
 
 #[cfg(feature = "fault-points")]
 impl Timers {
-    /// For an hour, no lease expires and no consumer is stalled.
+    /// For an hour, no lease expires, no consumer is stalled, and only the backoff makes a probe due.
     pub const STOPPED: Self = Self {
         lease_margin: Duration::from_secs(3_600),
         stalled_after: Duration::from_secs(3_600),
         connection_margin: Duration::ZERO,
+        probe_interval: Duration::from_secs(3_600),
     };
 }
 
@@ -33,6 +36,7 @@ impl Default for Timers {
             lease_margin: Duration::ZERO,
             stalled_after: Duration::from_secs(1),
             connection_margin: Duration::ZERO,
+            probe_interval: Duration::from_secs(15),
         }
     }
 }

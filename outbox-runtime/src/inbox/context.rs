@@ -5,22 +5,26 @@ use tokio_util::sync::CancellationToken;
 
 use super::counters::Counters;
 use super::handlers::{Handlers, KnownConsumers, hash_executable};
+use super::limits::Connections;
 use super::options::ConsumerOptions;
 use super::pause_gates::PauseGates;
+use super::typed::TypedOutbox;
 use crate::domain::Metadata;
 use crate::handler::States;
 use crate::health::HealthHandle;
 use crate::lock::lock;
-use crate::store::{Backend, Driver};
-use crate::unit_of_work::Outbox;
+use crate::service::Service;
+use crate::store::Driver;
 
 /// The state that all parts of a running consumer share.
-pub(super) struct Context<DB: Backend> {
-    pub(super) outbox: Outbox<DB>,
+pub(super) struct Context {
+    pub(super) service: Service,
+    pub(super) typed: Arc<dyn TypedOutbox>,
+    pub(super) connections: Arc<Connections>,
     pub(super) options: ConsumerOptions,
     pub(super) health: HealthHandle,
     pub(super) counters: Counters,
-    pub(super) handlers: Handlers<DB>,
+    pub(super) handlers: Handlers,
     pub(super) states: Arc<States>,
     pub(super) consumers: Mutex<Arc<KnownConsumers>>,
     pub(super) gates: PauseGates,
@@ -32,9 +36,9 @@ pub(super) struct Context<DB: Backend> {
     pub(super) stop: CancellationToken,
 }
 
-impl<DB: Backend> Context<DB> {
+impl Context {
     pub(super) fn store(&self) -> &dyn Driver {
-        &*self.outbox.inner.store
+        &*self.service.store
     }
 
     /// The consumers for which messages are handled or parked.
@@ -68,7 +72,7 @@ impl<DB: Backend> Context<DB> {
         let release = self.release.get_or_init(|| async {
             match hash_executable().await {
                 Some(hash) => hash,
-                None => self.outbox.inner.clock.new_id().simple().to_string(),
+                None => self.service.clock.new_id().simple().to_string(),
             }
         });
         release.await

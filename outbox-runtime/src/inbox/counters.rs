@@ -28,7 +28,7 @@ pub struct ConsumerCounts {
     /// Attempts that failed and were rolled back.
     pub failed_attempts: u64,
     /// Messages that were parked because they failed, wait behind one that failed, arrived while their consumer was
-    /// paused or stalled, or wait for another program.
+    /// paused, stalled or behind an open circuit, or wait for another program.
     pub parked: u64,
     /// Messages that became dead letters.
     pub dead: u64,

@@ -1,6 +1,3 @@
-use crate::store::Backend;
-use crate::unit_of_work::UnitOfWork;
-
 /// The result of a successful attempt.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[cfg_attr(
@@ -21,14 +18,6 @@ pub(crate) enum Effect {
 }
 
 impl Effect {
-    /// The effect of a handler that has returned.
-    pub(super) fn of<DB: Backend>(unit_of_work: &UnitOfWork<'_, DB>) -> Self {
-        match unit_of_work.has_parked() {
-            true => Self::Parked,
-            false => Self::Committed,
-        }
-    }
-
     /// The value for spans and metrics.
     pub(super) const fn name(self) -> &'static str {
         match self {

@@ -10,72 +10,69 @@ use futures_util::stream::FuturesUnordered;
 use tokio::sync::{Mutex, Notify, mpsc};
 use tokio::time::{Instant, timeout, timeout_at};
 
-use super::attempt::{Attempts, CrashWatch};
+use super::admission::Admission;
+use super::attempt::Attempts;
 use super::context::Context;
 use super::error::ConsumerError;
-use super::incidents::{AckCheck, CommitCheckTask, RecentCommits, ReplayCheck, ReplayTask};
-use super::limits::{HandlerDelay, Limits};
-use super::parking::Parking;
+use super::incidents::{AckCheck, CommitCheckTask, ReplayTask};
 use super::pipeline::Pipeline;
-use super::retry::{LaneRetries, RetryTask};
+use super::retry::RetryTask;
 use super::sagas::{SagaBacklog, SagaTask};
 use super::subscription::{
     InstanceLease, OwnedPartition, Registration, SubscriptionLag, Subscriptions,
 };
-use super::tasks::Tasks;
 use crate::broker::Subscriber;
-use crate::store::{Backend, ConsumerList};
+use crate::store::ConsumerList;
+use crate::task::Runner;
 
 /// Time for cancelled tasks to end.
 const CANCEL_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// A running consumer. Each part owns its state, and [`start`](Self::start) connects them.
-pub(super) struct Engine<DB: Backend> {
-    context: Arc<Context<DB>>,
-    subscriptions: Subscriptions<DB>,
-    pipeline: Arc<Pipeline<DB>>,
-    crashes: Arc<CrashWatch<DB>>,
-    replays: Arc<ReplayTask<DB>>,
-    commit_check: Arc<Mutex<CommitCheckTask<DB>>>,
-    tasks: Tasks,
+pub(super) struct Engine {
+    context: Arc<Context>,
+    subscriptions: Subscriptions,
+    pipeline: Arc<Pipeline>,
+    attempts: Arc<Attempts>,
+    replays: ReplayTask,
+    commit_check: Arc<Mutex<CommitCheckTask>>,
+    tasks: Runner,
 }
 
-impl<DB: Backend> Engine<DB> {
+impl Engine {
     /// Builds the parts from the bottom up, and spawns the background tasks.
     pub(super) fn start(
-        context: Context<DB>,
+        context: Context,
         subscriber: &Arc<dyn Subscriber>,
         lag: &SubscriptionLag,
         list: &ConsumerList,
     ) -> Self {
-        let (context, tasks) = (Arc::new(context), Tasks::default());
-        let delay = HandlerDelay::new(list.has_leases && subscriber.has_delivery_limit());
-        let limits = Arc::new(Limits::new(&context, delay));
-        let commits = Arc::new(RecentCommits::default());
-        let replay_check = Arc::new(ReplayCheck::new(&context));
-        let replays = Arc::new(ReplayTask::new(&context, &replay_check));
-        let parking = Arc::new(Parking::new(&context, &limits, &commits));
-        let attempts = Attempts::new(&context, &limits, &parking, &commits, &replay_check, list);
-        let attempts = Arc::new(attempts);
-        let pipeline = Arc::new(Pipeline::new(
-            &context, &limits, &attempts, &parking, &tasks,
-        ));
+        let context = Arc::new(context);
+        let backoff = context.options.backoff.capped(context.options.lease / 3);
+        let tasks = Runner::new(
+            &context.service,
+            &context.health,
+            context.stop.clone(),
+            backoff,
+        );
+        let admission = Admission::new(&context, list.has_leases, subscriber.has_delivery_limit());
+        let attempts = Arc::new(Attempts::new(&context, admission));
+        let pipeline = Arc::new(Pipeline::new(&attempts, &tasks));
+        let replays = ReplayTask::new(&context, &attempts.replays);
+        let commits = Arc::clone(&attempts.parking.commits);
         let acks = Arc::new(AckCheck::new(&context));
         let commit_check =
             CommitCheckTask::new(&context, commits, subscriber, &acks, &replays.tracker);
         let subscriptions =
             Subscriptions::new(&context, subscriber, &pipeline, &replays.tracker, acks, lag);
-        let retries = LaneRetries::new(&context, &limits, &attempts, &parking, &replay_check);
-
-        let retry_task = RetryTask::new(&context, &limits, retries, &attempts.loops);
-        tasks.spawn(retry_task.run(subscriptions.filter.observe()));
-        tasks.spawn(Arc::clone(&replays).run());
+        tasks.start(RetryTask::new(&attempts, subscriptions.filter.observe()));
+        tasks.start(replays.clone());
         if context.handlers.sagas().next().is_some() {
             let backlog = SagaBacklog::new(&context.options, lag, subscriber.leased_partitions());
-            tasks.spawn(SagaTask::new(&context, backlog).run());
+            tasks.start(SagaTask::new(&context, backlog));
         }
         Self {
-            crashes: Arc::clone(&attempts.crashes),
+            attempts,
             context,
             subscriptions,
             pipeline,
@@ -94,7 +91,9 @@ impl<DB: Backend> Engine<DB> {
         if !list.has_leases {
             commit_check.start().await;
         }
-        self.tasks.spawn(async move { commit_check.run().await });
+        let tasks = self.tasks.clone();
+        self.tasks
+            .spawn(async move { tasks.run(&mut *commit_check).await });
         let partitions = subscriptions.subscriber.leased_partitions();
         let all = partitions.map_or(0, NonZeroU16::get);
         let lease = InstanceLease::new(context, &subscriptions.lag, registration, all);
@@ -105,7 +104,7 @@ impl<DB: Backend> Engine<DB> {
     }
 
     /// Reads what the broker assigns to this instance.
-    async fn run_assigned(&self, mut lease: InstanceLease<'_, DB>) -> Result<(), ConsumerError> {
+    async fn run_assigned(&self, mut lease: InstanceLease<'_>) -> Result<(), ConsumerError> {
         let (stop, lag) = (
             self.context.stop.clone(),
             self.subscriptions.lag.add_reader(),
@@ -124,7 +123,7 @@ impl<DB: Backend> Engine<DB> {
     }
 
     /// Reads the partitions that this instance has leased.
-    async fn run_leased(&self, mut lease: InstanceLease<'_, DB>) -> Result<(), ConsumerError> {
+    async fn run_leased(&self, mut lease: InstanceLease<'_>) -> Result<(), ConsumerError> {
         let finished = Notify::new();
         let (begin, mut begun) = mpsc::channel(1);
         let mut readers = FuturesUnordered::new();
@@ -181,9 +180,9 @@ impl<DB: Backend> Engine<DB> {
     /// Waits until all received messages are finished, and cancels them at the shutdown deadline.
     async fn finish_tasks(&self) -> Result<(), ConsumerError> {
         let deadline = self.context.options.shutdown_deadline;
-        let start = Instant::now();
+        let (start, crashes) = (Instant::now(), &self.attempts.admission.crashes);
         if timeout(deadline, self.tasks.finish()).await.is_ok() {
-            let _ = timeout(CANCEL_TIMEOUT, self.crashes.end_cancelled_attempts()).await;
+            let _ = timeout(CANCEL_TIMEOUT, crashes.end_cancelled_attempts()).await;
             let left = || deadline.saturating_sub(start.elapsed());
             self.commit_check.lock().await.finish(left()).await;
             self.replays.finish(left()).await;
@@ -193,7 +192,7 @@ impl<DB: Backend> Engine<DB> {
         self.tasks.cancel();
         let cancelled = async {
             self.tasks.finish().await;
-            self.crashes.end_cancelled_attempts().await;
+            crashes.end_cancelled_attempts().await;
         };
         let _ = timeout(CANCEL_TIMEOUT, cancelled).await;
         Err(ConsumerError::Deadline {

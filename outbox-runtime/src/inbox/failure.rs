@@ -8,7 +8,9 @@ use crate::error::error_text::{self, with_causes};
 use crate::handler::{Classify, FailureKind, HandlerError, Refusal};
 use crate::policy::backoff::Backoff;
 use crate::store::{Error, UNDECODABLE};
-use crate::unit_of_work::{Notes, is_database_failure, is_version_conflict};
+use crate::unit_of_work::{
+    Notes, is_database_failure, is_serialization_failure, is_version_conflict,
+};
 
 /// The number of immediate retries after version conflicts.
 const IMMEDIATE_RETRIES: u32 = 3;
@@ -33,6 +35,8 @@ pub(super) struct Failure {
     /// The handler failed, and neither the event nor the service's own database is the cause. So a dependency of the
     /// handler may be down.
     pub(super) is_of_handler: bool,
+    /// It is a transient error of a database: the service's own, or another one that the handler uses.
+    pub(super) is_of_database: bool,
     /// The response to the commit was lost, so the attempt may have been successful.
     pub(super) is_in_doubt: bool,
     /// The program could not decode the event. Another release may be able to.
@@ -47,9 +51,17 @@ pub(super) struct Failure {
     pub(super) keeps_lane: bool,
     /// The message waits for the number before it.
     #[cfg(feature = "sequences")]
-    pub(super) early: Option<Box<super::sequence::EarlyMessage>>,
+    pub(super) early: Option<Box<EarlyMessage>>,
     /// The error with its causes.
     pub(super) reason: String,
+}
+
+/// A parked message that is still early.
+#[cfg(feature = "sequences")]
+#[derive(Debug)]
+pub(super) struct EarlyMessage {
+    pub(super) stream: String,
+    pub(super) number: i64,
 }
 
 impl Failure {
@@ -139,7 +151,8 @@ impl Failure {
             kind,
             is_version_conflict: is_version_conflict(error),
             is_lost_race: false,
-            is_of_handler: !is_database_failure(error),
+            is_of_handler: !is_version_conflict(error) && !is_serialization_failure(error),
+            is_of_database: is_database_failure(error),
             is_in_doubt: false,
             is_undecodable: false,
             is_ended: false,

@@ -6,7 +6,6 @@
 //!   under a key of its own. A requeue for another cause does not count.
 //! - **Ambiguous keys** are a mistake: keys without a value, and one key for two event types.
 
-use tracing::warn;
 use uuid::Uuid;
 
 use super::context::Context;
@@ -15,19 +14,20 @@ use super::handlers::Handler;
 use crate::domain::Message;
 use crate::error::error_text;
 use crate::service::WriteTransaction;
-use crate::store::{Backend, Claim, Error, TakenMessage};
+use crate::store::{Claim, Error, TakenMessage};
 
 const CHECKING: &str = "checking an idempotency key";
 
 /// A message with a handler, and its idempotency key for that handler.
-pub(super) struct KeyedMessage<'a, DB: Backend> {
-    pub(super) handler: Handler<DB>,
+#[derive(Clone, Copy)]
+pub(super) struct KeyedMessage<'a> {
+    pub(super) handler: Handler,
     pub(super) message: &'a Message,
     pub(super) key: &'a str,
 }
 
-impl<'a, DB: Backend> KeyedMessage<'a, DB> {
-    pub(super) const fn new(handler: Handler<DB>, message: &'a Message, key: &'a str) -> Self {
+impl<'a> KeyedMessage<'a> {
+    pub(super) const fn new(handler: Handler, message: &'a Message, key: &'a str) -> Self {
         Self {
             handler,
             message,
@@ -53,7 +53,7 @@ impl<'a, DB: Backend> KeyedMessage<'a, DB> {
     /// Whether the message only seems to be a duplicate.
     pub(super) async fn is_key_reused(
         self,
-        context: &Context<DB>,
+        context: &Context,
         transaction: &mut WriteTransaction,
     ) -> Result<bool, Error> {
         let claim = self.claim(None);
@@ -69,7 +69,7 @@ impl<'a, DB: Backend> KeyedMessage<'a, DB> {
     /// Whether the key has no values, and the message was handled by a release that does not add the id to such keys.
     pub(super) async fn was_handled_without_id(
         self,
-        context: &Context<DB>,
+        context: &Context,
         transaction: &mut WriteTransaction,
     ) -> Result<bool, Error> {
         let Some(key) = self.handler.registration.key_without_id(self.key) else {
@@ -82,7 +82,7 @@ impl<'a, DB: Backend> KeyedMessage<'a, DB> {
     /// Reports a duplicate whose key belongs to an event of another type. The report stays until the process ends.
     pub(super) async fn report_collision(
         self,
-        context: &Context<DB>,
+        context: &Context,
         transaction: &mut WriteTransaction,
     ) -> Result<(), Error> {
         let (registration, consumer) = (self.handler.registration, self.handler.name);
@@ -106,7 +106,7 @@ impl<'a, DB: Backend> KeyedMessage<'a, DB> {
              one key and republish the dropped events, or add `shared_key` to the handlers if you mean it",
             error_text::cause(&other, None)
         );
-        warn!(message_id = %self.message.metadata.message_id, "{reason}");
+        tracing::debug!(message_id = %self.message.metadata.message_id, "{reason}");
         let part = format!("key of {consumer} for {event_type}");
         context.health.degrade(&part, reason);
         Ok(())
@@ -115,7 +115,7 @@ impl<'a, DB: Backend> KeyedMessage<'a, DB> {
     /// The id and the event type of the message that was handled under the key.
     async fn owner(
         self,
-        context: &Context<DB>,
+        context: &Context,
         transaction: &mut WriteTransaction,
     ) -> Result<Option<(Uuid, String)>, Error> {
         let consumer = self.handler.registration.consumer;
@@ -126,19 +126,11 @@ impl<'a, DB: Backend> KeyedMessage<'a, DB> {
     }
 }
 
-impl<DB: Backend> Clone for KeyedMessage<'_, DB> {
-    fn clone(&self) -> Self {
-        *self
-    }
-}
-
-impl<DB: Backend> Copy for KeyedMessage<'_, DB> {}
-
 /// The key under which a parked message is handled.
-pub(super) async fn key_of_parked<DB: Backend>(
-    context: &Context<DB>,
+pub(super) async fn key_of_parked(
+    context: &Context,
     transaction: &mut WriteTransaction,
-    handler: Handler<DB>,
+    handler: Handler,
     taken: &TakenMessage,
 ) -> Result<String, Failure> {
     let key = handler.key(&taken.message)?;

@@ -15,18 +15,20 @@
 //! | `subscription/` | receives messages while the instance has its lease |
 //! | `pipeline/` | takes a message from its delivery to its acknowledgement |
 //! | `attempt/` | one transaction: claim the message, call the handler, commit, record the result |
+//! | `admission/` | decides whether a message runs, waits or is parked |
 //! | `parking/` | stores a message that can't be handled now, and decides when it is retried |
 //! | `sequence/` | checks whether a message is late, early or expired |
 //! | `incidents/` | notices that the database or the broker has lost something |
-//! | `limits/` | limits how many messages, handlers and external calls run at the same time |
+//! | `limits/` | counts the messages, handlers and connections in use |
 //! | `handlers/` | the handlers of this program, and the consumers of all programs |
 //!
-//! To follow a message, read `process` in `pipeline/mod.rs`, `handle_or_park` in `pipeline/dispatch.rs`, and `run` in
-//! `attempt/steps.rs`.
+//! To follow a message, read `pipeline/dispatch.rs` and `attempt/steps.rs`. To find out why one waits, read
+//! `admission/decision.rs`. Only `typed.rs` knows the type of the database.
 //!
 //! Futures are boxed if they are rarely needed or passed to another async function. Otherwise, each level would
 //! contain and copy them for each message.
 
+mod admission;
 mod attempt;
 mod consumer;
 mod context;
@@ -43,6 +45,7 @@ mod keys;
 mod limits;
 mod options;
 mod parking;
+mod part;
 mod pause_gates;
 mod pipeline;
 mod retry;
@@ -50,7 +53,7 @@ mod sagas;
 #[cfg(feature = "sequences")]
 mod sequence;
 mod subscription;
-mod tasks;
+mod typed;
 
 pub use crate::handler::States;
 pub use consumer::Consumer;
@@ -58,9 +61,11 @@ pub use counters::ConsumerCounts;
 pub use error::ConsumerError;
 pub(crate) use handlers::{Handlers, Selection};
 pub use options::{ConsumerOptions, OnUnhandled};
+pub(crate) use part::ConsumerPart;
 #[cfg(feature = "sequences")]
 pub(crate) use sequence::check_sequence_table;
 pub(crate) use subscription::{Announcement, SUBSCRIPTION, read_consumer_list, register_program};
+pub(crate) use typed::TypedOutbox;
 
 #[doc(hidden)]
 #[allow(deprecated)]

@@ -164,7 +164,7 @@ impl ConsumerOptions {
         self
     }
 
-    /// The backoff between retries of failed messages, between the probes of a paused consumer, and between calls to a
+    /// The backoff between retries of failed messages, between the probes of an open circuit, and between calls to a
     /// broker or database that is down. Default: 100 ms, doubling up to 30 s.
     ///
     /// A failed subscription is retried after at most 10 s. A retry policy can have its own backoff.
@@ -314,7 +314,7 @@ impl ConsumerOptions {
         }
     }
 
-    /// For tests: a paused consumer continues within milliseconds. The delays of retries stay the same.
+    /// For tests: an open circuit closes within milliseconds. The delays of retries stay the same.
     #[cfg(feature = "testing")]
     pub(crate) fn for_tests(mut self) -> Self {
         self.has_test_broker = true;

@@ -1,7 +1,6 @@
 use std::collections::HashSet;
 use std::fmt::Debug;
 
-use async_trait::async_trait;
 use sqlx::error::BoxDynError;
 use time::OffsetDateTime;
 use uuid::Uuid;
@@ -14,10 +13,9 @@ use crate::service::Service;
 #[cfg(feature = "contracts")]
 use crate::store::payloads::StoredPayload;
 use crate::store::{
-    Backend, CallRow, Claim, ConsumerList, Error, FlowEvent, LogContent, LogRequest, Probe,
-    Receipt, ShardSet, Subscription,
+    CallRow, Claim, ConsumerList, Error, FlowEvent, LogContent, LogRequest, Probe, Receipt,
+    ShardSet, Subscription,
 };
-use crate::unit_of_work::Outbox;
 
 const READING_INBOX: &str = "reading the consumer's inbox";
 

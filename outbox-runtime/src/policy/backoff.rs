@@ -33,6 +33,11 @@ impl Backoff {
         Self { initial, max }
     }
 
+    /// This backoff, with no delay above `max`.
+    pub(crate) fn capped(self, max: Duration) -> Self {
+        Self::new(self.initial, self.max.min(max))
+    }
+
     /// The maximum delay after any number of failed attempts.
     pub const fn max(&self) -> Duration {
         self.max
@@ -59,7 +64,7 @@ impl Default for Backoff {
 }
 
 /// Returns a random number from 0 to 1. The random keys of the standard library's hasher are good enough for jitter.
-fn random() -> f64 {
+pub(crate) fn random() -> f64 {
     let bits = RandomState::new().hash_one(());
     // The mantissa of an `f64` has 53 bits.
     (bits >> 11) as f64 / (1_u64 << 53) as f64

@@ -49,6 +49,5 @@ fn report(context: &Context, backlog: &Backlog, exceeded: &str, first_gap: Optio
             "; an open transaction holds back the positions since row {id}, but not publishing"
         ));
     }
-    tracing::warn!("{text}");
     context.health.degrade(BACKLOG, text);
 }

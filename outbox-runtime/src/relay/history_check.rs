@@ -16,8 +16,6 @@ pub(super) struct HistoryCheck {
     pub(super) task: PeriodicTask,
     /// Whether the relay waits for running calls and statements, whose ids can belong to other events.
     pub(super) is_draining: bool,
-    /// The unsafe settings that were logged.
-    reported: String,
 }
 
 impl HistoryCheck {
@@ -25,7 +23,6 @@ impl HistoryCheck {
         Self {
             task: PeriodicTask::new("the relay can't check its positions", Instant::now()),
             is_draining: false,
-            reported: String::new(),
         }
     }
 
@@ -57,10 +54,8 @@ impl HistoryCheck {
         let text = Vec::from_iter(settings).join(" ");
         if text.is_empty() {
             health.recover(SETTINGS);
-        } else if text != self.reported {
-            tracing::error!("{text}");
-            health.degrade(SETTINGS, &text);
+        } else {
+            health.alarm(SETTINGS, text);
         }
-        self.reported = text;
     }
 }

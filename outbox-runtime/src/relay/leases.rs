@@ -190,10 +190,8 @@ impl Leases {
         if before.is_none() && after.is_some() {
             let text = "the broker accepts messages of other relays, but not of this one; this relay releases its \
                         shards and tries one at a time";
-            tracing::warn!("{text}");
             context.health.degrade(LIMIT, text);
         } else if before.is_some() && after.is_none() {
-            tracing::info!("the relay claims its share of the shards again");
             context.health.recover(LIMIT);
         }
         before != after
@@ -264,6 +262,10 @@ impl Leases {
             // A relay that stands by does not count, and may still be releasing its shards.
             let others = renewal.others.max(usize::from(next_end.is_some()));
             check_shards_exist(context, new.len(), others);
+        }
+        if lost.is_empty() {
+            self.lease
+                .log_wait(share.saturating_sub(new.len()), "shards", next_end);
         }
         new.retain(|lease| shards.epoch(lease.shard) != Some(lease.epoch));
         Ok(LeaseChanges {

@@ -38,10 +38,6 @@ impl MissingSubscriptions {
                 Err(PublishError::NoSubscription) => {
                     count += 1;
                     if !event_types.contains(event_type) {
-                        tracing::warn!(
-                            event_type,
-                            "no consumer group has subscribed to the event type; its messages count as published"
-                        );
                         event_types.insert(event_type.to_owned());
                         has_changed = true;
                     }

@@ -29,7 +29,7 @@
 //! A relay calls the publisher only while its lease is valid, and a call is cancelled when the
 //! lease expires. The relay measures this with its own monotonic clock, from before it sent the
 //! last renewal. Only the owner of a shard can change its position, in the epoch of its claim. So a
-//! relay that was paused changes nothing.
+//! relay that was frozen changes nothing.
 //!
 //! # Why no event is skipped
 //!

@@ -43,7 +43,7 @@ pub struct RelayOptions {
     pub(super) poll_min: Duration,
     pub(super) poll_max: Duration,
     pub(super) publish_timeout: Duration,
-    pub(super) shutdown_deadline: Duration,
+    pub(crate) shutdown_deadline: Duration,
     pub(super) backoff: Backoff,
     pub(super) backlog_ceiling: Ceiling,
     pub(super) backlog_interval: Duration,

@@ -238,7 +238,7 @@ impl Parking {
         const READING: &str = "reading parked messages";
         let now = Instant::now();
         let pause = context.options.poll_max;
-        if self.lanes.is_empty() || now < self.paused_until {
+        if self.lanes.is_empty() || now < self.waits_until {
             return Ok(pause);
         }
         let in_memory = self.lanes.iter().filter(|key| lanes.contains(key));

@@ -94,6 +94,7 @@ impl RelayPart {
         tokio::select! {
             () = engine.run_until(stop.cancelled()) => {}
             () = self.listen() => {}
+            () = self.health.log_summaries() => {}
             () = self.service.watch_connections_later(self.options.lease / 6) => {}
         }
     }

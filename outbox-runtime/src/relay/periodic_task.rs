@@ -51,7 +51,6 @@ impl PeriodicTask {
 
     pub(super) fn succeeded(&mut self, next: Instant, context: &Context) {
         if self.failures > 0 {
-            tracing::info!(failures = self.failures, "recovered: {}", self.problem);
             context.health.recover(self.problem);
         }
         self.failures = 0;
@@ -70,7 +69,6 @@ impl PeriodicTask {
         let backoff = context.options.backoff.delay(self.failures);
         self.due = Instant::now() + backoff.min(context.options.lease / 3);
         let reason = error_text::of_error(error);
-        tracing::warn!(failures = self.failures, %reason, "{}", self.problem);
         context
             .health
             .degrade(self.problem, format!("{}: {reason}", self.problem));

@@ -312,7 +312,6 @@ impl Publishing {
         if failing == 0 {
             context.health.recover(BROKER);
         } else if let Some(reason) = failure {
-            tracing::warn!(aggregates = failing, %reason, "the broker did not accept messages");
             context.health.degrade(
                 BROKER,
                 format!("{failing} aggregate(s) wait for the broker: {reason}"),
@@ -360,7 +359,6 @@ impl Publishing {
         match self.breaker.ended(permit, outcome, now) {
             Some(Change::Opened) => {
                 context.counters.circuit_opened();
-                tracing::warn!("the circuit breaker opened after repeated failures");
                 self.report_open(context, now);
             }
             Some(Change::StaysOpen) => {
@@ -368,7 +366,6 @@ impl Publishing {
                 self.report_open(context, now);
             }
             Some(Change::Closed) => {
-                tracing::info!("the circuit breaker closed");
                 context.health.recover(CIRCUIT);
             }
             None => {}

@@ -31,14 +31,14 @@ pub(super) struct ShardLimit {
     /// `None`: no limit.
     max_shards: Option<u8>,
     /// When the pause began.
-    paused_at: Instant,
+    limited_at: Instant,
 }
 
 impl ShardLimit {
     pub(super) fn new(now: Instant) -> Self {
         Self {
             max_shards: None,
-            paused_at: now,
+            limited_at: now,
         }
     }
 
@@ -71,19 +71,19 @@ impl ShardLimit {
         now: Instant,
     ) {
         let is_limited = self.max_shards.is_some();
-        let has_recovered = acceptance.last.is_some_and(|last| last > self.paused_at);
+        let has_recovered = acceptance.last.is_some_and(|last| last > self.limited_at);
         if renewal.others == 0 || is_limited && has_recovered {
             self.max_shards = None;
             return;
         }
         let must_release = match is_limited {
-            true => acceptance.failing_since.is_some() || now >= self.paused_at + 3 * lease,
+            true => acceptance.failing_since.is_some() || now >= self.limited_at + 3 * lease,
             false => only_others_publish(acceptance, renewal, lease, now),
         };
         if must_release {
             self.max_shards = Some(0);
-            self.paused_at = now;
-        } else if is_limited && now >= self.paused_at + lease {
+            self.limited_at = now;
+        } else if is_limited && now >= self.limited_at + lease {
             self.max_shards = Some(1);
         }
     }

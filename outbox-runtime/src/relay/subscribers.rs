@@ -34,7 +34,6 @@ pub(super) struct Subscribers {
     handler_changes: watch::Receiver<u64>,
     /// Since when a group has been absent.
     absent_since: Option<Instant>,
-    reported: Option<String>,
     /// The groups without a first start that were reported.
     never_started: BTreeSet<String>,
 }
@@ -74,7 +73,6 @@ impl Subscribers {
             broker_changes: broker.changes(),
             handler_changes: context.service.signals.subscribe(Signal::Consumers),
             absent_since: None,
-            reported: None,
             never_started: BTreeSet::new(),
         }
     }
@@ -143,7 +141,7 @@ impl Subscribers {
     /// Reports absent groups after the grace period, because a restart is no problem.
     fn report(&mut self, context: &Context, absent: &BTreeSet<String>, grace: Duration) {
         if absent.is_empty() {
-            (self.absent_since, self.reported) = (None, None);
+            self.absent_since = None;
             return context.health.recover(ABSENT);
         }
         if self.absent_since.get_or_insert_with(Instant::now).elapsed() < grace {
@@ -156,9 +154,6 @@ impl Subscribers {
              the consumers and the relay. A removed module ends after 7 days, or at once with `outbox consumers forget \
              GROUP`"
         );
-        if self.reported.replace(names) != self.reported {
-            tracing::warn!("{reason}");
-        }
         context.health.degrade(ABSENT, reason);
     }
 }

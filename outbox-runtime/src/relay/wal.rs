@@ -53,14 +53,13 @@ pub(super) fn start(context: &Context) -> Option<AbortOnDropHandle<()>> {
         interval: context.options.lease / CHECKS_PER_LEASE,
         timeout: context.options.lease_duration(),
         slot: String::new(),
-        problem: None,
+        was_following: false,
     };
     let task = follower.run(context.instance).in_current_span();
     Some(AbortOnDropHandle::new(tokio::spawn(task)))
 }
 
 fn report(health: &HealthHandle, reason: &str) {
-    tracing::warn!(%reason, "{PROBLEM}");
     health.degrade(PROBLEM, format!("{PROBLEM}: {reason}"));
 }
 
@@ -76,8 +75,8 @@ struct WalFollower {
     timeout: Duration,
     /// The name of the current slot.
     slot: String,
-    /// The problem in the health.
-    problem: Option<String>,
+    /// Whether the last connection has followed the log.
+    was_following: bool,
 }
 
 impl WalFollower {
@@ -89,11 +88,11 @@ impl WalFollower {
             self.slot = format!("outbox_wake_{}_{attempt}", instance.simple());
             let start = Instant::now();
             let Err(error) = self.follow().await;
-            if self.problem.is_none() && start.elapsed() > self.backoff.max() {
+            if std::mem::take(&mut self.was_following) && start.elapsed() > self.backoff.max() {
                 failures = 0;
             }
             failures = failures.saturating_add(1);
-            self.degrade(error.to_string());
+            report(&self.health, &error.to_string());
             sleep(self.backoff.delay(failures)).await;
         }
     }
@@ -110,7 +109,7 @@ impl WalFollower {
         self.in_time(stream.start(&self.slot)).await?;
 
         tracing::info!(slot = self.slot, "the relay follows the write-ahead log");
-        self.problem = None;
+        self.was_following = true;
         self.health.recover(PROBLEM);
         // The stream does not have earlier commits.
         self.signal();
@@ -124,7 +123,7 @@ impl WalFollower {
 
     /// Waits as long as the slot waits for open transactions. Only the pool can see that, because the replication
     /// connection is silent.
-    async fn create_slot(&mut self, stream: &mut WalStream) -> Result<(), WalError> {
+    async fn create_slot(&self, stream: &mut WalStream) -> Result<(), WalError> {
         let slot = self.slot.clone();
         let mut created = pin!(stream.create_slot(&slot));
         let mut last_seen = Instant::now();
@@ -139,7 +138,7 @@ impl WalFollower {
             };
             if setup.is_ok_and(|setup| setup.slot == SlotState::Waiting) {
                 last_seen = Instant::now();
-                self.degrade(SLOT_WAITS.to_owned());
+                report(&self.health, SLOT_WAITS);
             }
         }
         Err(WalError::Timeout(self.timeout))
@@ -250,14 +249,6 @@ impl WalFollower {
     /// Each relay has its own stream, so other processes are not notified.
     fn signal(&self) {
         self.service.signals.send(Signal::Events);
-    }
-
-    /// Logs a problem only when it changes, because a missing setting can last for days.
-    fn degrade(&mut self, reason: String) {
-        if self.problem.as_ref() != Some(&reason) {
-            report(&self.health, &reason);
-            self.problem = Some(reason);
-        }
     }
 }
 

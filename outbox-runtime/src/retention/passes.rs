@@ -1,7 +1,6 @@
-use std::future::Future;
-use std::pin::pin;
 use std::time::Duration;
 
+use async_trait::async_trait;
 use futures_util::future::BoxFuture;
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
@@ -9,8 +8,10 @@ use tokio_util::sync::CancellationToken;
 use super::options::{CHUNK, Removed, Retention};
 use crate::coordination::lease::Lease;
 use crate::health::HealthHandle;
+use crate::policy::backoff::Backoff;
 use crate::service::Service;
 use crate::store::{Error, RemovalRequest, RemovalResult, RetentionTable, Role};
+use crate::task::{Runner, Task};
 use crate::telemetry::metrics::REMOVED;
 
 /// Duration of the lease. Each step renews it. After a crash, other instances wait until it
@@ -19,13 +20,12 @@ const LEASE: Duration = Duration::from_secs(60);
 /// Maximum time between the start and the first pass. Until then, the broker redelivers messages that were not
 /// acknowledged before the last shutdown. Their inbox keys must still exist, regardless of their age.
 const FIRST_PASS: Duration = Duration::from_secs(60);
-/// Time until a failed pass is retried.
+/// Maximum time until a failed pass is retried.
 const RETRY: Duration = Duration::from_secs(10);
 /// The interval at which a pass checks that the positions are true.
 const CHECK_INTERVAL: Duration = Duration::from_secs(10);
 /// The number of steps on a table after which retention counts as behind.
 const GENTLE_STEPS: u32 = 10;
-const PROBLEM: &str = "retention failed";
 
 /// A [`Cleaner`](super::Cleaner) without the type of its database.
 #[derive(Debug)]
@@ -49,45 +49,20 @@ impl CleanerPart {
     /// Runs passes until `stop` is cancelled. Each program would compile an `async fn` or an inlined one again.
     #[inline(never)]
     pub(crate) fn run(&self, stop: CancellationToken) -> BoxFuture<'_, ()> {
-        Box::pin(self.run_passes(stop.cancelled_owned()))
-    }
-
-    async fn run_passes(&self, shutdown: impl Future<Output = ()> + Send) {
-        let mut shutdown = pin!(shutdown);
-        let interval = self.retention.pass.interval;
-        let mut pause = interval.min(FIRST_PASS);
-        loop {
+        let retry = self.retention.pass.interval.min(RETRY);
+        let runner = Runner::new(
+            &self.service,
+            &self.health,
+            stop,
+            Backoff::new(retry, retry),
+        );
+        Box::pin(async move {
+            let mut task = self;
             tokio::select! {
-                biased;
-                () = &mut shutdown => break,
-                succeeded = self.run_pass(pause) => pause = if succeeded { interval } else { interval.min(RETRY) },
+                () = runner.run(&mut task) => {}
+                () = self.health.log_summaries() => {}
             }
-        }
-        // If this fails, the lease expires.
-        let _ = self.lease.end().await;
-    }
-
-    /// Runs a pass after `pause`. Returns whether it succeeded.
-    async fn run_pass(&self, pause: Duration) -> bool {
-        sleep(pause).await;
-        match self
-            .service
-            .unless_lost("deleting finished rows", self.clean(true, &mut |_| ()))
-            .await
-        {
-            Ok(removed) => {
-                self.health.recover(PROBLEM);
-                if let Some(removed) = removed.filter(|removed| *removed != Removed::default()) {
-                    tracing::debug!(?removed, "deleted or archived finished rows");
-                }
-                true
-            }
-            Err(error) => {
-                tracing::warn!(%error, "{PROBLEM}");
-                self.health.degrade(PROBLEM, format!("{PROBLEM}: {error}"));
-                false
-            }
-        }
+        })
     }
 
     /// Deletes all finished rows. Returns `None` if an older instance is responsible.
@@ -177,5 +152,29 @@ impl CleanerPart {
             .map_err(Error::database("deleting finished rows"))?;
         writing.finish().await?;
         Ok(result)
+    }
+}
+
+#[async_trait]
+impl Task for &CleanerPart {
+    fn name(&self) -> &'static str {
+        "retention"
+    }
+
+    async fn begin(&mut self) {
+        sleep(self.retention.pass.interval.min(FIRST_PASS)).await;
+    }
+
+    async fn tick(&mut self) -> Result<Duration, Error> {
+        let removed = self.clean(true, &mut |_| ()).await?;
+        if let Some(removed) = removed.filter(|removed| *removed != Removed::default()) {
+            tracing::debug!(?removed, "deleted or archived finished rows");
+        }
+        Ok(self.retention.pass.interval)
+    }
+
+    async fn drain(&mut self) {
+        // If this fails, the lease expires.
+        let _ = self.lease.end().await;
     }
 }

@@ -4,6 +4,7 @@ use std::time::Duration;
 use super::definition::{RaisedBySaga, SagaState, Timeout};
 use crate::domain::{AnyEvent, DomainEvent, MessageId};
 use crate::store::{EncodedEvent, Error, SagaRow, StoredTimeout, delay_millis};
+use crate::telemetry::spans::log_parent;
 
 /// What a method of a saga requests: events, compensations and timeouts. They are committed together with its state.
 ///
@@ -67,6 +68,7 @@ impl<S: SagaState> SagaContext<S> {
     pub fn compensate(&mut self) {
         if self.row.progress.is_past_pivot && self.row.progress.undos.is_empty() {
             tracing::warn!(
+                parent: log_parent(),
                 saga = self.row.saga,
                 id = self.row.id,
                 "`compensate` has no effect after the pivot; check `saga.is_past_pivot()` in the method"

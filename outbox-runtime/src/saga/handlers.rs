@@ -23,7 +23,7 @@ use crate::domain::{DomainEvent, Envelope, MessageContext};
 use crate::error::error_text;
 use crate::handler::{HandlerCall, HandlerError, Refusal};
 use crate::store::{Backend, Error, ParkedFailure, SagaRow, SagaStatus, millis_of_time, own_lane};
-use crate::telemetry::spans;
+use crate::telemetry::spans::{self, log_parent};
 use crate::unit_of_work::Outbox;
 
 /// The time after which an early message is retried without the start. With the default policy, it is then dead.
@@ -60,6 +60,7 @@ async fn step_or_park<DB: Backend>(
     let ignore = || {
         let event_type = &message.metadata.event_type;
         tracing::info!(
+            parent: log_parent(),
             saga = name,
             id,
             event_type,

@@ -10,6 +10,7 @@ use crate::store::{
     Backend, EncodedEvent, Error, MessageToPark, ParkedFailure, SagaRow, SagaStatus, TakeResult,
     from_millis, own_lane, time_of_millis,
 };
+use crate::telemetry::spans::log_parent;
 use crate::unit_of_work::{SagaEffects, UnitOfWork};
 
 const LOCKING: &str = "locking a saga";
@@ -178,6 +179,7 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
         if was_parked || row.progress.is_compensated {
             for event_type in remove_duplicates(connection, store, &mut events).await? {
                 warn!(
+                    parent: log_parent(),
                     saga,
                     id, event_type, "skipped an event of a saga, because its business key exists"
                 );
@@ -187,6 +189,7 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
         if events.iter().any(is_stored) {
             for event_type in find_unhandled(connection, store, &events).await? {
                 error!(
+                    parent: log_parent(),
                     saga,
                     id,
                     event_type,

@@ -8,8 +8,8 @@ use tracing::warn;
 use super::definition::SagaRegistration;
 use super::raised::has_lost_handlers;
 use crate::handler::{EventRegistration, HandlerRegistration};
-use crate::store::{Backend, ConsumerList, Error, PIVOT, SagaFilter, SagaStatus};
-use crate::unit_of_work::Outbox;
+use crate::service::Service;
+use crate::store::{ConsumerList, Error, PIVOT, SagaFilter, SagaStatus};
 
 /// Maximum number of running sagas to check.
 const MAX_CHECKED: i64 = 100_000;
@@ -18,9 +18,9 @@ const SEEN_INTERVAL: Duration = Duration::from_secs(60 * 60);
 const CHECKING: &str = "checking the running sagas";
 
 /// Warns about running sagas that can't continue, and about compensations that can overtake their requests.
-pub(crate) async fn warn_about_sagas<DB: Backend>(outbox: &Outbox<DB>) -> Result<(), Error> {
+pub(crate) async fn warn_about_sagas(service: &Service) -> Result<(), Error> {
     SagaRegistration::all().for_each(warn_about_undos);
-    let (mut connection, store) = (outbox.inner.connection().await?, &*outbox.inner.store);
+    let (mut connection, store) = (service.connection().await?, &*service.store);
     let kinds = store
         .saga_kinds(&mut *connection, MAX_CHECKED)
         .await

@@ -9,6 +9,7 @@ use crate::domain::{DomainEvent, Envelope, MessageId, Metadata};
 use crate::handler::{HandlerError, Refusal};
 use crate::store::storable;
 use crate::store::{EncodedEvent, SagaProgress, SagaRow, SagaStatus, StoredTimeout, delay_millis};
+use crate::telemetry::spans::log_parent;
 
 /// The changed row and the raised events.
 pub(crate) type Step = (SagaRow, Vec<EncodedEvent>);
@@ -52,6 +53,7 @@ pub(crate) fn on_event<S: On<E>, E: DomainEvent>(
         _ if S::REGISTRATION.ignores_after_end => {
             resume::<S>(row.clone())?;
             tracing::info!(
+                parent: log_parent(),
                 saga = row.saga,
                 id = row.id,
                 event_type = name,

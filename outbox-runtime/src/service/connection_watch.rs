@@ -7,7 +7,6 @@
 use std::future::pending;
 use std::time::Duration;
 
-use sqlx::{ConnectOptions, Connection};
 use tokio::time::{sleep, timeout};
 
 use super::Service;

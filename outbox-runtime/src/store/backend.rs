@@ -11,7 +11,6 @@ use super::{
     ParkingStore, RelayStore, RetentionStore, ScheduleStore, SqlResult, TransactionStore,
     WriteStore,
 };
-use crate::app::compiled::Compiled;
 
 /// A supported database: `sqlx::Sqlite` with the cargo feature `sqlite`, `sqlx::Postgres` with `postgres`.
 ///
@@ -42,7 +41,6 @@ pub trait Backend:
     + DeadLetterStore
     + HistoryStore
     + AdminStore
-    + Compiled
 {
 }
 

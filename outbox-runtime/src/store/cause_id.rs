@@ -5,6 +5,7 @@ use std::str::FromStr;
 use serde::{Serialize, Serializer};
 
 use crate::domain::fnv1a;
+use crate::error::error_text::pattern;
 
 /// The fingerprint of an error, printed as 12 hexadecimal digits.
 ///
@@ -29,33 +30,6 @@ impl CauseId {
     pub const fn number(self) -> i64 {
         self.0
     }
-}
-
-/// Replaces quoted text, and words with a digit or an `@`, by `?`.
-fn pattern(cause: &str) -> String {
-    let mut pattern = String::new();
-    let mut chars = cause.chars().peekable();
-    while let Some(first) = chars.next() {
-        if matches!(first, '"' | '\'' | '`') {
-            while let Some(quoted) = chars.next().filter(|&c| c != first) {
-                if quoted == '\\' {
-                    chars.next();
-                }
-            }
-            pattern.push('?');
-        } else if first.is_alphanumeric() || first == '-' {
-            // An apostrophe inside a word starts no quote.
-            let mut word = String::from(first);
-            while let Some(next) = chars.next_if(|&c| c.is_alphanumeric() || "-_.@'".contains(c)) {
-                word.push(next);
-            }
-            let is_value = word.contains(|c: char| c.is_ascii_digit() || c == '@');
-            pattern.push_str(if is_value { "?" } else { &word });
-        } else {
-            pattern.push(first);
-        }
-    }
-    pattern
 }
 
 impl fmt::Display for CauseId {

@@ -2,7 +2,7 @@
 
 use time::OffsetDateTime;
 
-use super::{Dialect, NoteRow, RegisteredHandler, Session, SqlResult, Store, own_lane};
+use super::{NoteRow, RegisteredHandler, Session, SqlResult, Store, own_lane};
 
 /// A row of `inbox_consumer` whose event type starts with this text pauses its consumer. The operator, a tab and the
 /// reason follow. It is stored as an ended handler, which older releases ignore. `consumers_end.sql` has this text too.

@@ -5,7 +5,7 @@ use std::time::Duration;
 use uuid::Uuid;
 
 use super::millis::delay_millis;
-use super::{Dialect, NoteRow, SagaRow, SagaStatus, Session, SqlResult, Store};
+use super::{NoteRow, SagaRow, SagaStatus, Session, SqlResult, Store};
 
 /// Fewer overdue sagas are read by their deadline and sorted. More are found among the running ones.
 const FEW_OVERDUE: i64 = 10_000;

@@ -150,12 +150,13 @@ impl Subject {
         match report {
             Report::Changed => {
                 tracing::error!(
+                    parent: None,
                     rust_type,
                     "{kind} `{name}` is read back as another value: {loss}"
                 );
             }
             Report::Unreadable | Report::Panic => {
-                tracing::warn!("consumers with the same type can't read {kind} `{name}`: {loss}");
+                tracing::warn!(parent: None, "consumers with the same type can't read {kind} `{name}`: {loss}");
             }
         }
         Ok(())

@@ -10,7 +10,7 @@
 //!
 //! No field contains a payload or an error text. The fields of a disabled span are not computed.
 
-use tracing::{Span, field, info_span};
+use tracing::{Id, Span, field, info_span};
 
 use super::trace_context;
 use crate::domain::{MessageId, Metadata, TraceContext};
@@ -152,6 +152,16 @@ pub(crate) fn outcome(span: &Span, outcome: &'static str) {
 pub(crate) fn failed(span: &Span, error_type: &'static str) {
     span.record("otel.status_code", "ERROR");
     span.record("error.type", error_type);
+}
+
+/// The parent of a warning: the current span, unless it is one of this module. A text log would print hundreds of
+/// characters of its fields before the reason.
+pub(crate) fn log_parent() -> Option<Id> {
+    let span = Span::current();
+    span.id().filter(|_| {
+        span.metadata()
+            .is_some_and(|span| span.target() != module_path!())
+    })
 }
 
 fn set_parent(span: &Span, metadata: &Metadata) {

@@ -21,11 +21,20 @@ pub(crate) struct WrittenChanges {
     sagas: Vec<SagaEffects>,
     flags: Vec<CommitFlag>,
     /// Whether the transaction must be checked, because user code had access to its connection.
-    pub(crate) needs_check: bool,
+    needs_check: bool,
 }
 
 impl WrittenChanges {
-    /// Adds what the next unit of work has written.
+    /// Wakes the retries after the commit, because the transaction has made parked messages due.
+    #[cfg(feature = "sequences")]
+    pub(crate) fn wake_retries(&mut self) {
+        self.sagas.push(SagaEffects {
+            has_work: true,
+            ..SagaEffects::default()
+        });
+    }
+
+    /// Adds what another unit of work has written.
     pub(crate) fn add(&mut self, other: Self) {
         self.events += other.events;
         self.has_scheduled |= other.has_scheduled;
@@ -67,13 +76,19 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// See [`UnitOfWork`].
     pub async fn commit(self) -> Result<(), Error> {
         let progress = CommitProgress::default();
-        let commit = self.commit_then(AfterCommit::ReturnConnection, &progress);
+        let commit = self.commit_then(
+            WrittenChanges::default(),
+            AfterCommit::ReturnConnection,
+            &progress,
+        );
         commit.await.map(drop)
     }
 
-    /// Commits, and returns the next transaction if `after` asks for one.
+    /// Commits, and returns the next transaction if `after` asks for one. `earlier` is what other units of work have
+    /// written in its transaction.
     pub(crate) async fn commit_then(
         self,
+        earlier: WrittenChanges,
         after: AfterCommit,
         progress: &CommitProgress,
     ) -> Result<Option<WriteTransaction>, Error> {
@@ -82,7 +97,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         let lost = self.session.lost(&outbox);
         let result = tokio::select! {
             biased;
-            result = self.write_and_commit(after, progress).instrument(span.clone()) => result,
+            result = self.write_and_commit(earlier, after, progress).instrument(span.clone()) => result,
             () = lost => Err(match is_joined {
                 true => Error::database("writing a unit of work")(dead_connection()),
                 false => Error::committing(dead_connection()),
@@ -103,10 +118,12 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
 
     async fn write_and_commit(
         mut self,
+        earlier: WrittenChanges,
         after: AfterCommit,
         progress: &CommitProgress,
     ) -> Result<Option<WriteTransaction>, Error> {
-        let written = self.write_staged(self.is_joined).await?;
+        let mut written = self.write_staged(self.is_joined).await?;
+        written.add(earlier);
         progress.set_committing();
         if self.is_joined {
             self.record_joined(written.flags).await?;
@@ -191,7 +208,7 @@ impl<DB: Backend> UnitOfWork<'static, DB> {
 
 impl Service {
     /// Finishes a commit: the aggregates can be saved again, and the relays are notified.
-    pub(crate) async fn committed(&self, written: &WrittenChanges) -> Result<(), Error> {
+    async fn committed(&self, written: &WrittenChanges) -> Result<(), Error> {
         fault_point(Point::AfterCommit, Error::committing).await?;
         written.flags.iter().for_each(CommitFlag::set);
         if written.events > 0 {
@@ -206,7 +223,7 @@ impl Service {
     }
 
     /// Records the duration of a commit. The metrics table lists the values of `outcome`.
-    pub(crate) fn record_commit(&self, outcome: &str, duration: Duration) {
+    fn record_commit(&self, outcome: &str, duration: Duration) {
         self.metrics()
             .series(&COMMIT_DURATION, &[("outcome", outcome)])
             .record(duration.as_secs_f64());

@@ -6,6 +6,7 @@ use sqlx::Database;
 use crate::domain::CHAIN_HEADER;
 use crate::lock::lock;
 use crate::store::{Error, EventRow, WriteBatch};
+use crate::telemetry::spans::log_parent;
 
 /// NATS and Kafka reject larger messages by default.
 const USUAL_PAYLOAD_BYTES: usize = 1 << 20;
@@ -131,6 +132,7 @@ impl LimitCheck {
             }
             if size > usual && lock(&self.warned).insert((event_type.to_owned(), option)) {
                 tracing::warn!(
+                    parent: log_parent(),
                     event_type,
                     "an event's `{option}` is {size}; brokers or consumers may reject more than {usual}"
                 );

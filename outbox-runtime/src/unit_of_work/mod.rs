@@ -44,7 +44,7 @@ pub use limits::EventLimits;
 pub use once::{IdempotencyKey, Once, OnceRequest, OnceUnitOfWork};
 pub use outbox::{Outbox, OutboxBuilder};
 pub use retry::is_version_conflict;
-pub(crate) use retry::{is_database_failure, retry};
+pub(crate) use retry::{is_database_failure, is_serialization_failure, retry};
 pub(crate) use saga_effects::SagaEffects;
 pub use savepoint::Savepoint;
 pub use update::ChangeResult;

@@ -140,7 +140,7 @@ pub(crate) fn is_database_failure(error: &(dyn StdError + 'static)) -> bool {
 
 /// Whether an error is a serialization failure of the database or has one in its chain of sources. Such
 /// errors occur with stricter isolation levels.
-fn is_serialization_failure(error: &(dyn StdError + 'static)) -> bool {
+pub(crate) fn is_serialization_failure(error: &(dyn StdError + 'static)) -> bool {
     chain(error)
         .filter_map(|error| error.downcast_ref::<sqlx::Error>())
         .any(|error| store::classify(error).cause == store::Cause::SerializationFailure)

@@ -30,12 +30,6 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         Ok(())
     }
 
-    /// Wakes the retries after the commit, because this transaction has made parked messages due.
-    #[cfg(feature = "sequences")]
-    pub(crate) fn signal_parked_after_commit(&mut self) {
-        self.saga.get_or_insert_default().has_work = true;
-    }
-
     /// Whether a saga has parked the message of this unit of work.
     pub(crate) fn has_parked(&self) -> bool {
         self.saga.as_ref().is_some_and(|effects| effects.is_parked)

@@ -1,6 +1,7 @@
 use super::work::UnitOfWork;
 use crate::domain::{Aggregate, CommitFlag};
 use crate::store::{Backend, Change, ConflictMark, Error, RowLock, Stores};
+use crate::telemetry::spans::log_parent;
 
 /// Saving aggregates.
 impl<DB: Backend> UnitOfWork<'_, DB> {
@@ -191,6 +192,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             && aggregate.id().to_string() == "0"
         {
             tracing::warn!(
+                parent: log_parent(),
                 "a new {} has the id 0, which the database does not replace; take its id from `next_id`",
                 A::TYPE
             );

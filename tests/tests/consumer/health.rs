@@ -9,13 +9,15 @@ use async_trait::async_trait;
 use outbox_runtime::Message;
 use outbox_runtime::app::App;
 use outbox_runtime::broker::{
-    BrokerError, Deliveries, InProcessBroker, PublishError, Publisher, Subscriber, Subscription,
+    BrokerCheck, BrokerError, Deliveries, InProcessBroker, PublishError, Publisher, Subscriber,
+    Subscription,
 };
-use outbox_runtime::health::{Liveness, Readiness};
+use outbox_runtime::health::{HealthHandle, Liveness, Readiness};
 use outbox_runtime::prelude::*;
+use outbox_runtime::relay::Relay;
 use outbox_test_support::eventually;
 use outbox_tests::bank::BellRang;
-use outbox_tests::{Fixture, TestDatabase, bank, on_both_databases, quick};
+use outbox_tests::{Fixture, Log, TestDatabase, bank, on_both_databases, quick};
 
 on_both_databases!(
     an_app_is_ready_from_its_start_to_its_shutdown,
@@ -184,4 +186,68 @@ where
     // The parts end a moment later.
     tokio::time::sleep(Duration::from_millis(100)).await;
     assert_eq!(health.liveness(), Liveness::Alive);
+}
+
+/// Its check panics while the flag is set.
+struct Panicking(Arc<AtomicBool>);
+
+#[async_trait]
+impl Publisher for Panicking {
+    async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
+        messages.iter().map(|_| Ok(())).collect()
+    }
+
+    async fn check_destination(&self) -> Result<BrokerCheck, BrokerError> {
+        assert!(!self.0.load(Ordering::SeqCst), "a bug");
+        Ok(BrokerCheck::default())
+    }
+}
+
+#[tokio::test]
+async fn a_background_task_that_panics_is_reported_and_restarted() {
+    let (log, _guard) = Log::record();
+    let fixture = outbox_tests::sqlite().await;
+    let (operations, health) = (fixture.outbox.operations(), HealthHandle::new());
+    let has_bug = Arc::new(AtomicBool::new(true));
+    let (publisher, seen) = (Arc::new(Panicking(Arc::clone(&has_bug))), health.clone());
+    let repaired = Box::pin(async move {
+        eventually!(
+            seen.get()
+                .to_string()
+                .contains("checking the relay's broker panicked: a bug")
+        );
+        has_bug.store(false, Ordering::SeqCst);
+        eventually!(seen.get().is_healthy());
+    });
+    operations
+        .run_relay(publisher, quick(), health, repaired)
+        .await
+        .unwrap();
+    assert_eq!(log.text().matches("ERROR").count(), 1, "{}", log.text());
+}
+
+#[tokio::test]
+async fn a_relay_says_that_it_waits_for_the_lease_of_a_dead_one() {
+    let (log, _guard) = Log::record();
+    let fixture = outbox_tests::sqlite().await;
+    let relay = || {
+        Relay::new(fixture.outbox.clone(), InProcessBroker::new())
+            .with_options(quick())
+            .unwrap()
+    };
+    let dead = relay();
+    tokio::select! {
+        () = dead.run_until(std::future::pending()) => {}
+        () = fixture.wait_for("SELECT count(owner) FROM outbox_shard", 64) => {}
+    }
+    fixture
+        .run_sql("UPDATE outbox_lease SET ends_at = ends_at - 2400000")
+        .await;
+    let taken_over = async {
+        eventually!(log.text().contains("shards of an instance that seems dead"));
+        fixture.end_leases().await;
+        eventually!(log.text().contains("no longer waiting for shards"));
+    };
+    relay().run_until(taken_over).await;
+    assert_eq!(log.text().matches("seems dead").count(), 1);
 }

@@ -13,6 +13,7 @@ use outbox_runtime::fault::Timers;
 use outbox_runtime::health::Health;
 use outbox_runtime::inbox::{Consumer, ConsumerOptions, States};
 use outbox_runtime::prelude::*;
+use outbox_runtime::retry::RetryPolicy;
 use outbox_test_support::eventually;
 use outbox_tests::{Fixture, Log, TestDatabase, message, on_both_databases};
 use tokio::sync::Semaphore;
@@ -21,8 +22,10 @@ use tokio::task::JoinHandle;
 on_both_databases!(
     a_consumer_that_hangs_does_not_stop_another_one,
     a_consumer_that_hangs_in_batches_does_not_stop_another_one,
-    a_consumer_whose_dependency_is_down_is_paused,
-    a_poison_message_does_not_keep_a_consumer_paused,
+    a_dependency_that_is_down_opens_the_circuit,
+    a_poison_message_does_not_keep_the_circuit_open,
+    a_bad_import_holds_up_no_good_message,
+    another_database_that_is_down_opens_the_circuit,
     a_busy_consumer_parks_nothing,
     a_busy_consumer_parks_nothing_in_batches,
 );
@@ -66,8 +69,19 @@ enum MailError {
     Refused,
     #[error("unknown recipient")]
     Unknown,
+    #[error("invalid address")]
+    Invalid,
     #[error(transparent)]
     Store(#[from] outbox_runtime::Error),
+}
+
+impl Classify for MailError {
+    fn failure_kind(&self) -> FailureKind {
+        match self {
+            Self::Invalid => FailureKind::Permanent,
+            _ => FailureKind::Transient,
+        }
+    }
 }
 
 #[idempotent_handler(consumer = "mail.send", key = "{message_id}")]
@@ -81,8 +95,11 @@ async fn send<DB: Backend>(
     if server.is_down.load(Ordering::SeqCst) {
         return Err(MailError::Refused);
     }
-    if event.to == UNKNOWN {
-        return Err(MailError::Unknown);
+    match event.to.as_str() {
+        UNKNOWN => return Err(MailError::Unknown),
+        "invalid" => return Err(MailError::Invalid),
+        "in another database" => return Err(MailError::Store(sqlx::Error::PoolTimedOut.into())),
+        _ => {}
     }
     uow.raise(handled(MAIL, &event.metadata))?;
     Ok(())
@@ -238,21 +255,21 @@ async fn others_continue<DB: TestDatabase>(fixture: &Fixture<DB>, options: Consu
     assert_effects(fixture, 100).await;
 }
 
-async fn a_consumer_whose_dependency_is_down_is_paused<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn a_dependency_that_is_down_opens_the_circuit<DB: TestDatabase>(fixture: Fixture<DB>) {
     let (broker, server) = (broker().await, MailServer::down());
     let backoff = Backoff::new(Duration::from_millis(50), Duration::from_secs(5));
     let running = start(&fixture, &broker, &server, options().backoff(backoff));
     let mails = messages(&mail("a"), 300, 1);
     publish(&broker, mails).await.unwrap();
     let health = running.consumer.health();
-    let is_paused = |health: &Health| health.to_string().contains("consumer mail.send is paused");
-    let paused = health.wait_for(is_paused).await.to_string();
-    assert!(paused.contains("connection refused"), "{paused}");
+    let is_open = |health: &Health| health.to_string().contains("consumer mail.send is open");
+    let text = health.wait_for(is_open).await.to_string();
+    assert!(text.contains("connection refused"), "{text}");
     assert_eq!(parked(&fixture).await, 300);
     let stock = messages(&StockMoved { items: 1 }, 20, 1);
     publish(&broker, stock).await.unwrap();
     running.wait_for_handled(20).await;
-    // Without the pause, each message would be tried at least once.
+    // Without the circuit, each message would be tried at least once.
     let attempts = server.attempts();
     assert!(attempts < 100, "{attempts}");
 
@@ -264,7 +281,7 @@ async fn a_consumer_whose_dependency_is_down_is_paused<DB: TestDatabase>(fixture
     assert_effects(&fixture, 320).await;
 }
 
-async fn a_poison_message_does_not_keep_a_consumer_paused<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn a_poison_message_does_not_keep_the_circuit_open<DB: TestDatabase>(fixture: Fixture<DB>) {
     let (broker, server) = (broker().await, MailServer::down());
     let running = start(&fixture, &broker, &server, options());
     let mut mails = messages(&mail("a"), 40, 1);
@@ -272,11 +289,11 @@ async fn a_poison_message_does_not_keep_a_consumer_paused<DB: TestDatabase>(fixt
     mails.push(message(&mail(UNKNOWN), "poison", 1));
     publish(&broker, mails).await.unwrap();
     let health = running.consumer.health();
-    let is_paused = |health: &Health| health.to_string().contains("is paused");
-    health.wait_for(is_paused).await;
+    let is_open = |health: &Health| health.to_string().contains("is open");
+    health.wait_for(is_open).await;
     server.set_down(false);
     running.wait_for_handled(20).await;
-    health.wait_for(|health| !is_paused(health)).await;
+    health.wait_for(|health| !is_open(health)).await;
 
     let parked_before = running.consumer.counts().parked;
     publish(&broker, later).await.unwrap();
@@ -285,6 +302,68 @@ async fn a_poison_message_does_not_keep_a_consumer_paused<DB: TestDatabase>(fixt
     assert_eq!(parked(&fixture).await, 1);
     running.stop().await.unwrap();
     assert_effects(&fixture, 40).await;
+}
+
+/// Bad messages never succeed, so each of them that is tried as a probe doubles the time until the next one.
+async fn a_bad_import_holds_up_no_good_message<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let (broker, server) = (broker().await, MailServer::working());
+    let hour = Duration::from_secs(3_600);
+    let policy = RetryPolicy::new().backoff(Backoff::new(hour * 10_000, hour * 10_000));
+    let options = options()
+        .retry(policy)
+        .backoff(Backoff::new(Duration::from_millis(20), hour));
+    let running = start(&fixture, &broker, &server, options);
+    let import =
+        |to: &str| Vec::from_iter((0..60).map(|n| message(&mail(to), &format!("{to}-{n}"), 1)));
+    publish(&broker, import("invalid")).await.unwrap();
+    let counts = running.consumer.counts();
+    assert_eq!((counts.dead, counts.parked), (60, 60));
+    publish(&broker, import(UNKNOWN)).await.unwrap();
+    publish(&broker, messages(&mail("a"), 20, 1)).await.unwrap();
+    running.wait_for_handled(20).await;
+    running.stop().await.unwrap();
+    assert_effects(&fixture, 20).await;
+}
+
+async fn another_database_that_is_down_opens_the_circuit<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let (broker, server) = (broker().await, MailServer::working());
+    let never = Backoff::new(Duration::MAX, Duration::MAX);
+    let running = start(
+        &fixture,
+        &broker,
+        &server,
+        options().concurrency(1).backoff(never),
+    );
+    publish(&broker, messages(&mail("in another database"), 40, 1))
+        .await
+        .unwrap();
+    assert_eq!((server.attempts(), parked(&fixture).await), (5, 40));
+    let health = running.consumer.health().get().to_string();
+    assert!(health.contains("consumer mail.send is open"), "{health}");
+    running.stop().await.unwrap();
+}
+
+#[tokio::test]
+async fn a_cause_of_dead_letters_is_one_error_without_fields_of_spans() {
+    let (log, _guard) = Log::record();
+    let (fixture, broker) = (outbox_tests::sqlite().await, broker().await);
+    let running = start(&fixture, &broker, &MailServer::working(), options());
+    publish(&broker, messages(&mail("invalid"), 50, 1))
+        .await
+        .unwrap();
+    let health = running.consumer.health();
+    health.wait_for(|health| !health.is_healthy()).await;
+    running.stop().await.unwrap();
+    let text = log.text();
+    let errors = Vec::from_iter(text.lines().filter(|line| line.contains("ERROR")));
+    assert!(
+        matches!(*errors, [line] if line.contains("dead letter of consumer mail.send: invalid address")),
+        "{text}"
+    );
+    assert!(
+        !text.contains("otel.") && !text.contains("resolved after"),
+        "{text}"
+    );
 }
 
 async fn a_busy_consumer_parks_nothing<DB: TestDatabase>(fixture: Fixture<DB>) {
@@ -312,18 +391,18 @@ async fn nothing_is_parked<DB: TestDatabase>(fixture: &Fixture<DB>, options: Con
 
 /// Only the log of the current thread is recorded.
 #[tokio::test]
-async fn a_pause_is_logged_once_on_sqlite() {
-    a_pause_is_logged_once(outbox_tests::sqlite().await).await;
+async fn an_outage_is_logged_once_on_sqlite() {
+    an_outage_is_logged_once(outbox_tests::sqlite().await).await;
 }
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn a_pause_is_logged_once_on_postgres() {
+async fn an_outage_is_logged_once_on_postgres() {
     let fixture = outbox_tests::postgres().await;
-    a_pause_is_logged_once(fixture).await;
+    an_outage_is_logged_once(fixture).await;
 }
 
-async fn a_pause_is_logged_once<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn an_outage_is_logged_once<DB: TestDatabase>(fixture: Fixture<DB>) {
     let (log, _guard) = Log::record();
     let (broker, server) = (broker().await, MailServer::down());
     let running = start(&fixture, &broker, &server, options());
@@ -335,7 +414,11 @@ async fn a_pause_is_logged_once<DB: TestDatabase>(fixture: Fixture<DB>) {
     running.wait_for_handled(50).await;
     running.stop().await.unwrap();
     let text = log.text();
-    for line in ["the consumer is paused", "the consumer continues"] {
-        assert_eq!(text.matches(line).count(), 1, "{line}: {text}");
+    // The circuit opens, and that is resolved.
+    for (line, count) in [
+        ("consumer mail.send failed: connection refused", 1),
+        ("the circuit of consumer mail.send is open", 2),
+    ] {
+        assert_eq!(text.matches(line).count(), count, "{line}: {text}");
     }
 }

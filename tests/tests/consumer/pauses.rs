@@ -34,7 +34,7 @@ pub fn apply() -> Mode {
     Mode::Apply(Note::new("ada", "wrong prices").unwrap())
 }
 
-async fn pause<DB: TestDatabase>(fixture: &Fixture<DB>, consumer: &str) -> PauseReport {
+pub async fn pause<DB: TestDatabase>(fixture: &Fixture<DB>, consumer: &str) -> PauseReport {
     let mut report;
     eventually!({
         let paused = fixture.outbox.pause_consumer(consumer, apply()).await;
@@ -44,7 +44,7 @@ async fn pause<DB: TestDatabase>(fixture: &Fixture<DB>, consumer: &str) -> Pause
     report
 }
 
-async fn resume<DB: TestDatabase>(fixture: &Fixture<DB>, consumer: &str) -> PauseReport {
+pub async fn resume<DB: TestDatabase>(fixture: &Fixture<DB>, consumer: &str) -> PauseReport {
     let resumed = fixture.outbox.resume_consumer(consumer, apply()).await;
     resumed.unwrap()
 }
@@ -289,7 +289,7 @@ async fn a_paused_consumer_ends_only_by_an_operator<DB: TestDatabase>(fixture: F
     let store = DB::new_store(fixture.outbox.names());
     let mut connection = fixture.pool.acquire().await.unwrap();
     let week = Duration::from_secs(7 * 24 * 3600);
-    let ended = store.end_handlers(&mut connection, None, week).await;
+    let ended = store.end_handlers(&mut *connection, None, week).await;
     assert!(ended.unwrap());
     drop(connection);
     let ended = fixture.outbox.pause_consumer(BONUS, apply()).await;

@@ -597,11 +597,11 @@ async fn a_transaction_that_locks_shards_may_not_stay_idle() {
     let mut transaction = fixture.pool.begin().await.unwrap();
     let lease = Duration::from_secs(60);
     store
-        .begin_lease(&mut transaction, relay, Role::Relay, lease, None)
+        .begin_lease(&mut *transaction, relay, Role::Relay, lease, None)
         .await
         .unwrap();
     let claimed = store
-        .claim_shards(&mut transaction, relay, 1)
+        .claim_shards(&mut *transaction, relay, 1)
         .await
         .unwrap();
     let anchor = Default::default();

@@ -59,9 +59,8 @@ const LAYERS: &[(&str, &str)] = &[
 /// Modules that may import everything, and that no other module may import.
 const TOP: [&str; 5] = ["app", "testing", "prelude", "__private", "lib"];
 
-/// The only imports that point upwards: `Backend` has the supertrait `Compiled`, and the public module `saga` exports
-/// the items for operators.
-const UPWARDS: [(&str, &str); 2] = [("store/backend.rs", "compiled"), ("saga/mod.rs", "sagas")];
+/// The only import that points upwards: the public module `saga` exports the items for operators.
+const UPWARDS: [(&str, &str); 1] = [("saga/mod.rs", "sagas")];
 
 /// It may import everything, and all modules may export its items under their old paths.
 const DEPRECATED: &str = "deprecated";

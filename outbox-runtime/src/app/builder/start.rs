@@ -1,37 +1,53 @@
 //! Checks an app, and builds its parts.
 
-use super::App;
+use std::sync::Arc;
+
+use futures_util::future::BoxFuture;
+
+use super::Setup;
 use crate::app::broker_check::CheckedBroker;
 use crate::app::error::AppError;
 use crate::app::running::{AppParts, RunningApp};
 #[cfg(feature = "metrics")]
 use crate::app::sampling::Sampler;
 use crate::app::unused::warn_about_unused;
-use crate::app::{checks, debezium, table_check};
+use crate::app::{checks, debezium};
 use crate::broker::Publisher;
 use crate::error::error_text::NO_PREPARED_STATEMENTS;
 use crate::error::problem::Problem;
-use crate::inbox::{Announcement, Consumer, Handlers, register_program};
+use crate::inbox::{Announcement, ConsumerPart, Handlers, register_program};
 use crate::relay::RelayPart;
 use crate::retention::{CleanerPart, Retention};
 use crate::saga::startup::warn_about_sagas;
-use crate::store::{Backend, Error};
+use crate::store::Error;
 use crate::telemetry::metrics;
+use crate::unit_of_work::retry;
 
+/// Checks the tables of the aggregates, which needs the type of the database.
+type TableCheck<'a> = BoxFuture<'a, Result<Vec<Problem>, Error>>;
 /// The result of [`Handlers::collect`].
-type CollectedHandlers<DB> = Result<Handlers<DB>, Vec<Problem>>;
+type CollectedHandlers = Result<Handlers, Vec<Problem>>;
 
-impl<DB: Backend> App<DB> {
-    pub(crate) async fn check_and_start(mut self) -> Result<RunningApp, AppError> {
+impl Setup {
+    /// Each program would compile an `async fn` or an inlined one again.
+    #[inline(never)]
+    pub(super) fn start(
+        self,
+        tables: TableCheck<'_>,
+    ) -> BoxFuture<'_, Result<RunningApp, AppError>> {
+        Box::pin(self.check_and_start(tables))
+    }
+
+    async fn check_and_start(mut self, tables: TableCheck<'_>) -> Result<RunningApp, AppError> {
         self.starting.take_if(|_| !self.with_consumers);
         if let Some(starting) = &self.starting {
             starting.begin();
         }
-        let group = self.consumer_options.group_of(self.outbox.service());
-        let mut handlers = Handlers::<DB>::collect(group, &self.selection, &self.states);
+        let group = self.consumer_options.group_of(self.service.name());
+        let mut handlers = Handlers::collect(&*self.typed, group, &self.selection, &self.states);
         // Without consumers, the tables can belong to another group.
         let group = self.is_consuming(&handlers).then_some(group);
-        let problems = self.check(&handlers, group).await?;
+        let problems = self.check(&handlers, group, tables).await?;
         if !problems.is_empty() {
             return Err(AppError::Startup(problems));
         }
@@ -39,28 +55,28 @@ impl<DB: Backend> App<DB> {
             handlers.warn_about_keys();
             // After all checks, because a program that can't start must not register its handlers. With a stricter
             // isolation level, two instances can conflict.
-            let outbox = &self.outbox;
-            let registered = outbox.retry(|| register_program(outbox, handlers)).await;
+            let service = &self.service;
+            let registered = retry(|| register_program(service, handlers)).await;
             *handlers = registered.map_err(|error| match error {
                 Error::OtherService { .. }
                 | Error::RenamedHandler { .. }
                 | Error::ConsumerNameInUse { .. } => AppError::of_problem(error),
                 error => AppError::Database(error),
             })?;
-            Announcement::wait(outbox, &handlers.group).await;
+            Announcement::wait(service, &handlers.group).await;
         }
         if !self.with_consumers {
             self.announce().await;
         }
         warn_about_unused();
-        checks::warn_about_unknown_events(&self.outbox)
+        checks::warn_about_unknown_events(&self.service)
             .await
             .map_err(AppError::Database)?;
-        warn_about_sagas(&self.outbox)
+        warn_about_sagas(&self.service)
             .await
             .map_err(AppError::Database)?;
         // The programs of format 1 rely on inbox keys that are never deleted.
-        let was_format_1 = self.outbox.inner.store.complete_upgrade().await;
+        let was_format_1 = self.service.store.complete_upgrade().await;
         if was_format_1.map_err(AppError::Database)? && self.has_default_retention {
             self.retention = None;
         }
@@ -74,7 +90,7 @@ impl<DB: Backend> App<DB> {
             .filter(|_| self.debezium_slot.is_none());
         let routing = publisher.and_then(Publisher::routing);
         if let Some(routing) = &routing {
-            self.outbox.store_app_routing(routing).await;
+            self.service.store_app_routing(routing).await;
         }
         let brokers = CheckedBroker::all(
             self.subscriber.as_ref().filter(|_| self.with_consumers),
@@ -84,22 +100,21 @@ impl<DB: Backend> App<DB> {
         #[cfg(feature = "metrics")]
         let sampler = self.metrics_interval.map(|interval| Sampler {
             interval,
-            outbox: self.outbox.clone(),
+            service: self.service.clone(),
             consumers: handlers.as_ref().map(Handlers::labels).unwrap_or_default(),
             subscriber: self.subscriber.clone().filter(|_| group.is_some()),
         });
-        let (outbox, serves_own_inbox) = (self.outbox.clone(), !self.reads_other_broker());
+        let (service, serves_own_inbox) = (self.service.clone(), !self.reads_other_broker());
         let consumer = self.subscriber.filter(|_| self.with_consumers).map(|from| {
-            Consumer::new(self.outbox.clone(), from)
-                .with_states(self.states)
-                .with_selection(self.selection)
-                .with_options(
-                    self.consumer_options
-                        .shutdown_deadline(self.deadline / 4 * 3),
-                )
-                .with_health(self.health.clone())
+            let mut consumer = ConsumerPart::new(self.typed, from);
+            let options = self
+                .consumer_options
+                .shutdown_deadline(self.deadline / 4 * 3);
+            (consumer.options, consumer.health) = (options.within_limits(), self.health.clone());
+            (consumer.states, consumer.selection) = (Arc::new(self.states), self.selection);
+            consumer.is_part_of_app = true;
+            consumer
         });
-        let service = &self.outbox.inner.service;
         let cleaner = self.retention.map(|retention| {
             let mut cleaner = CleanerPart::new(service.clone(), retention);
             cleaner.health = self.health.clone();
@@ -116,7 +131,7 @@ impl<DB: Backend> App<DB> {
             (relay.health, relay.serves_own_inbox) = (self.health.clone(), serves_own_inbox);
         }
         Ok(RunningApp::start(AppParts {
-            outbox,
+            service,
             relay,
             consumer,
             starting: self.starting,
@@ -127,12 +142,13 @@ impl<DB: Backend> App<DB> {
             sampler,
             health: self.health,
             deadline: self.deadline,
+            span: tracing::Span::none(),
         }))
     }
 
     async fn announce(&self) {
-        let group = self.consumer_options.group_of(self.outbox.service());
-        let handlers = Announcement::new::<DB>(&self.selection);
+        let group = self.consumer_options.group_of(self.service.name());
+        let handlers = Announcement::new(|one| self.typed.supports(one) && (self.selection)(one));
         if handlers.is_empty() {
             return;
         }
@@ -145,7 +161,7 @@ impl<DB: Backend> App<DB> {
         }
         // A program with the aggregates of other services usually has their handlers too.
         let is_doubtful = self.has_default_selection && !self.unchecked_tables.is_empty();
-        handlers.make(&self.outbox, group, is_doubtful).await;
+        handlers.make(&self.service, group, is_doubtful).await;
     }
 
     /// Whether the consumers have a broker that is not in this process.
@@ -156,8 +172,9 @@ impl<DB: Backend> App<DB> {
 
     async fn check(
         &self,
-        handlers: &CollectedHandlers<DB>,
+        handlers: &CollectedHandlers,
         group: Option<&str>,
+        tables: TableCheck<'_>,
     ) -> Result<Vec<Problem>, AppError> {
         let mut problems = checks::check_names();
         if self.with_relay && self.publisher.is_none() && self.debezium_slot.is_none() {
@@ -176,34 +193,39 @@ impl<DB: Backend> App<DB> {
         if self.with_consumers {
             problems.extend(self.check_handlers(handlers));
         }
-        let in_database = self.check_database(group.and(handlers.as_ref().ok())).await;
+        let in_database = self
+            .check_database(group.and(handlers.as_ref().ok()), tables)
+            .await;
         problems.extend(in_database.map_err(AppError::Database)?);
         problems.sort_by_key(Problem::location);
         Ok(problems)
     }
 
-    async fn check_database(&self, own: Option<&Handlers<DB>>) -> Result<Vec<Problem>, Error> {
-        if !self.outbox.inner.store.keeps_prepared_statements().await? {
+    async fn check_database(
+        &self,
+        own: Option<&Handlers>,
+        tables: TableCheck<'_>,
+    ) -> Result<Vec<Problem>, Error> {
+        if !self.service.store.keeps_prepared_statements().await? {
             return Ok(vec![Problem::new(NO_PREPARED_STATEMENTS)]);
         }
-        let mut problems = checks::check_tables_of_outbox(&self.outbox, own).await?;
+        let mut problems = checks::check_tables_of_outbox(&self.service, own).await?;
         if problems.is_empty() && (self.with_relay || self.debezium_slot.is_some()) {
-            problems = checks::check_settings(&self.outbox).await?;
+            problems = checks::check_settings(&self.service).await?;
             if let Some(slot) = &self.debezium_slot {
-                problems.extend(debezium::check(&self.outbox, slot).await?);
+                problems.extend(debezium::check(&self.service, slot).await?);
             }
         }
-        let skipped = &self.unchecked_tables;
-        problems.extend(table_check::check_aggregate_tables(&self.outbox, skipped).await?);
+        problems.extend(tables.await?);
         Ok(problems)
     }
 
     /// Whether the app runs consumers.
-    fn is_consuming(&self, handlers: &CollectedHandlers<DB>) -> bool {
+    fn is_consuming(&self, handlers: &CollectedHandlers) -> bool {
         self.with_consumers && handlers.as_ref().is_ok_and(|found| !found.is_empty())
     }
 
-    fn check_handlers(&self, handlers: &CollectedHandlers<DB>) -> Vec<Problem> {
+    fn check_handlers(&self, handlers: &CollectedHandlers) -> Vec<Problem> {
         match handlers {
             Err(problems) => problems.clone(),
             Ok(handlers) if !handlers.is_empty() && self.subscriber.is_none() => {

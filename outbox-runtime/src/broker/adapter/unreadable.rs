@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::{Arc, Mutex};
 
-use tracing::{debug, info, warn};
+use tracing::debug;
 
 use crate::lock::lock;
 
@@ -15,18 +15,14 @@ impl UnreadableTopics {
     /// Records a failed attempt to read the topic.
     pub(crate) fn insert(&self, topic: &str, reason: &impl fmt::Display) {
         let reason = reason.to_string();
-        let former = lock(&self.0).insert(topic.to_owned(), reason.clone());
-        match former {
-            None => warn!(topic, reason, "can't read a topic; retrying"),
-            Some(_) => debug!(topic, reason, "still can't read a topic"),
-        }
+        // The health has it, and logs it once for all partitions.
+        debug!(topic, reason, "can't read a topic; retrying");
+        lock(&self.0).insert(topic.to_owned(), reason);
     }
 
     /// Records that the topic is read.
     pub(crate) fn remove(&self, topic: &str) {
-        if lock(&self.0).remove(topic).is_some() {
-            info!(topic, "reading the topic now");
-        }
+        lock(&self.0).remove(topic);
     }
 
     /// The topics.

@@ -34,7 +34,7 @@ const CHECK_TOPICS_EVERY: Duration = Duration::from_millis(50);
 const SESSION_MILLIS: u32 = 10_000;
 /// The default of Kafka's clients, for a broker that rejects ours.
 const LONG_SESSION_MILLIS: u32 = 45_000;
-/// How long a rebalance waits for a paused process. Members poll also while handlers run.
+/// How long a rebalance waits for a frozen process. Members poll also while handlers run.
 const MAX_POLL_MILLIS: u32 = 30_000;
 
 pub(super) async fn subscribe(

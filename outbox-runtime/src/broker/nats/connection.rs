@@ -118,7 +118,11 @@ impl Settings {
                 match &event {
                     Event::Connected => recorded.clear(),
                     Event::Disconnected => disconnected.send_modify(|count| *count += 1),
-                    Event::SlowConsumer(_) | Event::ServerError(_) | Event::ClientError(_) => {
+                    // Each attempt to reconnect has one.
+                    Event::ClientError(_) => {
+                        tracing::debug!(%event, "the client of NATS reported an error")
+                    }
+                    Event::SlowConsumer(_) | Event::ServerError(_) => {
                         recorded.record(event.to_string());
                     }
                     Event::LameDuckMode | Event::Draining | Event::Closed => {}
@@ -205,7 +209,9 @@ async fn log(event: Event) {
         Event::Disconnected | Event::LameDuckMode | Event::Draining | Event::Closed => {
             warn!(%event, "the connection to NATS is closing or lost");
         }
-        Event::SlowConsumer(_) | Event::ServerError(_) | Event::ClientError(_) => {
+        // Each attempt to reconnect has one.
+        Event::ClientError(_) => tracing::debug!(%event, "the client of NATS reported an error"),
+        Event::SlowConsumer(_) | Event::ServerError(_) => {
             warn!(%event, "NATS reported an error");
         }
     }

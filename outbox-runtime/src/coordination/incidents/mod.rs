@@ -14,7 +14,7 @@ pub(crate) use replay::Replay;
 
 use crate::health::HealthHandle;
 use crate::service::Service;
-use crate::store::{Backend, Error, IncidentRow, Session};
+use crate::store::{Error, IncidentRow, Session};
 
 /// Begins the health's reason while an unsafe setting stops the relay.
 pub(crate) const RELAY_STOPPED: &str = "the relay has stopped: ";

@@ -1,28 +1,27 @@
-use std::pin::{Pin, pin};
+use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::time::timeout;
-use tracing::warn;
+use tracing::Level;
 
-use super::claim::Origin;
+use super::claim::{Item, Row};
 use super::loops::Loops;
 use super::republished::check_republished;
 use super::running_handlers::RunningHandlers;
-use crate::domain::{CHAIN_HEADER, HandledMessage, MessageContext};
+use crate::domain::{CHAIN_HEADER, MessageContext, MessageId};
 use crate::error::error_text;
 use crate::fault::{self, Point};
-use crate::handler::{BatchCall, BatchEntry, HandlerCall, HandlerError};
+use crate::handler::HandlerError;
 use crate::inbox::context::Context;
 use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
-use crate::inbox::keys::KeyedMessage;
-use crate::inbox::limits::Limits;
 #[cfg(feature = "sequences")]
 use crate::inbox::sequence;
+use crate::inbox::typed::{Arguments, TypedWork};
 use crate::service::{WriteTransaction, fault_point};
-use crate::store::{Backend, Error};
-use crate::unit_of_work::{CommitProgress, Notes, UnitOfWork, scoped};
+use crate::store::{ClaimResult, Error};
+use crate::unit_of_work::{CommitProgress, Notes, WrittenChanges, scoped};
 
 /// Timeout for ending the server process of a cancelled handler.
 const END_TIMEOUT: Duration = Duration::from_secs(10);
@@ -31,144 +30,129 @@ const END_TIMEOUT: Duration = Duration::from_secs(10);
 const NEEDS_CAUSE: &str = "the handler has raised an event, which needs one message as its cause";
 
 /// Calls the user's handlers, and limits their time.
-pub(super) struct HandlerCaller<DB: Backend> {
-    context: Arc<Context<DB>>,
-    limits: Arc<Limits<DB>>,
-    loops: Arc<Loops>,
+pub(crate) struct HandlerCaller {
+    context: Arc<Context>,
+    pub(crate) loops: Loops,
     running: RunningHandlers,
 }
 
-/// An attempt that only lacks its commit.
-pub(super) struct Called<DB: Backend> {
-    pub(super) unit_of_work: UnitOfWork<'static, DB>,
+/// A call whose changes are not written yet.
+pub(super) struct Called {
+    pub(super) work: Box<dyn TypedWork>,
     pub(super) notes: Notes,
     pub(super) effect: Effect,
 }
 
-impl<DB: Backend> HandlerCaller<DB> {
-    pub(super) fn new(
-        context: &Arc<Context<DB>>,
-        limits: &Arc<Limits<DB>>,
-        loops: &Arc<Loops>,
-    ) -> Self {
+impl HandlerCaller {
+    pub(super) fn new(context: &Arc<Context>) -> Self {
+        let (health, metrics) = (&context.health, context.service.metrics());
         Self {
             context: Arc::clone(context),
-            limits: Arc::clone(limits),
-            loops: Arc::clone(loops),
-            running: RunningHandlers::new(
-                context.health.clone(),
-                context.outbox.inner.metrics().clone(),
+            loops: Loops::new(
+                context.options.loop_threshold,
+                health.clone(),
+                metrics.clone(),
             ),
+            running: RunningHandlers::new(health.clone(), metrics.clone()),
         }
     }
 
-    /// Calls the handler in a transaction that has claimed the message, unless it is late, early or expired. The caller
-    /// commits.
+    /// Calls a handler in the transaction that has claimed its messages, unless a message is late, early or expired.
+    #[cfg_attr(not(feature = "sequences"), allow(unused_variables))]
     pub(super) async fn call(
         &self,
         mut transaction: WriteTransaction,
-        keyed: KeyedMessage<'_, DB>,
-        origin: Origin<'_>,
-    ) -> Result<Called<DB>, Failure> {
-        let (handler, message) = (keyed.handler, keyed.message);
+        first: &Row<'_>,
+        more: &[&Row<'_>],
+        written: &mut WrittenChanges,
+    ) -> Result<Called, Failure> {
+        let (context, item) = (&*self.context, first.item);
+        let (metadata, mut messages) = (&item.message.metadata, vec![item.message]);
         fault_point(Point::BeforeHandle, Error::database("handling a message")).await?;
-        check_republished(&self.context, &mut transaction, keyed).await?;
-        // The events of all attempts have the same trace.
-        let propagated = &self.context.outbox.inner.propagated;
-        let mut cause = propagated.context_of(&message.metadata);
-        if let Some(chain) = self.loops.extend(handler.name, &message.metadata) {
-            cause.headers.insert(CHAIN_HEADER.to_owned(), chain);
+        check_republished(context, &mut transaction, first.keyed()).await?;
+        for row in more {
+            check_republished(context, &mut transaction, row.keyed()).await?;
+            messages.push(row.item.message);
         }
-        let mut unit_of_work = self.context.outbox.begin_within(transaction, cause);
-        unit_of_work.handled = Some(HandledMessage {
-            consumer: handler.registration.consumer,
-            id: message.metadata.message_id,
-        });
-        let (parked_in, answer) = match origin {
-            Origin::Delivered { .. } => (None, None),
-            Origin::Parked { lane, answer } => (Some(lane), answer),
+        let cause = match more {
+            [] => self.cause(item),
+            // The headers of one message, such as its tenant, must not apply to the others.
+            _ => MessageContext::new(),
         };
         #[cfg(feature = "sequences")]
-        if let Some(effect) =
-            sequence::check(&self.context, &mut unit_of_work, keyed, parked_in).await?
         {
-            return Ok(Called {
-                unit_of_work,
-                notes: Notes::default(),
-                effect,
-            });
+            let (connection, lane) = (transaction.connection(), item.parked.unzip().0);
+            if let Some(effect) =
+                sequence::check(context, connection, written, first.keyed(), lane).await?
+            {
+                return Ok(Called {
+                    work: context.typed.begin_work(transaction, cause),
+                    notes: Notes::default(),
+                    effect,
+                });
+            }
         }
-        let call = HandlerCall {
-            message,
-            answer,
-            parked_in,
-            unit_of_work: &mut unit_of_work,
-            states: &self.context.states,
+        let mut work = context.typed.begin_work(transaction, cause);
+        let handler = work.call(Arguments {
+            handler: item.handler.registration,
+            messages,
+            parked: item.parked,
+            states: &context.states,
+        });
+        let result = run(metadata.message_id, handler).await;
+        let notes = match result {
+            // If the own connection still works, the error comes from a dependency, such as another database.
+            Err(mut failure) if failure.is_of_handler && failure.is_of_database => {
+                failure.is_of_handler = work.roll_back().await.is_ok();
+                return Err(failure);
+            }
+            result => result?,
         };
-        let notes = run(keyed, (handler.entry.call)(call)).await?;
+        if !more.is_empty() && work.has_events() {
+            work.roll_back().await?;
+            return Err(Failure::refused(NEEDS_CAUSE));
+        }
         // A saga parks the message after its step has failed.
-        if let Some(forgotten) = notes.forgotten.filter(|_| !unit_of_work.has_parked()) {
+        let effect = if work.has_parked() {
+            Effect::Parked
+        } else {
+            Effect::Committed
+        };
+        if let (Some(forgotten), Effect::Committed) = (notes.forgotten, effect) {
             forgotten.warn();
         }
         Ok(Called {
-            effect: Effect::of(&unit_of_work),
-            unit_of_work,
+            work,
             notes,
+            effect,
         })
     }
 
-    /// Calls a batch handler once with all its messages, in a transaction that has claimed them. The caller commits.
-    pub(super) async fn call_with_all(
-        &self,
-        mut transaction: WriteTransaction,
-        entry: &BatchEntry<DB>,
-        all: &[KeyedMessage<'_, DB>],
-        first: KeyedMessage<'_, DB>,
-    ) -> Result<UnitOfWork<'static, DB>, Failure> {
-        fault_point(Point::BeforeHandle, Error::database("handling a message")).await?;
-        for &keyed in all {
-            check_republished(&self.context, &mut transaction, keyed).await?;
+    /// The context of the events that a message causes. Those of all attempts have the same trace.
+    fn cause(&self, item: &Item<'_>) -> MessageContext {
+        let metadata = &item.message.metadata;
+        let mut cause = self.context.service.propagated.context_of(metadata);
+        if let Some(chain) = self.loops.extend(item.handler.name, metadata) {
+            cause.headers.insert(CHAIN_HEADER.to_owned(), chain);
         }
-        // The headers of one message, such as its tenant, must not apply to the others.
-        let outbox = &self.context.outbox;
-        let mut unit_of_work = outbox.begin_within(transaction, MessageContext::new());
-        let call = BatchCall {
-            messages: all.iter().map(|keyed| keyed.message).collect(),
-            unit_of_work: &mut unit_of_work,
-            states: &self.context.states,
-        };
-        let notes = run(first, (entry.call)(call)).await?;
-        if unit_of_work.has_events() {
-            unit_of_work.rollback().await?;
-            return Err(Failure::refused(NEEDS_CAUSE));
-        }
-        if let Some(forgotten) = notes.forgotten {
-            forgotten.warn();
-        }
-        Ok(unit_of_work)
+        cause
     }
 
-    /// Runs a handler in its transaction, and cancels it at its timeout. `process` is the server process of the
-    /// transaction.
+    /// Runs a handler in its transaction, and cancels it at its timeout.
     ///
     /// After its commit has begun, it is not cancelled: a commit that waits for a synchronous replica
     /// would then be visible, but not replicated.
     pub(super) async fn limit_time<T>(
         &self,
-        attempt: Pin<Box<impl Future<Output = Result<T, Failure>>>>,
-        keyed: KeyedMessage<'_, DB>,
-        process: Option<i32>,
+        attempt: impl Future<Output = Result<T, Failure>>,
+        row: &Row<'_>,
         progress: &CommitProgress,
     ) -> Result<T, Failure> {
-        let (registration, message_id) = (
-            keyed.handler.registration,
-            keyed.message.metadata.message_id,
-        );
-        let (function, consumer) = (registration.function, keyed.handler.name);
-        let attempt = self.limits.note_if_slow(registration.consumer, attempt);
+        let (handler, id) = (row.item.handler, row.item.message.metadata.message_id);
+        let registration = handler.registration;
         let attempt = self
             .running
-            .observe(function, consumer, message_id, attempt);
+            .observe(registration.function, handler.name, id, attempt);
         let Some(limit) = registration.timeout else {
             return attempt.await;
         };
@@ -179,15 +163,14 @@ impl<DB: Backend> HandlerCaller<DB> {
         if progress.is_committing() {
             return attempt.await;
         }
-        warn!(
-            handler = function,
-            consumer,
-            %message_id,
-            timeout = ?limit,
-            "a handler timed out"
-        );
+        let (function, consumer) = (registration.function, handler.name);
+        let text = format!("a handler timed out: {function} of consumer {consumer} (message {id})");
+        self.context.health.log(Level::WARN, "timeouts", text);
         // The attempt still owns the connection, so the process can't belong to another transaction.
-        if let Some(process) = process {
+        if let ClaimResult::First {
+            process: Some(process),
+        } = row.result
+        {
             Box::pin(self.end_process(process)).await;
         }
         Err(Failure::timed_out(limit))
@@ -195,27 +178,27 @@ impl<DB: Backend> HandlerCaller<DB> {
 
     /// Ends a server process. Otherwise, a running statement would continue, and the retry would wait for its locks.
     async fn end_process(&self, process: i32) {
-        let ending = self.context.outbox.inner.store.end_process(process);
+        let ending = self.context.service.store.end_process(process);
         let reason = match timeout(END_TIMEOUT, ending).await {
             Ok(Ok(())) => return,
             Ok(Err(error)) => error_text::of_error(&error),
             Err(_) => format!("no response within {END_TIMEOUT:?}"),
         };
-        warn!(
-            reason,
-            process,
-            "can't end the database connection of a timed out handler; the retry waits for its statement"
+        let text = format!(
+            "can't end the database connection of a timed out handler; the retry waits for its statement: {reason}"
         );
+        self.context
+            .health
+            .log(Level::WARN, "ending connections", text);
     }
 }
 
 /// Runs the user's function, and returns what its units of work have noted.
-async fn run<DB: Backend, F: Future<Output = Result<(), HandlerError>>>(
-    keyed: KeyedMessage<'_, DB>,
+async fn run<F: Future<Output = Result<(), HandlerError>>>(
+    message_id: MessageId,
     handler: F,
 ) -> Result<Notes, Failure> {
-    let message_id = keyed.message.metadata.message_id.as_uuid();
-    let mut scope = pin!(scoped(fault::with_steps(message_id, handler)));
+    let mut scope = pin!(scoped(fault::with_steps(message_id.as_uuid(), handler)));
     let result = scope.as_mut().await;
     let notes = Notes::of(scope);
     result.map_err(|error| Failure::of_handler(&error).with_notes(&notes))?;

@@ -1,251 +1,194 @@
-use std::sync::Arc;
+//! Inserts the inbox rows of messages. A row is the first write of an attempt, so a second attempt with the same key
+//! waits for the first one, and is a duplicate if that commits.
+
+use std::borrow::Cow;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use time::OffsetDateTime;
 use tokio::time::Instant;
 
 use crate::domain::Message;
 use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
-use crate::inbox::incidents::ReplayCheck;
 use crate::inbox::keys::{KeyedMessage, key_of_parked, reused_key};
-use crate::inbox::limits::{Limits, OpenTransaction};
 use crate::service::WriteTransaction;
-use crate::store::{Backend, Claim, ClaimResult, Error, TakenMessage};
+use crate::store::{Claim, ClaimResult, Error, TakenMessage};
 
-/// Inserts the inbox rows of messages. A row is the first write of an attempt, so a second attempt with the same key
-/// waits for the first one, and is a duplicate if that commits.
-pub(super) struct Claims<DB: Backend> {
-    context: Arc<Context<DB>>,
-    limits: Arc<Limits<DB>>,
-    replays: Arc<ReplayCheck<DB>>,
-    expects_duplicates: AtomicBool,
+/// A message of an attempt.
+#[derive(Clone, Copy)]
+pub(crate) struct Item<'a> {
+    pub(crate) handler: Handler,
+    pub(crate) message: &'a Message,
+    /// Its idempotency key, if the caller has computed it.
+    pub(crate) key: Option<&'a str>,
+    /// The lane from which the transaction has taken it, and its row.
+    pub(crate) parked: Option<(&'a str, &'a TakenMessage)>,
+    /// When it was published, if the broker stores that.
+    pub(crate) published_at: Option<OffsetDateTime>,
+    /// Whether an earlier attempt may have been successful.
+    pub(crate) is_in_doubt: bool,
 }
 
-/// Where the message of an attempt comes from.
-pub(crate) enum Source<'a> {
-    Broker,
-    /// The attempt continues the transaction that has taken the message out of its lane.
-    Parked {
-        transaction: WriteTransaction,
+impl<'a> Item<'a> {
+    pub(crate) const fn parked(
+        handler: Handler,
         lane: &'a str,
         taken: &'a TakenMessage,
-    },
+        key: Option<&'a str>,
+    ) -> Self {
+        Self {
+            handler,
+            message: &taken.message,
+            key,
+            parked: Some((lane, taken)),
+            published_at: None,
+            is_in_doubt: false,
+        }
+    }
+
+    /// Counts from 1. Attempts that are repeated without parking, after a batch or a conflict, have the same number.
+    pub(super) fn attempt(&self) -> u32 {
+        self.parked
+            .map_or(1, |(_, taken)| taken.attempts.saturating_add(1))
+    }
 }
 
-/// What the later steps need to know about the [`Source`].
-#[derive(Clone, Copy)]
-pub(super) enum Origin<'a> {
-    /// From the broker. The connection is kept if another message waits for one.
-    Delivered { connected_at: Instant },
-    /// From the parked messages, with the answer to its external call.
-    Parked {
-        lane: &'a str,
-        answer: Option<&'a str>,
-    },
-}
-
-/// The result of [`Claims::claim`].
-pub(super) enum Claimed<'a> {
-    /// A delivered message was handled before. There is nothing to commit.
-    Redelivery,
-    /// The attempt continues in this transaction.
-    Open(OpenClaim<'a>),
-}
-
-/// A transaction that has tried to insert an inbox row.
-pub(super) struct OpenClaim<'a> {
+/// A transaction that has tried to insert the inbox rows.
+pub(super) struct Claimed<'a> {
     pub(super) transaction: WriteTransaction,
-    pub(super) origin: Origin<'a>,
-    pub(super) key: String,
+    /// When the connection left the pool, if it can be kept for another message.
+    pub(super) connected_at: Option<Instant>,
+    /// In the order of the items.
+    pub(super) rows: Vec<Row<'a>>,
+}
+
+pub(super) struct Row<'a> {
+    pub(super) item: &'a Item<'a>,
+    key: Cow<'a, str>,
+    /// The lane of a delivered message, which must not have parked ones.
+    lane: Option<String>,
     pub(super) result: ClaimResult,
 }
 
-/// The inbox row of a delivered message.
-enum InboxRow {
-    /// It exists. `sees_commits` is whether the next statement of the transaction would see newer commits.
-    Exists { sees_commits: bool },
-    /// The key was not in the inbox. The claim has inserted it, unless the lane is parked.
-    New(ClaimResult),
-}
+impl Row<'_> {
+    pub(super) fn keyed(&self) -> KeyedMessage<'_> {
+        KeyedMessage::new(self.item.handler, self.item.message, &self.key)
+    }
 
-impl Source<'_> {
-    /// Attempts that are repeated without parking, after a version conflict for example, have the same number.
-    pub(super) const fn attempt_number(&self) -> u32 {
-        match self {
-            Self::Broker => 1,
-            Self::Parked { taken, .. } => taken.attempts.saturating_add(1),
-        }
+    fn claim(&self) -> Claim<'_> {
+        self.keyed().claim(self.lane.as_deref())
+    }
+
+    fn is_duplicate(&self) -> bool {
+        self.result == ClaimResult::Duplicate
     }
 }
 
-impl<DB: Backend> Claims<DB> {
-    pub(super) fn new(
-        context: &Arc<Context<DB>>,
-        limits: &Arc<Limits<DB>>,
-        replays: &Arc<ReplayCheck<DB>>,
-    ) -> Self {
-        Self {
-            context: Arc::clone(context),
-            limits: Arc::clone(limits),
-            replays: Arc::clone(replays),
-            expects_duplicates: AtomicBool::new(false),
-        }
-    }
-
-    /// Whether the last message was a duplicate. After a crash or a lost connection to the broker, many follow each
-    /// other.
-    pub(super) fn expects_duplicates(&self) -> bool {
-        self.expects_duplicates.load(Ordering::Relaxed)
-    }
-
-    /// Claims one message. Call [`verify`](Self::verify) with the result.
-    pub(super) async fn claim<'a>(
-        &self,
-        handler: Handler<DB>,
-        message: &Message,
-        source: Source<'a>,
-    ) -> Result<Claimed<'a>, Failure> {
-        let Source::Parked {
-            mut transaction,
-            lane,
-            taken,
-        } = source
-        else {
-            return self.claim_delivered(handler, message).await;
+/// Claims messages. Parked ones continue the transaction that has taken them. Returns `None` if all are redeliveries,
+/// so that there is nothing to commit.
+pub(super) async fn claim<'a>(
+    context: &Context,
+    items: &'a [Item<'a>],
+    mut taken_in: Option<WriteTransaction>,
+    expects_duplicates: &AtomicBool,
+) -> Result<Option<Claimed<'a>>, Failure> {
+    let mut rows = Vec::with_capacity(items.len());
+    for item in items {
+        let key = match (item.parked.zip(taken_in.as_mut()), item.key) {
+            (Some(((_, taken), transaction)), _) => {
+                key_of_parked(context, transaction, item.handler, taken)
+                    .await?
+                    .into()
+            }
+            (None, Some(key)) => key.into(),
+            (None, None) => item.handler.key(item.message)?.into(),
         };
-        let key = key_of_parked(&self.context, &mut transaction, handler, taken).await?;
-        let claim = KeyedMessage::new(handler, message, &key).claim(None);
-        let result = self
-            .context
-            .store()
-            .claim(transaction.connection(), claim)
-            .await?;
-        let answer = taken.answer.as_deref();
-        Ok(Claimed::Open(OpenClaim {
-            transaction,
-            origin: Origin::Parked { lane, answer },
+        let lane = item.parked.is_none().then(|| item.message.metadata.lane());
+        rows.push(Row {
+            item,
             key,
-            result,
-        }))
+            lane,
+            result: ClaimResult::Duplicate,
+        });
     }
-
-    async fn claim_delivered<'a>(
-        &self,
-        handler: Handler<DB>,
-        message: &Message,
-    ) -> Result<Claimed<'a>, Failure> {
-        let (key, lane) = (handler.key(message)?, message.metadata.lane());
-        let keyed = KeyedMessage::new(handler, message, &key);
-        let connections = &self.limits.connections;
-        let mut open = connections.begin().await?;
-        let row = loop {
-            match self
-                .insert(&mut open.transaction, keyed.claim(Some(&lane)))
-                .await
-            {
-                // The kept connection may be broken. Nothing was written yet.
-                Err(_) if open.is_reused => open = connections.replace(open).await?,
-                row => break row?,
-            }
-        };
-        let is_duplicate = matches!(row, InboxRow::Exists { .. });
-        self.expects_duplicates
-            .store(is_duplicate, Ordering::Relaxed);
-        match row {
-            InboxRow::New(result) => Ok(Claimed::Open(OpenClaim {
-                origin: Origin::Delivered {
-                    connected_at: open.connected_at,
-                },
-                transaction: open.transaction,
-                key,
-                result,
-            })),
-            InboxRow::Exists { sees_commits } => {
-                let open = self.confirm_duplicate(open, keyed).await?;
-                // Nothing was written. The next message can use the transaction if it sees newer commits.
-                match sees_commits {
-                    true => connections.keep_unused(open),
-                    false => open.transaction.abandon(),
-                }
-                Ok(Claimed::Redelivery)
-            }
+    if let Some(mut transaction) = taken_in {
+        insert(context, &mut transaction, &mut rows, false).await?;
+        for row in duplicates(&rows) {
+            row.keyed()
+                .report_collision(context, &mut transaction)
+                .await?;
         }
+        return Ok(Some(Claimed {
+            transaction,
+            connected_at: None,
+            rows,
+        }));
     }
-
-    async fn insert(
-        &self,
-        transaction: &mut WriteTransaction,
-        claim: Claim<'_>,
-    ) -> Result<InboxRow, Error> {
-        let (connection, store) = (transaction.connection(), self.context.store());
-        // Reading an inbox row is cheaper than a failed insert.
-        if self.expects_duplicates() {
-            let (is_handled, sees_commits) = store.is_handled(connection, claim).await?;
-            if is_handled {
-                return Ok(InboxRow::Exists { sees_commits });
-            }
+    let mut open = context.connections.begin().await?;
+    let reads_first = expects_duplicates.load(Ordering::Relaxed);
+    let is_reusable = loop {
+        match insert(context, &mut open.transaction, &mut rows, reads_first).await {
+            // The kept connection may be broken. Nothing was written yet.
+            Err(_) if open.is_reused => open = context.connections.replace(open).await?,
+            result => break result.inspect_err(|error| context.service.notice(error))?,
         }
-        let result = store.claim(connection, claim).await;
-        match result.inspect_err(|error| self.context.outbox.inner.notice(error))? {
-            ClaimResult::Duplicate => Ok(InboxRow::Exists {
-                sees_commits: false,
-            }),
-            result => Ok(InboxRow::New(result)),
-        }
-    }
-
-    /// Begins a transaction, and claims several delivered messages with one statement. Call
-    /// [`confirm_duplicate`](Self::confirm_duplicate) for each duplicate, and [`verify`](Self::verify) with each result.
-    pub(super) async fn claim_all(
-        &self,
-        claims: &[Claim<'_>],
-    ) -> Result<(OpenTransaction, Vec<ClaimResult>), Error> {
-        let (connections, store) = (&self.limits.connections, self.context.store());
-        let mut open = connections.begin().await?;
-        let results = loop {
-            match store.claim_all(open.transaction.connection(), claims).await {
-                // The kept connection may be broken. Nothing was written yet.
-                Err(_) if open.is_reused => open = connections.replace(open).await?,
-                results => {
-                    break results.inspect_err(|error| self.context.outbox.inner.notice(error))?;
-                }
-            }
-        };
-        Ok((open, results))
-    }
-
-    /// Checks a delivered message whose key is in the inbox. Fails if the key belongs to another message.
-    pub(super) async fn confirm_duplicate(
-        &self,
-        mut open: OpenTransaction,
-        keyed: KeyedMessage<'_, DB>,
-    ) -> Result<OpenTransaction, Failure> {
-        let (context, transaction) = (&self.context, &mut open.transaction);
+    };
+    let are_duplicates = rows.iter().all(Row::is_duplicate);
+    expects_duplicates.store(are_duplicates, Ordering::Relaxed);
+    for row in duplicates(&rows) {
+        let (keyed, transaction) = (row.keyed(), &mut open.transaction);
         if keyed.is_key_reused(context, transaction).await? {
             open.transaction.abandon();
             return Err(reused_key());
         }
         keyed.report_collision(context, transaction).await?;
-        Ok(open)
     }
+    if !are_duplicates {
+        return Ok(Some(Claimed {
+            transaction: open.transaction,
+            connected_at: Some(open.connected_at),
+            rows,
+        }));
+    }
+    match is_reusable {
+        true => context.connections.keep_unused(open),
+        false => open.transaction.abandon(),
+    }
+    Ok(None)
+}
 
-    /// Checks a message whose key was not in the inbox. It is still a duplicate if it was handled under a former key, or
-    /// if an operator has dropped its replay.
-    pub(super) async fn verify(
-        &self,
-        transaction: &mut WriteTransaction,
-        keyed: KeyedMessage<'_, DB>,
-        result: ClaimResult,
-    ) -> Result<ClaimResult, Failure> {
-        let is_duplicate = matches!(result, ClaimResult::First { .. })
-            && (keyed
-                .was_handled_without_id(&self.context, transaction)
-                .await?
-                || self.replays.unclaim_if_dropped(transaction, keyed).await?);
-        Ok(match is_duplicate {
-            true => ClaimResult::Duplicate,
-            false => result,
-        })
+/// Sets the results of the rows. Returns whether the next message can use the transaction, because it has only read,
+/// and sees newer commits.
+async fn insert(
+    context: &Context,
+    transaction: &mut WriteTransaction,
+    rows: &mut [Row<'_>],
+    reads_first: bool,
+) -> Result<bool, Error> {
+    let (connection, store) = (transaction.connection(), context.store());
+    if let [row] = rows {
+        // Reading an inbox row is cheaper than a failed insert.
+        if reads_first
+            && let (true, sees_commits) = store.is_handled(connection, row.claim()).await?
+        {
+            return Ok(sees_commits);
+        }
+        let result = store.claim(connection, row.claim()).await?;
+        row.result = result;
+        return Ok(false);
     }
+    // All batches claim in the order of the keys, so that they don't deadlock.
+    let mut by_key: Vec<_> = rows.iter_mut().collect();
+    by_key.sort_unstable_by(|one, other| one.key.cmp(&other.key));
+    let claims: Vec<_> = by_key.iter().map(|row| row.claim()).collect();
+    let results = store.claim_all(connection, &claims).await?;
+    for (row, result) in by_key.into_iter().zip(results) {
+        row.result = result;
+    }
+    Ok(false)
+}
+
+fn duplicates<'a>(rows: &'a [Row<'a>]) -> Vec<&'a Row<'a>> {
+    rows.iter().filter(|row| row.is_duplicate()).collect()
 }

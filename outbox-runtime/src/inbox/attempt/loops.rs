@@ -9,7 +9,6 @@ use std::sync::Mutex;
 use std::time::Duration;
 
 use tokio::time::Instant;
-use tracing::warn;
 
 use crate::domain::{Chain, Metadata};
 use crate::health::HealthHandle;
@@ -109,19 +108,14 @@ impl Loops {
                     .unwrap_or(event_type),
                 metadata.message_id
             );
-            warn!("{reason}");
             self.health.degrade(&part, reason);
         }
     }
 
     /// Removes the reports of loops that have ended.
     pub(crate) fn forget_ended(&self) {
-        self.forget(ENDED_AFTER);
-    }
-
-    fn forget(&self, unseen_for: Duration) {
         let mut reported = lock(&self.reported);
-        for (part, _) in reported.extract_if(.., |_, seen_at| seen_at.elapsed() >= unseen_for) {
+        for (part, _) in reported.extract_if(.., |_, seen_at| seen_at.elapsed() >= ENDED_AFTER) {
             self.health.recover(&part);
         }
     }
@@ -129,7 +123,9 @@ impl Loops {
 
 impl Drop for Loops {
     fn drop(&mut self) {
-        self.forget(Duration::ZERO);
+        for part in lock(&self.reported).keys() {
+            self.health.withdraw(part);
+        }
     }
 }
 

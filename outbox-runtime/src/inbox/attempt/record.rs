@@ -1,146 +1,136 @@
-use std::sync::Arc;
-
-use time::OffsetDateTime;
 use tokio::time::Instant;
-use tracing::{Span, debug, warn};
+use tracing::{Level, Span, debug};
 
+use super::claim::Item;
 use crate::coordination::incidents::Replay;
-use crate::domain::Message;
 use crate::error::error_text;
+use crate::inbox::admission::Ticket;
 use crate::inbox::context::Context;
 use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
-use crate::inbox::handlers::Handler;
 use crate::inbox::incidents::RecentCommits;
-use crate::inbox::limits::HandlerSlot;
-use crate::store::Backend;
 use crate::telemetry::metrics::HANDLE_DELAY;
 use crate::telemetry::spans;
 
-/// An attempt that has begun.
-pub(super) struct Attempt<'a, DB: Backend> {
-    handler: Handler<DB>,
-    message: &'a Message,
+/// The attempt with one message. It records the result in its span, the log, the metrics and the circuit.
+pub(super) struct Attempt<'a> {
+    item: &'a Item<'a>,
     pub(super) span: Span,
+    /// What the message has when the transaction commits.
+    pub(super) effect: Effect,
     started_at: Instant,
 }
 
-impl<'a, DB: Backend> Attempt<'a, DB> {
-    /// `number` counts the attempts with this message from 1.
-    pub(super) fn begin(
-        handler: Handler<DB>,
-        message: &'a Message,
-        number: u32,
-        now: Instant,
-    ) -> Self {
+impl<'a> Attempt<'a> {
+    pub(super) fn begin(item: &'a Item<'a>, started_at: Instant) -> Self {
         Self {
-            handler,
-            message,
-            span: spans::handle(&message.metadata, handler.name, number),
-            started_at: now,
-        }
-    }
-}
-
-/// Records the result of an attempt in its span, the log, the metrics and the consumer's circuit breaker.
-pub(super) struct Recorder<DB: Backend> {
-    context: Arc<Context<DB>>,
-    commits: Arc<RecentCommits>,
-}
-
-impl<DB: Backend> Recorder<DB> {
-    pub(super) fn new(context: &Arc<Context<DB>>, commits: &Arc<RecentCommits>) -> Self {
-        Self {
-            context: Arc::clone(context),
-            commits: Arc::clone(commits),
+            item,
+            span: spans::handle(&item.message.metadata, item.handler.name, item.attempt()),
+            effect: Effect::Duplicate,
+            started_at,
         }
     }
 
     pub(super) fn succeeded(
-        &self,
-        attempt: &Attempt<'_, DB>,
-        effect: Effect,
-        slot: &mut HandlerSlot<'_>,
+        all: &[Self],
+        context: &Context,
+        ticket: &Ticket<'_>,
+        commits: &RecentCommits,
     ) {
-        let (handler, message) = (attempt.handler, attempt.message);
-        match effect {
-            Effect::Committed => {
-                slot.succeeded();
-                self.commits.add_handled(handler, message);
+        if all.iter().any(|one| one.effect == Effect::Committed) {
+            ticket.succeeded();
+        }
+        for attempt in all {
+            let (handler, message) = (attempt.item.handler, attempt.item.message);
+            match attempt.effect {
+                Effect::Committed | Effect::Late | Effect::Expired => {
+                    commits.add_handled(handler, message)
+                }
+                Effect::Parked => {
+                    if let Ok(key) = handler.key(message) {
+                        commits.add_parked(handler, message, key);
+                    }
+                }
+                Effect::Duplicate => {}
             }
-            Effect::Parked => {
-                if let Ok(key) = handler.key(message) {
-                    self.commits.add_parked(handler, message, key);
+            let outcome = attempt.effect.name();
+            spans::outcome(&attempt.span, outcome);
+            attempt
+                .span
+                .in_scope(|| debug!(outcome, "attempt finished"));
+            attempt.record_duration(context, outcome);
+            attempt.count(context);
+        }
+        if all.len() > 1 {
+            context.counters.batch(all.len());
+        }
+    }
+
+    fn count(&self, context: &Context) {
+        let (item, counters) = (self.item, &context.counters);
+        let (handler, consumer) = (item.handler, item.handler.registration.consumer);
+        match self.effect {
+            Effect::Duplicate if !item.is_in_doubt => counters.duplicate(consumer),
+            // The attempt in doubt was successful.
+            Effect::Committed | Effect::Duplicate => {
+                counters.handled();
+                if let Some(published_at) = item.published_at {
+                    let event_type = handler.registration.event_type;
+                    let labels = [("consumer", handler.name), ("event_type", event_type)];
+                    let delay = counters.metrics.series(&HANDLE_DELAY, &labels);
+                    delay.record_since(published_at);
                 }
             }
-            Effect::Late | Effect::Expired => self.commits.add_handled(handler, message),
-            Effect::Duplicate => {}
+            Effect::Late => counters.late(consumer),
+            Effect::Expired => counters.expired(consumer),
+            // It has moved to the lane of its saga or of its number.
+            Effect::Parked if item.parked.is_some() => {}
+            Effect::Parked => {
+                counters.parked(consumer);
+                context.parked.notify_one();
+            }
         }
-        let outcome = effect.name();
-        attempt.span.in_scope(|| {
-            spans::outcome(&attempt.span, outcome);
-            debug!(outcome, "attempt finished");
-        });
-        self.record_duration(attempt, outcome);
     }
 
     /// Also removes the payload from the failure's reason.
-    pub(super) fn failed(
-        &self,
-        attempt: &Attempt<'_, DB>,
-        failure: &mut Failure,
-        slot: &mut HandlerSlot<'_>,
-    ) {
-        let (message, span) = (attempt.message, &attempt.span);
-        failure.reason = error_text::cause(&failure.reason, Some(&message.payload));
-        if failure.is_of_handler {
-            slot.failed(message.metadata.lane(), &failure.reason);
+    pub(super) fn failed(&self, context: &Context, ticket: &Ticket<'_>, failure: &mut Failure) {
+        let (item, span, metadata) = (self.item, &self.span, &self.item.message.metadata);
+        failure.reason = error_text::cause(&failure.reason, Some(&item.message.payload));
+        let (reason, consumer, attempt) = (&failure.reason, item.handler.name, item.attempt());
+        spans::outcome(span, "failed");
+        spans::failed(span, failure.name());
+        span.in_scope(|| debug!(reason, "attempt failed"));
+        // The health reports a replay.
+        if !failure.is_version_conflict && !Replay::is_cause(reason) {
+            let (id, event) = (metadata.message_id, &metadata.event_type);
+            let text = format!(
+                "consumer {consumer} failed: {reason} (message {id}, {event}, attempt {attempt})"
+            );
+            context
+                .health
+                .log(Level::WARN, &format!("attempts of {consumer}"), text);
         }
-        span.in_scope(|| {
-            spans::outcome(span, "failed");
-            spans::failed(span, failure.name());
-            if failure.is_version_conflict {
-                debug!(reason = failure.reason, "version conflict");
-            } else if Replay::is_cause(&failure.reason) {
-                // A replay can have millions of messages. The health reports it.
-                debug!(reason = failure.reason, "attempt refused");
-            } else {
-                warn!(reason = failure.reason, "attempt failed");
-            }
-        });
-        self.record_duration(attempt, failure.name());
+        ticket.failed(failure, (attempt == 1).then(|| metadata.lane()));
+        self.record_duration(context, failure.name());
     }
 
-    fn record_duration(&self, attempt: &Attempt<'_, DB>, outcome: &str) {
-        let (handler, duration) = (attempt.handler.registration, attempt.started_at.elapsed());
-        self.context.counters.attempted(handler, outcome, duration);
+    /// A message that also fails alone is logged and counted then.
+    pub(super) fn rolled_back(all: &[Self], context: &Context, failure: &Failure) {
+        let mut reason = failure.reason.clone();
+        for attempt in all {
+            spans::outcome(&attempt.span, "rolled_back");
+            reason = error_text::remove_payload(Some(&attempt.item.message.payload), reason);
+        }
+        let (reason, messages) = (error_text::cause(&reason, None), all.len());
+        debug!(
+            reason,
+            messages, "a batch was rolled back; its messages are handled one by one"
+        );
+        context.counters.batch_rolled_back(messages);
     }
-}
 
-/// Counts a successful attempt with a delivered message.
-pub(crate) fn count_delivered<DB: Backend>(
-    context: &Context<DB>,
-    effect: Effect,
-    handler: Handler<DB>,
-    published_at: Option<OffsetDateTime>,
-) {
-    let (registration, counters) = (handler.registration, &context.counters);
-    let (consumer, event_type) = (registration.consumer, registration.event_type);
-    match effect {
-        Effect::Duplicate => counters.duplicate(consumer),
-        Effect::Committed => {
-            counters.handled();
-            if let Some(published_at) = published_at {
-                let labels = [("consumer", handler.name), ("event_type", event_type)];
-                let delay = counters.metrics.series(&HANDLE_DELAY, &labels);
-                delay.record_since(published_at);
-            }
-        }
-        Effect::Late => counters.late(consumer),
-        Effect::Expired => counters.expired(consumer),
-        Effect::Parked => {
-            counters.parked(consumer);
-            context.parked.notify_one();
-        }
+    fn record_duration(&self, context: &Context, outcome: &str) {
+        let (handler, duration) = (self.item.handler.registration, self.started_at.elapsed());
+        context.counters.attempted(handler, outcome, duration);
     }
 }

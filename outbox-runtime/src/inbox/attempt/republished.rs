@@ -2,7 +2,7 @@ use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::keys::KeyedMessage;
 use crate::service::WriteTransaction;
-use crate::store::{Backend, Error};
+use crate::store::Error;
 
 /// Why a republished event becomes a dead letter.
 const FORGOTTEN: &str = "the inbox has removed keys since this republished event occurred, so the event may have been \
@@ -14,10 +14,10 @@ const DISCARDED: &str = "an operator has discarded this event; discard it again,
 /// Refuses a republished event that an operator has discarded or whose inbox key may have been removed, unless the
 /// operator allowed a repeated effect. Only the database of the consumer knows this: retention continues while the
 /// event is on its way, and the operator may have republished it in another service.
-pub(crate) async fn check_republished<DB: Backend>(
-    context: &Context<DB>,
+pub(crate) async fn check_republished(
+    context: &Context,
     transaction: &mut WriteTransaction,
-    keyed: KeyedMessage<'_, DB>,
+    keyed: KeyedMessage<'_>,
 ) -> Result<(), Failure> {
     let (consumer, metadata) = (keyed.handler.registration.consumer, &keyed.message.metadata);
     if metadata.republished_for().is_none() || metadata.allows_repeated_effects() {

@@ -55,7 +55,9 @@ impl RunningHandlers {
         if let Ok(result) = timeout(SLOW_AFTER, handler.as_mut()).await {
             return result;
         }
-        let part = running.part.insert(format!("{consumer}: {message_id}"));
+        let part = running
+            .part
+            .insert(format!("slow handler of {consumer}#{message_id}"));
         // Without the message's id, the health counts handlers with the same reason.
         let reason = format!(
             "the handler {function} of consumer {consumer} has been running for more than {SLOW_AFTER:?}"

@@ -1,176 +1,223 @@
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
+use std::{mem, ptr};
 
 use futures_util::FutureExt;
 use tokio::time::Instant;
-use tracing::Instrument;
+use tracing::{Instrument, Span};
 
-use super::call::{Called, HandlerCaller};
-use super::claim::{Claimed, Claims, Origin, Source};
-use super::crashes::CrashWatch;
-use super::loops::Loops;
-use super::record::{Attempt, Recorder};
-use crate::domain::Message;
+use super::batching::{Batching, sort};
+use super::call::HandlerCaller;
+use super::claim::{Item, Row, claim};
+use super::record::Attempt;
+use crate::inbox::admission::{Admission, Ticket};
 use crate::inbox::context::Context;
 use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
-use crate::inbox::handlers::Handler;
-use crate::inbox::incidents::{RecentCommits, ReplayCheck};
-use crate::inbox::keys::KeyedMessage;
-use crate::inbox::limits::{HandlerSlot, Limits};
+use crate::inbox::incidents::ReplayCheck;
 use crate::inbox::parking::Parking;
 use crate::service::{AfterCommit, WriteTransaction, dead_connection};
-use crate::store::{Backend, ClaimResult, ConsumerList, Error, MessageToPark, ParkResult};
-use crate::unit_of_work::CommitProgress;
+use crate::store::{ClaimResult, Error, MessageToPark, ParkResult};
+use crate::unit_of_work::{CommitProgress, WrittenChanges};
 
 /// Makes attempts with delivered and parked messages.
-pub(crate) struct Attempts<DB: Backend> {
-    pub(super) context: Arc<Context<DB>>,
-    pub(super) limits: Arc<Limits<DB>>,
-    pub(super) claims: Arc<Claims<DB>>,
-    pub(super) caller: HandlerCaller<DB>,
-    pub(super) recorder: Recorder<DB>,
-    parking: Arc<Parking<DB>>,
-    pub(crate) crashes: Arc<CrashWatch<DB>>,
-    pub(crate) loops: Arc<Loops>,
+pub(crate) struct Attempts {
+    pub(crate) context: Arc<Context>,
+    pub(crate) admission: Admission,
+    pub(crate) parking: Parking,
+    pub(crate) replays: Arc<ReplayCheck>,
+    pub(crate) batching: Batching,
+    pub(crate) caller: HandlerCaller,
 }
 
-impl<DB: Backend> Attempts<DB> {
-    pub(crate) fn new(
-        context: &Arc<Context<DB>>,
-        limits: &Arc<Limits<DB>>,
-        parking: &Arc<Parking<DB>>,
-        commits: &Arc<RecentCommits>,
-        replays: &Arc<ReplayCheck<DB>>,
-        list: &ConsumerList,
-    ) -> Self {
-        let (health, metrics) = (
-            context.health.clone(),
-            context.outbox.inner.metrics().clone(),
-        );
-        let loops = Arc::new(Loops::new(context.options.loop_threshold, health, metrics));
-        let claims = Arc::new(Claims::new(context, limits, replays));
+/// One call of a handler, with its first message.
+struct Call<'a, 'b> {
+    first: &'a Row<'a>,
+    /// The other messages, if the handler takes slices.
+    more: Vec<&'a Row<'a>>,
+    attempt: &'a mut Attempt<'b>,
+}
+
+impl Attempts {
+    pub(crate) fn new(context: &Arc<Context>, admission: Admission) -> Self {
         Self {
             context: Arc::clone(context),
-            limits: Arc::clone(limits),
-            caller: HandlerCaller::new(context, limits, &loops),
-            recorder: Recorder::new(context, commits),
-            parking: Arc::clone(parking),
-            crashes: Arc::new(CrashWatch::new(context, limits, &claims, list.has_leases)),
-            claims,
-            loops,
+            parking: Parking::new(context),
+            replays: Arc::new(ReplayCheck::new(context)),
+            batching: Batching::new(context, &admission.slots),
+            caller: HandlerCaller::new(context),
+            admission,
         }
     }
 
-    /// Handles a message for one consumer: claim, call, commit, record.
-    ///
-    /// The inbox row, the handler's changes and its events are one transaction. After an error or a panic, all of it
-    /// is rolled back. The caller must hold a permit and a [`RunGuard`](super::crashes::RunGuard).
+    /// Handles messages of one consumer and of different lanes: all of them, or none after an error or a panic.
+    /// `taken_in` is the transaction that has taken them, if they were parked.
     pub(crate) async fn run(
         &self,
-        slot: &mut HandlerSlot<'_>,
-        handler: Handler<DB>,
-        message: &Message,
-        source: Source<'_>,
-    ) -> Result<Effect, Failure> {
-        let (context, claims, caller) = (&self.context, &self.claims, &self.caller);
-        let attempt = Attempt::begin(handler, message, source.attempt_number(), Instant::now());
-        let steps = Box::pin(async {
-            let Claimed::Open(claim) = claims.claim(handler, message, source).await? else {
-                return Ok(Effect::Duplicate);
-            };
-            let (mut transaction, origin) = (claim.transaction, claim.origin);
-            let keyed = KeyedMessage::new(handler, message, &claim.key);
-            let effect = match claims.verify(&mut transaction, keyed, claim.result).await? {
-                ClaimResult::First { process } => {
-                    let progress = CommitProgress::default();
-                    let handle = Box::pin(async {
-                        let called = caller.call(transaction, keyed, origin).await?;
-                        self.commit(called, origin, &progress).await
-                    });
-                    return caller.limit_time(handle, keyed, process, &progress).await;
-                }
-                ClaimResult::Duplicate => {
-                    keyed.report_collision(context, &mut transaction).await?;
-                    Effect::Duplicate
-                }
-                ClaimResult::LaneParked => {
-                    Box::pin(self.park_behind(&mut transaction, keyed)).await?
-                }
-            };
-            transaction.commit().await?;
-            Ok(effect)
-        });
-        let steps = self.unless_lost(catch_panics(steps));
-        let mut result = steps.instrument(attempt.span.clone()).await;
-        match &mut result {
-            Ok(effect) => self.recorder.succeeded(&attempt, *effect, slot),
-            Err(failure) => self.recorder.failed(&attempt, failure, slot),
+        ticket: &Ticket<'_>,
+        items: &mut [Item<'_>],
+        taken_in: Option<WriteTransaction>,
+    ) -> Result<(), Failure> {
+        let (context, start) = (&*self.context, Instant::now());
+        let batch_of = items.get(1).map(|item| item.handler.registration.consumer);
+        if let Some(consumer) = batch_of {
+            sort(context, consumer, items);
         }
-        if !matches!(result, Ok(Effect::Duplicate)) {
-            self.crashes.count_attempt();
+        let items = &*items;
+        let mut attempts: Vec<_> = items
+            .iter()
+            .map(|item| Attempt::begin(item, start))
+            .collect();
+        let span = match &*attempts {
+            [only] => only.span.clone(),
+            _ => Span::none(),
+        };
+        let steps = Box::pin(self.steps(ticket, items, &mut attempts, taken_in));
+        // A panic drops the transaction, which rolls it back.
+        let steps = AssertUnwindSafe(steps).catch_unwind().instrument(span);
+        let mut result = tokio::select! {
+            biased;
+            result = steps => result.unwrap_or_else(|panic| Err(Failure::of_panic(&*panic))),
+            // Its commit may have succeeded.
+            () = context.service.connections_lost() => {
+                Err(Failure::of_commit(Error::database("handling a message")(dead_connection())))
+            }
+        };
+        match (&mut result, &*attempts) {
+            (Ok(()), all) => Attempt::succeeded(all, context, ticket, &self.parking.commits),
+            (Err(failure), [only]) => only.failed(context, ticket, failure),
+            (Err(failure), all) => Attempt::rolled_back(all, context, failure),
+        }
+        if let Some(consumer) = batch_of {
+            self.batching.record(consumer, items.len(), result.is_ok());
+        } else if result.is_err() || attempts.iter().any(|one| one.effect != Effect::Duplicate) {
+            self.admission.crashes.count_attempt();
         }
         result
     }
 
-    /// Commits the unit of work of a handler, and keeps its connection if another message waits for one.
-    async fn commit(
+    /// Claims, calls and commits, and sets the effects of the attempts.
+    async fn steps(
         &self,
-        called: Called<DB>,
-        origin: Origin<'_>,
-        progress: &CommitProgress,
-    ) -> Result<Effect, Failure> {
-        let (mut notes, connections) = (called.notes, &self.limits.connections);
-        let after = match origin {
-            Origin::Delivered { connected_at } => connections.after_commit(connected_at),
-            Origin::Parked { .. } => AfterCommit::ReturnConnection,
+        ticket: &Ticket<'_>,
+        items: &[Item<'_>],
+        attempts: &mut [Attempt<'_>],
+        taken_in: Option<WriteTransaction>,
+    ) -> Result<(), Failure> {
+        let (context, connections) = (&*self.context, &self.context.connections);
+        let expects_duplicates = &self.admission.crashes.expects_duplicates;
+        let Some(claimed) = claim(context, items, taken_in, expects_duplicates).await? else {
+            return Ok(());
         };
-        let next = called.unit_of_work.commit_then(after, progress).await;
-        let next = next.map_err(|error| {
-            notes.add_error(&error);
-            Failure::of_commit(error).with_notes(&notes)
-        })?;
-        if let (Some(next), Origin::Delivered { connected_at }) = (next, origin) {
-            connections.keep(next, connected_at);
-        }
-        Ok(called.effect)
-    }
-
-    /// Parks a message behind another one of its lane.
-    pub(super) async fn park_behind(
-        &self,
-        transaction: &mut WriteTransaction,
-        keyed: KeyedMessage<'_, DB>,
-    ) -> Result<Effect, Error> {
-        let consumer = keyed.handler.registration.consumer;
-        let to_park = MessageToPark::untried(consumer, Some(keyed.key), keyed.message);
-        Ok(match self.parking.park_in(transaction, to_park).await? {
-            ParkResult::First | ParkResult::Behind => Effect::Parked,
-            ParkResult::AlreadyParked | ParkResult::AlreadyHandled => Effect::Duplicate,
-        })
-    }
-
-    /// Cancels an attempt whose connection is dead. Its commit may have succeeded.
-    pub(super) async fn unless_lost<T>(
-        &self,
-        attempt: impl Future<Output = Result<T, Failure>>,
-    ) -> Result<T, Failure> {
-        tokio::select! {
-            biased;
-            result = attempt => result,
-            () = self.context.outbox.inner.connections_lost() => {
-                Err(Failure::of_commit(Error::database("handling a message")(dead_connection())))
+        let (mut transaction, mut calls) = (claimed.transaction, Vec::new());
+        for (row, attempt) in claimed.rows.iter().zip(attempts) {
+            attempt.effect = self.verify(&mut transaction, row).await?;
+            if attempt.effect == Effect::Committed {
+                Call::add(&mut calls, row, attempt);
             }
         }
+        let (mut written, mut left) = (WrittenChanges::default(), calls.len());
+        for Call {
+            first,
+            more,
+            attempt,
+        } in calls
+        {
+            left -= 1;
+            let (progress, span) = (CommitProgress::default(), attempt.span.clone());
+            let handle = Box::pin(async {
+                let mut called = self
+                    .caller
+                    .call(transaction, first, &more, &mut written)
+                    .await?;
+                attempt.effect = called.effect;
+                if left > 0 {
+                    let (transaction, changes) = called.work.write().await?;
+                    written.add(changes);
+                    return Ok(Some(transaction));
+                }
+                // The last unit of work commits all, and keeps the connection if another message waits for one.
+                let after = claimed
+                    .connected_at
+                    .map_or(AfterCommit::ReturnConnection, |at| {
+                        connections.after_commit(at)
+                    });
+                let next = called
+                    .work
+                    .commit_with(mem::take(&mut written), after, &progress)
+                    .await;
+                let next = next.map_err(|error| {
+                    called.notes.add_error(&error);
+                    Failure::of_commit(error).with_notes(&called.notes)
+                })?;
+                if let Some((next, connected_at)) = next.zip(claimed.connected_at) {
+                    connections.keep(next, connected_at);
+                }
+                Ok(None)
+            });
+            let consumer = first.item.handler.registration.consumer;
+            let handle = self
+                .admission
+                .slots
+                .note_if_slow(connections, consumer, handle);
+            let span = if items.len() > 1 { span } else { Span::none() };
+            match self
+                .caller
+                .limit_time(handle, first, &progress)
+                .instrument(span)
+                .await?
+            {
+                Some(open) => transaction = open,
+                None => return Ok(()),
+            }
+            ticket.handler_ended();
+        }
+        Ok(transaction.commit().await?)
+    }
+
+    /// Returns `Committed` if the handler must be called. A message with a new key is still a duplicate if it was handled
+    /// under a former key, or if an operator has dropped its replay.
+    async fn verify(
+        &self,
+        transaction: &mut WriteTransaction,
+        row: &Row<'_>,
+    ) -> Result<Effect, Failure> {
+        let keyed = row.keyed();
+        if row.result == ClaimResult::LaneParked {
+            let consumer = keyed.handler.registration.consumer;
+            let to_park = MessageToPark::untried(consumer, Some(keyed.key), keyed.message);
+            let parked = Box::pin(self.parking.park_in(transaction, to_park)).await?;
+            return Ok(match parked {
+                ParkResult::First | ParkResult::Behind => Effect::Parked,
+                ParkResult::AlreadyParked | ParkResult::AlreadyHandled => Effect::Duplicate,
+            });
+        }
+        let is_duplicate = row.result == ClaimResult::Duplicate
+            || keyed
+                .was_handled_without_id(&self.context, transaction)
+                .await?
+            || self.replays.unclaim_if_dropped(transaction, keyed).await?;
+        Ok(match is_duplicate {
+            true => Effect::Duplicate,
+            false => Effect::Committed,
+        })
     }
 }
 
-/// Returns a panic as a failure. The unit of work is dropped then, which rolls it back.
-pub(super) async fn catch_panics<T>(
-    attempt: impl Future<Output = Result<T, Failure>>,
-) -> Result<T, Failure> {
-    AssertUnwindSafe(attempt)
-        .catch_unwind()
-        .await
-        .unwrap_or_else(|panic| Err(Failure::of_panic(&*panic)))
+impl<'a, 'b> Call<'a, 'b> {
+    /// Adds a message to the slice of its handler, or as a call of its own.
+    fn add(calls: &mut Vec<Self>, row: &'a Row<'a>, attempt: &'a mut Attempt<'b>) {
+        let handler = row.item.handler;
+        let mut slices = calls.iter_mut().take_while(|_| handler.takes_slices);
+        match slices
+            .find(|call| ptr::eq(call.first.item.handler.registration, handler.registration))
+        {
+            Some(call) => call.more.push(row),
+            None => calls.push(Self {
+                first: row,
+                more: Vec::new(),
+                attempt,
+            }),
+        }
+    }
 }

@@ -1,46 +1,32 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::handler::HandlerRegistration;
-use crate::health::HealthHandle;
+use crate::health::{HealthHandle, Problems};
 use crate::store::{ConsumerList, ConsumerNames, Error, HandlerKey};
 
 /// Reports registered handlers that no running instance has to the health. Dropping it removes the reports.
 ///
 /// A handler is reported if it is missing twice in a row, because a restart is no problem.
 pub(crate) struct MissingHandlers {
-    health: HealthHandle,
+    problems: Problems,
     /// By health key, with the reasons.
     missing: BTreeMap<String, String>,
 }
 
 impl MissingHandlers {
-    pub(crate) const fn new(health: HealthHandle) -> Self {
+    pub(crate) fn new(health: &HealthHandle) -> Self {
         Self {
-            health,
+            problems: Problems::from_tables(health),
             missing: BTreeMap::new(),
         }
     }
 
     /// Checks the current list of consumers.
     pub(crate) fn update(&mut self, list: &ConsumerList) {
-        let missing = find_missing(list);
-        for (part, reason) in &missing {
-            if self.missing.contains_key(part) {
-                self.health.degrade_from_tables(part, reason.as_str());
-            }
-        }
-        for solved in self.missing.keys() {
-            if !missing.contains_key(solved) {
-                self.health.recover(solved);
-            }
-        }
-        self.missing = missing;
-    }
-}
-
-impl Drop for MissingHandlers {
-    fn drop(&mut self) {
-        self.update(&ConsumerList::default());
+        let before = std::mem::replace(&mut self.missing, find_missing(list));
+        let missing = self.missing.clone().into_iter();
+        self.problems
+            .replace(missing.filter(|(part, _)| before.contains_key(part)));
     }
 }
 
@@ -151,7 +137,7 @@ mod tests {
     #[test]
     fn handlers_are_reported_if_they_are_missing_twice() {
         let health = HealthHandle::new();
-        let mut missing = MissingHandlers::new(health.clone());
+        let mut missing = MissingHandlers::new(&health);
         let old = list(vec![
             handler("mail", "Paid", 2, true),
             // The former versions of a handler that is running.

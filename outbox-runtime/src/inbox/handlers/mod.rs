@@ -2,7 +2,6 @@
 
 mod known_consumers;
 mod missing_handlers;
-mod paused_consumers;
 mod release;
 mod renames;
 
@@ -13,44 +12,44 @@ use tracing::warn;
 
 pub(crate) use self::known_consumers::KnownConsumers;
 pub(crate) use self::missing_handlers::{MissingHandlers, check_renamed, missing_consumers};
-pub(crate) use self::paused_consumers::PausedConsumers;
 pub(crate) use self::release::hash_executable;
 pub(crate) use self::renames::resolve_names;
 use super::failure::Failure;
+use super::typed::TypedOutbox;
 use crate::domain::{Message, Metadata};
 use crate::error::problem::Problem;
-use crate::handler::{
-    CallRegistration, HandlerEntry, HandlerRegistration, StateRequirement, States,
-};
+use crate::handler::{CallRegistration, HandlerRegistration, StateRequirement, States};
 use crate::saga::messages::TIMEOUT_EVENT;
-use crate::store::{Backend, ConsumerList, ConsumerNames, Error, HandlerKey};
+use crate::store::{ConsumerList, ConsumerNames, DueLane, Error, HandlerKey};
 
 /// Whether to run this handler.
 pub(crate) type Selection = Box<dyn Fn(&HandlerRegistration) -> bool + Send + Sync>;
 
 /// The selected handlers of the program, by event type.
-pub(crate) struct Handlers<DB: Backend> {
+pub(crate) struct Handlers {
     /// The consumer group.
     pub(crate) group: String,
-    by_event: BTreeMap<&'static str, Vec<Handler<DB>>>,
+    by_event: BTreeMap<&'static str, Vec<Handler>>,
     /// The names of renamed consumers, with those of this program as the newest.
     pub(crate) names: ConsumerNames,
 }
 
-/// A handler for the database `DB`.
-pub(crate) struct Handler<DB: Backend> {
+/// A handler that supports the database.
+#[derive(Clone, Copy)]
+pub(crate) struct Handler {
     /// The consumer's name for people. That in the registration is for the tables.
     pub(crate) name: &'static str,
     pub(crate) registration: &'static HandlerRegistration,
-    pub(crate) entry: &'static HandlerEntry<DB>,
+    pub(crate) takes_slices: bool,
 }
 
-impl<DB: Backend> Handlers<DB> {
+impl Handlers {
     /// Finds the handlers that are linked into the program.
     ///
     /// # Errors
     /// All problems of the handlers.
     pub(crate) fn collect(
+        typed: &dyn TypedOutbox,
         group: &str,
         selection: &Selection,
         states: &States,
@@ -61,7 +60,7 @@ impl<DB: Backend> Handlers<DB> {
         // The order of the linker is arbitrary.
         wanted.sort_by_key(|registration| (registration.file, registration.line));
         let mut problems = Vec::new();
-        let mut by_event: BTreeMap<_, Vec<Handler<DB>>> = BTreeMap::new();
+        let mut by_event: BTreeMap<_, Vec<Handler>> = BTreeMap::new();
         for (n, &registration) in wanted.iter().enumerate() {
             let of_call = registration.after.iter().flat_map(|call| (call.states)());
             let required = (registration.states)().into_iter().chain(of_call);
@@ -71,17 +70,18 @@ impl<DB: Backend> Handlers<DB> {
                 problems.extend(overlap(registration, other));
                 problems.extend(shared_call_name(registration, other));
             }
-            match registration.entry::<DB>() {
-                Some(entry) => by_event
-                    .entry(registration.event_type)
-                    .or_default()
-                    .push(Handler {
-                        name: registration.consumer,
-                        registration,
-                        entry,
-                    }),
-                None => problems.push(wrong_database::<DB>(registration)),
+            if !typed.supports(registration) {
+                problems.push(wrong_database(
+                    registration,
+                    typed.shared().store.database_name(),
+                ));
             }
+            let handlers = by_event.entry(registration.event_type).or_default();
+            handlers.push(Handler {
+                name: registration.consumer,
+                registration,
+                takes_slices: typed.takes_slices(registration),
+            });
         }
         if problems.is_empty() {
             Ok(Self {
@@ -120,8 +120,9 @@ impl<DB: Backend> Handlers<DB> {
 
     /// The stored name and the new name of each consumer with `renamed_from`.
     pub(crate) fn renamed(&self) -> BTreeSet<(&'static str, &'static str)> {
-        let handlers = self.by_event.values().flatten();
-        let renamed = handlers.filter(|one| !one.registration.renamed_from.is_empty());
+        let renamed = self
+            .all()
+            .filter(|one| !one.registration.renamed_from.is_empty());
         renamed
             .map(|one| (one.registration.consumer, one.name))
             .collect()
@@ -141,9 +142,12 @@ impl<DB: Backend> Handlers<DB> {
         self.by_event.is_empty()
     }
 
+    pub(super) fn all(&self) -> impl Iterator<Item = Handler> {
+        self.by_event.values().flatten().copied()
+    }
+
     pub(super) fn registrations(&self) -> impl Iterator<Item = &'static HandlerRegistration> {
-        let handlers = self.by_event.values().flatten();
-        handlers.map(|handler| handler.registration)
+        self.all().map(|handler| handler.registration)
     }
 
     /// The external calls of the handlers.
@@ -184,13 +188,12 @@ impl<DB: Backend> Handlers<DB> {
     /// The stored name and the metric label of each consumer, and the empty name.
     #[cfg(feature = "metrics")]
     pub(crate) fn labels(&self) -> BTreeMap<&'static str, &'static str> {
-        let handlers = self.by_event.values().flatten();
-        let labels = handlers.map(|one| (one.registration.consumer, one.name));
+        let labels = self.all().map(|one| (one.registration.consumer, one.name));
         labels.chain([("", "")]).collect()
     }
 
     /// The handlers for a message, each of another consumer.
-    pub(crate) fn accepting(&self, metadata: &Metadata) -> impl Iterator<Item = Handler<DB>> {
+    pub(crate) fn accepting(&self, metadata: &Metadata) -> impl Iterator<Item = Handler> {
         let handlers = self.of_event(&metadata.event_type);
         handlers.filter(move |handler| {
             let registration = handler.registration;
@@ -200,9 +203,18 @@ impl<DB: Backend> Handlers<DB> {
     }
 
     /// Finds the consumer's handler for a message.
-    pub(crate) fn find(&self, consumer: &str, metadata: &Metadata) -> Option<Handler<DB>> {
+    pub(crate) fn find(&self, consumer: &str, metadata: &Metadata) -> Option<Handler> {
         let mut handlers = self.accepting(metadata);
         handlers.find(|handler| handler.registration.consumer == consumer)
+    }
+
+    /// Finds the handler for the first message of a parked lane.
+    pub(crate) fn of_lane(&self, lane: &DueLane) -> Option<Handler> {
+        let (event_type, version) = lane.first.as_ref()?;
+        let mut handlers = self.of_event(event_type);
+        handlers.find(|one| {
+            one.registration.consumer == lane.consumer && one.registration.accepts(*version)
+        })
     }
 
     /// Whether this program handles the event type for the consumer, in any version.
@@ -211,7 +223,7 @@ impl<DB: Backend> Handlers<DB> {
         handlers.any(|handler| handler.registration.consumer == consumer)
     }
 
-    fn of_event(&self, event_type: &str) -> impl Iterator<Item = Handler<DB>> {
+    fn of_event(&self, event_type: &str) -> impl Iterator<Item = Handler> {
         let handlers = self.by_event.get(event_type);
         handlers.into_iter().flatten().copied()
     }
@@ -230,7 +242,7 @@ fn names(handlers: impl Iterator<Item = &'static HandlerRegistration>) -> Vec<&'
     names.into_iter().collect()
 }
 
-impl<DB: Backend> Handler<DB> {
+impl Handler {
     /// The idempotency key of a message. Its template can call code of the program, which can panic.
     pub(super) fn key(&self, message: &Message) -> Result<String, Failure> {
         match catch_unwind(AssertUnwindSafe(|| self.registration.key_of(message))) {
@@ -239,14 +251,6 @@ impl<DB: Backend> Handler<DB> {
         }
     }
 }
-
-impl<DB: Backend> Clone for Handler<DB> {
-    fn clone(&self) -> Self {
-        *self
-    }
-}
-
-impl<DB: Backend> Copy for Handler<DB> {}
 
 /// Returns a problem if two handlers of a consumer accept the same version of an event.
 fn overlap(registration: &HandlerRegistration, other: &HandlerRegistration) -> Option<Problem> {
@@ -324,15 +328,13 @@ fn missing_state(registration: &HandlerRegistration, state: StateRequirement) ->
     )
 }
 
-fn wrong_database<DB: Backend>(registration: &HandlerRegistration) -> Problem {
+fn wrong_database(registration: &HandlerRegistration, database: &str) -> Problem {
     at(
         registration,
         format!(
             "the handler `{}` of the consumer `{}` does not support {}; make it generic over the database, or \
              exclude the consumer with `.select_consumers(..)`",
-            registration.function,
-            registration.consumer,
-            DB::NAME,
+            registration.function, registration.consumer, database,
         ),
     )
 }

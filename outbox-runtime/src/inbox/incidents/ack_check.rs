@@ -20,7 +20,7 @@ use crate::broker::{BrokerError, Subscription};
 use crate::coordination::incidents::IncidentKind;
 use crate::error::error_text;
 use crate::inbox::context::Context;
-use crate::store::{Backend, Error, RecentCommit};
+use crate::store::{Error, RecentCommit};
 
 /// Begins the `kind` of the rows in `outbox_incident` that have a [`Baseline`].
 const ROW: &str = "checked ";
@@ -56,14 +56,14 @@ enum Verdict {
 }
 
 /// Compares the acknowledgements at the broker with the inbox.
-pub(crate) struct AckCheck<DB: Backend> {
-    context: Arc<Context<DB>>,
+pub(crate) struct AckCheck {
+    context: Arc<Context>,
     /// Notified when the check has opened the incident.
     pub(super) opened: Notify,
 }
 
-impl<DB: Backend> AckCheck<DB> {
-    pub(crate) fn new(context: &Arc<Context<DB>>) -> Self {
+impl AckCheck {
+    pub(crate) fn new(context: &Arc<Context>) -> Self {
         Self {
             context: Arc::clone(context),
             opened: Notify::new(),
@@ -76,7 +76,7 @@ impl<DB: Backend> AckCheck<DB> {
         broker: &dyn GroupInspector,
         subscription: &Subscription,
     ) -> Result<(), AckCheckError> {
-        let outbox = &self.context.outbox;
+        let service = &self.context.service;
         let (baseline, streams) = self.search(broker, subscription, false).await?;
         let mut next = Baseline {
             offsets: BTreeMap::new(),
@@ -85,12 +85,9 @@ impl<DB: Backend> AckCheck<DB> {
         let has_new_handlers = !next.handlers.is_subset(&baseline.handlers);
         for found in streams {
             let verdict = self.judge(&found, Some(&baseline));
-            let is_lost = outbox.inner.unless_lost(CHECKING, verdict).await? == Verdict::Lost;
+            let is_lost = service.unless_lost(CHECKING, verdict).await? == Verdict::Lost;
             if is_lost {
-                outbox
-                    .inner
-                    .unless_lost(CHECKING, self.report(&found))
-                    .await?;
+                service.unless_lost(CHECKING, self.report(&found)).await?;
             }
             let before = baseline.offsets.get(&found.stream).copied();
             // Acknowledged messages can follow an unacknowledged one. Those without a row must not be checked again.
@@ -107,9 +104,8 @@ impl<DB: Backend> AckCheck<DB> {
             .filter(|_| next != baseline)
         {
             let row = row_of(subscription);
-            outbox
-                .inner
-                .unless_lost(CHECKING, outbox.inner.store_last_seen_of(&row, &next))
+            service
+                .unless_lost(CHECKING, service.store_last_seen_of(&row, &next))
                 .await?;
         }
         Ok(())
@@ -147,15 +143,15 @@ impl<DB: Backend> AckCheck<DB> {
         subscription: &Subscription,
         is_exhaustive: bool,
     ) -> Result<(Baseline, Vec<Acknowledged>), AckCheckError> {
-        let (outbox, store) = (&self.context.outbox, self.context.store());
+        let (service, store) = (&self.context.service, self.context.store());
         let rows = async {
             let rows = store
-                .read_incidents(&mut *outbox.inner.connection().await?)
+                .read_incidents(&mut *service.connection().await?)
                 .await;
             rows.map_err(Error::database(CHECKING))
         };
         let (rows, kind) = (
-            outbox.inner.unless_lost(CHECKING, rows).await?,
+            service.unless_lost(CHECKING, rows).await?,
             row_of(subscription),
         );
         let row = rows.iter().find(|row| row.kind == kind);
@@ -211,8 +207,7 @@ impl<DB: Backend> AckCheck<DB> {
                 commits.len() > before && context.consumers_elsewhere(metadata).is_empty();
         }
         if !commits.is_empty() {
-            let (mut connection, store) =
-                (context.outbox.inner.connection().await?, context.store());
+            let (mut connection, store) = (context.service.connection().await?, context.store());
             // Retention can remove keys during the query, so it is repeated without those that may be gone.
             loop {
                 let asked = Vec::from_iter(commits.iter().map(|(commit, _)| commit.clone()));
@@ -247,16 +242,14 @@ impl<DB: Backend> AckCheck<DB> {
     }
 
     async fn report(&self, found: &Acknowledged) -> Result<(), Error> {
-        let (outbox, kind) = (&self.context.outbox, IncidentKind::LostCommits);
+        let (service, kind) = (&self.context.service, IncidentKind::LostCommits);
         let detail = format!(
             "acknowledged messages in {} have no effect: the database has lost commits of handlers, or another \
              database has taken them from the consumer group",
             found.stream
         );
-        outbox.inner.open_incident(kind, &detail).await?;
-        outbox
-            .inner
-            .report_incident(&self.context.health, kind, Some(&detail));
+        service.open_incident(kind, &detail).await?;
+        service.report_incident(&self.context.health, kind, Some(&detail));
         self.opened.notify_one();
         Ok(())
     }

@@ -7,19 +7,21 @@
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use async_trait::async_trait;
+use tokio::sync::watch;
 use tokio::time::{Instant, timeout};
-use tracing::debug;
 
-use super::{AckCheck, ReplayTracker};
+use super::ack_check::AckCheck;
+use super::replay_tracker::ReplayTracker;
 use crate::broker::Subscriber;
 use crate::broker::group::GroupStorage;
 use crate::coordination::incidents::IncidentKind;
 use crate::domain::Message;
-use crate::error::error_text;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
 use crate::lock::lock;
-use crate::store::{Backend, Error, RecentCommit, Signal};
+use crate::store::{Error, RecentCommit, Signal};
+use crate::task::Task;
 
 /// The period of which one commit is remembered. No failover is faster.
 const PERIOD: Duration = Duration::from_millis(100);
@@ -40,25 +42,15 @@ const KIND: IncidentKind = IncidentKind::LostCommits;
 pub(crate) struct RecentCommits(Mutex<Vec<(Instant, RecentCommit)>>);
 
 impl RecentCommits {
-    pub(crate) fn add_handled<DB: Backend>(&self, handler: Handler<DB>, message: &Message) {
+    pub(crate) fn add_handled(&self, handler: Handler, message: &Message) {
         self.add(handler, message, None);
     }
 
-    pub(crate) fn add_parked<DB: Backend>(
-        &self,
-        handler: Handler<DB>,
-        message: &Message,
-        key: String,
-    ) {
+    pub(crate) fn add_parked(&self, handler: Handler, message: &Message, key: String) {
         self.add(handler, message, Some(key));
     }
 
-    fn add<DB: Backend>(
-        &self,
-        handler: Handler<DB>,
-        message: &Message,
-        parked_key: Option<String>,
-    ) {
+    fn add(&self, handler: Handler, message: &Message, parked_key: Option<String>) {
         let commit = RecentCommit {
             consumer: handler.registration.consumer,
             message_id: message.metadata.message_id.as_uuid(),
@@ -75,11 +67,11 @@ impl RecentCommits {
 }
 
 /// Checks that the database still has the recent commits.
-pub(crate) struct CommitCheckTask<DB: Backend> {
-    context: Arc<Context<DB>>,
+pub(crate) struct CommitCheckTask {
+    context: Arc<Context>,
     recent: Arc<RecentCommits>,
     subscriber: Arc<dyn Subscriber>,
-    acks: Arc<AckCheck<DB>>,
+    acks: Arc<AckCheck>,
     marks: Arc<ReplayTracker>,
     /// Whether the identity has changed while this instance was stopped, and a loss is neither ruled out nor reported.
     is_in_doubt: bool,
@@ -96,14 +88,38 @@ pub(crate) struct CommitCheckTask<DB: Backend> {
     identity: Option<String>,
     is_open: bool,
     idle_rounds: u32,
+    signals: watch::Receiver<u64>,
 }
 
-impl<DB: Backend> CommitCheckTask<DB> {
+#[async_trait]
+impl Task for CommitCheckTask {
+    fn name(&self) -> &'static str {
+        CHECKING
+    }
+
+    async fn tick(&mut self) -> Result<Duration, Error> {
+        self.check(false).await?;
+        Ok(self.context.options.lease / 3)
+    }
+
+    async fn woken(&mut self) {
+        tokio::select! {
+            Ok(()) = self.signals.changed(), if self.is_open => {}
+            () = self.acks.opened.notified() => self.is_open = true,
+        }
+    }
+
+    fn failed(&mut self, _: &Error) {
+        self.idle_rounds = 0;
+    }
+}
+
+impl CommitCheckTask {
     pub(crate) fn new(
-        context: &Arc<Context<DB>>,
+        context: &Arc<Context>,
         recent: Arc<RecentCommits>,
         subscriber: &Arc<dyn Subscriber>,
-        acks: &Arc<AckCheck<DB>>,
+        acks: &Arc<AckCheck>,
         marks: &Arc<ReplayTracker>,
     ) -> Self {
         Self {
@@ -120,6 +136,7 @@ impl<DB: Backend> CommitCheckTask<DB> {
             identity: None,
             is_open: false,
             idle_rounds: 0,
+            signals: context.service.signals.subscribe(Signal::Consumers),
         }
     }
 
@@ -128,26 +145,10 @@ impl<DB: Backend> CommitCheckTask<DB> {
     pub(crate) async fn start(&mut self) {
         let context = Arc::clone(&self.context);
         if matches!(self.subscriber.__group_storage(), GroupStorage::Broker(_)) {
-            let checked = timeout(context.options.broker_timeout, self.try_check(true));
+            let checked = timeout(context.options.broker_timeout, self.check(true));
+            // After a failure, the first tick checks again.
             context.stop.run_until_cancelled(checked).await;
         }
-    }
-
-    /// Checks the commits at intervals, until the consumer stops.
-    pub(crate) async fn run(&mut self) {
-        let context = Arc::clone(&self.context);
-        let mut signals = context.outbox.inner.signals.subscribe(Signal::Consumers);
-        let watch = async {
-            loop {
-                self.try_check(false).await;
-                tokio::select! {
-                    () = tokio::time::sleep(context.options.lease / 3) => {}
-                    Ok(()) = signals.changed(), if self.is_open => {}
-                    () = self.acks.opened.notified() => self.is_open = true,
-                }
-            }
-        };
-        context.stop.run_until_cancelled(watch).await;
     }
 
     /// The last check, within `limit`. The next start trusts the stored marks, which can have passed lost commits.
@@ -155,20 +156,7 @@ impl<DB: Backend> CommitCheckTask<DB> {
         let has_marks = matches!(self.subscriber.__group_storage(), GroupStorage::Broker(_));
         if self.identity.is_some() && (has_marks || self.is_in_doubt) {
             self.idle_rounds = 0;
-            let _ = timeout(limit.min(LAST_CHECK), self.try_check(false)).await;
-        }
-    }
-
-    async fn try_check(&mut self, trusts_marks: bool) {
-        let outbox = self.context.outbox.clone();
-        if let Err(error) = outbox
-            .inner
-            .unless_lost(CHECKING, Box::pin(self.check(trusts_marks)))
-            .await
-        {
-            // The health has the failures of the lease's statements.
-            debug!(reason = error_text::of_error(&error), "{CHECKING} failed");
-            self.idle_rounds = 0;
+            let _ = timeout(limit.min(LAST_CHECK), self.check(false)).await;
         }
     }
 
@@ -190,7 +178,7 @@ impl<DB: Backend> CommitCheckTask<DB> {
         self.is_in_doubt
             && match self.subscriber.__group_storage() {
                 GroupStorage::InProcess(broker) => {
-                    let (own, all) = (self.context.outbox.inner.location(), broker.sources());
+                    let (own, all) = (self.context.service.location(), broker.sources());
                     let is_included = |one: &(String, String)| {
                         *one == own || self.is_whole_database && one.0 == own.0
                     };
@@ -202,27 +190,24 @@ impl<DB: Backend> CommitCheckTask<DB> {
 
     /// Stores the address of the database, and returns whether it had another one.
     async fn has_moved(&self) -> Result<bool, Error> {
-        let (outbox, store) = (&self.context.outbox, self.context.store());
+        let (service, store) = (&self.context.service, self.context.store());
         let rows = store
-            .read_incidents(&mut *outbox.inner.connection().await?)
+            .read_incidents(&mut *service.connection().await?)
             .await;
         let mut rows = rows.map_err(Error::database(CHECKING))?.into_iter();
         let before = rows
             .find(|row| row.kind == ADDRESS_ROW)
             .map(|row| row.last_seen);
-        let (address, _) = outbox.inner.location();
+        let (address, _) = service.location();
         if before.as_ref() == Some(&address) {
             return Ok(false);
         }
-        outbox
-            .inner
-            .store_last_seen_of(ADDRESS_ROW, &address)
-            .await?;
+        service.store_last_seen_of(ADDRESS_ROW, &address).await?;
         Ok(before.is_some())
     }
 
     async fn check(&mut self, trusts_marks: bool) -> Result<(), Error> {
-        let (outbox, health) = (&self.context.outbox, &self.context.health);
+        let (service, health) = (&self.context.service, &self.context.health);
         let known = self.commits.len();
         if known < MAX_UNCHECKED {
             let new = std::mem::take(&mut *lock(&self.recent.0));
@@ -234,8 +219,8 @@ impl<DB: Backend> CommitCheckTask<DB> {
             self.idle_rounds -= 1;
             return Ok(());
         }
-        let (mut connection, store) = (outbox.inner.connection().await?, self.context.store());
-        let row = outbox.inner.read_incident(&mut *connection, KIND).await?;
+        let (mut connection, store) = (service.connection().await?, self.context.store());
+        let row = service.read_incident(&mut *connection, KIND).await?;
         let found = store.missing_commits(&mut *connection, &self.commits).await;
         let (mut missing, identity) = found.map_err(Error::database(CHECKING))?;
         if self.parked.is_some() && self.identity.as_ref() != Some(&identity) {
@@ -246,7 +231,7 @@ impl<DB: Backend> CommitCheckTask<DB> {
         drop(connection);
         let is_replaced = !row.last_seen.is_empty() && row.last_seen != identity;
         let is_in_process = self.subscriber.__group_storage().in_process().is_some();
-        if self.identity.is_none() && is_in_process && outbox.inner.database.has_server {
+        if self.identity.is_none() && is_in_process && service.database.has_server {
             // The identity begins with the OID of the inbox.
             let has_same_tables = row.last_seen.split(' ').next() == identity.split(' ').next();
             self.is_whole_database |= self.has_moved().await? || has_same_tables;
@@ -265,7 +250,7 @@ impl<DB: Backend> CommitCheckTask<DB> {
             _ => None,
         };
         if let Some(detail) = detail {
-            outbox.inner.open_incident(KIND, detail).await?;
+            service.open_incident(KIND, detail).await?;
             self.commits.clear();
             (self.parked, self.is_in_doubt) = (None, false);
             if missing > 0 {
@@ -273,7 +258,7 @@ impl<DB: Backend> CommitCheckTask<DB> {
             }
         }
         if row.last_seen != identity {
-            outbox.inner.store_last_seen(KIND, &identity).await?;
+            service.store_last_seen(KIND, &identity).await?;
         }
         if let Some(last) = self
             .commits
@@ -291,7 +276,7 @@ impl<DB: Backend> CommitCheckTask<DB> {
         let detail = row.open_detail().or(detail);
         (self.identity, self.is_open) = (Some(identity), detail.is_some());
         self.idle_rounds = IDLE_ROUNDS - 1;
-        outbox.inner.report_incident(health, KIND, detail);
+        service.report_incident(health, KIND, detail);
         Ok(())
     }
 }

@@ -1,8 +1,6 @@
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 
-use tracing::error;
-
 use crate::broker::Gap;
 use crate::health::HealthHandle;
 use crate::lock::lock;
@@ -42,10 +40,6 @@ impl LostMessages {
                 partition,
                 messages,
             } = gap;
-            error!(
-                topic,
-                partition, messages, "the broker removed messages before this service read them"
-            );
             self.metrics.add(&GAPS, &[("topic", topic.as_str())], 1);
             let total = lost.entry((topic, partition)).or_insert(Some(0));
             *total = total
@@ -58,7 +52,7 @@ impl LostMessages {
              has them, publish them again with `outbox republish`",
             lost.join(", ")
         );
-        self.health.degrade(LOST, reason);
+        self.health.alarm(LOST, reason);
     }
 }
 

@@ -17,7 +17,7 @@ use crate::inbox::failure::Failure;
 use crate::inbox::keys::KeyedMessage;
 use crate::lock::lock;
 use crate::service::WriteTransaction;
-use crate::store::{Backend, Error};
+use crate::store::Error;
 
 /// How far the broker's clock may be ahead of the database's, in milliseconds.
 const CLOCK_SKEW: i64 = 60_000;
@@ -27,14 +27,14 @@ const MAX_PARKING: Duration = Duration::from_secs(60);
 const CHECKING: &str = "checking a replayed message";
 
 /// Applies the decisions of operators to replayed messages.
-pub(crate) struct ReplayCheck<DB: Backend> {
-    context: Arc<Context<DB>>,
+pub(crate) struct ReplayCheck {
+    context: Arc<Context>,
     /// The replays whose messages this instance has recently refused, each with the last time.
     refusals: Mutex<BTreeMap<String, Instant>>,
 }
 
-impl<DB: Backend> ReplayCheck<DB> {
-    pub(crate) fn new(context: &Arc<Context<DB>>) -> Self {
+impl ReplayCheck {
+    pub(crate) fn new(context: &Arc<Context>) -> Self {
         Self {
             context: Arc::clone(context),
             refusals: Mutex::default(),
@@ -45,7 +45,7 @@ impl<DB: Backend> ReplayCheck<DB> {
     pub(crate) async fn unclaim_if_dropped(
         &self,
         transaction: &mut WriteTransaction,
-        keyed: KeyedMessage<'_, DB>,
+        keyed: KeyedMessage<'_>,
     ) -> Result<bool, Failure> {
         if !self.is_dropped(transaction, keyed).await? {
             return Ok(false);
@@ -61,7 +61,7 @@ impl<DB: Backend> ReplayCheck<DB> {
     pub(crate) async fn is_dropped(
         &self,
         transaction: &mut WriteTransaction,
-        keyed: KeyedMessage<'_, DB>,
+        keyed: KeyedMessage<'_>,
     ) -> Result<bool, Failure> {
         let (consumer, metadata) = (keyed.handler.registration.consumer, &keyed.message.metadata);
         let Some((replay, published_at)) = replay_of(metadata) else {
@@ -78,9 +78,7 @@ impl<DB: Backend> ReplayCheck<DB> {
             return Ok(decision == Resolution::Drop.as_str());
         }
         lock(&self.refusals).insert(replay.0.to_owned(), Instant::now());
-        Err(Failure::refused(
-            replay.cause(self.context.outbox.service()),
-        ))
+        Err(Failure::refused(replay.cause(self.context.service.name())))
     }
 
     /// The ids of the replays whose messages were refused recently.

@@ -1,16 +1,17 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use tokio::time::{sleep, timeout};
-use tracing::{debug, warn};
+use async_trait::async_trait;
+use tokio::time::timeout;
+use tracing::warn;
 use uuid::Uuid;
 
 use super::replay_check::ReplayCheck;
 use super::replay_tracker::ReplayTracker;
 use crate::coordination::incidents::Replay;
-use crate::error::error_text;
 use crate::inbox::context::Context;
-use crate::store::{Backend, Error, IncidentRow};
+use crate::store::{Error, IncidentRow};
+use crate::task::Task;
 
 /// The shortest interval at which the progress is stored.
 const MIN_INTERVAL: Duration = Duration::from_secs(1);
@@ -19,63 +20,42 @@ const READ_ROUNDS: u32 = 60;
 /// The longest time for storing the progress at a shutdown.
 const LAST_STORE: Duration = Duration::from_secs(5);
 
-/// Also the health key.
 const TRACKING: &str = "tracking the position at the broker";
 
 /// Stores how far the streams are acknowledged, and reads the decisions of operators about replays.
-pub(crate) struct ReplayTask<DB: Backend> {
-    context: Arc<Context<DB>>,
-    check: Arc<ReplayCheck<DB>>,
+#[derive(Clone)]
+pub(crate) struct ReplayTask {
+    context: Arc<Context>,
+    check: Arc<ReplayCheck>,
     pub(crate) tracker: Arc<ReplayTracker>,
+    rounds: u32,
+    has_warned: bool,
 }
 
-impl<DB: Backend> ReplayTask<DB> {
-    pub(crate) fn new(context: &Arc<Context<DB>>, check: &Arc<ReplayCheck<DB>>) -> Self {
+#[async_trait]
+impl Task for ReplayTask {
+    fn name(&self) -> &'static str {
+        TRACKING
+    }
+
+    async fn tick(&mut self) -> Result<Duration, Error> {
+        self.store_progress().await?;
+        self.read_progress(self.rounds == 0).await?;
+        self.has_warned = self.has_warned || self.warn_without_time().await?;
+        self.rounds = (self.rounds + 1) % READ_ROUNDS;
+        Ok(MIN_INTERVAL.max(self.context.options.lease / 15))
+    }
+}
+
+impl ReplayTask {
+    pub(crate) fn new(context: &Arc<Context>, check: &Arc<ReplayCheck>) -> Self {
         Self {
             context: Arc::clone(context),
             check: Arc::clone(check),
             tracker: Arc::default(),
+            rounds: 0,
+            has_warned: false,
         }
-    }
-
-    /// Reads and stores the progress at intervals, until the consumer stops.
-    pub(crate) async fn run(self: Arc<Self>) {
-        let interval = MIN_INTERVAL.max(self.context.options.lease / 15);
-        let (mut rounds, mut failures, mut has_warned) = (0_u32, 0_u32, false);
-        let watch = async {
-            loop {
-                let round = async {
-                    self.store_progress().await?;
-                    self.read_progress(rounds == 0).await?;
-                    has_warned = has_warned || self.warn_without_time().await?;
-                    Ok(())
-                };
-                let Err(error) = self
-                    .context
-                    .outbox
-                    .inner
-                    .unless_lost(TRACKING, Box::pin(round))
-                    .await
-                else {
-                    self.context.health.recover(TRACKING);
-                    rounds = (rounds + 1) % READ_ROUNDS;
-                    sleep(interval).await;
-                    continue;
-                };
-                let reason = error_text::of_error(&error);
-                // The health has the other failures from the lease's statements.
-                debug!(reason, "{TRACKING} failed");
-                if self.tracker.is_loaded() {
-                    sleep(interval).await;
-                } else {
-                    failures = failures.saturating_add(1);
-                    self.context.health.degrade(TRACKING, reason);
-                    sleep(self.context.options.database_backoff(failures)).await;
-                }
-            }
-        };
-        self.context.stop.run_until_cancelled(watch).await;
-        self.context.health.recover(TRACKING);
     }
 
     /// Stores the progress after the last acknowledgement, within `limit`.
@@ -97,7 +77,7 @@ impl<DB: Backend> ReplayTask<DB> {
             Some((row.to_string(), serde_json::to_string(progress).ok()?))
         });
         let rows: Vec<_> = rows.collect();
-        let mut writing = self.context.outbox.inner.write_connection().await?;
+        let mut writing = self.context.service.write_connection().await?;
         self.context
             .store()
             .store_all_seen(writing.connection(), &rows)
@@ -114,7 +94,7 @@ impl<DB: Backend> ReplayTask<DB> {
         if !is_due && refused.is_empty() {
             return Ok(());
         }
-        let mut connection = self.context.outbox.inner.connection().await?;
+        let mut connection = self.context.service.connection().await?;
         let rows = self.context.store().read_incidents(&mut *connection).await;
         drop(connection);
         let rows = rows.map_err(Error::database(TRACKING))?;
@@ -136,9 +116,9 @@ impl<DB: Backend> ReplayTask<DB> {
         if rows.iter().all(|row| row.kind != decision) {
             return Ok(());
         }
-        let mut writing = self.context.outbox.inner.write_connection().await?;
+        let mut writing = self.context.service.write_connection().await?;
         let requeued = replay
-            .release(&self.context.outbox.inner, writing.connection())
+            .release(&self.context.service, writing.connection())
             .await;
         let requeued = requeued.map_err(Error::database(TRACKING))?;
         writing.finish().await?;
@@ -153,7 +133,7 @@ impl<DB: Backend> ReplayTask<DB> {
         let Some(oldest) = self.tracker.take_oldest_without_time() else {
             return Ok(false);
         };
-        let mut connection = self.context.outbox.inner.connection().await?;
+        let mut connection = self.context.service.connection().await?;
         let traces = self
             .context
             .store()

@@ -8,6 +8,7 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 use tokio_util::task::task_tracker::TaskTrackerToken;
 
+use crate::inbox::options::ConsumerOptions;
 use crate::lock::lock;
 use crate::service::{AfterCommit, Service, WriteTransaction};
 use crate::store::Error;
@@ -30,6 +31,8 @@ pub(crate) const MAX_TRANSACTION_AGE: Duration = Duration::from_millis(100);
 /// be the last one of the pool, and on SQLite its transaction holds the write lock.
 pub(crate) struct Connections {
     service: Service,
+    /// The number of permits.
+    pub(crate) concurrency: usize,
     permits: Arc<Semaphore>,
     /// The number of permits above the concurrency.
     extra: Mutex<usize>,
@@ -42,8 +45,17 @@ pub(crate) struct Connections {
     margin: Duration,
 }
 
-/// The permission to handle one message or batch.
-pub(crate) type Permit = OwnedSemaphorePermit;
+/// The permission to handle one message or batch. Dropping it returns the kept connections that no message waits for.
+pub(crate) struct Permit {
+    connections: Arc<Connections>,
+    _permit: OwnedSemaphorePermit,
+}
+
+impl Drop for Permit {
+    fn drop(&mut self) {
+        self.connections.return_unused();
+    }
+}
 
 /// A transaction without writes.
 pub(crate) struct OpenTransaction {
@@ -56,20 +68,22 @@ pub(crate) struct OpenTransaction {
 }
 
 impl Connections {
-    pub(crate) fn new(service: Service, concurrency: usize, margin: Duration) -> Self {
-        Self {
-            service,
+    pub(crate) fn new(service: &Service, options: &ConsumerOptions) -> Arc<Self> {
+        let concurrency = options.concurrency_with(service.store.max_connections());
+        Arc::new(Self {
+            service: service.clone(),
+            concurrency,
             permits: Arc::new(Semaphore::new(concurrency.min(Semaphore::MAX_PERMITS))),
             extra: Mutex::default(),
             surplus: AtomicUsize::new(0),
             waiting: TaskTracker::new(),
             kept: Mutex::default(),
-            margin,
-        }
+            margin: options.timers.connection_margin,
+        })
     }
 
     /// Waits for a permit. Returns `None` after `stop` was cancelled.
-    pub(crate) async fn acquire(&self, stop: &CancellationToken) -> Option<Permit> {
+    pub(crate) async fn acquire(self: &Arc<Self>, stop: &CancellationToken) -> Option<Permit> {
         let waiting = self.register_waiting();
         let permit = stop.run_until_cancelled(self.next_permit()).await;
         drop(waiting);
@@ -77,10 +91,13 @@ impl Connections {
             // A connection may have been kept for this task.
             self.return_unused();
         }
-        permit?
+        Some(Permit {
+            connections: Arc::clone(self),
+            _permit: permit??,
+        })
     }
 
-    async fn next_permit(&self) -> Option<Permit> {
+    async fn next_permit(&self) -> Option<OwnedSemaphorePermit> {
         loop {
             let permit = Arc::clone(&self.permits).acquire_owned().await.ok()?;
             if !count_down(&self.surplus) {

@@ -33,7 +33,7 @@ impl HandlerDelay {
     }
 
     /// When the delay ends. Returns `None` if it is over.
-    pub(super) fn end(&self) -> Option<Instant> {
+    pub(crate) fn end(&self) -> Option<Instant> {
         let mut until = lock(&self.0);
         until.take_if(|until| *until <= Instant::now());
         *until

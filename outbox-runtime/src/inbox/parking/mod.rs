@@ -5,27 +5,27 @@ mod decision;
 use std::sync::Arc;
 
 pub(crate) use self::decision::{AfterFailure, AttemptHistory, dead};
+use tracing::Level;
+
 use self::decision::{Verdict, needs_own_lane, next_lane, verdict};
 use super::context::Context;
 use super::failure::Failure;
 use super::incidents::RecentCommits;
 use super::keys::KeyedMessage;
-use super::limits::Limits;
 use crate::domain::Message;
 use crate::fault::Point;
 use crate::service::{WriteTransaction, fault_point};
 use crate::store::{
-    Backend, DueLane, Error, FailedRetry, MessageToPark, ParkResult, ParkedFailure, Signal,
-    TakenMessage, own_lane,
+    DueLane, Error, FailedRetry, MessageToPark, ParkResult, ParkedFailure, Signal, TakenMessage,
+    own_lane,
 };
 
 const PARKING: &str = "parking a message";
 
 /// Parks messages, and stores the failures of parked ones.
-pub(crate) struct Parking<DB: Backend> {
-    context: Arc<Context<DB>>,
-    limits: Arc<Limits<DB>>,
-    commits: Arc<RecentCommits>,
+pub(crate) struct Parking {
+    context: Arc<Context>,
+    pub(crate) commits: Arc<RecentCommits>,
 }
 
 /// The result of storing the failure of a parked message.
@@ -36,16 +36,11 @@ pub(crate) enum StoredFailure {
     MessageGone,
 }
 
-impl<DB: Backend> Parking<DB> {
-    pub(crate) fn new(
-        context: &Arc<Context<DB>>,
-        limits: &Arc<Limits<DB>>,
-        commits: &Arc<RecentCommits>,
-    ) -> Self {
+impl Parking {
+    pub(crate) fn new(context: &Arc<Context>) -> Self {
         Self {
             context: Arc::clone(context),
-            limits: Arc::clone(limits),
-            commits: Arc::clone(commits),
+            commits: Arc::default(),
         }
     }
 
@@ -54,16 +49,12 @@ impl<DB: Backend> Parking<DB> {
         let context = &self.context;
         fault_point(Point::BeforePark, Error::database(PARKING)).await?;
         let park = async {
-            let mut transaction = self.limits.connections.begin_checked().await?;
+            let mut transaction = self.context.connections.begin_checked().await?;
             let parked = self.park_in(&mut transaction, to_park).await?;
             transaction.commit().await?;
             Ok(parked)
         };
-        let parked = context
-            .outbox
-            .inner
-            .unless_lost(PARKING, Box::pin(park))
-            .await?;
+        let parked = context.service.unless_lost(PARKING, Box::pin(park)).await?;
         let (consumer, failure) = (to_park.consumer, to_park.failure);
         let is_for_others = failure.map_or(to_park.waits_for_program, waits_for_release);
         if let ParkResult::First | ParkResult::Behind = parked {
@@ -79,10 +70,10 @@ impl<DB: Backend> Parking<DB> {
         }
         if parked == ParkResult::First {
             if let Some(failure) = failure {
-                self.count_failure(consumer, failure);
+                self.count_failure(consumer, to_park.message, failure);
             }
             if is_for_others {
-                context.outbox.inner.signal(Signal::Parked);
+                context.service.signal(Signal::Parked);
             }
         }
         Ok(parked)
@@ -105,7 +96,7 @@ impl<DB: Backend> Parking<DB> {
             self.park_in(&mut transaction, to_park).await?;
         }
         transaction.commit().await?;
-        self.context.outbox.inner.signal(Signal::Parked);
+        self.context.service.signal(Signal::Parked);
         Ok(())
     }
 
@@ -148,7 +139,7 @@ impl<DB: Backend> Parking<DB> {
     }
 
     /// Returns `None` if the message has no key, or no handler in this program.
-    fn keyed<'a>(&self, to_park: MessageToPark<'a>) -> Option<KeyedMessage<'a, DB>> {
+    fn keyed<'a>(&self, to_park: MessageToPark<'a>) -> Option<KeyedMessage<'a>> {
         let (message, key) = (to_park.message, to_park.idempotency_key?);
         let handler = self
             .context
@@ -205,7 +196,7 @@ impl<DB: Backend> Parking<DB> {
         failure: &Failure,
     ) -> Result<StoredFailure, Error> {
         let failed = self.failed_retry(lane, taken, failure).await;
-        let mut transaction = self.limits.connections.begin_checked().await?;
+        let mut transaction = self.context.connections.begin_checked().await?;
         let stored = self.record_failure(&mut transaction, &failed).await?;
         #[cfg(feature = "sequences")]
         if let (Some(early), StoredFailure::Stored) = (&failure.early, stored)
@@ -265,19 +256,27 @@ impl<DB: Backend> Parking<DB> {
         }
         // The failure of the other release was already counted as a dead letter.
         if taken.failed_release.is_none() {
-            self.count_failure(&lane.consumer, &failed.failure);
+            self.count_failure(&lane.consumer, &taken.message, &failed.failure);
         }
         if waits_for_release(&failed.failure) {
-            self.context.outbox.inner.signal(Signal::Parked);
+            self.context.service.signal(Signal::Parked);
         }
         stored
     }
 
-    fn count_failure(&self, consumer: &str, failure: &ParkedFailure) {
-        match failure.retry_after {
-            Some(_) => self.context.counters.retried(consumer),
-            None => self.context.counters.dead(consumer),
+    fn count_failure(&self, consumer: &str, message: &Message, failure: &ParkedFailure) {
+        let context = &self.context;
+        if failure.retry_after.is_some() {
+            return context.counters.retried(consumer);
         }
+        context.counters.dead(consumer);
+        let topic = match context.handlers.names.shown(consumer) {
+            "" => "dead letter without a consumer".to_owned(),
+            name => format!("dead letter of consumer {name}"),
+        };
+        let (cause, id) = (&failure.cause, message.metadata.message_id);
+        let text = format!("{topic}: {cause} (message {id}); see `outbox messages list`");
+        context.health.log(Level::ERROR, &topic, text);
     }
 }
 

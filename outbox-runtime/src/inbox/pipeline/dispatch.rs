@@ -1,61 +1,126 @@
-use std::sync::Arc;
+//! Lets each recipient either handle or park a delivered message.
 
-use tracing::debug;
+use std::collections::VecDeque;
+use std::time::Duration;
+
+use tokio::time::{Instant, sleep_until};
 
 use super::lanes::ReceivedMessage;
-use super::pending::{Outcome, PendingRecipient};
 use super::recipients::Recipient;
 use crate::domain::Message;
 use crate::error::error_text;
-use crate::inbox::attempt::{Attempts, Effect, Source, count_delivered, crashed};
-use crate::inbox::context::Context;
+use crate::health::Problems;
+use crate::inbox::admission::{Ticket, Work, crashed};
+use crate::inbox::attempt::Attempts;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
-use crate::inbox::limits::{HandlerSlot, Limits};
-use crate::inbox::parking::{AfterFailure, AttemptHistory, Parking};
-use crate::store::{Backend, MessageToPark, ParkResult, own_lane};
+use crate::inbox::limits::Permit;
+use crate::inbox::parking::{AfterFailure, AttemptHistory};
+use crate::store::{MessageToPark, ParkResult, own_lane};
 
-/// Lets one recipient either handle or park a delivered message.
-///
-/// A message is parked without an attempt if its consumer is paused or stalled, if its handler needs an external call,
-/// or if it is near the broker's delivery limit.
-pub(super) struct Dispatcher<DB: Backend> {
-    context: Arc<Context<DB>>,
-    limits: Arc<Limits<DB>>,
-    attempts: Arc<Attempts<DB>>,
-    parking: Arc<Parking<DB>>,
+pub(super) struct Dispatch<'a> {
+    pub(super) attempts: &'a Attempts,
+    pub(super) received: &'a ReceivedMessage,
 }
 
-/// Whether a handler can run now.
-enum Admission<'a> {
-    Run(HandlerSlot<'a>),
-    Park,
-    WaitForSlot,
+/// A recipient that has neither handled nor parked the message.
+pub(super) struct Pending {
+    recipient: Recipient,
+    history: AttemptHistory,
+    not_before: Option<Instant>,
 }
 
-impl<DB: Backend> Dispatcher<DB> {
-    pub(super) fn new(
-        context: &Arc<Context<DB>>,
-        limits: &Arc<Limits<DB>>,
-        attempts: &Arc<Attempts<DB>>,
-        parking: &Arc<Parking<DB>>,
-    ) -> Self {
-        Self {
-            context: Arc::clone(context),
-            limits: Arc::clone(limits),
-            attempts: Arc::clone(attempts),
-            parking: Arc::clone(parking),
+enum Outcome {
+    /// The message is handled or parked.
+    Finished,
+    /// The attempt must be repeated after this delay, without parking.
+    RepeatAfter(Duration),
+    /// The message could not be parked, for this reason.
+    NotParked(String),
+}
+
+impl Pending {
+    pub(super) fn all(
+        recipients: impl Iterator<Item = Recipient>,
+        history: AttemptHistory,
+    ) -> VecDeque<Self> {
+        let pending = |recipient| Self {
+            recipient,
+            history,
+            not_before: None,
+        };
+        recipients.map(pending).collect()
+    }
+}
+
+impl<'a> Dispatch<'a> {
+    /// Returns `None` if the consumer stops before all recipients have finished.
+    pub(super) async fn run(self, mut pending: VecDeque<Pending>, permit: Permit) -> Option<()> {
+        let (context, admission) = (&self.attempts.context, &self.attempts.admission);
+        let metadata = &self.received.message.metadata;
+        let (mut permit, mut failures, mut problem) = (Some(permit), 0, None);
+        while let Some(mut next) = self.take_next(&mut pending) {
+            if let Some(at) = next.not_before.take() {
+                permit = None;
+                if at > Instant::now() {
+                    context.stop.run_until_cancelled(sleep_until(at)).await?;
+                }
+            }
+            let (consumer, work) = self.work(&next);
+            let mut ticket = admission.admit(consumer, None, work, permit).await?;
+            let outcome = self.handle_or_park(&mut ticket, &mut next).await;
+            permit = ticket.finish().await;
+            if work == Work::NearDeliveryLimit {
+                admission.delay.extend();
+            }
+            let delay = match outcome {
+                Outcome::Finished => continue,
+                Outcome::RepeatAfter(delay) => delay,
+                Outcome::NotParked(reason) => {
+                    failures += 1;
+                    let (event, version) = (&metadata.event_type, metadata.schema_version);
+                    // Without the message's id, the health counts messages with the same reason.
+                    let text = format!(
+                        "a message of {event} v{version} can neither be handled nor parked, and is retried: {reason}"
+                    );
+                    let problem = problem.get_or_insert_with(|| Problems::new(&context.health));
+                    problem.set(&format!("message#{}", metadata.message_id), Some(text));
+                    context.options.database_backoff(failures)
+                }
+            };
+            next.not_before = Some(Instant::now() + delay);
+            pending.push_back(next);
         }
+        problem.inspect(|problem| problem.replace([]));
+        Some(())
     }
 
-    /// Makes an attempt if the handler can run, and parks the message otherwise or after a failure. The caller must
-    /// hold a permit.
-    pub(super) async fn handle_or_park(
-        &self,
-        pending: &mut PendingRecipient<'_, DB>,
-        received: &ReceivedMessage,
-    ) -> Outcome {
-        let (message, history) = (&received.message, &mut pending.history);
+    /// Prefers a recipient that need not wait, so that a busy consumer does not delay the others.
+    fn take_next(&self, pending: &mut VecDeque<Pending>) -> Option<Pending> {
+        let is_ready = |one: &Pending| {
+            let (consumer, work) = self.work(one);
+            pending.len() == 1
+                || one.not_before.is_none() && !self.attempts.admission.must_wait(consumer, work)
+        };
+        let index = pending.iter().position(is_ready);
+        pending.remove(index.unwrap_or(0))
+    }
+
+    const fn work(&self, pending: &Pending) -> (&'static str, Work) {
+        let Recipient::Own(handler) = &pending.recipient else {
+            return ("", Work::WithoutHandler);
+        };
+        let work = match handler.registration.after {
+            _ if self.received.is_near_delivery_limit => Work::NearDeliveryLimit,
+            Some(_) => Work::BeforeCall,
+            None => Work::Ordinary,
+        };
+        (handler.registration.consumer, work)
+    }
+
+    async fn handle_or_park(&self, ticket: &mut Ticket<'a>, pending: &mut Pending) -> Outcome {
+        let (attempts, message, history) =
+            (self.attempts, &self.received.message, &mut pending.history);
         let handler = match &pending.recipient {
             Recipient::Own(handler) => *handler,
             Recipient::OfOtherProgram(consumer) => {
@@ -67,88 +132,50 @@ impl<DB: Backend> Dispatcher<DB> {
                 return self.park(to_park, AttemptHistory::default()).await;
             }
         };
-        if received.is_near_delivery_limit {
-            return Box::pin(self.park_near_limit(handler, message)).await;
-        }
         let (consumer, id) = (handler.registration.consumer, message.metadata.message_id);
-        let mut reserved = pending.slot.take();
-        let pass = self.context.gates.pass(consumer);
-        let admission = match &pass {
-            Some(_) => self.admit(handler, &mut reserved),
-            None => Admission::Park,
-        };
-        let slot = match admission {
-            Admission::Run(slot) => slot,
-            Admission::Park => return self.park_untried(handler, message, *history).await,
-            Admission::WaitForSlot => return Outcome::NeedsSlot(consumer),
-        };
-        let (attempts, crashes) = (&self.attempts, &self.attempts.crashes);
-        let guard = match crashes.begin_delivered(consumer, id).await {
-            Ok(guard) => guard,
-            Err(error) => return Outcome::NotParked(error_text::of_error(&error)),
-        };
-        let outcome = if guard.is_crashing {
-            self.park_crashing(consumer, message).await
-        } else {
-            // The slot is free before the guard ends.
-            let mut slot = slot;
+        // A message near the delivery limit needs a guard too, because computing its key can crash.
+        if ticket.may_run() || self.received.is_near_delivery_limit {
             match attempts
-                .run(&mut slot, handler, message, Source::Broker)
+                .admission
+                .crashes
+                .begin_delivered(consumer, id)
                 .await
             {
-                Ok(effect) => self.after_success(effect, handler, received, *history),
-                Err(failure) => self.after_failure(failure, handler, message, history).await,
+                Ok(guard) => ticket.guard = Some(guard),
+                Err(error) => return Outcome::NotParked(error_text::of_error(&error)),
             }
-        };
-        drop(pass);
-        crashes.end(guard).await;
-        outcome
-    }
-
-    /// `reserved` is the slot for which the message has waited.
-    fn admit<'a>(
-        &'a self,
-        handler: Handler<DB>,
-        reserved: &mut Option<HandlerSlot<'a>>,
-    ) -> Admission<'a> {
-        let limit = self.limits.consumers.of(handler.registration.consumer);
-        if limit.must_park() || handler.registration.after.is_some() {
-            return Admission::Park;
         }
-        match reserved.take().or_else(|| limit.try_slot()) {
-            Some(slot) => Admission::Run(slot),
-            None if limit.is_stalled() => Admission::Park,
-            None => Admission::WaitForSlot,
+        if ticket.is_crashing() {
+            let parked = attempts
+                .parking
+                .apply_retry_policy(consumer, &crashed(), None)
+                .await;
+            let to_park = MessageToPark::failed(consumer, None, message, &parked);
+            return self.park(to_park, AttemptHistory::default()).await;
         }
-    }
-
-    fn after_success(
-        &self,
-        effect: Effect,
-        handler: Handler<DB>,
-        received: &ReceivedMessage,
-        history: AttemptHistory,
-    ) -> Outcome {
-        let effect = match effect {
-            // The attempt in doubt was successful.
-            Effect::Duplicate if history.is_in_doubt => Effect::Committed,
-            effect => effect,
-        };
-        count_delivered(&self.context, effect, handler, received.published_at);
-        Outcome::Finished
+        if !ticket.may_run() {
+            let key = handler.key(message).ok();
+            let to_park = MessageToPark::untried(consumer, key.as_deref(), message);
+            return self.park(to_park, *history).await;
+        }
+        let mut items = [self.received.item(handler, None, history.is_in_doubt)];
+        match attempts.run(ticket, &mut items, None).await {
+            Ok(()) => Outcome::Finished,
+            Err(failure) => self.after_failure(failure, handler, message, history).await,
+        }
     }
 
     async fn after_failure(
         &self,
         failure: Failure,
-        handler: Handler<DB>,
+        handler: Handler,
         message: &Message,
         history: &mut AttemptHistory,
     ) -> Outcome {
-        let (consumer, parking) = (handler.registration.consumer, &self.parking);
-        self.context.counters.failed_attempt();
+        let (consumer, parking) = (handler.registration.consumer, &self.attempts.parking);
+        self.attempts.context.counters.failed_attempt();
         if let AfterFailure::Repeat(delay) = history.after_failure(&failure) {
-            self.context.counters.retried(consumer);
+            self.attempts.context.counters.retried(consumer);
             return Outcome::RepeatAfter(delay);
         }
         let key = handler.key(message).ok();
@@ -168,50 +195,10 @@ impl<DB: Backend> Dispatcher<DB> {
         }
     }
 
-    /// Parks a message that is near the delivery limit. It needs a guard, because computing its key can crash.
-    async fn park_near_limit(&self, handler: Handler<DB>, message: &Message) -> Outcome {
-        let (consumer, message_id) = (handler.registration.consumer, message.metadata.message_id);
-        debug!(%message_id, "parking a message that is near the broker's delivery limit");
-        let (crashes, history) = (&self.attempts.crashes, AttemptHistory::default());
-        let guard = match crashes.begin_delivered(consumer, message_id).await {
-            Ok(guard) => guard,
-            Err(error) => return Outcome::NotParked(error_text::of_error(&error)),
-        };
-        let outcome = match guard.is_crashing {
-            true => self.park_crashing(consumer, message).await,
-            false => self.park_untried(handler, message, history).await,
-        };
-        crashes.end(guard).await;
-        self.limits.delay.extend();
-        outcome
-    }
-
-    /// Makes a message that crashes the process a dead letter.
-    async fn park_crashing(&self, consumer: &str, message: &Message) -> Outcome {
-        // Its key is left out, because decoding the event may be what crashes.
-        let parked = self
-            .parking
-            .apply_retry_policy(consumer, &crashed(), None)
-            .await;
-        let to_park = MessageToPark::failed(consumer, None, message, &parked);
-        self.park(to_park, AttemptHistory::default()).await
-    }
-
-    async fn park_untried(
-        &self,
-        handler: Handler<DB>,
-        message: &Message,
-        history: AttemptHistory,
-    ) -> Outcome {
-        let (consumer, key) = (handler.registration.consumer, handler.key(message).ok());
-        let to_park = MessageToPark::untried(consumer, key.as_deref(), message);
-        self.park(to_park, history).await
-    }
-
     /// Parks a message. If it turns out to be handled, `history` shows whether an attempt in doubt has done that.
     async fn park(&self, to_park: MessageToPark<'_>, history: AttemptHistory) -> Outcome {
-        let counters = &self.context.counters;
-        match Box::pin(self.parking.park(to_park)).await {
+        let counters = &self.attempts.context.counters;
+        match Box::pin(self.attempts.parking.park(to_park)).await {
             Ok(ParkResult::First | ParkResult::Behind) => {}
             Ok(ParkResult::AlreadyHandled) if history.is_in_doubt => counters.handled(),
             Ok(ParkResult::AlreadyHandled | ParkResult::AlreadyParked) => {

@@ -7,6 +7,8 @@ use tokio_util::task::task_tracker::TaskTrackerToken;
 
 use crate::broker::{Acknowledge, BrokerError, Delivery};
 use crate::domain::{Message, MessageId, Metadata};
+use crate::inbox::attempt::Item;
+use crate::inbox::handlers::Handler;
 use crate::inbox::limits::PrefetchSlot;
 use crate::lock::lock;
 
@@ -54,6 +56,24 @@ pub(super) struct ReceivedMessage {
     pub(super) finished_handlers: usize,
     /// The deliveries to acknowledge.
     pub(super) deliveries: Vec<PendingAck>,
+}
+
+impl ReceivedMessage {
+    pub(super) const fn item<'a>(
+        &'a self,
+        handler: Handler,
+        key: Option<&'a str>,
+        is_in_doubt: bool,
+    ) -> Item<'a> {
+        Item {
+            handler,
+            message: &self.message,
+            key,
+            parked: None,
+            published_at: self.published_at,
+            is_in_doubt,
+        }
+    }
 }
 
 /// A delivery to acknowledge. Dropping it requests redelivery.

@@ -1,72 +1,70 @@
 //! Takes a message from its delivery ([`receive`](Pipeline::receive)) to its acknowledgement
-//! ([`process`](Pipeline::process)). `inbox/limits/mod.rs` explains slots and permits.
+//! ([`process`](Pipeline::process)).
 //!
 //! 1. The message waits in the lane of its ordering key (`lanes.rs`).
 //! 2. `routing.rs` decides who receives it, and `recipients.rs` applies that.
-//! 3. Each of them handles or parks it (`dispatch.rs`). Those that could do neither try again (`pending.rs`).
+//! 3. Each of them handles or parks it (`dispatch.rs`). Those that could do neither try again.
 //! 4. It is acknowledged at the broker, and the next message of its lane starts.
 //!
-//! If batches are on, messages first share a transaction for each of their handlers (`batches.rs`).
+//! If batches are on, messages first share a transaction for each of their handlers, one after another. So a consumer that
+//! hangs or fails does not hold up the batches of others.
 
 mod batch_queue;
-mod batches;
 mod dispatch;
 mod lanes;
-mod pending;
 mod recipients;
 mod routing;
 
+use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
-use std::time::Duration;
 
 use futures_util::future::join_all;
 use tokio::time::timeout;
 use tokio_util::task::task_tracker::TaskTrackerToken;
-use tracing::warn;
+use tracing::Level;
 
 use self::batch_queue::BatchQueue;
-use self::batches::{BatchOutcome, Batches};
-use self::dispatch::Dispatcher;
-use self::lanes::{Lanes, OpenLane, PendingAck, Received};
-use self::pending::Pending;
+use self::dispatch::{Dispatch, Pending};
+use self::lanes::{Lanes, OpenLane, PendingAck, Received, ReceivedMessage};
 use self::recipients::Recipients;
+use super::admission::{Ticket, Work};
 use super::attempt::Attempts;
 use super::context::Context;
-use super::limits::{HandlerSlot, Limits, Permit, PrefetchSlot};
-use super::parking::{AttemptHistory, Parking};
-use super::tasks::Tasks;
+use super::handlers::Handler;
+use super::limits::{Permit, PrefetchSlot};
+use super::parking::AttemptHistory;
 use crate::broker::Delivery;
 use crate::cooperative::Cooperative;
 use crate::error::error_text;
 use crate::fault::{self, Point};
-use crate::store::Backend;
+use crate::task::Runner;
 
 /// Handles the delivered messages of a running consumer.
-pub(crate) struct Pipeline<DB: Backend> {
-    context: Arc<Context<DB>>,
-    limits: Arc<Limits<DB>>,
+pub(crate) struct Pipeline {
+    context: Arc<Context>,
+    attempts: Arc<Attempts>,
     lanes: Arc<Lanes>,
-    recipients: Recipients<DB>,
-    dispatcher: Dispatcher<DB>,
-    batches: Batches<DB>,
-    tasks: Tasks,
+    recipients: Recipients,
+    /// A queue for each consumer with batches.
+    queues: BTreeMap<&'static str, Arc<BatchQueue>>,
+    tasks: Runner,
 }
 
-impl<DB: Backend> Pipeline<DB> {
-    pub(crate) fn new(
-        context: &Arc<Context<DB>>,
-        limits: &Arc<Limits<DB>>,
-        attempts: &Arc<Attempts<DB>>,
-        parking: &Arc<Parking<DB>>,
-        tasks: &Tasks,
-    ) -> Self {
+impl Pipeline {
+    pub(crate) fn new(attempts: &Arc<Attempts>, tasks: &Runner) -> Self {
+        let context = &attempts.context;
+        let queue = |name| {
+            (
+                name,
+                Arc::new(BatchQueue::new(name, context.connections.concurrency)),
+            )
+        };
         Self {
             context: Arc::clone(context),
-            limits: Arc::clone(limits),
+            attempts: Arc::clone(attempts),
             lanes: Arc::default(),
             recipients: Recipients::new(context),
-            dispatcher: Dispatcher::new(context, limits, attempts, parking),
-            batches: Batches::new(context, limits, attempts),
+            queues: attempts.batching.consumers().map(queue).collect(),
             tasks: tasks.clone(),
         }
     }
@@ -84,7 +82,7 @@ impl<DB: Backend> Pipeline<DB> {
         in_progress: TaskTrackerToken,
     ) {
         if delivery.answer.is_near_delivery_limit() {
-            self.limits.delay.extend();
+            self.attempts.admission.delay.extend();
         }
         match self.lanes.receive(delivery, slot, in_progress) {
             Received::First(lane) => self.start(lane),
@@ -101,16 +99,25 @@ impl<DB: Backend> Pipeline<DB> {
 
     /// Starts to handle the current message of a lane, alone or in a batch.
     fn start(self: &Arc<Self>, lane: OpenLane) {
-        let Some(queue) = self.batches.queue_for(&lane.current) else {
-            let history = AttemptHistory::default();
-            return self
-                .tasks
-                .spawn(Arc::clone(self).process(lane, None, history));
+        let handler = self.batch_handler(&lane.current);
+        let Some(queue) = handler.and_then(|one| self.queues.get(one.registration.consumer)) else {
+            return self.start_alone([lane], None, AttemptHistory::default());
         };
-        if let Some(worker) = queue.push(lane, self.limits.connections.register_waiting()) {
+        if let Some(worker) = queue.push(lane, self.context.connections.register_waiting()) {
             self.tasks
                 .spawn(Arc::clone(self).run_batches(Arc::clone(queue), worker));
         }
+    }
+
+    /// The next handler of a message that has not finished with it. Returns `None` if the message can't be in a batch.
+    fn batch_handler(&self, received: &ReceivedMessage) -> Option<Handler> {
+        let is_alone = received.decode_error.is_some() || received.is_near_delivery_limit;
+        if self.queues.is_empty() || is_alone || self.attempts.admission.crashes.is_watching() {
+            return None;
+        }
+        let mut handlers = self.context.handlers.accepting(&received.message.metadata);
+        let next = handlers.nth(received.finished_handlers);
+        next.filter(|&handler| self.attempts.batching.applies_to(handler))
     }
 
     /// Lets each consumer handle or park the current message of a lane, and only then acknowledges it. If the consumer
@@ -121,36 +128,15 @@ impl<DB: Backend> Pipeline<DB> {
         permit: Option<Permit>,
         history: AttemptHistory,
     ) {
-        let (context, limits, dispatcher) = (&self.context, &self.limits, &self.dispatcher);
-        let received = &lane.current;
-        if permit.is_none() && !received.is_near_delivery_limit {
-            limits.wait_for_handler_delay().await;
-        }
+        let (context, attempts, received) = (&self.context, &*self.attempts, &lane.current);
         let permit = match permit {
             Some(permit) => Some(permit),
-            None => limits.acquire_permit().await,
+            None => context.connections.acquire(&context.stop).await,
         };
-        let Some(mut permit) = permit else { return };
+        let Some(permit) = permit else { return };
+        let pending = Pending::all(self.recipients.find(received), history);
         // The future is large. Only lanes with a permit need the memory.
-        let handled = Box::pin(async {
-            let mut pending = Pending::new(self.recipients.find(received), history);
-            loop {
-                for mut recipient in pending.begin_round() {
-                    if context.stop.is_cancelled() {
-                        limits.connections.return_unused();
-                        return None;
-                    }
-                    let outcome = dispatcher.handle_or_park(&mut recipient, received).await;
-                    pending.add_outcome(recipient, outcome);
-                }
-                limits.connections.return_unused();
-                drop(permit);
-                if pending.is_empty() {
-                    return Some(());
-                }
-                permit = pending.wait(context, limits, received).await?;
-            }
-        });
+        let handled = Box::pin(Dispatch { attempts, received }.run(pending, permit));
         if handled.await.is_some() {
             self.finish_lanes(vec![lane]).await;
         }
@@ -176,60 +162,77 @@ impl<DB: Backend> Pipeline<DB> {
 
     /// Acknowledges deliveries at the broker.
     async fn acknowledge(&self, deliveries: Vec<PendingAck>) {
-        let limit = self.context.options.broker_timeout;
-        let acks = deliveries.into_iter().map(|delivery| ack(delivery, limit));
+        let acks = deliveries
+            .into_iter()
+            .map(|delivery| ack(delivery, &self.context));
         join_all(acks.map(Cooperative::new)).await;
     }
 
     /// Handles batches until the queue is empty or the consumer stops.
     async fn run_batches(self: Arc<Self>, queue: Arc<BatchQueue>, mut worker: TaskTrackerToken) {
-        let limits = &self.limits;
-        while let Some((slot, permit)) = limits.acquire(queue.consumer).await {
-            let Some((token, lanes)) = queue.take(worker) else {
-                return limits.connections.return_unused();
+        let (admission, consumer) = (&self.attempts.admission, queue.consumer);
+        while let Some(ticket) = admission.admit(consumer, None, Work::Ordinary, None).await {
+            let Some((token, lanes)) = queue.take(worker, self.attempts.batching.size(consumer))
+            else {
+                return;
             };
             worker = token;
-            let must_park = limits.consumers.of(queue.consumer).must_park();
-            let pass = self.context.gates.pass(queue.consumer);
-            match slot.filter(|_| !must_park && pass.is_some()) {
+            match ticket.may_run() {
                 // The future is large.
-                Some(slot) => Box::pin(self.process_batch(&queue, lanes, slot, permit)).await,
-                // The messages are parked.
-                None => self.start_alone(lanes, Some(permit), AttemptHistory::default()),
+                true => Box::pin(self.process_batch(consumer, lanes, ticket)).await,
+                false => self.start_alone(lanes, ticket.finish().await, AttemptHistory::default()),
             }
         }
         // Dropped before the queue is cleared. Otherwise, a later message would start no worker and stay in the queue.
         drop(worker);
         queue.clear();
-        limits.connections.return_unused();
+        self.context.connections.return_unused();
     }
 
     /// Handles the current messages of these lanes together if possible, otherwise one by one.
-    async fn process_batch(
-        self: &Arc<Self>,
-        queue: &BatchQueue,
+    async fn process_batch<'a>(
+        self: &'a Arc<Self>,
+        consumer: &str,
         lanes: Vec<OpenLane>,
-        mut slot: HandlerSlot<'_>,
-        permit: Permit,
+        mut ticket: Ticket<'a>,
     ) {
-        let split = self.batches.split(queue, lanes);
-        let permit = if split.together.is_empty() {
-            Some(permit)
+        let (attempts, mut seen) = (&self.attempts, HashSet::new());
+        let (mut together, mut alone, mut later) = (Vec::new(), Vec::new(), Vec::new());
+        for lane in lanes {
+            let handler = self.batch_handler(&lane.current);
+            let key = handler.and_then(|one| attempts.batching.key(one, &lane.current.message));
+            match handler.zip(key) {
+                Some((handler, key)) if seen.insert(key.clone()) => {
+                    together.push((lane, handler, key))
+                }
+                Some(_) => later.push(lane),
+                None => alone.push(lane),
+            }
+        }
+        let permit = if together.len() <= 1 {
+            attempts.batching.record(consumer, together.len(), true);
+            alone.extend(together.pop().map(|(lane, ..)| lane));
+            ticket.finish().await
         } else {
-            match self
-                .batches
-                .run(queue, split.together, &mut slot, permit)
-                .await
-            {
-                BatchOutcome::Committed(lanes) => self.finish_batch(lanes),
-                BatchOutcome::Failed(lanes, history) => self.start_alone(lanes, None, history),
+            ticket.guard = Some(attempts.admission.crashes.begin_unwatched().await);
+            let mut items: Vec<_> = together
+                .iter()
+                .map(|(lane, handler, key)| lane.current.item(*handler, Some(key), false))
+                .collect();
+            let result = attempts.run(&ticket, &mut items, None).await;
+            // Others can use the permit during the acknowledgements.
+            drop(ticket);
+            let lanes = together.into_iter().map(|(lane, ..)| lane);
+            match result {
+                Ok(()) => self.finish_batch(lanes.collect()),
+                Err(failure) => {
+                    self.start_alone(lanes, None, AttemptHistory::after_batch(&failure))
+                }
             }
             None
         };
-        // Each of the others needs its own slot.
-        drop(slot);
-        self.start_alone(split.alone, permit, AttemptHistory::default());
-        for lane in split.later {
+        self.start_alone(alone, permit, AttemptHistory::default());
+        for lane in later {
             self.start(lane);
         }
     }
@@ -237,7 +240,7 @@ impl<DB: Backend> Pipeline<DB> {
     /// Starts to handle the current messages of these lanes one by one. The first one can use a permit.
     fn start_alone(
         self: &Arc<Self>,
-        lanes: Vec<OpenLane>,
+        lanes: impl IntoIterator<Item = OpenLane>,
         mut permit: Option<Permit>,
         history: AttemptHistory,
     ) {
@@ -267,7 +270,8 @@ impl<DB: Backend> Pipeline<DB> {
     }
 }
 
-async fn ack(delivery: PendingAck, limit: Duration) {
+async fn ack(delivery: PendingAck, context: &Context) {
+    let limit = context.options.broker_timeout;
     if fault::at(Point::BeforeAck).await.is_err() {
         return;
     }
@@ -276,8 +280,6 @@ async fn ack(delivery: PendingAck, limit: Duration) {
         Ok(Err(error)) => error_text::of_error(&error),
         Err(_) => format!("no response within {limit:?}"),
     };
-    warn!(
-        reason,
-        "can't acknowledge a message; its redelivery will have no effect"
-    );
+    let text = format!("can't acknowledge a message; its redelivery will have no effect: {reason}");
+    context.health.log(Level::WARN, "acknowledgements", text);
 }

@@ -1,7 +1,7 @@
 use std::collections::HashSet;
 use std::sync::{Arc, Mutex};
 
-use tracing::{debug, warn};
+use tracing::{Level, debug, warn};
 
 use super::lanes::ReceivedMessage;
 use super::routing::{OtherConsumer, Route, routes};
@@ -13,12 +13,12 @@ use crate::inbox::handlers::Handler;
 use crate::inbox::options::OnUnhandled;
 use crate::inbox::parking::dead;
 use crate::lock::lock;
-use crate::store::{Backend, ParkedFailure, UNDECODABLE};
+use crate::store::{ParkedFailure, UNDECODABLE};
 
 /// For whom a message must be handled or parked before it is acknowledged.
-pub(super) enum Recipient<DB: Backend> {
+pub(super) enum Recipient {
     /// A consumer of this program.
-    Own(Handler<DB>),
+    Own(Handler),
     /// The name of a consumer for which only another program can read the message.
     OfOtherProgram(String),
     /// There is no consumer. The message becomes a dead letter.
@@ -26,14 +26,14 @@ pub(super) enum Recipient<DB: Backend> {
 }
 
 /// Finds the recipients of messages, and reports those that this program can't read.
-pub(super) struct Recipients<DB: Backend> {
-    context: Arc<Context<DB>>,
+pub(super) struct Recipients {
+    context: Arc<Context>,
     /// Event types without a handler that were logged.
     logged_events: Mutex<HashSet<String>>,
 }
 
-impl<DB: Backend> Recipients<DB> {
-    pub(super) fn new(context: &Arc<Context<DB>>) -> Self {
+impl Recipients {
+    pub(super) fn new(context: &Arc<Context>) -> Self {
         Self {
             context: Arc::clone(context),
             logged_events: Mutex::default(),
@@ -41,7 +41,7 @@ impl<DB: Backend> Recipients<DB> {
     }
 
     /// Finds the recipients that have not finished with a message.
-    pub(super) fn find(&self, received: &ReceivedMessage) -> impl Iterator<Item = Recipient<DB>> {
+    pub(super) fn find(&self, received: &ReceivedMessage) -> impl Iterator<Item = Recipient> {
         let (context, metadata) = (&self.context, &received.message.metadata);
         let (handlers, options) = (&context.handlers, &context.options);
         let others = context.consumers_elsewhere(metadata).into_iter();
@@ -55,7 +55,7 @@ impl<DB: Backend> Recipients<DB> {
     }
 
     /// Counts and logs a route. Returns its recipient, if it has one.
-    fn follow(&self, route: Route<'_, Handler<DB>>, message: &Message) -> Option<Recipient<DB>> {
+    fn follow(&self, route: Route<'_, Handler>, message: &Message) -> Option<Recipient> {
         let (counters, metadata) = (&self.context.counters, &message.metadata);
         match route {
             Route::Own(handler) => Some(Recipient::Own(handler)),
@@ -90,11 +90,13 @@ impl<DB: Backend> Recipients<DB> {
                 Some(Recipient::Missing(dead(cause)))
             }
             Route::RepublishedWithoutHandler(consumer) => {
-                warn!(
-                    consumer = error_text::cause(consumer, None),
-                    message_id = %metadata.message_id,
-                    "a republished event names a consumer without a handler for it; the message is acknowledged"
+                let (consumer, id) = (error_text::cause(consumer, None), metadata.message_id);
+                let text = format!(
+                    "a republished event names a consumer without a handler for it: {consumer}; message {id} is acknowledged"
                 );
+                self.context
+                    .health
+                    .log(Level::WARN, "republished events", text);
                 None
             }
             Route::Unhandled(OnUnhandled::Park) => {

@@ -1,8 +1,8 @@
 use std::time::Duration;
 
+use crate::health::Problems;
 use crate::inbox::context::Context;
-use crate::inbox::limits::Limits;
-use crate::store::{Backend, CallState, Error};
+use crate::store::{CallState, Error};
 use crate::telemetry::metrics::{OLDEST_CALL, UNSETTLED_CALLS};
 
 /// Maximum number of unsettled calls to count.
@@ -11,21 +11,18 @@ const MAX_COUNTED: i64 = 1_000;
 const MAX_HEALTHY_AGE: Duration = Duration::from_secs(300);
 
 /// Reports the unsettled external calls of all instances to the metrics and the health.
-pub(super) async fn report_calls<DB: Backend>(
-    context: &Context<DB>,
-    limits: &Limits<DB>,
-) -> Result<(), Error> {
-    if limits.calls.is_empty() {
+pub(super) async fn report_calls(context: &Context, problems: &Problems) -> Result<(), Error> {
+    if context.handlers.calls().next().is_none() {
         return Ok(());
     }
-    let mut connection = context.outbox.inner.connection().await?;
+    let mut connection = context.service.connection().await?;
     let all = context
         .store()
         .unsettled_calls(&mut *connection, 0, MAX_COUNTED)
         .await
         .map_err(Error::database("counting external calls"))?;
-    let metrics = context.outbox.inner.metrics();
-    for (&name, limit) in &limits.calls {
+    let metrics = context.service.metrics();
+    for name in context.handlers.calls().map(|call| call.name) {
         let calls = || all.iter().filter(|call| call.name == name);
         let count = |state| calls().filter(|call| call.state == state).count();
         let (running, unknown) = (count(CallState::Running), count(CallState::Unknown));
@@ -40,8 +37,8 @@ pub(super) async fn report_calls<DB: Backend>(
             "external call {name}: {running} running, {unknown} with an unknown result; the oldest was sent \
              {minutes} minutes ago"
         );
-        limit.report_unsettled((oldest >= MAX_HEALTHY_AGE).then_some(reason));
-        limit.report_if_idle();
+        let part = format!("unsettled external call {name}");
+        problems.set(&part, (oldest >= MAX_HEALTHY_AGE).then_some(reason));
     }
     Ok(())
 }

@@ -2,18 +2,18 @@ use std::panic::AssertUnwindSafe;
 
 use futures_util::FutureExt;
 use tokio::time::{Instant, timeout};
-use tracing::{Instrument, warn};
+use tracing::{Instrument, Level, debug, warn};
 
 use crate::error::error_text;
 use crate::fault;
 use crate::handler::{
     Call, CallError, CallRegistration, HandlerError, Lookup, OnUnknown, RequestError, RequestResult,
 };
+use crate::inbox::admission::Ticket;
 use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
-use crate::inbox::limits::CallSlot;
-use crate::store::{Backend, CallRow, CallState, Error, TakenMessage};
+use crate::store::{CallRow, CallState, Error, TakenMessage};
 use crate::telemetry::metrics::CALL_DURATION;
 use crate::telemetry::spans;
 
@@ -21,9 +21,9 @@ pub(super) const CLAIMING: &str = "claiming an external call";
 pub(super) const STORING: &str = "storing the result of an external call";
 
 /// A parked message whose handler needs an answer.
-pub(super) struct PendingCall<'a, DB: Backend> {
+pub(super) struct PendingCall<'a> {
     pub(super) call: &'static CallRegistration,
-    pub(super) handler: Handler<DB>,
+    pub(super) handler: Handler,
     pub(super) taken: &'a TakenMessage,
     pub(super) idempotency_key: String,
 }
@@ -43,12 +43,12 @@ pub(super) struct FailedRequest {
     pub(super) may_be_sent: bool,
 }
 
-impl<DB: Backend> PendingCall<'_, DB> {
+impl PendingCall<'_> {
     /// Makes a request in a span, and records its result in the span, the log, the metrics and the circuit breaker.
     pub(super) async fn request(
         &self,
-        context: &Context<DB>,
-        slot: &mut CallSlot<'_>,
+        context: &Context,
+        ticket: &Ticket<'_>,
         claimed: &ClaimedCall,
     ) -> Result<Lookup<String>, FailedRequest> {
         let (name, message, row) = (self.call.name, &self.taken.message, &claimed.row);
@@ -69,28 +69,30 @@ impl<DB: Backend> PendingCall<'_, DB> {
         };
         spans::outcome(&span, outcome);
         let labels = [("call", name), ("outcome", outcome)];
-        let duration = context
-            .outbox
-            .inner
-            .metrics()
-            .series(&CALL_DURATION, &labels);
+        let duration = context.service.metrics().series(&CALL_DURATION, &labels);
         duration.record(start.elapsed().as_secs_f64());
         match &result {
-            Ok(_) => slot.succeeded(),
+            Ok(_) => ticket.succeeded(),
             Err(FailedRequest { failure, .. }) => {
                 spans::failed(&span, outcome);
-                warn!(parent: &span, call = name, reason = failure.reason, "an external call failed");
+                let (reason, id) = (&failure.reason, message.metadata.message_id);
+                debug!(parent: &span, reason, "an external call failed");
+                let text = format!("external call {name} failed: {reason} (message {id})");
+                context
+                    .health
+                    .log(Level::WARN, &format!("requests of {name}"), text);
                 context.counters.failed_attempt();
-                if failure.is_of_handler {
-                    slot.failed(row.attempts > 1, &failure.reason);
-                }
+                ticket.failed(
+                    failure,
+                    (row.attempts <= 1).then(|| message.metadata.lane()),
+                );
             }
         }
         result
     }
 
     /// Runs the user's function: the call, or the one that asks for its result.
-    async fn run_function(&self, context: &Context<DB>, claimed: &ClaimedCall) -> RequestResult {
+    async fn run_function(&self, context: &Context, claimed: &ClaimedCall) -> RequestResult {
         let (limit, message) = (self.call.timeout, &self.taken.message);
         if claimed.claimed_at.elapsed() >= limit {
             // The request could outlast the lease.

@@ -13,71 +13,41 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::time::{Instant, sleep};
-use tracing::{error, warn};
+use tracing::{Level, error};
 
 use super::call_request::{CLAIMING, ClaimedCall, FailedRequest, PendingCall, STORING};
 use crate::error::error_text;
 use crate::handler::{CallRegistration, HandlerError, Lookup, OnUnknown};
-use crate::inbox::attempt::{CrashWatch, RunGuard, check_republished, crashed};
+use crate::inbox::admission::{RunGuard, Ticket, Work, crashed};
+use crate::inbox::attempt::{Attempts, check_republished};
 use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
-use crate::inbox::incidents::ReplayCheck;
 use crate::inbox::keys::{KeyedMessage, key_of_parked};
-use crate::inbox::limits::Limits;
-use crate::inbox::parking::Parking;
 use crate::service::WriteTransaction;
 use crate::store::{
-    Backend, CallRow, CallState, DueLane, Error, Session, Signal, TakenMessage, first_call_key,
+    CallRow, CallState, DueLane, Error, Session, Signal, TakenMessage, first_call_key,
     next_call_key,
 };
+use crate::unit_of_work::retry;
 
 const WITHOUT_CALL: &str = "another release has started an external call for this message, but the handler of this \
                             release has no `after`; deploy a release with the call, or discard the message";
 
 /// Claims external calls, and stores their results.
-pub(super) struct ExternalCalls<DB: Backend> {
-    context: Arc<Context<DB>>,
-    limits: Arc<Limits<DB>>,
-    crashes: Arc<CrashWatch<DB>>,
-    parking: Arc<Parking<DB>>,
-    replays: Arc<ReplayCheck<DB>>,
+pub(super) struct ExternalCalls {
+    pub(super) context: Arc<Context>,
+    pub(super) attempts: Arc<Attempts>,
 }
 
-/// The result of [`ExternalCalls::make`].
-pub(super) enum CallOutcome {
-    /// The provider has responded, so the message can continue immediately.
-    Responded,
-    /// The request has failed, which is a failed attempt of the message.
-    Failed,
-    /// No request is needed or allowed now.
-    NotMade,
-}
-
-impl<DB: Backend> ExternalCalls<DB> {
-    pub(super) fn new(
-        context: &Arc<Context<DB>>,
-        limits: &Arc<Limits<DB>>,
-        crashes: &Arc<CrashWatch<DB>>,
-        parking: &Arc<Parking<DB>>,
-        replays: &Arc<ReplayCheck<DB>>,
-    ) -> Self {
-        Self {
-            context: Arc::clone(context),
-            limits: Arc::clone(limits),
-            crashes: Arc::clone(crashes),
-            parking: Arc::clone(parking),
-            replays: Arc::clone(replays),
-        }
-    }
-
+impl ExternalCalls {
     /// Returns the call that must be made before the handler can run, if any.
     pub(super) async fn pending<'a>(
         &self,
         transaction: &mut WriteTransaction,
-        handler: Handler<DB>,
+        handler: Handler,
         taken: &'a TakenMessage,
-    ) -> Result<Option<PendingCall<'a, DB>>, Failure> {
+    ) -> Result<Option<PendingCall<'a>>, Failure> {
         let call = match handler.registration.after {
             Some(call) if taken.answer.is_none() => call,
             // This handler may make the same request in its transaction.
@@ -95,7 +65,7 @@ impl<DB: Backend> ExternalCalls<DB> {
         let (is_handled, _) = store.is_handled(transaction.connection(), claim).await?;
         if is_handled
             || keyed.was_handled_without_id(context, transaction).await?
-            || self.replays.is_dropped(transaction, keyed).await?
+            || self.attempts.replays.is_dropped(transaction, keyed).await?
         {
             return Ok(None);
         }
@@ -108,36 +78,34 @@ impl<DB: Backend> ExternalCalls<DB> {
         }))
     }
 
-    /// Makes one request and stores its result.
+    /// Makes one request and stores its result. Returns whether the provider has responded, so that the message can
+    /// continue at once.
     pub(super) async fn make(
         &self,
         lane: &DueLane,
-        pending: PendingCall<'_, DB>,
-    ) -> Result<CallOutcome, Error> {
-        let (context, outbox, name) = (&self.context, &self.context.outbox, pending.call.name);
-        let slot = async { self.limits.calls.get(name)?.acquire().await };
-        let Some(mut slot) = context.stop.run_until_cancelled(slot).await.flatten() else {
-            return Ok(CallOutcome::NotMade);
-        };
-        // An operator can pause the consumer during the wait for a slot.
-        let Some(_pass) = context.gates.pass(&lane.consumer) else {
-            return Ok(CallOutcome::NotMade);
+        pending: PendingCall<'_>,
+        work: Work,
+    ) -> Result<bool, Error> {
+        let (context, service, name) = (&self.context, &self.context.service, pending.call.name);
+        let admission = &self.attempts.admission;
+        let ticket = admission
+            .admit(&lane.consumer, Some(name), work, None)
+            .await;
+        let Some(mut ticket) = ticket.filter(Ticket::may_run) else {
+            return Ok(false);
         };
         // With a stricter isolation level, two instances can conflict.
-        let claim = outbox.retry(|| self.claim_call(lane, &pending));
-        let Some(claimed) = outbox.inner.unless_lost(CLAIMING, claim).await? else {
-            return Ok(CallOutcome::NotMade);
+        let claim = retry(|| self.claim_call(lane, &pending));
+        let Some(claimed) = service.unless_lost(CLAIMING, claim).await? else {
+            return Ok(false);
         };
-        // The guard of a request that crashes the process must last until its dead letter is stored.
-        let mut crashing = None;
-        let result = match self.begin_request(&pending, &claimed).await {
-            Ok(guard) if guard.is_crashing => {
-                crashing = Some(guard);
-                Err(FailedRequest::not_sent(crashed()))
-            }
-            Ok(guard) => {
-                let result = pending.request(context, &mut slot, &claimed).await;
-                self.crashes.end(guard).await;
+        let begun = self.begin_request(&pending, &claimed).await;
+        let result = match begun.map(|guard| ticket.guard = Some(guard)) {
+            // The guard must last until the dead letter is stored.
+            Ok(()) if ticket.is_crashing() => Err(FailedRequest::not_sent(crashed())),
+            Ok(()) => {
+                let result = pending.request(context, &ticket, &claimed).await;
+                ticket.end_guard().await;
                 result
             }
             Err(error) => Err(FailedRequest::not_sent(error.into())),
@@ -151,47 +119,50 @@ impl<DB: Backend> ExternalCalls<DB> {
                     Err(failed) => self.store_failure(lane, &pending, &claimed, failed).await,
                 }
             };
-            let Err(error) = outbox.inner.unless_lost(STORING, store).await else {
+            let Err(error) = service.unless_lost(STORING, store).await else {
                 break;
             };
             failures = failures.saturating_add(1);
             let reason = error_text::of_error(&error);
-            warn!(call = name, reason, failures, "{STORING} failed; retrying");
+            context.health.log(
+                Level::WARN,
+                STORING,
+                format!("external call {name}: {reason}; retrying"),
+            );
             sleep(context.options.database_backoff(failures)).await;
         }
-        if let Some(guard) = crashing {
-            self.crashes.end(guard).await;
-        }
-        Ok(match result {
-            Ok(_) => CallOutcome::Responded,
-            Err(_) => CallOutcome::Failed,
-        })
+        ticket.finish().await;
+        Ok(result.is_ok())
     }
 
     /// Waits until a request may run.
     async fn begin_request(
         &self,
-        pending: &PendingCall<'_, DB>,
+        pending: &PendingCall<'_>,
         claimed: &ClaimedCall,
     ) -> Result<RunGuard<'_>, Error> {
         let (name, id) = (pending.call.name, pending.taken.message.metadata.message_id);
         // A repetition comes after the call's lease, when other signs of a crash are gone.
         let function = match (claimed.row.attempts, pending.call.on_unknown) {
-            (..=1, _) => return Ok(self.crashes.begin_unwatched().await),
+            (..=1, _) => return Ok(self.attempts.admission.crashes.begin_unwatched().await),
             (_, OnUnknown::Ask(_)) if claimed.was_unknown => format!("@ask {name}"),
             _ => format!("@call {name}"),
         };
-        self.crashes.begin_exclusive((function, id)).await
+        self.attempts
+            .admission
+            .crashes
+            .begin_exclusive((function, id))
+            .await
     }
 
     /// Links the message to its call, and claims the call. Returns `None` if no request is needed or allowed now.
     async fn claim_call(
         &self,
         lane: &DueLane,
-        pending: &PendingCall<'_, DB>,
+        pending: &PendingCall<'_>,
     ) -> Result<Option<ClaimedCall>, Error> {
         let PendingCall { call, taken, .. } = *pending;
-        let mut transaction = self.context.outbox.inner.begin_own().await?;
+        let mut transaction = self.context.service.begin_own().await?;
         let (connection, store) = (transaction.connection(), self.context.store());
         let claimed_at = Instant::now();
         let row = self.lock_call_of(connection, pending).await;
@@ -215,12 +186,13 @@ impl<DB: Backend> ExternalCalls<DB> {
             return Ok(None);
         }
         if let Some(failure) = refusal {
-            warn!(
-                reason = failure.reason,
-                "an external call needs an operator"
-            );
-            let failed = self.parking.failed_retry(lane, taken, &failure).await;
-            self.parking
+            let failed = self
+                .attempts
+                .parking
+                .failed_retry(lane, taken, &failure)
+                .await;
+            self.attempts
+                .parking
                 .commit_failure(transaction, lane, taken, &failed)
                 .await?;
             return Ok(None);
@@ -237,7 +209,7 @@ impl<DB: Backend> ExternalCalls<DB> {
     async fn lock_call_of(
         &self,
         connection: &mut dyn Session,
-        pending: &PendingCall<'_, DB>,
+        pending: &PendingCall<'_>,
     ) -> Result<CallRow, sqlx::Error> {
         let (taken, store) = (pending.taken, self.context.store());
         let keyed = KeyedMessage::new(pending.handler, &taken.message, &pending.idempotency_key);
@@ -261,7 +233,7 @@ impl<DB: Backend> ExternalCalls<DB> {
         claimed: &ClaimedCall,
         lookup: &Lookup<String>,
     ) -> Result<(), Error> {
-        let mut transaction = self.context.outbox.inner.begin_write().await?;
+        let mut transaction = self.context.service.begin_write().await?;
         let (connection, store) = (transaction.connection(), self.context.store());
         let row = store.lock_call(connection, claimed.row.id).await;
         let Some(mut row) = claimed.own_row(row)? else {
@@ -305,7 +277,7 @@ impl<DB: Backend> ExternalCalls<DB> {
             .map_err(Error::database(STORING))?;
         transaction.commit().await?;
         if woken > 1 {
-            self.context.outbox.inner.signal(Signal::Parked);
+            self.context.service.signal(Signal::Parked);
         } else if woken == 0 && answer.is_some() {
             error!(call = row.name, key = %row.key, "an external call happened, but its message is no longer parked; no handler receives the answer");
         }
@@ -316,15 +288,16 @@ impl<DB: Backend> ExternalCalls<DB> {
     async fn store_failure(
         &self,
         lane: &DueLane,
-        pending: &PendingCall<'_, DB>,
+        pending: &PendingCall<'_>,
         claimed: &ClaimedCall,
         request: &FailedRequest,
     ) -> Result<(), Error> {
         let failed = self
+            .attempts
             .parking
             .failed_retry(lane, pending.taken, &request.failure)
             .await;
-        let mut transaction = self.context.outbox.inner.begin_write().await?;
+        let mut transaction = self.context.service.begin_write().await?;
         let (connection, store) = (transaction.connection(), self.context.store());
         let row = store.lock_call(connection, claimed.row.id).await;
         let Some(mut row) = claimed.own_row(row)? else {
@@ -351,7 +324,8 @@ impl<DB: Backend> ExternalCalls<DB> {
             .update_call(connection, &row, None)
             .await
             .map_err(Error::database(STORING))?;
-        self.parking
+        self.attempts
+            .parking
             .commit_failure(transaction, lane, pending.taken, &failed)
             .await
             .map(drop)

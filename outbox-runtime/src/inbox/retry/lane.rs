@@ -1,257 +1,200 @@
-use std::pin::pin;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use tokio::time::sleep;
 use tracing::debug;
 
-use super::external_call::{CallOutcome, ExternalCalls};
+use super::call_request::PendingCall;
+use super::external_call::ExternalCalls;
 use crate::domain::Metadata;
-use crate::inbox::attempt::{Attempts, Effect, RunGuard, Source, crashed};
+use crate::inbox::admission::{Probe, Ticket, Work, crashed};
+use crate::inbox::attempt::{Attempts, Item};
 use crate::inbox::context::Context;
 use crate::inbox::failure::{Failure, is_undecoded};
-use crate::inbox::incidents::ReplayCheck;
-use crate::inbox::limits::{HandlerSlot, Limits, Permit};
-use crate::inbox::parking::{Parking, StoredFailure};
-use crate::inbox::pause_gates::Pass;
-use crate::service::{WriteTransaction, dead_connection};
-use crate::store::{Backend, DueLane, Error, Signal, TakeResult, TakenMessage};
+use crate::inbox::parking::StoredFailure;
+use crate::service::WriteTransaction;
+use crate::store::{DueLane, Error, Signal, TakeResult, TakenMessage};
 
 /// Delay before the retry of a lane that another instance is handling.
 const BUSY_DELAY: Duration = Duration::from_millis(200);
 
+pub(super) const RETRYING: &str = "retrying parked messages";
+
 /// Retries the messages of parked lanes.
-pub(crate) struct LaneRetries<DB: Backend> {
-    context: Arc<Context<DB>>,
-    limits: Arc<Limits<DB>>,
-    attempts: Arc<Attempts<DB>>,
-    parking: Arc<Parking<DB>>,
-    calls: ExternalCalls<DB>,
+pub(super) struct LaneRetries {
+    pub(super) context: Arc<Context>,
+    pub(super) attempts: Arc<Attempts>,
+    calls: ExternalCalls,
 }
 
-/// The retry of the first message of a lane.
-struct Retry<'a> {
-    lane: &'a DueLane,
-    taken: &'a TakenMessage,
-    /// The number of its version conflicts.
-    conflicts: &'a mut u32,
-    /// Set while its external call is running.
-    is_calling: &'a AtomicBool,
-}
-
-/// What the task of a lane does after a retry.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Next {
-    /// It takes the first message again, which can be the same one.
+/// What the task of a lane does after it has finished its ticket.
+enum Next<'a> {
+    /// It takes the next message.
     Continue,
+    /// It takes the same message again after this delay.
+    Repeat(Duration),
+    /// It makes the external call of the message.
+    Call(PendingCall<'a>),
+    /// It ends after a delay, because the lane is still due, and another transaction or program continues it.
+    Busy,
     /// It ends. The retry task starts another one when the lane is due.
     Stop,
 }
 
-impl<DB: Backend> LaneRetries<DB> {
-    pub(crate) fn new(
-        context: &Arc<Context<DB>>,
-        limits: &Arc<Limits<DB>>,
-        attempts: &Arc<Attempts<DB>>,
-        parking: &Arc<Parking<DB>>,
-        replays: &Arc<ReplayCheck<DB>>,
-    ) -> Self {
+impl LaneRetries {
+    pub(super) fn new(attempts: &Arc<Attempts>) -> Self {
+        let (context, attempts) = (Arc::clone(&attempts.context), Arc::clone(attempts));
         Self {
-            context: Arc::clone(context),
-            limits: Arc::clone(limits),
-            attempts: Arc::clone(attempts),
-            parking: Arc::clone(parking),
-            calls: ExternalCalls::new(context, limits, &attempts.crashes, parking, replays),
-        }
-    }
-
-    /// Runs [`retry_lane`](Self::retry_lane), and cancels it if its connection is dead. An external call continues,
-    /// because its answer would be lost.
-    pub(super) async fn run(self: Arc<Self>, lane: DueLane) -> Result<(), Error> {
-        let (outbox, is_calling) = (&self.context.outbox, AtomicBool::new(false));
-        let mut retry = pin!(self.retry_lane(lane, &is_calling));
-        loop {
-            tokio::select! {
-                biased;
-                result = &mut retry => return result.inspect_err(|error| outbox.inner.notice(error)),
-                () = outbox.inner.connections_lost() => if !is_calling.load(Ordering::Relaxed) {
-                    return Err(Error::database("retrying a parked message")(dead_connection()));
-                }
-            }
+            context: Arc::clone(&context),
+            attempts: Arc::clone(&attempts),
+            calls: ExternalCalls { context, attempts },
         }
     }
 
     /// Retries the messages of a parked lane one after another, until one fails or the lane is empty.
     ///
     /// Removing a message from the lane, its inbox row and its effect are one transaction. If even the failure can't be
-    /// stored, it returns an error, and the message is still due. It also stays due in a stalled or paused consumer.
+    /// stored, it returns an error, and the message is still due. It also stays due if it is not admitted.
     ///
     /// After the lane of a number, it continues with that of the next one. A stream would otherwise advance only once
     /// for each query of the retry task.
-    async fn retry_lane(&self, mut lane: DueLane, is_calling: &AtomicBool) -> Result<(), Error> {
+    pub(super) async fn retry_lane(
+        &self,
+        mut lane: DueLane,
+        mut probe: Option<Probe>,
+    ) -> Result<(), Error> {
+        let (service, admission) = (&self.context.service, &self.attempts.admission);
         let (mut conflicts, mut is_successor) = (0, false);
-        while let Some((slot, permit)) = self.limits.acquire(&lane.consumer).await {
-            let pass = self.context.gates.pass(&lane.consumer);
-            let Some((slot, pass)) = slot.and_then(HandlerSlot::for_retry).zip(pass) else {
-                self.limits.connections.return_unused();
+        loop {
+            let work = probe.as_ref().map_or(Work::Ordinary, |_| Work::Probe);
+            let ticket = admission.admit(&lane.consumer, None, work, None).await;
+            let Some(mut ticket) = ticket.filter(Ticket::may_run) else {
                 return Ok(());
             };
-            let (mut guard, transaction, taken) = self.take_guarded(&lane).await?;
-            let taken = match taken {
-                TakeResult::Message(taken) => taken,
-                TakeResult::Empty => {
-                    if !self.remove_lane(transaction, &lane).await? {
-                        // Another transaction is parking a message in it.
-                        self.wait_for_others(slot, permit).await;
-                    } else if let Some(next) = lane_after(&lane.lane) {
-                        (lane.lane, is_successor) = (next, true);
-                        continue;
-                    }
-                    return Ok(());
+            let take = self.take_guarded(&lane, &mut ticket);
+            let (transaction, taken) = service.unless_lost(RETRYING, take).await?;
+            let step = Box::pin(async {
+                if let TakeResult::Message(taken) = &taken {
+                    return self
+                        .retry_message(&ticket, transaction, &lane, taken, &mut conflicts)
+                        .await;
                 }
-                TakeResult::Busy if is_successor => return transaction.rollback().await,
-                TakeResult::Busy => {
+                if matches!(taken, TakeResult::Busy) {
                     debug!(lane = lane.lane, "another instance handles the lane");
                     transaction.rollback().await?;
-                    self.wait_for_others(slot, permit).await;
-                    return Ok(());
+                    return Ok(if is_successor { Next::Stop } else { Next::Busy });
                 }
-            };
-            let retry = Retry {
-                lane: &lane,
-                taken: &taken,
-                conflicts: &mut conflicts,
-                is_calling,
-            };
-            let next = if guard.is_crashing {
-                transaction.rollback().await?;
-                let stored = self.parking.store_failure(&lane, &taken, &crashed()).await;
-                stored.map(|_| Next::Stop)
-            } else {
-                self.retry_message(retry, &mut guard, transaction, slot, permit, pass)
-                    .await
-            };
-            self.attempts.crashes.end(guard).await;
-            if next? == Next::Stop {
-                break;
+                let gone = self
+                    .remove_lanes(transaction, &lane.consumer, &[&lane.lane])
+                    .await?;
+                Ok(match lane_after(&lane.lane) {
+                    // Another transaction is parking a message in it.
+                    _ if gone.is_empty() => Next::Busy,
+                    Some(next) => {
+                        (lane.lane, is_successor) = (next, true);
+                        Next::Continue
+                    }
+                    None => Next::Stop,
+                })
+            });
+            let next = service.unless_lost(RETRYING, step).await;
+            ticket.finish().await;
+            match next? {
+                Next::Continue => (conflicts, probe) = (0, None),
+                Next::Repeat(delay) => sleep(delay).await,
+                // A dead connection does not cancel it, because its answer would be lost.
+                Next::Call(call) => {
+                    if !Box::pin(self.calls.make(&lane, call, work)).await? {
+                        return Ok(());
+                    }
+                }
+                Next::Busy => break,
+                Next::Stop => return Ok(()),
             }
         }
+        self.wait_for_others().await;
         Ok(())
     }
 
     /// Retries the first message of a lane, in the transaction that has taken it.
-    async fn retry_message(
+    async fn retry_message<'a>(
         &self,
-        retry: Retry<'_>,
-        guard: &mut RunGuard<'_>,
+        ticket: &Ticket<'_>,
         mut transaction: WriteTransaction,
-        mut slot: HandlerSlot<'_>,
-        permit: Permit,
-        pass: Pass<'_>,
-    ) -> Result<Next, Error> {
-        let Retry { lane, taken, .. } = retry;
-        let (context, message) = (&self.context, &taken.message);
+        lane: &DueLane,
+        taken: &'a TakenMessage,
+        conflicts: &mut u32,
+    ) -> Result<Next<'a>, Error> {
+        let (context, parking, metadata) = (
+            &self.context,
+            &self.attempts.parking,
+            &taken.message.metadata,
+        );
+        if ticket.is_crashing() {
+            transaction.rollback().await?;
+            parking.store_failure(lane, taken, &crashed()).await?;
+            return Ok(Next::Stop);
+        }
         if context.is_release(taken.failed_release.as_deref()).await {
             // Another instance of this release has tried it since the lane was queried.
             return transaction.rollback().await.map(|()| Next::Stop);
         }
-        let metadata = &message.metadata;
         if lane.consumer.is_empty()
             && !is_undecoded(metadata)
             && context.has_recipients(metadata, 0)
         {
-            self.parking
-                .park_for_recipients(transaction, message)
+            parking
+                .park_for_recipients(transaction, &taken.message)
                 .await?;
             return Ok(Next::Continue);
         }
-        let result = match context.handlers.find(&lane.consumer, metadata) {
+        let failure = match context.handlers.find(&lane.consumer, metadata) {
             Some(handler) => match self.calls.pending(&mut transaction, handler, taken).await {
                 Ok(None) => {
-                    let source = Source::Parked {
-                        transaction,
-                        lane: &lane.lane,
-                        taken,
-                    };
-                    self.attempts.run(&mut slot, handler, message, source).await
+                    let items = &mut [Item::parked(handler, &lane.lane, taken, None)];
+                    match self.attempts.run(ticket, items, Some(transaction)).await {
+                        Ok(()) => return Ok(Next::Continue),
+                        Err(failure) => failure,
+                    }
                 }
-                Ok(Some(call)) => {
-                    transaction.rollback().await?;
-                    drop((slot, permit, pass));
-                    guard.unlock();
-                    retry.is_calling.store(true, Ordering::Relaxed);
-                    let outcome = Box::pin(self.calls.make(lane, call)).await;
-                    retry.is_calling.store(false, Ordering::Relaxed);
-                    return Ok(match outcome? {
-                        CallOutcome::Responded => Next::Continue,
-                        CallOutcome::Failed | CallOutcome::NotMade => Next::Stop,
-                    });
-                }
-                Err(failure) => {
-                    transaction.rollback().await?;
-                    Err(failure)
-                }
+                Ok(Some(call)) => return transaction.rollback().await.map(|()| Next::Call(call)),
+                Err(failure) => transaction.rollback().await.map(|()| failure)?,
             },
             None => {
                 transaction.rollback().await?;
                 if lane.consumer.is_empty() {
-                    Err(Failure::without_handler(metadata))
+                    Failure::without_handler(metadata)
                 } else if self.wait_for_program(lane, metadata).await? {
-                    self.wait_for_others(slot, permit).await;
-                    return Ok(Next::Stop);
+                    return Ok(Next::Busy);
                 } else {
-                    Err(Failure::ended(&lane.consumer, metadata))
+                    Failure::ended(&lane.consumer, metadata)
                 }
             }
         };
-        match result {
-            Ok(effect) => Ok(self.after_success(retry, effect)),
-            Err(failure) => self.after_failure(retry, failure).await,
+        context.counters.failed_attempt();
+        if let Some(delay) = failure.conflict_delay(conflicts) {
+            context.counters.retried(&lane.consumer);
+            return Ok(Next::Repeat(delay));
         }
-    }
-
-    fn after_success(&self, retry: Retry<'_>, effect: Effect) -> Next {
-        match effect {
-            Effect::Committed => self.context.counters.handled(),
-            Effect::Duplicate => self.context.counters.duplicate(&retry.lane.consumer),
-            Effect::Late => self.context.counters.late(&retry.lane.consumer),
-            Effect::Expired => self.context.counters.expired(&retry.lane.consumer),
-            // It has moved to the lane of its saga or of its number.
-            Effect::Parked => {}
-        }
-        *retry.conflicts = 0;
-        Next::Continue
-    }
-
-    async fn after_failure(&self, retry: Retry<'_>, failure: Failure) -> Result<Next, Error> {
-        let (counters, lane) = (&self.context.counters, retry.lane);
-        counters.failed_attempt();
-        if let Some(delay) = failure.conflict_delay(retry.conflicts) {
-            counters.retried(&lane.consumer);
-            sleep(delay).await;
-            return Ok(Next::Continue);
-        }
-        let stored = self
-            .parking
-            .store_failure(lane, retry.taken, &failure)
-            .await?;
+        let stored = parking.store_failure(lane, taken, &failure).await?;
         if stored == StoredFailure::MessageGone && failure.is_in_doubt {
             // The commit was successful and has removed the message. Only its response was lost.
-            counters.handled();
+            context.counters.handled();
         }
         Ok(Next::Stop)
     }
 
-    /// Takes the first message out of a lane when it may run. A rollback puts it back.
-    async fn take_guarded(
-        &self,
+    /// Takes the first message out of a lane, and gives the ticket its guard.
+    async fn take_guarded<'a>(
+        &'a self,
         lane: &DueLane,
-    ) -> Result<(RunGuard<'_>, WriteTransaction, TakeResult), Error> {
-        let crashes = &self.attempts.crashes;
+        ticket: &mut Ticket<'a>,
+    ) -> Result<(WriteTransaction, TakeResult), Error> {
+        let crashes = &self.attempts.admission.crashes;
         let (mut guard, mut is_watched) = (crashes.begin_unwatched().await, false);
         loop {
-            let (transaction, taken) = self.take(lane).await?;
+            let mut transaction = self.context.connections.begin_checked().await?;
+            let taken = self.take(&mut transaction, lane).await?;
             let attempt = match &taken {
                 TakeResult::Message(first) if self.runs_handler(lane, first) => {
                     is_watched = is_watched || crashes.count_retry();
@@ -260,7 +203,8 @@ impl<DB: Backend> LaneRetries<DB> {
                 _ => None,
             };
             if attempt == guard.watched {
-                return Ok((guard, transaction, taken));
+                ticket.guard = Some(guard);
+                return Ok((transaction, taken));
             }
             // The row must be committed before the transaction of the attempt begins.
             transaction.rollback().await?;
@@ -272,14 +216,17 @@ impl<DB: Backend> LaneRetries<DB> {
         }
     }
 
-    async fn take(&self, lane: &DueLane) -> Result<(WriteTransaction, TakeResult), Error> {
-        let mut transaction = self.limits.connections.begin_checked().await?;
+    /// Takes the first message out of a lane. A rollback puts it back.
+    pub(super) async fn take(
+        &self,
+        transaction: &mut WriteTransaction,
+        lane: &DueLane,
+    ) -> Result<TakeResult, Error> {
         let (connection, store) = (transaction.connection(), self.context.store());
-        let taken = store
-            .take_message(connection, &lane.consumer, &lane.lane)
+        let taken = store.take_message(connection, &lane.consumer, &lane.lane);
+        taken
             .await
-            .map_err(Error::database("taking a parked message"))?;
-        Ok((transaction, taken))
+            .map_err(Error::database("taking a parked message"))
     }
 
     /// Whether the next step of a parked message is its handler. An external call has a guard of its own.
@@ -294,7 +241,7 @@ impl<DB: Backend> LaneRetries<DB> {
     /// Lets the lane wait for a program that can read its first message.
     /// Returns `false` if all such handlers have ended.
     async fn wait_for_program(&self, lane: &DueLane, metadata: &Metadata) -> Result<bool, Error> {
-        let mut transaction = self.limits.connections.begin_checked().await?;
+        let mut transaction = self.context.connections.begin_checked().await?;
         let (connection, store) = (transaction.connection(), self.context.store());
         let list = store
             .consumer_list(connection)
@@ -309,34 +256,30 @@ impl<DB: Backend> LaneRetries<DB> {
         }
         transaction.commit().await?;
         if has_program {
-            self.context.outbox.inner.signal(Signal::Parked);
+            self.context.service.signal(Signal::Parked);
         }
         Ok(has_program)
     }
 
-    /// Waits before the next attempt at a lane that another transaction uses. The lane is still due.
-    async fn wait_for_others(&self, slot: HandlerSlot<'_>, permit: Permit) {
-        self.limits.connections.return_unused();
-        drop((slot, permit));
-        self.context
-            .stop
-            .run_until_cancelled(sleep(BUSY_DELAY))
-            .await;
+    pub(super) async fn wait_for_others(&self) {
+        let stop = &self.context.stop;
+        stop.run_until_cancelled(sleep(BUSY_DELAY)).await;
     }
 
-    /// Removes an empty lane, unless a message was parked in it since. Returns whether it is gone.
-    async fn remove_lane(
+    /// Removes those of the lanes that are empty, and returns all that are gone.
+    pub(super) async fn remove_lanes(
         &self,
         mut transaction: WriteTransaction,
-        lane: &DueLane,
-    ) -> Result<bool, Error> {
+        consumer: &str,
+        lanes: &[&str],
+    ) -> Result<Vec<String>, Error> {
         let (connection, store) = (transaction.connection(), self.context.store());
         let gone = store
-            .remove_empty_lanes(connection, &lane.consumer, &[&*lane.lane])
+            .remove_empty_lanes(connection, consumer, lanes)
             .await
             .map_err(Error::database("removing a lane of parked messages"))?;
         transaction.commit().await?;
-        Ok(!gone.is_empty())
+        Ok(gone)
     }
 }
 

@@ -2,8 +2,9 @@
 //!
 //! `task.rs` finds the lanes that are due, and starts a task for each of them. That task retries the messages of its
 //! lane one after another (`lane.rs`). If a handler needs an external call, the retry makes it first
-//! (`external_call.rs`).
+//! (`external_call.rs`). Lanes with untried messages share a task if their handlers have batches (`batch.rs`).
 
+mod batch;
 mod call_health;
 mod call_request;
 mod external_call;
@@ -12,5 +13,4 @@ mod parked_health;
 mod running_lanes;
 mod task;
 
-pub(crate) use self::lane::LaneRetries;
 pub(crate) use self::task::RetryTask;

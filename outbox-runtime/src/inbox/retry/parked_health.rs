@@ -1,43 +1,35 @@
-use std::collections::BTreeSet;
-
-use crate::health::HealthHandle;
+use crate::health::{HealthHandle, Problems};
 use crate::store::{ConsumerNames, ParkedExample, ParkedSummary};
-
-/// The health key for errors of the retry task.
-const PARKED: &str = "parked messages";
 
 /// Reports parked messages that need attention to the health. Dropping it removes the reports.
 pub(super) struct ParkedHealth {
-    health: HealthHandle,
+    problems: Problems,
     /// The consumers that run here.
     pub(super) consumers: Vec<&'static str>,
     /// The consumers of all handlers in the program, selected or not.
     linked: Vec<&'static str>,
     pub(super) names: ConsumerNames,
-    reported: BTreeSet<String>,
 }
 
 impl ParkedHealth {
     pub(super) fn new(
-        health: HealthHandle,
+        health: &HealthHandle,
         consumers: Vec<&'static str>,
         linked: Vec<&'static str>,
     ) -> Self {
         Self {
-            health,
+            problems: Problems::from_tables(health),
             consumers,
             linked,
             names: ConsumerNames::default(),
-            reported: BTreeSet::new(),
         }
     }
 
     /// Reports the consumers that have dead letters, messages that fail repeatedly, or messages that no program reads.
     /// Consumers without a handler in this program are reported if they have dead letters, or if no other program
     /// retries or reads their messages.
-    pub(super) fn update(&mut self, summary: &[ParkedSummary]) {
-        self.health.recover(PARKED);
-        let mut reported = BTreeSet::new();
+    pub(super) fn update(&self, summary: &[ParkedSummary]) {
+        let mut reported = Vec::new();
         for parked in summary {
             let Some((consumer, example)) = parked.consumer.as_deref().zip(parked.example.as_ref())
             else {
@@ -47,28 +39,12 @@ impl ParkedHealth {
             let has_handler = self.linked.contains(&name);
             let is_reported_here = !has_handler || self.consumers.contains(&consumer);
             if is_reported_here && count_problems(parked, has_handler) + parked.unread > 0 {
-                let part = format!("{PARKED} of {consumer}");
+                let part = format!("parked messages of {consumer}");
                 let reason = describe(name, parked, example, has_handler);
-                self.health.degrade_from_tables(&part, reason);
-                reported.insert(part);
+                reported.push((part, reason));
             }
         }
-        for solved in self.reported.difference(&reported) {
-            self.health.recover(solved);
-        }
-        self.reported = reported;
-    }
-
-    /// Reports that the parked messages can't be retried. The next [`update`](Self::update) removes the report.
-    pub(super) fn report_error(&self, reason: &str) {
-        let reason = format!("can't retry parked messages: {reason}");
-        self.health.degrade(PARKED, reason);
-    }
-}
-
-impl Drop for ParkedHealth {
-    fn drop(&mut self) {
-        self.update(&[]);
+        self.problems.replace(reported);
     }
 }
 
@@ -150,7 +126,7 @@ mod tests {
     #[test]
     fn solved_problems_are_removed_and_all_of_them_at_the_end() {
         let health = HealthHandle::new();
-        let mut parked = ParkedHealth::new(health.clone(), vec!["", "a"], vec!["", "a", "other"]);
+        let parked = ParkedHealth::new(&health, vec!["", "a"], vec!["", "a", "other"]);
         parked.update(&[summary("a"), summary(""), summary("other")]);
         assert_eq!(
             health.get().to_string(),
@@ -161,7 +137,6 @@ mod tests {
         );
         parked.update(&[summary("a")]);
         assert!(!health.get().to_string().contains("without a handler"));
-        parked.report_error("no database");
         drop(parked);
         assert!(health.get().is_healthy());
     }
@@ -169,7 +144,7 @@ mod tests {
     #[test]
     fn versions_that_no_program_reads_are_named() {
         let health = HealthHandle::new();
-        let mut parked = ParkedHealth::new(health.clone(), vec!["a"], vec!["a", "other"]);
+        let parked = ParkedHealth::new(&health, vec!["a"], vec!["a", "other"]);
         let unread = |consumer| ParkedSummary {
             dead: 0,
             failing: 0,

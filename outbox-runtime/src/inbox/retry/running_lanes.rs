@@ -1,68 +1,95 @@
 use std::collections::HashMap;
+use std::future::pending;
+use std::panic::resume_unwind;
+use std::sync::Arc;
 
 use tokio::task::{Id, JoinError, JoinSet};
 
+use super::lane::{LaneRetries, RETRYING};
+use crate::inbox::admission::Probe;
 use crate::store::{DueLane, Error};
 
-/// The lowest value of `max_lanes`.
-const MIN_LANES: usize = 100;
+/// The result of a task: the lanes of a batch that must continue alone.
+type Ended = Result<Vec<DueLane>, Error>;
 
-/// The parked lanes that this instance is retrying, each in a task. Dropping it cancels them.
+/// The parked lanes that this instance is retrying. Dropping it cancels their tasks.
 pub(super) struct RunningLanes {
-    tasks: JoinSet<Result<(), Error>>,
+    retries: Arc<LaneRetries>,
+    tasks: JoinSet<Ended>,
     /// The tasks by consumer and lane.
     lanes: HashMap<String, HashMap<String, Id>>,
-    /// Maximum number of tasks of a consumer, at least twice the concurrency.
-    pub(super) max_lanes: usize,
+    ended: Vec<Result<(Id, Ended), JoinError>>,
 }
 
 impl RunningLanes {
-    pub(super) fn new(concurrency: usize) -> Self {
+    pub(super) fn new(retries: LaneRetries) -> Self {
         Self {
+            retries: Arc::new(retries),
             tasks: JoinSet::new(),
             lanes: HashMap::new(),
-            max_lanes: MIN_LANES.max(concurrency.saturating_mul(2)),
+            ended: Vec::new(),
         }
     }
 
-    pub(super) fn is_empty(&self) -> bool {
-        self.tasks.is_empty()
+    pub(super) fn count(&self, consumer: &str) -> usize {
+        self.lanes.get(consumer).map_or(0, HashMap::len)
     }
 
-    /// Whether to query further lanes of a consumer. With more than half of `max_lanes`, some tasks wait for others.
-    pub(super) fn needs_lanes(&self, consumer: &str) -> bool {
-        self.lanes.get(consumer).map_or(0, HashMap::len) <= self.max_lanes / 2
+    pub(super) fn contains(&self, due: &DueLane) -> bool {
+        let lanes = self.lanes.get(&due.consumer);
+        lanes.is_some_and(|lanes| lanes.contains_key(&due.lane))
     }
 
-    /// Spawns the retry of a lane, unless it is running or its consumer has `max_lanes`.
-    pub(super) fn start<F>(&mut self, due: DueLane, retry: impl FnOnce(DueLane) -> F)
-    where
-        F: Future<Output = Result<(), Error>> + Send + 'static,
-    {
+    pub(super) fn start(&mut self, due: DueLane, probe: Option<Probe>) {
+        let (retries, lane) = (Arc::clone(&self.retries), due.lane.clone());
         let running = self.lanes.entry(due.consumer.clone()).or_default();
-        if running.len() < self.max_lanes && !running.contains_key(&due.lane) {
-            let lane = due.lane.clone();
-            running.insert(lane, self.tasks.spawn(retry(due)).id());
+        let retry = async move { retries.retry_lane(due, probe).await.map(|()| Vec::new()) };
+        running.insert(lane, self.tasks.spawn(retry).id());
+    }
+
+    pub(super) fn start_batch(&mut self, consumer: String, due: &[DueLane]) {
+        let (retries, lanes) = (Arc::clone(&self.retries), due.to_vec());
+        let running = self.lanes.entry(consumer.clone()).or_default();
+        let task = self.tasks.spawn(async move {
+            let retry = Box::pin(retries.retry_together(&consumer, lanes));
+            retries.context.service.unless_lost(RETRYING, retry).await
+        });
+        running.extend(due.iter().map(|due| (due.lane.clone(), task.id())));
+    }
+
+    /// Waits until a task has ended. It is cancel safe.
+    pub(super) async fn ended(&mut self) {
+        match self.tasks.join_next_with_id().await {
+            Some(ended) => self.ended.push(ended),
+            None => pending().await,
         }
     }
 
-    /// Waits until a task has ended, and returns its result. Returns `None` without tasks. It is cancel safe.
-    pub(super) async fn join_next(&mut self) -> Option<Result<(), Error>> {
-        let ended = self.tasks.join_next_with_id().await?;
-        Some(self.remove(ended))
-    }
-
-    /// Like [`join_next`](Self::join_next), without waiting.
-    pub(super) fn try_join_next(&mut self) -> Option<Result<(), Error>> {
-        let ended = self.tasks.try_join_next_with_id()?;
-        Some(self.remove(ended))
-    }
-
-    fn remove(&mut self, ended: Result<(Id, Result<(), Error>), JoinError>) -> Result<(), Error> {
-        let (task, result) = ended.unwrap_or_else(|error| (error.id(), Ok(())));
-        for lanes in self.lanes.values_mut() {
-            lanes.retain(|_, other| *other != task);
+    /// Frees the lanes of the tasks that have ended, and returns whether there were any. It returns only one of their
+    /// errors, so that they cause one backoff, and passes a panic on to the runner.
+    pub(super) fn collect(&mut self) -> Result<bool, Error> {
+        let mut result = Ok(false);
+        while let Some(ended) = self
+            .ended
+            .pop()
+            .or_else(|| self.tasks.try_join_next_with_id())
+        {
+            let task = ended.as_ref().map_or_else(JoinError::id, |(task, _)| *task);
+            for lanes in self.lanes.values_mut() {
+                lanes.retain(|_, other| *other != task);
+            }
+            result = result.and(Ok(true));
+            match ended.map_err(JoinError::try_into_panic) {
+                Ok((_, Ok(alone))) => alone.into_iter().for_each(|lane| self.start(lane, None)),
+                Ok((_, Err(error))) => result = Err(error),
+                Err(Ok(panic)) => resume_unwind(panic),
+                Err(Err(_cancelled)) => {}
+            }
         }
         result
+    }
+
+    pub(super) async fn finish(&mut self) {
+        while self.tasks.join_next().await.is_some() {}
     }
 }

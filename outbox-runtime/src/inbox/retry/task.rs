@@ -1,189 +1,209 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use tokio::time::{Instant, sleep, sleep_until};
-use tracing::warn;
+use async_trait::async_trait;
+use tokio::sync::watch;
+use tokio::time::Instant;
 
 use super::call_health::report_calls;
-use super::lane::LaneRetries;
+use super::lane::{LaneRetries, RETRYING};
 use super::parked_health::ParkedHealth;
 use super::running_lanes::RunningLanes;
-use crate::error::error_text;
-use crate::inbox::attempt::Loops;
+use crate::health::Problems;
+use crate::inbox::admission::{Candidate, Search};
+use crate::inbox::attempt::Attempts;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::linked_consumer_names;
-use crate::inbox::limits::{Limits, Retries};
 use crate::inbox::subscription::FilterObserver;
-use crate::store::{Backend, DueLane, Error, LaneRequest, Signal};
+use crate::store::{DueLane, Error, LaneRequest, Signal};
+use crate::task::Task;
 
 /// The number of failed attempts after which a message degrades the health.
 const MAX_HEALTHY_ATTEMPTS: u32 = 5;
-/// Minimum time between two queries for due lanes.
-const QUERY_INTERVAL: Duration = Duration::from_millis(20);
 /// Minimum time between two counts of the parked messages.
 const COUNT_INTERVAL: Duration = Duration::from_millis(500);
 /// Number of poll intervals after which the messages are counted again, even without a signal of a change.
 const RECOUNT: u32 = 3;
-
-const QUERYING: &str = "querying parked messages";
+/// The lowest value of `max_lanes`.
+const MIN_LANES: usize = 100;
+/// The number of oldest and of newest lanes among which a circuit chooses. Also the most that batches add to `max_lanes`.
+const MANY_LANES: usize = 500;
 
 /// Retries parked messages when they are due.
 ///
 /// It queries them after a message was parked, when the next one is due, and at least once in every
-/// [`poll_interval`](crate::inbox::ConsumerOptions::poll_interval). It leaves out stalled consumers, and those that an
-/// operator has paused. If its circuit breaker has paused a consumer, a single message at a time is retried as a probe.
-pub(crate) struct RetryTask<DB: Backend> {
-    context: Arc<Context<DB>>,
-    limits: Arc<Limits<DB>>,
-    retries: Arc<LaneRetries<DB>>,
-    loops: Arc<Loops>,
+/// [`poll_interval`](crate::inbox::ConsumerOptions::poll_interval).
+pub(crate) struct RetryTask {
+    context: Arc<Context>,
+    attempts: Arc<Attempts>,
+    filter: FilterObserver,
+    signals: watch::Receiver<u64>,
     health: ParkedHealth,
+    calls: Problems,
     /// The messages that this program can read.
     readable: Vec<(&'static str, &'static str, u32)>,
     running: RunningLanes,
-    /// The number of recent database errors. Each lane without one decreases it.
-    failures: u32,
+    /// Maximum number of running lanes of a consumer, at least twice the concurrency.
+    max_lanes: usize,
     counted_at: Option<Instant>,
     /// Whether the parked messages have changed since they were counted.
     is_changed: bool,
 }
 
-impl<DB: Backend> RetryTask<DB> {
-    pub(crate) fn new(
-        context: &Arc<Context<DB>>,
-        limits: &Arc<Limits<DB>>,
-        retries: LaneRetries<DB>,
-        loops: &Arc<Loops>,
-    ) -> Self {
-        let handlers = &context.handlers;
-        let consumers = handlers.consumer_names();
-        let mut health =
-            ParkedHealth::new(context.health.clone(), consumers, linked_consumer_names());
+#[async_trait]
+impl Task for RetryTask {
+    fn name(&self) -> &'static str {
+        RETRYING
+    }
+
+    /// The filter is set when the lease has begun. Before, a crash would leave no sign.
+    async fn begin(&mut self) {
+        drop(self.filter.next().await);
+    }
+
+    async fn tick(&mut self) -> Result<Duration, Error> {
+        let _running = self
+            .context
+            .health
+            .track_task("the query for parked messages");
+        self.attempts.caller.loops.forget_ended();
+        self.is_changed |= self.running.collect()?;
+        let next_retry = self.start_due().await?;
+        let next_count = self.count_parked().await?;
+        Ok(next_count.map_or(next_retry, |next| next.min(next_retry)))
+    }
+
+    async fn woken(&mut self) {
+        tokio::select! {
+            () = self.attempts.admission.slots.recovered.notified() => return,
+            () = self.context.parked.notified() => {}
+            Ok(()) = self.signals.changed() => {}
+            () = self.running.ended() => {}
+        }
+        self.is_changed = true;
+    }
+
+    async fn drain(&mut self) {
+        self.running.finish().await;
+    }
+}
+
+impl RetryTask {
+    pub(crate) fn new(attempts: &Arc<Attempts>, filter: FilterObserver) -> Self {
+        let (context, batching) = (&attempts.context, &attempts.batching);
+        let (handlers, concurrency) = (&context.handlers, context.connections.concurrency);
+        let mut health = ParkedHealth::new(
+            &context.health,
+            handlers.consumer_names(),
+            linked_consumer_names(),
+        );
         health.names = handlers.names.clone();
-        let concurrent_calls: usize = handlers.calls().map(|call| call.concurrency).sum();
+        let calls: usize = handlers.calls().map(|call| call.concurrency).sum();
+        let batch = batching.consumers().map(|one| batching.size(one)).max();
+        let in_batches = concurrency.saturating_mul(batch.unwrap_or(1));
+        let alone = concurrency.saturating_add(calls).saturating_mul(2);
         Self {
             context: Arc::clone(context),
-            limits: Arc::clone(limits),
-            retries: Arc::new(retries),
-            loops: Arc::clone(loops),
+            attempts: Arc::clone(attempts),
+            filter,
+            signals: context.service.signals.subscribe(Signal::Parked),
             health,
+            calls: Problems::new(&context.health),
             readable: handlers.readable(),
-            running: RunningLanes::new(limits.concurrency.saturating_add(concurrent_calls)),
-            failures: 0,
+            running: RunningLanes::new(LaneRetries::new(attempts)),
+            max_lanes: in_batches.clamp(MIN_LANES, MANY_LANES).max(alone),
             counted_at: None,
             is_changed: true,
         }
     }
 
-    /// Runs until the consumer stops, and finishes the messages in progress.
-    pub(crate) async fn run(mut self, mut filter: FilterObserver) {
-        let context = Arc::clone(&self.context);
-        let stop = &context.stop;
-        let mut signals = context.outbox.inner.signals.subscribe(Signal::Parked);
-        // The filter is set when the lease has begun. Before, a crash would leave no sign.
-        drop(stop.run_until_cancelled(filter.next()).await);
-        loop {
-            self.loops.forget_ended();
-            let work = context.outbox.inner.unless_lost(QUERYING, self.work());
-            let pause = match stop.run_until_cancelled(work).await {
-                None => break,
-                Some(Ok(pause)) => pause,
-                Some(Err(error)) => self.report_error(&error),
-            };
-            let (queried_at, mut ended) = (Instant::now(), None);
-            tokio::select! {
-                () = stop.cancelled() => break,
-                () = context.parked.notified() => self.is_changed = true,
-                () = self.limits.consumers.recovered() => {}
-                Ok(()) = signals.changed() => self.is_changed = true,
-                () = sleep(pause) => {}
-                Some(result) = self.running.join_next() => ended = Some(result),
-            }
-            // Under load, one query serves many parked messages and ended tasks.
-            stop.run_until_cancelled(sleep_until(queried_at + QUERY_INTERVAL))
-                .await;
-            if let Err(error) = self.collect_ended(ended) {
-                let pause = self.report_error(&error);
-                stop.run_until_cancelled(sleep(pause)).await;
-            }
-        }
-        while self.running.join_next().await.is_some() {}
-    }
-
-    /// Counts `first` and the results of all other tasks that have ended. Returns one of their errors, so that tasks
-    /// that have failed together cause one backoff.
-    fn collect_ended(&mut self, mut first: Option<Result<(), Error>>) -> Result<(), Error> {
-        let mut outcome = Ok(());
-        while let Some(result) = first.take().or_else(|| self.running.try_join_next()) {
-            self.is_changed = true;
-            match result {
-                Ok(()) => self.failures = self.failures.saturating_sub(1),
-                Err(error) => outcome = Err(error),
-            }
-        }
-        outcome
-    }
-
-    /// Does the work that is due. Returns the time until the next query.
-    async fn work(&mut self) -> Result<Duration, Error> {
-        let context = Arc::clone(&self.context);
-        let _running = context.health.track_task("the query for parked messages");
-        let next_retry = self.start_due().await?;
-        let next_count = self.count_parked().await?;
-        if self.running.is_empty() {
-            self.failures = 0;
-        }
-        Ok(next_count.map_or(next_retry, |next| next.min(next_retry)))
-    }
-
     /// Starts to retry the lanes that are due. Returns the time until the next one can be.
     async fn start_due(&mut self) -> Result<Duration, Error> {
-        let (context, limits) = (&self.context, &self.limits.consumers);
-        let mut pause = context.options.poll_interval;
-        let known = context.consumers();
+        let (context, admission) = (Arc::clone(&self.context), &self.attempts.admission);
+        let (known, mut wait) = (context.consumers(), context.options.poll_interval);
         let ended = known.ended_consumers.iter().map(String::as_str);
-        let (mut consumers, mut paused) = (Vec::new(), Vec::new());
-        let all = self.health.consumers.iter().copied().chain(ended);
-        for consumer in all.filter(|&consumer| !known.paused.contains(consumer)) {
-            match limits.of(consumer).retries() {
-                Retries::All if self.running.needs_lanes(consumer) => consumers.push(consumer),
-                Retries::All | Retries::None => {}
-                Retries::Probe { wait, .. } if !wait.is_zero() => pause = pause.min(wait),
-                Retries::Probe { has_failed, .. } => paused.push((consumer, has_failed)),
+        let (mut consumers, mut with_newest) = (Vec::new(), Vec::new());
+        for consumer in self.health.consumers.iter().copied().chain(ended) {
+            match admission.circuits.get(consumer).map(|all| all.search()) {
+                _ if admission.parks_all(consumer) => {}
+                Some(Search::NotFor(time)) => wait = wait.min(time),
+                Some(Search::BothEnds) => with_newest.push(consumer),
+                // With more, some tasks wait for others.
+                _ if self.running.count(consumer) > self.max_lanes / 2 => {}
+                _ => consumers.push(consumer),
             }
         }
+        consumers.extend(&with_newest);
         let request = LaneRequest {
             consumers: &consumers,
-            most: self.running.max_lanes,
-            paused: &paused,
+            most: self.max_lanes.max(if with_newest.is_empty() {
+                0
+            } else {
+                MANY_LANES
+            }),
+            with_newest: &with_newest,
             readable: &self.readable,
             release: context.release.get().map(String::as_str),
             ended: &known.ended,
         };
-        let due_lanes = self.due_lanes(request).await?;
-        for (consumer, _) in paused {
-            if due_lanes.iter().all(|due| due.consumer != consumer) {
-                limits.of(consumer).report_idle();
-            }
+        let mut connection = context.service.connection().await?;
+        let lanes = context.store().due_lanes(&mut *connection, request).await;
+        drop(connection);
+        let mut lanes = lanes.map_err(Error::database("querying parked messages"))?;
+        if lanes.iter().any(|lane| lane.failed_release.is_some()) {
+            let own = context.release().await;
+            lanes.retain(|lane| lane.failed_release.as_deref() != Some(own));
         }
-        for due in due_lanes {
-            if !due.wait.is_zero() {
-                pause = pause.min(due.wait);
-            } else if !context.is_release(due.failed_release.as_deref()).await {
-                self.running
-                    .start(due, |due| Arc::clone(&self.retries).run(due));
-            }
+        for consumer in consumers {
+            let own = lanes.extract_if(.., |lane| lane.consumer == consumer);
+            wait = wait.min(self.start(consumer, own));
         }
-        Ok(pause)
+        Ok(wait)
     }
 
-    async fn due_lanes(&self, request: LaneRequest<'_>) -> Result<Vec<DueLane>, Error> {
-        let mut connection = self.context.outbox.inner.connection().await?;
-        self.context
-            .store()
-            .due_lanes(&mut *connection, request)
-            .await
-            .map_err(Error::database(QUERYING))
+    /// Starts the lanes of a consumer that its circuits select. Returns the time until the next lane or probe is due.
+    fn start(&mut self, consumer: &str, lanes: impl Iterator<Item = DueLane>) -> Duration {
+        let (handlers, batching) = (&self.context.handlers, &self.attempts.batching);
+        let (mut due, mut needed, mut wait) = (Vec::new(), Vec::new(), Duration::MAX);
+        for lane in lanes {
+            let handler = handlers.of_lane(&lane).filter(|_| !lane.has_answer);
+            let (call, is_untried) = (
+                handler.and_then(|one| Some(one.registration.after?.name)),
+                lane.is_untried,
+            );
+            needed.push(call);
+            if !lane.wait.is_zero() {
+                wait = wait.min(lane.wait);
+            } else if !self.running.contains(&lane) {
+                due.push((Candidate { is_untried, call }, lane));
+            }
+        }
+        if let Some(circuits) = self.attempts.admission.circuits.get(consumer) {
+            let (probes, until_next) = circuits.select(&mut due, &needed);
+            wait = wait.min(until_next);
+            for (probe, lane) in probes {
+                self.running.start(lane, Some(probe));
+            }
+        }
+        due.truncate(self.max_lanes.saturating_sub(self.running.count(consumer)));
+        let mut together = Vec::new();
+        for (_, lane) in due {
+            match handlers.of_lane(&lane) {
+                Some(handler) if lane.is_untried && batching.applies_to(handler) => {
+                    together.push(lane)
+                }
+                _ => self.running.start(lane, None),
+            }
+        }
+        for lanes in together.chunks(batching.size(consumer)) {
+            if let [lane] = lanes {
+                batching.record(consumer, 1, true);
+                self.running.start(lane.clone(), None);
+            } else {
+                self.running.start_batch(consumer.to_owned(), lanes);
+            }
+        }
+        wait
     }
 
     /// Counts the parked messages for the health, if that is due. If a change has to wait, returns for how long.
@@ -193,8 +213,7 @@ impl<DB: Backend> RetryTask<DB> {
         if age >= max_age || (self.is_changed && age >= COUNT_INTERVAL) {
             let mut summary = self
                 .context
-                .outbox
-                .inner
+                .service
                 .parked_summary(MAX_HEALTHY_ATTEMPTS)
                 .await?;
             let known = self.context.consumers();
@@ -208,25 +227,11 @@ impl<DB: Backend> RetryTask<DB> {
                     (parked.overdue, parked.unread) = (0, 0);
                 }
             }
-            report_calls(&self.context, &self.limits).await?;
+            report_calls(&self.context, &self.calls).await?;
             self.health.update(&summary);
             self.counted_at = Some(Instant::now());
             self.is_changed = false;
         }
         Ok(self.is_changed.then(|| COUNT_INTERVAL.saturating_sub(age)))
-    }
-
-    /// Reports a database error, and returns the backoff.
-    fn report_error(&mut self, error: &Error) -> Duration {
-        self.failures = self.failures.saturating_add(1);
-        let reason = error_text::of_error(error);
-        warn!(
-            reason,
-            failures = self.failures,
-            "can't retry parked messages"
-        );
-        self.health.report_error(&reason);
-        self.is_changed = true;
-        self.context.options.database_backoff(self.failures)
     }
 }

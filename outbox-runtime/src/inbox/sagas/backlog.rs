@@ -18,8 +18,8 @@ use uuid::Uuid;
 
 use crate::inbox::options::ConsumerOptions;
 use crate::inbox::subscription::SubscriptionLag;
-use crate::store::{Backend, Error, InstanceLag, ReadyRequest, Signal, delay_millis, from_millis};
-use crate::unit_of_work::Outbox;
+use crate::service::Service;
+use crate::store::{Error, InstanceLag, ReadyRequest, Signal, delay_millis, from_millis};
 
 /// Maximum number of unpublished events to check. If there are more, any of them can be a reply.
 const MAX_CHECKED: i64 = 10_000;
@@ -96,15 +96,15 @@ impl SagaBacklog {
 
     /// Returns the timeouts that can fire. The earliest one is due since `due_for` milliseconds. A pause leaves a
     /// backlog, so the time limit starts again at `resumed_at`.
-    pub(super) async fn ready_timeouts<DB: Backend>(
+    pub(super) async fn ready_timeouts(
         &mut self,
-        outbox: &Outbox<DB>,
+        service: &Service,
         saga: &'static str,
         event_types: &[&str],
         due_for: i64,
         resumed_at: Option<Instant>,
     ) -> Result<Vec<Ready>, Error> {
-        let (mut connection, store) = (outbox.inner.connection().await?, &*outbox.inner.store);
+        let (mut connection, store) = (service.connection().await?, &*service.store);
         let mut wait = self.waits.remove(saga).unwrap_or_default();
         // While a checkpoint is open, only the time is needed.
         let most = wait.checkpoint.as_ref().map_or(MAX_CHECKED, |_| 1);
@@ -129,7 +129,7 @@ impl SagaBacklog {
             if checkpoint.instances != instances {
                 // Messages may have moved to an instance after its report.
                 (checkpoint.instances, checkpoint.published_at) = (instances, Instant::now());
-            } else if self.have_finished(outbox, &leases, queried_at - checkpoint.published_at) {
+            } else if self.have_finished(service, &leases, queried_at - checkpoint.published_at) {
                 wait.finished_until = wait.finished_until.max(checkpoint.until);
                 wait.checkpoint = None;
             }
@@ -160,12 +160,7 @@ impl SagaBacklog {
     }
 
     /// Whether all instances have finished the messages that are older than `age`.
-    fn have_finished<DB: Backend>(
-        &mut self,
-        outbox: &Outbox<DB>,
-        leases: &[InstanceLag],
-        age: Duration,
-    ) -> bool {
+    fn have_finished(&mut self, service: &Service, leases: &[InstanceLag], age: Duration) -> bool {
         let (own, now) = (self.lag.owner(), Instant::now());
         let known = std::mem::take(&mut self.renewals);
         let mut have_finished = true;
@@ -191,7 +186,7 @@ impl SagaBacklog {
                 .is_none_or(|at| now - at >= REQUEST_INTERVAL)
         {
             // They renew their leases.
-            outbox.inner.signal(Signal::Consumers);
+            service.signal(Signal::Consumers);
             self.requested_at = Some(now);
         }
         have_finished

@@ -17,26 +17,19 @@ use time::OffsetDateTime;
 use self::rules::{Obstacle, Position, has_expired};
 use super::context::Context;
 use super::effect::Effect;
-use super::failure::Failure;
+use super::failure::{EarlyMessage, Failure};
 use super::handlers::{Handler, Handlers};
 use super::keys::KeyedMessage;
 use crate::domain::Message;
 use crate::handler::{FailureKind, SequenceRule};
-use crate::service::WriteTransaction;
+use crate::service::{Service, WriteTransaction};
 use crate::store::{
-    Backend, Driver, Error, MessageToPark, ParkResult, ParkedFailure, SEQUENCES_MIGRATION, Session,
+    Driver, Error, MessageToPark, ParkResult, ParkedFailure, SEQUENCES_MIGRATION, Session,
     StreamKey,
 };
-use crate::unit_of_work::{Outbox, UnitOfWork};
+use crate::unit_of_work::WrittenChanges;
 
 const CHECKING: &str = "checking the sequence of a message";
-
-/// A parked message that is still early.
-#[derive(Debug)]
-pub(super) struct EarlyMessage {
-    stream: String,
-    number: i64,
-}
 
 /// The result of the check of a sequence.
 enum Turn {
@@ -48,10 +41,11 @@ enum Turn {
 
 /// Checks a claimed message. Returns the effect of its attempt if the handler must not be called. `parked_in` is the
 /// lane from which the message was taken.
-pub(super) async fn check<DB: Backend>(
-    context: &Context<DB>,
-    unit_of_work: &mut UnitOfWork<'static, DB>,
-    keyed: KeyedMessage<'_, DB>,
+pub(super) async fn check(
+    context: &Context,
+    connection: &mut dyn Session,
+    written: &mut WrittenChanges,
+    keyed: KeyedMessage<'_>,
     parked_in: Option<&str>,
 ) -> Result<Option<Effect>, Failure> {
     let Some(check) = keyed.handler.registration.check() else {
@@ -60,12 +54,14 @@ pub(super) async fn check<DB: Backend>(
     let checked = Box::pin(async {
         // An expired message advances its stream too. Otherwise, it would leave a gap.
         let now = match &check.sequence {
-            Some(rule) => match take_turn(context, unit_of_work, keyed, rule, parked_in).await? {
-                Turn::Taken(now) => now,
-                Turn::Refused(effect) => return Ok(Some(effect)),
-            },
+            Some(rule) => {
+                match take_turn(context, connection, written, keyed, rule, parked_in).await? {
+                    Turn::Taken(now) => now,
+                    Turn::Refused(effect) => return Ok(Some(effect)),
+                }
+            }
             None => {
-                let (connection, store) = unit_of_work.store().await?;
+                let store = context.store();
                 let now = store.current_time(connection).await;
                 now.map_err(Error::database("checking the age of a message"))?
             }
@@ -80,10 +76,11 @@ pub(super) async fn check<DB: Backend>(
     checked.await
 }
 
-async fn take_turn<DB: Backend>(
-    context: &Context<DB>,
-    unit_of_work: &mut UnitOfWork<'static, DB>,
-    keyed: KeyedMessage<'_, DB>,
+async fn take_turn(
+    context: &Context,
+    connection: &mut dyn Session,
+    written: &mut WrittenChanges,
+    keyed: KeyedMessage<'_>,
     rule: &SequenceRule,
     parked_in: Option<&str>,
 ) -> Result<Turn, Failure> {
@@ -93,13 +90,13 @@ async fn take_turn<DB: Backend>(
         consumer: keyed.handler.registration.consumer,
         stream: &position.stream,
     };
-    let (connection, store) = unit_of_work.store().await?;
+    let store = context.store();
     let advanced = store.advance_stream(connection, key, numbered).await;
     if let Some(advanced) = advanced.map_err(Error::database(CHECKING))? {
         if advanced.has_early {
             let woken = store.wake_stream(connection, key, number).await;
             if woken.map_err(Error::database(CHECKING))? {
-                unit_of_work.signal_parked_after_commit();
+                written.wake_retries();
             }
         }
         return Ok(Turn::Taken(advanced.now));
@@ -134,10 +131,10 @@ async fn take_turn<DB: Backend>(
 }
 
 /// Replaces the inbox row of a message by a parked message in the lane of its number.
-async fn park_early<DB: Backend>(
-    context: &Context<DB>,
+async fn park_early(
+    context: &Context,
     connection: &mut dyn Session,
-    keyed: KeyedMessage<'_, DB>,
+    keyed: KeyedMessage<'_>,
     (key, number): (StreamKey<'_>, i64),
     cause: String,
 ) -> Result<Effect, sqlx::Error> {
@@ -183,10 +180,7 @@ impl EarlyMessage {
 
 /// The stream and the number of a message. Batches are sorted by them, so that they lock streams in the same order, and
 /// park no message whose predecessor they have.
-pub(super) fn batch_order<DB: Backend>(
-    handler: Handler<DB>,
-    message: &Message,
-) -> Option<(String, i64)> {
+pub(super) fn batch_order(handler: Handler, message: &Message) -> Option<(String, i64)> {
     let rule = handler.registration.sequence()?;
     // The attempt reports a failure or a panic.
     let position = catch_unwind(AssertUnwindSafe(|| Position::of(rule, message)));
@@ -198,13 +192,13 @@ pub(super) fn batch_order<DB: Backend>(
 ///
 /// # Errors
 /// [`Error::NotMigrated`], or an error of the database.
-pub(crate) async fn check_sequence_table<DB: Backend>(
-    outbox: &Outbox<DB>,
-    handlers: &Handlers<DB>,
+pub(crate) async fn check_sequence_table(
+    service: &Service,
+    handlers: &Handlers,
 ) -> Result<(), Error> {
     if handlers.registrations().all(|one| one.sequence().is_none()) {
         return Ok(());
     }
-    let store = &*outbox.inner.store;
+    let store = &*service.store;
     store.require_migration(SEQUENCES_MIGRATION).await
 }

@@ -12,8 +12,10 @@ use super::registration::{join, wait_for_instances};
 use crate::error::error_text;
 use crate::handler::HandlerRegistration;
 use crate::inbox::handlers::{check_renamed, resolve_names};
+use crate::service::Service;
 use crate::store::{Backend, ConsumerList, Error, HandlerKey, Signal};
 use crate::unit_of_work::Outbox;
+use crate::unit_of_work::retry;
 
 const ANNOUNCING: &str = "announcing the handlers to the running instances";
 /// Longer than the default lease, so that the lease of a crashed worker ends before.
@@ -46,19 +48,20 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// A cancelled call has announced all handlers or none, and can be repeated.
     pub async fn announce_handlers(&self, wanted: impl Fn(&str) -> bool) -> Result<(), Error> {
-        let handlers = Announcement::new::<DB>(|handler| wanted(handler.consumer));
-        let announce = async { handlers.add_to(self, &read_list(self).await?).await };
+        let handlers = Announcement::new(|one| one.entry::<DB>().is_some() && wanted(one.consumer));
+        let announce = async {
+            handlers
+                .add_to(&self.inner, &read_list(&self.inner).await?)
+                .await
+        };
         self.inner.in_time(TIMEOUT, ANNOUNCING, announce).await
     }
 }
 
 impl Announcement {
-    pub(crate) fn new<DB: Backend>(wanted: impl Fn(&HandlerRegistration) -> bool) -> Self {
+    pub(crate) fn new(wanted: impl Fn(&HandlerRegistration) -> bool) -> Self {
         let all = HandlerRegistration::all();
-        Self(
-            all.filter(|&one| one.entry::<DB>().is_some() && wanted(one))
-                .collect(),
-        )
+        Self(all.filter(|&one| wanted(one)).collect())
     }
 
     pub(crate) const fn is_empty(&self) -> bool {
@@ -67,16 +70,11 @@ impl Announcement {
 
     /// Announces the handlers of an app if the inbox belongs to `group`. A failure is only logged. `is_doubtful`: they
     /// can belong to other services, whose events would then be parked here.
-    pub(crate) async fn make<DB: Backend>(
-        &self,
-        outbox: &Outbox<DB>,
-        group: &str,
-        is_doubtful: bool,
-    ) {
+    pub(crate) async fn make(&self, service: &Service, group: &str, is_doubtful: bool) {
         let announce = async {
-            let list = read_list(outbox).await?;
+            let list = read_list(service).await?;
             if !is_doubtful && list.group.as_deref() == Some(group) {
-                return self.add_to(outbox, &list).await;
+                return self.add_to(service, &list).await;
             }
             let new = self.new_keys(&list)?;
             if list.group.is_some() && !new.is_empty() {
@@ -89,7 +87,7 @@ impl Announcement {
             }
             Ok(())
         };
-        if let Err(error) = outbox.inner.in_time(TIMEOUT, ANNOUNCING, announce).await {
+        if let Err(error) = service.in_time(TIMEOUT, ANNOUNCING, announce).await {
             let reason = error_text::of_error(&error);
             warn!(
                 reason,
@@ -100,39 +98,34 @@ impl Announcement {
 
     /// Waits until the running instances know the handlers that a worker has registered. Its process may commit their
     /// events before it is ready. The consumers wait again, and report a failure.
-    pub(crate) async fn wait<DB: Backend>(outbox: &Outbox<DB>, group: &str) {
-        let _ = outbox
-            .inner
-            .in_time(TIMEOUT, ANNOUNCING, wait_for_instances(outbox, group))
+    pub(crate) async fn wait(service: &Service, group: &str) {
+        let _ = service
+            .in_time(TIMEOUT, ANNOUNCING, wait_for_instances(service, group))
             .await;
     }
 
-    async fn add_to<DB: Backend>(
-        &self,
-        outbox: &Outbox<DB>,
-        list: &ConsumerList,
-    ) -> Result<(), Error> {
+    async fn add_to(&self, service: &Service, list: &ConsumerList) -> Result<(), Error> {
         let Some(group) = &list.group else {
             return Ok(());
         };
         let new = self.new_keys(list)?;
         if !new.is_empty() {
             let register = || async {
-                let mut writing = outbox.inner.write_connection().await?;
-                let store = &*outbox.inner.store;
+                let mut writing = service.write_connection().await?;
+                let store = &*service.store;
                 let registered = store.register_handlers(writing.connection(), group, &new, true);
                 registered.await.map_err(Error::database(ANNOUNCING))?;
                 writing.finish().await
             };
-            outbox.retry(register).await?;
+            retry(register).await?;
             info!(
                 consumers = names(&new),
                 "announced new handlers of these consumers"
             );
-            outbox.inner.signal_now(Signal::Consumers).await;
+            service.signal_now(Signal::Consumers).await;
         }
         // Another process may have announced them a moment ago.
-        wait_for_instances(outbox, group).await.map(drop)
+        wait_for_instances(service, group).await.map(drop)
     }
 
     fn new_keys(&self, list: &ConsumerList) -> Result<Vec<HandlerKey>, Error> {
@@ -154,9 +147,9 @@ impl Announcement {
     }
 }
 
-async fn read_list<DB: Backend>(outbox: &Outbox<DB>) -> Result<ConsumerList, Error> {
-    let mut connection = outbox.inner.connection().await?;
-    let list = outbox.inner.store.consumer_list(&mut *connection).await;
+async fn read_list(service: &Service) -> Result<ConsumerList, Error> {
+    let mut connection = service.connection().await?;
+    let list = service.store.consumer_list(&mut *connection).await;
     list.map_err(Error::database(ANNOUNCING))
 }
 

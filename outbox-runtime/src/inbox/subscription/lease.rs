@@ -18,7 +18,7 @@ use super::registration::Registration;
 use crate::coordination::lease::{Lease, fair_share};
 use crate::error::error_text;
 use crate::inbox::context::Context;
-use crate::store::{Backend, Error, Role, Signal};
+use crate::store::{Error, Role, Signal};
 
 /// The health key of the lease.
 const LEASE: &str = "the consumer's lease";
@@ -28,35 +28,35 @@ const MIN_END_TIMEOUT: Duration = Duration::from_secs(1);
 const SINGLE_WRITER_FACTOR: u32 = 4;
 
 /// Renews the lease, and starts and stops the reading with it.
-pub(crate) struct InstanceLease<'a, DB: Backend> {
-    context: &'a Context<DB>,
+pub(crate) struct InstanceLease<'a> {
+    context: &'a Context,
     lag: &'a SubscriptionLag,
-    registration: Registration<'a, DB>,
+    registration: Registration<'a>,
     lease: Lease,
     duration: Duration,
     /// The number of the list of consumers that the other instances know to be used by this one.
     reported_list: Option<i64>,
-    partitions: Partitions<'a, DB>,
+    partitions: Partitions<'a>,
     /// When the lease expires, by this machine's monotonic clock.
     lease_until: Instant,
     next_renewal: Instant,
     failures: u32,
 }
 
-impl<'a, DB: Backend> InstanceLease<'a, DB> {
+impl<'a> InstanceLease<'a> {
     /// `all` is the number of partitions to share, or 0 if the broker assigns them.
     pub(crate) fn new(
-        context: &'a Context<DB>,
+        context: &'a Context,
         lag: &'a SubscriptionLag,
-        registration: Registration<'a, DB>,
+        registration: Registration<'a>,
         all: u16,
     ) -> Self {
-        let (outbox, now) = (context.outbox.inner.service.clone(), Instant::now());
+        let (service, now) = (context.service.clone(), Instant::now());
         let mut duration = context.options.lease_duration();
-        if DB::CAPABILITIES.has_single_writer && all == 0 {
+        if service.database.has_single_writer && all == 0 {
             duration *= SINGLE_WRITER_FACTOR;
         }
-        let mut lease = Lease::new(outbox, Role::Consumer, duration);
+        let mut lease = Lease::new(service, Role::Consumer, duration);
         // Instances with partitions to share don't count this one.
         lease.report.max_shards = (all == 0).then_some(0);
         lag.set_owner(lease.owner());
@@ -78,7 +78,7 @@ impl<'a, DB: Backend> InstanceLease<'a, DB> {
     /// last message of a partition is finished.
     pub(crate) async fn run(&mut self, begin: &mpsc::Sender<OwnedPartition>, finished: &Notify) {
         let stop = &self.context.stop;
-        let signals = &self.context.outbox.inner.signals;
+        let signals = &self.context.service.signals;
         let mut freed = signals.subscribe(Signal::Released);
         let mut consumers = signals.subscribe(Signal::Consumers);
         loop {
@@ -140,7 +140,7 @@ impl<'a, DB: Backend> InstanceLease<'a, DB> {
             true => self.lease_until.saturating_duration_since(Instant::now()),
             false => Duration::MAX,
         };
-        let outbox = &self.context.outbox;
+        let service = &self.context.service;
         let updated = Box::pin(async {
             self.partitions.free_finished(&self.lease).await?;
             if self.partitions.poll(&self.lease).await? {
@@ -148,7 +148,7 @@ impl<'a, DB: Backend> InstanceLease<'a, DB> {
             }
             self.renew(begin).await
         });
-        let result = outbox.inner.in_time(limit, RENEWING, updated).await;
+        let result = service.in_time(limit, RENEWING, updated).await;
         let (health, options) = (&self.context.health, &self.context.options);
         match result {
             Ok(()) => {
@@ -158,7 +158,6 @@ impl<'a, DB: Backend> InstanceLease<'a, DB> {
             Err(error) => {
                 self.failures = self.failures.saturating_add(1);
                 let reason = error_text::of_error(&error);
-                warn!(reason, failures = self.failures, "can't renew the lease");
                 health.degrade(LEASE, format!("can't renew the consumer's lease: {reason}"));
                 // The lease must not expire during a long backoff.
                 let wait = options.backoff.delay(self.failures);
@@ -184,7 +183,7 @@ impl<'a, DB: Backend> InstanceLease<'a, DB> {
         let (renewed_at, mut renewal) = renewed?;
         if self.reported_list.replace(list) != Some(list) {
             // Instances that are starting wait for it.
-            self.context.outbox.inner.signal(Signal::Consumers);
+            self.context.service.signal(Signal::Consumers);
         }
         let follow = self.registration.follow(renewal.consumer_list);
         self.lease.in_time(RENEWING, follow).await?;
@@ -194,6 +193,11 @@ impl<'a, DB: Backend> InstanceLease<'a, DB> {
             let claim = self.partitions.claim(&self.lease, wanted);
             owned.extend(self.lease.in_time(RENEWING, claim).await?);
         }
+        self.lease.log_wait(
+            share.saturating_sub(owned.len()),
+            "partitions",
+            renewal.next_end,
+        );
         self.lease_until = renewed_at + self.duration;
         if self.lease_until <= Instant::now() {
             // The steps after the renewal took too long. It is still due.

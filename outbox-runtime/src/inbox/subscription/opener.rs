@@ -17,25 +17,24 @@ use crate::broker::{Deliveries, Subscriber, Subscription};
 use crate::error::error_text::of_error;
 use crate::inbox::context::Context;
 use crate::inbox::incidents::{AckCheck, AckCheckError};
-use crate::store::Backend;
 
 /// How long the check of acknowledged messages is retried after errors of the broker, and the delay of a retry.
 const RETRY_FOR: Duration = Duration::from_secs(3);
 const RETRY_AFTER: Duration = Duration::from_millis(500);
 
 /// Opens the subscriptions of an instance.
-pub(super) struct Opener<DB: Backend> {
+pub(super) struct Opener {
     subscriber: Arc<dyn Subscriber>,
-    ownership: GroupOwnership<DB>,
-    acks: Arc<AckCheck<DB>>,
+    ownership: GroupOwnership,
+    acks: Arc<AckCheck>,
     limit: Duration,
 }
 
-impl<DB: Backend> Opener<DB> {
+impl Opener {
     pub(super) fn new(
-        context: &Arc<Context<DB>>,
+        context: &Arc<Context>,
         subscriber: &Arc<dyn Subscriber>,
-        acks: Arc<AckCheck<DB>>,
+        acks: Arc<AckCheck>,
     ) -> Self {
         Self {
             subscriber: Arc::clone(subscriber),

@@ -15,7 +15,7 @@ use crate::broker::group::{GroupInspector, GroupReader, InboxLabel};
 use crate::error::error_text;
 use crate::inbox::context::Context;
 use crate::inbox::incidents::has_progress;
-use crate::store::{Backend, Error};
+use crate::store::Error;
 
 /// Begins the `kind` of the rows in `outbox_incident` that have the time since which the inbox reads at a broker.
 const ROW: &str = "reader ";
@@ -54,8 +54,8 @@ pub(super) struct Admission {
 }
 
 /// Decides whether this inbox may read its consumer group.
-pub(super) struct GroupOwnership<DB: Backend> {
-    context: Arc<Context<DB>>,
+pub(super) struct GroupOwnership {
+    context: Arc<Context>,
     state: Mutex<State>,
 }
 
@@ -86,8 +86,8 @@ impl Refusal {
     }
 }
 
-impl<DB: Backend> GroupOwnership<DB> {
-    pub(super) fn new(context: &Arc<Context<DB>>) -> Self {
+impl GroupOwnership {
+    pub(super) fn new(context: &Arc<Context>) -> Self {
         Self {
             context: Arc::clone(context),
             state: Mutex::default(),
@@ -151,13 +151,12 @@ impl<DB: Backend> GroupOwnership<DB> {
         broker: &dyn GroupInspector,
         subscription: &Subscription,
     ) -> Result<Admission, OwnershipError> {
-        let (outbox, group) = (&self.context.outbox, &subscription.group);
+        let (service, group) = (&self.context.service, &subscription.group);
         let failed = |error| OwnershipError::Database(Arc::new(error));
         let row = format!("{ROW}{}", broker.address());
         let (label, is_new) = match state.label {
             Some(label) => (label, false),
-            None => outbox
-                .inner
+            None => service
                 .unless_lost(CLAIMING, self.read_label(&row))
                 .await
                 .map_err(failed)?,
@@ -172,8 +171,8 @@ impl<DB: Backend> GroupOwnership<DB> {
         }
         if state.label.is_none() {
             let since = label.since.to_string();
-            let stored = outbox.inner.store_last_seen_of(&row, &since);
-            match outbox.inner.unless_lost(CLAIMING, stored).await {
+            let stored = service.store_last_seen_of(&row, &since);
+            match service.unless_lost(CLAIMING, stored).await {
                 Err(error) if error.is_transient() => return Err(failed(error)),
                 // A role that can't write incidents can still handle messages.
                 Err(error) => warn!(reason = error_text::of_error(&error), "{CLAIMING} failed"),
@@ -199,7 +198,7 @@ impl<DB: Backend> GroupOwnership<DB> {
     /// Also returns whether the inbox has never read at this broker.
     async fn read_label(&self, row: &str) -> Result<(InboxLabel, bool), Error> {
         let (mut connection, store) = (
-            self.context.outbox.inner.connection().await?,
+            self.context.service.connection().await?,
             self.context.store(),
         );
         let times = store.inbox_times(&mut *connection).await;

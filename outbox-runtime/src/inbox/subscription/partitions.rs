@@ -3,9 +3,9 @@
 //! Each instance of a service owns about the same number of partitions. To free one, it stops reading it and
 //! finishes the messages in progress. If the broker assigns the partitions, the instance leases none.
 //!
-//! # Paused instances
+//! # Frozen instances
 //!
-//! An instance that was paused can continue to handle messages that the new owner has received, too. The inbox gives
+//! An instance that was frozen can continue to handle messages that the new owner has received, too. The inbox gives
 //! each message one effect. The order is kept, because both instances handle the messages of an aggregate one after
 //! another, start with the oldest unfinished one, and continue only after a message is handled or parked.
 
@@ -21,7 +21,7 @@ use tracing::debug;
 use super::lag::{ReaderLag, SubscriptionLag};
 use crate::coordination::lease::Lease;
 use crate::inbox::context::Context;
-use crate::store::{Backend, Error, Signal};
+use crate::store::{Error, Signal};
 
 /// Interval of queries for free partitions if other processes can't notify this one.
 const POLL: Duration = Duration::from_millis(400);
@@ -29,8 +29,8 @@ const POLL: Duration = Duration::from_millis(400);
 pub(super) const RENEWING: &str = "renewing the consumer's lease";
 
 /// The partitions that this instance reads.
-pub(super) struct Partitions<'a, DB: Backend> {
-    context: &'a Context<DB>,
+pub(super) struct Partitions<'a> {
+    context: &'a Context,
     lag: &'a SubscriptionLag,
     /// The number of partitions of the broker. 0 if it assigns them to consumers.
     pub(super) all: u16,
@@ -50,8 +50,8 @@ pub(crate) struct OwnedPartition {
     pub(crate) lag: Arc<ReaderLag>,
 }
 
-impl<'a, DB: Backend> Partitions<'a, DB> {
-    pub(super) fn new(context: &'a Context<DB>, lag: &'a SubscriptionLag, all: u16) -> Self {
+impl<'a> Partitions<'a> {
+    pub(super) fn new(context: &'a Context, lag: &'a SubscriptionLag, all: u16) -> Self {
         Self {
             context,
             lag,
@@ -77,17 +77,16 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
         if finished.is_empty() {
             return Ok(());
         }
-        let outbox = &self.context.outbox;
+        let service = &self.context.service;
         let free = async {
-            let mut writing = outbox.inner.write_connection().await?;
-            outbox
-                .inner
+            let mut writing = service.write_connection().await?;
+            service
                 .store
                 .release_partitions(writing.connection(), lease.owner(), &finished)
                 .await
                 .map_err(Error::database("releasing partitions"))?;
             writing.finish().await?;
-            outbox.inner.signal_now(Signal::Released).await;
+            service.signal_now(Signal::Released).await;
             Ok(())
         };
         lease.in_time(RENEWING, free).await?;
@@ -99,7 +98,7 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
 
     /// Whether this instance must poll for free partitions.
     pub(super) fn must_poll(&self) -> bool {
-        self.owned.len() < usize::from(self.all) && !self.context.outbox.inner.is_notified()
+        self.owned.len() < usize::from(self.all) && !self.context.service.is_notified()
     }
 
     /// Whether there are free partitions. Returns `false` if no poll is due.
@@ -107,11 +106,10 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
         if !self.must_poll() || self.next_poll > Instant::now() {
             return Ok(false);
         }
-        let outbox = &self.context.outbox;
+        let service = &self.context.service;
         let any_free = async {
-            let mut connection = outbox.inner.connection().await?;
-            outbox
-                .inner
+            let mut connection = service.connection().await?;
+            service
                 .store
                 .any_partition_free(&mut *connection, self.all)
                 .await
@@ -123,10 +121,9 @@ impl<'a, DB: Backend> Partitions<'a, DB> {
     }
 
     pub(super) async fn claim(&self, lease: &Lease, most: usize) -> Result<Vec<u16>, Error> {
-        let outbox = &self.context.outbox;
-        let mut writing = outbox.inner.write_connection().await?;
-        let claimed = outbox
-            .inner
+        let service = &self.context.service;
+        let mut writing = service.write_connection().await?;
+        let claimed = service
             .store
             .claim_partitions(writing.connection(), lease.owner(), self.all, most)
             .await

@@ -8,7 +8,6 @@ use tokio::time::{Instant, Interval, MissedTickBehavior, interval, sleep, timeou
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 use tokio_util::task::task_tracker::TaskTrackerToken;
-use tracing::warn;
 
 use super::event_filter::{EventFilter, FilterObserver};
 use super::lag::{ReaderLag, SubscriptionLag};
@@ -20,7 +19,6 @@ use crate::inbox::context::Context;
 use crate::inbox::incidents::{AckCheck, LostMessages, ReplayTracker};
 use crate::inbox::limits::PrefetchLimit;
 use crate::inbox::pipeline::Pipeline;
-use crate::store::Backend;
 
 /// The health and readiness key of the subscription.
 pub(crate) const SUBSCRIPTION: &str = "subscription";
@@ -38,25 +36,25 @@ const SILENCE_CHECK: Duration = Duration::from_millis(250);
 const MAX_HELD_BACK: Duration = Duration::from_secs(30);
 
 /// What the readers of an instance share. There is one reader, or one for each leased partition.
-pub(crate) struct Subscriptions<DB: Backend> {
-    context: Arc<Context<DB>>,
+pub(crate) struct Subscriptions {
+    context: Arc<Context>,
     pub(crate) subscriber: Arc<dyn Subscriber>,
     pub(crate) filter: EventFilter,
     pub(crate) lag: SubscriptionLag,
-    opener: Opener<DB>,
+    opener: Opener,
     prefetch: PrefetchLimit,
     replays: Arc<ReplayTracker>,
     lost: LostMessages,
-    pipeline: Arc<Pipeline<DB>>,
+    pipeline: Arc<Pipeline>,
 }
 
-impl<DB: Backend> Subscriptions<DB> {
+impl Subscriptions {
     pub(crate) fn new(
-        context: &Arc<Context<DB>>,
+        context: &Arc<Context>,
         subscriber: &Arc<dyn Subscriber>,
-        pipeline: &Arc<Pipeline<DB>>,
+        pipeline: &Arc<Pipeline>,
         replays: &Arc<ReplayTracker>,
-        acks: Arc<AckCheck<DB>>,
+        acks: Arc<AckCheck>,
         lag: &SubscriptionLag,
     ) -> Self {
         let options = &context.options;
@@ -68,10 +66,7 @@ impl<DB: Backend> Subscriptions<DB> {
             opener: Opener::new(context, subscriber, acks),
             prefetch: PrefetchLimit::new(options.prefetch, options.prefetch_bytes),
             replays: Arc::clone(replays),
-            lost: LostMessages::new(
-                context.health.clone(),
-                context.outbox.inner.metrics().clone(),
-            ),
+            lost: LostMessages::new(context.health.clone(), context.service.metrics().clone()),
             pipeline: Arc::clone(pipeline),
         }
     }
@@ -81,7 +76,7 @@ impl<DB: Backend> Subscriptions<DB> {
         partition: Option<u16>,
         stop: CancellationToken,
         lag: Arc<ReaderLag>,
-    ) -> SubscriptionReader<'_, DB> {
+    ) -> SubscriptionReader<'_> {
         SubscriptionReader {
             context: &self.context,
             shared: self,
@@ -94,9 +89,9 @@ impl<DB: Backend> Subscriptions<DB> {
 }
 
 /// Receives the messages of a subscription. Subscribes again when it fails, and when the event types change.
-pub(crate) struct SubscriptionReader<'a, DB: Backend> {
-    context: &'a Context<DB>,
-    shared: &'a Subscriptions<DB>,
+pub(crate) struct SubscriptionReader<'a> {
+    context: &'a Context,
+    shared: &'a Subscriptions,
     /// The partition to read; `None` if the broker assigns partitions.
     partition: Option<u16>,
     /// Stops the reader.
@@ -122,14 +117,14 @@ enum Ended {
     Failed(String),
 }
 
-impl<DB: Backend> SubscriptionReader<'_, DB> {
+impl SubscriptionReader<'_> {
     /// Receives messages until the reader is stopped.
     ///
     /// The returned subscription must stay open until the messages in progress are acknowledged.
     pub(crate) async fn run(&self) -> Option<OpenSubscription> {
         let (context, partition) = (self.context, self.partition);
         let part = match partition {
-            Some(partition) => format!("{SUBSCRIPTION} to partition {partition}"),
+            Some(partition) => format!("{SUBSCRIPTION}#{partition}"),
             None => SUBSCRIPTION.to_owned(),
         };
         let mut failures = 0;
@@ -143,7 +138,7 @@ impl<DB: Backend> SubscriptionReader<'_, DB> {
             let has_changed = matches!(ended, Ended::EventTypesChanged);
             match ended {
                 Ended::Stopped => {
-                    context.health.recover(&part);
+                    context.health.withdraw(&part);
                     return deliveries.map(|deliveries| OpenSubscription {
                         _deliveries: deliveries,
                         _event_types: token,
@@ -158,10 +153,6 @@ impl<DB: Backend> SubscriptionReader<'_, DB> {
                 }
                 Ended::Failed(reason) => {
                     failures += 1;
-                    warn!(
-                        reason,
-                        failures, "the subscription failed; subscribing again"
-                    );
                     let reason = hide_partition(reason, partition);
                     context.health.degrade(&part, reason);
                     // The service can handle requests without its broker.
@@ -179,7 +170,7 @@ impl<DB: Backend> SubscriptionReader<'_, DB> {
                 former.push(token);
             }
         }
-        context.health.recover(&part);
+        context.health.withdraw(&part);
         None
     }
 

@@ -24,15 +24,17 @@ use tokio_util::task::TaskTracker;
 use tracing::{info, warn};
 
 use super::event_filter::EventFilter;
+use crate::health::Problems;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::{
-    Handlers, KnownConsumers, MissingHandlers, PausedConsumers, check_renamed, missing_consumers,
+    Handlers, KnownConsumers, MissingHandlers, check_renamed, missing_consumers,
 };
+use crate::service::Service;
 use crate::store::{
-    Backend, ConsumerList, Error, HandlerKey, MAX_UNSEEN, MIN_UPTIME, RegisteredHandler,
-    SEEN_INTERVAL, Session, Signal, UsedList,
+    ConsumerList, Error, HandlerKey, MAX_UNSEEN, MIN_UPTIME, RegisteredHandler, SEEN_INTERVAL,
+    Session, Signal, UsedList,
 };
-use crate::unit_of_work::Outbox;
+use crate::telemetry::metrics::INBOX_PAUSED;
 
 /// The interval at which the list is checked for missing handlers, in durations of the lease.
 const CHECK_LEASES: u32 = 2;
@@ -42,8 +44,8 @@ const POLL: Duration = Duration::from_millis(400);
 const READING: &str = "reading the list of consumers";
 
 /// The handlers of this program in the list of consumers, and the list that this instance uses.
-pub(crate) struct Registration<'a, DB: Backend> {
-    context: &'a Context<DB>,
+pub(crate) struct Registration<'a> {
+    context: &'a Context,
     filter: &'a EventFilter,
     own: Vec<HandlerKey>,
     /// The event types of all handlers in the list.
@@ -55,28 +57,15 @@ pub(crate) struct Registration<'a, DB: Backend> {
     /// The subscriptions with former event types.
     former: Vec<TaskTracker>,
     missing: MissingHandlers,
-    paused: PausedConsumers,
+    paused: Problems,
     started_at: Instant,
     next_check: Instant,
 }
 
-impl<'a, DB: Backend> Registration<'a, DB> {
+impl<'a> Registration<'a> {
     /// Starts with the list from [`announce`]. Nothing is read before [`start_reading`](Self::start_reading).
-    pub(crate) fn new(
-        context: &'a Context<DB>,
-        filter: &'a EventFilter,
-        list: &ConsumerList,
-    ) -> Self {
-        let (now, handlers) = (Instant::now(), &context.handlers);
-        let named = handlers
-            .consumer_names()
-            .into_iter()
-            .filter(|name| !name.is_empty());
-        let labels = named.map(|name| (name, handlers.names.shown(name).to_owned()));
-        let (health, metrics) = (
-            context.health.clone(),
-            context.outbox.inner.metrics().clone(),
-        );
+    pub(crate) fn new(context: &'a Context, filter: &'a EventFilter, list: &ConsumerList) -> Self {
+        let now = Instant::now();
         let mut registration = Self {
             context,
             filter,
@@ -85,8 +74,8 @@ impl<'a, DB: Backend> Registration<'a, DB> {
             latest: UsedList::default(),
             used: UsedList::default(),
             former: Vec::new(),
-            missing: MissingHandlers::new(context.health.clone()),
-            paused: PausedConsumers::new(health, metrics, labels.collect()),
+            missing: MissingHandlers::new(&context.health),
+            paused: Problems::from_tables(&context.health),
             started_at: now,
             next_check: now + context.options.lease * CHECK_LEASES,
         };
@@ -141,11 +130,11 @@ impl<'a, DB: Backend> Registration<'a, DB> {
         if number == self.latest.number && !is_due {
             return Ok(());
         }
-        let (outbox, group) = (&self.context.outbox, &self.context.handlers.group);
-        let list = read_consumer_list(outbox, group).await?;
-        let list = register_handlers(outbox, group, &self.own, list).await?;
+        let (service, group) = (&self.context.service, &self.context.handlers.group);
+        let list = read_consumer_list(service, group).await?;
+        let list = register_handlers(service, group, &self.own, list).await?;
         if list.number != self.latest.number {
-            let list = read_from_primary(outbox, group).await?;
+            let list = read_from_primary(service, group).await?;
             self.adopt(&list);
         }
         if is_due {
@@ -162,7 +151,7 @@ impl<'a, DB: Backend> Registration<'a, DB> {
         // Before the tasks learn of a resumed consumer.
         self.context.gates.follow(list);
         self.context.use_consumers(known);
-        self.paused.update(list);
+        self.report_pauses(list);
         let own = list
             .current()
             .filter(|handler| self.own.contains(&handler.key));
@@ -176,6 +165,27 @@ impl<'a, DB: Backend> Registration<'a, DB> {
         self.settle();
     }
 
+    fn report_pauses(&self, list: &ConsumerList) {
+        let (handlers, metrics) = (&self.context.handlers, self.context.service.metrics());
+        for handler in handlers.all() {
+            let is_paused = list.pause_of(handler.registration.consumer).is_some();
+            metrics.set(
+                &INBOX_PAUSED,
+                &[("consumer", handler.name)],
+                is_paused.into(),
+            );
+        }
+        self.paused.replace(list.pauses.iter().map(|pause| {
+            let (consumer, operator) = (list.names.shown(&pause.consumer), &pause.operator);
+            let text = format!(
+                "an operator has paused the consumer {consumer}, so its messages wait for `outbox consumers resume`; \
+                 {operator}: {}",
+                pause.reason
+            );
+            (format!("operator's pause of {}", pause.consumer), text)
+        }));
+    }
+
     /// Ends the handlers that no instance has had for a long time. The messages of a paused consumer keep waiting.
     async fn end_unseen(&self, list: &ConsumerList) -> Result<(), Error> {
         let is_unseen =
@@ -186,7 +196,7 @@ impl<'a, DB: Backend> Registration<'a, DB> {
         if self.started_at.elapsed() < MIN_UPTIME || unseen.is_empty() {
             return Ok(());
         }
-        let mut writing = self.context.outbox.inner.write_connection().await?;
+        let mut writing = self.context.service.write_connection().await?;
         let (connection, store) = (writing.connection(), self.context.store());
         let ended = store
             .end_handlers(connection, None, MAX_UNSEEN)
@@ -198,20 +208,20 @@ impl<'a, DB: Backend> Registration<'a, DB> {
                 consumers = join(&unseen),
                 "no instance has had handlers of these consumers for 7 days; they get no more messages"
             );
-            self.context.outbox.inner.signal(Signal::Consumers);
+            self.context.service.signal(Signal::Consumers);
         }
         Ok(())
     }
 }
 
 /// Registers the handlers of this program, and waits until all running instances know them.
-pub(crate) async fn announce<DB: Backend>(
-    outbox: &Outbox<DB>,
-    handlers: &Handlers<DB>,
-) -> Result<(Handlers<DB>, ConsumerList), Error> {
-    let handlers = register_program(outbox, handlers).await?;
+pub(crate) async fn announce(
+    service: &Service,
+    handlers: &Handlers,
+) -> Result<(Handlers, ConsumerList), Error> {
+    let handlers = register_program(service, handlers).await?;
     let (group, own) = (handlers.group.as_str(), handlers.keys());
-    let list = wait_for_instances(outbox, group).await?;
+    let list = wait_for_instances(service, group).await?;
     let missing = missing_consumers(&list).into_iter();
     let is_own = |name: &str| own.iter().any(|key| key.consumer == name);
     let missing: BTreeSet<_> = missing.filter(|&name| !is_own(name)).collect();
@@ -225,21 +235,23 @@ pub(crate) async fn announce<DB: Backend>(
 }
 
 /// Waits until all running instances use the current list, and returns it.
-pub(super) async fn wait_for_instances<DB: Backend>(
-    outbox: &Outbox<DB>,
+pub(super) async fn wait_for_instances(
+    service: &Service,
     group: &str,
 ) -> Result<ConsumerList, Error> {
-    let mut changes = outbox.inner.signals.subscribe(Signal::Consumers);
-    let mut list = read_from_primary(outbox, group).await?;
+    let mut changes = service.signals.subscribe(Signal::Consumers);
+    let mut list = read_from_primary(service, group).await?;
     let number = list.number;
     let is_behind = |list: &ConsumerList| list.oldest_used.is_some_and(|used| used < number);
     if is_behind(&list) {
-        info!("waiting until all running instances know the consumers of this one");
+        info!(
+            "waiting until all running instances know the consumers of this one; a dead one counts until its lease ends"
+        );
     }
     while is_behind(&list) {
         // Without a signal from the other process, the timeout ends the wait.
         let _ = timeout(POLL, changes.changed()).await;
-        list = read_from_primary(outbox, group).await?;
+        list = read_from_primary(service, group).await?;
     }
     Ok(list)
 }
@@ -249,27 +261,26 @@ pub(super) async fn wait_for_instances<DB: Backend>(
 /// # Errors
 /// The errors of [`read_consumer_list`], [`Handlers::with_stored_names`] and [`check_renamed`]. Nothing is registered
 /// then.
-pub(crate) async fn register_program<DB: Backend>(
-    outbox: &Outbox<DB>,
-    handlers: &Handlers<DB>,
-) -> Result<Handlers<DB>, Error> {
-    let list = read_consumer_list(outbox, &handlers.group).await?;
+pub(crate) async fn register_program(
+    service: &Service,
+    handlers: &Handlers,
+) -> Result<Handlers, Error> {
+    let list = read_consumer_list(service, &handlers.group).await?;
     let handlers = handlers.with_stored_names(&list)?;
     let own = handlers.keys();
     check_renamed(&list, &own, &handlers.names)?;
-    let list = register_handlers(outbox, &handlers.group, &own, list).await?;
+    let list = register_handlers(service, &handlers.group, &own, list).await?;
     for (stored, name) in handlers.renamed() {
         if list.names.shown(stored) != name {
-            let mut writing = outbox.inner.write_connection().await?;
-            outbox
-                .inner
+            let mut writing = service.write_connection().await?;
+            service
                 .store
                 .record_name(writing.connection(), stored, name)
                 .await
                 .map_err(Error::database("renaming a consumer"))?;
             writing.finish().await?;
             info!(consumer = name, stored, "renamed a consumer");
-            outbox.inner.signal(Signal::Consumers);
+            service.signal(Signal::Consumers);
         }
     }
     Ok(handlers)
@@ -277,8 +288,8 @@ pub(crate) async fn register_program<DB: Backend>(
 
 /// Adds the handlers of this program to the list if they are missing, and records at intervals that they exist. The
 /// first program registers the consumer group, too.
-async fn register_handlers<DB: Backend>(
-    outbox: &Outbox<DB>,
+async fn register_handlers(
+    service: &Service,
     group: &str,
     own: &[HandlerKey],
     list: ConsumerList,
@@ -296,21 +307,21 @@ async fn register_handlers<DB: Backend>(
     if new.is_empty() && list.current().all(is_refreshed) {
         return Ok(list);
     }
-    let mut writing = outbox.inner.write_connection().await?;
-    let (connection, store) = (writing.connection(), &*outbox.inner.store);
+    let mut writing = service.write_connection().await?;
+    let (connection, store) = (writing.connection(), &*service.store);
     store
         .register_handlers(connection, group, own, !new.is_empty())
         .await
         .map_err(Error::database("registering the handlers"))?;
     writing.finish().await?;
     // Fails if another service has registered its consumers at the same time.
-    let list = read_consumer_list(outbox, group).await?;
+    let list = read_consumer_list(service, group).await?;
     if !new.is_empty() {
         info!(
             consumers = join(&new),
             "registered new handlers of these consumers"
         );
-        outbox.inner.signal(Signal::Consumers);
+        service.signal(Signal::Consumers);
     }
     Ok(list)
 }
@@ -322,33 +333,29 @@ async fn register_handlers<DB: Backend>(
 ///
 /// # Errors
 /// [`Error::OtherService`] if the list belongs to another group, [`Error::Database`] if it can't be read.
-pub(crate) async fn read_consumer_list<DB: Backend>(
-    outbox: &Outbox<DB>,
+pub(crate) async fn read_consumer_list(
+    service: &Service,
     group: &str,
 ) -> Result<ConsumerList, Error> {
-    read_on(&mut *outbox.inner.connection().await?, outbox, group).await
+    read_on(&mut *service.connection().await?, service, group).await
 }
 
 /// Like [`read_consumer_list`], for a list by which messages are handled. That of a standby can lack a consumer.
-async fn read_from_primary<DB: Backend>(
-    outbox: &Outbox<DB>,
-    group: &str,
-) -> Result<ConsumerList, Error> {
-    let mut connection = outbox.inner.connection().await?;
-    let server = outbox.inner.store.server_state(&mut *connection).await;
+async fn read_from_primary(service: &Service, group: &str) -> Result<ConsumerList, Error> {
+    let mut connection = service.connection().await?;
+    let server = service.store.server_state(&mut *connection).await;
     if server.map_err(Error::database(READING))?.is_read_only {
         return Err(Error::ReadOnly);
     }
-    read_on(&mut *connection, outbox, group).await
+    read_on(&mut *connection, service, group).await
 }
 
-async fn read_on<DB: Backend>(
+async fn read_on(
     connection: &mut dyn Session,
-    outbox: &Outbox<DB>,
+    service: &Service,
     group: &str,
 ) -> Result<ConsumerList, Error> {
-    let list = outbox
-        .inner
+    let list = service
         .store
         .consumer_list(connection)
         .await

@@ -4,10 +4,7 @@
 use super::error::{DeadLetterError, READING};
 use super::filter::ParkedFilter;
 use crate::service::Service;
-use crate::store::{
-    Backend, ConsumerNames, Criteria, Error, ParkedMessage, ParkedRequest, Session,
-};
-use crate::unit_of_work::Outbox;
+use crate::store::{ConsumerNames, Criteria, Error, ParkedMessage, ParkedRequest, Session};
 
 /// Maximum number of candidates in a step.
 const MAX_STEP: u32 = 500;

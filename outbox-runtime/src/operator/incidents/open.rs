@@ -6,8 +6,7 @@ use time::OffsetDateTime;
 use crate::coordination::incidents::{IncidentKind, log_check, replay};
 use crate::operator::inspect::text::option;
 use crate::service::Service;
-use crate::store::{Backend, Session, from_millis};
-use crate::unit_of_work::Outbox;
+use crate::store::{Session, from_millis};
 
 /// An open incident. [`Incidents`](super::Incidents) has an example.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

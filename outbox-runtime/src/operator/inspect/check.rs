@@ -6,7 +6,7 @@ use super::Finding;
 use super::text::option;
 use crate::domain::SHARDS;
 use crate::service::Service;
-use crate::store::{Backend, Error, FindingRow, created_objects, from_millis};
+use crate::store::{Backend, Error, FindingRow, from_millis};
 use crate::unit_of_work::Outbox;
 
 /// A larger difference between the clocks is a finding.

@@ -1,7 +1,7 @@
 use serde::Serialize;
 use time::OffsetDateTime;
 
-use crate::store::{Backend, Driver, PauseInstance, PauseRow, Session, SqlResult};
+use crate::store::{Driver, PauseInstance, PauseRow, Session, SqlResult};
 
 /// An operator's pause of a consumer, see [`Outbox::pause_consumer`](crate::Outbox::pause_consumer).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

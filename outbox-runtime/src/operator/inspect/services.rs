@@ -14,7 +14,6 @@ mod reconcile;
 mod repairs;
 mod trace;
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use serde::Serialize;

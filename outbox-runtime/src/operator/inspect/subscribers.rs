@@ -3,7 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 
 use super::HandlerState;
-use crate::store::{Backend, Driver, Session};
+use crate::store::{Driver, Session};
 
 /// The consumer group of another service on an [`InProcessBroker`](crate::broker::InProcessBroker), in the
 /// [`Status`](super::Status).

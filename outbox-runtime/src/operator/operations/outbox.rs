@@ -263,7 +263,8 @@ impl<DB: Backend> Operations for Outbox<DB> {
         health: HealthHandle,
         shutdown: Pin<Box<dyn Future<Output = ()> + Send>>,
     ) -> Result<(), OptionsError> {
-        self.run_relay_alone(publisher, options, health, shutdown)
+        self.inner
+            .run_relay_alone(publisher, options, health, shutdown)
             .await
     }
 }

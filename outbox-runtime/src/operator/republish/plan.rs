@@ -9,7 +9,7 @@ use super::error::RepublishError;
 use super::run::{READING, RepublishState};
 use crate::operator::reader::Received;
 use crate::service::Service;
-use crate::store::{Backend, Error, EventCriteria, FoundEvent};
+use crate::store::{Error, EventCriteria, FoundEvent};
 
 /// The number of events that one statement returns.
 const PAGE: i64 = 5_000;

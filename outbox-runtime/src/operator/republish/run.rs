@@ -1,7 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::marker::PhantomData;
 use std::ops::{Bound, RangeBounds};
-use std::sync::{Arc, OnceLock};
+use std::sync::OnceLock;
 
 use time::OffsetDateTime;
 use uuid::Uuid;

@@ -1,4 +1,5 @@
 use tokio::time::Instant;
+use tracing::Level;
 
 use super::state::Parking;
 use crate::broker::PublishError;
@@ -86,7 +87,7 @@ impl Parking {
         if is_group_absent {
             policy = policy.without_max_age();
             if item.attempts.parked_id.is_some() {
-                self.paused_until = Instant::now() + context.options.poll_max;
+                self.waits_until = Instant::now() + context.options.poll_max;
             }
         }
         let retry_after = policy.retry_after(
@@ -106,18 +107,25 @@ impl Parking {
         let cause = error_text::cause(&error_text::with_causes(error), payload);
         let reason = error_text::of_failure(error, payload);
         self.last_failure = Some(format!("row {} of the outbox: {reason}", item.id));
+        let describe = |what| {
+            format!(
+                "{what}: {reason} (row {} of the outbox, attempt {attempts})",
+                item.id
+            )
+        };
+        tracing::debug!(id = item.id, event_type, attempts, %reason, "publishing a message failed");
         match retry_after {
             Some(_) if is_group_absent => {}
             Some(_) => {
-                tracing::warn!(id = item.id, event_type, attempts, %reason, "parked a message");
+                context
+                    .health
+                    .log(Level::WARN, "parked events", describe("parked a message"));
                 let metrics = context.service.metrics();
                 metrics.add(&PUBLISH_RETRIES, &[], 1);
             }
             None => {
-                tracing::error!(
-                    id = item.id, event_type, attempts, %reason,
-                    "a message became a dead letter; it waits for an operator"
-                );
+                let text = describe("a message became a dead letter; it waits for an operator");
+                context.health.log(Level::ERROR, "dead events", text);
                 context.counters.dead(1);
             }
         }

@@ -33,7 +33,7 @@ pub(in crate::relay) struct Parking {
     /// When the next lane that failed here is due. Other lanes are found by polling.
     pub(super) next_due: Option<Instant>,
     /// No retries start before, so that many lanes of an absent group don't keep the database busy.
-    pub(super) paused_until: Instant,
+    pub(super) waits_until: Instant,
     /// The last failure of a message that was parked.
     pub(super) last_failure: Option<String>,
 }
@@ -68,7 +68,7 @@ impl Parking {
             chunk: FIRST_CHUNK,
             limits: SizeLimits::default(),
             next_due: None,
-            paused_until: Instant::now(),
+            waits_until: Instant::now(),
             last_failure: None,
         }
     }

@@ -285,6 +285,7 @@ impl Facts {
                 .and_then(|value| DB::decimal_places(value));
             if places > Some(*scale) && !is_reported.swap(true, Ordering::Relaxed) {
                 tracing::warn!(
+                    parent: None,
                     "the column `{}` of the table `{table}` rounds a value to {scale} decimal places, so the row and its \
                      events can have different numbers; round the value before you assign it",
                     table.columns.written[*index],

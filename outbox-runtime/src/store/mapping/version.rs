@@ -39,6 +39,7 @@ impl<DB: Values> VersionCheck<DB> {
             }
             if previous.replace(stored) >= Some(stored) {
                 tracing::warn!(
+                    parent: None,
                     "a trigger of the table `{}` keeps `{}` below the sequence of the last event, so sequences repeat; \
                      let it run only if the update leaves that column unchanged",
                     self.mapping.root,

@@ -3,8 +3,9 @@
 use std::time::Duration;
 
 use crate::domain::{Message, Shard};
-use crate::store::millis::MAX_DELAY;
-use crate::store::{CauseId, LogContent, ShardSet};
+use crate::store::millis::{MAX_DELAY, from_millis};
+use crate::store::row::{FromRow, RowReader};
+use crate::store::{CauseId, LogContent, ShardSet, SqlResult};
 
 /// A failed attempt.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -173,9 +174,8 @@ pub struct LaneRequest<'a> {
     pub consumers: &'a [&'a str],
     /// Maximum number of lanes of each consumer.
     pub most: usize,
-    /// The paused consumers. One lane of each is returned as a probe: if possible one whose first message has failed
-    /// (`true`), or one whose first message was never tried (`false`). Only the oldest and newest lanes are considered.
-    pub paused: &'a [(&'a str, bool)],
+    /// Those of the consumers that also get `most` of their newest untried lanes.
+    pub with_newest: &'a [&'a str],
     /// The messages that the program can read: consumer, event type and schema version.
     pub readable: &'a [(&'a str, &'a str, u32)],
     /// Its own release. Messages that this release could not decode are left out. `None`: unknown.
@@ -202,6 +202,29 @@ pub struct DueLane {
     pub wait: Duration,
     /// The release that could not decode the first message.
     pub failed_release: Option<String>,
+    /// Whether the first message has no failed attempt.
+    pub is_untried: bool,
+    /// Whether the external call of the first message was answered.
+    pub has_answer: bool,
+    /// The event type and the schema version of the first message.
+    pub first: Option<(String, u32)>,
+}
+
+impl FromRow for DueLane {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let version = |number: i64| u32::try_from(number).ok();
+        Ok(Self {
+            consumer: row.read()?,
+            lane: row.read()?,
+            wait: from_millis(row.read()?),
+            failed_release: row.read()?,
+            is_untried: row.read()?,
+            has_answer: row.read()?,
+            first: row
+                .read_if_valid()
+                .zip(row.read_if_valid().and_then(version)),
+        })
+    }
 }
 
 /// The result of taking the first message out of a lane.

@@ -5,7 +5,6 @@ use uuid::Uuid;
 use super::history::require;
 use super::relay::{read_columns, read_message};
 use crate::domain::Shard;
-use crate::store::millis::from_millis;
 use crate::store::parking::columns::{ParkedColumns, into_due, into_take_result};
 use crate::store::parking::{ATTEMPTS_KEPT, lane_rows};
 use crate::store::row::decode;
@@ -107,7 +106,7 @@ impl ParkingStore for Postgres {
         store: &TypedStore<Self>,
         request: LaneRequest<'_>,
     ) -> SqlResult<Vec<DueLane>> {
-        let (paused, readable, ended) = (request.paused, request.readable, request.ended);
+        let (readable, ended) = (request.readable, request.ended);
         let query = store
             .own
             .sql
@@ -115,21 +114,14 @@ impl ParkingStore for Postgres {
             .query()
             .bind(request.consumers)
             .bind(request.most)
-            .bind(Value::texts(paused.iter().map(|one| one.0)))
-            .bind(Value::Booleans(paused.iter().map(|one| one.1).collect()))
+            .bind(request.with_newest)
             .bind(Value::texts(readable.iter().map(|one| one.0)))
             .bind(Value::texts(readable.iter().map(|one| one.1)))
             .bind(Value::integers(readable.iter().map(|one| i64::from(one.2))))
             .bind(request.release())
             .bind(Value::texts(ended.iter().map(|one| &*one.0)))
             .bind(Value::texts(ended.iter().map(|one| &*one.1)));
-        let lane = |(consumer, lane, wait, failed_release)| DueLane {
-            consumer,
-            lane,
-            wait: from_millis(wait),
-            failed_release,
-        };
-        Ok(query.all(connection).await?.into_iter().map(lane).collect())
+        query.all(connection).await
     }
 
     async fn take_message(

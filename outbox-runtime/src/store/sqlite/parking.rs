@@ -5,7 +5,6 @@ use uuid::Uuid;
 use super::history::require;
 use super::reading::{read_columns, read_message};
 use crate::domain::Shard;
-use crate::store::millis::from_millis;
 use crate::store::parking::ATTEMPTS_KEPT;
 use crate::store::parking::columns::{ParkedColumns, TakenColumns, into_due, into_take_result};
 use crate::store::row::decode;
@@ -162,21 +161,9 @@ impl ParkingStore for Sqlite {
                 .bind(request.most)
                 .bind(&readable)
                 .bind(request.release())
-                .bind(&ended);
-            let lanes = query.all(connection).await?;
-            due.extend(lanes.into_iter().map(|lane| into_due_lane(consumer, lane)));
-        }
-        for &(consumer, prefers_failed) in request.paused {
-            let query = store
-                .own
-                .parked_probe
-                .query()
-                .bind(consumer)
-                .bind(prefers_failed)
-                .bind(&readable)
-                .bind(request.release());
-            let lane = query.optional(connection).await?;
-            due.extend(lane.map(|lane| into_due_lane(consumer, lane)));
+                .bind(&ended)
+                .bind(request.with_newest.contains(&consumer));
+            due.extend(query.all::<DueLane>(connection).await?);
         }
         due.sort_by_key(|lane| lane.wait);
         Ok(due)
@@ -260,18 +247,6 @@ async fn record_failure(
     cause.run(connection).await?;
     let query = sql.parked_attempt.query().bind(id).bind(attempt);
     query.bind(&failure.cause).run(connection).await
-}
-
-/// The columns of `parked_due_lanes.sql`.
-type LaneColumns = (String, i64, Option<String>);
-
-fn into_due_lane(consumer: &str, (lane, wait, failed_release): LaneColumns) -> DueLane {
-    DueLane {
-        consumer: consumer.to_owned(),
-        lane,
-        wait: from_millis(wait),
-        failed_release,
-    }
 }
 
 fn read_due(row: &SqliteRow) -> SqlResult<DueEvent> {

@@ -106,7 +106,7 @@ metrics! {
     RUNNING_HANDLERS: Gauge of Count, "outbox_inbox_running_handlers" ["consumer"],
         "Handlers that are running in this instance";
     INBOX_CIRCUIT_STATE: Gauge of Count, "outbox_inbox_circuit_state" ["consumer"],
-        "State of the consumer's circuit breaker in this instance: 0 closed, 1 half-open, 2 open (the consumer is paused)";
+        "State of the consumer's circuit breaker in this instance: 0 closed, 1 half-open, 2 open";
     INBOX_PAUSED: Gauge of Count, "outbox_inbox_paused" ["consumer"],
         "Whether an operator has paused the consumer: 1 paused, 0 not";
     HANDLE_DELAY: Histogram of Seconds, "outbox_inbox_published_to_handled_seconds" ["consumer" "event_type"],
@@ -122,7 +122,7 @@ metrics! {
     HANDLER_RETRIES: Counter of Count, "outbox_inbox_retries_total" ["consumer"],
         "Failed attempts after which the message will be retried";
     INBOX_PARKED: Counter of Count, "outbox_inbox_parked_total" ["consumer"],
-        "Messages that were parked for a consumer: failed ones and those behind them, those that arrived while it was paused or stalled, those for another program, early ones, and those that need an external call";
+        "Messages that were parked for a consumer: failed ones and those behind them, those that arrived while it was paused, stalled or behind an open circuit, those for another program, early ones, and those that need an external call";
     INBOX_DEAD: Counter of Count, "outbox_inbox_dead_total" ["consumer"],
         "Messages that became dead letters in the inbox";
     LOOP_MESSAGES: Counter of Count, "outbox_inbox_loop_messages_total" ["consumer" "event_type"],
@@ -138,7 +138,7 @@ metrics! {
     CALL_DURATION: Histogram of Seconds, "outbox_call_duration_seconds" ["call" "outcome"],
         "Duration of a request of an external call or of its `ask` function; outcome: answered, no_effect (a result of `ask`), not_sent, unknown";
     CALL_CIRCUIT_STATE: Gauge of Count, "outbox_call_circuit_state" ["call"],
-        "State of the external call's circuit breaker in this instance: 0 closed, 1 half-open, 2 open (the call is paused)";
+        "State of the external call's circuit breaker in this instance: 0 closed, 1 half-open, 2 open";
     UNSETTLED_CALLS: Gauge of Count, "outbox_call_unsettled" ["call" "state"],
         "External calls of all instances that may have been sent and have no answer, counted up to 1,000 in total; state: running, unknown";
     OLDEST_CALL: Gauge of Seconds, "outbox_call_oldest_unsettled_age_seconds" ["call"],

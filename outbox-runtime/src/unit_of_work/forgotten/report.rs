@@ -4,6 +4,7 @@ use std::sync::Mutex;
 use tracing::{info, warn};
 
 use crate::lock::lock;
+use crate::telemetry::spans::log_parent;
 
 /// What was logged, and whether as a warning.
 static LOGGED: Mutex<BTreeSet<(Forgotten, bool)>> = Mutex::new(BTreeSet::new());
@@ -35,14 +36,14 @@ impl Forgotten {
     /// Logs a mistake, once for each type.
     pub(crate) fn warn(self) {
         if self.is_first(true) {
-            warn!("{self}");
+            warn!(parent: log_parent(), "{self}");
         }
     }
 
     /// Logs what can also be an early return, once for each type.
     pub(super) fn inform(self) {
         if self.is_first(false) {
-            info!("{self}; after an early return with an error, this is expected");
+            info!(parent: log_parent(), "{self}; after an early return with an error, this is expected");
         }
     }
 

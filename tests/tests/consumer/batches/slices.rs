@@ -1,10 +1,13 @@
 //! Handlers that take a slice of envelopes.
 
 use super::*;
+use crate::pauses::{pause, resume};
 
 on_both_databases!(
     a_slice_has_the_new_messages_in_order,
     a_failed_slice_parks_only_the_lane_of_its_poison,
+    parked_messages_form_slices_in_their_order,
+    a_poison_among_parked_messages_blocks_only_its_lane,
     an_event_of_a_batch_handler_has_its_own_cause,
     the_option_decides_about_batches_of_both_kinds_of_handlers,
     faulty_batch_handlers_have_exact_effects,
@@ -60,6 +63,52 @@ async fn a_slice_has_the_new_messages_in_order<DB: LedgerDb>(fixture: Fixture<DB
             .number("SELECT count(*) FROM sums WHERE total = 2")
             .await,
         20
+    );
+}
+
+/// Delivers the messages during a pause, and resumes the consumer.
+async fn after_a_pause<DB: LedgerDb>(
+    fixture: &Fixture<DB>,
+    ledger: &Ledger,
+    messages: &[Message],
+) -> Running<DB> {
+    let (subscriber, running) = ledger.consume(fixture, options(), &[SLICES]);
+    all_acknowledged(&subscriber, &[message(&paid("a", 1), "before", 1)]).await;
+    pause(fixture, SLICES).await;
+    all_acknowledged(&subscriber, messages).await;
+    assert_eq!(ledger.take_slices().len(), 1);
+    resume(fixture, SLICES).await;
+    running
+}
+
+async fn parked_messages_form_slices_in_their_order<DB: LedgerDb>(fixture: Fixture<DB>) {
+    let (ledger, messages) = (Ledger::open(&fixture).await, messages(30, 3));
+    let running = after_a_pause(&fixture, &ledger, &messages).await;
+    fixture
+        .wait_for("SELECT count(*) FROM outbox_parked_lane", 0)
+        .await;
+    assert_eq!(running.consumer.counts().handled, 91);
+    running.stop().await.unwrap();
+    let set = HashSet::<MessageId>::from_iter;
+    let slices = Vec::from_iter(ledger.take_slices().into_iter().map(set));
+    assert_eq!(
+        slices,
+        Vec::from_iter(messages.chunks(30).map(ids).map(set))
+    );
+}
+
+async fn a_poison_among_parked_messages_blocks_only_its_lane<DB: LedgerDb>(fixture: Fixture<DB>) {
+    let (ledger, messages) = (Ledger::open(&fixture).await, messages(10, 3));
+    ledger.poison(messages[14].metadata.message_id);
+    let running = after_a_pause(&fixture, &ledger, &messages).await;
+    eventually!(running.consumer.counts().handled == 29 && running.consumer.counts().dead == 1);
+    assert_eq!(running.consumer.counts().failed_attempts, 1);
+    running.stop().await.unwrap();
+    assert_eq!(
+        fixture
+            .number("SELECT count(*) FROM sums WHERE total = 3")
+            .await,
+        9
     );
 }
 

@@ -18,8 +18,7 @@ on_both_databases!(
     a_parked_message_is_loaded_byte_for_byte,
     the_newest_fifty_attempts_are_kept,
     a_program_finds_the_lanes_that_it_can_continue,
-    a_paused_consumer_has_one_lane_as_a_probe,
-    a_probe_is_one_of_the_oldest_or_newest_lanes,
+    the_newest_untried_lane_is_found_among_many_failed_ones,
 );
 
 fn to_park<'a>(message: &'a Message, failure: &'a ParkedFailure) -> MessageToPark<'a> {
@@ -192,55 +191,28 @@ async fn a_program_finds_the_lanes_that_it_can_continue<DB: TestDatabase>(fixtur
     assert_eq!(found(&fixture, busy).await, [""; 0]);
 }
 
-async fn a_paused_consumer_has_one_lane_as_a_probe<DB: TestDatabase>(fixture: Fixture<DB>) {
-    park_lanes(&fixture).await;
-    for (prefers_failed, expected) in [(true, "failed"), (false, "untried")] {
-        let probe = LaneRequest {
-            most: 10,
-            paused: &[("c", prefers_failed)],
-            readable: &[("c", Paid::NAME, 1)],
-            release: Some("1"),
-            ..LaneRequest::default()
-        };
-        assert_eq!(found(&fixture, probe).await, [expected]);
-    }
-    // Without others, a lane that waits for the program is the probe. Otherwise, the pause would never end.
-    let no_others = "DELETE FROM outbox_parked_message \
-                     WHERE aggregate_id IN ('failed', 'untried'); \
-                     DELETE FROM outbox_parked_lane WHERE waits_for = 'retry'";
-    fixture.run_sql(no_others).await;
-    for prefers_failed in [true, false] {
-        let probe = LaneRequest {
-            most: 10,
-            paused: &[("c", prefers_failed)],
-            readable: &[("c", Paid::NAME, 2)],
-            release: Some("1"),
-            ..LaneRequest::default()
-        };
-        assert_eq!(found(&fixture, probe).await, ["v2"]);
-    }
-}
-
-/// Otherwise, each probe would read and sort all lanes of the consumer.
-async fn a_probe_is_one_of_the_oldest_or_newest_lanes<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn the_newest_untried_lane_is_found_among_many_failed_ones<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
     let due_at = match DB::NAME {
         "SQLite" => "n",
         _ => "to_timestamp(n)",
     };
-    for (untried, expected) in [(50, "50"), (150, "1"), (250, "250")] {
+    for (untried, expected) in [(50, "50"), (150, "150"), (250, "250")] {
         let lanes = format!(
             "DELETE FROM outbox_parked_lane; \
              INSERT INTO outbox_parked_lane (consumer, lane, waits_for, next_attempt_at, attempts) \
              WITH RECURSIVE lanes (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM lanes WHERE n < 300) \
-             SELECT 'c', 'a\u{1f}' || n, 'retry', {due_at}, CASE WHEN n = {untried} THEN 0 ELSE 1 END \
+             SELECT 'c', 'a\u{1f}' || n, 'retry', {due_at}, CASE WHEN n <= {untried} THEN 0 ELSE 1 END \
              FROM lanes"
         );
         fixture.run_sql(&lanes).await;
         let probe = LaneRequest {
-            most: 10,
-            paused: &[("c", false)],
+            consumers: &["c"],
+            most: 1,
+            with_newest: &["c"],
             ..LaneRequest::default()
         };
-        assert_eq!(found(&fixture, probe).await, [expected]);
+        assert_eq!(found(&fixture, probe).await, ["1", expected]);
     }
 }

@@ -130,7 +130,7 @@ async fn parked_messages_are_not_pending<DB: TestDatabase>(fixture: Fixture<DB>)
 async fn query_backlog<DB: TestDatabase>(fixture: &Fixture<DB>, most: u32) -> Backlog {
     let store = DB::new_store(&Default::default());
     let mut connection = fixture.pool.acquire().await.unwrap();
-    store.backlog(&mut connection, most).await.unwrap()
+    store.backlog(&mut *connection, most).await.unwrap()
 }
 
 async fn a_query_stops_at_its_limit<DB: TestDatabase>(fixture: Fixture<DB>) {

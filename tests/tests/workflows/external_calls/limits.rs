@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use outbox_runtime::backoff::Backoff;
+use outbox_runtime::fault::Timers;
 use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::TestApp;
@@ -14,8 +15,8 @@ use super::shop::*;
 
 on_both_databases!(
     slow_calls_are_limited_and_hold_no_connection,
-    five_failures_pause_a_call_but_not_its_consumer,
-    a_probe_ends_the_pause,
+    five_failures_open_only_the_circuit_of_the_call,
+    a_probe_closes_the_circuit,
 );
 
 /// The limit of 20 is above the size of the pool.
@@ -34,7 +35,7 @@ async fn slow_calls_are_limited_and_hold_no_connection<DB: TestDatabase>(fixture
     assert_eq!(provider.counts(), (30, 30));
 }
 
-async fn five_failures_pause_a_call_but_not_its_consumer<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn five_failures_open_only_the_circuit_of_the_call<DB: TestDatabase>(fixture: Fixture<DB>) {
     let provider = Provider::with([Refuse; 5]);
     let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
     for order in 1..=20 {
@@ -44,20 +45,24 @@ async fn five_failures_pause_a_call_but_not_its_consumer<DB: TestDatabase>(fixtu
     let never = Backoff::new(10_000 * HOUR, 10_000 * HOUR);
     let app = app(&fixture, &["repeat"], &provider).broker(InProcessBroker::new());
     let running = app
-        .consumer_options(ConsumerOptions::new().backoff(never))
+        .consumer_options(
+            ConsumerOptions::new()
+                .backoff(never)
+                .timers(Timers::STOPPED),
+        )
         .start()
         .await
         .unwrap();
     let health = || running.health().get().to_string();
-    eventually!(health().contains("external call repeat is paused"));
+    eventually!(health().contains("external call repeat is open"));
     eventually!(fixture.number("SELECT count(*) FROM outbox_parked").await == 20);
     tokio::time::sleep(Duration::from_millis(200)).await;
     assert_eq!(provider.counts(), (5, 0));
-    assert!(!health().contains("consumer repeat is paused"));
+    assert!(!health().contains("consumer repeat is open"));
     running.shutdown().await.unwrap();
 }
 
-async fn a_probe_ends_the_pause<DB: TestDatabase>(fixture: Fixture<DB>) {
+async fn a_probe_closes_the_circuit<DB: TestDatabase>(fixture: Fixture<DB>) {
     let provider = Provider::with([Refuse; 100_000]);
     let app = app(&fixture, &["repeat"], &provider);
     let health = app.health();
@@ -65,7 +70,7 @@ async fn a_probe_ends_the_pause<DB: TestDatabase>(fixture: Fixture<DB>) {
     for order in 1..=20 {
         app.deliver(&wanted(order)).await.unwrap();
     }
-    eventually!(health.get().to_string().contains("is paused"));
+    eventually!(health.get().to_string().contains("is open"));
     provider.book().script.clear();
     assert_eq!(receipts(&app).await.len(), 20);
     assert_eq!(provider.counts().1, 20);

@@ -108,12 +108,12 @@ pub async fn advance<DB: TestDatabase>(fixture: &Fixture<DB>, time: Duration) {
     if DB::NAME == "SQLite" {
         // One transaction. Otherwise, the last statement competes with all due timeouts for the write lock.
         let mut transaction = fixture.pool.begin_with("BEGIN IMMEDIATE").await.unwrap();
-        store.pass_time(&mut transaction, time).await.unwrap();
+        store.pass_time(&mut *transaction, time).await.unwrap();
         transaction.commit().await.unwrap();
     } else {
         // A transaction could deadlock with a retry, which locks its lane before its saga.
         let mut connection = fixture.pool.acquire().await.unwrap();
-        store.pass_time(&mut connection, time).await.unwrap();
+        store.pass_time(&mut *connection, time).await.unwrap();
     }
 }
 

@@ -5,10 +5,8 @@ use crate::domain::Shard;
 use crate::operator::inspect::PublishState;
 use crate::service::Service;
 use crate::store::{
-    Backend, Driver, Error, EventConditions, EventLookup, EventSource, FlowEvent, Session,
-    SqlResult,
+    Driver, Error, EventConditions, EventLookup, EventSource, FlowEvent, Session, SqlResult,
 };
-use crate::unit_of_work::Outbox;
 
 /// Maximum number of events that a search reads for a condition without an index.
 pub(crate) const MAX_SCANNED: u32 = 100_000;

@@ -1,5 +1,3 @@
-use std::sync::Arc;
-
 use futures_util::TryFutureExt;
 use futures_util::future::BoxFuture;
 use sqlx::error::BoxDynError;

@@ -1,11 +1,16 @@
--- Returns the lanes of a consumer that a program can continue next, with the milliseconds until then and the release
--- that could not decode the first message. ?1 consumer, ?2 maximum number of lanes, ?3 what the program can read as
--- [[consumer, event type, version], ...], ?4 its own release, ?5 handlers that no program has any more as [[consumer,
--- event type], ...].
+-- Returns the lanes of a consumer that a program can continue next, as `DueLane`, in the order in which they are due. ?1
+-- consumer, ?2 maximum number of lanes, ?3 what the program can read as [[consumer, event type, version], ...], ?4 its own
+-- release, ?5 handlers that no program has any more as [[consumer, event type], ...], ?6 whether to add the newest
+-- untried lanes.
 SELECT
+    next.consumer,
     next.lane,
     max(coalesce(next.next_attempt_at, 0) - CAST(unixepoch('subsec') * 1000 AS INTEGER), 0),
-    CASE WHEN next.waits_for = 'other_release' THEN next.failed_release END
+    CASE WHEN next.waits_for = 'other_release' THEN next.failed_release END,
+    next.attempts = 0,
+    EXISTS (SELECT 1 FROM inbox_call AS made WHERE made.id = parked.call_id AND made.answer IS NOT NULL),
+    parked.event_type,
+    parked.schema_version
 FROM (
     SELECT due.*
     FROM (
@@ -15,7 +20,20 @@ FROM (
         ORDER BY lane.next_attempt_at
         LIMIT ?2
     ) AS due
-    UNION ALL
+    UNION
+    SELECT newest.*
+    FROM (
+        SELECT lane.*
+        FROM outbox_parked_lane AS lane
+        WHERE ?6
+            AND lane.consumer = ?1
+            AND lane.waits_for = 'retry'
+            AND lane.next_attempt_at <= CAST(unixepoch('subsec') * 1000 AS INTEGER)
+            AND lane.attempts = 0
+        ORDER BY lane.next_attempt_at DESC
+        LIMIT ?2
+    ) AS newest
+    UNION
     SELECT waiting.*
     FROM (
         SELECT lane.*
@@ -32,7 +50,7 @@ FROM (
             AND lane.waits_for IN ('program', 'other_release')
         LIMIT ?2
     ) AS waiting
-    UNION ALL
+    UNION
     SELECT waiting.*
     FROM (
         SELECT lane.*
@@ -46,3 +64,7 @@ FROM (
         LIMIT ?2
     ) AS waiting
 ) AS next
+LEFT JOIN outbox_parked_message AS parked ON parked.id = (
+    SELECT min(first.id) FROM outbox_parked_message AS first WHERE first.consumer = ?1 AND first.lane = next.lane
+)
+ORDER BY next.next_attempt_at, parked.id

@@ -7,22 +7,21 @@
 //! Each attempt, batch and external call holds a [`RunGuard`], so that another one can run alone.
 
 use std::collections::HashSet;
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use tokio::sync::{RwLock, RwLockReadGuard, RwLockWriteGuard};
 use tokio::time::sleep;
-use tracing::warn;
+use tracing::{Level, warn};
 
-use super::claim::Claims;
 use crate::domain::MessageId;
 use crate::error::error_text;
 use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
-use crate::inbox::limits::{Limits, count_down};
+use crate::inbox::limits::count_down;
 use crate::lock::lock;
-use crate::store::{AttemptStep, Backend, Error, Receipt};
+use crate::store::{AttemptStep, Error, Receipt};
 
 /// The number of crashes during which a message ran alone, after which it is a dead letter.
 const MAX_RUNS_ALONE: i32 = 3;
@@ -40,13 +39,13 @@ const RECORDING: &str = "recording an attempt";
 type AttemptId = (String, MessageId);
 
 /// Which attempts are watched, and which are running.
-pub(crate) struct CrashWatch<DB: Backend> {
-    context: Arc<Context<DB>>,
-    limits: Arc<Limits<DB>>,
-    claims: Arc<Claims<DB>>,
+pub(crate) struct CrashWatch {
+    context: Arc<Context>,
     /// The numbers of attempts and of retries that are still to be watched.
     attempts: AtomicUsize,
     retries: AtomicUsize,
+    /// Whether the last message was a duplicate. After a crash or a lost connection to the broker, many follow each other.
+    pub(crate) expects_duplicates: AtomicBool,
     /// A message that runs alone is its writer.
     running: RwLock<()>,
     /// The rows that this process may have written and has not deleted. They are no sign of a crash.
@@ -72,13 +71,6 @@ enum Rivals {
     OtherInstances,
 }
 
-impl RunGuard<'_> {
-    /// Lets another message run alone, while this one waits.
-    pub(crate) fn unlock(&mut self) {
-        self.shared = None;
-    }
-}
-
 /// The failure of a message that crashes the process.
 pub(crate) fn crashed() -> Failure {
     Failure {
@@ -90,37 +82,35 @@ pub(crate) fn crashed() -> Failure {
     }
 }
 
-impl<DB: Backend> CrashWatch<DB> {
+impl CrashWatch {
     /// `has_leases` is whether another instance had a lease at the start.
-    pub(super) fn new(
-        context: &Arc<Context<DB>>,
-        limits: &Arc<Limits<DB>>,
-        claims: &Arc<Claims<DB>>,
-        has_leases: bool,
-    ) -> Self {
+    pub(super) fn new(context: &Arc<Context>, has_leases: bool) -> Self {
         Self {
             context: Arc::clone(context),
-            limits: Arc::clone(limits),
-            claims: Arc::clone(claims),
             attempts: AtomicUsize::new(0),
             retries: AtomicUsize::new(if has_leases { WATCHED_RETRIES } else { 0 }),
+            expects_duplicates: AtomicBool::new(false),
             running: RwLock::default(),
             own_rows: Mutex::default(),
         }
     }
 
-    pub(super) fn count_attempt(&self) {
+    pub(crate) fn count_attempt(&self) {
         count_down(&self.attempts);
     }
 
     /// Whether all attempts are watched. Batches are off then.
     pub(crate) fn is_watching(&self) -> bool {
-        let saw_crash = &self.context.outbox.inner.saw_crash;
+        let saw_crash = &self.context.service.saw_crash;
         if saw_crash.load(Ordering::Relaxed) {
             self.attempts.store(WATCHED_ATTEMPTS, Ordering::Relaxed);
             saw_crash.store(false, Ordering::Relaxed);
         }
         self.attempts.load(Ordering::Relaxed) > 0
+    }
+
+    pub(crate) fn is_watching_retries(&self) -> bool {
+        self.is_watching() || self.retries.load(Ordering::Relaxed) > 0
     }
 
     /// Counts the retry of a parked message. Returns whether it must be watched.
@@ -134,7 +124,7 @@ impl<DB: Backend> CrashWatch<DB> {
             Ok(shared) => shared,
             Err(_) => {
                 // On SQLite, a kept transaction would block the attempts that are running.
-                self.limits.connections.return_kept();
+                self.context.connections.return_kept();
                 self.running.read().await
             }
         };
@@ -191,18 +181,18 @@ impl<DB: Backend> CrashWatch<DB> {
 
     /// Whether a message follows a duplicate, and was handled too. A read is cheaper than watching it.
     async fn is_redelivery(&self, consumer: &str, id: MessageId) -> bool {
-        if !self.claims.expects_duplicates() {
+        if !self.expects_duplicates.load(Ordering::Relaxed) {
             return false;
         }
         let read = async {
-            let mut open = self.limits.connections.begin().await?;
+            let mut open = self.context.connections.begin().await?;
             let (connection, store) = (open.transaction.connection(), self.context.store());
             let receipts = store.receipts(connection, &[id.as_uuid()]).await;
             let receipts = receipts.map_err(Error::database(RECORDING))?;
             open.transaction.abandon();
             Ok(receipts)
         };
-        let receipts = self.context.outbox.inner.unless_lost(RECORDING, read).await;
+        let receipts = self.context.service.unless_lost(RECORDING, read).await;
         let is_own = |one: &Receipt| one.consumer == consumer && one.is_discarded.is_none();
         receipts.is_ok_and(|receipts| receipts.iter().any(is_own))
     }
@@ -215,8 +205,8 @@ impl<DB: Backend> CrashWatch<DB> {
             guard.watched = Some(attempt);
             return Ok(guard);
         }
-        guard.unlock();
-        self.limits.connections.return_kept();
+        guard.shared = None;
+        self.context.connections.return_kept();
         if begun.is_none() && rivals == Rivals::OtherInstances {
             lock(&self.own_rows).remove(&attempt);
             sleep(BUSY_DELAY).await;
@@ -238,7 +228,11 @@ impl<DB: Backend> CrashWatch<DB> {
     async fn end_attempt(&self, attempt: &AttemptId) {
         match self.store_step(AttemptStep::End, attempt).await {
             Ok(_) => drop(lock(&self.own_rows).remove(attempt)),
-            Err(error) => warn!(reason = error_text::of_error(&error), "{RECORDING} failed"),
+            Err(error) => {
+                self.context
+                    .health
+                    .log(Level::WARN, RECORDING, error_text::of_error(&error))
+            }
         }
     }
 
@@ -248,7 +242,7 @@ impl<DB: Backend> CrashWatch<DB> {
         (consumer, id): &AttemptId,
     ) -> Result<Option<i32>, Error> {
         let store = async {
-            let mut transaction = self.limits.connections.begin_checked().await?;
+            let mut transaction = self.context.connections.begin_checked().await?;
             let (connection, store) = (transaction.connection(), self.context.store());
             let runs = store
                 .record_attempt(connection, step, consumer, id.as_uuid())
@@ -257,8 +251,7 @@ impl<DB: Backend> CrashWatch<DB> {
             transaction.commit().await.map(|()| runs)
         };
         self.context
-            .outbox
-            .inner
+            .service
             .unless_lost(RECORDING, Box::pin(store))
             .await
     }

@@ -6,7 +6,6 @@ use std::time::Duration;
 
 use futures_util::FutureExt;
 use tokio_util::sync::CancellationToken;
-use tracing::error;
 
 use crate::error::error_text;
 use crate::health::HealthHandle;
@@ -19,7 +18,7 @@ const RECOVERED_AFTER: Duration = Duration::from_secs(10);
 /// backoff, and the health is degraded.
 ///
 /// Returns the result of the part after `stop`.
-pub(super) async fn supervise<F: Future<Output = Result<(), String>> + Send>(
+pub(crate) async fn supervise<F: Future<Output = Result<(), String>> + Send>(
     part: &'static str,
     health: &HealthHandle,
     stop: &CancellationToken,
@@ -44,8 +43,7 @@ pub(super) async fn supervise<F: Future<Output = Result<(), String>> + Send>(
         }
         failures += 1;
         let reason = describe(result);
-        error!(part, reason, failures, "part stopped; restarting it");
-        health.degrade(part, format!("the {part} {reason}; restarting it"));
+        health.alarm(part, format!("the {part} {reason}; restarting it"));
         let wait = tokio::time::sleep(backoff.delay(failures));
         if stop.run_until_cancelled(wait).await.is_none() {
             return Ok(());

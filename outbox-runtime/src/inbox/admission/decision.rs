@@ -1,0 +1,97 @@
+//! Why a message runs, waits or is parked. It has no I/O.
+//!
+//! Delivered and parked messages, batches and external calls all pass through [`decide`]. [`Wait`] and [`Park`] have the
+//! reasons, and the log shows those for parking at level DEBUG. The other reasons for a wait come before or after it:
+//!
+//! | a message waits | for | see |
+//! |---|---|---|
+//! | at the broker | the instance's lease, or room in its prefetch | `subscription/reader.rs` |
+//! | in memory | an earlier message of its aggregate | `pipeline/lanes.rs` |
+//! | in memory | a message that runs alone after a crash | `admission/crashes.rs` |
+//! | parked | an earlier parked message of its aggregate | `attempt/steps.rs` |
+//! | parked | its retry, another release, or an operator | `parking/decision.rs` |
+//! | parked | its turn as a probe, or untried messages after an outage | `admission/circuits.rs` |
+//! | parked | the number before it, or its saga | `sequence/mod.rs`, `saga/handlers.rs` |
+
+/// What wants to run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Work {
+    /// A handler, with one message or a batch, or the request of an external call.
+    Ordinary,
+    /// The same for the parked message that tests whether an open circuit can close.
+    Probe,
+    /// A delivered message for which this program has no handler.
+    WithoutHandler,
+    /// A delivered message that the broker may drop after another crash.
+    NearDeliveryLimit,
+    /// A delivered message whose handler needs the answer to an external call.
+    BeforeCall,
+}
+
+/// The state of the consumer, and what the work already has. [`Wait`] and [`Park`] describe the fields.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct State {
+    pub(super) is_delayed: bool,
+    pub(super) is_paused: bool,
+    pub(super) is_circuit_open: bool,
+    pub(super) is_stalled: bool,
+    pub(super) is_out_of_permits: bool,
+    pub(super) has_slot: bool,
+    pub(super) has_permit: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Decision {
+    Run,
+    /// It waits in memory, and asks again.
+    Wait(Wait),
+    /// A delivered message is parked without an attempt. A parked one stays.
+    Park(Park),
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Wait {
+    /// Messages near the delivery limit are being parked, and a handler could crash the process before.
+    Delay,
+    /// The consumer or the call runs as often as it may. The message drops its permit, which others may need.
+    Slot,
+    /// `concurrency` messages are in progress.
+    Permit,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Park {
+    /// Another program takes it, or it is a dead letter.
+    NoHandler,
+    /// Its retry runs it. The broker can't drop it then.
+    DeliveryLimit,
+    /// Its retry makes the call.
+    NeedsCall,
+    /// An operator has paused the consumer.
+    Paused,
+    /// New messages of several aggregates have failed with transient errors, and no probe has succeeded since.
+    CircuitOpen,
+    /// Slow handlers hold all slots of the consumer, or all permits. In memory, its messages would fill the prefetch.
+    Stalled,
+}
+
+/// The first rule that matches applies.
+pub(super) const fn decide(work: Work, state: State) -> Decision {
+    let decision = match work {
+        Work::WithoutHandler => Decision::Park(Park::NoHandler),
+        Work::NearDeliveryLimit => Decision::Park(Park::DeliveryLimit),
+        _ if state.is_delayed => return Decision::Wait(Wait::Delay),
+        Work::BeforeCall => Decision::Park(Park::NeedsCall),
+        _ if state.is_paused => Decision::Park(Park::Paused),
+        Work::Ordinary if state.is_circuit_open => Decision::Park(Park::CircuitOpen),
+        _ if state.is_out_of_permits => Decision::Park(Park::Stalled),
+        _ if state.has_slot => Decision::Run,
+        _ if state.is_stalled => Decision::Park(Park::Stalled),
+        _ => return Decision::Wait(Wait::Slot),
+    };
+    // Parking needs a connection, too.
+    match state.has_permit {
+        true => decision,
+        false => Decision::Wait(Wait::Permit),
+    }
+}

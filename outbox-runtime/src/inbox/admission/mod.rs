@@ -1,0 +1,227 @@
+//! Lets messages run. `decision.rs` and `circuits.rs` have the rules. This file collects their facts, waits, and gives
+//! out a [`Ticket`].
+
+mod circuits;
+mod crashes;
+mod decision;
+mod reports;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+use std::pin::pin;
+use std::sync::Arc;
+
+use tokio::time::{sleep_until, timeout};
+use tracing::debug;
+
+pub(crate) use self::circuits::{Call, Candidate, Search};
+use self::crashes::CrashWatch;
+pub(crate) use self::crashes::{RunGuard, crashed};
+pub(crate) use self::decision::Work;
+use self::decision::{Decision, State, Wait, decide};
+pub(crate) use self::reports::Probe;
+use self::reports::ReportedCircuits;
+use super::context::Context;
+use super::failure::Failure;
+use super::limits::{AllSlots, HandlerDelay, MAX_TRANSACTION_AGE, Permit, Slot, Slots};
+use super::pause_gates::Pass;
+
+pub(crate) struct Admission {
+    context: Arc<Context>,
+    pub(crate) slots: AllSlots,
+    pub(crate) circuits: BTreeMap<&'static str, Arc<ReportedCircuits>>,
+    pub(crate) crashes: CrashWatch,
+    pub(crate) delay: HandlerDelay,
+}
+
+/// What a message holds while it runs or is being parked. End it with [`finish`](Self::finish) if its guard is watched.
+pub(crate) struct Ticket<'a> {
+    admission: &'a Admission,
+    circuits: Option<&'a Arc<ReportedCircuits>>,
+    call: Call,
+    /// `None` if the message is parked.
+    running: Option<(Slot<'a>, Pass<'a>)>,
+    /// The holder sets it before it runs code of the user.
+    pub(crate) guard: Option<RunGuard<'a>>,
+    permit: Option<Permit>,
+}
+
+impl Admission {
+    /// `has_leases` is whether another instance had a lease at the start.
+    pub(crate) fn new(context: &Arc<Context>, has_leases: bool, has_delivery_limit: bool) -> Self {
+        let (service, options) = (&context.service, &context.options);
+        // A single writer that hangs stops all others, so slots have no use.
+        let concurrency = match service.database.has_single_writer {
+            true => 1,
+            false => context.connections.concurrency.min(options.prefetch),
+        };
+        let consumers = context.handlers.consumer_names();
+        let calls = context
+            .handlers
+            .calls()
+            .map(|call| (call.name, call.concurrency));
+        let sizes = (concurrency, service.store.max_connections() as usize);
+        let named = consumers.iter().filter(|name| !name.is_empty());
+        Self {
+            context: Arc::clone(context),
+            slots: AllSlots::new(&consumers, calls, sizes, options.timers.stalled_after),
+            circuits: named
+                .map(|&name| (name, ReportedCircuits::new(context, name)))
+                .collect(),
+            crashes: CrashWatch::new(context, has_leases),
+            delay: HandlerDelay::new(has_leases && has_delivery_limit),
+        }
+    }
+
+    /// Waits until the work can run or must be parked. The request of a `call` needs no permit. Returns `None` after
+    /// the stop.
+    pub(crate) async fn admit(
+        &self,
+        consumer: &str,
+        call: Call,
+        work: Work,
+        mut permit: Option<Permit>,
+    ) -> Option<Ticket<'_>> {
+        let (stop, connections) = (&self.context.stop, &self.context.connections);
+        let (slots, mut slot, mut waiting) = (self.slots_of(consumer, call), None, None);
+        while !stop.is_cancelled() {
+            slot = slot.or_else(|| slots.try_slot());
+            let pass = self.context.gates.pass(consumer);
+            let state = State {
+                has_slot: slot.is_some(),
+                has_permit: permit.is_some() || call.is_some(),
+                ..self.state(consumer, call, pass.is_none())
+            };
+            let running = match decide(work, state) {
+                Decision::Run => slot.zip(pass),
+                Decision::Park(reason) => {
+                    debug!(consumer, call, ?reason, "a message can't run now");
+                    None
+                }
+                Decision::Wait(reason) => {
+                    drop((pass, permit.take()));
+                    match reason {
+                        Wait::Permit => permit = connections.acquire(stop).await,
+                        Wait::Slot => {
+                            waiting = call.is_none().then(|| connections.register_waiting());
+                            let wait = self.wait_for_slot(slots, || waiting = None);
+                            slot = Box::pin(stop.run_until_cancelled(wait)).await.flatten();
+                        }
+                        Wait::Delay => {
+                            (slot, waiting) = (None, None);
+                            connections.return_kept();
+                            if let Some(end) = self.delay.end() {
+                                Box::pin(stop.run_until_cancelled(sleep_until(end))).await;
+                            }
+                        }
+                    }
+                    continue;
+                }
+            };
+            return Some(Ticket {
+                admission: self,
+                circuits: self.circuits.get(consumer),
+                call,
+                running,
+                guard: None,
+                permit,
+            });
+        }
+        drop(waiting);
+        connections.return_unused();
+        None
+    }
+
+    /// Whether the holder of a permit may have to wait in [`admit`](Self::admit).
+    pub(crate) fn must_wait(&self, consumer: &str, work: Work) -> bool {
+        let state = self.state(consumer, None, false);
+        matches!(decide(work, state), Decision::Wait(_))
+    }
+
+    /// Whether all parked messages of a consumer would stay, even a probe.
+    pub(crate) fn parks_all(&self, consumer: &str) -> bool {
+        let is_paused = self.context.consumers().paused.contains(consumer);
+        let mut state = self.state(consumer, None, is_paused);
+        state.is_delayed = false;
+        matches!(decide(Work::Probe, state), Decision::Park(_))
+    }
+
+    fn state(&self, consumer: &str, call: Call, is_paused: bool) -> State {
+        let (slots, circuits) = (self.slots_of(consumer, call), self.circuits.get(consumer));
+        State {
+            is_delayed: self.delay.end().is_some(),
+            is_paused,
+            is_circuit_open: circuits.is_some_and(|circuits| circuits.stops(call)),
+            is_stalled: slots.is_stalled(),
+            is_out_of_permits: slots.is_out_of_permits(),
+            has_slot: slots.has_free_slot(),
+            has_permit: true,
+        }
+    }
+
+    fn slots_of(&self, consumer: &str, call: Call) -> &Slots {
+        call.map_or_else(|| self.slots.of(consumer), |call| self.slots.of_call(call))
+    }
+
+    /// Calls `is_late` when the transactions that were kept for this message are too old.
+    async fn wait_for_slot<'a>(
+        &self,
+        slots: &'a Slots,
+        is_late: impl FnOnce(),
+    ) -> Option<Slot<'a>> {
+        let mut slot = pin!(slots.wait_for_slot());
+        if let Ok(slot) = timeout(MAX_TRANSACTION_AGE, slot.as_mut()).await {
+            return slot;
+        }
+        is_late();
+        self.context.connections.return_unused();
+        slot.await
+    }
+}
+
+impl Ticket<'_> {
+    pub(crate) const fn may_run(&self) -> bool {
+        self.running.is_some()
+    }
+
+    /// Whether the message must become a dead letter without an attempt.
+    pub(crate) fn is_crashing(&self) -> bool {
+        self.guard.as_ref().is_some_and(|guard| guard.is_crashing)
+    }
+
+    /// Records that one of several handlers has ended.
+    pub(crate) fn handler_ended(&self) {
+        if let Some((slot, _)) = &self.running {
+            slot.handler_ended();
+        }
+    }
+
+    /// Records that the handler has committed, or that the provider has answered.
+    pub(crate) fn succeeded(&self) {
+        if self.circuits.is_some_and(|all| all.succeeded(self.call)) {
+            self.admission.slots.recovered.notify_one();
+        }
+    }
+
+    /// `first_of` is the lane of the message if it was its first attempt.
+    pub(crate) fn failed(&self, failure: &Failure, first_of: Option<String>) {
+        if let Some(circuits) = self.circuits {
+            circuits.failed(self.call, failure, first_of);
+        }
+    }
+
+    /// Records that the process has survived the user's code.
+    pub(crate) async fn end_guard(&mut self) {
+        if let Some(guard) = self.guard.take() {
+            self.admission.crashes.end(guard).await;
+        }
+    }
+
+    /// Frees all but the permit, with which the caller can continue.
+    pub(crate) async fn finish(mut self) -> Option<Permit> {
+        self.running = None;
+        self.end_guard().await;
+        self.permit
+    }
+}

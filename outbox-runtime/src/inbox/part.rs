@@ -1,0 +1,164 @@
+use std::sync::{Arc, Mutex};
+
+use futures_util::future::BoxFuture;
+use tokio::sync::{Notify, OnceCell};
+use tokio::time::sleep;
+use tokio_util::sync::CancellationToken;
+use tracing::info;
+
+use super::context::Context;
+use super::counters::{ConsumerCounts, Counters};
+use super::engine::Engine;
+use super::error::ConsumerError;
+use super::handlers::{Handlers, KnownConsumers, Selection};
+use super::limits::Connections;
+use super::options::ConsumerOptions;
+use super::pause_gates::PauseGates;
+use super::subscription::{SubscriptionLag, announce, report_subscribed};
+use super::typed::TypedOutbox;
+use crate::broker::Subscriber;
+use crate::error::error_text;
+use crate::error::problem::Problem;
+use crate::handler::States;
+use crate::health::HealthHandle;
+use crate::store::ConsumerList;
+
+/// The health key of the registration of the consumers.
+const REGISTRATION: &str = "registration of the consumers";
+
+/// A [`Consumer`](super::Consumer) without the type of its database.
+pub(crate) struct ConsumerPart {
+    pub(super) typed: Arc<dyn TypedOutbox>,
+    subscriber: Arc<dyn Subscriber>,
+    pub(crate) states: Arc<States>,
+    pub(crate) selection: Selection,
+    /// Whether an app has already logged the warnings about the handlers.
+    pub(crate) is_part_of_app: bool,
+    /// The release for which this program stands in a test.
+    pub(crate) release: Option<String>,
+    pub(crate) options: ConsumerOptions,
+    counters: Counters,
+    pub(crate) health: HealthHandle,
+    lag: SubscriptionLag,
+}
+
+impl ConsumerPart {
+    /// Creates a consumer for all handlers in the program, with the default options.
+    pub(crate) fn new(typed: Arc<dyn TypedOutbox>, subscriber: Arc<dyn Subscriber>) -> Self {
+        Self {
+            counters: Counters::new(typed.shared().metrics().clone()),
+            typed,
+            subscriber,
+            states: Arc::default(),
+            selection: Box::new(|_| true),
+            is_part_of_app: false,
+            release: None,
+            options: ConsumerOptions::default(),
+            health: HealthHandle::default(),
+            lag: SubscriptionLag::new(),
+        }
+    }
+
+    pub(crate) fn counts(&self) -> ConsumerCounts {
+        self.counters.counts()
+    }
+
+    /// Runs the consumer until `stop` is cancelled. Each program would compile an `async fn` or an inlined one again.
+    #[inline(never)]
+    pub(crate) fn run(&self, stop: CancellationToken) -> BoxFuture<'_, Result<(), ConsumerError>> {
+        Box::pin(async {
+            tokio::select! {
+                result = self.run_unwatched(stop) => result,
+                () = self.typed.shared().watch_connections_later(self.options.lease / 6) => Ok(()),
+                () = self.health.log_summaries() => Ok(()),
+            }
+        })
+    }
+
+    async fn run_unwatched(&self, stop: CancellationToken) -> Result<(), ConsumerError> {
+        self.options
+            .check()
+            .map_err(|error| ConsumerError::Startup(vec![Problem::new(error.to_string())]))?;
+        let group = self.options.group_of(self.typed.shared().name());
+        let handlers = Handlers::collect(&*self.typed, group, &self.selection, &self.states)
+            .map_err(ConsumerError::Startup)?;
+        if handlers.is_empty() {
+            info!("the program has no handlers, so the consumer does nothing");
+            report_subscribed(&self.health);
+            stop.cancelled().await;
+            return Ok(());
+        }
+        if !self.is_part_of_app {
+            handlers.warn_about_keys();
+        }
+        let Some((handlers, list)) = self.register(&handlers, &stop).await? else {
+            return Ok(());
+        };
+        if let Some(broker) = self.subscriber.__group_storage().in_process() {
+            broker.add_inbox(group);
+        }
+        let context = self.context(handlers, &list, stop);
+        let engine = Engine::start(context, &self.subscriber, &self.lag, &list);
+        // The future is large.
+        Box::pin(engine.run(&list)).await
+    }
+
+    /// Registers the handlers, and waits until the other instances know them. If the database is down, it tries again.
+    /// Returns `None` if the consumer was stopped before.
+    async fn register(
+        &self,
+        handlers: &Handlers,
+        stop: &CancellationToken,
+    ) -> Result<Option<(Handlers, ConsumerList)>, ConsumerError> {
+        let (service, mut failures) = (self.typed.shared(), 0);
+        loop {
+            let registered = async {
+                service.store.check_migrations().await?;
+                #[cfg(feature = "sequences")]
+                super::sequence::check_sequence_table(service, handlers).await?;
+                announce(service, handlers).await
+            };
+            let registered = service.unless_lost("registering the consumers", registered);
+            let error = match stop.run_until_cancelled(registered).await {
+                None => return Ok(None),
+                Some(Ok(registered)) => {
+                    self.health.recover(REGISTRATION);
+                    return Ok(Some(registered));
+                }
+                Some(Err(error)) => error,
+            };
+            let reason = error_text::of_error(&error);
+            if !error.is_transient() {
+                return Err(ConsumerError::Startup(vec![Problem::new(reason)]));
+            }
+            failures += 1;
+            self.health.degrade(
+                REGISTRATION,
+                format!("can't register the consumers: {reason}"),
+            );
+            let wait = sleep(self.options.database_backoff(failures));
+            if stop.run_until_cancelled(wait).await.is_none() {
+                return Ok(None);
+            }
+        }
+    }
+
+    fn context(&self, handlers: Handlers, list: &ConsumerList, stop: CancellationToken) -> Context {
+        let service = self.typed.shared();
+        Context {
+            service: service.clone(),
+            typed: Arc::clone(&self.typed),
+            connections: Connections::new(service, &self.options),
+            options: self.options.clone().with_stored_names(&handlers.names),
+            health: self.health.clone(),
+            counters: self.counters.with_names(&handlers.names),
+            states: Arc::clone(&self.states),
+            consumers: Mutex::new(Arc::new(KnownConsumers::new(list, &handlers.keys()))),
+            gates: PauseGates::new(&handlers.consumer_names(), list),
+            handlers,
+            release: OnceCell::new_with(self.release.clone()),
+            parked: Notify::new(),
+            stop,
+        }
+    }
+}

@@ -1,0 +1,126 @@
+//! What the inbox needs the type of the database for: the units of work of handlers.
+
+use futures_util::future::{BoxFuture, ready};
+
+use crate::domain::{HandledMessage, Message, MessageContext};
+use crate::handler::{BatchCall, HandlerCall, HandlerError, HandlerRegistration, States};
+use crate::saga::handlers::fire_timeouts;
+use crate::service::{AfterCommit, Service, WriteTransaction};
+use crate::store::{Backend, Error, TakenMessage};
+use crate::unit_of_work::{CommitProgress, Outbox, UnitOfWork, WrittenChanges};
+
+type Step<'a, T, E = Error> = BoxFuture<'a, Result<T, E>>;
+
+/// An [`Outbox`] of any database.
+pub(crate) trait TypedOutbox: Send + Sync {
+    fn shared(&self) -> &Service;
+    fn supports(&self, handler: &HandlerRegistration) -> bool;
+    fn takes_slices(&self, handler: &HandlerRegistration) -> bool;
+    fn begin_work(
+        &self,
+        transaction: WriteTransaction,
+        cause: MessageContext,
+    ) -> Box<dyn TypedWork>;
+    fn fire_timeouts<'a>(&'a self, saga: &'a str, until: i64) -> Step<'a, bool>;
+}
+
+/// One call of a handler.
+pub(crate) struct Arguments<'a> {
+    pub(super) handler: &'a HandlerRegistration,
+    /// Several only if the handler takes slices.
+    pub(super) messages: Vec<&'a Message>,
+    /// The lane and the row of a single parked message.
+    pub(super) parked: Option<(&'a str, &'a TakenMessage)>,
+    pub(super) states: &'a States,
+}
+
+/// The [`UnitOfWork`] of a handler.
+pub(crate) trait TypedWork: Send {
+    fn call<'a>(&'a mut self, arguments: Arguments<'a>) -> Step<'a, (), HandlerError>;
+    fn has_parked(&self) -> bool;
+    fn has_events(&self) -> bool;
+    fn roll_back(self: Box<Self>) -> Step<'static, ()>;
+    /// Writes its changes, and returns the open transaction.
+    fn write(self: Box<Self>) -> Step<'static, (WriteTransaction, WrittenChanges)>;
+    fn commit_with(
+        self: Box<Self>,
+        earlier: WrittenChanges,
+        after: AfterCommit,
+        progress: &CommitProgress,
+    ) -> Step<'_, Option<WriteTransaction>>;
+}
+
+impl<DB: Backend> TypedOutbox for Outbox<DB> {
+    fn shared(&self) -> &Service {
+        &self.inner
+    }
+
+    fn supports(&self, handler: &HandlerRegistration) -> bool {
+        handler.entry::<DB>().is_some()
+    }
+
+    fn takes_slices(&self, handler: &HandlerRegistration) -> bool {
+        handler.batch_entry::<DB>().is_some()
+    }
+
+    fn begin_work(
+        &self,
+        transaction: WriteTransaction,
+        cause: MessageContext,
+    ) -> Box<dyn TypedWork> {
+        Box::new(self.begin_within(transaction, cause))
+    }
+
+    fn fire_timeouts<'a>(&'a self, saga: &'a str, until: i64) -> Step<'a, bool> {
+        Box::pin(fire_timeouts(self, saga, until))
+    }
+}
+
+impl<DB: Backend> TypedWork for UnitOfWork<'static, DB> {
+    fn call<'a>(&'a mut self, call: Arguments<'a>) -> Step<'a, (), HandlerError> {
+        if let (&[message], Some(entry)) = (&*call.messages, call.handler.entry()) {
+            let (consumer, id) = (call.handler.consumer, message.metadata.message_id);
+            self.handled = Some(HandledMessage { consumer, id });
+            return (entry.call)(HandlerCall {
+                message,
+                answer: call.parked.and_then(|(_, taken)| taken.answer.as_deref()),
+                parked_in: call.parked.map(|(lane, _)| lane),
+                unit_of_work: self,
+                states: call.states,
+            });
+        }
+        let Some(entry) = call.handler.batch_entry() else {
+            return Box::pin(ready(Err(HandlerError::transient("it takes no slices"))));
+        };
+        (entry.call)(BatchCall {
+            messages: call.messages,
+            unit_of_work: self,
+            states: call.states,
+        })
+    }
+
+    fn has_parked(&self) -> bool {
+        Self::has_parked(self)
+    }
+
+    fn has_events(&self) -> bool {
+        Self::has_events(self)
+    }
+
+    fn roll_back(self: Box<Self>) -> Step<'static, ()> {
+        Box::pin(self.rollback())
+    }
+
+    fn write(self: Box<Self>) -> Step<'static, (WriteTransaction, WrittenChanges)> {
+        Box::pin(self.into_transaction())
+    }
+
+    fn commit_with(
+        self: Box<Self>,
+        earlier: WrittenChanges,
+        after: AfterCommit,
+        progress: &CommitProgress,
+    ) -> Step<'_, Option<WriteTransaction>> {
+        Box::pin(self.commit_then(earlier, after, progress))
+    }
+}

@@ -15,7 +15,7 @@ pub struct Timers {
     /// Extends the time for which a consumer keeps a connection for its next message. Tests that count round trips set
     /// it. Default: 0.
     pub connection_margin: Duration,
-    /// Maximum time between two probes of an open circuit. Every second one takes the newest untried message.
+    /// Maximum time between two probes of an open circuit.
     pub(crate) probe_interval: Duration,
 }
 
@@ -36,7 +36,7 @@ impl Default for Timers {
             lease_margin: Duration::ZERO,
             stalled_after: Duration::from_secs(1),
             connection_margin: Duration::ZERO,
-            probe_interval: Duration::from_secs(15),
+            probe_interval: Duration::from_secs(5),
         }
     }
 }

@@ -15,6 +15,7 @@ use crate::domain::Message;
 use crate::error::error_text;
 use crate::service::WriteTransaction;
 use crate::store::{Claim, Error, TakenMessage};
+use crate::telemetry::spans::log_parent;
 
 const CHECKING: &str = "checking an idempotency key";
 
@@ -106,7 +107,9 @@ impl<'a> KeyedMessage<'a> {
              one key and republish the dropped events, or add `shared_key` to the handlers if you mean it",
             error_text::cause(&other, None)
         );
-        tracing::debug!(message_id = %self.message.metadata.message_id, "{reason}");
+        // Each one has a line, because nothing else records which events to republish.
+        let message_id = self.message.metadata.message_id;
+        tracing::warn!(parent: log_parent(), consumer, %message_id, "dropped an event, because another type has its key");
         let part = format!("key of {consumer} for {event_type}");
         context.health.degrade(&part, reason);
         Ok(())

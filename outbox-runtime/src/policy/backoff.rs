@@ -64,7 +64,7 @@ impl Default for Backoff {
 }
 
 /// Returns a random number from 0 to 1. The random keys of the standard library's hasher are good enough for jitter.
-pub(crate) fn random() -> f64 {
+fn random() -> f64 {
     let bits = RandomState::new().hash_one(());
     // The mantissa of an `f64` has 53 bits.
     (bits >> 11) as f64 / (1_u64 << 53) as f64

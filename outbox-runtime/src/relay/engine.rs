@@ -294,7 +294,7 @@ impl Engine {
     fn lose_shards(&mut self, lost: ShardSet) {
         tracing::warn!(
             shards = lost.len(),
-            "another relay took over shards, or the database has lost their progress"
+            "the relay has lost shards: its lease has expired, another relay took over, or the database has lost their progress"
         );
         let metrics = self.context.service.metrics();
         metrics.add(&LEASE_CHANGES, &[("change", "lost")], lost.len() as u64);

@@ -380,7 +380,7 @@ impl Publishing {
         let now = now.into_std();
         let time = OffsetDateTime::from(context.service.clock.now());
         let text = format!(
-            "the circuit breaker opened at {} after repeated failures; the next probe is due at {}",
+            "the circuit breaker opened at {} after repeated failures of the broker; the next probe is due at {}",
             as_text(time.checked_sub(as_signed(now - since))),
             as_text(time.checked_add(as_signed(next_probe - now))),
         );

@@ -207,7 +207,7 @@ async fn a_key_of_two_event_types_is_reported<DB: TestDatabase>(fixture: Fixture
     let at_startup = "of the consumer `cash.twins` have the same key `{event.reference}:v1`";
     assert_eq!(log.matches(at_startup).count(), 1, "{log}");
     let dropped = "consumer cash.twins has dropped CashReturned as a duplicate of CashTaken";
-    assert_eq!(log.matches(dropped).count(), 3, "{log}");
+    assert_eq!(log.matches("another type has its key").count(), 3, "{log}");
     assert!(health.contains(dropped), "{health}");
 }
 

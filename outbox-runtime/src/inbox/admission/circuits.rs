@@ -3,10 +3,10 @@
 //! - The handlers of a consumer share a circuit, and each of its external calls has one.
 //! - Transient errors in the first attempts of five aggregates open it, unless a success comes between them. Permanent
 //!   errors and retries don't count, because their message is the likely cause.
-//! - While it is open, one probe at a time runs. Every second one takes the newest untried message, so that bad messages
-//!   don't hold up later ones. The others take a random one and the oldest failed one in turn.
-//! - After a success, untried messages go first, the oldest before the newest. If those have opened the circuit again,
-//!   the newest go first.
+//! - While it is open, one probe at a time runs. Every third one takes the newest untried message, so that bad messages
+//!   don't hold up later ones. Most others bisect the untried messages, to find good ones between bad ones.
+//! - After a success, untried messages go first, and the circuit tolerates more failures for a while. If it still opens
+//!   again, the messages are the likely cause: it tolerates even more after the next success, and the newest go first.
 
 use std::collections::{BTreeMap, HashSet};
 use std::time::Duration;
@@ -15,11 +15,14 @@ use tokio::time::Instant;
 
 use crate::handler::FailureKind;
 use crate::inbox::failure::Failure;
-use crate::policy::backoff::{Backoff, random};
+use crate::policy::backoff::Backoff;
 use crate::policy::circuit_breaker::{Circuit, CircuitBreaker, Outcome, Permit};
 
-const MAX_FAILED_AGGREGATES: u32 = 5;
-/// For how long untried messages go first. Without a limit, a backlog would hold up all retries.
+/// The number of failed aggregates that opens a circuit.
+const THRESHOLD: usize = 5;
+/// During a recovery, the threshold is 4 times that of the last opening, up to this one.
+const MAX_THRESHOLD: usize = 1_280;
+/// The duration of a recovery. Without a limit, untried messages could hold up all retries.
 const RECOVERY: Duration = Duration::from_secs(30);
 /// While a call's circuit is open, the time between two searches that find no message for another handler.
 const SEARCH_INTERVAL: Duration = Duration::from_millis(250);
@@ -31,6 +34,8 @@ pub(crate) type Call = Option<&'static str>;
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Candidate {
     pub(crate) is_untried: bool,
+    /// Higher for a newer event. Brokers deliver the events of different aggregates in any order.
+    pub(crate) time: (i128, u128),
     /// The call that its first message needs.
     pub(crate) call: Call,
 }
@@ -40,15 +45,16 @@ pub(crate) struct Candidate {
 pub(crate) enum Search {
     NotFor(Duration),
     Oldest,
-    /// Also the newest untried ones.
+    /// Also the untried ones that were parked last.
     BothEnds,
+    /// Also the untried ones with the newest events, which costs more.
+    NewestEvents,
 }
 
 /// The circuits of one consumer.
 pub(super) struct Circuits {
     all: BTreeMap<Call, Breaker>,
     probe_interval: Duration,
-    recovers_until: Instant,
     prefers_untried: bool,
     prefers_newest: bool,
     next_search: Instant,
@@ -58,6 +64,9 @@ struct Breaker {
     state: CircuitBreaker,
     /// The messages of one aggregate count once, because one of them may be the cause.
     failed_lanes: HashSet<String>,
+    /// The number of failed aggregates at which it has last opened.
+    opened_after: usize,
+    recovers_until: Instant,
     /// The number of probes since it has opened.
     probes: u32,
     latest_probe: Instant,
@@ -80,8 +89,10 @@ impl Circuits {
         now: Instant,
     ) -> Self {
         let breaker = || Breaker {
-            state: CircuitBreaker::new(MAX_FAILED_AGGREGATES, backoff),
+            state: CircuitBreaker::new(1, backoff),
             failed_lanes: HashSet::new(),
+            opened_after: 0,
+            recovers_until: now,
             probes: 0,
             latest_probe: now,
             has_failed: false,
@@ -89,7 +100,7 @@ impl Circuits {
         Self {
             all: calls.iter().map(|&call| (call, breaker())).collect(),
             probe_interval,
-            recovers_until: now,
+
             prefers_untried: false,
             prefers_newest: false,
             next_search: now,
@@ -110,17 +121,17 @@ impl Circuits {
 
     /// Returns whether that closes the circuit.
     pub(super) fn succeeded(&mut self, call: Call, now: Instant) -> bool {
-        let closes = self.all.get_mut(&call).is_some_and(|breaker| {
-            breaker.failed_lanes.clear();
-            breaker
-                .state
-                .ended(Permit::Ordinary, Outcome::Accepted, now)
-                .is_some()
-        });
-        if closes {
-            (self.prefers_untried, self.recovers_until) = (true, now + RECOVERY);
+        let Some(breaker) = self.all.get_mut(&call) else {
+            return false;
+        };
+        breaker.failed_lanes.clear();
+        let change = breaker
+            .state
+            .ended(Permit::Ordinary, Outcome::Accepted, now);
+        if change.is_some() {
+            (self.prefers_untried, breaker.recovers_until) = (true, now + RECOVERY);
         }
-        closes
+        change.is_some()
     }
 
     /// `first_of` is the lane if it was the first attempt. Returns whether the failure is a reason for an open circuit.
@@ -142,15 +153,23 @@ impl Circuits {
         if breaker.state.circuit() != Circuit::Closed {
             return true;
         }
-        let outcome = Outcome::Failed { alone: false };
+        let (outcome, is_recovering) = (
+            Outcome::Failed { alone: false },
+            now < breaker.recovers_until,
+        );
+        let threshold = match is_recovering {
+            true => MAX_THRESHOLD.min(breaker.opened_after * 4),
+            false => THRESHOLD,
+        };
         let opens = first_of.is_some_and(|lane| breaker.failed_lanes.insert(lane))
+            && breaker.failed_lanes.len() >= threshold
             && breaker
                 .state
                 .ended(Permit::Ordinary, outcome, now)
                 .is_some();
         if opens {
             (breaker.probes, breaker.latest_probe) = (0, now + self.probe_interval);
-            self.prefers_newest = now < self.recovers_until;
+            (breaker.opened_after, self.prefers_newest) = (threshold, is_recovering);
         }
         opens
     }
@@ -190,6 +209,7 @@ impl Circuits {
             wait if !is_due && is_open && now < self.next_search => {
                 Search::NotFor(wait.min(self.next_search - now))
             }
+            _ if is_due || self.prefers_untried && self.prefers_newest => Search::NewestEvents,
             _ if is_open || self.prefers_untried => Search::BothEnds,
             _ => Search::Oldest,
         }
@@ -207,13 +227,16 @@ impl Circuits {
                 continue;
             }
             let all = due.iter().map(|(lane, _)| lane).enumerate();
-            let lanes = || all.clone().filter(|(_, lane)| applies(call, lane.call));
-            let preferred = match breaker.probes % 4 {
-                1 => lanes().nth((random() * lanes().count() as f64) as usize),
-                3 => lanes().find(|(_, lane)| !lane.is_untried),
-                _ => lanes().rfind(|(_, lane)| lane.is_untried),
+            let lanes = all.filter(|(_, lane)| applies(call, lane.call));
+            let (mut untried, failed): (Vec<_>, Vec<_>) =
+                lanes.partition(|(_, lane)| lane.is_untried);
+            untried.sort_by_key(|(_, lane)| lane.time);
+            let preferred = match breaker.probes % 6 {
+                0 | 3 => untried.last(),
+                5 => failed.first().or(untried.first()),
+                _ => untried.get(bisect(breaker.probes / 2 + 1, untried.len())),
             };
-            if let Some((index, _)) = preferred.or_else(|| lanes().next()) {
+            if let Some(&(index, _)) = preferred.or(failed.first()) {
                 breaker.state.began(Permit::Probe);
                 breaker.probes = breaker.probes.wrapping_add(1);
                 (breaker.latest_probe, breaker.has_failed) = (now + self.probe_interval, false);
@@ -229,10 +252,11 @@ impl Circuits {
         if due.is_empty() {
             self.next_search = now + SEARCH_INTERVAL;
         }
-        self.prefers_untried &=
-            now < self.recovers_until && due.iter().any(|(lane, _)| lane.is_untried);
+        let is_recovering = self.all.values().any(|one| now < one.recovers_until);
+        self.prefers_untried &= is_recovering && due.iter().any(|(lane, _)| lane.is_untried);
         if self.prefers_untried {
             due.retain(|(lane, _)| lane.is_untried);
+            due.sort_by_key(|(lane, _)| lane.time);
             if self.prefers_newest {
                 due.reverse();
             }
@@ -243,4 +267,9 @@ impl Circuits {
 /// Whether a circuit applies to a message that needs `call`.
 pub(super) fn applies(circuit: Call, call: Call) -> bool {
     circuit.is_none() || circuit == call
+}
+
+/// The index at 1/2, 1/4, 3/4, 1/8 and so on of `length`, for `n` from 1.
+fn bisect(n: u32, length: usize) -> usize {
+    ((u64::from(n.reverse_bits()) * length as u64) >> 32) as usize
 }

@@ -197,11 +197,13 @@ impl Ticket<'_> {
         }
     }
 
-    /// Records that the handler has committed, or that the provider has answered.
-    pub(crate) fn succeeded(&self) {
-        if self.circuits.is_some_and(|all| all.succeeded(self.call)) {
+    /// Records that the handler has committed, or that the provider has answered. Returns whether that closes a circuit.
+    pub(crate) fn succeeded(&self) -> bool {
+        let closes = self.circuits.is_some_and(|all| all.succeeded(self.call));
+        if closes {
             self.admission.slots.recovered.notify_one();
         }
+        closes
     }
 
     /// `first_of` is the lane of the message if it was its first attempt.

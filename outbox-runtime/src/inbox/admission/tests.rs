@@ -66,10 +66,11 @@ fn play(
         Timers::default().probe_interval,
         start,
     );
-    let new = |id| {
+    let new = |id: usize| {
         (
             Candidate {
                 is_untried: true,
+                time: (id as i128, 0),
                 call,
             },
             id,
@@ -77,12 +78,17 @@ fn play(
     };
     let (mut parked, mut attempts, mut newest_at) = (Vec::from_iter((0..100).map(new)), 0, 0);
     let mut has_closed = false;
+    rng.shuffle(&mut parked);
     for second in 0..240 {
         let now = start + Duration::from_secs(second);
         if second < 150 && rng.u8(..8) == 0 {
             parked.push(new(100 + second as usize));
         }
-        let newest = parked.iter().rfind(|one| one.0.is_untried).map(|one| one.1);
+        let newest = parked
+            .iter()
+            .filter(|one| one.0.is_untried)
+            .map(|one| one.1)
+            .max();
         if newest.is_none() || !circuits.stops(call) {
             newest_at = second;
         }
@@ -138,8 +144,10 @@ fn bad_messages_hold_up_no_good_ones_and_an_outage_has_few_attempts() {
         );
         let (_, left) = play(case, |id, _| (id < 100).then(down));
         assert_eq!((left.len(), left.iter().max()), (100, Some(&99)));
+        let (_, left) = play(case, |id, _| (!(40..60).contains(&id)).then(down));
+        assert!(!left.iter().any(|id| (40..60).contains(id)), "{left:?}");
         let (attempts, _) = play(case, |_, _| Some(down()));
-        assert!((20..60).contains(&attempts), "{attempts}");
+        assert!((20..70).contains(&attempts), "{attempts}");
         assert!(
             play(case, |_, second| (second < 220).then(down))
                 .1

@@ -83,6 +83,12 @@ impl Batching {
             .map_or(1, |size| lock(size).current)
     }
 
+    pub(super) fn reset(&self, consumer: &str) {
+        if let Some(mut size) = self.sizes.get(consumer).map(lock) {
+            *size = BatchSize::new(size.max);
+        }
+    }
+
     /// Adapts the size to the result of a batch. One message counts as a success, so that a size of 1 can grow.
     pub(crate) fn record(&self, consumer: &str, messages: usize, is_committed: bool) {
         match self.sizes.get(consumer) {

@@ -31,15 +31,7 @@ impl<'a> Attempt<'a> {
         }
     }
 
-    pub(super) fn succeeded(
-        all: &[Self],
-        context: &Context,
-        ticket: &Ticket<'_>,
-        commits: &RecentCommits,
-    ) {
-        if all.iter().any(|one| one.effect == Effect::Committed) {
-            ticket.succeeded();
-        }
+    pub(super) fn succeeded(all: &[Self], context: &Context, commits: &RecentCommits) {
         for attempt in all {
             let (handler, message) = (attempt.item.handler, attempt.item.message);
             match attempt.effect {

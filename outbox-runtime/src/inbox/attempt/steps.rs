@@ -83,8 +83,14 @@ impl Attempts {
                 Err(Failure::of_commit(Error::database("handling a message")(dead_connection())))
             }
         };
+        let is_handled =
+            result.is_ok() && attempts.iter().any(|one| one.effect == Effect::Committed);
+        if let Some(item) = items.first().filter(|_| is_handled && ticket.succeeded()) {
+            // The batches that an outage has rolled back were not too large.
+            self.batching.reset(item.handler.registration.consumer);
+        }
         match (&mut result, &*attempts) {
-            (Ok(()), all) => Attempt::succeeded(all, context, ticket, &self.parking.commits),
+            (Ok(()), all) => Attempt::succeeded(all, context, &self.parking.commits),
             (Err(failure), [only]) => only.failed(context, ticket, failure),
             (Err(failure), all) => Attempt::rolled_back(all, context, failure),
         }

@@ -16,7 +16,7 @@ impl LaneRetries {
     ) -> Result<Vec<DueLane>, Error> {
         let (attempts, connections) = (&self.attempts, &self.context.connections);
         let (admission, crashes) = (&attempts.admission, &attempts.admission.crashes);
-        let mut alone = Vec::new();
+        let (mut alone, size) = (Vec::new(), attempts.batching.size(consumer));
         while lanes.len() > 1 && !crashes.is_watching_retries() {
             let ticket = admission.admit(consumer, None, Work::Ordinary, None).await;
             let Some(mut ticket) = ticket.filter(Ticket::may_run) else {
@@ -64,7 +64,8 @@ impl LaneRetries {
             let transaction = connections.begin_checked().await?;
             let gone = self.remove_lanes(transaction, consumer, &names).await?;
             lanes.retain(|lane| !gone.contains(&lane.lane));
-            if !alone.is_empty() {
+            // The retry task forms batches of the new size.
+            if !alone.is_empty() || attempts.batching.size(consumer) != size {
                 return Ok(alone);
             }
         }

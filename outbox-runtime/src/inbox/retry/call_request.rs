@@ -72,7 +72,7 @@ impl PendingCall<'_> {
         let duration = context.service.metrics().series(&CALL_DURATION, &labels);
         duration.record(start.elapsed().as_secs_f64());
         match &result {
-            Ok(_) => ticket.succeeded(),
+            Ok(_) => _ = ticket.succeeded(),
             Err(FailedRequest { failure, .. }) => {
                 spans::failed(&span, outcome);
                 let (reason, id) = (&failure.reason, message.metadata.message_id);

@@ -57,11 +57,12 @@ impl LaneRetries {
     /// stored, it returns an error, and the message is still due. It also stays due if it is not admitted.
     ///
     /// After the lane of a number, it continues with that of the next one. A stream would otherwise advance only once
-    /// for each query of the retry task.
+    /// for each query of the retry task. With `rejoins`, it leaves the later messages of an aggregate to batches.
     pub(super) async fn retry_lane(
         &self,
         mut lane: DueLane,
         mut probe: Option<Probe>,
+        rejoins: bool,
     ) -> Result<(), Error> {
         let (service, admission) = (&self.context.service, &self.attempts.admission);
         let (mut conflicts, mut is_successor) = (0, false);
@@ -99,7 +100,9 @@ impl LaneRetries {
             });
             let next = service.unless_lost(RETRYING, step).await;
             ticket.finish().await;
+            let is_of_aggregate = || matches!(&taken, TakeResult::Message(one) if one.message.metadata.lane() == lane.lane);
             match next? {
+                Next::Continue if rejoins && is_of_aggregate() => return Ok(()),
                 Next::Continue => (conflicts, probe) = (0, None),
                 Next::Repeat(delay) => sleep(delay).await,
                 // A dead connection does not cancel it, because its answer would be lost.

@@ -40,10 +40,15 @@ impl RunningLanes {
         lanes.is_some_and(|lanes| lanes.contains_key(&due.lane))
     }
 
-    pub(super) fn start(&mut self, due: DueLane, probe: Option<Probe>) {
+    pub(super) fn start(&mut self, due: DueLane, probe: Option<Probe>, rejoins: bool) {
         let (retries, lane) = (Arc::clone(&self.retries), due.lane.clone());
         let running = self.lanes.entry(due.consumer.clone()).or_default();
-        let retry = async move { retries.retry_lane(due, probe).await.map(|()| Vec::new()) };
+        let retry = async move {
+            retries
+                .retry_lane(due, probe, rejoins)
+                .await
+                .map(|()| Vec::new())
+        };
         running.insert(lane, self.tasks.spawn(retry).id());
     }
 
@@ -80,7 +85,9 @@ impl RunningLanes {
             }
             result = result.and(Ok(true));
             match ended.map_err(JoinError::try_into_panic) {
-                Ok((_, Ok(alone))) => alone.into_iter().for_each(|lane| self.start(lane, None)),
+                Ok((_, Ok(alone))) => alone
+                    .into_iter()
+                    .for_each(|lane| self.start(lane, None, true)),
                 Ok((_, Err(error))) => result = Err(error),
                 Err(Ok(panic)) => resume_unwind(panic),
                 Err(Err(_cancelled)) => {}

@@ -28,6 +28,8 @@ const RECOUNT: u32 = 3;
 const MIN_LANES: usize = 100;
 /// The number of oldest and of newest lanes among which a circuit chooses. Also the most that batches add to `max_lanes`.
 const MANY_LANES: usize = 500;
+/// The number of lanes among which the newest events are searched.
+const COMPARED_LANES: usize = 10_000;
 
 /// Retries parked messages when they are due.
 ///
@@ -122,12 +124,16 @@ impl RetryTask {
         let (context, admission) = (Arc::clone(&self.context), &self.attempts.admission);
         let (known, mut wait) = (context.consumers(), context.options.poll_interval);
         let ended = known.ended_consumers.iter().map(String::as_str);
-        let (mut consumers, mut with_newest) = (Vec::new(), Vec::new());
+        let (mut consumers, mut with_newest, mut compared) = (Vec::new(), Vec::new(), MANY_LANES);
         for consumer in self.health.consumers.iter().copied().chain(ended) {
             match admission.circuits.get(consumer).map(|all| all.search()) {
                 _ if admission.parks_all(consumer) => {}
                 Some(Search::NotFor(time)) => wait = wait.min(time),
                 Some(Search::BothEnds) => with_newest.push(consumer),
+                Some(Search::NewestEvents) => {
+                    with_newest.push(consumer);
+                    compared = COMPARED_LANES;
+                }
                 // With more, some tasks wait for others.
                 _ if self.running.count(consumer) > self.max_lanes / 2 => {}
                 _ => consumers.push(consumer),
@@ -142,6 +148,7 @@ impl RetryTask {
                 MANY_LANES
             }),
             with_newest: &with_newest,
+            compared,
             readable: &self.readable,
             release: context.release.get().map(String::as_str),
             ended: &known.ended,
@@ -167,22 +174,24 @@ impl RetryTask {
         let (mut due, mut needed, mut wait) = (Vec::new(), Vec::new(), Duration::MAX);
         for lane in lanes {
             let handler = handlers.of_lane(&lane).filter(|_| !lane.has_answer);
-            let (call, is_untried) = (
-                handler.and_then(|one| Some(one.registration.after?.name)),
-                lane.is_untried,
-            );
+            let call = handler.and_then(|one| Some(one.registration.after?.name));
             needed.push(call);
             if !lane.wait.is_zero() {
                 wait = wait.min(lane.wait);
             } else if !self.running.contains(&lane) {
-                due.push((Candidate { is_untried, call }, lane));
+                let candidate = Candidate {
+                    is_untried: lane.is_untried,
+                    time: lane.time,
+                    call,
+                };
+                due.push((candidate, lane));
             }
         }
         if let Some(circuits) = self.attempts.admission.circuits.get(consumer) {
             let (probes, until_next) = circuits.select(&mut due, &needed);
             wait = wait.min(until_next);
             for (probe, lane) in probes {
-                self.running.start(lane, Some(probe));
+                self.running.start(lane, Some(probe), false);
             }
         }
         due.truncate(self.max_lanes.saturating_sub(self.running.count(consumer)));
@@ -192,13 +201,13 @@ impl RetryTask {
                 Some(handler) if lane.is_untried && batching.applies_to(handler) => {
                     together.push(lane)
                 }
-                _ => self.running.start(lane, None),
+                _ => self.running.start(lane, None, false),
             }
         }
         for lanes in together.chunks(batching.size(consumer)) {
             if let [lane] = lanes {
                 batching.record(consumer, 1, true);
-                self.running.start(lane.clone(), None);
+                self.running.start(lane.clone(), None, together.len() > 1);
             } else {
                 self.running.start_batch(consumer.to_owned(), lanes);
             }

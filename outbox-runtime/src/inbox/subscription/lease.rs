@@ -129,7 +129,7 @@ impl<'a> InstanceLease<'a> {
         if Instant::now() >= self.lease_until && self.registration.is_reading() {
             warn!(
                 partitions = self.partitions.len(),
-                "the lease expired before it was renewed; reading stops until then"
+                "the lease expired before it was renewed; reading continues after the next renewal"
             );
             self.registration.stop_reading();
             self.partitions.stop_reading(|_| true);

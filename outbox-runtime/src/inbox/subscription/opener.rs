@@ -9,12 +9,13 @@ use std::time::Duration;
 use futures_util::future::{TryFutureExt, try_join};
 use tokio::sync::Notify;
 use tokio::time::{Instant, sleep, timeout};
-use tracing::warn;
+use tracing::Level;
 
 use super::ownership::GroupOwnership;
 use crate::broker::group::{GroupInspector, GroupStorage};
 use crate::broker::{Deliveries, Subscriber, Subscription};
 use crate::error::error_text::of_error;
+use crate::health::HealthHandle;
 use crate::inbox::context::Context;
 use crate::inbox::incidents::{AckCheck, AckCheckError};
 
@@ -22,12 +23,15 @@ use crate::inbox::incidents::{AckCheck, AckCheckError};
 const RETRY_FOR: Duration = Duration::from_secs(3);
 const RETRY_AFTER: Duration = Duration::from_millis(500);
 
+const UNCHECKED: &str = "can't check for lost commits; after a restore, run `outbox reconcile`";
+
 /// Opens the subscriptions of an instance.
 pub(super) struct Opener {
     subscriber: Arc<dyn Subscriber>,
     ownership: GroupOwnership,
     acks: Arc<AckCheck>,
     limit: Duration,
+    health: HealthHandle,
 }
 
 impl Opener {
@@ -41,6 +45,7 @@ impl Opener {
             ownership: GroupOwnership::new(context),
             acks,
             limit: context.options.broker_timeout,
+            health: context.health.clone(),
         }
     }
 
@@ -90,10 +95,8 @@ impl Opener {
                 Err(_) if start.elapsed() < RETRY_FOR => sleep(RETRY_AFTER).await,
                 // One topic that can't be read must not stop the others.
                 Err(error) => {
-                    warn!(
-                        reason = of_error(&error),
-                        "can't check for lost commits; after a restore, run `outbox reconcile`"
-                    );
+                    let text = format!("{UNCHECKED}: {}", of_error(&error));
+                    self.health.log(Level::WARN, UNCHECKED, text);
                     return Ok(());
                 }
                 Ok(()) => return Ok(()),

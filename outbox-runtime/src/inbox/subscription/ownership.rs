@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use tokio::sync::Mutex;
 use tokio::time::{Instant, sleep, timeout};
-use tracing::warn;
+use tracing::{Level, warn};
 
 use crate::broker::Subscription;
 use crate::broker::group::{GroupInspector, GroupReader, InboxLabel};
@@ -231,10 +231,9 @@ impl GroupOwnership {
             Ok(Err(error)) => error_text::of_error(&*error),
             Err(_) => format!("no response within {limit:?}"),
         };
-        warn!(
-            reason,
-            "can't check whether another database reads the consumer group"
-        );
+        let text =
+            format!("can't check whether another database reads the consumer group: {reason}");
+        self.context.health.log(Level::WARN, "other readers", text);
         None
     }
 }

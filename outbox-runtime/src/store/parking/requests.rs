@@ -2,6 +2,9 @@
 
 use std::time::Duration;
 
+use time::OffsetDateTime;
+use uuid::Uuid;
+
 use crate::domain::{Message, Shard};
 use crate::store::millis::{MAX_DELAY, from_millis};
 use crate::store::row::{FromRow, RowReader};
@@ -174,8 +177,10 @@ pub struct LaneRequest<'a> {
     pub consumers: &'a [&'a str],
     /// Maximum number of lanes of each consumer.
     pub most: usize,
-    /// Those of the consumers that also get `most` of their newest untried lanes.
+    /// Those of the consumers that also get the `most` untried lanes with the newest events.
     pub with_newest: &'a [&'a str],
+    /// The number of untried lanes whose events are compared for that. They are those that became due last.
+    pub compared: usize,
     /// The messages that the program can read: consumer, event type and schema version.
     pub readable: &'a [(&'a str, &'a str, u32)],
     /// Its own release. Messages that this release could not decode are left out. `None`: unknown.
@@ -208,6 +213,8 @@ pub struct DueLane {
     pub has_answer: bool,
     /// The event type and the schema version of the first message.
     pub first: Option<(String, u32)>,
+    /// When the first message occurred, in Unix nanoseconds, and its id, which orders the events of one commit.
+    pub time: (i128, u128),
 }
 
 impl FromRow for DueLane {
@@ -223,6 +230,11 @@ impl FromRow for DueLane {
             first: row
                 .read_if_valid()
                 .zip(row.read_if_valid().and_then(version)),
+            time: (
+                row.read_if_valid()
+                    .map_or(0, OffsetDateTime::unix_timestamp_nanos),
+                row.read_if_valid().map_or(0, |id: Uuid| id.as_u128()),
+            ),
         })
     }
 }

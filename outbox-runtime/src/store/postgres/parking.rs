@@ -120,7 +120,8 @@ impl ParkingStore for Postgres {
             .bind(Value::integers(readable.iter().map(|one| i64::from(one.2))))
             .bind(request.release())
             .bind(Value::texts(ended.iter().map(|one| &*one.0)))
-            .bind(Value::texts(ended.iter().map(|one| &*one.1)));
+            .bind(Value::texts(ended.iter().map(|one| &*one.1)))
+            .bind(request.compared);
         query.all(connection).await
     }
 

@@ -162,7 +162,8 @@ impl ParkingStore for Sqlite {
                 .bind(&readable)
                 .bind(request.release())
                 .bind(&ended)
-                .bind(request.with_newest.contains(&consumer));
+                .bind(request.with_newest.contains(&consumer))
+                .bind(request.compared);
             due.extend(query.all::<DueLane>(connection).await?);
         }
         due.sort_by_key(|lane| lane.wait);

@@ -19,6 +19,7 @@ on_both_databases!(
     the_newest_fifty_attempts_are_kept,
     a_program_finds_the_lanes_that_it_can_continue,
     the_newest_untried_lane_is_found_among_many_failed_ones,
+    the_newest_lane_has_the_newest_event_in_any_order_of_parking,
 );
 
 fn to_park<'a>(message: &'a Message, failure: &'a ParkedFailure) -> MessageToPark<'a> {
@@ -211,8 +212,38 @@ async fn the_newest_untried_lane_is_found_among_many_failed_ones<DB: TestDatabas
             consumers: &["c"],
             most: 1,
             with_newest: &["c"],
+            compared: 1,
             ..LaneRequest::default()
         };
         assert_eq!(found(&fixture, probe).await, ["1", expected]);
     }
+}
+
+async fn the_newest_lane_has_the_newest_event_in_any_order_of_parking<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let store = DB::new_store(fixture.outbox.names());
+    let mut connection = fixture.pool.acquire().await.unwrap();
+    for second in [2, 9, 1, 3] {
+        let mut event = message(&paid("a", 1), &second.to_string(), 1);
+        event.metadata.occurred_at = OffsetDateTime::from_unix_timestamp(second).unwrap();
+        let to_park = MessageToPark::untried("c", None, &event);
+        DB::park_message(&mut connection, &store, to_park)
+            .await
+            .unwrap();
+    }
+    let request = LaneRequest {
+        consumers: &["c"],
+        most: 1,
+        with_newest: &["c"],
+        compared: 4,
+        ..LaneRequest::default()
+    };
+    let due = DB::due_lanes(&mut connection, &store, request)
+        .await
+        .unwrap();
+    assert_eq!(
+        due.iter().map(|lane| lane.time.0).max(),
+        Some(9_000_000_000)
+    );
 }

@@ -1,7 +1,7 @@
 -- Returns the lanes that a program can continue next, as `DueLane`, in the order in which they are due. $1 consumers, $2
 -- maximum number of lanes of each. $3 consumers that also get their newest untried lanes. $4 consumers, $5 event types
 -- and $6 versions of the messages that the program can read, $7 its own release. $8 consumers and $9 event types of
--- handlers that no program has any more.
+-- handlers that no program has any more. $10 number of untried lanes whose events are compared to find the newest.
 SELECT
     next.consumer,
     next.lane,
@@ -10,7 +10,9 @@ SELECT
     next.attempts = 0,
     coalesce((SELECT made.answer IS NOT NULL FROM inbox_call AS made WHERE made.id = first.call_id), false),
     first.event_type,
-    first.schema_version
+    first.schema_version,
+    first.occurred_at,
+    first.message_id
 FROM (
     SELECT due.*
     FROM unnest($1::text[]) AS running (consumer)
@@ -25,13 +27,25 @@ FROM (
     SELECT newest.*
     FROM unnest($3::text[]) AS failing (consumer)
     CROSS JOIN LATERAL (
-        SELECT lane.*
-        FROM outbox_parked_lane AS lane
-        WHERE lane.consumer = failing.consumer
-            AND lane.waits_for = 'retry'
-            AND lane.next_attempt_at <= statement_timestamp()
-            AND lane.attempts = 0
-        ORDER BY lane.next_attempt_at DESC
+        SELECT untried.*
+        FROM (
+            SELECT lane.*
+            FROM outbox_parked_lane AS lane
+            WHERE lane.consumer = failing.consumer
+                AND lane.waits_for = 'retry'
+                AND lane.next_attempt_at <= statement_timestamp()
+                AND lane.attempts = 0
+            ORDER BY lane.next_attempt_at DESC
+            LIMIT $10
+        ) AS untried
+        LEFT JOIN LATERAL (
+            SELECT parked.occurred_at, parked.message_id
+            FROM outbox_parked_message AS parked
+            WHERE parked.consumer = untried.consumer AND parked.lane = untried.lane
+            ORDER BY parked.id
+            LIMIT 1
+        ) AS event ON true
+        ORDER BY event.occurred_at DESC NULLS LAST, event.message_id DESC
         LIMIT $2
     ) AS newest
     UNION
@@ -66,7 +80,7 @@ FROM (
     WHERE ended.consumer = ANY ($1::text[])
 ) AS next
 LEFT JOIN LATERAL (
-    SELECT parked.event_type, parked.schema_version, parked.call_id
+    SELECT parked.event_type, parked.schema_version, parked.call_id, parked.occurred_at, parked.message_id
     FROM outbox_parked_message AS parked
     WHERE parked.consumer = next.consumer AND parked.lane = next.lane
     ORDER BY parked.id

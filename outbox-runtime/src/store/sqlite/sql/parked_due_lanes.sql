@@ -1,7 +1,7 @@
 -- Returns the lanes of a consumer that a program can continue next, as `DueLane`, in the order in which they are due. ?1
 -- consumer, ?2 maximum number of lanes, ?3 what the program can read as [[consumer, event type, version], ...], ?4 its own
 -- release, ?5 handlers that no program has any more as [[consumer, event type], ...], ?6 whether to add the newest
--- untried lanes.
+-- untried lanes, ?7 number of untried lanes whose events are compared to find them.
 SELECT
     next.consumer,
     next.lane,
@@ -10,7 +10,9 @@ SELECT
     next.attempts = 0,
     EXISTS (SELECT 1 FROM inbox_call AS made WHERE made.id = parked.call_id AND made.answer IS NOT NULL),
     parked.event_type,
-    parked.schema_version
+    parked.schema_version,
+    parked.occurred_at,
+    parked.message_id
 FROM (
     SELECT due.*
     FROM (
@@ -23,14 +25,22 @@ FROM (
     UNION
     SELECT newest.*
     FROM (
-        SELECT lane.*
-        FROM outbox_parked_lane AS lane
-        WHERE ?6
-            AND lane.consumer = ?1
-            AND lane.waits_for = 'retry'
-            AND lane.next_attempt_at <= CAST(unixepoch('subsec') * 1000 AS INTEGER)
-            AND lane.attempts = 0
-        ORDER BY lane.next_attempt_at DESC
+        SELECT untried.*
+        FROM (
+            SELECT lane.*
+            FROM outbox_parked_lane AS lane
+            WHERE ?6
+                AND lane.consumer = ?1
+                AND lane.waits_for = 'retry'
+                AND lane.next_attempt_at <= CAST(unixepoch('subsec') * 1000 AS INTEGER)
+                AND lane.attempts = 0
+            ORDER BY lane.next_attempt_at DESC
+            LIMIT ?7
+        ) AS untried
+        LEFT JOIN outbox_parked_message AS event ON event.id = (
+            SELECT min(first.id) FROM outbox_parked_message AS first WHERE first.consumer = ?1 AND first.lane = untried.lane
+        )
+        ORDER BY event.occurred_at DESC, event.message_id DESC
         LIMIT ?2
     ) AS newest
     UNION

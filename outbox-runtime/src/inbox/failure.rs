@@ -248,7 +248,8 @@ mod tests {
             source: sqlx::Error::PoolTimedOut,
         };
         assert!(!Failure::from(timeout()).is_of_handler);
-        assert!(!Failure::of_handler(&HandlerError::transient(timeout())).is_of_handler);
+        // The caller finds out which database has failed.
+        assert!(Failure::of_handler(&HandlerError::transient(timeout())).is_of_database);
         assert!(Failure::of_handler(&HandlerError::permanent("no such mailbox")).is_of_handler);
     }
 

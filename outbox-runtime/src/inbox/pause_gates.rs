@@ -72,6 +72,13 @@ impl PauseGates {
         Some(Pass { gate, stopped })
     }
 
+    /// Whether no attempt of the consumer is running, or parking its failed message.
+    pub(super) fn is_idle(&self, consumer: &str) -> bool {
+        self.gates
+            .get(consumer)
+            .is_none_or(|gate| lock(gate).running == 0)
+    }
+
     /// When the last pause of a consumer ended in this instance.
     pub(super) fn resumed_at(&self, consumer: &str) -> Option<Instant> {
         lock(self.gates.get(consumer)?).resumed_at

@@ -118,11 +118,7 @@ impl Settings {
                 match &event {
                     Event::Connected => recorded.clear(),
                     Event::Disconnected => disconnected.send_modify(|count| *count += 1),
-                    // Each attempt to reconnect has one.
-                    Event::ClientError(_) => {
-                        tracing::debug!(%event, "the client of NATS reported an error")
-                    }
-                    Event::SlowConsumer(_) | Event::ServerError(_) => {
+                    Event::SlowConsumer(_) | Event::ServerError(_) | Event::ClientError(_) => {
                         recorded.record(event.to_string());
                     }
                     Event::LameDuckMode | Event::Draining | Event::Closed => {}

@@ -8,7 +8,6 @@ use crate::health::Problems;
 use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::lock::lock;
-use crate::policy::circuit_breaker::Circuit;
 use crate::telemetry::metrics::{CALL_CIRCUIT_STATE, INBOX_CIRCUIT_STATE, Metrics};
 
 /// Shares the [`Circuits`] of a consumer, and reports them to the health and the metrics.
@@ -71,31 +70,30 @@ impl ReportedCircuits {
         }
     }
 
-    /// Keeps the lanes of `due` that start now. Returns the probes, and the time until the next one. `needed` has the
-    /// calls of all parked lanes, due or not.
+    /// Keeps the lanes of `due` that start now. Returns the probes, and the time until the next one.
     pub(crate) fn select<L>(
         self: &Arc<Self>,
         due: &mut Vec<(Candidate, L)>,
-        needed: &[Call],
     ) -> (Vec<(Probe, L)>, Duration) {
         let (mut circuits, now) = (lock(&self.circuits), Instant::now());
         let probes = circuits.take_probes(due, now);
         circuits.select(due, now);
-        for (call, _) in circuits
-            .states()
-            .filter(|(_, state)| *state != Circuit::Closed)
-        {
-            // Without a message, no probe can close it, and nothing waits.
-            if !needed.iter().any(|&needed| applies(call, needed)) {
-                self.problems.set(&self.name(call), None);
-            }
-        }
         self.set_gauges(&circuits);
         let probe = |(call, lane)| (Probe(Arc::clone(self), call), lane);
         (
             probes.into_iter().map(probe).collect(),
             circuits.until_probe(now),
         )
+    }
+
+    /// Removes the circuits from the health that no message waits for, because no probe can close them. `needed` has the
+    /// calls of all parked lanes.
+    pub(crate) fn report_unused(&self, needed: &[Call]) {
+        for (call, _) in lock(&self.circuits).states() {
+            if !needed.iter().any(|&needed| applies(call, needed)) {
+                self.problems.set(&self.name(call), None);
+            }
+        }
     }
 
     fn name(&self, call: Call) -> String {

@@ -140,6 +140,9 @@ impl RetryTask {
             }
         }
         consumers.extend(&with_newest);
+        // The failed messages of the others may not be parked yet.
+        let mut idle = with_newest.clone();
+        idle.retain(|consumer| context.gates.is_idle(consumer));
         let request = LaneRequest {
             consumers: &consumers,
             most: self.max_lanes.max(if with_newest.is_empty() {
@@ -163,13 +166,18 @@ impl RetryTask {
         }
         for consumer in consumers {
             let own = lanes.extract_if(.., |lane| lane.consumer == consumer);
-            wait = wait.min(self.start(consumer, own));
+            wait = wait.min(self.start(consumer, own, idle.contains(&consumer)));
         }
         Ok(wait)
     }
 
     /// Starts the lanes of a consumer that its circuits select. Returns the time until the next lane or probe is due.
-    fn start(&mut self, consumer: &str, lanes: impl Iterator<Item = DueLane>) -> Duration {
+    fn start(
+        &mut self,
+        consumer: &str,
+        lanes: impl Iterator<Item = DueLane>,
+        was_idle: bool,
+    ) -> Duration {
         let (handlers, batching) = (&self.context.handlers, &self.attempts.batching);
         let (mut due, mut needed, mut wait) = (Vec::new(), Vec::new(), Duration::MAX);
         for lane in lanes {
@@ -188,7 +196,10 @@ impl RetryTask {
             }
         }
         if let Some(circuits) = self.attempts.admission.circuits.get(consumer) {
-            let (probes, until_next) = circuits.select(&mut due, &needed);
+            if was_idle {
+                circuits.report_unused(&needed);
+            }
+            let (probes, until_next) = circuits.select(&mut due);
             wait = wait.min(until_next);
             for (probe, lane) in probes {
                 self.running.start(lane, Some(probe), false);

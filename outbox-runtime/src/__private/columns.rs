@@ -88,8 +88,11 @@ pub fn add_json<DB: Values, T: JsonValue>(
         _ => {
             // Also checks a column that counts as unchanged, because NaN and `None` have the same JSON.
             let json = value.to_json(field)?;
+            let stored = output.stored_json();
             if let Some(arguments) = output.next_argument(&|| DB::json_type().written)? {
-                DB::add_json(arguments, json)?;
+                let reread = |json: &RawValue| T::from_json(json).ok()?.to_unchecked_json().ok();
+                let merged = stored.and_then(|stored| stored.merge(&json, &reread));
+                DB::add_json(arguments, merged.unwrap_or(json))?;
             }
         }
     }

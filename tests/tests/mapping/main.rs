@@ -16,6 +16,7 @@ mod equal_columns;
 mod finding;
 mod foreign_tables;
 mod handlers;
+mod json_keys;
 mod models;
 mod money;
 mod only_changes;

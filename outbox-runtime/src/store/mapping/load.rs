@@ -7,7 +7,7 @@ use super::TableMapping;
 use super::child::{Children, Collection};
 use super::node::{Element, RootNode};
 use super::output::Output;
-use super::snapshot::{NO_POSITION, Snapshot};
+use super::snapshot::{NO_POSITION, Rows, Snapshot};
 use super::sql::{Layout, Selection, lock, select};
 use super::unique_key::UniqueKey;
 use crate::domain::{Aggregate, InvalidValue};
@@ -30,6 +30,14 @@ struct Load<'r, DB: Values> {
     snapshot: RefCell<Snapshot<DB>>,
     /// The part that is being read, for an error.
     part: Cell<usize>,
+}
+
+impl<DB: Values> Load<'_, DB> {
+    fn keep_json(&self, stored: &mut Rows<DB>, part: usize, row: &DB::Row) {
+        let columns = &self.table.table(part).columns;
+        let first = self.layout.first[part] + columns.ids.len();
+        stored.keep_json(row, first, columns.written.len());
+    }
 }
 
 /// A row of `sql::select` with the values that [`Layout`] describes.
@@ -72,6 +80,7 @@ impl<'r, DB: Values> AggregateRows<'r, DB> {
                 owner,
                 child.position.map_or(0, |_| own.rank),
             );
+            load.keep_json(stored, part, own.row);
             if let Some(column) = fingerprints {
                 stored.set_fingerprint(stored.rows.len() - 1, Some(&own.row.bytes(column)?));
             }
@@ -213,8 +222,12 @@ fn read_all<DB: Backend, A: Persist<DB>>(
                 format!("{} {id}, table `{}`", A::TYPE, table.table(load.part.get())),
             )
         })?;
-        let mut snapshot = load.snapshot.into_inner();
-        let _ = snapshot.parts[0].push(&RootNode(&aggregate), 0, 0);
+        {
+            let stored = &mut load.snapshot.borrow_mut().parts[0];
+            let _ = stored.push(&RootNode(&aggregate), 0, 0);
+            load.keep_json(stored, 0, own.row);
+        }
+        let snapshot = load.snapshot.into_inner();
         Aggregate::root_mut(&mut aggregate).set_snapshot(Box::new(snapshot));
         Ok(aggregate)
     };

@@ -15,6 +15,7 @@
 //! | `snapshot.rs`, `reload.rs` | the rows as they were loaded or saved |
 //! | `facts.rs` | what the catalog says about the tables |
 //! | `matching.rs`, `changes.rs` | find the changed rows and columns, without I/O |
+//! | `stored_json.rs` | keeps the keys of a changed JSON column that its type lacks |
 //! | `save.rs`, `moves.rs`, `version.rs` | turn a saved aggregate into the writes of a commit |
 //! | `sql/` | all statements |
 //! | `unique_key.rs`, `id_query.rs`, `generated_id.rs` | `find_by`, `find_all` and `next_id` |
@@ -41,6 +42,7 @@ mod reload;
 mod save;
 mod snapshot;
 mod sql;
+mod stored_json;
 mod table;
 mod unique_key;
 mod value_object;

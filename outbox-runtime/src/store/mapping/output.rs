@@ -3,10 +3,13 @@ use std::any::Any;
 use sqlx::error::BoxDynError;
 use sqlx::{Encode, Type};
 
+use super::stored_json::StoredJson;
 use crate::store::{ColumnTypes, Values};
 
 /// The bytes of each column end with their length. This bit is set instead for a `NULL`, which has none.
 const NULL: u32 = 1 << 31;
+/// This bit is set beside the length of a JSON text.
+const JSON: u32 = 1 << 30;
 
 /// Receives the values of columns, one after another.
 pub enum Output<'a, DB: Values> {
@@ -16,10 +19,14 @@ pub enum Output<'a, DB: Values> {
     Selected {
         /// The arguments of the statement.
         arguments: &'a mut DB::Arguments,
-        /// For each of the next columns, whether it is bound. Those after the end are.
+        /// For each column, whether it is bound. Those after the end are.
         columns: &'a [bool],
         /// Whether each is replaced by a `NULL` of its type.
         as_nulls: bool,
+        /// The JSON columns of the row that is updated.
+        json: &'a [StoredJson],
+        /// The index of the next column.
+        next: usize,
     },
     /// Binds them to a query that compares them with their columns.
     Compared(&'a mut DB::Arguments),
@@ -34,12 +41,15 @@ impl<'a, DB: Values> Output<'a, DB> {
         arguments: &'a mut DB::Arguments,
         columns: &'a [bool],
         as_nulls: bool,
+        json: &'a [StoredJson],
     ) -> Self {
-        match as_nulls || columns.contains(&false) {
+        match as_nulls || columns.contains(&false) || !json.is_empty() {
             true => Self::Selected {
                 arguments,
                 columns,
                 as_nulls,
+                json,
+                next: 0,
             },
             false => Self::Arguments(arguments),
         }
@@ -58,7 +68,7 @@ impl<'a, DB: Values> Output<'a, DB> {
             Self::Bytes(bytes) => {
                 let start = bytes.len();
                 let is_null = !append_plain(bytes, value) && DB::encode(bytes, value)?.is_null();
-                end_column(bytes, start, is_null)?;
+                end_column(bytes, start, if is_null { NULL } else { 0 })?;
             }
             Self::Nulls(nulls) => nulls.push(DB::encode(&mut Vec::new(), value)?.is_null()),
             _ => {
@@ -81,12 +91,22 @@ impl<'a, DB: Values> Output<'a, DB> {
                 arguments,
                 columns,
                 as_nulls,
-            } => match columns.split_off_first() {
+                next,
+                ..
+            } => match columns.get(std::mem::replace(next, *next + 1)) {
                 Some(false) => Ok(None),
                 _ if *as_nulls => DB::add_null(arguments, &ty()).map(|()| None),
                 _ => Ok(Some(arguments)),
             },
             Self::Bytes(_) | Self::Nulls(_) => Ok(None),
+        }
+    }
+
+    /// The next column as it was loaded, if it has JSON.
+    pub(crate) fn stored_json(&self) -> Option<&'a StoredJson> {
+        match *self {
+            Self::Selected { json, next, .. } => json.iter().find(|one| one.column == next),
+            _ => None,
         }
     }
 
@@ -96,7 +116,7 @@ impl<'a, DB: Values> Output<'a, DB> {
             Self::Bytes(bytes) => {
                 let start = bytes.len();
                 bytes.extend(json.as_bytes());
-                end_column(bytes, start, false)?;
+                end_column(bytes, start, JSON)?;
             }
             Self::Nulls(nulls) => nulls.push(json == "null"),
             _ => {}
@@ -156,27 +176,39 @@ fn append_plain(bytes: &mut Vec<u8>, value: &impl Any) -> bool {
 }
 
 #[inline]
-fn end_column(bytes: &mut Vec<u8>, start: usize, is_null: bool) -> Result<(), BoxDynError> {
-    let mut end = i32::try_from(bytes.len() - start)?.cast_unsigned();
-    if is_null {
+fn end_column(bytes: &mut Vec<u8>, start: usize, kind: u32) -> Result<(), BoxDynError> {
+    if kind == NULL {
         bytes.truncate(start);
-        end = NULL;
     }
+    let length = u32::try_from(bytes.len() - start).ok();
+    let length = length.filter(|length| *length < JSON);
+    let end = kind | length.ok_or("a column must be smaller than 1 GiB")?;
     bytes.extend(end.to_le_bytes());
     Ok(())
 }
 
 /// Splits the result of [`Output::Bytes`]. Each column keeps its last four bytes.
-pub(super) fn split_columns(mut bytes: &[u8]) -> Vec<&[u8]> {
-    let mut columns = Vec::new();
-    while let Some(end) = bytes.last_chunk().copied().map(u32::from_le_bytes) {
-        let length = size_of_val(&end) + if end < NULL { end as usize } else { 0 };
-        let (earlier, column) = bytes.split_at(bytes.len().saturating_sub(length));
-        columns.push(column);
-        bytes = earlier;
-    }
+pub(super) fn split_columns(bytes: &[u8]) -> Vec<&[u8]> {
+    let mut columns = Vec::from_iter(from_last(bytes).map(|(column, _)| column));
     columns.reverse();
     columns
+}
+
+/// The JSON texts in the result of [`Output::Bytes`], each with the number of columns after it.
+pub(super) fn json_columns(bytes: &[u8]) -> impl Iterator<Item = (usize, &[u8])> {
+    let columns = from_last(bytes).enumerate();
+    let json = columns.filter(|(_, (_, end))| end & (NULL | JSON) == JSON);
+    json.map(|(after, (column, end))| (after, &column[..column.len() - size_of_val(&end)]))
+}
+
+fn from_last(mut bytes: &[u8]) -> impl Iterator<Item = (&[u8], u32)> {
+    std::iter::from_fn(move || {
+        let end = u32::from_le_bytes(*bytes.last_chunk()?);
+        let length = size_of_val(&end) + if end < NULL { end % JSON } else { 0 } as usize;
+        let (earlier, column) = bytes.split_at(bytes.len().saturating_sub(length));
+        bytes = earlier;
+        Some((column, end))
+    })
 }
 
 #[cfg(test)]

@@ -13,6 +13,7 @@ use super::node::{Node, Nodes};
 use super::output::Output;
 use super::problem::MappingProblem;
 use super::snapshot::{NO_POSITION, Snapshot, changed_columns};
+use super::stored_json::StoredJson;
 use super::version::VersionCheck;
 use crate::domain::{Aggregate, AggregateRoot};
 use crate::store::row_write::{ChildAction, ChildWrite, WriteStep};
@@ -73,8 +74,9 @@ impl<DB: Backend> Save<'_, DB> {
         let (facts, mapping) = (self.facts, self.facts.mapping);
         let (mut new, nodes) =
             Snapshot::take(mapping, node).map_err(|error| self.not_encoded(error))?;
-        let (node, fields) = (&*nodes[0][0], new.parts[0].fields(0));
         let old = Snapshot::of(root, mapping).filter(|_| self.change != Change::Insert);
+        new.parts[0].rows[0].json = old.and_then(|old| old.parts[0].rows[0].json.clone());
+        let (node, fields) = (&*nodes[0][0], new.parts[0].fields(0));
         let columns = changed_columns(
             old.and_then(|old| old.parts[0].fields(0)),
             fields,
@@ -86,7 +88,7 @@ impl<DB: Backend> Save<'_, DB> {
             Change::Delete => WriteStep::Archive,
         };
         facts.report_rounding::<DB>(0, fields);
-        self.add_root(step, node, &columns, root.version())?;
+        self.add_root(step, node, &columns, new.parts[0].json(0), root.version())?;
         let mut changes_version = facts.parts[0].changes_version;
         if !mapping.children.is_empty() {
             changes_version |= match (old, step) {
@@ -132,6 +134,9 @@ impl<DB: Backend> Save<'_, DB> {
             removed
                 .and(added)
                 .map_err(|problem| self.refused(problem))?;
+            for (from, to) in matches.pairs() {
+                new.parts[part].rows[to].json = old.parts[part].rows[from].json.clone();
+            }
         }
         if self.change == Change::Insert && facts.is_read_by_children(0) {
             self.batch.end_statement();
@@ -158,7 +163,7 @@ impl<DB: Backend> Save<'_, DB> {
     fn delete(&mut self, node: &dyn Node<'_, DB>, root: &AggregateRoot) -> Result<(), Error> {
         let (facts, mapping) = (self.facts, self.facts.mapping);
         if !mapping.children.is_empty() {
-            self.add_root(WriteStep::Lock, node, &[], 0)?;
+            self.add_root(WriteStep::Lock, node, &[], &[], 0)?;
         }
         let parts = mapping
             .fields_of(0)
@@ -178,7 +183,7 @@ impl<DB: Backend> Save<'_, DB> {
                 self.batch.end_statement();
             }
         }
-        self.add_root(WriteStep::Delete, node, &[], 0)
+        self.add_root(WriteStep::Delete, node, &[], &[], 0)
     }
 
     fn add_root(
@@ -186,6 +191,7 @@ impl<DB: Backend> Save<'_, DB> {
         step: WriteStep,
         node: &dyn Node<'_, DB>,
         columns: &[bool],
+        json: &[StoredJson],
         version: i64,
     ) -> Result<(), Error> {
         let expected_version = self.expected_version;
@@ -194,7 +200,7 @@ impl<DB: Backend> Save<'_, DB> {
                 node.write_id(&mut Output::Arguments(arguments))?;
             }
             if step.writes_fields() {
-                node.write_fields(&mut Output::selecting(arguments, columns, false))?;
+                node.write_fields(&mut Output::selecting(arguments, columns, false, json))?;
                 DB::add_i64(arguments, version)?;
             }
             if step != WriteStep::Insert {
@@ -315,8 +321,11 @@ impl<DB: Backend> Sources<'_, '_, DB> {
     ) -> Result<(), BoxDynError> {
         let (part, child) = (write.part, facts.mapping.child(write.part));
         if let Some((old, position)) = row.old {
-            self.old
-                .write_path(part, old, &mut Output::selecting(arguments, &[], is_filler))?;
+            self.old.write_path(
+                part,
+                old,
+                &mut Output::selecting(arguments, &[], is_filler, &[]),
+            )?;
             if child.has_fingerprints() {
                 DB::add_bytes(
                     arguments,
@@ -330,13 +339,14 @@ impl<DB: Backend> Sources<'_, '_, DB> {
                 self.new.write_path(
                     part,
                     new,
-                    &mut Output::selecting(arguments, &[], is_filler),
+                    &mut Output::selecting(arguments, &[], is_filler, &[]),
                 )?;
             }
             if columns.contains(&true) {
                 facts.report_rounding::<DB>(part, self.new.parts[part].fields(new));
+                let json = self.new.parts[part].json(new);
                 self.nodes[part][new]
-                    .write_fields(&mut Output::selecting(arguments, columns, is_filler))?;
+                    .write_fields(&mut Output::selecting(arguments, columns, is_filler, json))?;
             }
         }
         if child.position.is_some() && write.action.sets_position() {

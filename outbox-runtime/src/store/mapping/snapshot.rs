@@ -1,14 +1,16 @@
 //! The encoded rows of an aggregate at a load or a save. Its root keeps them until the next save.
 
 use std::ops::Range;
+use std::sync::Arc;
 
 use sqlx::error::BoxDynError;
 
 use super::TableMapping;
 use super::node::{Ids, Node, Nodes};
-use super::output::{Output, split_columns};
+use super::output::{Output, json_columns, split_columns};
+use super::stored_json::StoredJson;
 use crate::domain::AggregateRoot;
-use crate::store::Values;
+use crate::store::{Row as _, Values};
 
 /// The position of a child whose column is `NULL`.
 pub(super) const NO_POSITION: i64 = i64::MIN;
@@ -40,6 +42,8 @@ pub(super) struct Row {
     pub(super) is_known: bool,
     /// Where its id begins, where its other columns begin, and where they end.
     offsets: [usize; 3],
+    /// Its JSON columns at the load, unless they had nothing but the fields.
+    pub(super) json: Option<Arc<[StoredJson]>>,
 }
 
 impl<DB: Values> Snapshot<DB> {
@@ -139,8 +143,31 @@ impl<DB: Values> Rows<DB> {
             position,
             is_known: fields.is_ok(),
             offsets,
+            json: None,
         });
         id.and(fields)
+    }
+
+    /// Keeps the stored JSON of the last row. Its `written` columns begin at the index `first` of the loaded row.
+    pub(super) fn keep_json(&mut self, loaded: &DB::Row, first: usize, written: usize) {
+        let last = self.rows.len() - 1;
+        let columns = json_columns(self.fields(last).unwrap_or_default());
+        let json = Vec::from_iter(columns.filter_map(|(after, fields)| {
+            let column = written.checked_sub(after + 1)?;
+            let bytes = loaded.bytes(first + column).ok()?;
+            // A `jsonb` begins with the number of its format.
+            let stored = bytes.strip_prefix(&[1]).unwrap_or(&bytes);
+            (stored != fields).then(|| StoredJson {
+                column,
+                stored: stored.to_vec(),
+                loaded: fields.to_vec(),
+            })
+        }));
+        self.rows[last].json = (!json.is_empty()).then(|| json.into());
+    }
+
+    pub(super) fn json(&self, index: usize) -> &[StoredJson] {
+        self.rows[index].json.as_deref().unwrap_or_default()
     }
 
     /// The indexes of an owner's children.

@@ -1,0 +1,286 @@
+//! Keeps the keys of a JSON column that its Rust type lacks when the field changes. It has no I/O.
+
+use std::collections::{BTreeSet, HashMap, VecDeque};
+use std::fmt;
+
+use serde::de::{MapAccess, Visitor};
+use serde::{Deserialize, Deserializer};
+use serde_json::Value;
+use serde_json::value::RawValue;
+
+/// Maximum number of keys that are tried one by one.
+const MAX_TRIALS: usize = 64;
+
+/// A JSON column at a load.
+pub struct StoredJson {
+    /// Its index among the written columns.
+    pub(super) column: usize,
+    /// What the database had.
+    pub(super) stored: Vec<u8>,
+    /// The same after the field's type has read and written it.
+    pub(super) loaded: Vec<u8>,
+}
+
+/// What a merge can take from the stored value.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum Kept {
+    Key(String),
+    /// The unchanged elements of lists.
+    Elements,
+}
+
+impl StoredJson {
+    /// Returns `new` with the stored keys that its type lacks, or `None` if there are none. `reread` decodes and encodes
+    /// a text with that type.
+    ///
+    /// A key that the type reads, such as an alias, would change the value. It is left out.
+    pub(crate) fn merge(
+        &self,
+        new: &RawValue,
+        reread: &dyn Fn(&RawValue) -> Option<String>,
+    ) -> Option<Box<RawValue>> {
+        let stored = serde_json::from_slice(&self.stored).ok()?;
+        let loaded = serde_json::from_slice(&self.loaded).ok()?;
+        let keeping = |keeps: &mut dyn FnMut(Kept) -> bool| {
+            let merged = merge([stored, loaded, new], keeps)?;
+            let merged = RawValue::from_string(merged).ok()?;
+            (unordered(&reread(&merged)?)? == unordered(new.get())?).then_some(merged)
+        };
+        let mut found = BTreeSet::new();
+        let all = keeping(&mut |kept| {
+            found.insert(kept);
+            true
+        });
+        if all.is_some() || found.is_empty() {
+            return all;
+        }
+        let found = found.into_iter().take(MAX_TRIALS);
+        let harmless = found.filter(|one| keeping(&mut |kept| kept == *one).is_some());
+        let harmless = BTreeSet::from_iter(harmless);
+        keeping(&mut |kept| harmless.contains(&kept))
+    }
+}
+
+/// Merges the stored, the loaded and the new value. Returns `None` if the result is the new one.
+fn merge(values: [&RawValue; 3], keeps: &mut dyn FnMut(Kept) -> bool) -> Option<String> {
+    match values.map(|value| value.get().as_bytes().first()) {
+        [Some(b'{'), Some(b'{'), Some(b'{')] => merge_objects(values, keeps),
+        [Some(b'['), Some(b'['), Some(b'[')] => merge_lists(values, keeps),
+        _ => None,
+    }
+}
+
+fn merge_objects(values: [&RawValue; 3], keeps: &mut dyn FnMut(Kept) -> bool) -> Option<String> {
+    let [stored, loaded, new] = values.map(Entries::of);
+    let (stored, loaded, new) = (stored?, loaded?, new?);
+    let (in_stored, in_loaded, in_new) = (stored.by_key(), loaded.by_key(), new.by_key());
+    let (mut entries, mut is_merged) = (Vec::new(), false);
+    let mut add = |key: &str, value: &str| entries.push(format!("{}:{value}", Value::from(key)));
+    for (key, value) in &new.0 {
+        let before = in_stored.get(&**key).zip(in_loaded.get(&**key));
+        let merged = before.and_then(|(stored, loaded)| merge([stored, loaded, value], keeps));
+        is_merged |= merged.is_some();
+        add(key, merged.as_deref().unwrap_or(value.get()));
+    }
+    for (key, value) in &stored.0 {
+        let is_known = in_loaded.contains_key(&**key) || in_new.contains_key(&**key);
+        if !is_known && keeps(Kept::Key(key.clone())) {
+            is_merged = true;
+            add(key, value.get());
+        }
+    }
+    is_merged.then(|| format!("{{{}}}", entries.join(",")))
+}
+
+/// As with children, an object keeps its keys while it is unchanged or has the same `id`. So none pass to another one.
+fn merge_lists(values: [&RawValue; 3], keeps: &mut dyn FnMut(Kept) -> bool) -> Option<String> {
+    let [stored, loaded, new] = values.map(|list| serde_json::from_str(list.get()).ok());
+    let [stored, loaded, new]: [Vec<&RawValue>; 3] = [stored?, loaded?, new?];
+    let mut unchanged = HashMap::<_, VecDeque<_>>::new();
+    for (&loaded, &stored) in loaded.iter().zip(&stored) {
+        if stored.get().starts_with(['{', '[']) && stored.get() != loaded.get() {
+            unchanged.entry(loaded.get()).or_default().push_back(stored);
+        }
+    }
+    let (stored, loaded, mut is_merged) = (by_id(&stored), by_id(&loaded), false);
+    let elements = Vec::from_iter(new.into_iter().map(|value| {
+        let before = id_of(value).and_then(|id| stored.get(id)?.zip(*loaded.get(id)?));
+        let merged = match before {
+            Some((stored, loaded)) => merge([stored, loaded, value], keeps),
+            None => {
+                let stored = unchanged.get_mut(value.get()).and_then(VecDeque::pop_front);
+                stored
+                    .filter(|_| keeps(Kept::Elements))
+                    .map(RawValue::to_string)
+            }
+        };
+        is_merged |= merged.is_some();
+        merged.unwrap_or_else(|| value.to_string())
+    }));
+    is_merged.then(|| format!("[{}]", elements.join(",")))
+}
+
+fn id_of(value: &RawValue) -> Option<&str> {
+    let id = Entries::of(value)?.by_key().get("id")?.get();
+    (id != "null").then_some(id)
+}
+
+/// An id that occurs twice has `None`.
+fn by_id<'a>(list: &[&'a RawValue]) -> HashMap<&'a str, Option<&'a RawValue>> {
+    let mut all = HashMap::new();
+    for (id, value) in list.iter().filter_map(|&one| Some((id_of(one)?, one))) {
+        all.entry(id)
+            .and_modify(|one| *one = None)
+            .or_insert(Some(value));
+    }
+    all
+}
+
+/// Parses a text for a comparison in which the order of hash maps and hash sets does not matter.
+fn unordered(json: &str) -> Option<Value> {
+    fn sort(value: &mut Value) {
+        match value {
+            Value::Object(object) => {
+                object.sort_keys();
+                object.values_mut().for_each(sort);
+            }
+            Value::Array(list) => {
+                list.iter_mut().for_each(sort);
+                list.sort_by_cached_key(Value::to_string);
+            }
+            _ => {}
+        }
+    }
+    let mut value = serde_json::from_str(json).ok()?;
+    sort(&mut value);
+    Some(value)
+}
+
+/// The entries of an object, in their order and with the digits of their numbers.
+struct Entries<'a>(Vec<(String, &'a RawValue)>);
+
+impl<'a> Entries<'a> {
+    fn of(value: &'a RawValue) -> Option<Self> {
+        serde_json::from_str(value.get()).ok()
+    }
+
+    fn by_key(&self) -> HashMap<&str, &'a RawValue> {
+        self.0.iter().map(|(key, value)| (&**key, *value)).collect()
+    }
+}
+
+impl<'a> Deserialize<'a> for Entries<'a> {
+    fn deserialize<D: Deserializer<'a>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_map(Self(Vec::new()))
+    }
+}
+
+impl<'a> Visitor<'a> for Entries<'a> {
+    type Value = Self;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("an object")
+    }
+
+    fn visit_map<M: MapAccess<'a>>(mut self, mut map: M) -> Result<Self, M::Error> {
+        while let Some(entry) = map.next_entry()? {
+            self.0.push(entry);
+        }
+        Ok(self)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use serde::Serialize;
+    use serde::de::DeserializeOwned;
+    use serde_json::json;
+
+    use super::*;
+
+    #[derive(Serialize, Deserialize, Default, Clone, PartialEq, Eq, PartialOrd, Ord)]
+    #[serde(default)]
+    struct Item {
+        #[serde(skip_serializing_if = "Option::is_none")]
+        id: Option<u8>,
+        #[serde(alias = "title")]
+        name: String,
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        parts: Vec<Item>,
+        #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+        by_name: BTreeMap<String, Item>,
+    }
+
+    /// The text that a save writes.
+    fn save<T: Serialize + DeserializeOwned>(stored: &str, change: impl FnOnce(&mut T)) -> String {
+        let reread = |json: &RawValue| {
+            serde_json::to_string(&serde_json::from_str::<T>(json.get()).ok()?).ok()
+        };
+        let mut value = serde_json::from_str(stored).unwrap();
+        let column = StoredJson {
+            column: 0,
+            stored: stored.into(),
+            loaded: serde_json::to_vec(&value).unwrap(),
+        };
+        change(&mut value);
+        let new = serde_json::value::to_raw_value(&value).unwrap();
+        column.merge(&new, &reread).unwrap_or(new).to_string()
+    }
+
+    #[test]
+    fn unknown_keys_keep_their_bytes_and_an_alias_is_replaced() {
+        let stored = r#"{"title": "a", "rate": 0.10000000000000000001, "\"": [1e2]}"#;
+        assert_eq!(
+            save(stored, |item: &mut Item| item.name = "b".to_owned()),
+            r#"{"name":"b","rate":0.10000000000000000001,"\"":[1e2]}"#
+        );
+    }
+
+    #[test]
+    fn removed_keys_stay_removed() {
+        let stored = r#"{"id": 1, "by_name": {"a": {"x": 1}, "b": {"x": 2}}}"#;
+        let saved = save(stored, |item: &mut Item| {
+            item.id = None;
+            item.by_name.remove("a");
+        });
+        assert_eq!(saved, r#"{"name":"","by_name":{"b":{"name":"","x":2}}}"#);
+    }
+
+    #[test]
+    fn a_set_in_another_order_loses_the_right_element() {
+        let stored = r#"[{"name": "b", "x": 1}, {"name": "a", "x": 2}]"#;
+        let saved = save(stored, |set: &mut BTreeSet<Item>| drop(set.pop_first()));
+        assert_eq!(saved, r#"[{"name":"b"}]"#);
+    }
+
+    #[test]
+    fn keys_follow_their_elements_through_random_changes() {
+        for seed in 0..300 {
+            let mut rng = fastrand::Rng::with_seed(seed);
+            let parts = Vec::from_iter((0..rng.u8(..6)).map(|n| match rng.bool() {
+                true => json!({"id": n, "name": n.to_string(), "of": n}),
+                false => json!({"name": n.to_string(), "of": n}),
+            }));
+            let mut expected = Vec::new();
+            let stored = json!({"parts": parts, "extra": seed}).to_string();
+            let saved = save(&stored, |item: &mut Item| {
+                item.parts.retain(|_| rng.u8(..4) > 0);
+                item.parts.push(Item::default());
+                rng.shuffle(&mut item.parts);
+                for part in &mut item.parts {
+                    let (number, changes) = (part.name.parse::<u8>().ok(), rng.bool());
+                    part.name.extend(changes.then_some('!'));
+                    let mut json = json!(part);
+                    if let Some(number) = number.filter(|_| !changes || part.id.is_some()) {
+                        json["of"] = number.into();
+                    }
+                    expected.push(json);
+                }
+            });
+            let saved: Value = serde_json::from_str(&saved).unwrap();
+            assert_eq!(saved, json!({"name": "", "parts": expected, "extra": seed}));
+        }
+    }
+}

@@ -1,0 +1,83 @@
+//! A changed JSON field keeps the keys that its type lacks.
+
+use outbox_runtime::entity;
+use outbox_runtime::prelude::*;
+use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+use crate::steps::{get, is_postgres, save};
+
+on_both_databases!(roots_value_objects_and_entities_keep_their_unknown_keys);
+
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Look {
+    #[serde(alias = "colour")]
+    color: String,
+}
+
+#[value_object]
+pub struct Cover {
+    pages: i64,
+    #[value_object(json)]
+    look: Look,
+}
+
+#[entity]
+pub struct Chapter {
+    id: i64,
+    #[entity(json)]
+    look: Option<Look>,
+    title: String,
+}
+
+#[aggregate]
+pub struct Album {
+    id: i64,
+    #[aggregate(json)]
+    look: Look,
+    #[aggregate(embed)]
+    cover: Cover,
+    #[aggregate(children = "chapter")]
+    chapters: Vec<Chapter>,
+    root: AggregateRoot,
+}
+
+async fn roots_value_objects_and_entities_keep_their_unknown_keys<DB>(fixture: Fixture<DB>)
+where
+    DB: TestDatabase + Stores<Album>,
+{
+    let [binary, text] = match is_postgres::<DB>() {
+        true => ["jsonb", "json"],
+        false => ["text"; 2],
+    };
+    let tables = format!(
+        r#"CREATE TABLE album (id bigint PRIMARY KEY, look {binary}, cover_pages bigint, cover_look {text}, version bigint);
+        CREATE TABLE chapter (id bigint PRIMARY KEY, album_id bigint, look {binary}, title text);
+        INSERT INTO album VALUES (1, '{{"colour": "a", "n": 1}}', 2, '{{"color": "a", "n": 2}}', 1);
+        INSERT INTO chapter VALUES (1, 1, '{{"color": "a", "n": 0}}', ''), (2, 1, '{{"color": "a", "n": 3}}', ''),
+            (3, 1, NULL, '')"#
+    );
+    fixture.run_sql(&tables).await;
+    let stored = "SELECT CAST(look AS text) FROM (
+        SELECT 0 AS n, CAST(look AS text) AS look FROM album UNION ALL SELECT 1, CAST(cover_look AS text) FROM album
+        UNION ALL SELECT id, CAST(look AS text) FROM chapter) AS looks ORDER BY n";
+    let mut album = get::<Album, DB>(&fixture, &1).await.unwrap();
+    album.chapters.remove(0);
+    // The second save has no load before it.
+    for color in ["b", "c"] {
+        let look = Look {
+            color: color.to_owned(),
+        };
+        (album.look, album.cover.look) = (look.clone(), look.clone());
+        for chapter in &mut album.chapters {
+            chapter.look = Some(look.clone());
+        }
+        save(&fixture, &mut album).await.unwrap();
+        let found = fixture.texts(stored).await;
+        let found = Vec::from_iter(found.iter().map(|text| text.parse::<Value>().unwrap()));
+        let mut expected = Vec::from_iter((1..=3).map(|n| json!({"color": color, "n": n})));
+        expected.push(json!({"color": color}));
+        assert_eq!(found, expected);
+    }
+}

@@ -71,6 +71,7 @@ mod handler;
 pub mod health;
 pub mod inbox;
 mod lock;
+mod log_reader;
 mod operator;
 mod policy;
 pub mod prelude;

@@ -1,7 +1,7 @@
 use tokio::time::Instant;
 
 use super::context::Context;
-use super::periodic_task::PeriodicTask;
+use crate::log_reader::PeriodicTask;
 use crate::store::{Backlog, Error};
 
 /// The health key of the backlog.

@@ -6,10 +6,10 @@ use async_trait::async_trait;
 use tokio::time::Instant;
 
 use super::context::Context;
-use super::periodic_task::PeriodicTask;
 use crate::broker::{PublishError, Publisher};
 use crate::coordination::incidents::IncidentKind;
 use crate::domain::{Message, Shard};
+use crate::log_reader::PeriodicTask;
 use crate::store::{Error, Replication};
 
 /// The pause between two queries of the slot.

@@ -8,22 +8,20 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep_until, timeout_at};
 
 use super::backlog;
-use super::context::{Context, Memory};
+use super::context::Context;
 use super::history_check::HistoryCheck;
 use super::item::{Attempts, Item, Key};
 use super::leases::{LeaseChanges, Leases};
-use super::log_reader::LogReader;
 use super::parking::Parking;
-use super::periodic_task::PeriodicTask;
 use super::positions::{Positions, StoredPositions};
 use super::publishing::{PublishCallResult, Publishing};
 use super::scheduling::Scheduling;
-use super::shards::Shards;
 use super::source::Source;
 use super::subscribers::Subscribers;
 use crate::broker::Publisher;
 use crate::coordination::lease::Lease;
 use crate::health::Milestone;
+use crate::log_reader::{LogReader, Memory, PeriodicTask, Shards};
 use crate::store::{Error, LogContent, LogRow, ShardSet};
 use crate::telemetry::metrics::{LEASE_CHANGES, LEASED_SHARDS};
 
@@ -70,7 +68,7 @@ impl Engine {
             leases: Leases::new(service, lease, subscribers),
             shards: Shards::default(),
             source,
-            log: LogReader::new(service),
+            log: LogReader::new(&context, "the relay can't read the outbox"),
             publishing: Publishing::new(publisher, &context),
             parking: Parking::new(&service.signals),
             positions: Positions::new(),

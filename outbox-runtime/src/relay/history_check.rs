@@ -1,8 +1,8 @@
 use tokio::time::Instant;
 
 use super::context::Context;
-use super::periodic_task::PeriodicTask;
 use crate::coordination::incidents::{IncidentKind, LogCheck, RELAY_STOPPED};
+use crate::log_reader::PeriodicTask;
 use crate::store::{Anchor, Error};
 
 /// The health key of unsafe settings.

@@ -5,12 +5,11 @@ use tokio::sync::watch;
 use tokio::time::Instant;
 
 use super::context::Context;
-use super::periodic_task::PeriodicTask;
 use super::shard_limit::{Acceptance, ShardLimit};
-use super::shards::Shards;
 use super::subscribers::{Plan, Subscribers, UPDATING};
 use crate::coordination::lease::{Lease, fair_share};
 use crate::domain::{SHARDS, Shard};
+use crate::log_reader::{PeriodicTask, Shards};
 use crate::service::Service;
 use crate::store::{Error, Renewal, ShardLease, ShardSet, Signal, UsedList};
 use crate::telemetry::metrics::{LEASE_CHANGES, LEASED_SHARDS};

@@ -9,8 +9,7 @@
 //!
 //! The loop in `engine.rs` connects the parts. Each part owns its state:
 //!
-//! 1. `log_reader.rs` reads new rows of the outbox. `cursors.rs` and `gaps.rs` make sure that none is skipped.
-//!    `shards.rs` has them as unfinished until they are published or parked.
+//! 1. `log_reader/` reads new rows of the outbox, and has them as unfinished until they are published or parked.
 //! 2. `engine.rs` distributes them to *lanes* (`lanes.rs`, `item.rs`), one queue for each aggregate.
 //! 3. `publishing.rs` calls the publisher with messages of many lanes, and never twice at a time for the same lane.
 //!    `publish_call.rs` is a single call.
@@ -31,43 +30,14 @@
 //! last renewal. Only the owner of a shard can change its position, in the epoch of its claim. So a
 //! relay that was frozen changes nothing.
 //!
-//! # Why no event is skipped
+//! # Why no event is skipped or out of order
 //!
-//! On PostgreSQL, a row with a lower id can become visible after one with a higher id. The relay publishes rows as soon as
-//! they are visible. Ids that it passed without a row stay *gaps*, and no position passes a gap. A gap ends when its row
-//! appears, or when it is proven that there will be none:
+//! On PostgreSQL, a row with a lower id can become visible after one with a higher id. No position passes a missing id
+//! until its row was read, or until all transactions that could write it have ended. No timeout decides that. Each read
+//! also checks that the database is still the one that was read. `log_reader/mod.rs` has the proof.
 //!
-//! 1. A read shows that id `g` is missing and a higher id `m` exists.
-//! 2. After that read, the relay queries which transactions hold the lock on the table that every insert takes
-//!    (`pg_locks`). The sequence assigns ids one by one, so `g` was assigned before `m`, to a transaction that had taken
-//!    the lock before. So that transaction has ended, or it is in the result.
-//! 3. After all these transactions have ended (they are missing in later results), the relay reads once more. A
-//!    transaction becomes visible before it releases its locks, so this read shows the row if it exists. Otherwise, it
-//!    never will.
-//!
-//! This needs no timeout. A transaction that stays open for hours holds back positions, but not messages, and costs 16
-//! bytes for each range of missing ids. Writes to other tables before the first write to the outbox hold back nothing. Ids
-//! must come from the default of the column. Calling `nextval` before the insert breaks step 2.
-//!
-//! SQLite has one writer at a time, which assigns ids in its transaction. So ids become visible in order, and a missing id
-//! stays missing.
-//!
-//! # When the database is not the one it was
-//!
-//! The proof needs the primary server, all rows, and ids that only grow. The relay remembers the highest row that it has
-//! read, its *anchor*. Each statement that reads the outbox or stores progress checks the anchor and these conditions in
-//! its own snapshot. If they don't hold, the relay forgets what it has read, checks the stored positions, and continues
-//! from them or stops (`engine/history.rs`).
-//!
-//! # Why the events of an aggregate keep their order
-//!
-//! Two commits of an aggregate follow each other: the second one waits for the row of the first one, checks its version,
-//! and only then gets its ids. So if an event of an aggregate is visible, all earlier ones are. Each read is a single
-//! statement, so it sees one snapshot. It asks for all gaps and for the rows above the cursor, and the relay processes the
-//! rows in the order of their ids, up to the last one of the read. So no event is processed before an earlier one of its
-//! aggregate. (A read may leave out many gaps that only open transactions can fill, if they were read after all their other
-//! writers had ended. If its snapshot shows that one more had ended, the read is repeated with all gaps.) Then the events wait in the queue of their lane, and only one call at a
-//! time takes events of a lane.
+//! The events of an aggregate are read in the order of their commits. Then they wait in the queue of their lane, and only
+//! one call at a time takes events of a lane.
 //!
 //! # When the broker fails
 //!
@@ -99,30 +69,22 @@ mod backlog;
 mod backlog_ceiling;
 mod context;
 mod counters;
-mod cursors;
 mod debezium;
 mod engine;
-mod gaps;
 mod history_check;
 mod item;
-mod kept_connection;
 mod lanes;
 mod leases;
-mod log_reader;
 mod missing_subscriptions;
 mod options;
 mod parking;
 mod part;
-mod periodic_task;
 mod positions;
 mod publish_call;
 mod publishing;
-mod ranges;
 mod rate;
 mod scheduling;
 mod shard_limit;
-mod shards;
-mod size_limits;
 mod source;
 mod subscribers;
 #[cfg(feature = "postgres-wal")]

@@ -9,6 +9,7 @@ use super::rate::Rate;
 use crate::coordination::lease::LEASE_DURATIONS;
 use crate::error::options_error::{OptionsError, check_min, check_range};
 use crate::fault::Timers;
+use crate::log_reader::{Limits, Memory};
 use crate::policy::backoff::Backoff;
 use crate::policy::retry::RetryPolicy;
 #[cfg(feature = "postgres-wal")]
@@ -217,6 +218,23 @@ impl RelayOptions {
     pub(super) fn read_size(&self) -> usize {
         let calls = self.batch_size.saturating_mul(self.max_in_flight);
         self.max_held.min(calls)
+    }
+
+    /// The limits of the relay's reader.
+    pub(super) fn read_limits(&self) -> Limits {
+        Limits {
+            held: Memory {
+                messages: self.max_held,
+                bytes: self.max_held_bytes,
+            },
+            read_size: self.read_size(),
+            poll_min: self.poll_min,
+            poll_max: self.poll_max,
+            time: self.lease_duration() / 3,
+            max_backoff: self.lease / 3,
+            backoff: self.backoff,
+            needs_content: true,
+        }
     }
 
     /// The policy for an event.

@@ -38,13 +38,13 @@ use tokio::time::{Instant, sleep};
 
 use self::state::Chunk;
 pub(super) use self::state::Parking;
-use super::context::{Context, Memory};
+use super::context::Context;
 use super::item::{Attempts, Item, Key};
 use super::lanes::Lanes;
-use super::shards::Shards;
 use crate::domain::Shard;
 use crate::error::error_text;
 use crate::fault::Point;
+use crate::log_reader::{Memory, Shards};
 use crate::service::fault_point;
 use crate::store::{
     Anchor, DueEvent, DueRequest, Error, FailedRetry, LogContent, RELAY, ShardLease, ShardSet,
@@ -282,7 +282,7 @@ impl Parking {
             self.limits.probed(first);
             return Ok(Duration::ZERO);
         }
-        self.limits.succeeded(now.elapsed(), context.time_limit());
+        self.limits.succeeded(now.elapsed(), context.limits.time);
         self.next_due = self.next_due.filter(|&due| due > now);
         let has_all = events.len() < batch;
         let has_new = self.push_due(shards, lanes, events);

@@ -1,9 +1,6 @@
 use std::sync::Arc;
-use std::sync::atomic::AtomicBool;
-use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 use super::context::Context;
@@ -15,10 +12,9 @@ use super::source::Source;
 use super::subscribers::Subscribers;
 use crate::broker::Publisher;
 use crate::coordination::lease::Lease;
-use crate::error::error_text;
 use crate::health::HealthHandle;
-use crate::policy::backoff::Backoff;
-use crate::service::{Service, dead_connection};
+use crate::log_reader;
+use crate::service::Service;
 use crate::store::Role;
 
 /// A [`Relay`](super::Relay) without the type of its database.
@@ -72,13 +68,13 @@ impl RelayPart {
     async fn publish(&self, stop: CancellationToken) {
         let duration = self.options.lease_duration();
         let lease = Lease::new(self.service.clone(), Role::Relay, duration);
+        let (limits, health) = (self.options.read_limits(), self.health.clone());
         let context = Context {
             instance: lease.owner(),
-            service: self.service.clone(),
+            log: log_reader::Context::new(self.service.clone(), limits, Some(health.clone())),
             options: self.options.clone(),
-            health: self.health.clone(),
+            health,
             counters: self.counters.clone(),
-            is_log_changed: AtomicBool::default(),
         };
         #[cfg(feature = "postgres-wal")]
         let _follower = super::wal::start(&context);
@@ -93,29 +89,9 @@ impl RelayPart {
         );
         tokio::select! {
             () = engine.run_until(stop.cancelled()) => {}
-            () = self.listen() => {}
+            () = self.service.listen() => {}
             () = self.health.log_summaries() => {}
             () = self.service.watch_connections_later(self.options.lease / 6) => {}
-        }
-    }
-
-    /// Receives signals of other processes. Reconnects after each failure.
-    async fn listen(&self) {
-        let backoff = Backoff::new(Duration::from_millis(200), Duration::from_secs(30));
-        let mut failures = 0_u32;
-        loop {
-            let start = Instant::now();
-            let (service, signals) = (&self.service, &self.service.signals);
-            let error = tokio::select! {
-                error = service.store.listen(signals) => error,
-                () = service.connections_lost() => dead_connection(),
-            };
-            if start.elapsed() > backoff.max() {
-                failures = 0;
-            }
-            failures = failures.saturating_add(1);
-            tracing::debug!(failures, reason = %error_text::of_error(&error), "can't receive signals of other processes; polling");
-            tokio::time::sleep(backoff.delay(failures)).await;
         }
     }
 }

@@ -3,12 +3,10 @@ use std::time::Duration;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 
-use super::context::{Context, result_of_task};
-use super::cursors::Cursors;
-use super::periodic_task::PeriodicTask;
-use super::shards::Shards;
+use super::context::Context;
 use super::source::Source;
 use crate::fault::Point;
+use crate::log_reader::{Cursors, PeriodicTask, Shards, result_of_task};
 use crate::service::fault_point;
 use crate::store::{Error, JournalEntry, ShardLease, ShardSet};
 
@@ -125,7 +123,7 @@ impl Positions {
             let duration = start.elapsed();
             Ok(StoredPositions { moved, duration })
         };
-        let (service, time) = (context.service.clone(), context.time_limit());
+        let (service, time) = (context.service.clone(), context.limits.time);
         self.statement
             .spawn(async move { service.in_time(time, STORING, store).await });
         self.request = Some(Request {

@@ -16,9 +16,9 @@ use super::parking::Parking;
 use super::publish_call::{PublishResult, publish, time_limit};
 use super::rate::TokenBucket;
 use super::shard_limit::Acceptance;
-use super::shards::Shards;
 use crate::broker::{PublishError, Publisher};
 use crate::error::error_text;
+use crate::log_reader::Shards;
 use crate::policy::circuit_breaker::{Change, Circuit, CircuitBreaker, Outcome, Permit};
 use crate::telemetry::metrics::{PUBLISH_FAILURES, PUBLISH_RETRIES};
 

@@ -4,7 +4,7 @@ use tokio::sync::watch;
 use tokio::time::Instant;
 
 use super::context::Context;
-use super::periodic_task::PeriodicTask;
+use crate::log_reader::PeriodicTask;
 use crate::service::Service;
 use crate::store::{Error, MovedEvents, Signal};
 use crate::telemetry::metrics::{SCHEDULED_DROPPED, SCHEDULED_MOVED};

@@ -3,10 +3,9 @@ use std::collections::BTreeMap;
 use tokio::time::Instant;
 
 use super::context::Context;
-use super::cursors::Cursors;
 use super::debezium::ReplicationSlot;
-use super::shards::Shards;
 use crate::domain::Shard;
+use crate::log_reader::{Cursors, Shards};
 
 /// Where the events that reach the broker come from.
 ///

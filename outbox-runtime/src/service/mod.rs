@@ -16,7 +16,7 @@ use std::ops::Deref;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
-use tokio::sync::Semaphore;
+use tokio::sync::{Mutex, Semaphore};
 
 pub(crate) use self::connection::{Connection, dead_connection, fault_point};
 use self::notifier::Notifier;
@@ -40,6 +40,8 @@ pub(crate) struct Shared {
     pub(crate) clock: Clock,
     metrics: Metrics,
     pub(crate) signals: Signals,
+    /// Held by the task that receives the signals of other processes.
+    listening: Mutex<()>,
     /// Set when a lease of another owner has expired. The consumer resets it, and watches for crashes.
     pub(crate) saw_crash: AtomicBool,
     /// Notifies other processes. `None` if notifications are disabled or not supported.
@@ -67,6 +69,7 @@ impl Service {
             propagated,
             clock,
             signals: Signals::default(),
+            listening: Mutex::default(),
             saw_crash: AtomicBool::new(false),
             notifier: (notifies && database.has_notifications).then(Notifier::default),
             write_lock: Arc::new(Semaphore::new(1)),

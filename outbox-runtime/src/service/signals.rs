@@ -1,8 +1,11 @@
 use std::time::Duration;
 
 use tokio::runtime::Handle;
+use tokio::time::{Instant, sleep};
 
-use super::Service;
+use super::{Service, dead_connection};
+use crate::error::error_text;
+use crate::policy::backoff::Backoff;
 use crate::store::{Error, Signal};
 
 /// Time limit of a notification. The next ones wait for it.
@@ -21,6 +24,27 @@ impl Service {
         {
             let service = self.clone();
             runtime.spawn(async move { guard.send_all(|signals| service.notify(signals)).await });
+        }
+    }
+
+    /// Receives the signals of other processes, and never returns. Only one call at a time has a connection.
+    pub(crate) async fn listen(&self) {
+        let _only = self.listening.lock().await;
+        let backoff = Backoff::new(Duration::from_millis(200), Duration::from_secs(30));
+        let mut failures = 0_u32;
+        loop {
+            let start = Instant::now();
+            let error = tokio::select! {
+                error = self.store.listen(&self.signals) => error,
+                () = self.connections_lost() => dead_connection(),
+            };
+            if start.elapsed() > backoff.max() {
+                failures = 0;
+            }
+            failures = failures.saturating_add(1);
+            let reason = error_text::of_error(&error);
+            tracing::debug!(failures, %reason, "can't receive signals of other processes; polling");
+            sleep(backoff.delay(failures)).await;
         }
     }
 

@@ -21,7 +21,14 @@ const LAYERS: &[(&str, &str)] = &[
     ("health", "domain error lock telemetry"),
     ("store", "domain error lock"),
     ("broker", "domain error clock lock cooperative"),
-    ("service", "domain telemetry clock lock fault store"),
+    (
+        "service",
+        "domain error policy telemetry clock lock fault store",
+    ),
+    (
+        "log_reader",
+        "domain error lock policy store health service",
+    ),
     ("task", "error policy store health service"),
     (
         "unit_of_work",
@@ -40,7 +47,8 @@ const LAYERS: &[(&str, &str)] = &[
     ),
     (
         "relay",
-        "domain error telemetry clock lock policy fault store broker health service task unit_of_work coordination",
+        "domain error telemetry clock lock policy fault store broker health service task unit_of_work coordination \
+         log_reader",
     ),
     (
         "inbox",

@@ -5,8 +5,8 @@ use std::collections::{HashMap, HashSet};
 use tokio::sync::watch;
 use tokio::time::Instant;
 
+use crate::log_reader::PeriodicTask;
 use crate::relay::item::Key;
-use crate::relay::periodic_task::PeriodicTask;
 use crate::relay::size_limits::SizeLimits;
 use crate::store::{EventToPark, FailedRetry, ParkedFailure, Signal, Signals};
 

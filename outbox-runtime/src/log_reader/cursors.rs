@@ -5,11 +5,11 @@ use crate::store::{Anchor, LogRead, LogRow, ShardSet};
 
 /// A cursor on the outbox, for the shards that were read up to it.
 #[derive(Debug)]
-pub(super) struct Cursor {
-    pub(super) shards: ShardSet,
+pub(crate) struct Cursor {
+    pub(crate) shards: ShardSet,
     /// Every id up to here was read or is in `gaps`.
-    pub(super) read_up_to: i64,
-    pub(super) gaps: Gaps,
+    pub(crate) read_up_to: i64,
+    pub(crate) gaps: Gaps,
 }
 
 /// The cursors on the outbox, lowest first.
@@ -17,7 +17,7 @@ pub(super) struct Cursor {
 /// Shards that were claimed together start at their position. When a cursor reaches the next one, they are merged. So
 /// there is usually one.
 #[derive(Debug, Default)]
-pub(super) struct Cursors {
+pub(crate) struct Cursors {
     cursors: Vec<Cursor>,
     /// Counts the changes that invalidate a running read.
     changes: u64,
@@ -27,38 +27,38 @@ pub(super) struct Cursors {
 
 /// The request for the next read of a cursor.
 #[derive(Debug)]
-pub(super) struct ReadRange {
-    pub(super) after: i64,
-    pub(super) up_to: i64,
-    pub(super) gaps: Vec<(i64, i64)>,
+pub(crate) struct ReadRange {
+    pub(crate) after: i64,
+    pub(crate) up_to: i64,
+    pub(crate) gaps: Vec<(i64, i64)>,
     /// The transactions that may fill the gaps that the range leaves out.
-    pub(super) skipped: SkippedGaps,
-    pub(super) shards: ShardSet,
+    pub(crate) skipped: SkippedGaps,
+    pub(crate) shards: ShardSet,
 }
 
 impl Cursors {
-    pub(super) fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.cursors.len()
     }
 
     /// The number of changes of the cursors. The result of a read from before a change is invalid.
-    pub(super) const fn changes(&self) -> u64 {
+    pub(crate) const fn changes(&self) -> u64 {
         self.changes
     }
 
-    pub(super) const fn anchor(&self) -> Anchor {
+    pub(crate) const fn anchor(&self) -> Anchor {
         self.anchor
     }
 
     /// Replaces the anchor if this one is higher. Both must hold in one snapshot.
-    pub(super) const fn raise_anchor(&mut self, anchor: Anchor) {
+    pub(crate) const fn raise_anchor(&mut self, anchor: Anchor) {
         if anchor.up_to > self.anchor.up_to {
             self.anchor = anchor;
         }
     }
 
     /// Starts to read events of these shards after an id.
-    pub(super) fn add(&mut self, shards: ShardSet, after: i64) {
+    pub(crate) fn add(&mut self, shards: ShardSet, after: i64) {
         if shards.is_empty() {
             return;
         }
@@ -78,7 +78,7 @@ impl Cursors {
     }
 
     /// Stops reading events of these shards.
-    pub(super) fn drop_shards(&mut self, gone: ShardSet) {
+    pub(crate) fn drop_shards(&mut self, gone: ShardSet) {
         self.changes += 1;
         for cursor in &mut self.cursors {
             cursor.shards = cursor.shards.without(gone);
@@ -88,7 +88,7 @@ impl Cursors {
     }
 
     /// The id up to which all events of the shard were read.
-    pub(super) fn settled(&self, shard: Shard) -> Option<i64> {
+    pub(crate) fn settled(&self, shard: Shard) -> Option<i64> {
         let cursor = self
             .cursors
             .iter()
@@ -97,27 +97,27 @@ impl Cursors {
     }
 
     /// Whether an id is missing.
-    pub(super) fn has_gaps(&self) -> bool {
+    pub(crate) fn has_gaps(&self) -> bool {
         self.cursors.iter().any(|cursor| !cursor.gaps.is_empty())
     }
 
     /// The lowest missing id.
-    pub(super) fn first_gap(&self) -> Option<i64> {
+    pub(crate) fn first_gap(&self) -> Option<i64> {
         let firsts = self.cursors.iter().filter_map(|cursor| cursor.gaps.first());
         firsts.min()
     }
 
     /// Whether one more read closes a gap.
-    pub(super) fn can_settle(&self) -> bool {
+    pub(crate) fn can_settle(&self) -> bool {
         self.cursors.iter().any(|cursor| cursor.gaps.can_settle())
     }
 
-    pub(super) fn gaps_mut(&mut self) -> impl Iterator<Item = &mut Gaps> {
+    pub(crate) fn gaps_mut(&mut self) -> impl Iterator<Item = &mut Gaps> {
         self.cursors.iter_mut().map(|cursor| &mut cursor.gaps)
     }
 
     /// The next range of the cursor at `index`.
-    pub(super) fn next_range(&self, index: usize) -> Option<ReadRange> {
+    pub(crate) fn next_range(&self, index: usize) -> Option<ReadRange> {
         let cursor = self.cursors.get(index)?;
         let next = self.cursors.get(index + 1);
         let (gaps, skipped) = cursor.gaps.ids();
@@ -131,7 +131,7 @@ impl Cursors {
     }
 
     /// Adds the gaps that the range leaves out.
-    pub(super) fn include_all_gaps(&self, index: usize, range: &mut ReadRange) {
+    pub(crate) fn include_all_gaps(&self, index: usize, range: &mut ReadRange) {
         if let Some(cursor) = self.cursors.get(index) {
             range.gaps = cursor.gaps.all_ids().iter().collect();
             range.skipped = SkippedGaps::default();
@@ -142,7 +142,7 @@ impl Cursors {
     /// cursor's shards. If the read is cut, there may be more rows after the last id that it covered.
     ///
     /// With `in_id_order`, ids become visible in order, so a missing id stays missing.
-    pub(super) fn receive(
+    pub(crate) fn receive(
         &mut self,
         index: usize,
         range: &ReadRange,

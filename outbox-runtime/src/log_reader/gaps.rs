@@ -12,7 +12,7 @@ const MANY: usize = if cfg!(test) { 2 } else { 200 };
 /// Gaps of one read form a generation. It waits for the same transactions and is closed as a whole. For the proof, see
 /// the [documentation of the module](super).
 #[derive(Debug, Default)]
-pub(super) struct Gaps {
+pub(crate) struct Gaps {
     generations: Vec<Generation>,
 }
 
@@ -199,7 +199,7 @@ impl Generation {
 
 /// The transactions that may fill the gaps that a read left out.
 #[derive(Debug, Default)]
-pub(super) struct SkippedGaps {
+pub(crate) struct SkippedGaps {
     /// The numbers of each transaction.
     writers: BTreeSet<BTreeSet<TransactionId>>,
 }

@@ -1,4 +1,4 @@
-//! Keeps a large row from stopping the relay, whose reads have a time limit.
+//! Keeps a large row from stopping a reader, whose reads have a time limit.
 //!
 //! After a timeout, reads ask for few bytes, so a large row is read alone. If that times out too, the database may be
 //! down. So a *probe*, which returns only sizes, runs before and after it. If both succeed and find the same large row

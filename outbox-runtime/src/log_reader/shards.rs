@@ -3,9 +3,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::domain::Shard;
 use crate::store::{JournalEntry, ShardLease, ShardSet};
 
-/// The shards that this relay owns, with their progress.
+/// The shards that a relay or a group reads, with their progress.
 #[derive(Debug, Default)]
-pub(super) struct Shards {
+pub(crate) struct Shards {
     owned: BTreeMap<Shard, OwnedShard>,
     journal: Option<JournalEntry>,
     /// Whether positions may have changed since they were stored.
@@ -32,30 +32,30 @@ struct OwnedShard {
 }
 
 impl Shards {
-    pub(super) fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.owned.len()
     }
 
-    pub(super) fn all(&self) -> ShardSet {
+    pub(crate) fn all(&self) -> ShardSet {
         self.owned.keys().copied().collect()
     }
 
-    pub(super) fn draining(&self) -> ShardSet {
+    pub(crate) fn draining(&self) -> ShardSet {
         self.select(|shard| shard.draining)
     }
 
     /// The shards to release now: draining, without calls in progress.
-    pub(super) fn drained(&self) -> ShardSet {
+    pub(crate) fn drained(&self) -> ShardSet {
         self.select(|shard| shard.draining && shard.in_flight == 0)
     }
 
-    pub(super) fn epoch(&self, shard: Shard) -> Option<i64> {
+    pub(crate) fn epoch(&self, shard: Shard) -> Option<i64> {
         self.owned.get(&shard).map(|owned| owned.epoch)
     }
 
     /// The shards that are not in `leases`, which has all shards of this relay according to the database, and those whose
     /// stored position the database has lost.
-    pub(super) fn lost(&self, leases: &[ShardLease]) -> ShardSet {
+    pub(crate) fn lost(&self, leases: &[ShardLease]) -> ShardSet {
         let kept = leases.iter().filter(|lease| {
             let owned = self.owned.get(&lease.shard);
             owned.is_some_and(|owned| owned.epoch == lease.epoch && owned.stored <= lease.position)
@@ -63,7 +63,7 @@ impl Shards {
         self.all().without(kept.map(|lease| lease.shard).collect())
     }
 
-    pub(super) fn add(&mut self, lease: ShardLease) {
+    pub(crate) fn add(&mut self, lease: ShardLease) {
         self.owned.insert(
             lease.shard,
             OwnedShard {
@@ -79,13 +79,13 @@ impl Shards {
         );
     }
 
-    pub(super) fn remove(&mut self, gone: ShardSet) {
+    pub(crate) fn remove(&mut self, gone: ShardSet) {
         self.owned.retain(|shard, _| !gone.contains(*shard));
     }
 
     /// Keeps `share` shards, and drains the others, starting with those that have the fewest unfinished events, and then
     /// those that had the fewest owners. So a relay that tries one shard at a time gets different ones.
-    pub(super) fn drain_surplus(&mut self, share: usize) {
+    pub(crate) fn drain_surplus(&mut self, share: usize) {
         let mut by_work: Vec<_> = self
             .owned
             .iter()
@@ -104,21 +104,21 @@ impl Shards {
     }
 
     /// Records that an event was read. Returns whether it still must be published.
-    pub(super) fn read(&mut self, shard: Shard, id: i64) -> bool {
+    pub(crate) fn read(&mut self, shard: Shard, id: i64) -> bool {
         self.owned
             .get_mut(&shard)
             .is_some_and(|owned| id > owned.start && owned.unfinished.insert(id))
     }
 
     /// Records that a call to the publisher starts with a message.
-    pub(super) fn start(&mut self, shard: Shard, epoch: i64) {
+    pub(crate) fn start(&mut self, shard: Shard, epoch: i64) {
         if let Some(owned) = self.get_mut(shard, epoch) {
             owned.in_flight += 1;
         }
     }
 
     /// Records that a call to the publisher finished with a message.
-    pub(super) fn end(&mut self, shard: Shard, epoch: i64, id: i64, published: bool) {
+    pub(crate) fn end(&mut self, shard: Shard, epoch: i64, id: i64, published: bool) {
         let Some(owned) = self.get_mut(shard, epoch) else {
             return;
         };
@@ -136,7 +136,7 @@ impl Shards {
     }
 
     /// Records that an event needs no publishing, because it is parked or Debezium publishes it.
-    pub(super) fn finished(&mut self, shard: Shard, epoch: i64, id: i64) {
+    pub(crate) fn finished(&mut self, shard: Shard, epoch: i64, id: i64) {
         if let Some(owned) = self.get_mut(shard, epoch) {
             owned.unfinished.remove(&id);
             owned.done = owned.done.max(id);
@@ -145,13 +145,13 @@ impl Shards {
     }
 
     /// Whether positions may have changed since they were stored.
-    pub(super) fn have_changes(&self) -> bool {
+    pub(crate) fn have_changes(&self) -> bool {
         self.has_changes
     }
 
     /// The positions to store: of the shards with finished events, or of all that can advance. `settled` returns the
     /// id up to which all events of a shard were read.
-    pub(super) fn positions(
+    pub(crate) fn positions(
         &self,
         of_all: bool,
         settled: impl Fn(Shard) -> Option<i64>,
@@ -179,13 +179,13 @@ impl Shards {
     }
 
     /// The epochs of these shards, without those that this relay does not own.
-    pub(super) fn epochs(&self, of: ShardSet) -> Vec<(Shard, i64)> {
+    pub(crate) fn epochs(&self, of: ShardSet) -> Vec<(Shard, i64)> {
         let owned = self.owned.iter().filter(|(shard, _)| of.contains(**shard));
         owned.map(|(&shard, owned)| (shard, owned.epoch)).collect()
     }
 
     /// The lease of a shard in this epoch, for a transaction that changes its parked events.
-    pub(super) fn lease(&self, shard: Shard, epoch: i64) -> ShardLease {
+    pub(crate) fn lease(&self, shard: Shard, epoch: i64) -> ShardLease {
         let owned = self.owned.get(&shard);
         ShardLease {
             parkings: owned.map_or(0, |owned| owned.parkings),
@@ -194,20 +194,20 @@ impl Shards {
     }
 
     /// Records that such a transaction has committed.
-    pub(super) fn parked(&mut self, shard: Shard, parkings: i64) {
+    pub(crate) fn parked(&mut self, shard: Shard, parkings: i64) {
         if let Some(owned) = self.owned.get_mut(&shard) {
             owned.parkings = parkings;
         }
     }
 
     /// Marks the changes as stored, and returns their journal entry.
-    pub(super) fn take_changes(&mut self) -> Option<JournalEntry> {
+    pub(crate) fn take_changes(&mut self) -> Option<JournalEntry> {
         self.has_changes = false;
         self.journal.take()
     }
 
     /// Adds changes that are not stored yet, with their journal entry.
-    pub(super) fn add_changes(&mut self, journal: Option<JournalEntry>) {
+    pub(crate) fn add_changes(&mut self, journal: Option<JournalEntry>) {
         self.has_changes = true;
         if let Some(new) = journal {
             let entry = self
@@ -220,7 +220,7 @@ impl Shards {
     }
 
     /// Records that these positions are stored.
-    pub(super) fn stored(&mut self, positions: &[ShardLease]) {
+    pub(crate) fn stored(&mut self, positions: &[ShardLease]) {
         for lease in positions {
             if let Some(owned) = self.get_mut(lease.shard, lease.epoch) {
                 owned.stored = owned.stored.max(lease.position);

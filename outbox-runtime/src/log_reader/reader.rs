@@ -12,8 +12,7 @@ use super::periodic_task::PeriodicTask;
 use super::shards::Shards;
 use super::size_limits::SizeLimits;
 use crate::domain::SHARDS;
-use crate::service::Service;
-use crate::store::{Error, LogRead, LogRequest, LogRow, Signal};
+use crate::store::{Error, LogRead, LogRequest, LogRow, ShardSet, Signal};
 
 /// Maximum pause while an id is missing. Its transaction may end at any time, and writers in other
 /// languages may send no notification.
@@ -28,13 +27,13 @@ const MAX_WIDENING: usize = 8;
 ///
 /// The statement runs in a task, so that the database reads the next rows while the engine distributes the last ones.
 #[derive(Debug)]
-pub(super) struct LogReader {
-    pub(super) task: PeriodicTask,
+pub(crate) struct LogReader {
+    pub(crate) task: PeriodicTask,
     /// Signals new events.
-    events: watch::Receiver<u64>,
+    events: Option<watch::Receiver<u64>>,
     poll_pause: Duration,
     connection: Arc<KeptConnection>,
-    pub(super) cursors: Cursors,
+    pub(crate) cursors: Cursors,
     round: Option<Round>,
     statement: JoinSet<Result<(ReadRange, LogRead), Error>>,
     result: Option<Result<(ReadRange, LogRead), Error>>,
@@ -79,10 +78,14 @@ struct NewRows {
 }
 
 impl LogReader {
-    pub(super) fn new(service: &Service) -> Self {
+    /// `problem` describes a failure, as a sentence without a full stop.
+    pub(crate) fn new(context: &Context, problem: &'static str) -> Self {
+        let Context {
+            service, limits, ..
+        } = context;
         Self {
-            task: PeriodicTask::new("the relay can't read the outbox", Instant::now()),
-            events: service.signals.subscribe(Signal::Events),
+            task: PeriodicTask::new(problem, Instant::now()),
+            events: (limits.needs_content).then(|| service.signals.subscribe(Signal::Events)),
             poll_pause: Duration::ZERO,
             connection: Arc::new(KeptConnection::new(service.clone())),
             cursors: Cursors::default(),
@@ -102,36 +105,36 @@ impl LogReader {
     }
 
     /// Whether a round is in progress.
-    pub(super) const fn is_reading(&self) -> bool {
+    pub(crate) const fn is_reading(&self) -> bool {
         self.round.is_some()
     }
 
     /// Starts the next round as soon as possible.
-    pub(super) fn read_soon(&mut self) {
+    pub(crate) fn read_soon(&mut self) {
         self.poll_pause = Duration::ZERO;
         self.task.run_now();
     }
 
     /// The free memory. `held` is the memory in use, without the rows of the reader.
-    pub(super) fn room(&self, context: &Context, held: Memory) -> Memory {
-        let options = &context.options;
+    pub(crate) fn room(&self, context: &Context, held: Memory) -> Memory {
+        let most = context.limits.held;
         let messages = held.messages + self.rows.rows.len();
         Memory {
-            messages: options.max_held.saturating_sub(messages),
-            bytes: (options.max_held_bytes).saturating_sub(held.bytes + self.rows.bytes),
+            messages: most.messages.saturating_sub(messages),
+            bytes: most.bytes.saturating_sub(held.bytes + self.rows.bytes),
         }
     }
 
     /// Whether there is enough room to make a read worthwhile.
-    pub(super) fn has_room(&self, context: &Context, held: Memory) -> bool {
-        let most = context.options.max_held_bytes;
+    pub(crate) fn has_room(&self, context: &Context, held: Memory) -> bool {
+        let most = context.limits.held.bytes;
         let room = self.room(context, held);
-        room.messages * 8 >= context.options.read_size()
+        room.messages * 8 >= context.limits.read_size
             && room.bytes >= self.sizes.no_room_for.max(most / 8).min(most)
     }
 
     /// Takes the new rows, to distribute them.
-    pub(super) fn take_rows(&mut self) -> Vec<(i64, LogRow)> {
+    pub(crate) fn take_rows(&mut self) -> Vec<(i64, LogRow)> {
         std::mem::take(&mut self.rows).rows
     }
 
@@ -140,12 +143,14 @@ impl LogReader {
     ///
     /// # Cancel safety
     /// Cancelling it has no effect.
-    pub(super) async fn changed(&mut self) {
+    pub(crate) async fn changed(&mut self) {
         if self.is_reading() {
             if let Some(result) = self.statement.join_next().await {
                 self.result = Some(result_of_task(READING, result));
             }
-        } else if self.events.changed().await.is_ok() {
+        } else if let Some(events) = &mut self.events
+            && events.changed().await.is_ok()
+        {
             self.read_soon();
         } else {
             std::future::pending().await
@@ -153,9 +158,11 @@ impl LogReader {
     }
 
     /// Starts a round.
-    pub(super) async fn start(&mut self, context: &Context, held: Memory, shards: &mut Shards) {
+    pub(crate) async fn start(&mut self, context: &Context, held: Memory, shards: &mut Shards) {
         // Events that are signalled later may be missing in the result of the next statement.
-        self.events.mark_unchanged();
+        if let Some(events) = &mut self.events {
+            events.mark_unchanged();
+        }
         self.sizes.no_room_for = 0;
         self.round = Some(Round {
             // A probe must see the rows of the read that failed.
@@ -172,7 +179,7 @@ impl LogReader {
     }
 
     /// Cancels the round. Its running statement has no effect.
-    pub(super) fn cancel(&mut self) {
+    pub(crate) fn cancel(&mut self) {
         self.statement.abort_all();
         self.statement.detach_all();
         self.result = None;
@@ -180,7 +187,7 @@ impl LogReader {
     }
 
     /// Forgets the cursors, their anchor and all rows.
-    pub(super) fn forget(&mut self) {
+    pub(crate) fn forget(&mut self) {
         self.cancel();
         (self.cursors, self.rows) = Default::default();
     }
@@ -189,7 +196,7 @@ impl LogReader {
     ///
     /// # Cancel safety
     /// If it is cancelled, the next call continues.
-    pub(super) async fn proceed(&mut self, context: &Context, held: Memory, shards: &mut Shards) {
+    pub(crate) async fn proceed(&mut self, context: &Context, held: Memory, shards: &mut Shards) {
         while let Some(mut round) = self.round.take() {
             if let Some(result) = self.result.take() {
                 if round.changes != self.cursors.changes() {
@@ -205,7 +212,7 @@ impl LogReader {
                     }
                     Ok((range, read)) => {
                         self.limits
-                            .succeeded(self.started.elapsed(), context.time_limit());
+                            .succeeded(self.started.elapsed(), context.limits.time);
                         self.receive(context, held, shards, &mut round, range, read);
                     }
                     Err(error) => {
@@ -222,7 +229,7 @@ impl LogReader {
                 return;
             } else if let Some(next) = round.cursor.checked_sub(1) {
                 round.cursor = next;
-                let most = context.options.read_size().min(self.sizes.rows);
+                let most = context.limits.read_size.min(self.sizes.rows);
                 round.limit = self.room(context, held).messages.min(most);
                 if let (Some(range), 1..) = (self.cursors.next_range(next), round.limit) {
                     self.start_read(context, held, range, round.limit);
@@ -291,13 +298,13 @@ impl LogReader {
     /// send rows that don't fit into memory.
     fn learn_sizes(&mut self, context: &Context, shards: &Shards, read: &LogRead, limit: usize) {
         let rows = read.rows.len();
-        let read_size = context.options.read_size();
+        let read_size = context.limits.read_size;
         let sizes = &mut self.sizes;
         sizes.no_room_for = sizes.no_room_for.max(read.no_room_for.unwrap_or_default());
         if rows > 0 || read.no_room_for.is_some() {
             let bytes: usize = read.rows.iter().map(|row| row.content.bytes()).sum();
             let mean = bytes.checked_div(rows).unwrap_or_default();
-            let most = context.options.max_held_bytes / 4;
+            let most = context.limits.held.bytes / 4;
             let may_come = widened(read_size, shards.len());
             sizes.are_large = read.no_room_for.is_some() || mean.saturating_mul(may_come) > most;
         }
@@ -316,7 +323,8 @@ impl LogReader {
         let first_is_free = held.bytes == 0 && self.rows.rows.is_empty();
         let (bytes, max_row_bytes) = (bytes.min(self.limits.bytes()), self.limits.row_bytes());
         let anchor = Some(self.cursors.anchor());
-        let measured = self.sizes.are_large || self.limits.are_set();
+        let needs_content = context.limits.needs_content;
+        let measured = self.sizes.are_large || self.limits.are_set() || !needs_content;
         let plain = !measured && range.gaps.is_empty() && range.skipped.is_empty();
         let limit = match plain {
             true => messages.min(widened(limit, range.shards.len())),
@@ -330,7 +338,11 @@ impl LogReader {
                 limit,
                 bytes,
                 first_is_free,
-                shards: range.shards,
+                shards: if needs_content {
+                    range.shards
+                } else {
+                    ShardSet::EMPTY
+                },
                 with_snapshot: !range.skipped.is_empty(),
                 measured,
                 max_row_bytes,
@@ -339,7 +351,7 @@ impl LogReader {
             let read = connection.read(&request).await?;
             Ok((range, read))
         };
-        let (service, time) = (context.service.clone(), context.time_limit());
+        let (service, time) = (context.service.clone(), context.limits.time);
         self.started = Instant::now();
         self.statement
             .spawn(async move { service.in_time(time, READING, read).await });
@@ -369,16 +381,16 @@ impl LogReader {
 
     /// The pause until the next round.
     fn pause(&mut self, context: &Context, round: Round) -> Duration {
-        let options = &context.options;
+        let limits = &context.limits;
         if round.has_more || self.cursors.can_settle() || self.cursors.len() > 1 {
             self.poll_pause = Duration::ZERO;
             return Duration::ZERO;
         }
         let pause = match round.has_rows {
-            true => options.poll_min,
-            false => self.poll_pause.max(options.poll_min),
+            true => limits.poll_min,
+            false => self.poll_pause.max(limits.poll_min),
         };
-        self.poll_pause = pause.saturating_mul(2).min(options.poll_max);
+        self.poll_pause = pause.saturating_mul(2).min(limits.poll_max);
         if self.cursors.has_gaps() {
             return pause.min(GAP_PAUSE);
         }

@@ -92,7 +92,7 @@ impl KeptConnection {
             since,
             until,
         });
-        // In a task, because the relay itself may be waiting for a connection of the same pool.
+        // In a task, because the reader's owner may be waiting for a connection of the same pool.
         let this = Arc::downgrade(self);
         tokio::spawn(async move {
             sleep_until(until).await;

@@ -40,7 +40,8 @@ pub use crate::handler::EventDecoder;
 pub use crate::handler::{
     AggregateRegistration, BatchCall, BatchEntry, Call, CallError, CallRegistration,
     EventRegistration, HandlerCall, HandlerEntry, HandlerError, HandlerRegistration, KeyTemplate,
-    Lookup, OnUnknown, Request, RequestError, RequestResult, State, StateRequirement, States,
+    Lookup, OnUnknown, Request, RequestError, RequestResult, Start, State, StateRequirement,
+    States,
 };
 pub use crate::saga::SagaContext;
 pub use crate::saga::definition::{

@@ -49,6 +49,7 @@ pub mod broker;
 mod clock;
 mod cooperative;
 mod coordination;
+mod database_broker;
 mod deprecated;
 // `domain`, `handler` and `store` are public for programs of version 0.1.0. For rustdoc they are private, because
 // its JSON leaves out the items of a hidden module, even if they are exported elsewhere.

@@ -3,9 +3,10 @@
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use proc_macro2::TokenStream;
+use proc_macro2::{Span, TokenStream};
 use quote::ToTokens;
-use syn::{LitStr, Path};
+use syn::parse::{Parse, ParseStream};
+use syn::{Ident, LitStr, Path};
 
 use crate::attribute::{Arguments, Syntax};
 use crate::diagnostics::Diagnostics;
@@ -23,6 +24,7 @@ const SYNTAX: Syntax = Syntax {
         "after = charge",
         "renamed_from = \"old-name\"",
         "shared_key",
+        "start = beginning",
         "sequence(of = \"{aggregate_id}\", late = skip)",
         "expires_after = \"10m\"",
         "crate = \"::outbox_runtime\"",
@@ -47,6 +49,21 @@ const SYNTAX: Syntax = Syntax {
 
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(300);
 
+/// The value of `start`, as the name of the runtime's variant.
+#[derive(Clone)]
+pub(super) struct Start(pub(super) Ident);
+
+impl Parse for Start {
+    fn parse(input: ParseStream<'_>) -> syn::Result<Self> {
+        let variant = match input.parse::<Ident>()?.to_string().as_str() {
+            "beginning" => "Beginning",
+            "oldest" => "Oldest",
+            _ => return Err(input.error("unknown value")),
+        };
+        Ok(Self(Ident::new(variant, Span::call_site())))
+    }
+}
+
 /// The arguments of the attribute.
 pub(super) struct HandlerAttribute {
     pub(super) key: Option<LitStr>,
@@ -54,6 +71,7 @@ pub(super) struct HandlerAttribute {
     pub(super) is_key_shared: bool,
     pub(super) consumer: Option<LitStr>,
     pub(super) renamed_from: Vec<LitStr>,
+    pub(super) start: Option<Start>,
     /// The range, and its tokens to report errors on.
     pub(super) versions: Option<(RangeInclusive<u32>, TokenStream)>,
     /// `None` for no timeout.
@@ -77,6 +95,9 @@ impl HandlerAttribute {
                 .get("renamed_from")
                 .and_then(|argument| argument.strings(diagnostics))
                 .unwrap_or_default(),
+            start: arguments
+                .get("start")
+                .and_then(|argument| argument.assigned(diagnostics, "`beginning` or `oldest`")),
             versions: arguments.get("versions").and_then(|argument| {
                 let versions = argument.versions(diagnostics)?;
                 Some((versions, argument.to_token_stream()))

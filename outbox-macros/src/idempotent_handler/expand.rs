@@ -13,6 +13,7 @@ use crate::runtime_path::RuntimePath;
 use crate::template::{Template, access, fill};
 
 use super::after;
+use super::attr::Start;
 use super::model::{Database, Handler};
 
 pub(super) fn expand(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
@@ -234,6 +235,10 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
         }
         None => default_versions(event, runtime),
     };
+    let start = match &handler.start {
+        Some(Start(variant)) => quote!(::core::option::Option::Some(#runtime::Start::#variant)),
+        None => quote!(::core::option::Option::None),
+    };
     let timeout = optional_duration(handler.timeout);
     let span = error_span(event.span());
     let at_event = runtime.at(span);
@@ -270,6 +275,7 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
             #runtime::HandlerRegistration {
                 consumer: #consumer,
                 renamed_from: &[#(#renamed_from),*],
+                start: #start,
                 is_named: #is_named,
                 event_type: #event_type,
                 versions: #versions,

@@ -8,6 +8,7 @@ use syn::{Generics, Ident, LitStr, Path, Type};
 
 use crate::template::Template;
 
+use super::attr::Start;
 use super::check::Check;
 
 /// A valid handler.
@@ -17,6 +18,7 @@ pub(super) struct Handler {
     /// Whether the attribute sets `consumer`.
     pub(super) is_named: bool,
     pub(super) renamed_from: Vec<LitStr>,
+    pub(super) start: Option<Start>,
     pub(super) literal: LitStr,
     pub(super) template: Template,
     /// Whether the attribute has `shared_key`.

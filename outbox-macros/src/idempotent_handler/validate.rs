@@ -84,6 +84,7 @@ pub(super) fn validate(
         ident: name.clone(),
         consumer,
         renamed_from: attribute.renamed_from.clone(),
+        start: attribute.start.clone(),
         is_key_shared: attribute.is_key_shared,
         is_named: attribute.consumer.is_some(),
         literal,

@@ -18,6 +18,7 @@ pub const fn saga_timeouts<S: Saga>(
     HandlerRegistration {
         consumer: S::REGISTRATION.name,
         renamed_from: &[],
+        start: None,
         is_named: true,
         event_type: TIMEOUT_EVENT,
         versions: (1, 1),

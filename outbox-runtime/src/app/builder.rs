@@ -37,7 +37,7 @@ const DEFAULT_RETENTION_INTERVAL: Duration = Duration::from_secs(3_600);
 ///
 /// ```no_run
 /// use outbox_runtime::prelude::*;
-/// use outbox_runtime::{app::App, broker::InProcessBroker};
+/// use outbox_runtime::broker::DatabaseBroker;
 ///
 /// #[derive(Clone)]
 /// struct Limits { per_order: u32 }
@@ -46,8 +46,8 @@ const DEFAULT_RETENTION_INTERVAL: Duration = Duration::from_secs(3_600);
 /// # async fn example() -> Result<(), Box<dyn std::error::Error>> {
 /// let outbox = Outbox::new("shop", sqlx::SqlitePool::connect("sqlite:shop.db").await?);
 /// outbox.migrate().await?;
-/// App::new(outbox)
-///     .broker(InProcessBroker::new())
+/// App::new(outbox.clone())
+///     .broker(DatabaseBroker::new(&outbox))
 ///     .state(Limits { per_order: 10 })
 ///     .run()
 ///     .await?;

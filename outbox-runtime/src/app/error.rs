@@ -52,6 +52,19 @@ impl AppError {
         Self::Startup(vec![Problem::new(problem.to_string())])
     }
 
+    /// An error while the handlers or the group are registered.
+    pub(super) fn of_registration(error: Error) -> Self {
+        match error {
+            Error::OtherService { .. }
+            | Error::RenamedHandler { .. }
+            | Error::ConsumerNameInUse { .. }
+            | Error::NotMigrated { .. }
+            | Error::UnreadableOutbox { .. }
+            | Error::NoHistory { .. } => Self::of_problem(error),
+            error => Self::Database(error),
+        }
+    }
+
     /// A sentence for each problem, for the log and the health.
     pub(super) fn reasons(&self) -> Vec<String> {
         match self {

@@ -128,7 +128,8 @@ impl RunningApp {
         }
         runner.spawn(watch(service, runner.clone()));
         if let Some(relay) = relay.clone() {
-            runner.spawn(run_relay(relay, consumer.is_some(), runner.clone()));
+            let waits = consumer.is_some() && !relay.follows_groups();
+            runner.spawn(run_relay(relay, waits, runner.clone()));
         }
         if let Some(starting) = app.starting {
             let stop = runner.stop.clone();

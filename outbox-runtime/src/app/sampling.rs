@@ -16,7 +16,8 @@ use crate::service::Service;
 use crate::store::Error;
 use crate::task::{Runner, Task};
 use crate::telemetry::metrics::{
-    FINDINGS, INBOX_PARKED_ROWS, OLDEST_DEAD, RELAY_PARKED_ROWS, SAMPLE_SUCCESS, UNREAD,
+    FINDINGS, INBOX_PARKED_ROWS, OLDEST_DEAD, READER_DELAY, RELAY_PARKED_ROWS, SAMPLE_SUCCESS,
+    UNREAD,
 };
 
 /// The default interval.
@@ -48,6 +49,7 @@ struct DatabaseSamples {
     sampler: Sampler,
     subscription: KnownSubscription,
     findings: BTreeMap<String, u32>,
+    readers: BTreeMap<String, Duration>,
 }
 
 struct BrokerSamples {
@@ -68,6 +70,7 @@ impl Task for DatabaseSamples {
             let metrics = sampler.service.metrics();
             metrics.set(&OLDEST_DEAD, &[], oldest_dead.as_secs_f64());
             sampler.report_findings(&status, &mut self.findings);
+            sampler.report_readers(&status, &mut self.readers);
             sampler.report_parked(&status);
             *lock(&self.subscription) = status.subscription();
         }
@@ -110,6 +113,7 @@ impl Sampler {
             sampler: self,
             subscription,
             findings: BTreeMap::new(),
+            readers: BTreeMap::new(),
         });
     }
 
@@ -152,6 +156,25 @@ impl Sampler {
         let metrics = self.service.metrics();
         for (code, count) in counts.iter() {
             metrics.set(&FINDINGS, &[("code", code.as_str())], f64::from(*count));
+        }
+    }
+
+    /// `delays` keeps the readers of earlier samples, so that their gauges return to 0.
+    fn report_readers(&self, status: &Status, delays: &mut BTreeMap<String, Duration>) {
+        delays
+            .values_mut()
+            .for_each(|delay| *delay = Duration::ZERO);
+        for reader in &status.readers {
+            let delay = delays.entry(reader.name().to_owned()).or_default();
+            *delay = reader.delay().max(*delay);
+        }
+        let metrics = self.service.metrics();
+        for (reader, delay) in delays.iter() {
+            metrics.set(
+                &READER_DELAY,
+                &[("reader", reader.as_str())],
+                delay.as_secs_f64(),
+            );
         }
     }
 

@@ -1,9 +1,11 @@
 use std::fmt;
+use std::sync::Arc;
 
 use async_trait::async_trait;
 use time::OffsetDateTime;
 
 use super::error::BrokerError;
+use super::group::Audience;
 use super::stream_offset::StreamOffset;
 use crate::deprecated::Attempt;
 use crate::domain::Message;
@@ -101,6 +103,12 @@ pub trait Acknowledge: Send {
     /// The consumer parks such a message before it calls a handler, so that a crash can't lose it.
     fn is_near_delivery_limit(&self) -> bool {
         false
+    }
+
+    /// Which consumers get the message, if not all. It is not public API.
+    #[doc(hidden)]
+    fn __audience(&self) -> Option<&Arc<Audience>> {
+        None
     }
 
     #[doc(hidden)]

@@ -4,13 +4,13 @@
 #![allow(unreachable_pub, reason = "hidden methods of the ports name the types")]
 #![allow(dead_code, reason = "only the adapters use some parts")]
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::fmt;
 
 use async_trait::async_trait;
 use time::OffsetDateTime;
 
-use super::{BoxError, BrokerError, Deliveries, InProcessBroker, Subscription};
+use super::{BoxError, BrokerError, DatabaseBroker, Deliveries, InProcessBroker, Subscription};
 use crate::domain::Message;
 
 /// Where the position of a consumer group is stored.
@@ -19,6 +19,8 @@ pub enum GroupStorage<'a> {
     Unknown,
     /// The broker stores nothing. The databases of its relays have the position.
     InProcess(&'a InProcessBroker),
+    /// Beside each outbox that the group reads.
+    Database(&'a DatabaseBroker),
     /// At the broker.
     Broker(&'a dyn GroupInspector),
 }
@@ -27,7 +29,47 @@ impl<'a> GroupStorage<'a> {
     pub(crate) const fn in_process(self) -> Option<&'a InProcessBroker> {
         match self {
             Self::InProcess(broker) => Some(broker),
+            _ => None,
+        }
+    }
+
+    pub(crate) const fn database(self) -> Option<&'a DatabaseBroker> {
+        match self {
+            Self::Database(broker) => Some(broker),
+            _ => None,
+        }
+    }
+
+    /// The outboxes that have the positions: the address of each database, and the table. `None` if a broker has them.
+    pub(crate) fn outboxes(self) -> Option<BTreeSet<(String, String)>> {
+        match self {
+            Self::InProcess(broker) => Some(broker.sources()),
+            Self::Database(broker) => Some(broker.locations()),
             Self::Unknown | Self::Broker(_) => None,
+        }
+    }
+}
+
+/// Which consumers of a group get a delivery from an outbox.
+#[derive(Debug, PartialEq, Eq)]
+pub enum Audience {
+    /// Only this one, which reads the history.
+    History(String),
+    /// All that don't read the history of the delivery's partition.
+    Group {
+        /// For each consumer that had not caught up everywhere when the subscription began, whether it had here.
+        has_joined: BTreeMap<String, bool>,
+    },
+}
+
+impl Audience {
+    /// `reads_history`: the consumer has not caught up everywhere. It can be newer than the subscription.
+    pub(crate) fn includes(&self, consumer: &str, reads_history: bool) -> bool {
+        match self {
+            Self::History(only) => only == consumer,
+            Self::Group { has_joined } => {
+                has_joined.get(consumer).copied().unwrap_or(!reads_history)
+            }
         }
     }
 }

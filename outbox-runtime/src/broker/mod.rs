@@ -3,7 +3,7 @@
 //! The ports are [`Publisher`] and [`Subscriber`], and a [`Broker`] is both. The traits document what
 //! an adapter must guarantee.
 //!
-//! Start with [`InProcessBroker`], which needs no server. Adapters for NATS JetStream (`nats`), Kafka
+//! Start with [`DatabaseBroker`], which needs only the database. Adapters for NATS JetStream (`nats`), Kafka
 //! (`kafka`), RabbitMQ (`rabbitmq`) and Redis Streams (`redis`) need the feature of that name.
 // Without an adapter, these links would be broken.
 #![cfg_attr(
@@ -55,6 +55,7 @@ mod subscriber;
 #[cfg(feature = "cloud-events")]
 mod topics;
 
+pub use crate::database_broker::DatabaseBroker;
 pub use check::{BrokerCheck, BrokerFinding};
 pub use delivery::{Acknowledge, Delivery};
 pub use error::{BoxError, BrokerError, ConfigError, PublishError};

@@ -1,11 +1,18 @@
 use std::sync::Arc;
 
-use super::Broker;
 use super::error::ConfigError;
 use super::options::BrokerOptions;
+use super::{Broker, DatabaseBroker, InProcessBroker};
 
 /// Creates the adapter for a URL: `nats://`, `tls://` (NATS), `kafka://`, `kafkas://`, `amqp://`,
 /// `amqps://` (RabbitMQ), `redis://` or `rediss://`.
+///
+/// Two URLs need no server:
+///
+/// - `database://` is a [`DatabaseBroker`] for the outbox of the app that gets it. Each parameter `schema` or `prefix` adds
+///   the outbox of another service in the same pool: `database://?schema=ordering&prefix=shipping_`. An empty `prefix`
+///   names the tables without one.
+/// - `in-process://` is a new [`InProcessBroker`].
 ///
 /// It does not connect yet, so a service starts while its broker is down. The options of a single
 /// broker are set on its own type, such as `NatsBroker`.
@@ -21,11 +28,13 @@ use super::options::BrokerOptions;
 /// # Errors
 /// [`ConfigError`] for an invalid URL or option, and if the broker's feature is not enabled.
 pub fn open(url: &str, options: BrokerOptions) -> Result<Arc<dyn Broker>, ConfigError> {
-    let scheme = url
-        .trim()
-        .split_once("://")
-        .map_or("", |(scheme, _)| scheme);
+    let (scheme, rest) = url.trim().split_once("://").unwrap_or_default();
     match scheme {
+        "database" => Ok(Arc::new(DatabaseBroker::for_outboxes(
+            rest,
+            options.prefetch,
+        )?)),
+        "in-process" if rest.is_empty() => Ok(Arc::new(InProcessBroker::new())),
         #[cfg(feature = "nats")]
         "nats" | "tls" => Ok(Arc::new(super::NatsBroker::new(url, options)?)),
         #[cfg(feature = "kafka")]
@@ -34,14 +43,10 @@ pub fn open(url: &str, options: BrokerOptions) -> Result<Arc<dyn Broker>, Config
         "amqp" | "amqps" => Ok(Arc::new(super::RabbitMqBroker::new(url, options)?)),
         #[cfg(feature = "redis")]
         "redis" | "rediss" => Ok(Arc::new(super::RedisBroker::new(url, options)?)),
-        _ => {
-            // Without any adapter, nothing else uses them.
-            drop(options);
-            Err(ConfigError::new(
-                "unsupported broker URL; it must begin with one of these schemes, whose feature must be enabled: \
-                 nats:// or tls:// (`nats`), kafka:// or kafkas:// (`kafka`), amqp:// or amqps:// (`rabbitmq`), \
-                 redis:// or rediss:// (`redis`)",
-            ))
-        }
+        _ => Err(ConfigError::new(
+            "unsupported broker URL; it must be database:// or in-process://, or begin with one of these schemes, whose \
+             feature must be enabled: nats:// or tls:// (`nats`), kafka:// or kafkas:// (`kafka`), amqp:// or amqps:// \
+             (`rabbitmq`), redis:// or rediss:// (`redis`)",
+        )),
     }
 }

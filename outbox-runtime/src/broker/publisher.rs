@@ -59,6 +59,12 @@ pub trait Publisher: Send + Sync {
         None
     }
 
+    /// Not public API.
+    #[doc(hidden)]
+    fn __is_database(&self) -> bool {
+        false
+    }
+
     /// Where it publishes to. An [`App`](crate::App) stores it for the `outbox` command. Default: `None`.
     fn routing(&self) -> Option<Routing> {
         None
@@ -88,6 +94,10 @@ impl<P: Publisher + ?Sized> Publisher for Arc<P> {
 
     fn __in_process_destination(&self) -> Option<&super::InProcessBroker> {
         (**self).__in_process_destination()
+    }
+
+    fn __is_database(&self) -> bool {
+        (**self).__is_database()
     }
 
     async fn check_destination(&self) -> Result<BrokerCheck, BrokerError> {

@@ -5,3 +5,4 @@
 
 pub(crate) mod incidents;
 pub(crate) mod lease;
+mod subscriptions;

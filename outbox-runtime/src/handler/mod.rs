@@ -20,7 +20,7 @@ pub use decoder::EventDecoder;
 pub(crate) use failure::Refusal;
 pub use failure::{Classify, FailureKind, HandlerError};
 pub use registration::{
-    EventRegistration, HandlerCall, HandlerEntry, HandlerRegistration, KeyTemplate,
+    EventRegistration, HandlerCall, HandlerEntry, HandlerRegistration, KeyTemplate, Start,
 };
 #[cfg(feature = "sequences")]
 pub use sequence::{MessageCheck, SequenceRule, StreamNumber, StreamPosition};

@@ -19,6 +19,8 @@ pub struct HandlerRegistration {
     pub renamed_from: &'static [&'static str],
     /// Whether the attribute sets `consumer`. Otherwise, it is the function's name.
     pub is_named: bool,
+    /// Which past events the consumer gets when it is new; `None` for none.
+    pub start: Option<Start>,
     /// The name of the event.
     pub event_type: &'static str,
     /// The oldest and the newest schema version that the handler accepts.
@@ -44,6 +46,15 @@ pub struct HandlerRegistration {
     pub file: &'static str,
     /// The line in the source file.
     pub line: u32,
+}
+
+/// The argument `start` of a handler.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Start {
+    /// All events. The app does not start if retention has removed some.
+    Beginning,
+    /// The events that retention has left.
+    Oldest,
 }
 
 /// The template of an idempotency key that several messages can have.

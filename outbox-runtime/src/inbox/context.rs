@@ -61,9 +61,9 @@ impl Context {
         elsewhere.cloned().collect()
     }
 
-    /// Whether a message has a consumer, apart from the first `finished` ones of this program.
-    pub(super) fn has_recipients(&self, metadata: &Metadata, finished: usize) -> bool {
-        let next = self.handlers.accepting(metadata).nth(finished);
+    /// Whether a message has a consumer.
+    pub(super) fn has_recipients(&self, metadata: &Metadata) -> bool {
+        let next = self.handlers.accepting(metadata).next();
         next.is_some() || !self.consumers_elsewhere(metadata).is_empty()
     }
 

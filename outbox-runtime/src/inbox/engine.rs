@@ -68,7 +68,7 @@ impl Engine {
         tasks.start(RetryTask::new(&attempts, subscriptions.filter.observe()));
         tasks.start(replays.clone());
         if context.handlers.sagas().next().is_some() {
-            let backlog = SagaBacklog::new(&context.options, lag, subscriber.leased_partitions());
+            let backlog = SagaBacklog::new(&context, lag, &**subscriber);
             tasks.start(SagaTask::new(&context, backlog));
         }
         Self {
@@ -145,6 +145,10 @@ impl Engine {
             pending().await
         };
         let result = self.shut_down(readers, lease.expires_at()).await;
+        if let Some(broker) = self.subscriptions.subscriber.__group_storage().database() {
+            // Otherwise, the next owners would get the last messages again.
+            let _ = timeout(CANCEL_TIMEOUT, broker.finish()).await;
+        }
         lease.end().await;
         result
     }

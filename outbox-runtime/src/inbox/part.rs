@@ -16,7 +16,7 @@ use super::options::ConsumerOptions;
 use super::pause_gates::PauseGates;
 use super::subscription::{SubscriptionLag, announce, report_subscribed};
 use super::typed::TypedOutbox;
-use crate::broker::Subscriber;
+use crate::broker::{DatabaseBroker, Subscriber};
 use crate::error::error_text;
 use crate::error::problem::Problem;
 use crate::handler::States;
@@ -47,8 +47,8 @@ impl ConsumerPart {
     pub(crate) fn new(typed: Arc<dyn TypedOutbox>, subscriber: Arc<dyn Subscriber>) -> Self {
         Self {
             counters: Counters::new(typed.shared().metrics().clone()),
+            subscriber: DatabaseBroker::bind(subscriber, typed.shared()),
             typed,
-            subscriber,
             states: Arc::default(),
             selection: Box::new(|_| true),
             is_part_of_app: false,
@@ -116,7 +116,7 @@ impl ConsumerPart {
                 service.store.check_migrations().await?;
                 #[cfg(feature = "sequences")]
                 super::sequence::check_sequence_table(service, handlers).await?;
-                announce(service, handlers).await
+                announce(service, handlers, &*self.subscriber, &self.options).await
             };
             let registered = service.unless_lost("registering the consumers", registered);
             let error = match stop.run_until_cancelled(registered).await {

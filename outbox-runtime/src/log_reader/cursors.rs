@@ -4,12 +4,19 @@ use crate::domain::Shard;
 use crate::store::{Anchor, LogRead, LogRow, ShardSet};
 
 /// A cursor on the outbox, for the shards that were read up to it.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct Cursor {
     pub(crate) shards: ShardSet,
     /// Every id up to here was read or is in `gaps`.
     pub(crate) read_up_to: i64,
     pub(crate) gaps: Gaps,
+}
+
+impl Cursor {
+    /// The id up to which all events of one of its shards were read.
+    pub(crate) fn settled(&self, shard: Shard) -> i64 {
+        self.gaps.settled(shard).unwrap_or(self.read_up_to)
+    }
 }
 
 /// The cursors on the outbox, lowest first.
@@ -62,19 +69,31 @@ impl Cursors {
         if shards.is_empty() {
             return;
         }
+        self.insert(Cursor {
+            shards,
+            read_up_to: after,
+            gaps: Gaps::default(),
+        });
+    }
+
+    /// Continues with a cursor.
+    pub(crate) fn insert(&mut self, new: Cursor) {
         self.changes += 1;
-        let index = self
-            .cursors
-            .partition_point(|cursor| cursor.read_up_to < after);
-        self.cursors.insert(
-            index,
-            Cursor {
-                shards,
-                read_up_to: after,
-                gaps: Gaps::default(),
-            },
-        );
+        let index = (self.cursors).partition_point(|cursor| cursor.read_up_to < new.read_up_to);
+        self.cursors.insert(index, new);
         self.merge();
+    }
+
+    /// Stops reading shards of one cursor. The result keeps their gaps, so no row is read twice when it is inserted.
+    pub(crate) fn split_off(&mut self, shards: ShardSet) -> Option<Cursor> {
+        let mut all = self.cursors.iter();
+        let mut cursor = all
+            .find(|one| shards.without(one.shards).is_empty())?
+            .clone();
+        cursor.gaps.drop_shards(cursor.shards.without(shards));
+        cursor.shards = shards;
+        self.drop_shards(shards);
+        Some(cursor)
     }
 
     /// Stops reading events of these shards.
@@ -93,7 +112,7 @@ impl Cursors {
             .cursors
             .iter()
             .find(|cursor| cursor.shards.contains(shard))?;
-        Some(cursor.gaps.settled(shard).unwrap_or(cursor.read_up_to))
+        Some(cursor.settled(shard))
     }
 
     /// Whether an id is missing.

@@ -11,12 +11,12 @@ const MANY: usize = if cfg!(test) { 2 } else { 200 };
 ///
 /// Gaps of one read form a generation. It waits for the same transactions and is closed as a whole. For the proof, see
 /// the [documentation of the module](super).
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct Gaps {
     generations: Vec<Generation>,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 struct Generation {
     ids: Ranges,
     /// The shards that still need the rows of the gap. Rows of other shards only close the gap.

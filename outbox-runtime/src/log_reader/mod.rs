@@ -51,7 +51,8 @@ mod shards;
 mod size_limits;
 
 pub(crate) use self::context::{Context, Limits, Memory, result_of_task};
-pub(crate) use self::cursors::Cursors;
+pub(crate) use self::cursors::{Cursor, Cursors};
 pub(crate) use self::periodic_task::PeriodicTask;
 pub(crate) use self::reader::LogReader;
 pub(crate) use self::shards::Shards;
+pub(crate) use self::size_limits::SizeLimits;

@@ -31,6 +31,12 @@ struct OwnedShard {
     draining: bool,
 }
 
+impl OwnedShard {
+    fn position(&self, read: i64) -> i64 {
+        (self.unfinished.first()).map_or(read, |first| read.min(first - 1))
+    }
+}
+
 impl Shards {
     pub(crate) fn len(&self) -> usize {
         self.owned.len()
@@ -135,7 +141,7 @@ impl Shards {
         }));
     }
 
-    /// Records that an event needs no publishing, because it is parked or Debezium publishes it.
+    /// Records that an event needs no publishing, because it is parked, acknowledged or published by Debezium.
     pub(crate) fn finished(&mut self, shard: Shard, epoch: i64, id: i64) {
         if let Some(owned) = self.get_mut(shard, epoch) {
             owned.unfinished.remove(&id);
@@ -161,11 +167,7 @@ impl Shards {
             if !of_all && owned.done <= owned.stored {
                 continue;
             }
-            let read = settled(shard).unwrap_or(owned.stored);
-            let position = owned
-                .unfinished
-                .first()
-                .map_or(read, |first| read.min(first - 1));
+            let position = owned.position(settled(shard).unwrap_or(owned.stored));
             if position > owned.stored {
                 moved.push(ShardLease {
                     shard,
@@ -176,6 +178,11 @@ impl Shards {
             }
         }
         moved
+    }
+
+    /// The position of a shard whose events were all read up to an id.
+    pub(crate) fn position(&self, shard: Shard, read: i64) -> Option<i64> {
+        Some(self.owned.get(&shard)?.position(read))
     }
 
     /// The epochs of these shards, without those that this relay does not own.

@@ -17,7 +17,7 @@ const REMEMBERED: Duration = Duration::from_secs(60);
 
 /// The limits of the next read.
 #[derive(Debug)]
-pub(super) struct SizeLimits {
+pub(crate) struct SizeLimits {
     bytes: usize,
     step: Step,
     /// The size of a row that could not be read, and until when it counts.
@@ -47,17 +47,17 @@ impl Default for SizeLimits {
 
 impl SizeLimits {
     /// Whether the next read is a probe, whose rows must not be used.
-    pub(super) const fn is_probe(&self) -> bool {
+    pub(crate) const fn is_probe(&self) -> bool {
         matches!(self.step, Step::Probe { .. })
     }
 
     /// Maximum size of all rows, unless the first one is larger.
-    pub(super) const fn bytes(&self) -> usize {
+    pub(crate) const fn bytes(&self) -> usize {
         self.bytes
     }
 
     /// Maximum size of a row that is sent.
-    pub(super) fn row_bytes(&self) -> usize {
+    pub(crate) fn row_bytes(&self) -> usize {
         match self.too_large {
             _ if self.is_probe() => 0,
             Some((bytes, until)) if Instant::now() < until => bytes - 1,
@@ -66,11 +66,11 @@ impl SizeLimits {
     }
 
     /// Whether the database must measure the rows.
-    pub(super) fn are_set(&self) -> bool {
+    pub(crate) fn are_set(&self) -> bool {
         self.bytes < usize::MAX || self.row_bytes() < usize::MAX
     }
 
-    pub(super) fn failed(&mut self, is_timeout: bool) {
+    pub(crate) fn failed(&mut self, is_timeout: bool) {
         if !is_timeout && self.step == Step::Read {
             return;
         }
@@ -82,7 +82,7 @@ impl SizeLimits {
     }
 
     /// `first` is the size of the probe's first row.
-    pub(super) fn probed(&mut self, first: Option<usize>) {
+    pub(crate) fn probed(&mut self, first: Option<usize>) {
         self.step = match first.filter(|&size| size > MIN_BYTES) {
             Some(size) if self.step == (Step::Probe { timed_out: first }) => {
                 self.too_large = Some((size, Instant::now() + REMEMBERED));
@@ -94,7 +94,7 @@ impl SizeLimits {
     }
 
     /// `time` is that of a read, and `limit` its time limit.
-    pub(super) fn succeeded(&mut self, time: Duration, limit: Duration) {
+    pub(crate) fn succeeded(&mut self, time: Duration, limit: Duration) {
         self.step = Step::Read;
         if time < limit / 4 {
             self.bytes = match self.bytes {

@@ -16,6 +16,9 @@ impl<DB: Backend> Outbox<DB> {
     /// `consumer` can also be the group of a removed module, from [`Status::subscribers`](crate::inspect::Status). The
     /// events that wait for it are then published to the other groups.
     ///
+    /// It can also be a [reader](crate::inspect::ReaderStatus) of this outbox that does not run. Retention then no longer
+    /// waits for it. If a forgotten group returns, it gets only new events, and its health reports those that it has missed.
+    ///
     /// A [pause](Self::pause_consumer) stays: the messages become dead letters when the consumer is resumed.
     ///
     /// Returns `false` if there was nothing to end. Otherwise, the note is stored with the change.
@@ -42,11 +45,15 @@ impl Service {
             .await
             .map_err(Error::database("ending a consumer"))?;
         // If both have the name, each needs a call.
+        let ending = || Error::database("ending a consumer group");
+        let was_reader = store.forget_reader(connection, stored, !ended).await;
+        let was_reader = was_reader.map_err(ending())?;
         let ended = ended
             || store
                 .end_subscriber(connection, consumer, Duration::ZERO)
                 .await
-                .map_err(Error::database("ending a consumer group"))?;
+                .map_err(ending())?
+            || was_reader;
         if ended {
             let note = note.row(self.clock.new_id());
             store

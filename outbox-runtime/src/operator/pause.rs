@@ -258,7 +258,7 @@ fn is_change(list: &ConsumerList, consumer: &str, action: Action) -> Result<bool
     if list.pause_of(stored).is_some() {
         return Ok(action == Action::Resume);
     }
-    if list.handlers.iter().all(|one| one.key.consumer != stored) {
+    if !list.knows(stored) {
         let current = list.current().map(|one| &one.key.consumer);
         let all = current.chain(list.pauses.iter().map(|one| &one.consumer));
         let known: BTreeSet<_> = all.map(|name| list.names.shown(name)).collect();

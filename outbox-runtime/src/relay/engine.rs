@@ -132,7 +132,7 @@ impl Engine {
             self.log.read_soon();
         }
         self.source
-            .update(&self.context, &self.shards, &self.log.cursors)
+            .update(&self.context, &mut self.shards, &self.log.cursors)
             .await;
         let held = self.held();
         self.log
@@ -169,7 +169,7 @@ impl Engine {
         let mut next = self.leases.due(&self.context, &self.shards);
         next = next.min(self.scheduling.task.due());
         next = next.min(self.backlog.due()).min(self.history.task.due());
-        if let Some(due) = self.source.due() {
+        if let Some(due) = self.source.due(&self.shards, &self.log.cursors) {
             next = next.min(due);
         }
         if !self.log.is_reading() && self.can_read() {
@@ -322,9 +322,15 @@ impl Engine {
     }
 
     fn distribute_row(&mut self, epoch: i64, row: LogRow) {
-        if !self.source.is_published_by_relay() {
-            self.shards.finished(row.shard, epoch, row.id);
-            return;
+        match self.source {
+            Source::Table => {}
+            Source::Debezium(_) => return self.shards.finished(row.shard, epoch, row.id),
+            // Consumers can read it, as they can read an event that a broker has stored.
+            Source::Subscriptions(_) => {
+                self.shards.start(row.shard, epoch);
+                self.shards.end(row.shard, epoch, row.id, true);
+                return self.context.counters.published(1);
+            }
         }
         let (key, content) = match row.content {
             LogContent::NotRead => return,

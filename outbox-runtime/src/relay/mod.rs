@@ -16,7 +16,8 @@
 //! 4. `positions.rs` stores how far each shard is published: up to its first unfinished event.
 //!
 //! `leases.rs` shares the shards among relays, and `parking.rs` stores and retries messages that can't be
-//! published. `source.rs` decides whether the relay publishes the rows that it reads, or Debezium does.
+//! published. `source.rs` decides whether the relay publishes the rows that it reads, or Debezium does, or
+//! consumers read them from the outbox (`subscriptions.rs`).
 //! `wal.rs` wakes the reader when the write-ahead log has a commit of another writer. `subscribers.rs` stores who
 //! must get the events from an in-process broker.
 //!
@@ -87,6 +88,7 @@ mod scheduling;
 mod shard_limit;
 mod source;
 mod subscribers;
+mod subscriptions;
 #[cfg(feature = "postgres-wal")]
 mod wal;
 

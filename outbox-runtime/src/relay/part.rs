@@ -10,6 +10,7 @@ use super::engine::Engine;
 use super::options::RelayOptions;
 use super::source::Source;
 use super::subscribers::Subscribers;
+use super::subscriptions::Subscriptions;
 use crate::broker::Publisher;
 use crate::coordination::lease::Lease;
 use crate::health::HealthHandle;
@@ -36,13 +37,21 @@ impl RelayPart {
         if let Some(broker) = publisher.__in_process_destination() {
             broker.add_source(service.location());
         }
+        let (source, publisher) = match publisher.__is_database() {
+            true => {
+                let groups = Subscriptions::new();
+                let publisher = groups.publisher();
+                (Source::Subscriptions(groups), publisher)
+            }
+            false => (Source::Table, publisher),
+        };
         Self {
             counters: Counters::new(service.metrics().clone()),
             service,
             publisher,
             options: RelayOptions::default(),
             health: HealthHandle::new(),
-            source: Source::Table,
+            source,
             serves_own_inbox: true,
         }
     }
@@ -53,6 +62,11 @@ impl RelayPart {
             source: Source::Debezium(ReplicationSlot::new(slot)),
             ..Self::new(service, Arc::new(PublishedByDebezium))
         }
+    }
+
+    /// Whether consumers read the outbox, so that they miss nothing if they subscribe after the relay has started.
+    pub(crate) const fn follows_groups(&self) -> bool {
+        matches!(self.source, Source::Subscriptions(_))
     }
 
     pub(crate) fn counts(&self) -> RelayCounts {
@@ -68,7 +82,14 @@ impl RelayPart {
     async fn publish(&self, stop: CancellationToken) {
         let duration = self.options.lease_duration();
         let lease = Lease::new(self.service.clone(), Role::Relay, duration);
-        let (limits, health) = (self.options.read_limits(), self.health.clone());
+        let (mut limits, health) = (self.options.read_limits(), self.health.clone());
+        let mut source = self.source.clone();
+        if let Source::Subscriptions(groups) = &mut source {
+            groups.has_own_group = self.serves_own_inbox;
+            // No event waits for this relay.
+            limits.needs_content = false;
+            limits.poll_min = limits.poll_min.max(limits.poll_max / 4);
+        }
         let context = Context {
             instance: lease.owner(),
             log: log_reader::Context::new(self.service.clone(), limits, Some(health.clone())),
@@ -84,7 +105,7 @@ impl RelayPart {
             context,
             lease,
             Arc::clone(&self.publisher),
-            self.source.clone(),
+            source,
             subscribers,
         );
         tokio::select! {

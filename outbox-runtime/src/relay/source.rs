@@ -4,6 +4,7 @@ use tokio::time::Instant;
 
 use super::context::Context;
 use super::debezium::ReplicationSlot;
+use super::subscriptions::Subscriptions;
 use crate::domain::Shard;
 use crate::log_reader::{Cursors, Shards};
 
@@ -17,44 +18,52 @@ pub(super) enum Source {
     Table,
     /// Debezium publishes from the write-ahead log, and confirms the events to this slot.
     Debezium(ReplicationSlot),
+    /// Consumer groups read the table, and store their positions.
+    Subscriptions(Subscriptions),
 }
 
 impl Source {
-    /// Whether the relay must publish the rows that it reads.
-    pub(super) const fn is_published_by_relay(&self) -> bool {
-        match self {
-            Self::Table => true,
-            Self::Debezium(_) => false,
-        }
-    }
-
     /// The highest position that the source allows for the shard.
     pub(super) fn max_position(&self, shard: Shard) -> i64 {
         match self {
             Self::Table => i64::MAX,
             Self::Debezium(slot) => slot.limit(shard),
+            Self::Subscriptions(groups) => groups.limit(shard),
         }
     }
 
     /// When the next [`update`](Self::update) is due, if the source needs any.
-    pub(super) fn due(&self) -> Option<Instant> {
+    pub(super) fn due(&self, shards: &Shards, cursors: &Cursors) -> Option<Instant> {
         match self {
             Self::Table => None,
             Self::Debezium(slot) => Some(slot.task.due()),
+            Self::Subscriptions(groups) => {
+                (groups.is_behind(read(shards, cursors))).then(|| groups.task.due())
+            }
         }
     }
 
     /// Queries which events the source has confirmed, if that is due.
-    pub(super) async fn update(&mut self, context: &Context, shards: &Shards, cursors: &Cursors) {
+    pub(super) async fn update(
+        &mut self,
+        context: &Context,
+        shards: &mut Shards,
+        cursors: &Cursors,
+    ) {
+        if self
+            .due(shards, cursors)
+            .is_none_or(|due| due > Instant::now())
+        {
+            return;
+        }
+        let read = BTreeMap::from_iter(read(shards, cursors));
         match self {
-            Self::Debezium(slot) if slot.task.is_due() => {
-                let owned = shards.all().iter();
-                let read: BTreeMap<_, _> = owned
-                    .filter_map(|shard| Some((shard, cursors.settled(shard)?)))
-                    .collect();
-                slot.update(context, read).await;
+            Self::Table => {}
+            Self::Debezium(slot) => slot.update(context, read).await,
+            Self::Subscriptions(groups) => {
+                groups.update(context, read).await;
+                shards.add_changes(None);
             }
-            Self::Table | Self::Debezium(_) => {}
         }
     }
 
@@ -63,6 +72,13 @@ impl Source {
         match self {
             Self::Table => {}
             Self::Debezium(slot) => slot.forget(),
+            Self::Subscriptions(groups) => groups.forget(),
         }
     }
+}
+
+/// The id up to which all events of each shard were read.
+fn read(shards: &Shards, cursors: &Cursors) -> impl Iterator<Item = (Shard, i64)> {
+    let owned = shards.all().iter();
+    owned.filter_map(|shard| Some((shard, cursors.settled(shard)?)))
 }

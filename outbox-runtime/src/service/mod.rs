@@ -76,6 +76,22 @@ impl Service {
         }))
     }
 
+    /// The tables of another service in the same pool. It is named after them.
+    pub(crate) fn beside(&self, names: &Names) -> Self {
+        let name = names
+            .schema()
+            .unwrap_or(names.prefix().trim_end_matches('_'));
+        let name = if name.is_empty() { "default" } else { name };
+        let (store, notifies) = (self.store.with_names(names), self.notifier.is_some());
+        Self::new(
+            name.to_owned(),
+            store,
+            self.clock.clone(),
+            PropagatedHeaders::default(),
+            notifies,
+        )
+    }
+
     pub(crate) fn name(&self) -> &str {
         &self.name
     }

@@ -19,6 +19,10 @@ pub(crate) const MIN_UPTIME: Duration = Duration::from_secs(60 * 60);
 /// ended handler, which all releases ignore.
 const NAME_ROW: &str = "@name:";
 
+/// A row of `inbox_consumer` with this event type marks a consumer that has not caught up with the history. It is stored
+/// as an ended handler, too.
+const HISTORY_ROW: &str = "@history";
+
 /// Identifies a handler in the list of consumers.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HandlerKey {
@@ -62,6 +66,8 @@ pub struct ConsumerList {
     pub has_leases: bool,
     /// The consumers that an operator has paused.
     pub pauses: Vec<PauseRow>,
+    /// The consumers that have not caught up with the history.
+    pub histories: Vec<String>,
 }
 
 impl ConsumerList {
@@ -69,6 +75,11 @@ impl ConsumerList {
     pub fn has(&self, consumer: &str, event_type: &str) -> bool {
         self.current()
             .any(|handler| handler.key.consumer == consumer && handler.key.event_type == event_type)
+    }
+
+    /// Whether a program has ever registered the consumer with this stored name.
+    pub(crate) fn knows(&self, consumer: &str) -> bool {
+        self.handlers.iter().any(|one| one.key.consumer == consumer)
     }
 
     /// The pause of the consumer with this stored name.
@@ -146,6 +157,27 @@ impl Store {
         query.run(connection).await
     }
 
+    /// Marks a consumer without handlers as one that reads the history.
+    pub(crate) async fn begin_history(
+        &self,
+        connection: &mut dyn Session,
+        consumer: &str,
+    ) -> SqlResult<()> {
+        let query = self.sql.history_begin.query().bind(consumer);
+        query.bind(HISTORY_ROW).run(connection).await
+    }
+
+    /// Removes that mark. Returns whether the consumer had it.
+    pub(crate) async fn end_history(
+        &self,
+        connection: &mut dyn Session,
+        consumer: &str,
+    ) -> SqlResult<bool> {
+        self.change_list(connection).await?;
+        let query = self.sql.history_end.query().bind(consumer);
+        Ok(query.bind(HISTORY_ROW).count_changes(connection).await? > 0)
+    }
+
     /// Ends handlers that no running instance has and that were not seen for this time: those of one consumer, or of all
     /// that are not paused. Returns whether there were any.
     pub async fn end_handlers(
@@ -216,6 +248,9 @@ fn into_list(rows: Vec<ListRow>) -> ConsumerList {
         let since = row.registered_at.unwrap_or(OffsetDateTime::UNIX_EPOCH);
         match PauseRow::of(&handler, since) {
             Some(pause) => list.pauses.push(pause),
+            None if handler.key.event_type == HISTORY_ROW => {
+                list.histories.push(handler.key.consumer)
+            }
             None if is_name(&handler) => names.push(handler),
             None if handler.key.consumer.starts_with(GROUP_ROW) => {}
             None => list.handlers.push(handler),

@@ -3,6 +3,7 @@
 
 use std::any::Any;
 use std::ops::Deref;
+use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
@@ -13,7 +14,7 @@ use uuid::Uuid;
 use super::{
     Anchor, Applied, Backend, Capabilities, Claim, ClaimResult, Dialect, DueEvent, DueLane,
     DueRequest, Error, FailedRetry, FindingRow, HealthReport, JournalEntry, LaneRequest, LogRead,
-    LogRequest, MessageToPark, Migration, MovedEvents, NoteRow, OperatorAction, ParkResult,
+    LogRequest, MessageToPark, Migration, MovedEvents, Names, NoteRow, OperatorAction, ParkResult,
     PooledSession, RelayReport, RemovalRequest, RemovalResult, Renewal, Replication, ServerState,
     Session, ShardLease, ShardSet, Signals, SqlResult, Store, TakeResult, TypedStore, UsedList,
     Writers, created_objects, missing_migrations,
@@ -42,6 +43,8 @@ pub trait Driver: Steps + Deref<Target = Store> + Send + Sync {
     fn capabilities(&self) -> Capabilities;
     fn begin_statement(&self, has_lock_timeout: bool) -> &'static str;
     fn created_objects(&self) -> Vec<String>;
+    /// The driver for other tables in the same pool.
+    fn with_names(&self, names: &Names) -> Arc<dyn Driver>;
     #[cfg(feature = "postgres-wal")]
     fn wal(&self) -> Option<Box<dyn super::WalStore>>;
 
@@ -91,6 +94,11 @@ impl<DB: Backend<Connection: Sync>> Driver for TypedDriver<DB> {
 
     fn created_objects(&self) -> Vec<String> {
         created_objects::<DB>(&self.names)
+    }
+
+    fn with_names(&self, names: &Names) -> Arc<dyn Driver> {
+        let (pool, store) = (self.pool.clone(), DB::new_store(names));
+        DB::erase_driver(Arc::new(Self { pool, store }))
     }
 
     #[cfg(feature = "postgres-wal")]

@@ -435,6 +435,24 @@ pub enum Error {
         /// The maximum.
         max: u64,
     },
+    /// A [`DatabaseBroker`](crate::broker::DatabaseBroker) can't read an outbox.
+    #[error("can't read the outbox of `{service}`: {reason}")]
+    #[non_exhaustive]
+    UnreadableOutbox {
+        /// The service to which the outbox belongs.
+        service: String,
+        /// The problem and its remedy.
+        reason: String,
+    },
+    /// A consumer with `start` can't get the history.
+    #[error("the consumer `{consumer}` can't read the history: {reason}")]
+    #[non_exhaustive]
+    NoHistory {
+        /// The consumer's name.
+        consumer: String,
+        /// The problem and its remedy.
+        reason: String,
+    },
     /// The connection leads to a standby, or its transactions are read-only.
     #[error("the database is a standby or read-only; connect to the primary server")]
     ReadOnly,

@@ -9,7 +9,7 @@ use uuid::Uuid;
 use super::millis::from_millis;
 use super::row::{FromRow, RowReader};
 use super::status::FindingRow;
-use super::{Dialect, Session, SqlResult, Store, TypedStore, Value};
+use super::{Dialect, ReaderName, Session, SqlResult, Store, TypedStore, Value};
 use crate::domain::Shard;
 
 /// The highest row of the outbox up to an id. If it changes, the ids that a relay has passed may belong to new events.
@@ -39,6 +39,8 @@ impl Anchor {
 pub struct LogState {
     /// All shards.
     pub shards: Vec<ShardState>,
+    /// The partitions of the groups that read the outbox.
+    pub subscriptions: Vec<(ReaderName, ShardState)>,
     /// The lowest id of a row.
     pub first_id: Option<i64>,
     /// Whether that row occurred after the last position was stored.
@@ -104,6 +106,7 @@ impl FromRow for LogState {
     fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
         Ok(Self {
             shards: Vec::new(),
+            subscriptions: Vec::new(),
             first_id: row.read()?,
             is_first_new: row.read::<Option<_>>()?.unwrap_or_default(),
             last_assigned: row.read()?,
@@ -195,6 +198,8 @@ impl Store {
         connection: &mut dyn Session,
         anchor: Option<Anchor>,
     ) -> SqlResult<LogState> {
+        // First, so that no position is newer than the last id that was handed out.
+        let subscriptions = self.subscription_states(connection).await?;
         let query = self
             .sql
             .log_state
@@ -211,6 +216,7 @@ impl Store {
         };
         Ok(LogState {
             shards,
+            subscriptions,
             ..states.into_iter().next_back().unwrap_or(without_shards)
         })
     }
@@ -220,10 +226,15 @@ impl Store {
         self.sql.log_trimmed.query().run(connection).await
     }
 
-    /// Lowers the positions of locked shards to `after`, and makes their owners claim them again.
+    /// Lowers the positions of locked shards and of subscriptions to `after`, and makes their owners claim them again.
     pub(crate) async fn rewind(&self, connection: &mut dyn Session, after: i64) -> SqlResult<()> {
         let query = self.sql.log_rewind.query().bind(after);
-        query.run(connection).await
+        query.run(connection).await?;
+        if self.has_subscriptions(connection).await? {
+            let query = self.sql.subscription_rewind.query().bind(after);
+            query.run(connection).await?;
+        }
+        Ok(())
     }
 
     /// Returns the number of events above `after`, and the highest id. With `find_old`, also the id before the first event

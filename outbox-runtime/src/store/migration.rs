@@ -14,6 +14,9 @@ pub(crate) const REQUESTS_MIGRATION: i64 = 13;
 /// The migration that only handlers with `sequence` need.
 pub(crate) const SEQUENCES_MIGRATION: i64 = 14;
 
+/// The migration that only `DatabaseBroker` needs.
+pub(crate) const SUBSCRIPTIONS_MIGRATION: i64 = 15;
+
 /// A migration of the outbox tables.
 ///
 /// Apply migrations with `Outbox::migrate`, or add their SQL to your own migrations. Each one records itself in
@@ -176,7 +179,7 @@ impl<DB: MigrationStore> TypedStore<DB> {
         let applied = self.read_applied(pool).await?;
         let is_needed = |version| match version {
             UPGRADE => applied.is_format_1,
-            REQUESTS_MIGRATION | SEQUENCES_MIGRATION => false,
+            REQUESTS_MIGRATION | SEQUENCES_MIGRATION | SUBSCRIPTIONS_MIGRATION => false,
             _ => true,
         };
         let mut versions = DB::MIGRATIONS.iter().map(|one| one.0);

@@ -76,6 +76,7 @@ mod status;
 pub(crate) mod storable;
 mod stored_message;
 mod subscribers;
+mod subscriptions;
 #[cfg(feature = "testing")]
 mod testing;
 mod transaction;
@@ -126,7 +127,7 @@ pub(crate) use mapping::{
 #[cfg(feature = "sequences")]
 pub(crate) use migration::SEQUENCES_MIGRATION;
 pub use migration::{Applied, Migration, MigrationStore};
-pub(crate) use migration::{REQUESTS_MIGRATION, missing_migrations};
+pub(crate) use migration::{REQUESTS_MIGRATION, SUBSCRIPTIONS_MIGRATION, missing_migrations};
 pub(crate) use millis::{delay_millis, from_millis, millis_of_time, time_of_millis};
 pub use note::NoteRow;
 pub use parked_lookup::{Criteria, ParkedLookup};
@@ -173,6 +174,10 @@ pub use signal::{ListeningGuard, Signal, Signals};
 pub(crate) use status::{FindingRow, InstanceRow, RateRow, created_objects};
 pub use stored_message::{LogContent, Unreadable};
 pub(crate) use subscribers::{RelayRow, SubscriberRow};
+pub use subscriptions::ReaderName;
+pub(crate) use subscriptions::{
+    PARTITIONS, PartitionRow, Progress, ReaderRow, partition_of, shards_of,
+};
 #[cfg(feature = "testing")]
 pub use testing::PendingEvent;
 pub use transaction::{ServerState, TransactionStore};

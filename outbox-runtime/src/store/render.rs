@@ -1,5 +1,5 @@
 /// The tables and other objects of an outbox. SQL files contain these names without schema and prefix.
-const OBJECTS: [&str; 38] = [
+const OBJECTS: [&str; 40] = [
     "outbox_migration",
     "outbox_lease",
     "outbox_lease_ended",
@@ -10,6 +10,8 @@ const OBJECTS: [&str; 38] = [
     "outbox_incident",
     "outbox_routing",
     "outbox_request",
+    "outbox_start",
+    "outbox_subscription",
     "outbox_require_primary",
     "outbox_require_log",
     "outbox_hides_rows",

@@ -7,7 +7,7 @@ use super::{Dialect, Session, SqlResult, Store, TypedStore};
 /// A table, or a part of one, from which retention deletes finished rows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RetentionTable {
-    /// Events below the positions of all shards.
+    /// Events below the positions of all shards and readers.
     Outbox,
     /// Entries of the journal.
     Journal,
@@ -95,14 +95,28 @@ impl Store {
             let query = self.sql.request_count.query().bind(age).bind(ceiling);
             return query.one(connection).await;
         }
+        let last_id = self.last_removable(connection, table).await?;
         let query = self
             .sql
             .retention_count
             .query()
             .bind(table.name())
             .bind(age)
-            .bind(ceiling);
+            .bind(ceiling)
+            .bind(last_id);
         query.one(connection).await
+    }
+
+    /// The highest id of a table that no reader of the outbox needs.
+    pub(super) async fn last_removable(
+        &self,
+        connection: &mut dyn Session,
+        table: RetentionTable,
+    ) -> SqlResult<i64> {
+        match table {
+            RetentionTable::Outbox => self.read_by_all(connection).await,
+            _ => Ok(i64::MAX),
+        }
     }
 
     /// The statement that deletes finished rows of a table. Its arguments depend on the database.

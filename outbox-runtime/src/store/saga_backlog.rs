@@ -27,19 +27,26 @@ pub struct ReadyRequest<'a> {
 /// Finds the messages that must precede a timeout.
 impl Store {
     /// Returns the current time, and the time before which all events of these types are published. It checks up to
-    /// `most` rows.
+    /// `most` rows. If a group is given that reads the outbox, the events that it has handled count as published.
     pub(crate) async fn published_until(
         &self,
         connection: &mut dyn Session,
         event_types: &[&str],
         most: i64,
+        reader: Option<&str>,
     ) -> SqlResult<(i64, i64)> {
+        let positions = match reader {
+            Some(_) => self.lowest_positions(connection, reader).await?,
+            None => Vec::new(),
+        };
+        let after = positions.iter().filter_map(|one| one.1).min();
         let query = self
             .sql
             .saga_unpublished
             .query()
             .bind(event_types)
-            .bind(most);
+            .bind(most)
+            .bind(after.unwrap_or_default());
         query.one(connection).await
     }
 

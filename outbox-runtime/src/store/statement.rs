@@ -51,6 +51,9 @@ statements! {
     testing_advance_sagas testing_advance_scheduled testing_calls_due testing_pending_events testing_retries_due
     consumers_change pause_add pause_end pause_instances
     subscribers_end subscribers_read subscribers_record subscribers_relays
+    subscription_exists subscription_start subscription_first subscription_complete subscription_add subscription_lock
+    subscription_claim subscription_advance subscription_join subscription_joined subscription_lowest subscription_state
+    subscription_rewind subscription_forget subscription_list subscription_unread history_begin history_end
     payload_page
     activity_journal activity_probes event_ids event_index event_rows
     #[cfg(feature = "metrics")] parked_oldest_dead

@@ -52,6 +52,8 @@ pub struct Plan {
 pub enum BrokerAddress {
     /// The address of the harness's own broker.
     Harness(String),
+    /// `DatabaseBroker`.
+    Database,
     /// A real broker.
     Real {
         url: String,

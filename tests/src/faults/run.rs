@@ -110,6 +110,13 @@ impl<'a, DB: FaultDb> FaultRun<'a, DB> {
         self
     }
 
+    /// Uses `DatabaseBroker`.
+    #[must_use]
+    pub fn on_database(mut self) -> Self {
+        self.address = BrokerAddress::Database;
+        self
+    }
+
     /// The plan of a worker with writers, a relay and consumers.
     pub fn plan(&self) -> Plan {
         Plan {
@@ -320,6 +327,8 @@ impl<'a, DB: FaultDb> FaultRun<'a, DB> {
             .extend(counts::dead_letters(&self.env.fixture).await);
         let repeats = match &self.address {
             BrokerAddress::Harness(_) => self.broker.repeats(),
+            // Nothing sees its deliveries.
+            BrokerAddress::Database => 0,
             BrokerAddress::Real { traffic_log, .. } => {
                 let traffic = TrafficLog::new(traffic_log).read();
                 let invented = counts::uncommitted(&self.env.fixture, &traffic.published).await;

@@ -9,6 +9,7 @@
 )]
 
 mod announcements;
+mod database;
 mod in_process;
 mod life;
 mod program;

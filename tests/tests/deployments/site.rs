@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use outbox_runtime::app::RunningApp;
-use outbox_runtime::broker::Broker;
+use outbox_runtime::broker::{Broker, DatabaseBroker};
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::prelude::*;
 use outbox_runtime::{IdempotencyKey, Once, OnceRequest};
@@ -79,6 +79,16 @@ impl<DB: SiteDb> Site<DB> {
 
     pub fn process(&self, release: u8) -> Process<DB> {
         self.process_on(release, Arc::new(InProcessBroker::new()))
+    }
+
+    /// A process whose modules read both outboxes.
+    pub fn on_database(&self, release: u8) -> Process<DB> {
+        let process = self.process(release);
+        let [shop, billing] = &process.outboxes;
+        Process {
+            broker: Arc::new(DatabaseBroker::new(shop).reading(billing)),
+            ..process
+        }
     }
 
     pub fn process_on(&self, release: u8, broker: Arc<dyn Broker>) -> Process<DB> {

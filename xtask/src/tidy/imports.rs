@@ -51,9 +51,13 @@ const LAYERS: &[(&str, &str)] = &[
          log_reader",
     ),
     (
+        "database_broker",
+        "domain error lock policy fault store broker service unit_of_work coordination log_reader",
+    ),
+    (
         "inbox",
         "domain error telemetry clock lock cooperative policy fault store broker health service task unit_of_work coordination \
-         handler saga",
+         handler saga database_broker",
     ),
     (
         "operator",
@@ -67,8 +71,12 @@ const LAYERS: &[(&str, &str)] = &[
 /// Modules that may import everything, and that no other module may import.
 const TOP: [&str; 5] = ["app", "testing", "prelude", "__private", "lib"];
 
-/// The only import that points upwards: the public module `saga` exports the items for operators.
-const UPWARDS: [(&str, &str); 1] = [("saga/mod.rs", "sagas")];
+/// The only imports that point upwards, each with the second segment of its path. The public module `saga` exports the
+/// items for operators, and `broker` exports the broker that reads the store.
+const UPWARDS: [(&str, &str); 2] = [
+    ("saga/mod.rs", "sagas"),
+    ("broker/mod.rs", "DatabaseBroker"),
+];
 
 /// It may import everything, and all modules may export its items under their old paths.
 const DEPRECATED: &str = "deprecated";

@@ -12,7 +12,7 @@ use crate::app::running::{AppParts, RunningApp};
 use crate::app::sampling::Sampler;
 use crate::app::unused::warn_about_unused;
 use crate::app::{checks, debezium};
-use crate::broker::Publisher;
+use crate::broker::{DatabaseBroker, Publisher, Subscriber};
 use crate::error::error_text::NO_PREPARED_STATEMENTS;
 use crate::error::problem::Problem;
 use crate::inbox::{Announcement, ConsumerPart, Handlers, register_program};
@@ -43,6 +43,8 @@ impl Setup {
         if let Some(starting) = &self.starting {
             starting.begin();
         }
+        self.subscriber =
+            (self.subscriber.take()).map(|one| DatabaseBroker::bind(one, &self.service));
         let group = self.consumer_options.group_of(self.service.name());
         let mut handlers = Handlers::collect(&*self.typed, group, &self.selection, &self.states);
         // Without consumers, the tables can belong to another group.
@@ -51,18 +53,23 @@ impl Setup {
         if !problems.is_empty() {
             return Err(AppError::Startup(problems));
         }
-        if let (Some(_), Ok(handlers)) = (group, &mut handlers) {
+        let is_on_database = self
+            .publisher
+            .as_ref()
+            .is_some_and(Publisher::__is_database);
+        if is_on_database && self.with_relay && self.debezium_slot.is_none() {
+            let with_own = !self.reads_other_broker();
+            let adopted = retry(|| self.service.adopt_groups(with_own)).await;
+            adopted.map_err(AppError::of_registration)?;
+        }
+        if let (Some(_), Ok(handlers), Some(broker)) = (group, &mut handlers, &self.subscriber) {
             handlers.warn_about_keys();
             // After all checks, because a program that can't start must not register its handlers. With a stricter
             // isolation level, two instances can conflict.
-            let service = &self.service;
-            let registered = retry(|| register_program(service, handlers)).await;
-            *handlers = registered.map_err(|error| match error {
-                Error::OtherService { .. }
-                | Error::RenamedHandler { .. }
-                | Error::ConsumerNameInUse { .. } => AppError::of_problem(error),
-                error => AppError::Database(error),
-            })?;
+            let (service, options) = (&self.service, &self.consumer_options);
+            let registered =
+                retry(|| register_program(service, handlers, &**broker, options)).await;
+            *handlers = registered.map_err(AppError::of_registration)?;
             Announcement::wait(service, &handlers.group).await;
         }
         if !self.with_consumers {
@@ -164,10 +171,17 @@ impl Setup {
         handlers.make(&self.service, group, is_doubtful).await;
     }
 
-    /// Whether the consumers have a broker that is not in this process.
+    /// Whether the consumers have another kind of broker than a relay on the database or in this process.
     fn reads_other_broker(&self) -> bool {
-        let subscriber = self.subscriber.as_ref();
-        subscriber.is_some_and(|one| one.__group_storage().in_process().is_none())
+        let is_on_database = self
+            .publisher
+            .as_ref()
+            .is_some_and(Publisher::__is_database);
+        let storage = self.subscriber.as_ref().map(Subscriber::__group_storage);
+        storage.is_some_and(|storage| match is_on_database {
+            true => storage.database().is_none(),
+            false => storage.in_process().is_none(),
+        })
     }
 
     async fn check(

@@ -39,14 +39,12 @@ impl Verdict {
 }
 
 pub(crate) fn verdict(state: &LogState) -> Verdict {
-    if !state
-        .shards
-        .iter()
-        .any(|shard| has_reused_ids(state, shard))
-    {
+    let subscriptions = state.subscriptions.iter().map(|(_, partition)| partition);
+    let positions = state.shards.iter().chain(subscriptions);
+    if !positions.clone().any(|one| has_reused_ids(state, one)) {
         return Verdict::Intact;
     }
-    let mut stored = state.shards.iter().filter_map(|shard| shard.stored);
+    let mut stored = positions.filter_map(|one| one.stored);
     let has_old_row = stored.any(|anchor| anchor.is_same == Some(true));
     match !has_old_row && (state.first_id.is_none() || state.is_first_new) {
         true => Verdict::Replaced,
@@ -95,12 +93,20 @@ impl Service {
         settings.map_err(Error::database("checking the settings of the outbox"))
     }
 
+    /// Reads the settings and the positions.
+    pub(crate) async fn inspect_log(&self, anchor: Anchor) -> Result<LogCheck, Error> {
+        let settings = self.unsafe_settings().await?;
+        let mut connection = self.connection().await?;
+        let state = self.log_state(&mut *connection, anchor).await?;
+        Ok(LogCheck { state, settings })
+    }
+
     /// Checks the settings and the positions. If ids are used again, it rewinds the positions or opens an incident.
     pub(crate) async fn check_log(&self, anchor: Anchor) -> Result<LogCheck, Error> {
-        let settings = self.unsafe_settings().await?;
-        let mut state = self
-            .log_state(&mut *self.connection().await?, anchor)
-            .await?;
+        let LogCheck {
+            mut state,
+            settings,
+        } = self.inspect_log(anchor).await?;
         if state.incident.is_none() && verdict(&state) != Verdict::Intact {
             let sees_all = !settings.iter().any(|one| one.0 && one.1 == "row_security");
             state = Box::pin(self.repair_log(anchor, sees_all)).await?;

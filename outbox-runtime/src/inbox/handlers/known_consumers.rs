@@ -1,5 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::database_broker::Histories;
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::store::{ConsumerList, ConsumerNames, HandlerKey};
 
@@ -15,6 +16,8 @@ pub(crate) struct KnownConsumers {
     pub(crate) ended_consumers: BTreeSet<String>,
     /// The consumers that an operator has paused.
     pub(crate) paused: BTreeSet<String>,
+    /// The consumers that have not caught up with the history.
+    pub(crate) histories: Histories,
     pub(crate) names: ConsumerNames,
 }
 
@@ -38,7 +41,17 @@ impl KnownConsumers {
         let has_handlers = |name: &String| by_event.values().any(|names| names.contains(name));
         let names = ended.iter().map(|(consumer, _)| consumer);
         let ended_consumers = names.filter(|&name| !has_handlers(name)).cloned().collect();
+        let mut histories = Histories::new();
+        for (event_type, consumers) in &by_event {
+            for consumer in list.histories.iter().filter(|one| consumers.contains(*one)) {
+                histories
+                    .entry(consumer.clone())
+                    .or_default()
+                    .insert(event_type.clone());
+            }
+        }
         Self {
+            histories,
             by_event,
             ended: ended.into_iter().collect(),
             ended_consumers,

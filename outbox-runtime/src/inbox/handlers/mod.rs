@@ -18,7 +18,7 @@ use super::failure::Failure;
 use super::typed::TypedOutbox;
 use crate::domain::{Message, Metadata};
 use crate::error::problem::Problem;
-use crate::handler::{CallRegistration, HandlerRegistration, StateRequirement, States};
+use crate::handler::{CallRegistration, HandlerRegistration, Start, StateRequirement, States};
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::store::{ConsumerList, ConsumerNames, DueLane, Error, HandlerKey};
 
@@ -126,6 +126,15 @@ impl Handlers {
         renamed
             .map(|one| (one.registration.consumer, one.name))
             .collect()
+    }
+
+    /// The consumers with `start` on any of their handlers.
+    pub(crate) fn starts(&self) -> BTreeMap<&'static str, Start> {
+        let all = self.registrations();
+        let mut starts = Vec::from_iter(all.filter_map(|one| Some((one.consumer, one.start?))));
+        // The stricter one wins.
+        starts.sort_by_key(|(_, start)| *start == Start::Beginning);
+        starts.into_iter().collect()
     }
 
     /// Warns about handlers of a consumer that have one key template for different events.

@@ -28,7 +28,7 @@ fn resolve(
         consumer: consumer.to_owned(),
         other: other.to_owned(),
     };
-    let is_known = |name: &&str| list.handlers.iter().any(|one| one.key.consumer == *name);
+    let is_known = |name: &&str| list.knows(name);
     let (mut names, mut users) = (list.names.clone(), BTreeMap::new());
     for (&name, former) in former_names {
         let all = former.iter().chain([&name]);

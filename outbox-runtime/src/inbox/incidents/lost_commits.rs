@@ -4,6 +4,7 @@
 //! that these are still there. `ack_check.rs` covers the time in which no instance ran. If the database's identity has
 //! changed in that time, the incident opens unless it is certain that nothing was lost.
 
+use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -172,20 +173,21 @@ impl CommitCheckTask {
         self.acks.knows_all(broker, partitions).await
     }
 
-    /// Whether the changed identity can mean a loss. On the in-process broker, nothing is lost if all outboxes were
+    /// Whether the changed identity can mean a loss. If the outboxes have the positions, nothing is lost if all were
     /// restored together with the inbox. The result can change, because the relay of another outbox can start later.
     fn must_report_doubt(&self) -> bool {
+        let is_covered = |all: BTreeSet<(String, String)>| {
+            let own = self.context.service.location();
+            let is_included =
+                |one: &(String, String)| *one == own || self.is_whole_database && one.0 == own.0;
+            !all.is_empty() && all.iter().all(is_included)
+        };
         self.is_in_doubt
-            && match self.subscriber.__group_storage() {
-                GroupStorage::InProcess(broker) => {
-                    let (own, all) = (self.context.service.location(), broker.sources());
-                    let is_included = |one: &(String, String)| {
-                        *one == own || self.is_whole_database && one.0 == own.0
-                    };
-                    all.is_empty() || !all.iter().all(is_included)
-                }
-                GroupStorage::Broker(_) | GroupStorage::Unknown => true,
-            }
+            && !self
+                .subscriber
+                .__group_storage()
+                .outboxes()
+                .is_some_and(is_covered)
     }
 
     /// Stores the address of the database, and returns whether it had another one.
@@ -230,8 +232,8 @@ impl CommitCheckTask {
         }
         drop(connection);
         let is_replaced = !row.last_seen.is_empty() && row.last_seen != identity;
-        let is_in_process = self.subscriber.__group_storage().in_process().is_some();
-        if self.identity.is_none() && is_in_process && service.database.has_server {
+        let has_outboxes = self.subscriber.__group_storage().outboxes().is_some();
+        if self.identity.is_none() && has_outboxes && service.database.has_server {
             // The identity begins with the OID of the inbox.
             let has_same_tables = row.last_seen.split(' ').next() == identity.split(' ').next();
             self.is_whole_database |= self.has_moved().await? || has_same_tables;

@@ -5,9 +5,11 @@ use time::OffsetDateTime;
 use tokio::sync::OwnedSemaphorePermit;
 use tokio_util::task::task_tracker::TaskTrackerToken;
 
+use crate::broker::group::Audience;
 use crate::broker::{Acknowledge, BrokerError, Delivery};
 use crate::domain::{Message, MessageId, Metadata};
 use crate::inbox::attempt::Item;
+use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
 use crate::inbox::limits::PrefetchSlot;
 use crate::lock::lock;
@@ -16,12 +18,12 @@ use crate::lock::lock;
 type Key = (String, String);
 
 /// Identifies a message in a lane. A republished event has the id of the original but other consumers, so it also
-/// has its run.
-type Identity = (MessageId, Option<String>);
+/// has its run. For the same reason, it has its audience.
+type Identity = (MessageId, Option<String>, Option<Arc<Audience>>);
 
-fn identity(metadata: &Metadata) -> Identity {
+fn identity(metadata: &Metadata, audience: Option<&Arc<Audience>>) -> Identity {
     let run = metadata.republish_run().map(str::to_owned);
-    (metadata.message_id, run)
+    (metadata.message_id, run, audience.cloned())
 }
 
 /// Keeps the order of messages with the same ordering key.
@@ -52,6 +54,8 @@ pub(super) struct ReceivedMessage {
     pub(super) decode_error: Option<String>,
     /// Whether the message is parked without an attempt, because the broker may drop it after a crash.
     pub(super) is_near_delivery_limit: bool,
+    /// Which consumers get it; `None` for all.
+    pub(super) audience: Option<Arc<Audience>>,
     /// The number of its handlers that have finished with it, in their order. Only batches finish them separately.
     pub(super) finished_handlers: usize,
     /// The deliveries to acknowledge.
@@ -59,6 +63,29 @@ pub(super) struct ReceivedMessage {
 }
 
 impl ReceivedMessage {
+    fn identity(&self) -> Identity {
+        identity(&self.message.metadata, self.audience.as_ref())
+    }
+
+    /// Its handlers in this program, each of another consumer.
+    pub(super) fn handlers<'a>(&'a self, context: &'a Context) -> impl Iterator<Item = Handler> {
+        let all = context.handlers.accepting(&self.message.metadata);
+        all.filter(|one| {
+            (self.audience.as_ref()).is_none_or(|to| to.includes(one.registration.consumer, false))
+        })
+    }
+
+    /// Its consumers for which only another program can read it.
+    pub(super) fn consumers_elsewhere(&self, context: &Context) -> Vec<String> {
+        let mut all = context.consumers_elsewhere(&self.message.metadata);
+        if let Some(audience) = &self.audience {
+            all.retain(|one| {
+                audience.includes(one, context.consumers().histories.contains_key(one))
+            });
+        }
+        all
+    }
+
     pub(super) const fn item<'a>(
         &'a self,
         handler: Handler,
@@ -116,13 +143,14 @@ impl Lanes {
         let message = delivery.message;
         let (slot, size) = slot;
         let is_near_delivery_limit = delivery.answer.is_near_delivery_limit();
+        let audience = delivery.answer.__audience().cloned();
         let pending = PendingAck {
             acknowledge: Mutex::new(delivery.answer),
             _size: size,
             _in_progress: in_progress,
         };
         let key = message.metadata.ordering_key();
-        let id = identity(&message.metadata);
+        let id = identity(&message.metadata, audience.as_ref());
         let mut open = lock(&self.open);
         let lane = open.get_mut(&key);
         if let Some(deliveries) = lane.and_then(|lane| lane.redeliver(&id, is_near_delivery_limit))
@@ -135,6 +163,7 @@ impl Lanes {
             published_at: delivery.published_at,
             decode_error: delivery.decode_error,
             is_near_delivery_limit,
+            audience,
             finished_handlers: 0,
             deliveries: vec![pending],
         };
@@ -172,7 +201,7 @@ impl Lanes {
         let redelivered = std::mem::take(&mut lane.redelivered);
         let next = lane.waiting.pop_front();
         match &next {
-            Some(next) => lane.current = identity(&next.message.metadata),
+            Some(next) => lane.current = next.identity(),
             None => drop(open.remove(key)),
         }
         (redelivered, next)
@@ -186,7 +215,7 @@ impl Lane {
             return Some(&mut self.redelivered);
         }
         let mut waiting = self.waiting.iter_mut();
-        let waiting = waiting.find(|waiting| identity(&waiting.message.metadata) == *id)?;
+        let waiting = waiting.find(|waiting| waiting.identity() == *id)?;
         waiting.is_near_delivery_limit |= is_near_limit;
         Some(&mut waiting.deliveries)
     }

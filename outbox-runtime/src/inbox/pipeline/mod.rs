@@ -115,8 +115,9 @@ impl Pipeline {
         if self.queues.is_empty() || is_alone || self.attempts.admission.crashes.is_watching() {
             return None;
         }
-        let mut handlers = self.context.handlers.accepting(&received.message.metadata);
-        let next = handlers.nth(received.finished_handlers);
+        let next = received
+            .handlers(&self.context)
+            .nth(received.finished_handlers);
         next.filter(|&handler| self.attempts.batching.applies_to(handler))
     }
 
@@ -255,11 +256,12 @@ impl Pipeline {
         let mut finished = Vec::with_capacity(lanes.len());
         for mut lane in lanes {
             lane.current.finished_handlers += 1;
-            let (metadata, handlers) = (
-                &lane.current.message.metadata,
-                lane.current.finished_handlers,
-            );
-            match self.context.has_recipients(metadata, handlers) {
+            let (received, context) = (&lane.current, &*self.context);
+            let has_next = received
+                .handlers(context)
+                .nth(received.finished_handlers)
+                .is_some();
+            match has_next || !received.consumers_elsewhere(context).is_empty() {
                 true => self.start(lane),
                 false => finished.push(lane),
             }

@@ -44,14 +44,20 @@ impl Recipients {
     pub(super) fn find(&self, received: &ReceivedMessage) -> impl Iterator<Item = Recipient> {
         let (context, metadata) = (&self.context, &received.message.metadata);
         let (handlers, options) = (&context.handlers, &context.options);
-        let others = context.consumers_elsewhere(metadata).into_iter();
+        let others = received.consumers_elsewhere(context).into_iter();
         let others = others.map(|name| OtherConsumer {
             has_other_version: handlers.has(&name, &metadata.event_type),
             name,
         });
-        let own = handlers.accepting(metadata);
-        let routes = routes(received, own, others, &handlers.group, options).into_iter();
-        routes.filter_map(move |route| self.follow(route, &received.message))
+        let own = received.handlers(context);
+        let mut routes = routes(received, own, others, &handlers.group, options);
+        // Its consumers can be outside of its audience.
+        routes.retain(|route| {
+            !matches!(route, Route::Unhandled(_)) || !context.has_recipients(metadata)
+        });
+        routes
+            .into_iter()
+            .filter_map(move |route| self.follow(route, &received.message))
     }
 
     /// Counts and logs a route. Returns its recipient, if it has one.

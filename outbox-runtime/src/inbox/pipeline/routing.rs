@@ -77,6 +77,7 @@ mod tests {
             published_at: None,
             decode_error: None,
             is_near_delivery_limit: false,
+            audience: None,
             finished_handlers: 0,
             deliveries: Vec::new(),
         }

@@ -142,10 +142,7 @@ impl LaneRetries {
             // Another instance of this release has tried it since the lane was queried.
             return transaction.rollback().await.map(|()| Next::Stop);
         }
-        if lane.consumer.is_empty()
-            && !is_undecoded(metadata)
-            && context.has_recipients(metadata, 0)
-        {
+        if lane.consumer.is_empty() && !is_undecoded(metadata) && context.has_recipients(metadata) {
             parking
                 .park_for_recipients(transaction, &taken.message)
                 .await?;

@@ -16,6 +16,8 @@ use std::time::Duration;
 use tokio::time::Instant;
 use uuid::Uuid;
 
+use crate::broker::Subscriber;
+use crate::inbox::context::Context;
 use crate::inbox::options::ConsumerOptions;
 use crate::inbox::subscription::SubscriptionLag;
 use crate::service::Service;
@@ -35,6 +37,8 @@ pub(crate) struct SagaBacklog {
     lag: SubscriptionLag,
     /// The number of partitions that the instances lease.
     partitions: i64,
+    /// The group, if it reads the outbox. The relay then also waits for other groups, which must not delay a timeout.
+    reader: Option<String>,
     /// Since when the instance runs and reaches its database.
     running_since: Instant,
     /// By the name of the saga, while it has due timeouts.
@@ -68,15 +72,12 @@ pub(super) struct Ready {
 }
 
 impl SagaBacklog {
-    pub(crate) fn new(
-        options: &ConsumerOptions,
-        lag: &SubscriptionLag,
-        partitions: Option<NonZeroU16>,
-    ) -> Self {
+    pub(crate) fn new(context: &Context, lag: &SubscriptionLag, broker: &dyn Subscriber) -> Self {
         Self {
-            options: options.clone(),
+            options: context.options.clone(),
             lag: lag.clone(),
-            partitions: partitions.map_or(0, NonZeroU16::get).into(),
+            partitions: broker.leased_partitions().map_or(0, NonZeroU16::get).into(),
+            reader: (broker.__group_storage().database()).map(|_| context.handlers.group.clone()),
             running_since: Instant::now(),
             waits: HashMap::new(),
             renewals: HashMap::new(),
@@ -109,7 +110,7 @@ impl SagaBacklog {
         // While a checkpoint is open, only the time is needed.
         let most = wait.checkpoint.as_ref().map_or(MAX_CHECKED, |_| 1);
         let (now, until) = store
-            .published_until(&mut *connection, event_types, most)
+            .published_until(&mut *connection, event_types, most, self.reader.as_deref())
             .await
             .map_err(Error::database(QUERYING))?;
         if self.options.has_test_broker {

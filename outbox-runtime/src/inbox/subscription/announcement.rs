@@ -131,7 +131,11 @@ impl Announcement {
     fn new_keys(&self, list: &ConsumerList) -> Result<Vec<HandlerKey>, Error> {
         let names = resolve_names(self.0.iter().copied(), list)?;
         let mut new = Vec::new();
-        for handler in &self.0 {
+        // The worker begins the history of a new consumer, which then has all events.
+        let starts =
+            |consumer| (self.0.iter()).any(|one| one.consumer == consumer && one.start.is_some());
+        let waits = |consumer| starts(consumer) && !list.knows(names.stored(consumer));
+        for handler in self.0.iter().filter(|one| !waits(one.consumer)) {
             let key = HandlerKey {
                 consumer: names.stored(handler.consumer).to_owned(),
                 event_type: handler.event_type.to_owned(),

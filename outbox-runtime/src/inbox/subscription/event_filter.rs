@@ -5,11 +5,20 @@ use tokio::sync::watch;
 use tokio_util::task::TaskTracker;
 use tokio_util::task::task_tracker::TaskTrackerToken;
 
+use crate::database_broker::Histories;
+
 /// The event types to which all readers of this instance subscribe. While there are none, nothing is read.
 pub(crate) struct EventFilter(watch::Sender<Option<EventTypes>>);
 
+/// What a subscription delivers.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Wanted {
+    pub(crate) event_types: BTreeSet<String>,
+    pub(crate) histories: Histories,
+}
+
 struct EventTypes {
-    names: BTreeSet<String>,
+    names: Wanted,
     /// Has a token for each subscription to these event types.
     subscriptions: TaskTracker,
 }
@@ -31,7 +40,7 @@ impl EventFilter {
     /// Sets the event types; `None` ends all subscriptions.
     ///
     /// If the event types have changed, returns a tracker of the subscriptions to the former ones.
-    pub(crate) fn set(&self, names: Option<&BTreeSet<String>>) -> Option<TaskTracker> {
+    pub(crate) fn set(&self, names: Option<&Wanted>) -> Option<TaskTracker> {
         let is_same = self.0.borrow().as_ref().map(|former| &former.names) == names;
         if is_same {
             return None;
@@ -52,7 +61,7 @@ impl EventFilter {
 
 impl FilterObserver {
     /// Waits until there are event types. The token must be kept as long as the subscription.
-    pub(crate) async fn next(&mut self) -> (BTreeSet<String>, TaskTrackerToken) {
+    pub(crate) async fn next(&mut self) -> (Wanted, TaskTrackerToken) {
         loop {
             if let Some(event_types) = self.current() {
                 return event_types;
@@ -69,7 +78,7 @@ impl FilterObserver {
         }
     }
 
-    fn current(&mut self) -> Option<(BTreeSet<String>, TaskTrackerToken)> {
+    fn current(&mut self) -> Option<(Wanted, TaskTrackerToken)> {
         // The channel is locked until the token exists, so `set` always returns a tracker with this subscription.
         let current = self.0.borrow_and_update();
         let event_types = current.as_ref()?;
@@ -84,8 +93,11 @@ mod tests {
 
     use super::*;
 
-    fn names(names: &[&str]) -> BTreeSet<String> {
-        names.iter().map(|&name| name.to_owned()).collect()
+    fn names(names: &[&str]) -> Wanted {
+        Wanted {
+            event_types: names.iter().map(|&name| name.to_owned()).collect(),
+            ..Wanted::default()
+        }
     }
 
     #[tokio::test]

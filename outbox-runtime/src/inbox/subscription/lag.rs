@@ -18,6 +18,7 @@ use time::OffsetDateTime;
 use tokio::time::Instant;
 use uuid::Uuid;
 
+use crate::broker::group::Audience;
 use crate::broker::{Acknowledge, BrokerError, Delivery};
 use crate::clock::Clock;
 use crate::lock::lock;
@@ -241,6 +242,10 @@ impl Acknowledge for CountedAck {
 
     fn is_near_delivery_limit(&self) -> bool {
         self.answer.is_near_delivery_limit()
+    }
+
+    fn __audience(&self) -> Option<&Arc<Audience>> {
+        self.answer.__audience()
     }
 }
 

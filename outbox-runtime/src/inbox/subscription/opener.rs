@@ -6,18 +6,20 @@ use std::future::pending;
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures_util::future::{TryFutureExt, try_join};
-use tokio::sync::Notify;
+use futures_util::future::{FutureExt, TryFutureExt, try_join};
+use tokio::sync::{Notify, OnceCell};
 use tokio::time::{Instant, sleep, timeout};
-use tracing::Level;
+use tracing::{Level, debug};
 
+use super::history;
 use super::ownership::GroupOwnership;
 use crate::broker::group::{GroupInspector, GroupStorage};
-use crate::broker::{Deliveries, Subscriber, Subscription};
+use crate::broker::{BrokerError, DatabaseBroker, Deliveries, Subscriber, Subscription};
+use crate::database_broker::{Histories, Request};
 use crate::error::error_text::of_error;
-use crate::health::HealthHandle;
 use crate::inbox::context::Context;
 use crate::inbox::incidents::{AckCheck, AckCheckError};
+use crate::store::Error;
 
 /// How long the check of acknowledged messages is retried after errors of the broker, and the delay of a retry.
 const RETRY_FOR: Duration = Duration::from_secs(3);
@@ -31,7 +33,9 @@ pub(super) struct Opener {
     ownership: GroupOwnership,
     acks: Arc<AckCheck>,
     limit: Duration,
-    health: HealthHandle,
+    /// The result of `inbox_times`.
+    inbox: OnceCell<(i64, i64)>,
+    context: Arc<Context>,
 }
 
 impl Opener {
@@ -44,8 +48,9 @@ impl Opener {
             subscriber: Arc::clone(subscriber),
             ownership: GroupOwnership::new(context),
             acks,
+            inbox: OnceCell::new(),
             limit: context.options.broker_timeout,
-            health: context.health.clone(),
+            context: Arc::clone(context),
         }
     }
 
@@ -53,15 +58,20 @@ impl Opener {
     pub(super) async fn open(
         &self,
         subscription: &Subscription,
+        histories: Histories,
     ) -> Result<(Box<dyn Deliveries>, bool), String> {
-        let (subscribing, is_shared) = match self.inspector() {
-            Some(broker) => {
+        let (subscribing, is_shared) = match self.subscriber.__group_storage() {
+            GroupStorage::Database(broker) => {
+                let subscribing = self.read_outboxes(broker, subscription.clone(), histories);
+                (subscribing.boxed(), false)
+            }
+            GroupStorage::Broker(broker) => {
                 let admitted = self.ownership.admit(broker, subscription).await;
                 let admitted = admitted.map_err(|error| of_error(&error))?;
                 let subscribing = broker.subscribe_as(subscription.clone(), Some(admitted.label));
                 (subscribing, admitted.is_shared)
             }
-            None => (self.subscriber.subscribe(subscription.clone()), false),
+            _ => (self.subscriber.subscribe(subscription.clone()), false),
         };
         let limit = self.limit;
         match timeout(limit, subscribing).await {
@@ -70,6 +80,42 @@ impl Opener {
                 "the broker did not answer the subscription within {limit:?}"
             )),
         }
+    }
+
+    async fn read_outboxes(
+        &self,
+        broker: &DatabaseBroker,
+        subscription: Subscription,
+        histories: Histories,
+    ) -> Result<Box<dyn Deliveries>, BrokerError> {
+        let service = &self.context.service;
+        // If it fails, the consumer stays marked until the next subscription, and gets its events.
+        let finish = history::finish(service, broker, &subscription.group, &histories);
+        if let Err(error) = service
+            .in_time(self.limit / 2, "ending a history", finish)
+            .await
+        {
+            debug!(
+                reason = of_error(&error),
+                "can't check whether a history has ended"
+            );
+        }
+        let inbox = self.inbox.get_or_try_init(|| async {
+            let times = service
+                .store
+                .inbox_times(&mut *service.connection().await?)
+                .await;
+            times.map_err(Error::database("identifying the inbox"))
+        });
+        let (inbox, _) = inbox
+            .await
+            .map_err(|error| BrokerError::new("subscribing", error))?;
+        let request = Request {
+            subscription,
+            inbox: Some(*inbox),
+            histories,
+        };
+        broker.open(request).await
     }
 
     /// Checks the acknowledged messages of an open subscription, when no other inbox can take more.
@@ -96,7 +142,7 @@ impl Opener {
                 // One topic that can't be read must not stop the others.
                 Err(error) => {
                     let text = format!("{UNCHECKED}: {}", of_error(&error));
-                    self.health.log(Level::WARN, UNCHECKED, text);
+                    self.context.health.log(Level::WARN, UNCHECKED, text);
                     return Ok(());
                 }
                 Ok(()) => return Ok(()),
@@ -127,7 +173,7 @@ impl Opener {
     fn inspector(&self) -> Option<&dyn GroupInspector> {
         match self.subscriber.__group_storage() {
             GroupStorage::Broker(broker) => Some(broker),
-            GroupStorage::InProcess(_) | GroupStorage::Unknown => None,
+            _ => None,
         }
     }
 }

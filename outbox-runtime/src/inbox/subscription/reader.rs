@@ -1,4 +1,3 @@
-use std::collections::BTreeSet;
 use std::convert::Infallible;
 use std::pin::pin;
 use std::sync::Arc;
@@ -9,9 +8,10 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 use tokio_util::task::task_tracker::TaskTrackerToken;
 
-use super::event_filter::{EventFilter, FilterObserver};
+use super::event_filter::{EventFilter, FilterObserver, Wanted};
 use super::lag::{ReaderLag, SubscriptionLag};
 use super::opener::Opener;
+use crate::broker::group::Audience;
 use crate::broker::{BrokerError, Deliveries, Delivery, Subscriber, Subscription};
 use crate::error::error_text;
 use crate::health::{HealthHandle, Milestone};
@@ -114,6 +114,8 @@ pub(crate) struct OpenSubscription {
 enum Ended {
     Stopped,
     EventTypesChanged,
+    /// The database broker continues at the stored positions.
+    Renewed,
     Failed(String),
 }
 
@@ -132,8 +134,8 @@ impl SubscriptionReader<'_> {
         // Until the next subscription is open, the broker can lose events of new types. So the former event types count
         // as in use.
         let mut former = Vec::new();
-        while let Some((event_types, token)) = self.stop.run_until_cancelled(filter.next()).await {
-            let read = self.read(event_types, &mut filter, &part, &mut failures, &mut former);
+        while let Some((wanted, token)) = self.stop.run_until_cancelled(filter.next()).await {
+            let read = self.read(wanted, &mut filter, &part, &mut failures, &mut former);
             let (ended, deliveries) = read.await;
             let has_changed = matches!(ended, Ended::EventTypesChanged);
             match ended {
@@ -151,6 +153,7 @@ impl SubscriptionReader<'_> {
                         self.finish_in_progress().await;
                     }
                 }
+                Ended::Renewed => {}
                 Ended::Failed(reason) => {
                     failures += 1;
                     let reason = hide_partition(reason, partition);
@@ -200,7 +203,7 @@ impl SubscriptionReader<'_> {
     /// opened.
     async fn read(
         &self,
-        event_types: BTreeSet<String>,
+        wanted: Wanted,
         filter: &mut FilterObserver,
         part: &str,
         failures: &mut u32,
@@ -215,14 +218,14 @@ impl SubscriptionReader<'_> {
         });
         let subscription = Subscription {
             group: self.context.handlers.group.clone(),
-            event_types,
+            event_types: wanted.event_types,
             partition: self.partition,
         };
         let opener = &self.shared.opener;
         let subscribed = tokio::select! {
             biased;
             ended = &mut interrupted => return (ended, None),
-            subscribed = Box::pin(opener.open(&subscription)) => subscribed,
+            subscribed = Box::pin(opener.open(&subscription, wanted.histories)) => subscribed,
         };
         former.clear();
         let (mut deliveries, is_shared) = match subscribed {
@@ -233,18 +236,18 @@ impl SubscriptionReader<'_> {
         let rebalances = deliveries.__rebalances();
         let receiving = async {
             if let Err(reason) = Box::pin(opener.check(&subscription, is_shared)).await {
-                return reason;
+                return Ended::Failed(reason);
             }
             tokio::select! {
                 biased;
-                reason = opener.watch(&subscription, rebalances) => reason,
-                reason = self.receive(deliveries.as_mut(), part, failures) => reason,
+                reason = opener.watch(&subscription, rebalances) => Ended::Failed(reason),
+                ended = self.receive(deliveries.as_mut(), part, failures) => ended,
             }
         };
         let ended = tokio::select! {
             biased;
             ended = &mut interrupted => ended,
-            reason = receiving => Ended::Failed(reason),
+            ended = receiving => ended,
             never = self.confirm_silence(&subscription) => match never {},
         };
         self.lag.reset();
@@ -252,40 +255,56 @@ impl SubscriptionReader<'_> {
         (ended, Some(deliveries))
     }
 
-    /// Receives messages until the subscription fails. Returns the reason. If it is dropped, the message that it has
+    /// Receives messages until the subscription ends. If it is dropped, the message that it has
     /// just received is redelivered.
     async fn receive(
         &self,
         deliveries: &mut dyn Deliveries,
         part: &str,
         failures: &mut u32,
-    ) -> String {
+    ) -> Ended {
         let prefetch = &self.shared.prefetch;
         let since = Instant::now();
         let mut ticks = interval(HEALTH_INTERVAL);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         report_subscribed(&self.context.health);
+        let is_on_database = self
+            .shared
+            .subscriber
+            .__group_storage()
+            .database()
+            .is_some();
+        // The history does not count for the lag, so that it delays no timeout of a saga.
+        let mut is_history = false;
         loop {
             let slot = match self.partition {
                 None => prefetch.acquire().await,
                 // A partition without messages must not occupy a slot that others need.
                 Some(_) => None,
             };
-            self.lag.wait();
+            if !is_history {
+                self.lag.wait();
+            }
             let next = self.next(deliveries, part, &mut ticks).await;
             if since.elapsed() >= STABLE_AFTER {
                 *failures = 0;
             }
             let delivery = match next {
                 Ok(Some(delivery)) => delivery,
-                Ok(None) => return "the broker ended the subscription".to_owned(),
-                Err(error) => return error_text::of_error(&error),
+                Ok(None) if is_on_database => return Ended::Renewed,
+                Ok(None) => return Ended::Failed("the broker ended the subscription".to_owned()),
+                Err(error) => return Ended::Failed(error_text::of_error(&error)),
             };
             *failures = 0;
             let delivery = self.shared.replays.track(delivery, self.partition).await;
             let event_type = &delivery.message.metadata.event_type;
             let is_for_saga = self.context.consumers().is_for_saga(event_type);
-            let delivery = self.lag.receive(delivery, is_for_saga);
+            let audience = delivery.answer.__audience();
+            is_history = audience.is_some_and(|one| matches!(**one, Audience::History(_)));
+            let delivery = match is_history {
+                true => delivery,
+                false => self.lag.receive(delivery, is_for_saga),
+            };
             let slot = async {
                 let slot = match slot {
                     Some(slot) => slot,
@@ -294,7 +313,7 @@ impl SubscriptionReader<'_> {
                 prefetch.reserve_size(slot, &delivery.message).await
             };
             let Some(slot) = slot.await else {
-                return "the consumer receives no more messages".to_owned();
+                return Ended::Failed("the consumer receives no more messages".to_owned());
             };
             self.shared
                 .pipeline

@@ -23,12 +23,15 @@ use tokio::time::{Instant, timeout};
 use tokio_util::task::TaskTracker;
 use tracing::{info, warn};
 
-use super::event_filter::EventFilter;
+use super::event_filter::{EventFilter, Wanted};
+use super::history;
+use crate::broker::Subscriber;
 use crate::health::Problems;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::{
     Handlers, KnownConsumers, MissingHandlers, check_renamed, missing_consumers,
 };
+use crate::inbox::options::ConsumerOptions;
 use crate::service::Service;
 use crate::store::{
     ConsumerList, Error, HandlerKey, MAX_UNSEEN, MIN_UPTIME, RegisteredHandler, SEEN_INTERVAL,
@@ -49,7 +52,7 @@ pub(crate) struct Registration<'a> {
     filter: &'a EventFilter,
     own: Vec<HandlerKey>,
     /// The event types of all handlers in the list.
-    event_types: BTreeSet<String>,
+    wanted: Wanted,
     /// The list by which messages are parked.
     latest: UsedList,
     /// The list whose event types all subscriptions have.
@@ -70,7 +73,7 @@ impl<'a> Registration<'a> {
             context,
             filter,
             own: context.handlers.keys(),
-            event_types: BTreeSet::new(),
+            wanted: Wanted::default(),
             latest: UsedList::default(),
             used: UsedList::default(),
             former: Vec::new(),
@@ -114,7 +117,7 @@ impl<'a> Registration<'a> {
 
     /// Lets the readers subscribe to the event types of the list.
     pub(super) fn start_reading(&mut self) {
-        let former = self.filter.set(Some(&self.event_types));
+        let former = self.filter.set(Some(&self.wanted));
         self.former.extend(former);
         self.settle();
     }
@@ -147,7 +150,10 @@ impl<'a> Registration<'a> {
 
     fn adopt(&mut self, list: &ConsumerList) {
         let known = KnownConsumers::new(list, &self.own);
-        self.event_types = known.event_types();
+        self.wanted = Wanted {
+            event_types: known.event_types(),
+            histories: known.histories.clone(),
+        };
         // Before the tasks learn of a resumed consumer.
         self.context.gates.follow(list);
         self.context.use_consumers(known);
@@ -218,8 +224,10 @@ impl<'a> Registration<'a> {
 pub(crate) async fn announce(
     service: &Service,
     handlers: &Handlers,
+    broker: &dyn Subscriber,
+    options: &ConsumerOptions,
 ) -> Result<(Handlers, ConsumerList), Error> {
-    let handlers = register_program(service, handlers).await?;
+    let handlers = register_program(service, handlers, broker, options).await?;
     let (group, own) = (handlers.group.as_str(), handlers.keys());
     let list = wait_for_instances(service, group).await?;
     let missing = missing_consumers(&list).into_iter();
@@ -264,11 +272,20 @@ pub(super) async fn wait_for_instances(
 pub(crate) async fn register_program(
     service: &Service,
     handlers: &Handlers,
+    broker: &dyn Subscriber,
+    options: &ConsumerOptions,
 ) -> Result<Handlers, Error> {
     let list = read_consumer_list(service, &handlers.group).await?;
     let handlers = handlers.with_stored_names(&list)?;
     let own = handlers.keys();
     check_renamed(&list, &own, &handlers.names)?;
+    let database = broker.__group_storage().database();
+    if let Some(broker) = database {
+        broker.register(&handlers.group).await?;
+    }
+    if !options.has_test_broker {
+        history::begin(service, database, &handlers, &list).await?;
+    }
     let list = register_handlers(service, &handlers.group, &own, list).await?;
     for (stored, name) in handlers.renamed() {
         if list.names.shown(stored) != name {

@@ -10,6 +10,7 @@ mod events;
 mod finding;
 mod known_names;
 mod pause;
+mod readers;
 mod services;
 mod status;
 mod status_findings;
@@ -26,6 +27,7 @@ pub use finding::Finding;
 pub use known_names::{KnownNames, NameKind};
 pub use pause::Pause;
 pub(super) use pause::{ignored_warning, older_releases};
+pub use readers::ReaderStatus;
 pub use services::{
     ConsumerTotals, DeliveryState, EventDelivery, EventTotals, FoundBy, MissingEvent, ProblemKind,
     PublishState, Reconciliation, Repair, ServiceError, Services, Trace, TraceProblem, TraceStep,

@@ -6,7 +6,7 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::consumers::{ConsumerStatus, HandlerState, ParkedCounts, consumers, parked_of, rate_of};
-use super::{Pause, SubscriberStatus};
+use super::{Pause, ReaderStatus, SubscriberStatus};
 use crate::broker::Subscription;
 use crate::operator::incidents::Incident;
 use crate::saga::counts::SagaCount;
@@ -42,6 +42,9 @@ pub struct Status {
     /// The groups of other services that get the events from an in-process broker, ordered by name.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub subscribers: Vec<SubscriberStatus>,
+    /// The groups that read the outbox, with the own one, ordered by name.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub readers: Vec<ReaderStatus>,
     /// The unsettled external calls.
     pub calls: CallCounts,
     /// The running sagas, by name.
@@ -172,7 +175,11 @@ impl Service {
         let instances = store.list_instances(connection).await?;
         let shards = store.list_shards(connection).await?;
         let list = store.consumer_list(connection).await?;
-        let subscribers = SubscriberStatus::read(store, connection).await?;
+        let readers = store.readers(connection).await?;
+        let readers = Vec::from_iter(readers.into_iter().map(ReaderStatus::new));
+        let mut subscribers = SubscriberStatus::read(store, connection).await?;
+        // They have moved from the in-process broker.
+        subscribers.retain(|one| !readers.iter().any(|reader| reader.group == one.group));
         let mut pauses = BTreeMap::new();
         for row in &list.pauses {
             let pause = Pause::read(store, connection, row).await?;
@@ -205,6 +212,7 @@ impl Service {
             consumers: consumers(&list, &parked, &rates, &pauses),
             group: list.group,
             subscribers,
+            readers,
             calls: CallCounts {
                 running: calls(CallState::Running),
                 unknown: calls(CallState::Unknown),

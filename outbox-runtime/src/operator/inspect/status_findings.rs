@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use super::text::{command, option};
-use super::{ConsumerStatus, Finding, HandlerState, ParkedCounts, Status};
+use super::{ConsumerStatus, Finding, HandlerState, ParkedCounts, ReaderStatus, Status};
 use crate::store::Role;
 
 impl Status {
@@ -15,6 +15,10 @@ impl Status {
         });
         let mut findings = Vec::from_iter(incidents);
         findings.extend(self.backlog_finding(max_age));
+        findings.extend(
+            self.late_readers(max_age)
+                .map(|one| self.reader_finding(one, max_age)),
+        );
         findings.extend(self.instance_findings());
         findings.extend(self.missing_consumers());
         findings.extend(self.parked_finding("the relay", &self.relay.parked));
@@ -66,12 +70,45 @@ impl Status {
             ));
         }
         (self.relay.oldest_age? > max_age).then(|| {
+            let remedy = match self.late_readers(max_age).next() {
+                Some(_) => "consumers list",
+                None => "check --broker URL",
+            };
             Finding::critical(
                 "old_backlog",
                 format!("the oldest pending event is older than {max_age:?}"),
-                self.command("check --broker URL"),
+                self.command(remedy),
             )
         })
+    }
+
+    fn late_readers(&self, max_age: Duration) -> impl Iterator<Item = &ReaderStatus> {
+        self.readers.iter().filter(move |one| one.delay() > max_age)
+    }
+
+    fn reader_finding(&self, reader: &ReaderStatus, max_age: Duration) -> Finding {
+        let (name, options) = (reader.name(), option("--service", &self.service));
+        let (state, remedy) = match reader.is_running {
+            true => (
+                "is slow",
+                format!("run `outbox status` for the service {}", reader.group),
+            ),
+            false => {
+                let forget = command(
+                    "consumers forget",
+                    &[name],
+                    &format!("--reason TEXT {options}"),
+                );
+                (
+                    "does not run",
+                    format!("start it, or run `{forget}` if it no longer reads this outbox"),
+                )
+            }
+        };
+        let problem = format!(
+            "the reader {name} {state}, and holds back events that are older than {max_age:?}"
+        );
+        Finding::warning("late_reader", problem, remedy)
     }
 
     /// A problem that several processes have is listed once.

@@ -6,8 +6,8 @@ use tokio::sync::watch;
 use tokio::time::Instant;
 
 use crate::log_reader::PeriodicTask;
+use crate::log_reader::SizeLimits;
 use crate::relay::item::Key;
-use crate::relay::size_limits::SizeLimits;
 use crate::store::{EventToPark, FailedRetry, ParkedFailure, Signal, Signals};
 
 /// The first and the largest number of rows that are stored in one transaction.

@@ -98,6 +98,11 @@ impl Error {
         matches!(self, Self::ReadOnly) || self.has_cause(Cause::ReadOnly)
     }
 
+    /// Whether the database's role lacks a privilege.
+    pub(crate) fn lacks_privilege(&self) -> bool {
+        self.has_cause(Cause::NoPrivilege)
+    }
+
     /// Whether a statement has found that the outbox does not match its [`Anchor`](crate::store::Anchor).
     pub(crate) fn is_log_changed(&self) -> bool {
         matches!(self.of_client(), Some(sqlx::Error::InvalidArgument(text)) if text == LOG_CHANGED)

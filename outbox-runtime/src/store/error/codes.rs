@@ -37,6 +37,8 @@ pub(crate) enum Cause {
     /// The outbox does not match an [`Anchor`](crate::store::Anchor).
     LogChanged,
     DiskFull,
+    /// The role lacks a privilege.
+    NoPrivilege,
     Other,
 }
 

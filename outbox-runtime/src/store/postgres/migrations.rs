@@ -18,6 +18,11 @@ impl MigrationStore for Postgres {
             "sequences",
             include_str!("migrations/0014_sequences.sql"),
         ),
+        (
+            15,
+            "subscriptions",
+            include_str!("migrations/0015_subscriptions.sql"),
+        ),
     ];
 
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade.sql");

@@ -8,6 +8,7 @@ impl RetentionStore for Postgres {
         store: &TypedStore<Self>,
         request: &RemovalRequest,
     ) -> SqlResult<RemovalResult> {
+        let last_id = store.last_removable(connection, request.table).await?;
         let query = store
             .removal(request.table)
             .query()
@@ -15,7 +16,8 @@ impl RetentionStore for Postgres {
             .bind(request.after)
             .bind(request.floor)
             .bind(request.chunk)
-            .bind(request.archive);
+            .bind(request.archive)
+            .bind(last_id);
         let (up_to, seen, removed): (Option<i64>, i64, i64) = query.one(connection).await?;
         Ok(RemovalResult {
             up_to: up_to.unwrap_or(request.after),

@@ -19,6 +19,11 @@ impl MigrationStore for Sqlite {
             "sequences",
             include_str!("migrations/0014_sequences.sql"),
         ),
+        (
+            15,
+            "subscriptions",
+            include_str!("migrations/0015_subscriptions.sql"),
+        ),
     ];
 
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade_format_1.sql");

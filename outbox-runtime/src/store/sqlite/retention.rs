@@ -21,6 +21,7 @@ impl RetentionStore for Sqlite {
             RetentionTable::Discarded => &store.own.retention_see_discarded,
             RetentionTable::Notes => &store.own.retention_see_notes,
         };
+        let last_id = store.last_removable(connection, request.table).await?;
         // All statements must select the same rows, so the clock is read once.
         let now: i64 = store.sql.now.query().one(connection).await?;
         // Inbox rows and discarded messages are selected only by their time.
@@ -29,7 +30,8 @@ impl RetentionStore for Sqlite {
             .bind(now.saturating_sub(as_millis(request.age)))
             .bind(request.after)
             .bind(request.floor)
-            .bind(request.chunk);
+            .bind(request.chunk)
+            .bind(last_id);
         let (up_to, seen, before): (Option<i64>, Option<i64>, Option<i64>) =
             see.one(connection).await?;
         let up_to = up_to.unwrap_or(request.after);

@@ -6,7 +6,7 @@ use std::time::{Duration, SystemTime};
 
 use outbox_runtime::app::{App, AppError, RunningApp};
 use outbox_runtime::backoff::Backoff;
-use outbox_runtime::broker::Broker;
+use outbox_runtime::broker::{Broker, DatabaseBroker};
 use outbox_runtime::health::{HealthHandle, Readiness};
 use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::relay::RelayOptions;
@@ -139,7 +139,6 @@ async fn start<DB: WorkerDb>(plan: &Plan) -> Result<(Outbox<DB>, RunningApp), Ap
     });
     let outbox = Outbox::builder("faults", pool).clock(clock).build();
     let outbox = outbox.expect("valid names");
-    let (broker, traffic_log) = connect(plan);
     let faults = HandlerFaults::new(plan);
     let backoff = Backoff::new(Duration::from_millis(2), Duration::from_millis(100));
     let relay = RelayOptions::default()
@@ -160,17 +159,22 @@ async fn start<DB: WorkerDb>(plan: &Plan) -> Result<(Outbox<DB>, RunningApp), Ap
         .lease(plan.lease)
         .broker_timeout(plan.publish_timeout)
         .backoff(backoff);
-    let mut app = App::new(outbox.clone())
-        .publisher(TestPublisher {
-            broker: Arc::clone(&broker),
-            traffic_log: traffic_log.clone(),
-            sabotage: plan.sabotage,
-        })
-        .subscriber(TestSubscriber {
-            broker,
-            traffic_log,
-            sabotage: plan.sabotage,
-        })
+    let app = App::new(outbox.clone());
+    let app = match connect(plan) {
+        None => app.broker(DatabaseBroker::new(&outbox)),
+        Some((broker, traffic_log)) => app
+            .publisher(TestPublisher {
+                broker: Arc::clone(&broker),
+                traffic_log: traffic_log.clone(),
+                sabotage: plan.sabotage,
+            })
+            .subscriber(TestSubscriber {
+                broker,
+                traffic_log,
+                sabotage: plan.sabotage,
+            }),
+    };
+    let mut app = app
         .state(faults)
         .relay_options(relay)
         .consumer_options(consumer)
@@ -187,9 +191,13 @@ async fn start<DB: WorkerDb>(plan: &Plan) -> Result<(Outbox<DB>, RunningApp), Ap
     Ok((outbox, app.start().await?))
 }
 
-/// Connects to the broker, with a traffic log if it is a real one.
-fn connect(plan: &Plan) -> (Arc<dyn Broker>, Option<Arc<TrafficLog>>) {
-    match &plan.broker {
+/// A broker, with a traffic log if it is a real one.
+type Connected = (Arc<dyn Broker>, Option<Arc<TrafficLog>>);
+
+/// Connects to the broker. `None` for the database.
+fn connect(plan: &Plan) -> Option<Connected> {
+    Some(match &plan.broker {
+        BrokerAddress::Database => return None,
         BrokerAddress::Harness(address) => (Arc::new(BrokerClient::new(address)), None),
         #[cfg(feature = "brokers")]
         BrokerAddress::Real {
@@ -211,5 +219,5 @@ fn connect(plan: &Plan) -> (Arc<dyn Broker>, Option<Arc<TrafficLog>>) {
         }
         #[cfg(not(feature = "brokers"))]
         BrokerAddress::Real { .. } => panic!("built without brokers"),
-    }
+    })
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 use outbox_runtime::Message;
 use outbox_runtime::broker::{Broker, ContentMode};
 
-use super::{BrokerEnv, Member, event};
+use super::{BrokerEnv, Delivers, Member, event};
 use crate::brokers::TestBroker;
 
 /// With the exact metadata and payload, and the publish time.
@@ -19,6 +19,7 @@ pub async fn a_message_arrives_unchanged_in_both_modes<B: TestBroker>() {
         let mut full = event("order.placed", "ö/17 . *>", i64::MAX);
         let metadata = &mut full.metadata;
         metadata.schema_version = 7;
+        metadata.occurred_at += Duration::from_nanos(123_456);
         metadata.correlation_id = "Größe \"1\" %20".to_owned();
         metadata.causation_id = Some("cause".to_owned());
         metadata.producer = "a service {1}".to_owned();
@@ -46,8 +47,8 @@ pub async fn a_message_arrives_unchanged_in_both_modes<B: TestBroker>() {
 }
 
 /// With many aggregates per call and several calls at the same time.
-pub async fn each_aggregate_arrives_in_its_order<B: TestBroker>() {
-    let env = BrokerEnv::<B>::shared();
+pub async fn each_aggregate_arrives_in_its_order<B: Delivers>() {
+    let env = B::env().await;
     let broker = env.broker();
     let mut member = Member::join(&broker, "group", &["Happened"]).await;
     let publishing = (0..4).map(|part| {
@@ -77,8 +78,8 @@ pub async fn each_aggregate_arrives_in_its_order<B: TestBroker>() {
 }
 
 /// Each group gets only the event types that it has subscribed to.
-pub async fn each_group_gets_its_event_types<B: TestBroker>() {
-    let env = BrokerEnv::<B>::shared();
+pub async fn each_group_gets_its_event_types<B: Delivers>() {
+    let env = B::env().await;
     let broker = env.broker();
     // One name contains the other on purpose.
     let mut both = Member::join(&broker, "shop", &["A", "A.b"]).await;
@@ -97,8 +98,8 @@ pub async fn each_group_gets_its_event_types<B: TestBroker>() {
 }
 
 /// A consumer crashes after it has acknowledged some of its messages.
-pub async fn unacknowledged_messages_are_redelivered_in_order<B: TestBroker>() {
-    let env = BrokerEnv::<B>::shared();
+pub async fn unacknowledged_messages_are_redelivered_in_order<B: Delivers>() {
+    let env = B::env().await;
     let broker = env.broker();
     let mut first = Member::join(&broker, "group", &["Happened"]).await;
     let messages: Vec<_> = (1..=10).map(|n| event("Happened", "1", n)).collect();
@@ -139,8 +140,8 @@ pub async fn unacknowledged_messages_are_redelivered_in_order<B: TestBroker>() {
 }
 
 /// A dropped delivery is redelivered.
-pub async fn a_dropped_delivery_is_redelivered_before_later_messages<B: TestBroker>() {
-    let env = BrokerEnv::<B>::shared();
+pub async fn a_dropped_delivery_is_redelivered_before_later_messages<B: Delivers>() {
+    let env = B::env().await;
     let broker = env.broker();
     let mut member = Member::join(&broker, "group", &["Happened"]).await;
     let messages: Vec<_> = (1..=6).map(|n| event("Happened", "1", n)).collect();
@@ -169,8 +170,8 @@ pub async fn a_dropped_delivery_is_redelivered_before_later_messages<B: TestBrok
 }
 
 /// A second consumer joins, and later the first one leaves.
-pub async fn members_of_a_group_share_its_messages_and_take_over<B: TestBroker>() {
-    let env = BrokerEnv::<B>::shared();
+pub async fn members_of_a_group_share_its_messages_and_take_over<B: Delivers>() {
+    let env = B::env().await;
     let broker = env.broker();
     let mut first = Member::join_without_retry(&broker, "group", &["Happened"]).await;
     let batch = |from: i64| -> Vec<Message> {
@@ -227,9 +228,9 @@ pub async fn members_of_a_group_share_its_messages_and_take_over<B: TestBroker>(
 }
 
 /// The broker delivers at most `prefetch` unacknowledged messages.
-pub async fn a_slow_member_holds_no_more_than_its_prefetch<B: TestBroker>() {
-    let env = BrokerEnv::<B>::shared();
-    let broker = env.broker_with(env.options().prefetch(5));
+pub async fn a_slow_member_holds_no_more_than_its_prefetch<B: Delivers>() {
+    let env = B::env().await;
+    let broker = env.with_prefetch(5);
     let mut member = Member::join(&broker, "group", &["Happened"]).await;
     let messages: Vec<_> = (1..=40).map(|n| event("Happened", "1", n)).collect();
     publish(&broker, &messages).await;

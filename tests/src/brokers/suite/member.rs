@@ -174,7 +174,8 @@ pub fn event(event_type: &str, aggregate_id: &str, sequence: i64) -> Message {
             correlation_id: format!("correlation of {aggregate_id}"),
             causation_id: None,
             producer: "suite".to_owned(),
-            occurred_at: OffsetDateTime::now_utc(),
+            // The precision of an outbox on SQLite.
+            occurred_at: OffsetDateTime::now_utc().truncate_to_millisecond(),
             traceparent: None,
             tracestate: None,
             headers: BTreeMap::new(),

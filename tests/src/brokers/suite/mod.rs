@@ -4,6 +4,7 @@ mod broker_env;
 mod capabilities;
 pub mod cloud_events;
 pub mod delivering;
+mod delivery_env;
 pub mod logs;
 mod member;
 pub mod outages;
@@ -14,6 +15,7 @@ pub mod topology;
 
 pub use broker_env::BrokerEnv;
 pub use capabilities::Capabilities;
+pub use delivery_env::{Delivers, DeliveryEnv};
 pub use member::{Member, event};
 
 /// Creates all tests of the suite for one [`TestBroker`](super::TestBroker).

@@ -160,6 +160,20 @@ impl Fault {
         Ok(run.into_result().await)
     }
 
+    /// Like [`run`](Self::run), with `DatabaseBroker`. The fault must need no other broker.
+    ///
+    /// # Errors
+    /// [`NotExercised`] if this machine can't run it.
+    pub async fn run_on_database<DB: FaultDb>(
+        self,
+        settings: Settings,
+    ) -> Result<RunResult, NotExercised> {
+        let env = DB::create_env(self.requirement()).await?;
+        let mut run = FaultRun::new(env, settings, &|_| {}).await.on_database();
+        self.inject(&mut run).await;
+        Ok(run.into_result().await)
+    }
+
     async fn inject<DB: FaultDb>(self, run: &mut FaultRun<'_, DB>) {
         match self {
             Self::KilledAtRandom => killed::at_random(run).await,

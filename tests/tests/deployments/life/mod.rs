@@ -16,17 +16,21 @@ use outbox_tests::Fixture;
 use self::steps::Life;
 use crate::site::{Site, SiteDb};
 
-/// Opens the broker of a process.
-type Brokers = Box<dyn Fn() -> Arc<dyn Broker>>;
+/// Opens the broker of a process. `None` is the database broker.
+type Brokers = Box<dyn Fn() -> Option<Arc<dyn Broker>>>;
+
+fn database() -> Brokers {
+    Box::new(|| None)
+}
 
 fn in_process() -> Brokers {
-    Box::new(|| Arc::new(InProcessBroker::new()))
+    Box::new(|| Some(Arc::new(InProcessBroker::new())))
 }
 
 #[cfg(feature = "brokers")]
 fn real<B: outbox_tests::brokers::TestBroker + 'static>() -> Brokers {
     let env = outbox_tests::brokers::suite::BrokerEnv::<B>::shared();
-    Box::new(move || env.broker())
+    Box::new(move || Some(env.broker()))
 }
 
 /// Each third life has no fault.
@@ -66,6 +70,9 @@ lives! {
     on_sqlite: sqlite, in_process(), 1..2;
     #[ignore = "needs PostgreSQL"]
     on_postgres: postgres, in_process(), 2..4;
+    database_on_sqlite: sqlite, database(), 4..5;
+    #[ignore = "needs PostgreSQL"]
+    database_on_postgres: postgres, database(), 5..7;
     #[cfg(feature = "nats")]
     #[ignore = "needs PostgreSQL and NATS"]
     on_nats: postgres, real::<outbox_tests::brokers::Nats>(), 7..8;
@@ -79,6 +86,10 @@ mod slow {
         on_sqlite: sqlite, in_process(), 10..16;
         #[ignore = "needs PostgreSQL"]
         on_postgres: postgres, in_process(), 20..29;
+        #[ignore = "slow"]
+        database_on_sqlite: sqlite, database(), 70..73;
+        #[ignore = "needs PostgreSQL"]
+        database_on_postgres: postgres, database(), 80..86;
         #[cfg(feature = "nats")]
         #[ignore = "needs PostgreSQL and NATS"]
         on_nats: postgres, real::<outbox_tests::brokers::Nats>(), 40..46;

@@ -158,7 +158,10 @@ impl<DB: SiteDb> Life<DB> {
     async fn start(&mut self, role: Role) {
         println!("{role:?} of release {} starts", self.release);
         let before = self.leases().await;
-        let process = self.site.process_on(self.release, (self.brokers)());
+        let process = match (self.brokers)() {
+            Some(broker) => self.site.process_on(self.release, broker),
+            None => self.site.on_database(self.release),
+        };
         let apps = match role {
             Role::Web => [
                 start(process.web(SHOP)).await,

@@ -4,6 +4,7 @@
 mod broken_on_purpose;
 #[cfg(feature = "brokers")]
 mod on_brokers;
+mod on_database;
 mod run;
 
 use std::time::Duration;

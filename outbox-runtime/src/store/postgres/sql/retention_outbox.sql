@@ -1,11 +1,11 @@
 -- $1 minimum age in seconds, $2 only ids above, $3 number of newest rows to keep, $4 maximum number of rows to check,
--- $5 whether to archive the rows. Returns the last checked id, the number of checked rows, and the number of deleted
--- rows.
+-- $5 whether to archive the rows, $6 only ids up to. Returns the last checked id, the number of checked rows, and the
+-- number of deleted rows.
 WITH seen AS MATERIALIZED (
     SELECT log.id, log.occurred_at < statement_timestamp() - $1 * interval '1 second' AS is_old
     FROM outbox_message AS log
     WHERE log.id > $2
-        AND log.id <= (SELECT min(shard.position) FROM outbox_shard AS shard)
+        AND log.id <= (SELECT least(min(shard.position), $6::bigint) FROM outbox_shard AS shard)
         AND ($3 = 0 OR log.id < (
             SELECT newest.id FROM outbox_message AS newest ORDER BY newest.id DESC OFFSET greatest($3 - 1, 0) LIMIT 1
         ))

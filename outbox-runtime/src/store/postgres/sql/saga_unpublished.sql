@@ -1,9 +1,10 @@
--- $1 event types, $2 maximum number of rows to check. Returns the current time, and the time before which all events of
+-- $1 event types, $2 maximum number of rows to check, $3 only ids above.
+-- Returns the current time, and the time before which all events of
 -- these types are published. Times are Unix milliseconds. Events in a lane with a dead letter don't count.
 WITH recent AS MATERIALIZED (
     SELECT id, shard, event_type, occurred_at
     FROM outbox_message
-    WHERE id > (SELECT min(position) FROM outbox_shard)
+    WHERE id > (SELECT greatest(min(position), $3) FROM outbox_shard)
     ORDER BY id
     LIMIT $2
 ),

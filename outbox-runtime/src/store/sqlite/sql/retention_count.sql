@@ -1,9 +1,10 @@
--- Counts the rows with a minimum age of ?2 milliseconds among the first ?3 finished rows of the table ?1.
+-- Counts the rows with a minimum age of ?2 milliseconds among the first ?3 finished rows of the table ?1. Events count
+-- up to the id ?4.
 SELECT count(*)
 FROM (
     SELECT at FROM (
         SELECT occurred_at AS at FROM outbox_message
-        WHERE ?1 = 'outbox' AND id <= (SELECT min(position) FROM outbox_shard) ORDER BY id LIMIT ?3
+        WHERE ?1 = 'outbox' AND id <= (SELECT min(min(position), ?4) FROM outbox_shard) ORDER BY id LIMIT ?3
     ) AS oldest
     UNION ALL
     SELECT at FROM (

@@ -1,10 +1,11 @@
--- ?1 event types as a JSON array, ?2 maximum number of rows to check. Returns the current time, and the time before
+-- ?1 event types as a JSON array, ?2 maximum number of rows to check, ?3 only ids above.
+-- Returns the current time, and the time before
 -- which all events of these types are published. Events in a lane with a dead letter don't count.
 WITH wanted (event_type) AS (SELECT value FROM json_each(?1)),
 recent AS MATERIALIZED (
     SELECT id, shard, event_type, occurred_at
     FROM outbox_message
-    WHERE id > (SELECT min(position) FROM outbox_shard)
+    WHERE id > (SELECT max(min(position), ?3) FROM outbox_shard)
     ORDER BY id
     LIMIT ?2
 ),

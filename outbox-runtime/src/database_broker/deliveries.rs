@@ -1,0 +1,237 @@
+//! The subscription of one partition. It has a feed for each outbox, and one more for each history in it.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::Duration;
+
+use async_trait::async_trait;
+use futures_util::future::BoxFuture;
+use futures_util::stream::FuturesUnordered;
+use futures_util::{FutureExt, StreamExt};
+use tokio::sync::Notify;
+use tokio::time::sleep;
+
+use super::feed::{Feed, OpenFeed, Phase, Wanted};
+use super::source::Source;
+use crate::broker::group::Audience;
+use crate::broker::{BrokerError, Deliveries, Delivery, Gap, Subscription};
+use crate::store::{PARTITIONS, ReaderName};
+
+/// Maximum number of unacknowledged messages of a history in a partition. New events wait behind these at most.
+const HISTORY_PREFETCH: usize = 4;
+/// The pause before the outbox of another service is tried again.
+const RETRY: Duration = Duration::from_secs(2);
+/// The pause before a subscription reports its end, so that a cause that lasts makes no busy loop.
+const END_DELAY: Duration = Duration::from_millis(20);
+
+const SUBSCRIBING: &str = "subscribing";
+
+/// The event types of each consumer that has not caught up with the history.
+pub(crate) type Histories = BTreeMap<String, BTreeSet<String>>;
+
+pub(crate) struct Request {
+    pub(crate) subscription: Subscription,
+    /// Identifies the database of the group.
+    pub(crate) inbox: Option<i64>,
+    pub(crate) histories: Histories,
+}
+
+pub(super) struct PartitionDeliveries {
+    opener: Arc<Opener>,
+    /// Those of the group take turns, and so do those of the histories.
+    live: Vec<Stream>,
+    histories: Vec<Stream>,
+    /// The outboxes of other services must not stop the others, so they are retried here.
+    opening: FuturesUnordered<BoxFuture<'static, Opened>>,
+    /// Why they can't be read, by their services.
+    refusals: BTreeMap<String, String>,
+}
+
+struct Stream {
+    feed: OpenFeed,
+    audience: Arc<Audience>,
+    service: String,
+}
+
+/// The streams of an outbox, with that of the group last.
+type Opened = (Arc<Source>, Result<Vec<Stream>, String>);
+
+struct Opener {
+    request: Request,
+    partition: i16,
+    prefetch: usize,
+    ready: Arc<Notify>,
+}
+
+impl PartitionDeliveries {
+    pub(super) async fn open(
+        sources: &[Arc<Source>],
+        request: Request,
+        prefetch: usize,
+    ) -> Result<Self, BrokerError> {
+        let invalid = |reason: &str| BrokerError::new(SUBSCRIBING, reason);
+        let partition = request
+            .subscription
+            .partition
+            .filter(|one| *one < PARTITIONS);
+        let partition =
+            partition.ok_or_else(|| invalid("the subscription needs a partition from 0 to 15"))?;
+        let (own, others) = sources.split_first().ok_or_else(|| {
+            invalid("the broker has no outbox; give it to an `App`, or use `DatabaseBroker::new`")
+        })?;
+        let mut deliveries = Self {
+            opener: Arc::new(Opener {
+                request,
+                partition: partition.cast_signed(),
+                prefetch,
+                ready: Arc::default(),
+            }),
+            live: Vec::new(),
+            histories: Vec::new(),
+            opening: FuturesUnordered::new(),
+            refusals: BTreeMap::new(),
+        };
+        let streams = deliveries.opener.open(own).await;
+        deliveries.add((
+            Arc::clone(own),
+            Ok(streams.map_err(|reason| invalid(&reason))?),
+        ));
+        for source in others {
+            deliveries.open_after(Duration::ZERO, Arc::clone(source));
+        }
+        Ok(deliveries)
+    }
+
+    fn open_after(&self, delay: Duration, source: Arc<Source>) {
+        let opener = Arc::clone(&self.opener);
+        self.opening.push(Box::pin(async move {
+            sleep(delay).await;
+            let streams = opener.open(&source).await;
+            (source, streams)
+        }));
+    }
+
+    fn add(&mut self, (source, streams): Opened) {
+        let service = source.service.name();
+        match streams {
+            Ok(mut streams) => {
+                self.refusals.remove(service);
+                self.live.extend(streams.pop());
+                self.histories.append(&mut streams);
+            }
+            Err(reason) => {
+                self.refusals.insert(service.to_owned(), reason);
+                self.open_after(RETRY, source);
+            }
+        }
+    }
+
+    fn streams(&self) -> impl Iterator<Item = &Stream> {
+        self.live.iter().chain(&self.histories)
+    }
+}
+
+#[async_trait]
+impl Deliveries for PartitionDeliveries {
+    async fn next(&mut self) -> Result<Option<Delivery>, BrokerError> {
+        loop {
+            if !self.opening.is_empty()
+                && let Some(Some(opened)) = self.opening.next().now_or_never()
+            {
+                self.add(opened);
+            }
+            if self
+                .streams()
+                .any(|one| one.feed.0.state().phase != Phase::Open)
+            {
+                sleep(END_DELAY).await;
+                return Ok(None);
+            }
+            if let Some(delivery) = pop(&mut self.live).or_else(|| pop(&mut self.histories)) {
+                return Ok(Some(delivery));
+            }
+            tokio::select! {
+                () = self.opener.ready.notified() => {}
+                Some(opened) = self.opening.next() => self.add(opened),
+            }
+        }
+    }
+
+    fn problem(&self) -> Option<String> {
+        let of_feeds = self
+            .streams()
+            .filter_map(|one| one.feed.0.state().problem.clone());
+        let all = BTreeSet::from_iter(of_feeds.chain(self.refusals.values().cloned()));
+        (!all.is_empty()).then(|| Vec::from_iter(all).join("; "))
+    }
+
+    fn take_gaps(&mut self) -> Vec<Gap> {
+        let streams = self.streams();
+        let with_gaps = streams.filter(|one| std::mem::take(&mut one.feed.0.state().has_gap));
+        let gap = |stream: &Stream| Gap {
+            topic: format!("the outbox of {}", stream.service),
+            partition: None,
+            messages: None,
+        };
+        with_gaps.map(gap).collect()
+    }
+}
+
+/// Takes a delivery of the first stream that has one. That stream then comes last.
+fn pop(streams: &mut [Stream]) -> Option<Delivery> {
+    let mut all = streams.iter().enumerate();
+    let (index, delivery) =
+        all.find_map(|(index, one)| Some((index, one.feed.0.pop(&one.audience)?)))?;
+    streams.rotate_left(index + 1);
+    Some(delivery)
+}
+
+impl Opener {
+    /// Claims the partition for the group first, because only an instance that has it can end a history.
+    async fn open(&self, source: &Arc<Source>) -> Result<Vec<Stream>, String> {
+        let stream = |feed, audience| Stream {
+            feed,
+            audience: Arc::new(audience),
+            service: source.service.name().to_owned(),
+        };
+        let group = self
+            .feed(source, "", &self.request.subscription.event_types, None)
+            .await?;
+        let (mut streams, mut has_joined) = (Vec::new(), BTreeMap::new());
+        for (consumer, event_types) in &self.request.histories {
+            let feed = self
+                .feed(source, consumer, event_types, Some(Arc::clone(&group.0)))
+                .await?;
+            let is_over = feed.0.state().phase == Phase::Joined;
+            has_joined.insert(consumer.clone(), is_over);
+            if !is_over {
+                streams.push(stream(feed, Audience::History(consumer.clone())));
+            }
+        }
+        streams.push(stream(group, Audience::Group { has_joined }));
+        Ok(streams)
+    }
+
+    /// Waits until the reader has claimed the partition.
+    async fn feed(
+        &self,
+        source: &Arc<Source>,
+        consumer: &str,
+        event_types: &BTreeSet<String>,
+        group: Option<Arc<Feed>>,
+    ) -> Result<OpenFeed, String> {
+        let wanted = Wanted {
+            partition: self.partition,
+            event_types: event_types.clone(),
+            inbox: self.request.inbox,
+            prefetch: group.as_ref().map_or(self.prefetch, |_| HISTORY_PREFETCH),
+            group,
+        };
+        let name = ReaderName::new(&self.request.subscription.group, consumer);
+        let feed = OpenFeed(source.attach(&name, |reader| {
+            Feed::new(wanted, Arc::clone(&self.ready), reader)
+        }));
+        feed.0.claimed().await?;
+        Ok(feed)
+    }
+}

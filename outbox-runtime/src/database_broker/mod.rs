@@ -1,0 +1,240 @@
+//! A broker without a server: consumers read the outboxes, each group at its own positions.
+//!
+//! | file | job |
+//! |---|---|
+//! | `source.rs` | one outbox: its checks, and the claim of partitions |
+//! | `reader.rs` | the task that reads an outbox for a group, with `log_reader/` |
+//! | `partition.rs`, `positions.rs` | the progress of its partitions, and the statement that stores it |
+//! | `feed.rs` | passes the events of a partition from a reader to a subscription, and the acknowledgements back |
+//! | `deliveries.rs` | a subscription: the feeds of one partition in all outboxes |
+//!
+//! The relay publishes nothing, and follows the positions of the groups (`relay/subscriptions.rs`).
+//! `docs/decisions/database-broker.md` has the reasons.
+
+mod deliveries;
+mod feed;
+mod partition;
+mod positions;
+mod reader;
+mod source;
+
+use std::collections::BTreeSet;
+use std::fmt;
+use std::num::NonZeroU16;
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use tokio_util::task::TaskTracker;
+
+use self::deliveries::PartitionDeliveries;
+pub(crate) use self::deliveries::{Histories, Request};
+pub(crate) use self::source::Source;
+use crate::broker::group::GroupStorage;
+use crate::broker::{BrokerError, Deliveries, PublishError, Publisher, Subscriber, Subscription};
+use crate::domain::Message;
+use crate::service::Service;
+use crate::store::{Backend, Error, Names, PARTITIONS};
+use crate::unit_of_work::Outbox;
+
+const DEFAULT_PREFETCH: usize = 256;
+
+/// Delivers events with only the database. Consumers read the outbox, and no row is copied.
+///
+/// It serves any number of processes of a service, and services that read each other's outboxes. Each consumer group has
+/// its own positions, so a slow one delays no other. Retention keeps the events that a group has not handled.
+///
+/// A new group gets all events since the outbox first ran with this broker.
+///
+/// ```no_run
+/// use outbox_runtime::broker::DatabaseBroker;
+/// use outbox_runtime::prelude::*;
+///
+/// # async fn example<DB: Backend>(pool: sqlx::Pool<DB>) -> Result<(), Box<dyn std::error::Error>> {
+/// let billing = Outbox::builder("billing", pool.clone()).prefix("billing_").build()?;
+/// let ordering = Outbox::builder("ordering", pool).prefix("ordering_").build()?;
+/// let broker = DatabaseBroker::new(&billing).reading(&ordering);
+/// App::new(billing).broker(broker).run().await?;
+/// # Ok(())
+/// # }
+/// ```
+#[derive(Clone)]
+#[must_use]
+pub struct DatabaseBroker {
+    /// The consumer's own outbox comes first.
+    sources: Vec<Arc<Source>>,
+    /// The outboxes that a URL names. They are in the consumer's pool.
+    named: Vec<Names>,
+    /// Maximum number of unacknowledged messages of a partition.
+    prefetch: usize,
+    readers: TaskTracker,
+}
+
+impl DatabaseBroker {
+    /// Creates the broker for the service of this outbox.
+    pub fn new<DB: Backend>(outbox: &Outbox<DB>) -> Self {
+        Self::for_names(Vec::new(), DEFAULT_PREFETCH).reading(outbox)
+    }
+
+    /// Also delivers the events of another service. `outbox` has its schema, prefix or pool; that service migrates it.
+    ///
+    /// Events of different outboxes have no order.
+    pub fn reading<DB: Backend>(self, outbox: &Outbox<DB>) -> Self {
+        self.with(outbox.inner.service.clone())
+    }
+
+    /// Sets the maximum number of unacknowledged messages of each partition. Default: 256. Minimum: 1.
+    pub fn prefetch(mut self, messages: usize) -> Self {
+        self.prefetch = messages.max(1);
+        self
+    }
+
+    /// Creates the broker for what follows `database://` in a URL.
+    #[cfg(feature = "cloud-events")]
+    pub(crate) fn for_outboxes(
+        rest: &str,
+        prefetch: usize,
+    ) -> Result<Self, crate::broker::ConfigError> {
+        use crate::broker::ConfigError;
+
+        // The text is left out, because it can be the URL of a database with its password.
+        let invalid = || {
+            ConfigError::new(
+                "invalid database:// URL; it has no host, because it uses the app's pool, and only the parameters `schema` \
+                 and `prefix`, as in database://?schema=ordering",
+            )
+        };
+        let query = rest.strip_prefix('?').or(rest.is_empty().then_some(""));
+        let names = |parameter: &str| {
+            let names = match parameter.split_once('=') {
+                Some(("schema", schema)) => Names::new(Some(schema), ""),
+                Some(("prefix", prefix)) => Names::new(None, prefix),
+                _ => return Err(invalid()),
+            };
+            names.map_err(|error| ConfigError::new(error.to_string()))
+        };
+        let named = query.ok_or_else(invalid)?.split_terminator('&').map(names);
+        Ok(Self::for_names(named.collect::<Result<_, _>>()?, prefetch))
+    }
+
+    /// Creates a broker that has no outbox before [`bind`](Self::bind).
+    fn for_names(named: Vec<Names>, prefetch: usize) -> Self {
+        Self {
+            sources: Vec::new(),
+            named,
+            prefetch,
+            readers: TaskTracker::new(),
+        }
+    }
+
+    fn with(mut self, service: Service) -> Self {
+        if !self.locations().contains(&service.location()) {
+            let source = Source::new(service, self.readers.clone());
+            self.sources.push(Arc::new(source));
+        }
+        self
+    }
+
+    /// Gives a broker of this kind the outbox of its consumer, and readers of its own. Returns any other one as it is.
+    pub(crate) fn bind(subscriber: Arc<dyn Subscriber>, own: &Service) -> Arc<dyn Subscriber> {
+        let Some(broker) = subscriber.__group_storage().database() else {
+            return subscriber;
+        };
+        let given = broker.sources.iter().map(|one| one.service.clone());
+        let named = broker.named.iter().map(|names| own.beside(names));
+        let bound = Self::for_names(Vec::new(), broker.prefetch).with(own.clone());
+        Arc::new(given.chain(named).fold(bound, Self::with))
+    }
+
+    pub(crate) fn sources(&self) -> &[Arc<Source>] {
+        &self.sources
+    }
+
+    /// The address of the database and the table of each outbox.
+    pub(crate) fn locations(&self) -> BTreeSet<(String, String)> {
+        self.sources
+            .iter()
+            .map(|one| one.service.location())
+            .collect()
+    }
+
+    /// Checks the outboxes, and adds the group to them. The database of another service may be down.
+    pub(crate) async fn register(&self, group: &str) -> Result<(), Error> {
+        for (index, source) in self.sources.iter().enumerate() {
+            match source.register(group).await {
+                Err(error) if index > 0 && error.is_transient() => {}
+                registered => registered?,
+            }
+        }
+        Ok(())
+    }
+
+    /// Subscribes to one partition.
+    pub(crate) async fn open(&self, request: Request) -> Result<Box<dyn Deliveries>, BrokerError> {
+        let opened = PartitionDeliveries::open(&self.sources, request, self.prefetch);
+        Ok(Box::new(opened.await?))
+    }
+
+    /// Waits until the subscriptions have ended, and their positions are stored.
+    pub(crate) async fn finish(&self) {
+        self.readers.close();
+        self.readers.wait().await;
+    }
+}
+
+impl fmt::Debug for DatabaseBroker {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let outboxes = Vec::from_iter(self.sources.iter().map(|one| &one.service));
+        f.debug_struct("DatabaseBroker")
+            .field("outboxes", &outboxes)
+            .finish_non_exhaustive()
+    }
+}
+
+/// A relay does not call it, because a committed event is already where consumers read it. Any call fails.
+#[async_trait]
+impl Publisher for DatabaseBroker {
+    async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
+        let refusal = "`DatabaseBroker` delivers only what is committed to an outbox; give the app the broker itself, \
+                       not a publisher that wraps it";
+        let refuse = |_| Err(PublishError::permanent(refusal));
+        messages.iter().map(refuse).collect()
+    }
+
+    fn __is_database(&self) -> bool {
+        true
+    }
+}
+
+#[async_trait]
+impl Subscriber for DatabaseBroker {
+    fn leased_partitions(&self) -> Option<NonZeroU16> {
+        NonZeroU16::new(PARTITIONS)
+    }
+
+    fn __group_storage(&self) -> GroupStorage<'_> {
+        GroupStorage::Database(self)
+    }
+
+    async fn subscribe(
+        &self,
+        subscription: Subscription,
+    ) -> Result<Box<dyn Deliveries>, BrokerError> {
+        let request = Request {
+            subscription,
+            inbox: None,
+            histories: Histories::new(),
+        };
+        self.open(request).await
+    }
+
+    async fn unread(&self, subscription: &Subscription) -> Result<Option<u64>, BrokerError> {
+        let mut all = None;
+        for source in &self.sources {
+            let unread = source.unread(subscription).await;
+            let unread =
+                unread.map_err(|error| BrokerError::new("counting unread events", error))?;
+            all = unread.into_iter().chain(all).reduce(u64::saturating_add);
+        }
+        Ok(all)
+    }
+}

@@ -1,0 +1,125 @@
+//! Stores how far a reader has got. The statement runs in a task, so that reading continues.
+
+use std::time::Duration;
+
+use tokio::task::JoinSet;
+use tokio::time::Instant;
+
+use super::source::{ACTIVE_FOR, TIMEOUT};
+use crate::fault::Point;
+use crate::log_reader::{Context, PeriodicTask, result_of_task};
+use crate::service::{Service, fault_point};
+use crate::store::{Anchor, Error, Progress, ReaderName};
+
+/// The pause between two statements. After a crash, the events since the last one are redelivered.
+const PAUSE: Duration = Duration::from_millis(100);
+
+const STORING: &str = "storing the positions of a consumer group";
+
+pub(super) struct Positions {
+    pub(super) task: PeriodicTask,
+    /// When the server of the claims started.
+    pub(super) server: String,
+    /// The last progress of the partitions that were left.
+    pub(super) left: Vec<Progress>,
+    statement: JoinSet<Result<Vec<i16>, Error>>,
+    /// The request of the running statement.
+    request: Vec<Progress>,
+    stored_at: Instant,
+}
+
+impl Positions {
+    pub(super) fn new() -> Self {
+        Self {
+            task: PeriodicTask::new("can't store the positions", Instant::now()),
+            server: String::new(),
+            left: Vec::new(),
+            statement: JoinSet::new(),
+            request: Vec::new(),
+            stored_at: Instant::now(),
+        }
+    }
+
+    pub(super) fn is_storing(&self) -> bool {
+        !self.statement.is_empty()
+    }
+
+    /// When the next statement is due. Without changes, it only shows that the reader runs.
+    pub(super) fn due(&self, has_changes: bool) -> Instant {
+        match has_changes || !self.left.is_empty() {
+            true => self.task.due(),
+            false => self.task.due().max(self.stored_at + ACTIVE_FOR / 3),
+        }
+    }
+
+    /// Starts to store the progress of the open partitions, and of those that were left.
+    pub(super) fn start(
+        &mut self,
+        service: &Service,
+        name: &ReaderName,
+        anchor: Anchor,
+        open: Vec<Progress>,
+    ) {
+        self.request = open;
+        self.request.append(&mut self.left);
+        let (service, name) = (service.clone(), name.clone());
+        let (server, all) = (self.server.clone(), self.request.clone());
+        self.statement.spawn(async move {
+            let store = async {
+                fault_point(Point::BeforeSettle, Error::database(STORING)).await?;
+                let mut writing = service.write_connection().await?;
+                let stored = service.store.store_progress(
+                    writing.connection(),
+                    &name,
+                    anchor,
+                    &server,
+                    &all,
+                );
+                let stored = stored.await.map_err(Error::database(STORING))?;
+                writing.finish().await.map(|()| stored)
+            };
+            service.in_time(TIMEOUT, STORING, store).await
+        });
+    }
+
+    /// Waits for the running statement. Returns each progress that it was given, and whether that is stored; nothing after
+    /// a failure. `None` if no statement runs.
+    ///
+    /// # Cancel safety
+    /// Cancelling it has no effect.
+    pub(super) async fn finish(&mut self, context: &Context) -> Option<Vec<(Progress, bool)>> {
+        let result = result_of_task(STORING, self.statement.join_next().await?);
+        let request = std::mem::take(&mut self.request).into_iter();
+        let stored = match result {
+            Ok(stored) => stored,
+            Err(error) => {
+                self.task.failed(&error, context);
+                return Some(Vec::new());
+            }
+        };
+        self.stored_at = Instant::now();
+        self.task.succeeded(self.stored_at + PAUSE, context);
+        Some(
+            request
+                .map(|one| (one, stored.contains(&one.partition)))
+                .collect(),
+        )
+    }
+}
+
+/// Ends the history of a consumer in a partition, unless another instance has it or its group.
+pub(super) async fn join_group(
+    service: &Service,
+    name: &ReaderName,
+    group_epoch: i64,
+    history: Progress,
+) -> Result<(), Error> {
+    let mut transaction = service.begin_with(true).await?;
+    let joined = service
+        .store
+        .join_group(transaction.connection(), name, group_epoch, history);
+    match joined.await.map_err(Error::database(STORING))? {
+        true => transaction.commit().await,
+        false => transaction.rollback().await,
+    }
+}

@@ -1,0 +1,343 @@
+//! Reads one outbox for the partitions that an instance has of a group, or of a history.
+//!
+//! Whenever its state may be wrong, it ends the subscriptions, and their successors start at the stored positions. That is
+//! always safe. It runs while it has a partition.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+
+use tokio::sync::Notify;
+use tokio::time::{Instant, sleep, sleep_until};
+use tracing::debug;
+
+use super::feed::{Feed, Phase};
+use super::partition::Partition;
+use super::positions::{Positions, join_group};
+use super::source::{Source, TIMEOUT};
+use crate::error::error_text;
+use crate::log_reader::{Context, Limits, LogReader, Memory, Shards};
+use crate::policy::backoff::Backoff;
+use crate::store::{Error, Progress, ReaderName, ShardSet, partition_of, shards_of};
+
+const LIMITS: Limits = Limits {
+    held: Memory {
+        messages: 10_000,
+        bytes: 64 << 20,
+    },
+    read_size: 2_000,
+    poll_min: Duration::from_millis(10),
+    poll_max: Duration::from_secs(1),
+    time: TIMEOUT,
+    backoff: Backoff::new(Duration::from_millis(100), TIMEOUT),
+    max_backoff: TIMEOUT,
+    needs_content: true,
+};
+/// How long acknowledgements and new subscriptions wait, so that one step serves many.
+const GATHER: Duration = Duration::from_millis(5);
+/// The interval of the pings that find dead connections.
+const WATCH_INTERVAL: Duration = Duration::from_secs(2);
+
+pub(super) struct Reader {
+    source: Arc<Source>,
+    name: ReaderName,
+    /// Signals acknowledgements, and new and closed feeds.
+    wake: Arc<Notify>,
+    context: Context,
+    log: LogReader,
+    shards: Shards,
+    partitions: BTreeMap<i16, Partition>,
+    /// The feeds whose partitions are being claimed.
+    claiming: Vec<Arc<Feed>>,
+    positions: Positions,
+    /// What the feeds report.
+    problem: Option<String>,
+    is_retired: bool,
+}
+
+impl Reader {
+    pub(super) fn new(source: Arc<Source>, name: ReaderName, wake: Arc<Notify>) -> Self {
+        let context = Context::new(source.service.clone(), LIMITS, None);
+        Self {
+            log: LogReader::new(&context, "can't read new events"),
+            source,
+            name,
+            wake,
+            context,
+            shards: Shards::default(),
+            partitions: BTreeMap::new(),
+            claiming: Vec::new(),
+            positions: Positions::new(),
+            problem: None,
+            is_retired: false,
+        }
+    }
+
+    pub(super) async fn run(mut self) {
+        let service = self.context.service.clone();
+        let read = async {
+            sleep(GATHER).await;
+            while !self.is_retired {
+                self.work().await;
+                match self.partitions.is_empty() {
+                    true => {
+                        self.flush().await;
+                        self.is_retired = self.source.retire(&self.name);
+                    }
+                    false => self.wait().await,
+                }
+            }
+        };
+        tokio::select! {
+            () = read => {}
+            () = service.listen() => {}
+            () = service.watch_connections_later(WATCH_INTERVAL) => {}
+        }
+    }
+
+    /// Does the work that is due.
+    async fn work(&mut self) {
+        self.advance();
+        self.claiming = self.source.take_feeds(&self.name);
+        if !self.claiming.is_empty() {
+            self.open_partitions().await;
+        }
+        self.read().await;
+        if self.context.is_log_changed.swap(false, Ordering::Relaxed) {
+            debug!("the outbox has changed; the group starts again from the stored positions");
+            self.forget();
+        }
+        self.advance();
+        if self
+            .positions_due()
+            .is_some_and(|due| due <= Instant::now())
+        {
+            self.store();
+        }
+        self.end_histories().await;
+        self.report();
+    }
+
+    /// Waits until there may be work.
+    async fn wait(&mut self) {
+        let can_read = !self.log.is_reading() && self.can_read();
+        let next = [can_read.then(|| self.log.task.due()), self.positions_due()];
+        let next = next.into_iter().flatten().min();
+        let woken = async {
+            self.wake.notified().await;
+            sleep(GATHER).await;
+        };
+        let stored = tokio::select! {
+            () = self.log.changed() => return,
+            Some(stored) = self.positions.finish(&self.context) => stored,
+            () = woken => return,
+            () = sleep_until(next.unwrap_or_else(|| Instant::now() + TIMEOUT)) => return,
+        };
+        self.adopt(stored);
+    }
+
+    async fn read(&mut self) {
+        let held = self.held();
+        self.log
+            .proceed(&self.context, held, &mut self.shards)
+            .await;
+        for (epoch, row) in self.log.take_rows() {
+            let (shard, id) = (row.shard, row.id);
+            let partition = self.partitions.get(&partition_of(shard));
+            if partition.is_some_and(|one| !one.feed.push(row, self.context.service.name())) {
+                self.shards.finished(shard, epoch, id);
+            }
+        }
+        if self.log.is_reading() {
+            return;
+        }
+        let is_alone = self.partitions.len() == 1;
+        for partition in self.partitions.values_mut() {
+            if partition.share_memory(&mut self.log.cursors, LIMITS.held, is_alone) {
+                self.log.read_soon();
+            }
+        }
+        if self.log.task.is_due() && self.can_read() {
+            let held = self.held();
+            self.log.start(&self.context, held, &mut self.shards).await;
+        }
+    }
+
+    fn held(&self) -> Memory {
+        let all = self.partitions.values().map(|one| one.feed.state().held());
+        all.fold(Memory::default(), |sum, one| Memory {
+            messages: sum.messages + one.messages,
+            bytes: sum.bytes + one.bytes,
+        })
+    }
+
+    fn can_read(&self) -> bool {
+        self.log.cursors.len() > 0 && self.log.has_room(&self.context, self.held())
+    }
+
+    /// Takes the acknowledgements, and leaves the partitions whose subscriptions are gone.
+    fn advance(&mut self) {
+        let mut closed = Vec::new();
+        for (&number, partition) in &mut self.partitions {
+            if partition.advance(&mut self.shards, &self.log.cursors) {
+                closed.push(number);
+            }
+        }
+        closed.into_iter().for_each(|number| self.leave(number));
+    }
+
+    /// Ends a subscription. The next statement stores its position.
+    fn leave(&mut self, number: i16) {
+        let left = self.remove(number).map(|progress| Progress {
+            active_for: Duration::ZERO,
+            ..progress
+        });
+        self.positions.left.extend(left);
+    }
+
+    fn remove(&mut self, number: i16) -> Option<Progress> {
+        let partition = self.partitions.remove(&number)?;
+        self.shards.remove(shards_of(number));
+        self.log.cursors.drop_shards(shards_of(number));
+        Some(partition.progress)
+    }
+
+    /// Ends all subscriptions without storing their positions, whose ids can belong to other events.
+    fn forget(&mut self) {
+        self.partitions.clear();
+        self.positions.left.clear();
+        self.shards = Shards::default();
+        self.log.forget();
+    }
+
+    /// Claims the partitions of the new feeds.
+    async fn open_partitions(&mut self) {
+        self.claiming.retain(|feed| !feed.state().is_closed);
+        let numbers = Vec::from_iter(self.claiming.iter().map(|feed| feed.wanted.partition));
+        numbers.iter().for_each(|&number| self.leave(number));
+        self.flush().await;
+        let refusal = self.claim(&numbers).await.err();
+        let refusal = refusal.map(|error| Phase::Refused(error_text::of_error(&error)));
+        for feed in self.claiming.drain(..) {
+            feed.enter(refusal.clone().unwrap_or(Phase::Ended));
+        }
+    }
+
+    /// Removes the feeds that it has opened from `claiming`. The others must subscribe again.
+    async fn claim(&mut self, numbers: &[i16]) -> Result<(), Error> {
+        let Some(inbox) = self.claiming.first().map(|feed| feed.wanted.inbox) else {
+            return Ok(());
+        };
+        let claim = self.source.claim(&self.name, inbox, numbers).await?;
+        let check = self.source.check(self.log.cursors.anchor()).await?;
+        if !check.state.has_anchor || self.positions.server != claim.server {
+            self.forget();
+        }
+        self.positions.server = claim.server;
+        let (mut new, mut after) = (ShardSet::EMPTY, i64::MAX);
+        // Of two feeds for one partition, the later one wins.
+        for feed in std::mem::take(&mut self.claiming).into_iter().rev() {
+            let number = feed.wanted.partition;
+            let Some(row) = claim.partitions.iter().find(|row| row.partition == number) else {
+                feed.enter(Phase::Joined);
+                continue;
+            };
+            let mut states = check.state.subscriptions.iter();
+            let state = states.find(|(name, one)| {
+                (name, one.shard, one.epoch) == (&self.name, number, row.epoch)
+            });
+            match state.filter(|_| !self.partitions.contains_key(&number)) {
+                Some((_, state)) => self.log.cursors.raise_anchor(state.anchor),
+                None => {
+                    self.claiming.push(feed);
+                    continue;
+                }
+            }
+            feed.state().problem.clone_from(&self.problem);
+            self.partitions
+                .insert(number, Partition::open(feed, row, &mut self.shards));
+            (new, after) = (new.with(shards_of(number)), after.min(row.position));
+        }
+        self.log.cursors.add(new, after);
+        self.log.read_soon();
+        Ok(())
+    }
+
+    fn positions_due(&self) -> Option<Instant> {
+        let mut all = self.partitions.values().map(|one| one.progress);
+        let has_changes = all.any(|one| one.position > one.stored);
+        (!self.positions.is_storing()).then(|| self.positions.due(has_changes))
+    }
+
+    fn store(&mut self) {
+        let open = Vec::from_iter(self.partitions.values().map(|one| one.progress));
+        if !open.is_empty() || !self.positions.left.is_empty() {
+            let anchor = self.log.cursors.anchor();
+            self.positions
+                .start(&self.context.service, &self.name, anchor, open);
+        }
+    }
+
+    /// Waits until the positions of the partitions that were left are stored.
+    async fn flush(&mut self) {
+        loop {
+            match self.positions.finish(&self.context).await {
+                Some(stored) => self.adopt(stored),
+                None if self.positions.left.is_empty() => return,
+                None => self.store(),
+            }
+        }
+    }
+
+    /// Takes the result of a statement. A partition that was not stored has another reader or another server.
+    fn adopt(&mut self, stored: Vec<(Progress, bool)>) {
+        for (progress, is_stored) in stored {
+            let partition = self.partitions.get_mut(&progress.partition);
+            match partition.filter(|one| one.progress.epoch == progress.epoch) {
+                Some(partition) if is_stored => partition.progress.stored = progress.position,
+                Some(_) => drop(self.remove(progress.partition)),
+                None => {}
+            }
+        }
+    }
+
+    /// Lets the consumer of a history join its group where it has caught up. The next subscription shows the result.
+    async fn end_histories(&mut self) {
+        let all = self.partitions.values_mut();
+        let caught_up =
+            Vec::from_iter(all.filter_map(|one| Some((one.catches_up()?, one.progress))));
+        for (group_epoch, progress) in caught_up {
+            let join = join_group(&self.context.service, &self.name, group_epoch, progress);
+            if let Err(error) = self.context.in_time("ending a history", join).await {
+                self.positions.task.failed(&error, &self.context);
+            }
+            self.leave(progress.partition);
+        }
+    }
+
+    fn report(&mut self) {
+        let failure = self.log.task.failure().or(self.positions.task.failure());
+        let service = self.context.service.name();
+        let problem = failure.map(|failure| format!("the outbox of `{service}`: {failure}"));
+        if problem != self.problem {
+            for partition in self.partitions.values() {
+                partition.feed.state().problem.clone_from(&problem);
+            }
+            self.problem = problem;
+        }
+    }
+}
+
+/// After a panic, the subscriptions end, and their successors start another reader.
+impl Drop for Reader {
+    fn drop(&mut self) {
+        while !self.is_retired {
+            self.claiming.extend(self.source.take_feeds(&self.name));
+            self.is_retired = self.source.retire(&self.name);
+        }
+        self.claiming
+            .iter()
+            .for_each(|feed| feed.enter(Phase::Ended));
+    }
+}

@@ -1,0 +1,285 @@
+//! An outbox that groups read.
+
+use std::collections::HashMap;
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use tokio::sync::Notify;
+use tokio_util::task::TaskTracker;
+
+use super::feed::Feed;
+use super::reader::Reader;
+use crate::broker::Subscription;
+use crate::coordination::incidents::LogCheck;
+use crate::coordination::incidents::log_check::{Verdict, verdict};
+use crate::lock::lock;
+use crate::service::Service;
+use crate::store::{Anchor, Error, PartitionRow, ReaderName, SUBSCRIPTIONS_MIGRATION};
+use crate::unit_of_work::retry;
+
+/// How long a reader counts as running after it has stored its positions.
+pub(super) const ACTIVE_FOR: Duration = Duration::from_secs(30);
+/// The time limit of a database operation.
+pub(super) const TIMEOUT: Duration = Duration::from_secs(5);
+/// Maximum number of rows in which unread events are counted.
+const MAX_COUNTED: i64 = 100_000;
+
+const SUBSCRIBING: &str = "subscribing to the outbox";
+
+pub(crate) struct Source {
+    pub(crate) service: Service,
+    /// The running readers.
+    readers: Mutex<HashMap<ReaderName, Mailbox>>,
+    tasks: TaskTracker,
+}
+
+/// The feeds that wait for the claim of their partitions.
+struct Mailbox {
+    feeds: Vec<Arc<Feed>>,
+    wake: Arc<Notify>,
+}
+
+/// Partitions with a new epoch.
+pub(super) struct Claim {
+    pub(super) partitions: Vec<PartitionRow>,
+    /// When the server started.
+    pub(super) server: String,
+}
+
+impl Source {
+    pub(super) fn new(service: Service, tasks: TaskTracker) -> Self {
+        Self {
+            service,
+            readers: Mutex::default(),
+            tasks,
+        }
+    }
+
+    /// Gives a feed to the reader with this name, which is started if necessary. `feed` gets the signal that wakes it.
+    pub(super) fn attach(
+        self: &Arc<Self>,
+        name: &ReaderName,
+        feed: impl FnOnce(Arc<Notify>) -> Feed,
+    ) -> Arc<Feed> {
+        let mut readers = lock(&self.readers);
+        let is_new = !readers.contains_key(name);
+        let mailbox = readers.entry(name.clone()).or_insert_with(|| Mailbox {
+            feeds: Vec::new(),
+            wake: Arc::default(),
+        });
+        let (feed, wake) = (
+            Arc::new(feed(Arc::clone(&mailbox.wake))),
+            Arc::clone(&mailbox.wake),
+        );
+        mailbox.feeds.push(Arc::clone(&feed));
+        drop(readers);
+        wake.notify_one();
+        if is_new {
+            let reader = Reader::new(Arc::clone(self), name.clone(), wake);
+            self.tasks.spawn(reader.run());
+        }
+        feed
+    }
+
+    pub(super) fn take_feeds(&self, name: &ReaderName) -> Vec<Arc<Feed>> {
+        let mut readers = lock(&self.readers);
+        let mailbox = readers.get_mut(name);
+        mailbox
+            .map(|one| std::mem::take(&mut one.feeds))
+            .unwrap_or_default()
+    }
+
+    /// Removes a reader, unless a feed waits for it. Returns whether it was removed.
+    pub(super) fn retire(&self, name: &ReaderName) -> bool {
+        let mut readers = lock(&self.readers);
+        let is_idle = readers.get(name).is_none_or(|one| one.feeds.is_empty());
+        if is_idle {
+            readers.remove(name);
+        }
+        is_idle
+    }
+
+    /// Checks the tables, the privileges and the settings, and adds a group.
+    pub(super) async fn register(&self, group: &str) -> Result<(), Error> {
+        self.add(&ReaderName::new(group, "")).await?;
+        self.inspect(Anchor::default()).await.map(drop)
+    }
+
+    /// Adds a reader, unless it is known.
+    pub(crate) async fn add(&self, name: &ReaderName) -> Result<(), Error> {
+        retry(|| self.claim(name, None, &[])).await.map(drop)
+    }
+
+    /// Fences off the former readers of these partitions. A partition whose history has ended is left out.
+    pub(super) async fn claim(
+        &self,
+        name: &ReaderName,
+        inbox: Option<i64>,
+        partitions: &[i16],
+    ) -> Result<Claim, Error> {
+        let (store, failed) = (&*self.service.store, || Error::database(SUBSCRIBING));
+        let claim = async {
+            if !self.service.database.has_schemas && store.names.schema().is_some() {
+                return Err(Error::NoSchemas);
+            }
+            store.require_migration(SUBSCRIPTIONS_MIGRATION).await?;
+            let mut transaction = self.service.begin_with(true).await?;
+            let connection = transaction.connection();
+            let server = store.server_state(connection).await.map_err(failed())?;
+            if server.is_read_only {
+                return Err(Error::ReadOnly);
+            }
+            self.service.start_subscriptions(connection).await?;
+            store.add_reader(connection, name).await.map_err(failed())?;
+            let rows = store.lock_partitions(connection, name, partitions).await;
+            let mut rows = rows.map_err(failed())?;
+            rows.retain(|row| !row.has_joined);
+            for row in &mut rows {
+                self.take_over(name, inbox, row)?;
+            }
+            let claimed = store.claim_subscription(connection, name, inbox, ACTIVE_FOR, &rows);
+            claimed.await.map_err(failed())?;
+            transaction.commit().await?;
+            Ok(Claim {
+                partitions: rows,
+                server: server.started_at,
+            })
+        };
+        self.in_time(claim).await
+    }
+
+    /// Gives a locked partition its next epoch, and the position at which it continues.
+    fn take_over(
+        &self,
+        name: &ReaderName,
+        inbox: Option<i64>,
+        row: &mut PartitionRow,
+    ) -> Result<(), Error> {
+        let is_other_inbox = inbox
+            .zip(row.inbox)
+            .is_some_and(|(own, stored)| own != stored);
+        let group = &name.group;
+        match (row.is_forgotten, name.consumer.is_empty()) {
+            (false, _) if is_other_inbox => {
+                return Err(self.service.unreadable(format!(
+                    "the consumer group `{group}` reads it for another database; use another `ConsumerOptions::group`, \
+                     or run `outbox consumers forget {group}` for that outbox if the other database is gone"
+                )));
+            }
+            // The inbox may have lost the keys of the events since then.
+            (true, true) => {
+                row.has_gap = row.position < row.relay_position && !is_other_inbox;
+                row.position = row.position.max(row.relay_position);
+            }
+            (true, false) if is_other_inbox => (row.position, row.has_gap) = (0, false),
+            _ => {}
+        }
+        row.epoch += 1;
+        Ok(())
+    }
+
+    /// Reads the positions, and fails if a setting would make a reader skip events.
+    async fn inspect(&self, anchor: Anchor) -> Result<LogCheck, Error> {
+        let check = self.in_time(self.service.inspect_log(anchor)).await?;
+        match check.settings.iter().find(|setting| setting.0) {
+            Some((_, _, problem, remedy)) => {
+                Err(self.service.unreadable(format!("{problem}; {remedy}")))
+            }
+            None => Ok(check),
+        }
+    }
+
+    /// Like [`inspect`](Self::inspect), but also fails if ids are used again. The relay of the outbox repairs that.
+    pub(super) async fn check(&self, anchor: Anchor) -> Result<LogCheck, Error> {
+        let check = self.inspect(anchor).await?;
+        if check.state.incident.is_some() || verdict(&check.state) != Verdict::Intact {
+            let reason = "its ids are used again; run `outbox status` for that service, which names the repair";
+            return Err(self.service.unreadable(reason));
+        }
+        Ok(check)
+    }
+
+    pub(super) async fn unread(&self, subscription: &Subscription) -> Result<Option<u64>, Error> {
+        let Subscription {
+            group,
+            event_types,
+            partition,
+        } = subscription;
+        let count = async {
+            let (mut connection, store) = (self.service.connection().await?, &*self.service.store);
+            let unread = store.count_unread(
+                &mut *connection,
+                group,
+                *partition,
+                event_types,
+                MAX_COUNTED,
+            );
+            unread
+                .await
+                .map_err(Error::database("counting unread events"))
+        };
+        self.in_time(count).await
+    }
+
+    /// Whether retention has left all events.
+    pub(crate) async fn has_whole_history(&self) -> Result<bool, Error> {
+        let mut connection = self.service.connection().await?;
+        let is_whole = self.service.store.has_whole_history(&mut *connection).await;
+        is_whole.map_err(Error::database(SUBSCRIBING))
+    }
+
+    /// Whether a consumer has caught up in all partitions.
+    pub(crate) async fn has_joined(&self, name: &ReaderName) -> Result<bool, Error> {
+        let mut connection = self.service.connection().await?;
+        let has_joined = self.service.store.has_joined(&mut *connection, name).await;
+        has_joined.map_err(Error::database(SUBSCRIBING))
+    }
+
+    /// Limits the time of an operation, and adds the outbox and the remedy to an error of the setup.
+    async fn in_time<T>(
+        &self,
+        operation: impl Future<Output = Result<T, Error>>,
+    ) -> Result<T, Error> {
+        let result = self
+            .service
+            .in_time(TIMEOUT, SUBSCRIBING, Box::pin(operation))
+            .await;
+        result.map_err(|error| {
+            let reason = match error {
+                Error::NotMigrated { found: 0, .. } => {
+                    "its tables are missing; check the schema and the prefix, and let that service run `Outbox::migrate`"
+                        .to_owned()
+                }
+                Error::NotMigrated { .. } | Error::NoSchemas => error.to_string(),
+                _ if error.is_read_only() => Error::ReadOnly.to_string(),
+                _ if error.lacks_privilege() => format!("the role lacks a privilege; run {}", self.grants()),
+                _ => return error,
+            };
+            self.service.unreadable(reason)
+        })
+    }
+
+    /// The statements that let a role read the outbox.
+    fn grants(&self) -> String {
+        let names = self.service.names();
+        let all = |tables: &[&str]| {
+            Vec::from_iter(tables.iter().map(|one| names.qualified(one))).join(", ")
+        };
+        let schema = names
+            .schema()
+            .map(|one| format!("GRANT USAGE ON SCHEMA \"{one}\" TO <role>; "));
+        format!(
+            "{}GRANT SELECT ON {} TO <role>; GRANT SELECT, INSERT, UPDATE ON {} TO <role>;",
+            schema.unwrap_or_default(),
+            all(&[
+                "outbox_migration",
+                "outbox_message",
+                "outbox_message_id_seq",
+                "outbox_shard",
+                "outbox_incident",
+                "outbox_parked_lane"
+            ]),
+            all(&["outbox_start", "outbox_subscription"]),
+        )
+    }
+}

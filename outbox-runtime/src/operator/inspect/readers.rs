@@ -1,0 +1,45 @@
+use std::time::Duration;
+
+use serde::Serialize;
+
+use crate::store::{ReaderRow, from_millis};
+
+/// A consumer group that reads the outbox with a [`DatabaseBroker`](crate::broker::DatabaseBroker), in the
+/// [`Status`](super::Status). Retention keeps the events that it has not handled.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct ReaderStatus {
+    /// The group.
+    pub group: String,
+    /// The consumer of that group that reads the history; `None` for the group itself.
+    pub history_of: Option<String>,
+    /// Whether an instance has read for it in the last 30 s, and has not stopped.
+    pub is_running: bool,
+    /// An upper limit for the events that it has not passed, of all types.
+    pub behind: u64,
+    /// The age of the first of them.
+    pub oldest_age: Option<Duration>,
+}
+
+impl ReaderStatus {
+    pub(super) fn new((name, is_running, behind, age): ReaderRow) -> Self {
+        Self {
+            group: name.group,
+            history_of: Some(name.consumer).filter(|consumer| !consumer.is_empty()),
+            is_running,
+            behind: behind.unsigned_abs(),
+            oldest_age: age.map(from_millis),
+        }
+    }
+
+    /// The name for [`Outbox::forget_consumer`](crate::Outbox::forget_consumer): the consumer of a history, or the group.
+    pub fn name(&self) -> &str {
+        self.history_of.as_ref().unwrap_or(&self.group)
+    }
+
+    /// How long it has held events back. A history that is being read is expected to have old events, and holds none back.
+    pub fn delay(&self) -> Duration {
+        let is_expected = self.is_running && self.history_of.is_some();
+        self.oldest_age.filter(|_| !is_expected).unwrap_or_default()
+    }
+}

@@ -1,0 +1,50 @@
+//! The cells that need no other broker, with `DatabaseBroker`.
+
+use outbox_runtime::fault::Point;
+use outbox_tests::faults::{Fault, FaultDb, Replication};
+
+use super::run::{assert_clean, settings};
+
+async fn check<DB: FaultDb>(fault: Fault, messages: u32) {
+    assert_clean(
+        &fault.name(),
+        fault.run_on_database::<DB>(settings(messages)).await,
+    );
+}
+
+macro_rules! cells {
+    ($($name:ident: $fault:expr, $messages:literal;)*) => {
+        super::on_both!($($name),*);
+
+        $(async fn $name<DB: FaultDb>() {
+            check::<DB>($fault, $messages).await;
+        })*
+    };
+}
+
+cells! {
+    killed_at_random: Fault::KilledAtRandom, 200;
+    killed_before_settle: Fault::KilledAt(Point::BeforeSettle), 100;
+    killed_before_handle: Fault::KilledAt(Point::BeforeHandle), 100;
+    killed_before_ack: Fault::KilledAt(Point::BeforeAck), 100;
+    steps_fail: Fault::StepsFail, 200;
+    database_restarted: Fault::DatabaseRestarted, 200;
+    restore: Fault::Restore, 200;
+    connections_cut: Fault::ConnectionsCut, 200;
+    poison: Fault::Poison, 500;
+    shutdown_under_load: Fault::ShutdownUnderLoad, 200;
+    rolling_deployment: Fault::RollingDeployment, 200;
+    crowd: Fault::Crowd, 300;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL"]
+async fn failover_synchronous_on_postgres() {
+    check::<sqlx::Postgres>(Fault::Failover(Replication::Synchronous, 3), 200).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL"]
+async fn failover_asynchronous_on_postgres() {
+    check::<sqlx::Postgres>(Fault::Failover(Replication::Asynchronous, 3), 200).await;
+}

@@ -598,6 +598,24 @@ tests:
         exp_samples:
           - { labels: '{service="shop"}', value: 1 }
 
+  - name: a reader holds events back; not the other readers of that outbox
+    interval: 1m
+    input_series:
+      - series: 'outbox_reader_delay_seconds{service="shop", instance="a", reader="billing"}'
+        values: 301+60x10
+      - series: 'outbox_reader_delay_seconds{service="shop", instance="b", reader="billing"}'
+        values: 301+60x10
+      - series: 'outbox_reader_delay_seconds{service="shop", instance="a", reader="near"}'
+        values: 300x10
+    promql_expr_test:
+      - expr: sum without (alertname, alertstate, severity, finding) (ALERTS{alertname="OutboxReaderLate", alertstate="firing"})
+        eval_time: 1m
+        exp_samples: []
+      - expr: sum without (alertname, alertstate, severity, finding) (ALERTS{alertname="OutboxReaderLate", alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - { labels: '{service="shop", reader="billing"}', value: 1 }
+
   - name: duplicates last, across a restart and on two instances; not a small share, a few, a burst or a reset
     interval: 1m
     input_series:

@@ -314,6 +314,18 @@ groups:
           description: 'Run `outbox status --broker URL --service {{ $labels.service }}`.'
           runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#consumer-behind'
 
+      # Objective: the delay of events. The service that owns the outbox reports it, so the reader can be down.
+      - alert: OutboxReaderLate
+        expr: max by (service, reader) (outbox_reader_delay_seconds) > 300
+        for: 2m
+        labels:
+          severity: warning
+          finding: late_reader
+        annotations:
+          summary: '{{ $labels.service }}: the reader {{ $labels.reader }} is {{ $value | humanizeDuration }} behind'
+          description: 'Retention waits for it. Run `outbox consumers list --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#late-reader'
+
       # Some duplicates are normal. `for` is longer than the range, so the burst after a crash fires no alert.
       - alert: OutboxDuplicateSurge
         expr: |

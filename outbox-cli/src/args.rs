@@ -8,7 +8,7 @@ use std::num::NonZeroU16;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use outbox_runtime::broker::{self, Broker, BrokerOptions, Routing, Topics};
 use outbox_runtime::dead_letters::Note;
 
@@ -92,6 +92,10 @@ impl BrokerArgs {
         let Some(url) = setting(&self.broker) else {
             return Ok(None);
         };
+        ensure!(
+            !url.starts_with("in-process:"),
+            "the in-process broker exists only in the process of its service; leave out `--broker`"
+        );
         let namespace = setting(&self.namespace).or(stored.map(|it| it.namespace.as_str()));
         let mut topics = namespace.map(Topics::new).transpose()?.unwrap_or_default();
         for (event_type, topic) in stored.into_iter().flat_map(|it| &it.topics) {

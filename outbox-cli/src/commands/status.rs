@@ -7,6 +7,7 @@ use outbox_runtime::inspect::{
 };
 use serde::Serialize;
 
+use super::consumers::write_readers;
 use crate::args::BrokerArgs;
 use crate::database::Database;
 use crate::errors::{broker_failed, in_time};
@@ -16,7 +17,7 @@ use crate::session::Session;
 #[derive(clap::Args)]
 #[command(after_help = "Exit codes:
   0  no problems
-  1  dead, failing or stalled messages, unknown calls, overdue sagas, missing or paused consumers, degraded or crashed instances, more than --max-unread messages at the broker
+  1  dead, failing or stalled messages, unknown calls, overdue sagas, missing or paused consumers, late readers, degraded or crashed instances, more than --max-unread messages at the broker
   2  a database or the broker can't be queried; events are pending without a relay, or longer than --max-age; an incident is open")]
 pub(crate) struct Args {
     /// Repeat until Ctrl-C
@@ -110,6 +111,7 @@ impl Report for Overview {
             text.line("");
             text.table(["consumer", "state", "handled", "parked"], rows);
         }
+        write_readers(&self.status.readers, text);
         if !instances.is_empty() {
             text.line("");
             let rows = instances.iter().map(|one| self.instance_row(one));

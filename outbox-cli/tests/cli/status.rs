@@ -4,6 +4,7 @@ use std::process::Stdio;
 use std::time::{Duration, SystemTime};
 
 use outbox_runtime::Clock;
+use outbox_runtime::broker::{DatabaseBroker, Subscriber, Subscription};
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
 use outbox_test_support::eventually;
@@ -19,6 +20,7 @@ on_both_databases!(
     a_backlog_is_explained_until_it_is_published,
     dead_letters_unknown_calls_and_overdue_sagas_are_warnings,
     the_group_of_a_removed_module_is_forgotten,
+    a_stopped_reader_is_named_and_forgotten,
     a_missing_consumer_is_forgotten_with_a_note,
     watch_survives_errors_and_ends_with_its_reader,
     an_incident_is_critical_until_it_is_resolved,
@@ -327,6 +329,46 @@ async fn the_group_of_a_removed_module_is_forgotten<DB: TestDatabase>(fixture: F
     outbox(url, &forget).await.check(2, &["unknown consumer"]);
     let notes = "SELECT consumer FROM outbox_operator_note";
     assert_eq!(fixture.texts(notes).await, ["billing"]);
+}
+
+async fn a_stopped_reader_is_named_and_forgotten<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let (url, broker) = (&fixture.url, DatabaseBroker::new(&fixture.outbox));
+    let subscription = Subscription::new("billing", ["Paid"]).of_partition(0);
+    let deliveries = broker.subscribe(subscription).await.unwrap();
+    fixture.run_sql(&insert_events("a", 1..=3)).await;
+    let forget = format!("consumers forget billing --json {CONFIRMED}");
+    outbox(url, &forget)
+        .await
+        .check(2, &["`billing` is running"]);
+    outbox(url, "consumers forget biling --dry-run")
+        .await
+        .check(2, &["unknown", "`billing`"]);
+
+    drop(deliveries);
+    eventually!(report(url, "consumers list").await["readers"][0]["is_running"] == false);
+    outbox(url, "consumers list")
+        .await
+        .check(0, &["billing", "stopped", "up to 3"]);
+    outbox(url, "status --max-age 1ms").await.check(
+        2,
+        &[
+            "the reader billing does not run",
+            "consumers forget billing",
+        ],
+    );
+    outbox(url, "consumers forget billing --dry-run")
+        .await
+        .check(0, &["Dry run", "up to 3"]);
+    assert_fields(
+        &outbox(url, &forget).await.check(0, &[]).json(),
+        "dry_run reader",
+    );
+    outbox(url, &forget).await.check(2, &["unknown consumer"]);
+    let notes = "SELECT consumer FROM outbox_operator_note";
+    assert_eq!(fixture.texts(notes).await, ["billing"]);
+    outbox(url, "relay --broker in-process://")
+        .await
+        .check(2, &["only in the process of its service"]);
 }
 
 #[tokio::test]

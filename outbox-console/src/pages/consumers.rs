@@ -1,11 +1,13 @@
 use maud::{Markup, html};
-use outbox_runtime::inspect::{ConsumerStatus, HandlerState, HandlerStatus, Status};
+use outbox_runtime::inspect::{
+    ConsumerStatus, HandlerState, HandlerStatus, ReaderStatus, Status, text,
+};
 
 use super::messages::of_consumer;
 use crate::failure::Result;
 use crate::html::layout::View;
 use crate::html::parts::{self, Tone, action, badge, table};
-use crate::html::values::{consumer, rate, short, status_count, time};
+use crate::html::values::{consumer, number, or_dash, rate, short, status_count, time};
 use crate::link::Page;
 use crate::request::Request;
 
@@ -14,7 +16,13 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     let body = parts::cards(&services.await?, |service, status: &Status| {
         let rows = status.consumers.iter().map(|it| row(request, service, it));
         let columns = ["Consumer", "State", "Handled", "Parked", "Dead", ""];
-        table(columns, rows, "No consumer has started.")
+        html! {
+            (table(columns, rows, "No consumer has started."))
+            @if !status.readers.is_empty() {
+                h3 { "Readers of the outbox" }
+                (table(["Reader", "State", "Events behind", "Oldest"], status.readers.iter().map(reader), ""))
+            }
+        }
     });
     Ok(View::new("Consumers", body))
 }
@@ -55,6 +63,22 @@ fn row(request: &Request, service: &str, status: &ConsumerStatus) -> [Markup; 6]
                 }
             }
         },
+    ]
+}
+
+fn reader(reader: &ReaderStatus) -> [Markup; 4] {
+    [
+        html! {
+            strong { (short(reader.name())) }
+            @if reader.history_of.is_some() { small { "reads the history, in " (short(&reader.group)) } }
+        },
+        match (reader.is_running, reader.behind) {
+            (true, _) => badge(Tone::Good, "running"),
+            (false, 0) => badge(Tone::Plain, "stopped"),
+            (false, _) => badge(Tone::Warn, "stopped"),
+        },
+        html! { @if reader.behind > 0 { "up to " } (number(reader.behind)) },
+        or_dash(reader.oldest_age.map(text::duration)),
     ]
 }
 

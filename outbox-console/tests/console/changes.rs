@@ -94,6 +94,17 @@ async fn sagas_calls_and_consumers_change_with_a_note<DB: TestDatabase>(fixture:
     assert_eq!(scene.fixture.number(sql).await, 4);
 }
 
+#[tokio::test]
+async fn a_stopped_reader_is_shown() {
+    let scene = Scene::start(outbox_tests::sqlite().await, "trip.tickets").await;
+    scene.commit("a").await;
+    let reader = "INSERT INTO outbox_subscription (consumer_group, consumer, partition, position)
+        SELECT DISTINCT '<billing>', '', shard / 4, 0 FROM outbox_shard";
+    scene.fixture.run_sql(reader).await;
+    let page = scene.site.get("consumers").await;
+    page.check(200, &["&lt;billing&gt;", ">stopped<", "up to "]);
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_slow_change_shows_progress_and_outlives_its_page() {
     let scene = Scene::start(outbox_tests::sqlite().await, "trip.tickets").await;

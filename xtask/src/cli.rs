@@ -211,7 +211,7 @@ pub(crate) struct ServersOptions {
 
 #[derive(Debug, Args)]
 pub(crate) struct DemoOptions {
-    /// The broker: nats, kafka, rabbitmq or redis
+    /// The broker: database, nats, kafka, rabbitmq or redis
     #[arg(long, default_value = "nats", value_parser = broker)]
     pub(crate) broker: Kind,
 
@@ -219,7 +219,7 @@ pub(crate) struct DemoOptions {
     #[arg(long, value_name = "N", default_value_t = 300, value_parser = value_parser!(u32).range(1..=1_000_000))]
     pub(crate) orders: u32,
 
-    /// How often a random process is killed (SIGKILL). The broker is killed once
+    /// How often a random process is killed (SIGKILL). A broker with its own server is killed once
     #[arg(long, value_name = "N", default_value_t = 8, value_parser = value_parser!(u32).range(0..=1_000))]
     pub(crate) kills: u32,
 
@@ -240,10 +240,13 @@ pub(crate) struct DemoOptions {
     pub(crate) no_install: bool,
 }
 
+/// The server that delivers the events.
 fn broker(text: &str) -> Result<Kind, String> {
-    match text.parse()? {
-        Kind::Postgres => Err("use nats, kafka, rabbitmq or redis".to_owned()),
-        broker => Ok(broker),
+    match text {
+        "database" => Ok(Kind::Postgres),
+        _ => (text.parse().ok())
+            .filter(|kind| *kind != Kind::Postgres)
+            .ok_or_else(|| "use database, nats, kafka, rabbitmq or redis".to_owned()),
     }
 }
 

@@ -8,6 +8,8 @@ use outbox_runtime::broker::{Broker, BrokerOptions, Topics};
 
 /// The prefix for the names of streams, topics, exchanges and queues.
 const NAMESPACE: &str = "fulfilment";
+/// The URL of the broker that needs no server.
+pub(crate) const DATABASE: &str = "database://";
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct BrokerArgs {
@@ -21,7 +23,7 @@ pub(crate) struct BrokerArgs {
     )]
     broker: BrokerName,
 
-    /// The broker's URL, instead of --broker; the scheme is nats, tls, kafka, kafkas, amqp, amqps, redis or rediss
+    /// The broker's URL, instead of --broker; the scheme is database, nats, tls, kafka, kafkas, amqp, amqps, redis or rediss
     #[arg(
         long,
         global = true,
@@ -35,6 +37,7 @@ pub(crate) struct BrokerArgs {
 /// The name of a broker on the command line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum BrokerName {
+    Database,
     Nats,
     Kafka,
     Rabbitmq,
@@ -44,6 +47,7 @@ enum BrokerName {
 impl BrokerName {
     const fn default_url(self) -> &'static str {
         match self {
+            Self::Database => DATABASE,
             Self::Nats => "nats://127.0.0.1:4222",
             Self::Kafka => "kafka://127.0.0.1:9092",
             Self::Rabbitmq => "amqp://127.0.0.1:5672",
@@ -68,7 +72,7 @@ impl BrokerArgs {
         };
         let Some((scheme, _)) = url.split_once("://") else {
             bail!(
-                "invalid broker URL; write nats://HOST:PORT, kafka://HOST:PORT, amqp://HOST:PORT or redis://HOST:PORT"
+                "invalid broker URL; write database://, nats://HOST:PORT, kafka://HOST:PORT, amqp://HOST:PORT or redis://HOST:PORT"
             );
         };
         let options = BrokerOptions::new().topics(Topics::new(NAMESPACE)?);

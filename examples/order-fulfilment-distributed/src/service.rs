@@ -1,5 +1,6 @@
 //! Runs a service: the handlers of one context, with its own database.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use order_fulfilment::BoundedContext;
@@ -8,19 +9,23 @@ use order_fulfilment::inventory::Stock;
 use order_fulfilment::ordering::Order;
 use order_fulfilment::payment::Account;
 use order_fulfilment::payment_server::PaymentClient;
+use outbox_runtime::Outbox;
 use outbox_runtime::app::{App, shutdown_signal};
 use outbox_runtime::backoff::Backoff;
+use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::inbox::ConsumerOptions;
 use sqlx::Postgres;
 use tracing::info;
 
 use crate::args::ServiceOptions;
-use crate::broker::OpenBroker;
+use crate::broker::{DATABASE, OpenBroker};
 use crate::database::Server;
 use crate::process::{DEADLINE, ProcessRow, log_health};
 
 /// The number of database connections. The handlers use at least half of them.
 const CONNECTIONS: u32 = 16;
+/// The number of connections to the database of another service.
+const READER_CONNECTIONS: u32 = 3;
 
 /// Runs the service until SIGINT or SIGTERM.
 pub(crate) async fn run(
@@ -39,9 +44,13 @@ pub(crate) async fn run(
             Duration::from_millis(100),
             Duration::from_secs(2),
         ));
+    let subscriber = match broker.address == DATABASE {
+        true => Arc::new(all_outboxes(server, context, &outbox).await?),
+        false => broker.broker,
+    };
     // ANCHOR: app
     let app = App::new(outbox)
-        .subscriber(broker.broker)
+        .subscriber(subscriber)
         .consumer_options(consuming)
         .state(Limits::default())
         .state(payments)
@@ -65,6 +74,22 @@ pub(crate) async fn run(
     app.shutdown().await?;
     info!("{} has shut down", context.name());
     Ok(())
+}
+
+/// The outboxes of the other services are in other databases, so each needs a pool.
+async fn all_outboxes(
+    server: &Server,
+    context: BoundedContext,
+    outbox: &Outbox<Postgres>,
+) -> anyhow::Result<DatabaseBroker> {
+    let mut broker = DatabaseBroker::new(outbox);
+    for other in BoundedContext::ALL
+        .into_iter()
+        .filter(|one| *one != context)
+    {
+        broker = broker.reading(&server.open(other, READER_CONNECTIONS).await?);
+    }
+    Ok(broker)
 }
 
 /// Skips the checks of the other contexts' tables, which are in other databases.

@@ -13,7 +13,14 @@ use crate::servers::Servers;
 use crate::workspace::Workspace;
 
 /// The sections that need brokers.
-const ON_BROKERS: [&str; 5] = ["publish", "consume", "end-to-end", "scale-out", "failover"];
+const ON_BROKERS: [&str; 6] = [
+    "publish",
+    "consume",
+    "end-to-end",
+    "database",
+    "scale-out",
+    "failover",
+];
 
 /// Builds the benchmarks, starts servers and runs the benchmarks.
 ///

@@ -69,7 +69,7 @@ fn an_invalid_broker_is_an_error() {
     for command in [&["service", "payment"][..], &["relay"]] {
         assert_fails(
             &[command, &["--broker", "pigeon"]].concat(),
-            "[possible values: nats",
+            "[possible values: database, nats",
         );
         for (url, sentence) in [
             ("pigeon://a:topsecret@loft", "unsupported broker URL"),

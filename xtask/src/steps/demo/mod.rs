@@ -28,6 +28,7 @@ const DOWNTIME: std::ops::Range<u64> = 100..1_500;
 /// The parameters of a run.
 #[derive(Debug)]
 struct Plan {
+    /// PostgreSQL stands for the database broker.
     broker: Kind,
     orders: u32,
     /// How often a process is killed.
@@ -89,18 +90,24 @@ pub(super) fn steps(
 }
 
 fn step(workspace: &Workspace, policy: Policy, plan: &Plan, report: &mut Report) -> Result<()> {
-    let kinds = [Kind::Postgres, plan.broker];
+    let mut kinds = vec![Kind::Postgres, plan.broker];
+    kinds.dedup();
     let servers = Servers::start(&kinds, Setup::default(), workspace, policy, report)?;
     report.step(&format!("demo on {}", plan.broker), || {
-        let Ok([postgres, mut broker]) = <[Server; 2]>::try_from(servers.running) else {
+        let mut running = servers.running;
+        let is_complete = running.len() == kinds.len();
+        let Some((postgres, brokers)) = running.split_first_mut().filter(|_| is_complete) else {
             return Ok(Outcome::NotExercised("a server is missing".to_owned()));
         };
         let mut rng = fastrand::Rng::with_seed(plan.seed);
         let orders = orders(plan.orders, &mut rng);
-        let addresses = [postgres.url(), broker.url()];
+        let addresses = [
+            postgres.url(),
+            brokers.first().map_or("database://", Server::url),
+        ];
         let mut example = Example::new(workspace, plan, addresses, &orders)?;
         let started = Instant::now();
-        match run_scenario(&mut example, &mut broker, plan, &mut rng) {
+        match run_scenario(&mut example, brokers.first_mut(), plan, &mut rng) {
             Ok(()) => {}
             Err(error) if error.is::<Interrupted>() => return Err(error),
             Err(error) => bail!(
@@ -120,7 +127,7 @@ fn step(workspace: &Workspace, policy: Policy, plan: &Plan, report: &mut Report)
 /// Places orders, kills processes and the broker, and checks the databases.
 fn run_scenario(
     example: &mut Example,
-    broker: &mut Server,
+    broker: Option<&mut Server>,
     plan: &Plan,
     rng: &mut fastrand::Rng,
 ) -> Result<()> {
@@ -132,8 +139,8 @@ fn run_scenario(
     let broker_downtime = Duration::from_millis(rng.u64(DOWNTIME));
     thread::scope(|scope| {
         // In parallel, because RabbitMQ takes seconds to restart.
-        let broker = plan.kills_broker.then(|| {
-            scope.spawn(|| -> Result<()> {
+        let broker = broker.filter(|_| plan.kills_broker).map(|broker| {
+            scope.spawn(move || -> Result<()> {
                 sleep(KILL_INTERVAL * plan.kills / 2)?;
                 println!("killed {} for {broker_downtime:?}", broker.kind());
                 broker.kill();

@@ -110,8 +110,7 @@ pub(super) fn steps(
         match part {
             Part::Core | Part::Faults | Part::Macros | Part::Benchmarks => {}
             Part::Brokers => {
-                let brokers = [Kind::Nats, Kind::Kafka, Kind::RabbitMq, Kind::Redis];
-                demo::steps(workspace, policy, &brokers, seed, report)?;
+                demo::steps(workspace, policy, &Kind::ALL, seed, report)?;
             }
             Part::Current => {
                 let mut tests = nextest_with(workspace, options, "run", "current")?;

@@ -34,7 +34,7 @@ async fn count_doors(
 }
 
 // ANCHOR: open
-/// The URL starts with nats://, kafka://, amqp:// or redis://.
+/// The URL starts with database://, nats://, kafka://, amqp:// or redis://.
 fn app(outbox: Outbox<Sqlite>, broker_url: &str) -> Result<App<Sqlite>, ConfigError> {
     let broker = open(broker_url, BrokerOptions::new())?;
     Ok(App::new(outbox).broker(broker))

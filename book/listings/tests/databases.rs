@@ -6,7 +6,7 @@ use std::path::Path;
 use book_listings::{SqliteFile, postgres};
 use outbox_runtime::Error;
 use outbox_runtime::app::App;
-use outbox_runtime::broker::InProcessBroker;
+use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
 use sqlx::migrate::Migrator;
@@ -153,8 +153,8 @@ async fn a_renamed_service_keeps_its_group() -> Result<(), Box<dyn StdError>> {
     // ANCHOR: rename
     let outbox = Outbox::new("ordering", pool); // its name was "orders"
     outbox.migrate().await?;
-    let app = App::new(outbox)
-        .broker(InProcessBroker::new())
+    let app = App::new(outbox.clone())
+        .broker(DatabaseBroker::new(&outbox))
         .consumer_options(ConsumerOptions::new().group("orders"));
     // ANCHOR_END: rename
     Ok(app.start().await?.shutdown().await?)

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use book_listings::SqliteFile;
 use outbox_runtime::Error;
+use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use sqlx::Sqlite;
@@ -202,8 +203,8 @@ async fn each_handler_has_its_effect_once() -> Result<(), Box<dyn std::error::Er
     uow.commit().await?;
 
     // ANCHOR: app_state
-    let app = App::new(outbox)
-        .broker(InProcessBroker::new())
+    let app = App::new(outbox.clone())
+        .broker(DatabaseBroker::new(&outbox))
         .state(Limits { per_order: 10 });
     // ANCHOR_END: app_state
     let running = app.start().await?;

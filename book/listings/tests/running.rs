@@ -8,7 +8,7 @@ use book_listings::SqliteFile;
 use outbox_runtime::Message;
 use outbox_runtime::app::AppError;
 use outbox_runtime::backoff::Backoff;
-use outbox_runtime::broker::{PublishError, Publisher, publish_in_lanes};
+use outbox_runtime::broker::{DatabaseBroker, PublishError, Publisher, publish_in_lanes};
 use outbox_runtime::inbox::{ConsumerOptions, OnUnhandled};
 use outbox_runtime::prelude::*;
 use outbox_runtime::relay::RelayOptions;
@@ -37,8 +37,8 @@ async fn count_lamps(
 
 // ANCHOR: service
 async fn serve(outbox: Outbox<Sqlite>, seen: Seen) -> Result<(), AppError> {
-    App::new(outbox)
-        .broker(InProcessBroker::new())
+    App::new(outbox.clone())
+        .broker(DatabaseBroker::new(&outbox))
         .state(seen)
         .shutdown_deadline(Duration::from_secs(20))
         .run()
@@ -60,8 +60,8 @@ async fn house() -> Result<(Outbox<Sqlite>, SqliteFile), Error> {
 async fn a_missing_state_is_reported_with_its_location() -> Result<(), Error> {
     let (outbox, _file) = house().await?;
     // ANCHOR: startup
-    let answer = App::new(outbox)
-        .broker(InProcessBroker::new())
+    let answer = App::new(outbox.clone())
+        .broker(DatabaseBroker::new(&outbox))
         .run() // `.state(Seen::default())` was forgotten
         .await;
     let Err(AppError::Startup(problems)) = answer else {
@@ -91,8 +91,8 @@ async fn options_are_set_on_the_app() -> Result<(), Box<dyn std::error::Error>> 
     let (outbox, _file) = house().await?;
     // ANCHOR: options
     let patient = Backoff::new(Duration::from_millis(500), Duration::from_secs(120));
-    let app = App::new(outbox)
-        .broker(InProcessBroker::new())
+    let app = App::new(outbox.clone())
+        .broker(DatabaseBroker::new(&outbox))
         .state(Seen::default())
         .relay_options(RelayOptions::default().lease(Duration::from_secs(30)))
         .consumer_options(
@@ -174,7 +174,7 @@ impl WebHook {
 async fn relay_and_consumers_can_be_separate() -> Result<(), Box<dyn std::error::Error>> {
     let (outbox, _file) = house().await?;
     let seen = Seen::default();
-    let broker = InProcessBroker::new();
+    let broker = DatabaseBroker::new(&outbox);
     // ANCHOR: separate
     let relay = App::new(outbox.clone())
         .publisher(broker.clone())
@@ -190,6 +190,38 @@ async fn relay_and_consumers_can_be_separate() -> Result<(), Box<dyn std::error:
     relay.shutdown().await?;
     consumers.shutdown().await?;
     Ok(())
+}
+
+#[tokio::test]
+async fn a_worker_handles_the_events_of_a_web_process() -> Result<(), Box<dyn std::error::Error>> {
+    let (outbox, _file) = house().await?;
+    let seen = Seen::default();
+    // ANCHOR: web_and_worker
+    let app = || App::new(outbox.clone()).broker(DatabaseBroker::new(&outbox));
+    let web = app().without_consumers();
+    let worker = app().state(seen.clone());
+    // ANCHOR_END: web_and_worker
+    let (web, worker) = (web.start().await?, worker.start().await?);
+    eventually!(seen.0.load(Ordering::Relaxed) == 1);
+    web.shutdown().await?;
+    Ok(worker.shutdown().await?)
+}
+
+#[tokio::test]
+async fn a_service_reads_the_outbox_of_another() -> Result<(), Box<dyn std::error::Error>> {
+    let (_, file) = house().await?;
+    let (pool, seen) = (file.pool.clone(), Seen::default());
+    // ANCHOR: reading
+    let billing = Outbox::builder("billing", pool.clone()).prefix("billing_");
+    let billing = billing.build()?;
+    billing.migrate().await?;
+    let house = Outbox::new("house", pool); // the service `house` migrates it
+    let broker = DatabaseBroker::new(&billing).reading(&house);
+    let app = App::new(billing).broker(broker);
+    // ANCHOR_END: reading
+    let app = app.state(seen.clone()).start().await?;
+    eventually!(seen.0.load(Ordering::Relaxed) == 1);
+    Ok(app.shutdown().await?)
 }
 
 #[tokio::test]

@@ -3,6 +3,7 @@
 
 use axum_orders::{TABLES, operations, router};
 use outbox_runtime::app::shutdown_signal;
+use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::prelude::*;
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePool};
 use tokio::net::TcpListener;
@@ -29,7 +30,7 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
     println!("orders: http://{}", listener.local_addr()?);
     println!("operations: http://{}", operations_listener.local_addr()?);
     // ANCHOR: both
-    let app = App::new(outbox.clone()).broker(InProcessBroker::new());
+    let app = App::new(outbox.clone()).broker(DatabaseBroker::new(&outbox));
 
     let operations = operations::router(app.health(), operations::collect_metrics()?);
     tokio::spawn(axum::serve(operations_listener, operations).into_future());

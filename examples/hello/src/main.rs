@@ -1,5 +1,6 @@
 //! Places an order. A handler receives its event and confirms the order.
 
+use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::prelude::*;
 use sqlx::{Sqlite, SqlitePool};
 
@@ -51,10 +52,8 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
     }
     uow.commit().await?; // stores the order and its event in one transaction
 
-    // Publishes the event and runs the handler, until Ctrl-C.
-    App::new(outbox)
-        .broker(InProcessBroker::new())
-        .run()
-        .await?;
+    // Reads the event from the outbox and runs the handler, until Ctrl-C.
+    let broker = DatabaseBroker::new(&outbox);
+    App::new(outbox).broker(broker).run().await?;
     Ok(())
 }

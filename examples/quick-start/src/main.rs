@@ -1,6 +1,7 @@
 //! The quick start of the book: an order is placed, billing issues an invoice, and ordering marks the order as invoiced.
 
 // ANCHOR: imports
+use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::prelude::*;
 use sqlx::Sqlite;
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePool};
@@ -153,10 +154,8 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
     place_order(&outbox, &id, 12_000).await?;
 
     // Runs until Ctrl-C or SIGTERM.
-    App::new(outbox)
-        .broker(InProcessBroker::new())
-        .run()
-        .await?;
+    let broker = DatabaseBroker::new(&outbox);
+    App::new(outbox).broker(broker).run().await?;
     Ok(())
 }
 // ANCHOR_END: main

@@ -112,7 +112,7 @@ pub(crate) const POSITION_HEADER: &str = "outbox-position";
 #[diagnostic::on_unimplemented(
     message = "`{Self}` is not a broker",
     label = "must implement `Publisher` and `Subscriber`",
-    note = "pass a connected broker or `InProcessBroker::new()`; add `.await?` if this is a future, or `?` if it is a `Result`",
+    note = "pass a connected broker or `DatabaseBroker::new(&outbox)`; add `.await?` if this is a future, or `?` if it is a `Result`",
     note = "use `App::publisher` or `App::subscriber` for a type that implements only one of the traits"
 )]
 pub trait Broker: Publisher + Subscriber {}

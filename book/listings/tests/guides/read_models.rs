@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
@@ -14,6 +15,7 @@ use crate::{BoxError, TestResult, outbox, start};
 pub const TABLES: &str = concat!(
     "CREATE TABLE accounts (id INTEGER PRIMARY KEY, version INTEGER NOT NULL);
      INSERT INTO accounts VALUES (1, 1), (2, 1), (3, 1);
+     CREATE TABLE account_names (account_id bigint PRIMARY KEY, name text NOT NULL);
      CREATE TABLE account_list_v1 (cents bigint NOT NULL);",
     include_str!("../../sql/account_list.sql")
 );
@@ -76,6 +78,20 @@ async fn set_name(
     Ok(())
 }
 // ANCHOR_END: handlers
+
+// ANCHOR: start
+#[idempotent_handler(consumer = "account-names.v1", key = "{message_id}", start = beginning)]
+async fn list_name(
+    event: Envelope<Renamed>,
+    uow: &mut UnitOfWork<'_, Sqlite>,
+) -> Result<(), BoxError> {
+    let sql = "INSERT INTO account_names (account_id, name) VALUES ($1, $2)
+               ON CONFLICT (account_id) DO UPDATE SET name = $2";
+    let query = sqlx::query(sql).bind(event.account_id).bind(&event.name);
+    query.execute(uow.connection().await?).await?;
+    Ok(())
+}
+// ANCHOR_END: start
 
 // ANCHOR: batch
 #[idempotent_handler(consumer = "account-sums", key = "{message_id}")]
@@ -183,6 +199,27 @@ async fn a_new_consumer_rebuilds_the_list_while_events_arrive() -> TestResult {
     let old = sqlx::query_scalar::<_, i64>("SELECT sum(cents) FROM account_list_v1");
     assert_eq!(old.fetch_one(outbox.pool()).await?, 12);
     Ok(())
+}
+
+#[tokio::test]
+async fn a_new_consumer_starts_at_the_beginning() -> TestResult {
+    let outbox = outbox().await?;
+    let old_release = start(&outbox, "account-list.v1").await?;
+    for (account_id, name) in [(1, "first"), (1, "second"), (2, "first")] {
+        change(&outbox, account_id, name).await?;
+    }
+    old_release.handle_all().await?;
+    old_release.shutdown().await?;
+
+    let app = App::new(outbox.clone()).broker(DatabaseBroker::new(&outbox));
+    let app = app.select_consumers(|name| name == "account-names.v1");
+    let app = app.start().await?;
+    change(&outbox, 2, "new").await?;
+    eventually!(app.counts().consumers.handled == 4);
+    let names =
+        sqlx::query_scalar::<_, String>("SELECT name FROM account_names ORDER BY account_id");
+    assert_eq!(names.fetch_all(outbox.pool()).await?, ["second", "new"]);
+    Ok(app.shutdown().await?)
 }
 
 #[tokio::test]

@@ -21,4 +21,9 @@ async fn second(_event: Envelope<OrderPaid>, _uow: &mut UnitOfWork<'_, Sqlite>) 
     Ok(())
 }
 
+#[idempotent_handler(key = "{message_id}", start = first)]
+async fn third(_event: Envelope<OrderPaid>, _uow: &mut UnitOfWork<'_, Sqlite>) -> Result<(), Failed> {
+    Ok(())
+}
+
 fn main() {}

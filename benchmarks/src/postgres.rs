@@ -56,6 +56,11 @@ impl Database {
         self.0.to_url_lossy().to_string()
     }
 
+    /// The same database, with this name for its connections in `pg_stat_activity`.
+    pub(crate) fn as_application(&self, name: &str) -> Self {
+        Self(self.0.clone().application_name(name))
+    }
+
     /// A pool with sqlx's default settings and this number of open connections.
     pub(crate) async fn pool(&self, connections: u32) -> Result<PgPool> {
         self.pool_with(connections, PgPoolOptions::new()).await

@@ -23,6 +23,8 @@ fn every_section_works() {
         "write-ahead log for an event",
         "a saga step",
         "to the committed effect",
+        "with only the database",
+        "5 reader(s)",
         "ten times the inbox rows",
         "instances on nats",
         "SQLite, handle",

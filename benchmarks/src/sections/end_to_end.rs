@@ -25,9 +25,9 @@ use crate::postgres::{Database, FORGET_CONSUMERS, create_accounts, script};
 const AGGREGATES: i64 = 1_000;
 /// The size of the pool, and the number of messages that are handled in parallel, on both sides.
 pub(super) const CONNECTIONS: u32 = 20;
-const WORKERS: usize = 15;
+pub(super) const WORKERS: usize = 15;
 /// The number of slices that are handled in parallel.
-const SLICE_WORKERS: usize = 2;
+pub(super) const SLICE_WORKERS: usize = 2;
 const BY_HAND: &str = "the bare client and SQL by hand";
 /// Maximum time without a handled event.
 const PROGRESS_TIMEOUT: Duration = Duration::from_secs(60);
@@ -147,7 +147,7 @@ pub(crate) async fn beside_peers(bench: &Bench) -> Result<Vec<Comparison>> {
 }
 
 /// Undoes all effects, and lets the next relay start at the first event.
-async fn reset(pool: &PgPool) -> Result<()> {
+pub(super) async fn reset(pool: &PgPool) -> Result<()> {
     let undo = "TRUNCATE inbox_message; UPDATE accounts SET balance_cents = 0, version = 0";
     script(pool, undo).await?;
     script(pool, FORGET_CONSUMERS).await?;

@@ -7,7 +7,7 @@ use outbox_runtime::Message;
 use outbox_runtime::broker::{PublishError, Publisher};
 use outbox_runtime::prelude::*;
 use outbox_runtime::relay::Relay;
-use sqlx::postgres::{PgListener, PgPool};
+use sqlx::postgres::{PgListener, PgPool, Postgres};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, interval, sleep};
 use tokio_util::sync::CancellationToken;
@@ -21,7 +21,7 @@ use crate::postgres::{Database, create_accounts};
 /// How many commits are started per second.
 const RATE: u32 = 200;
 /// The first commits don't count. They wait for the start of the relay or the reader, and for new connections.
-const WARM_UP: usize = 100;
+pub(super) const WARM_UP: usize = 100;
 /// How long the last one may take to arrive.
 const TIMEOUT: Duration = Duration::from_secs(10);
 
@@ -77,6 +77,18 @@ async fn commits(database: &Database, pool: &PgPool, count: usize, same: bool) -
     let stop = stop.drop_guard();
     let running = tokio::spawn(async move { relay.run_until(stopped).await });
     wait_for_owners(pool, 1).await?;
+    commit_on_schedule(&outbox, &times, RATE).await?;
+    drop(stop);
+    running.await?;
+    times.percentiles(WARM_UP)
+}
+
+/// Deposits to each account of `times`, and waits until all events have arrived.
+pub(super) async fn commit_on_schedule(
+    outbox: &Outbox<Postgres>,
+    times: &Times,
+    per_second: u32,
+) -> Result<()> {
     let commit = |index| {
         let (outbox, times) = (outbox.clone(), times.clone());
         async move {
@@ -91,10 +103,7 @@ async fn commits(database: &Database, pool: &PgPool, count: usize, same: bool) -
             Ok(())
         }
     };
-    times.run(Duration::from_secs(1) / RATE, commit).await?;
-    drop(stop);
-    running.await?;
-    times.percentiles(WARM_UP)
+    times.run(Duration::from_secs(1) / per_second, commit).await
 }
 
 /// Commits with one statement that also notifies. The reader selects the rows behind the last id, and so it would miss
@@ -153,7 +162,7 @@ impl Times {
     }
 
     /// Stores the arrival for an index as text.
-    fn arrive(&self, index: &str) {
+    pub(super) fn arrive(&self, index: &str) {
         if let Ok(index) = index.parse() {
             self.set(index, |[.., arrival]| arrival);
         }

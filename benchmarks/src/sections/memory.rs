@@ -1,3 +1,4 @@
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
@@ -6,24 +7,31 @@ use outbox_runtime::Message;
 use outbox_runtime::broker::{PublishError, Publisher};
 use outbox_runtime::relay::Relay;
 use tokio::process::Command;
+use tokio::task::JoinSet;
 use tokio::time::sleep;
 
+use super::database::readers::read;
+use super::end_to_end::wait_for;
 use super::relay::{AGGREGATES, NoopBroker, fill, wait_for_owners};
 use crate::measure::{Bench, Comparison, Goal, side};
 
 /// How much more memory than an idle relay a working one may need, in MiB.
 const LIMIT: f64 = 64.0;
 
-/// Measures relays in their own processes, since only a process has a memory usage.
+/// Measures relays and readers in their own processes, since only a process has a memory usage.
 pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     let rows = bench.rows(300_000, 100_000);
     let mut results = Vec::new();
-    // A relay reads faster than the slow broker publishes, so it holds as much as it ever does.
-    for (broker, millis) in [("no-op", 0), ("slow", 10)] {
+    // They read faster than the slow receiver takes the events, so they hold as much as they ever do.
+    for (part, receiver, millis) in [
+        ("relay", "a no-op broker", 0),
+        ("relay", "a slow broker", 10),
+        ("reader", "a slow consumer", 1),
+    ] {
         let measure = async || {
             let database = bench.server.database("memory").await?;
             database.outbox(1).await?;
-            let arguments = format!("{} {rows} {millis}", database.name());
+            let arguments = format!("{} {rows} {millis} {part}", database.name());
             let output = Command::new(std::env::current_exe()?)
                 .args(["--postgres", &bench.server.url, "--memory", &arguments])
                 .kill_on_drop(true)
@@ -34,34 +42,38 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
             anyhow::Ok([String::from_utf8(output.stdout)?.trim().parse()?, LIMIT])
         };
         let measured = bench.measure(vec![side("ours", &measure)]).await?;
-        let name = format!("memory of a relay above idle, {rows} rows to a {broker} broker");
+        let name = format!("memory of a {part} above idle, {rows} rows to {receiver}");
         let (limit, goal) = (format!("the limit of {LIMIT} MiB"), Goal::AtMost(1.0));
         results.push(measured.compare_figures(name, limit, "MiB", goal, [(0, 0), (0, 1)])?);
     }
     Ok(results)
 }
 
-/// Runs in that process: starts a relay, gives it a backlog and prints how much more memory it needed
+/// Runs in that process: starts a relay or a reader, gives it a backlog and prints how much more memory it needed
 /// than before, in MiB.
 pub(crate) async fn relay(bench: &Bench, arguments: &str) -> Result<()> {
     let mut arguments = arguments.split(' ');
     let mut next = || arguments.next().context("an argument is missing");
-    let (database, rows, millis) = (next()?, next()?.parse()?, next()?.parse()?);
+    let (database, rows, millis) = (next()?, next()?.parse::<i64>()?, next()?.parse()?);
     let outbox = bench.server.existing_database(database).outbox(5).await?;
     let broker = NoopBroker::default();
     let slow = Slow(broker.clone(), Duration::from_millis(millis));
-    let relay = Relay::new(outbox.clone(), slow);
-    let running = tokio::spawn(async move { relay.run_until(std::future::pending()).await });
-    wait_for_owners(outbox.pool(), 1).await?;
+    let mut tasks = JoinSet::new();
+    if next()? == "reader" {
+        read(&outbox, "bench", Arc::new(slow), &mut tasks).await?;
+    } else {
+        let relay = Relay::new(outbox.clone(), slow);
+        tasks.spawn(async move {
+            relay.run_until(std::future::pending()).await;
+            Ok(())
+        });
+        wait_for_owners(outbox.pool(), 1).await?;
+    }
     let idle = memory("VmRSS:")?;
     fill(outbox.pool(), rows, AGGREGATES).await?;
-    while broker.published() < rows {
-        sleep(Duration::from_millis(10)).await;
-    }
+    wait_for(|| broker.published().unsigned_abs(), rows.unsigned_abs()).await?;
     println!("{}", (memory("VmHWM:")? - idle) / 1_024.0);
-    broker.check(rows)?;
-    running.abort();
-    Ok(())
+    broker.check(rows)
 }
 
 /// A value of `/proc/self/status` in KiB: `VmRSS` is the current memory, `VmHWM` the peak.

@@ -3,6 +3,7 @@ mod children;
 mod commit;
 mod compile;
 mod console;
+mod database;
 mod end_to_end;
 mod failover;
 mod growth;
@@ -43,7 +44,7 @@ const ALL: &[Section] = sections! {
     "snapshot", "publish while an old snapshot is held", relay::snapshot;
     "latency", "from a commit to its publication", latency::run;
     "wal", "rows of a trigger, with and without log tailing", wal::run;
-    "memory", "the memory of a relay", memory::run;
+    "memory", "the memory of a relay and of a reader", memory::run;
     "inbox", "handle messages and duplicates", inbox::run;
     "storage", "the bytes of an event that is stored and handled", storage::run;
     "saga", "the steps of sagas", saga::run;
@@ -52,6 +53,7 @@ const ALL: &[Section] = sections! {
     "publish", "publish a backlog to brokers", brokers::publish;
     "consume", "receive from brokers", brokers::consume;
     "end-to-end", "from the outbox through brokers to the committed effect", end_to_end::run;
+    "database", "the same with only the database, and the cost of readers", database::run;
     "peers", "the same without a broker, beside other crates", end_to_end::beside_peers;
     "growth", "ten times the backlog, aggregates, consumers and inbox rows", growth::sizes;
     "scale-out", "2, 4 and 8 instances with handlers that wait", growth::instances;

@@ -250,7 +250,7 @@ pub(crate) async fn snapshot(bench: &Bench) -> Result<Vec<Comparison>> {
 /// Makes the next relay start at the first event.
 pub(crate) async fn reset_positions(pool: &PgPool) -> Result<()> {
     let reset = "UPDATE outbox_shard SET position = 0, owner = NULL;
-                 TRUNCATE outbox_journal; DELETE FROM outbox_lease";
+                 TRUNCATE outbox_journal, outbox_start, outbox_subscription; DELETE FROM outbox_lease";
     script(pool, reset).await?;
     script(pool, "VACUUM outbox_shard").await?;
     script(pool, "CHECKPOINT").await
@@ -286,21 +286,26 @@ pub(crate) struct NoopBroker(Arc<Received>);
 struct Received {
     messages: AtomicI64,
     unordered: AtomicI64,
-    /// The last sequence of each aggregate, 0 before the first one.
+    /// The last sequence of each aggregate.
     last: Vec<AtomicI64>,
 }
 
 impl Default for NoopBroker {
     fn default() -> Self {
-        Self(Arc::new(Received {
-            messages: AtomicI64::new(0),
-            unordered: AtomicI64::new(0),
-            last: (0..AGGREGATES).map(|_| AtomicI64::new(0)).collect(),
-        }))
+        Self::with_aggregates(AGGREGATES.unsigned_abs() as usize, 0)
     }
 }
 
 impl NoopBroker {
+    /// Expects the events that follow `sequence`.
+    pub(super) fn with_aggregates(aggregates: usize, sequence: i64) -> Self {
+        Self(Arc::new(Received {
+            messages: AtomicI64::new(0),
+            unordered: AtomicI64::new(0),
+            last: (0..aggregates).map(|_| AtomicI64::new(sequence)).collect(),
+        }))
+    }
+
     pub(crate) fn published(&self) -> i64 {
         self.0.messages.load(Ordering::Relaxed)
     }

@@ -5,7 +5,6 @@ use std::sync::{Arc, Mutex, MutexGuard};
 
 use async_trait::async_trait;
 use sha2::{Digest, Sha256};
-use time::OffsetDateTime;
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
@@ -14,6 +13,7 @@ use crate::broker::{Acknowledge, BrokerError, Delivery, POSITION_HEADER, StreamO
 use crate::domain::{Message, MessageId, Metadata, Shard};
 use crate::lock::lock;
 use crate::log_reader::Memory;
+use crate::service::Service;
 use crate::store::{LogContent, LogRow, Unreadable};
 
 pub(super) struct Feed {
@@ -117,7 +117,7 @@ impl Feed {
     }
 
     /// Queues a row of the outbox of `service`. Returns `false` if the subscription does not want it.
-    pub(super) fn push(&self, row: LogRow, service: &str) -> bool {
+    pub(super) fn push(&self, row: LogRow, service: &Service) -> bool {
         let wants = |event_type: &String| self.wanted.event_types.contains(event_type);
         let (message, decode_error) = match row.content {
             LogContent::Message(message) if wants(&message.metadata.event_type) => (message, None),
@@ -125,8 +125,10 @@ impl Feed {
                 if unreadable.event_type.as_ref().is_none_or(wants) =>
             {
                 let reason = format!(
-                    "row {} of the outbox of `{service}`: {}",
-                    row.id, unreadable.reason
+                    "row {} of the outbox of `{}`: {}",
+                    row.id,
+                    service.name(),
+                    unreadable.reason
                 );
                 (
                     Box::new(placeholder(service, row.id, *unreadable)),
@@ -223,7 +225,8 @@ impl Drop for Answer {
 }
 
 /// Stands for an invalid row in its dead letter. Each delivery has the same id.
-fn placeholder(service: &str, id: i64, row: Unreadable) -> Message {
+fn placeholder(service: &Service, id: i64, row: Unreadable) -> Message {
+    let (now, service) = (service.clock.now(), service.name());
     let hash = Sha256::digest(format!("{service} {id} {}", row.reason));
     let bytes = hash.first_chunk().copied().unwrap_or_default();
     let message_id = MessageId::from_uuid(uuid::Builder::from_custom_bytes(bytes).into_uuid());
@@ -236,7 +239,7 @@ fn placeholder(service: &str, id: i64, row: Unreadable) -> Message {
             correlation_id: message_id.to_string(),
             causation_id: None,
             producer: service.to_owned(),
-            occurred_at: OffsetDateTime::now_utc(),
+            occurred_at: now.into(),
             traceparent: None,
             tracestate: None,
             headers: BTreeMap::from([(POSITION_HEADER.to_owned(), id.to_string())]),

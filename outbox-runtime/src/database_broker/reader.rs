@@ -145,7 +145,7 @@ impl Reader {
         for (epoch, row) in self.log.take_rows() {
             let (shard, id) = (row.shard, row.id);
             let partition = self.partitions.get(&partition_of(shard));
-            if partition.is_some_and(|one| !one.feed.push(row, self.context.service.name())) {
+            if partition.is_some_and(|one| !one.feed.push(row, &self.context.service)) {
                 self.shards.finished(shard, epoch, id);
             }
         }

@@ -252,34 +252,10 @@ impl Source {
                 }
                 Error::NotMigrated { .. } | Error::NoSchemas => error.to_string(),
                 _ if error.is_read_only() => Error::ReadOnly.to_string(),
-                _ if error.lacks_privilege() => format!("the role lacks a privilege; run {}", self.grants()),
+                _ if error.lacks_privilege() => format!("the role lacks a privilege; run {}", self.service.store.reader_grants),
                 _ => return error,
             };
             self.service.unreadable(reason)
         })
-    }
-
-    /// The statements that let a role read the outbox.
-    fn grants(&self) -> String {
-        let names = self.service.names();
-        let all = |tables: &[&str]| {
-            Vec::from_iter(tables.iter().map(|one| names.qualified(one))).join(", ")
-        };
-        let schema = names
-            .schema()
-            .map(|one| format!("GRANT USAGE ON SCHEMA \"{one}\" TO <role>; "));
-        format!(
-            "{}GRANT SELECT ON {} TO <role>; GRANT SELECT, INSERT, UPDATE ON {} TO <role>;",
-            schema.unwrap_or_default(),
-            all(&[
-                "outbox_migration",
-                "outbox_message",
-                "outbox_message_id_seq",
-                "outbox_shard",
-                "outbox_incident",
-                "outbox_parked_lane"
-            ]),
-            all(&["outbox_start", "outbox_subscription"]),
-        )
     }
 }

@@ -22,6 +22,8 @@ pub struct Store {
     pub(crate) names: Names,
     pub(super) sql: Statements,
     pub(crate) facts: KnownFacts,
+    /// The statements that let a role read this outbox. Empty for a database without roles.
+    pub(crate) reader_grants: String,
 }
 
 impl Store {
@@ -30,6 +32,7 @@ impl Store {
             names: names.clone(),
             sql,
             facts: KnownFacts::default(),
+            reader_grants: String::new(),
         }
     }
 }

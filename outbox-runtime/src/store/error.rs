@@ -8,7 +8,7 @@ mod codes;
 mod once;
 
 #[cfg(feature = "sqlite")]
-pub(super) use causes::violated_constraint;
+pub(super) use causes::{LOG_CHANGED, violated_constraint};
 pub(super) use codes::Classifier;
 pub use codes::ErrorClass;
 pub(crate) use codes::TRANSACTION_OVER;
@@ -497,6 +497,3 @@ impl std::fmt::Debug for Error {
         f.write_str(&error_text::with_causes(self))
     }
 }
-
-/// The error message of a statement whose [`Anchor`](super::Anchor) does not match.
-pub(super) const LOG_CHANGED: &str = "the outbox has changed since the relay read it";

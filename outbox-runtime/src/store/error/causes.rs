@@ -2,7 +2,10 @@
 
 use sqlx::error::DatabaseError;
 
-use super::{Cause, Error, LOG_CHANGED, OnceError, classify};
+use super::{Cause, Error, OnceError, classify};
+
+/// The error message of a statement whose [`Anchor`](crate::store::Anchor) does not match.
+pub(in crate::store) const LOG_CHANGED: &str = "the outbox has changed since the relay read it";
 
 /// The start of the operation that has violated a declared key. Programs match the fields of [`Error::Database`], so it
 /// can't get another one.

@@ -54,7 +54,10 @@ impl Dialect for Postgres {
 
     fn new_store(names: &Names) -> TypedStore<Self> {
         TypedStore {
-            shared: Store::new(names, include_statements!(names)),
+            shared: Store {
+                reader_grants: reader_grants(names),
+                ..Store::new(names, include_statements!(names))
+            },
             own: Own {
                 sql: include_own!(names),
                 commits: CommitStatements::default(),
@@ -145,4 +148,26 @@ impl Row for PgRow {
     fn time(&self, column: usize) -> SqlResult<OffsetDateTime> {
         self.try_get(column)
     }
+}
+
+/// The statements that let a role read the outbox.
+fn reader_grants(names: &Names) -> String {
+    let all =
+        |tables: &[&str]| Vec::from_iter(tables.iter().map(|one| names.qualified(one))).join(", ");
+    let schema = names
+        .schema()
+        .map(|one| format!("GRANT USAGE ON SCHEMA \"{one}\" TO <role>; "));
+    format!(
+        "{}GRANT SELECT ON {} TO <role>; GRANT SELECT, INSERT, UPDATE ON {} TO <role>;",
+        schema.unwrap_or_default(),
+        all(&[
+            "outbox_migration",
+            "outbox_message",
+            "outbox_message_id_seq",
+            "outbox_shard",
+            "outbox_incident",
+            "outbox_parked_lane"
+        ]),
+        all(&["outbox_start", "outbox_subscription"]),
+    )
 }

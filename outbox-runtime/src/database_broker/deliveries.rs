@@ -169,7 +169,10 @@ impl Deliveries for PartitionDeliveries {
         let streams = self.streams();
         let with_gaps = streams.filter(|one| std::mem::take(&mut one.feed.0.state().has_gap));
         let gap = |stream: &Stream| Gap {
-            topic: format!("the outbox of {}", stream.service),
+            topic: format!(
+                "the outbox of {}, where an operator has forgotten this group",
+                stream.service
+            ),
             partition: None,
             messages: None,
         };

@@ -43,7 +43,7 @@ const DEFAULT_PREFETCH: usize = 256;
 /// It serves any number of processes of a service, and services that read each other's outboxes. Each consumer group has
 /// its own positions, so a slow one delays no other. Retention keeps the events that a group has not handled.
 ///
-/// A new group gets all events since the outbox first ran with this broker.
+/// A new group gets all events that the outbox has, except those that were published through another broker.
 ///
 /// ```no_run
 /// use outbox_runtime::broker::DatabaseBroker;
@@ -96,23 +96,30 @@ impl DatabaseBroker {
     ) -> Result<Self, crate::broker::ConfigError> {
         use crate::broker::ConfigError;
 
-        // The text is left out, because it can be the URL of a database with its password.
-        let invalid = || {
-            ConfigError::new(
-                "invalid database:// URL; it has no host, because it uses the app's pool, and only the parameters `schema` \
-                 and `prefix`, as in database://?schema=ordering",
-            )
+        // Other text is left out, because it can be the URL of a database with its password.
+        let invalid = |problem: &str| {
+            ConfigError::new(format!(
+                "invalid database:// URL: {problem}; write database://, or name other outboxes with `schema` or `prefix`, \
+                 as in database://?schema=ordering"
+            ))
         };
-        let query = rest.strip_prefix('?').or(rest.is_empty().then_some(""));
+        let is_word = |text: &str| text.chars().all(|c| c.is_ascii_lowercase() || c == '_');
         let names = |parameter: &str| {
             let names = match parameter.split_once('=') {
                 Some(("schema", schema)) => Names::new(Some(schema), ""),
                 Some(("prefix", prefix)) => Names::new(None, prefix),
-                _ => return Err(invalid()),
+                Some((name, _)) if is_word(name) => {
+                    return Err(invalid(&format!("unknown parameter `{name}`")));
+                }
+                _ => return Err(invalid("a parameter is not NAME=VALUE")),
             };
             names.map_err(|error| ConfigError::new(error.to_string()))
         };
-        let named = query.ok_or_else(invalid)?.split_terminator('&').map(names);
+        let query = rest.strip_prefix('?').or(rest.is_empty().then_some(""));
+        let query = query.ok_or_else(|| {
+            invalid("a host is not allowed, because the broker uses the app's pool")
+        })?;
+        let named = query.split_terminator('&').map(names);
         Ok(Self::for_names(named.collect::<Result<_, _>>()?, prefetch))
     }
 

@@ -17,7 +17,7 @@ impl<DB: Backend> Outbox<DB> {
     /// events that wait for it are then published to the other groups.
     ///
     /// It can also be a [reader](crate::inspect::ReaderStatus) of this outbox that does not run. Retention then no longer
-    /// waits for it. If a forgotten group returns, it gets only new events, and its health reports those that it has missed.
+    /// waits for it. If a forgotten group returns, it can miss events, and its health reports that.
     ///
     /// A [pause](Self::pause_consumer) stays: the messages become dead letters when the consumer is resumed.
     ///

@@ -142,7 +142,7 @@ impl Report for Forgotten<'_> {
                     "{when}: the reader {name} ends. Retention no longer waits for it."
                 ));
                 text.line(format!(
-                    "It loses the events that it has not handled: up to {behind}."
+                    "If it returns, it can miss up to {behind} event(s) that it has not handled, and later ones."
                 ));
             }
             Target::Group { subscriber } => {

@@ -96,7 +96,10 @@ pub(super) async fn finish(
             .await;
         if had_mark.map_err(Error::database(MARKING))? {
             transaction.commit().await?;
-            info!(consumer, "the consumer has caught up with the history");
+            info!(
+                consumer,
+                "the consumer has handled or parked the whole history"
+            );
             service.signal(Signal::Consumers);
         }
     }

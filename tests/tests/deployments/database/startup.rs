@@ -131,10 +131,10 @@ fn an_invalid_url_is_refused_without_its_text() {
         assert!(open(url, BrokerOptions::new()).is_ok(), "{url}");
     }
     for (url, reason) in [
-        ("database://ada:secret@host/shop", "it has no host"),
+        ("database://ada:secret@host/shop", "a host is not allowed"),
         (
             "database://?password=secret",
-            "only the parameters `schema` and `prefix`",
+            "unknown parameter `password`",
         ),
         ("database://?schema=a-b", "invalid schema"),
         (

@@ -1,7 +1,7 @@
 //! Random changes to each kind of field, in tables with random indexes.
 //!
 //! Before each save, another program marks all rows. A load must return what was saved, and each row and column that was
-//! not changed must keep its mark.
+//! not changed must keep its mark. A changed note must keep the mark that it had when it was loaded.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet, VecDeque};
 
@@ -286,6 +286,11 @@ async fn marks<DB: TestDatabase>(fixture: &Fixture<DB>) -> BTreeMap<String, (usi
     all
 }
 
+/// The key of a note without its value. `None` for the key of a row.
+fn note_of(key: &str) -> Option<&str> {
+    Some(key.strip_prefix("note ")?.rsplit_once(' ')?.0)
+}
+
 async fn a_load_returns_what_was_saved_and_the_rest_keeps_its_bytes<
     DB: TestDatabase + Stores<Garage>,
 >(
@@ -317,6 +322,7 @@ async fn a_load_returns_what_was_saved_and_the_rest_keeps_its_bytes<
             }
             add(&fixture, garage).await.unwrap();
         }
+        let mut loaded_marks = BTreeMap::<i64, BTreeSet<String>>::new();
         for _ in 0..40 {
             mark(&fixture).await;
             let (before, garage) = (marks(&fixture).await, rng.choice(&mut garages).unwrap());
@@ -324,17 +330,23 @@ async fn a_load_returns_what_was_saved_and_the_rest_keeps_its_bytes<
                 garage.change(&mut rng);
             }
             save(&fixture, garage).await.unwrap();
-            for (key, (all, marked)) in marks(&fixture).await {
-                assert_eq!(
-                    marked,
-                    all.min(before.get(&key).map_or(0, |counts| counts.0)),
-                    "{key}"
-                );
+            let (after, known) = (
+                marks(&fixture).await,
+                loaded_marks.entry(garage.id).or_default(),
+            );
+            for (key, &(all, marked)) in &after {
+                let was_loaded = note_of(key).is_some_and(|note| known.contains(note));
+                let kept = before.get(key).map_or(was_loaded.into(), |counts| counts.0);
+                assert_eq!(marked, all.min(kept), "{key}");
             }
+            let marked = after.iter().filter(|(_, counts)| counts.1 > 0);
+            let marked =
+                BTreeSet::from_iter(marked.filter_map(|(key, _)| note_of(key).map(str::to_owned)));
+            known.retain(|note| marked.contains(note));
             let mut loaded = get::<Garage, DB>(&fixture, &garage.id).await.unwrap();
             assert_eq!(loaded.contents(), garage.contents());
             if rng.bool() {
-                *garage = loaded;
+                (*garage, *known) = (loaded, marked);
             }
         }
         for garage in &mut garages {

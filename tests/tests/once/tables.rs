@@ -27,7 +27,9 @@ async fn only_begin_once_needs_its_migration<DB: BankDb>(fixture: Fixture<DB>) {
     };
     fixture.run_sql("DROP TABLE outbox_request").await;
     assert!(lacks_tables().await);
-    let forget = "DROP TABLE inbox_sequence; DELETE FROM outbox_migration WHERE version >= 13";
+    let forget =
+        "DROP TABLE inbox_sequence; DROP TABLE outbox_start; DROP TABLE outbox_subscription;
+        DELETE FROM outbox_migration WHERE version >= 13";
     fixture.run_sql(forget).await;
     assert!(!lacks_tables().await);
 

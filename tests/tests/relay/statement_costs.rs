@@ -24,6 +24,22 @@ const INCOMPLETE: [&str; 8] = [
 /// PostgreSQL compiles a statement with a higher cost (`jit_above_cost`), which can take seconds.
 const MAX_COST: f64 = 100_000.0;
 
+/// Each statement with a name. A file can have several.
+fn statements() -> Vec<(String, String)> {
+    let mut all = Vec::new();
+    for entry in fs::read_dir(FOLDER).unwrap() {
+        let path = entry.unwrap().path();
+        let name = path.file_stem().unwrap().to_str().unwrap();
+        // A new database lacks the tables of format 1.
+        if !INCOMPLETE.contains(&name) && name != "format_1_leases" {
+            let text = fs::read_to_string(&path).unwrap();
+            let parts = text.split(";\n").enumerate();
+            all.extend(parts.map(|(index, sql)| (format!("{name}_{index}"), sql.to_owned())));
+        }
+    }
+    all
+}
+
 /// Without statistics, the planner expects many rows in each table. Joins multiply them.
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
@@ -36,14 +52,8 @@ async fn no_statement_is_compiled_on_a_new_database() {
         .unwrap();
     let mut checked = 0;
     let mut expensive = Vec::new();
-    for entry in fs::read_dir(FOLDER).unwrap() {
-        let path = entry.unwrap().path();
-        let name = path.file_stem().unwrap().to_str().unwrap().to_owned();
-        // A new database lacks the tables of format 1.
-        if INCOMPLETE.contains(&name.as_str()) || name == "format_1_leases" {
-            continue;
-        }
-        let prepare = format!("PREPARE {name} AS {}", fs::read_to_string(&path).unwrap());
+    for (name, sql) in statements() {
+        let prepare = format!("PREPARE {name} AS {sql}");
         sqlx::raw_sql(AssertSqlSafe(prepare))
             .execute(&mut *connection)
             .await

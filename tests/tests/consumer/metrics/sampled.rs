@@ -1,6 +1,7 @@
 use std::time::Duration;
 
 use outbox_runtime::app::App;
+use outbox_runtime::broker::{DatabaseBroker, Subscriber, Subscription};
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase, bank};
@@ -10,7 +11,10 @@ use super::recording::{Figures, Recording};
 use super::status::CountingBroker;
 use crate::support::*;
 
-in_one_thread!(an_app_samples_the_backlog_of_its_tables);
+in_one_thread!(
+    an_app_samples_the_backlog_of_its_tables,
+    a_stopped_reader_has_a_delay
+);
 
 pub const WATCH: &str = "ledger.watch";
 
@@ -129,6 +133,32 @@ where
             .count("inbox_retries_total", "consumer=ledger.watch"),
         0
     );
+}
+
+pub async fn a_stopped_reader_has_a_delay<DB>(fixture: Fixture<DB>)
+where
+    DB: TestDatabase + Stores<Account>,
+{
+    let (recording, outbox) = (Recording::start(), &fixture.outbox);
+    open_accounts(&fixture, &["a"]).await;
+    let subscription = Subscription::new("billing", ["money.paid"]).of_partition(0);
+    drop(
+        DatabaseBroker::new(outbox)
+            .subscribe(subscription)
+            .await
+            .unwrap(),
+    );
+    pay(&fixture, 1, 1).await;
+    let app = App::new(outbox.clone())
+        .without_table_check::<bank::Account>()
+        .without_table_check::<crate::batches::Sum>()
+        .without_relay()
+        .without_consumers()
+        .metrics_interval(Some(Duration::from_millis(100)));
+    let running = app.start().await.unwrap();
+    let delay = |figures: &Figures| figures.gauge("reader_delay_seconds", "reader=billing");
+    figures_when(&recording, |figures| delay(figures) > Some(0.0)).await;
+    running.shutdown().await.unwrap();
 }
 
 async fn eventually_lost(recording: &Recording) {

@@ -28,6 +28,7 @@ macro_rules! every_name_is_emitted {
         inbox::sagas($fixture).await;
         work::rows_that_retention_removes($fixture).await;
         sampled::an_app_samples_the_backlog_of_its_tables($fixture).await;
+        sampled::a_stopped_reader_has_a_delay($fixture).await;
         let table: BTreeSet<_> = METRICS.iter().map(|metric| metric.name).collect();
         assert_eq!(recording::names(), table);
     }};

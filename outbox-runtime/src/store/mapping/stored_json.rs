@@ -30,8 +30,8 @@ enum Kept {
 }
 
 impl StoredJson {
-    /// Returns `new` with the stored keys that its type lacks, or `None` if there are none. `reread` decodes and encodes
-    /// a text with that type.
+    /// Returns `new` with the stored keys that its type lacks, or `None` without such keys. `reread` decodes and encodes a
+    /// text with that type.
     ///
     /// A key that the type reads, such as an alias, would change the value. It is left out.
     pub(crate) fn merge(

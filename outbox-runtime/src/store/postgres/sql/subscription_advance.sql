@@ -1,6 +1,6 @@
 -- $1 group, $2 consumer or empty, $3 to $6 the anchor, $7 when the server of the claim started, $8 partitions, $9 epochs,
 -- $10 the stored positions, $11 the new ones, $12 seconds for which each is active. Returns the partitions that were
--- stored. After a restart or a failover there are none, because the server may lack commits of handlers.
+-- stored. After a restart or a failover it stores nothing, because the server may lack commits of handlers.
 UPDATE outbox_subscription AS own
 SET position = greatest(own.position, mine.position),
     anchor_id = CASE WHEN mine.position > own.position THEN $5 ELSE own.anchor_id END,

@@ -61,6 +61,7 @@ fn expand(
 /// | `version = 1` | The schema version, from 1. Increase it when the fields change. | required |
 /// | `name = "order.paid"` | The event's name in messages. | the type's name |
 /// | `key = "{order_id}:paid"` | The business key. An event with the same key can't be stored twice. Placeholders are fields of the event, such as `{order_id}`, `{customer.id}` or `{0}`. Write `{{` and `}}` for literal braces. | none |
+/// | `unique_across_tenants` | No two tenants have the same business key, so it needs no tenant. | off |
 /// | `upcast_from = OrderPaidV1` | The type of the previous version. Its payloads are converted with `From<OrderPaidV1>`. | none |
 /// | `serde = custom` | You implement `Serialize` and `Deserialize` yourself. | derived |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
@@ -292,6 +293,7 @@ pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `consumer = "inventory.reserve-stock"` | The consumer's name in the inbox. To change it, use `renamed_from`. | the function's name |
 /// | `renamed_from = "old-name"` | The former name of the consumer, or an array of them. The consumer keeps its keys and parked messages. | none |
 /// | `shared_key` | Events of other types are meant to have the same key, so that only the first one has an effect. | off |
+/// | `unique_across_tenants`, `without_tenant` | In a service with tenants: the key and the stream need no tenant; a message may lack the tenant. | off |
 /// | `start = beginning` | A new consumer first gets all past events in order, from `DatabaseBroker`. If retention has removed some, the app does not start; `start = oldest` accepts that. On one handler, it applies to the whole consumer. | only new events |
 /// | `versions = 1..=2` | The schema versions that this handler accepts. Another handler can accept the others. | all that the event's type can decode |
 /// | `timeout = "30s"` | The timeout of an attempt, with the unit `ms`, `s`, `m`, `h` or `d`. Then the handler is cancelled, and the message is retried. `timeout = none` turns it off. | 5 minutes |
@@ -459,6 +461,7 @@ pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `without_start = ignore` | Acknowledges events whose saga does not start within `wait_for_start`. | they become dead letters after a day |
 /// | `wait_for_start = "10m"` | How long such events wait for the start; `none` ignores them at once. It requires `without_start`. | 1 day |
 /// | `restartable = true` | Allows an id to start again after its end. | `false` |
+/// | `unique_across_tenants`, `without_tenant` | In a service with tenants: the id needs no tenant; a message may lack the tenant. | off |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
 /// | method | effect |

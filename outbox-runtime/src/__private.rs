@@ -34,7 +34,7 @@ pub use sqlx;
 pub use crate::app::unused::{DeclaredCall, DeclaredSaga};
 pub use crate::domain::{
     Aggregate, AggregateRoot, DecodeError, DomainEvent, Envelope, InvalidValue, KeyError,
-    KeyWriter, Message, Metadata, Raises, shard_of, write_composite_id,
+    KeyWriter, KeyedEvent, Message, Metadata, Raises, shard_of, write_composite_id,
 };
 pub use crate::handler::EventDecoder;
 pub use crate::handler::{

@@ -7,8 +7,8 @@ use uuid::{NoContext, Timestamp, Uuid};
 /// The wall clock of the process. Tests can replace it with
 /// [`OutboxBuilder::clock`](crate::OutboxBuilder::clock).
 ///
-/// It is only used for message ids (UUIDs of version 7, which contain a time), for times in health reasons, and for
-/// delays in [metrics](crate::telemetry::metrics), so a wrong clock can't cause wrong behaviour. Leases, retries,
+/// It is the time of [`Outbox::now`](crate::Outbox::now). The runtime uses it only for message ids (UUIDs of version 7,
+/// which contain a time), for times in health reasons, and for delays in [metrics](crate::telemetry::metrics). Leases, retries,
 /// schedules and `occurred_at` use the database's clock. Timeouts use the monotonic clock. Timeouts of sagas estimate
 /// the backlog at the broker with the operating system's clock.
 ///

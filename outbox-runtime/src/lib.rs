@@ -15,6 +15,8 @@
 //! | skip late events, or wait for missing ones | `sequence` of [`macro@idempotent_handler`], and `sequences` for operators, with the feature of that name |
 //! | call a payment provider or another system | [`macro@external_call`], and [`external_calls`] for operators |
 //! | coordinate several steps, with timeouts and compensations | [`macro@saga`], and [`mod@saga`] for operators |
+//! | raise an event each night, or by another cron expression | `recurring`, with the feature of that name, and [`schedules`] for operators |
+//! | serve several tenants | [`Tenants`] |
 //! | run the relay and the handlers | [`App`] |
 //! | connect a broker | [`broker`] |
 //! | report health, readiness and liveness | [`health`] |
@@ -76,6 +78,8 @@ mod log_reader;
 mod operator;
 mod policy;
 pub mod prelude;
+#[cfg(feature = "recurring")]
+pub mod recurring;
 pub mod relay;
 pub mod retention;
 pub mod saga;
@@ -96,13 +100,15 @@ pub use clock::Clock;
 pub use domain::{
     Aggregate, AggregateRef, AggregateRoot, ContextError, DecodeError, DomainEvent, EncodeError,
     Envelope, ForwardError, InvalidValue, KeyWriter, Message, MessageContext, MessageId, Metadata,
-    Raises,
+    Raises, Tenants,
 };
 pub use error::{options_error::OptionsError, problem::Problem};
 pub use handler::{Answer, Call, CallError, Classify, FailureKind, HandlerError, Lookup, State};
 #[cfg(feature = "sequences")]
 pub use operator::sequences;
-pub use operator::{dead_letters, external_calls, incidents, inspect, operations, republish};
+pub use operator::{
+    dead_letters, external_calls, incidents, inspect, operations, republish, schedules,
+};
 pub use outbox_macros::{
     aggregate, domain_event, entity, external_call, idempotent_handler, saga, value_object,
 };

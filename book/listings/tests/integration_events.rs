@@ -103,22 +103,22 @@ async fn start() -> TestResult<(TestApp<Sqlite>, SqlitePool)> {
     sqlx::raw_sql(TABLES).execute(&pool).await?;
     // ANCHOR: propagate
     let outbox = Outbox::builder("ordering", pool.clone())
-        .propagate_headers(["tenant"])
+        .propagate_headers(["user"])
         .build()?;
     // ANCHOR_END: propagate
     Ok((TestApp::start(App::new(outbox)).await?, pool))
 }
 
 #[tokio::test]
-async fn an_order_is_forwarded_with_its_tenant_and_without_its_card() -> TestResult {
+async fn an_order_is_forwarded_with_its_user_and_without_its_card() -> TestResult {
     let (app, pool) = start().await?;
-    let context = MessageContext::new().header("tenant", "blue");
+    let context = MessageContext::new().header("user", "ada");
     let uow = app.outbox().begin(context).await?;
     start_order(uow, 1, "4111 1111 1111 1234".to_owned()).await?;
     app.handle_all().await?;
 
     let submitted = &app.published::<OrderSubmitted>()?[0].metadata;
-    assert_eq!(submitted.headers["tenant"], "blue");
+    assert_eq!(submitted.headers["user"], "ada");
     let key = ("ordering.publish/Order".to_owned(), "7".to_owned());
     assert_eq!(submitted.ordering_key(), key);
     let sql = "SELECT count(*), sum(payload LIKE '%4111%'), (SELECT card_ending FROM buyers) FROM outbox_message";

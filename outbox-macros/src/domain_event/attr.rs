@@ -14,6 +14,7 @@ const SYNTAX: Syntax = Syntax {
         "version = 1",
         "name = \"order.placed\"",
         "key = \"{order_id}:paid\"",
+        "unique_across_tenants",
         "upcast_from = OrderPlacedV1",
         "serde = custom",
         "crate = \"::outbox_runtime\"",
@@ -37,6 +38,7 @@ pub(super) struct EventAttribute {
     pub(super) is_version_missing: bool,
     pub(super) name: Option<LitStr>,
     pub(super) key: Option<LitStr>,
+    pub(super) is_unique_across_tenants: bool,
     pub(super) upcast_from: Option<Type>,
     pub(super) custom_serde: bool,
     pub(super) runtime: RuntimePath,
@@ -46,7 +48,12 @@ impl EventAttribute {
     pub(super) fn read(tokens: TokenStream, diagnostics: &Diagnostics) -> Self {
         let arguments = Arguments::parse(tokens, &SYNTAX, diagnostics);
         let string = |key: &str| arguments.get(key)?.string(diagnostics);
+        let unique = arguments.flag("unique_across_tenants", diagnostics);
+        if let Some(flag) = unique.filter(|_| arguments.is_missing("key")) {
+            diagnostics.error(flag, "`unique_across_tenants` describes a business key; add `key = \"..\"`, or remove it");
+        }
         Self {
+            is_unique_across_tenants: unique.is_some(),
             version: arguments
                 .get("version")
                 .and_then(|argument| argument.version(diagnostics)),

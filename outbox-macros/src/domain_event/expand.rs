@@ -26,6 +26,9 @@ pub(super) fn expand(event: &Event, runtime: &RuntimePath) -> TokenStream {
         .as_ref()
         .map(|old| assertions(event, old, runtime));
     let registration = registration(event, runtime);
+    let is_unique = event.is_unique_across_tenants;
+    let keyed = quote!(#runtime::KeyedEvent { name: #name, is_unique_across_tenants: #is_unique });
+    let keyed = event.key.as_ref().map(|_| register(runtime, keyed));
     let decoder = cfg!(feature = "contracts")
         .then(|| register(runtime, quote!(#runtime::EventDecoder::of::<#ident>())));
     quote! {
@@ -38,6 +41,7 @@ pub(super) fn expand(event: &Event, runtime: &RuntimePath) -> TokenStream {
         }
         #assertions
         #registration
+        #keyed
         #decoder
     }
 }

@@ -54,6 +54,7 @@ pub(super) fn validate(
         ident: shape.ident.clone(),
         version: attribute.version?,
         key,
+        is_unique_across_tenants: attribute.is_unique_across_tenants,
         upcast_from: attribute.upcast_from.clone(),
     })
 }

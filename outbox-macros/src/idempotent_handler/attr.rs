@@ -27,6 +27,8 @@ const SYNTAX: Syntax = Syntax {
         "start = beginning",
         "sequence(of = \"{aggregate_id}\", late = skip)",
         "expires_after = \"10m\"",
+        "unique_across_tenants",
+        "without_tenant",
         "crate = \"::outbox_runtime\"",
     ],
     misplaced: &[
@@ -69,6 +71,8 @@ pub(super) struct HandlerAttribute {
     pub(super) key: Option<LitStr>,
     pub(super) is_key_missing: bool,
     pub(super) is_key_shared: bool,
+    pub(super) is_unique_across_tenants: bool,
+    pub(super) needs_tenant: bool,
     pub(super) consumer: Option<LitStr>,
     pub(super) renamed_from: Vec<LitStr>,
     pub(super) start: Option<Start>,
@@ -90,6 +94,10 @@ impl HandlerAttribute {
             key: string("key"),
             is_key_missing: arguments.is_missing("key"),
             is_key_shared: arguments.flag("shared_key", diagnostics).is_some(),
+            is_unique_across_tenants: arguments
+                .flag("unique_across_tenants", diagnostics)
+                .is_some(),
+            needs_tenant: arguments.flag("without_tenant", diagnostics).is_none(),
             consumer: string("consumer"),
             renamed_from: arguments
                 .get("renamed_from")

@@ -221,6 +221,8 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
         consumer,
         is_named,
         renamed_from,
+        is_unique_across_tenants,
+        needs_tenant,
         signature,
         ..
     } = handler;
@@ -243,6 +245,7 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
     let span = error_span(event.span());
     let at_event = runtime.at(span);
     let event_type = quote_spanned!(span=> <#event as #at_event::DomainEvent>::NAME);
+    let decode = quote_spanned!(span=> <#event as #at_event::DomainEvent>::decode);
     let after = match &handler.after {
         Some(after) => {
             let span = error_span(after.span());
@@ -284,6 +287,9 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
                 key: __key,
                 key_has_sequence: #key_has_sequence,
                 template: #template,
+                is_unique_across_tenants: #is_unique_across_tenants,
+                needs_tenant: #needs_tenant,
+                decode: |__version, __payload| #decode(__version, __payload).map(::core::mem::drop),
                 states: __states,
                 entries: #entries,
                 function: ::core::concat!(::core::module_path!(), "::", #name),

@@ -23,6 +23,8 @@ pub(super) struct Handler {
     pub(super) template: Template,
     /// Whether the attribute has `shared_key`.
     pub(super) is_key_shared: bool,
+    pub(super) is_unique_across_tenants: bool,
+    pub(super) needs_tenant: bool,
     pub(super) versions: Option<(RangeInclusive<u32>, TokenStream)>,
     /// `None` for no timeout.
     pub(super) timeout: Option<Duration>,

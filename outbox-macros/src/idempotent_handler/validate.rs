@@ -86,6 +86,8 @@ pub(super) fn validate(
         renamed_from: attribute.renamed_from.clone(),
         start: attribute.start.clone(),
         is_key_shared: attribute.is_key_shared,
+        is_unique_across_tenants: attribute.is_unique_across_tenants,
+        needs_tenant: attribute.needs_tenant,
         is_named: attribute.consumer.is_some(),
         literal,
         template,

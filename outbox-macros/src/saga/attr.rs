@@ -33,6 +33,8 @@ const STATE: Syntax = Syntax {
         ("without_start", ON_IMPL),
         ("wait_for_start", ON_IMPL),
         ("restartable", ON_IMPL),
+        ("unique_across_tenants", ON_IMPL),
+        ("without_tenant", ON_IMPL),
     ],
 };
 
@@ -46,6 +48,8 @@ const SAGA: Syntax = Syntax {
         "without_start = ignore",
         "wait_for_start = \"10m\"",
         "restartable = true",
+        "unique_across_tenants",
+        "without_tenant",
         "crate = \"::outbox_runtime\"",
     ],
     misplaced: &[
@@ -110,6 +114,8 @@ pub(super) struct SagaAttribute {
     /// How long an event waits for the start before it is ignored.
     pub(super) ignores_without_start: Option<Duration>,
     pub(super) is_restartable: bool,
+    pub(super) is_unique_across_tenants: bool,
+    pub(super) needs_tenant: bool,
     pub(super) runtime: RuntimePath,
 }
 
@@ -117,6 +123,15 @@ impl SagaAttribute {
     pub(super) fn read(tokens: TokenStream, diagnostics: &Diagnostics) -> Self {
         let arguments = Arguments::parse(tokens, &SAGA, diagnostics);
         let string = |key: &str| arguments.get(key)?.string(diagnostics);
+        let without_tenant = arguments.flag("without_tenant", diagnostics);
+        if let Some(flag) = without_tenant.filter(|_| arguments.is_missing("unique_across_tenants"))
+        {
+            diagnostics.error(
+                flag,
+                "messages with and without a tenant must find the same saga, so its id can't contain the tenant; add \
+                 `unique_across_tenants`",
+            );
+        }
         Self {
             consumer: string("consumer"),
             is_consumer_missing: arguments.is_missing("consumer"),
@@ -139,6 +154,10 @@ impl SagaAttribute {
                 .get("restartable")
                 .and_then(|argument| argument.assigned::<LitBool>(diagnostics, "`true` or `false`"))
                 .is_some_and(|literal| literal.value),
+            is_unique_across_tenants: arguments
+                .flag("unique_across_tenants", diagnostics)
+                .is_some(),
+            needs_tenant: without_tenant.is_none(),
             runtime: RuntimePath::resolve(string("crate").as_ref(), diagnostics),
         }
     }

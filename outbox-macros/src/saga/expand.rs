@@ -106,6 +106,8 @@ fn registration(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
     let SagaAttribute {
         consumer,
         is_restartable,
+        is_unique_across_tenants,
+        needs_tenant,
         ignores_after_end,
         runtime,
         ..
@@ -135,6 +137,9 @@ fn registration(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
             ignores_after_end: #ignores_after_end,
             ignores_without_start: #ignores_without_start,
             overdue_after: #overdue_after,
+            is_unique_across_tenants: #is_unique_across_tenants,
+            needs_tenant: #needs_tenant,
+            decode: |__version, __json| <Self as #runtime::SagaState>::decode(__version, __json).map(::core::mem::drop),
             events: <Self as #runtime::SagaState>::EVENTS,
             timeouts: &[#(#timeouts),*],
             undos: &[#(#undos),*],

@@ -5,6 +5,7 @@ use serde::de::DeserializeOwned;
 use serde_json::value::RawValue;
 use sqlx::error::{BoxDynError, UnexpectedNullError};
 use sqlx::{Column, Database, Decode, Encode, Row, Type, TypeInfo};
+use time::{OffsetDateTime, UtcOffset};
 
 use crate::domain::InvalidValue;
 use crate::store::storable::{self, UnstorableValue};
@@ -135,17 +136,36 @@ pub fn key_values<T: 'static>(values: &dyn Any) -> Result<&T, BoxDynError> {
 /// Checks that the database keeps a value.
 ///
 /// # Errors
-/// [`UnstorableValue`] for NaN, if the database would store `NULL`.
+/// [`UnstorableValue`] for NaN, if the database would store `NULL`. Also fails for a time at which sqlx would panic.
 pub fn check_column<DB: Values>(value: &dyn Any, field: &str) -> Result<(), BoxDynError> {
     fn float<F: Copy + 'static>(value: &dyn Any) -> Option<F> {
         let optional = || *value.downcast_ref::<Option<F>>()?;
         value.downcast_ref().copied().or_else(optional)
+    }
+    if DB::CONVERTS_TO_UTC
+        && times_in(value)
+            .iter()
+            .any(|time| time.checked_to_offset(UtcOffset::UTC).is_none())
+    {
+        return Err(format!(
+            "the time in `{field}` is beyond the year 9999 in UTC; use an earlier one, or `None`"
+        )
+        .into());
     }
     let is_nan = || float(value).is_some_and(f64::is_nan) || float(value).is_some_and(f32::is_nan);
     match !DB::STORES_NAN && is_nan() {
         true => Err(UnstorableValue::nan_in_column(field).into()),
         false => Ok(()),
     }
+}
+
+fn times_in(value: &dyn Any) -> &[OffsetDateTime] {
+    let one = value
+        .downcast_ref::<OffsetDateTime>()
+        .map(std::slice::from_ref);
+    let optional = || Some(value.downcast_ref::<Option<OffsetDateTime>>()?.as_slice());
+    let list = || Some(value.downcast_ref::<Vec<OffsetDateTime>>()?.as_slice());
+    one.or_else(optional).or_else(list).unwrap_or_default()
 }
 
 /// The error for a text that is not one of the labels of an enum.

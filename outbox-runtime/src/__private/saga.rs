@@ -1,7 +1,7 @@
 use std::time::Duration;
 
-use crate::domain::DomainEvent;
-use crate::handler::{HandlerEntry, HandlerRegistration};
+use crate::domain::{DomainEvent, KeyScope};
+use crate::handler::{HandlerEntry, HandlerRegistration, SagaKey};
 use crate::saga::definition::{On, Saga};
 use crate::saga::handlers::{handle_event, handle_timeout};
 use crate::saga::messages::{TIMEOUT_EVENT, event_key, timeout_key};
@@ -27,6 +27,9 @@ pub const fn saga_timeouts<S: Saga>(
         key: timeout_key,
         key_has_sequence: false,
         template: None,
+        is_unique_across_tenants: S::REGISTRATION.is_unique_across_tenants,
+        needs_tenant: S::REGISTRATION.needs_tenant,
+        decode: |_, _| Ok(()),
         states: Vec::new,
         entries: const {
             &[
@@ -55,9 +58,11 @@ pub const fn saga_handler<S: On<E>, E: DomainEvent>(
     HandlerRegistration {
         event_type: E::NAME,
         versions: (E::OLDEST_VERSION, E::VERSION),
-        key: event_key::<S, E>,
+        key: |message| event_key::<S, E>(message, &KeyScope::default()),
+        decode: |version, payload| E::decode(version, payload).map(drop),
         entries: const {
             &[
+                &SagaKey(event_key::<S, E>),
                 #[cfg(feature = "sqlite")]
                 &HandlerEntry::<sqlx::Sqlite> {
                     call: handle_event::<S, E, _>,

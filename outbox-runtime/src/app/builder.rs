@@ -1,3 +1,5 @@
+#[cfg(feature = "recurring")]
+mod recurring;
 mod start;
 
 use std::collections::BTreeSet;
@@ -80,6 +82,9 @@ struct Setup {
     unchecked_tables: BTreeSet<&'static str>,
     deadline: Duration,
     health: HealthHandle,
+    /// The schedules, or their problems.
+    #[cfg(feature = "recurring")]
+    declared: Vec<Result<crate::recurring::Declared, crate::Problem>>,
     #[cfg(feature = "metrics")]
     metrics_interval: Option<Duration>,
 }
@@ -110,6 +115,8 @@ impl<DB: Backend> App<DB> {
             unchecked_tables: BTreeSet::new(),
             deadline: DEFAULT_SHUTDOWN_DEADLINE,
             health,
+            #[cfg(feature = "recurring")]
+            declared: Vec::new(),
             #[cfg(feature = "metrics")]
             metrics_interval: Some(sampling::INTERVAL),
         };
@@ -256,14 +263,26 @@ impl<DB: Backend> App<DB> {
         self
     }
 
-    /// For the test kit: runs the app with a broker in this process. Also returns its outbox.
+    /// For the test kit: runs the app with a broker in this process. Also returns the names of its sagas.
     #[cfg(feature = "testing")]
-    pub(crate) fn for_tests(mut self, broker: impl Broker + 'static) -> (Outbox<DB>, Self) {
+    pub(crate) fn for_tests(mut self, broker: impl Broker + 'static) -> (Vec<&'static str>, Self) {
         (self.setup.with_relay, self.setup.debezium_slot) = (true, None);
         #[cfg(feature = "postgres-wal")]
         self.setup.relay_options.wal.take();
         self.setup.consumer_options = self.setup.consumer_options.for_tests();
-        (self.outbox.clone(), self.broker(broker))
+        let timeouts = HandlerRegistration::all()
+            .filter(|one| one.event_type == crate::saga::messages::TIMEOUT_EVENT);
+        let selected =
+            timeouts.filter(|one| self.setup.with_consumers && (self.setup.selection)(one));
+        (
+            selected.map(|one| one.consumer).collect(),
+            self.broker(broker),
+        )
+    }
+
+    #[cfg(feature = "testing")]
+    pub(crate) const fn outbox(&self) -> &Outbox<DB> {
+        &self.outbox
     }
 
     /// A handle to the app's health, readiness and liveness.

@@ -14,7 +14,9 @@ mod running;
 #[cfg(feature = "metrics")]
 mod sampling;
 mod signal;
+mod stored_values;
 mod table_check;
+mod tenant_check;
 pub(crate) mod unused;
 
 pub use builder::App;

@@ -32,6 +32,12 @@ impl Service {
             consumer: None,
             starting: None,
             cleaner: None,
+            #[cfg(feature = "recurring")]
+            recurring: crate::recurring::RecurringTask::new(
+                self.clone(),
+                health.clone(),
+                Vec::new(),
+            ),
             brokers: vec![CheckedBroker::Destination(publisher)],
             routing: None,
             #[cfg(feature = "metrics")]

@@ -82,6 +82,8 @@ pub(super) struct AppParts {
     /// Dropped when the consumers have subscribed.
     pub(super) starting: Option<StartingApp>,
     pub(super) cleaner: Option<CleanerPart>,
+    #[cfg(feature = "recurring")]
+    pub(super) recurring: crate::recurring::RecurringTask,
     pub(super) brokers: Vec<CheckedBroker>,
     /// That of the relay.
     pub(super) routing: Option<Routing>,
@@ -119,6 +121,8 @@ impl RunningApp {
             runner.start(RoutingCheck(service.clone(), health.clone(), routing));
         }
         runner.start(DatabaseCheck(service.clone(), health.clone()));
+        #[cfg(feature = "recurring")]
+        runner.start(app.recurring);
         for broker in app.brokers {
             runner.start(broker.into_task(&health));
         }

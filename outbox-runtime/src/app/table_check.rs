@@ -10,6 +10,7 @@ use std::marker::PhantomData;
 
 use sqlx::TypeInfo;
 
+use crate::domain::Isolation;
 use crate::error::problem::Problem;
 use crate::store::{
     AggregateRegistration, Backend, ColumnMismatch, ColumnType, ColumnTypes, Error, Facts,
@@ -30,9 +31,29 @@ pub(super) async fn check_aggregate_tables<DB: Backend>(
         .collect();
     aggregates.sort_by_key(|aggregate| (aggregate.file, aggregate.line));
     let failed = |source| Error::database("reading the tables of an aggregate")(source);
+    let sample_schema = outbox
+        .inner
+        .tenants
+        .and_then(|tenants| match &tenants.isolation {
+            Some(Isolation::Schemas { sample, .. }) => tenants.setting_for(Some(sample)),
+            _ => None,
+        });
     let mut problems = Vec::new();
     for &aggregate in &aggregates {
-        let mut connection = outbox.pool().acquire().await.map_err(failed)?;
+        let (mut pooled, mut transaction);
+        let connection = match &sample_schema {
+            None => {
+                pooled = outbox.pool().acquire().await.map_err(failed)?;
+                &mut *pooled
+            }
+            Some((name, schema)) => {
+                transaction = outbox.pool().begin().await.map_err(failed)?;
+                DB::set_local(&mut transaction, name, schema.as_deref())
+                    .await
+                    .map_err(failed)?;
+                &mut *transaction
+            }
+        };
         let mut check = Check::<DB> {
             aggregate,
             mapping: (aggregate.table)(),
@@ -43,9 +64,9 @@ pub(super) async fn check_aggregate_tables<DB: Backend>(
             .inner
             .store
             .facts
-            .read::<DB>(&mut connection, check.mapping);
+            .read::<DB>(connection, check.mapping);
         let facts = facts.await.map_err(failed)?;
-        check.run(&mut connection, &facts).await.map_err(failed)?;
+        check.run(connection, &facts).await.map_err(failed)?;
         check.check_shared_tables(&aggregates, &facts);
     }
     Ok(problems)

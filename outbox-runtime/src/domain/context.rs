@@ -37,6 +37,7 @@ pub struct MessageContext {
     /// Whether the user set the trace context. Otherwise it comes from a message.
     is_trace_set: bool,
     pub(crate) headers: BTreeMap<String, String>,
+    pub(crate) is_without_tenant: bool,
 }
 
 /// An invalid value in a [`MessageContext`].
@@ -92,6 +93,28 @@ pub enum ContextError {
         /// The name of the header.
         name: String,
     },
+    /// The service has [tenants](crate::Tenants), and a request or a message lacks their header.
+    #[error(
+        "the tenant header `{header}` is missing or empty; set it in the `MessageContext`, or set \
+         `Tenants::default_tenant`. Mark a handler or a context that needs no tenant with `without_tenant`"
+    )]
+    #[non_exhaustive]
+    MissingTenant {
+        /// The name of the header.
+        header: String,
+    },
+    /// The name of a tenant is invalid.
+    #[error("the tenant {reason}")]
+    #[non_exhaustive]
+    InvalidTenant {
+        /// The rule that it breaks.
+        reason: &'static str,
+    },
+    /// [`set_header`](crate::UnitOfWork::set_header) would change the tenant after a load or a save.
+    #[error(
+        "the tenant was changed after the database was used; call `set_header` first, or use `raise_for_tenant`"
+    )]
+    TenantTooLate,
 }
 
 impl MessageContext {
@@ -113,6 +136,7 @@ impl MessageContext {
             tracestate: trace.and_then(|trace| trace.tracestate).map(str::to_owned),
             is_trace_set: false,
             headers: BTreeMap::new(),
+            is_without_tenant: false,
         }
     }
 
@@ -170,6 +194,14 @@ impl MessageContext {
         self
     }
 
+    /// Allows the header of the [tenant](crate::Tenants) to be missing, for work that belongs to no tenant, such as a
+    /// sign-up. Default: a unit of work needs a tenant if the service has declared tenants.
+    #[must_use]
+    pub const fn without_tenant(mut self) -> Self {
+        self.is_without_tenant = true;
+        self
+    }
+
     /// The trace context.
     pub(crate) fn trace(&self) -> Option<TraceContext<'_>> {
         let traceparent = self.traceparent.as_deref()?;
@@ -204,6 +236,10 @@ impl MessageContext {
         }
         Ok(())
     }
+}
+
+pub(crate) fn check_correlation_id(id: &str) -> Result<(), ContextError> {
+    check_text("correlation id", id, 1, MAX_ID_BYTES)
 }
 
 pub(crate) fn check_header(name: &str, value: &str) -> Result<(), ContextError> {

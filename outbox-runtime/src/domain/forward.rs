@@ -19,9 +19,14 @@ impl Metadata {
             .unwrap_or(self.occurred_at)
     }
 
-    /// The value of [`SOURCE_TIME_HEADER`] for the event that replaces this one. `None` before the year 0.
-    pub(crate) fn source_time_header(&self) -> Option<String> {
-        self.source_time().format(&Rfc3339).ok()
+    /// The value of [`SOURCE_TIME_HEADER`] for the event that replaces this one. `None` before the year 0. In a test with
+    /// a clock, `occurred_at` is `ahead` of the stored time.
+    pub(crate) fn source_time_header(&self, ahead: time::Duration) -> Option<String> {
+        let time = match self.source_time() {
+            time if time == self.occurred_at => time.saturating_sub(ahead),
+            time => time,
+        };
+        time.format(&Rfc3339).ok()
     }
 }
 

@@ -13,14 +13,16 @@ mod key_lookup;
 mod republished;
 mod round_trip;
 mod shard;
+mod tenants;
+mod tick;
 mod trace;
 mod unadded;
 
 pub(crate) use aggregate::CommitFlag;
 pub use aggregate::{Aggregate, AggregateRoot, Raises};
 pub(crate) use chain::{CHAIN_HEADER, Chain};
-pub(crate) use context::check_header;
 pub use context::{ContextError, MessageContext};
+pub(crate) use context::{check_correlation_id, check_header};
 pub use envelope::{AggregateRef, Envelope, Message, MessageId, Metadata};
 pub use event::{AnyEvent, DecodeError, DomainEvent, EncodeError};
 pub use forward::ForwardError;
@@ -37,5 +39,8 @@ pub(crate) use shard::fnv1a;
 #[cfg(feature = "cloud-events")]
 pub(crate) use shard::part_of;
 pub use shard::{SHARDS, Shard, shard_of};
+pub(crate) use tenants::{Isolation, KeyScope};
+pub use tenants::{KeyedEvent, Tenants};
+pub(crate) use tick::{SCHEDULE_TYPE, tick_id};
 pub(crate) use trace::TraceContext;
 pub(crate) use unadded::{FirstEvent, Stamp, Unadded};

@@ -19,6 +19,7 @@ pub use call::{
 pub use decoder::EventDecoder;
 pub(crate) use failure::Refusal;
 pub use failure::{Classify, FailureKind, HandlerError};
+pub(crate) use registration::SagaKey;
 pub use registration::{
     EventRegistration, HandlerCall, HandlerEntry, HandlerRegistration, KeyTemplate, Start,
 };

@@ -6,7 +6,7 @@ use futures_util::future::BoxFuture;
 use super::call::CallRegistration;
 use super::failure::HandlerError;
 use super::state::{StateRequirement, States};
-use crate::domain::{Message, has_no_values};
+use crate::domain::{DecodeError, KeyScope, Message, Tenants, has_no_values};
 use crate::store::Backend;
 use crate::unit_of_work::UnitOfWork;
 
@@ -35,6 +35,12 @@ pub struct HandlerRegistration {
     pub key_has_sequence: bool,
     /// The template of the key. `None` if the key contains the message's id, so that no other message can have it.
     pub template: Option<KeyTemplate>,
+    /// Whether the attribute has `unique_across_tenants`.
+    pub is_unique_across_tenants: bool,
+    /// Whether a message without a tenant is refused, if the service has tenants.
+    pub needs_tenant: bool,
+    /// Decodes a payload of a version, and drops the event.
+    pub decode: fn(u32, &str) -> Result<(), DecodeError>,
     /// Returns the states that the handler needs.
     pub states: fn() -> Vec<StateRequirement>,
     /// A [`HandlerEntry`] for each database that the handler supports. Also its batch entries, or the check of its
@@ -70,13 +76,55 @@ pub struct KeyTemplate {
 }
 
 impl HandlerRegistration {
-    /// The idempotency key of a message. A key without any value identifies nothing, so it ends in the message's id.
-    pub(crate) fn key_of(&self, message: &Message) -> Result<String, HandlerError> {
+    /// The idempotency key of a message, with its tenant. Fails if the message lacks a required one.
+    pub(crate) fn key_of(
+        &self,
+        message: &Message,
+        tenants: Option<&Tenants>,
+    ) -> Result<String, HandlerError> {
+        let scope = self.scope_of(message, tenants)?;
+        match self.saga_key() {
+            Some(key) if !scope.is_empty() => (key.0)(message, &scope),
+            _ if self.template.is_some() => Ok(scope.apply(self.plain_key_of(message)?)),
+            _ => self.plain_key_of(message),
+        }
+    }
+
+    /// The key without a tenant. A key without any value identifies nothing, and all ticks of a schedule have the same
+    /// payload. So those end in the message's id.
+    pub(crate) fn plain_key_of(&self, message: &Message) -> Result<String, HandlerError> {
         let key = (self.key)(message)?;
-        Ok(match self.has_no_values(&key) {
+        let is_tick = self.template.is_some() && message.metadata.planned_at().is_some();
+        Ok(match is_tick || self.has_no_values(&key) {
             true => format!("{key}:{}", message.metadata.message_id),
             false => key,
         })
+    }
+
+    /// The scope of the handler's key and stream for a message.
+    pub(crate) fn scope_of(
+        &self,
+        message: &Message,
+        tenants: Option<&Tenants>,
+    ) -> Result<KeyScope, HandlerError> {
+        let Some(tenants) = tenants else {
+            return Ok(KeyScope::default());
+        };
+        let tenant = tenants.resolve(&message.metadata.headers, self.needs_tenant);
+        let tenant = tenant.map_err(HandlerError::permanent)?;
+        Ok(tenants.scope(tenant.filter(|_| !self.is_unique_across_tenants)))
+    }
+
+    pub(crate) fn saga_key(&self) -> Option<&'static SagaKey> {
+        self.entries.iter().find_map(|entry| entry.downcast_ref())
+    }
+
+    /// Whether the attribute has `sequence`.
+    pub(crate) fn has_stream(&self) -> bool {
+        #[cfg(feature = "sequences")]
+        return self.sequence().is_some();
+        #[cfg(not(feature = "sequences"))]
+        false
     }
 
     /// If a key from [`key_of`](Self::key_of) has no values, returns it without the message's id.
@@ -109,6 +157,9 @@ impl HandlerRegistration {
 }
 
 inventory::collect!(HandlerRegistration);
+
+/// The entry of a saga's handler for its inbox key with a tenant, which is part of the saga's id.
+pub(crate) struct SagaKey(pub(crate) fn(&Message, &KeyScope) -> Result<String, HandlerError>);
 
 /// Calls a handler on one database.
 pub struct HandlerEntry<DB: Backend> {

@@ -13,6 +13,7 @@ use super::failure::Failure;
 use super::handlers::Handler;
 use crate::domain::Message;
 use crate::error::error_text;
+use crate::lock::lock;
 use crate::service::WriteTransaction;
 use crate::store::{Claim, Error, TakenMessage};
 use crate::telemetry::spans::log_parent;
@@ -67,17 +68,35 @@ impl<'a> KeyedMessage<'a> {
         Box::pin(found).await.map_err(Error::database(CHECKING))
     }
 
-    /// Whether the key has no values, and the message was handled by a release that does not add the id to such keys.
-    pub(super) async fn was_handled_without_id(
+    /// Whether another release has handled the message under another key: without the id that a key without values gets,
+    /// or without the tenant.
+    pub(super) async fn was_handled_under_former_key(
         self,
         context: &Context,
         transaction: &mut WriteTransaction,
     ) -> Result<bool, Error> {
-        let Some(key) = self.handler.registration.key_without_id(self.key) else {
+        let plain = self.key_without_tenant(context);
+        let without_id = self.handler.registration.key_without_id(self.key);
+        let Some(key) = plain.as_deref().or(without_id) else {
             return Ok(false);
         };
-        let owner = Self { key, ..self }.owner(context, transaction).await?;
+        let owner = KeyedMessage { key, ..self }
+            .owner(context, transaction)
+            .await?;
         Ok(owner.is_some_and(|(id, _)| id == self.message.metadata.message_id.as_uuid()))
+    }
+
+    /// Returns `None` if the key has no tenant, or if the inbox can't have it without one.
+    fn key_without_tenant(self, context: &Context) -> Option<String> {
+        let registration = self.handler.registration;
+        let scope = registration
+            .scope_of(self.message, Some(self.handler.tenants?))
+            .ok()?;
+        let has_only_scoped =
+            lock(&context.service.with_only_scoped_keys).contains(registration.consumer);
+        let is_possible = registration.saga_key().is_some()
+            || (registration.template.is_some() && !has_only_scoped);
+        (is_possible && !scope.is_empty()).then(|| registration.plain_key_of(self.message).ok())?
     }
 
     /// Reports a duplicate whose key belongs to an event of another type. The report stays until the process ends.

@@ -19,5 +19,6 @@ mod purge;
 mod reader;
 pub mod republish;
 pub(crate) mod sagas;
+pub mod schedules;
 #[cfg(feature = "sequences")]
 pub mod sequences;

@@ -25,6 +25,7 @@ pub use super::pause::{PauseError, PauseReport};
 pub use super::purge::PurgeError;
 use super::republish::{RepublishError, RepublishRequest, Republished};
 use super::sagas::{SagaAction, SagaDetails, SagaReport, SagaSummary, SagasError};
+use super::schedules::{Schedule, ScheduleError};
 #[cfg(feature = "sequences")]
 use super::sequences::{SequencesError, StreamChange, StreamFilter, StreamSummary};
 use crate::broker::{Publisher, Routing};
@@ -210,6 +211,12 @@ pub trait Operations: HasService + Debug + Send + Sync {
         number: i64,
         mode: Mode,
     ) -> Result<StreamChange, SequencesError>;
+
+    /// See [`Outbox::list_schedules`].
+    async fn list_schedules(&self, from: &str, limit: u32) -> Result<Vec<Schedule>, Error>;
+
+    /// See [`Outbox::raise_schedule`].
+    async fn raise_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError>;
 
     /// See [`Incidents::resolve`](crate::incidents::Incidents::resolve).
     async fn resolve_incident(

@@ -8,7 +8,7 @@ use uuid::Uuid;
 use super::dead_letters::{Page, ParkedFilter, ParkedState};
 use super::inspect::{EventSearch, FoundEvents};
 use super::sagas::SagaDetails;
-use crate::domain::{Message, Shard};
+use crate::domain::{Message, MessageId, Shard};
 use crate::service::Service;
 #[cfg(feature = "contracts")]
 use crate::store::payloads::StoredPayload;
@@ -50,6 +50,19 @@ macro_rules! read {
 impl Service {
     pub(super) async fn correlated_events(&self, id: &str) -> Result<Vec<FlowEvent>> {
         read!(self, correlated_events(id))
+    }
+
+    pub(super) async fn branch_events(
+        &self,
+        correlation_id: &str,
+        aggregate_id: Option<&str>,
+        causes: &[MessageId],
+        ids: &[MessageId],
+    ) -> Result<Vec<FlowEvent>> {
+        read!(
+            self,
+            branch_events(correlation_id, aggregate_id, causes, ids)
+        )
     }
 
     pub(super) async fn events_in_range(

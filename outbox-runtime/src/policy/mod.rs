@@ -1,5 +1,7 @@
-//! When to try again: rules without I/O that the relay and the inbox share.
+//! Rules about time, without I/O: when to try again, and when a schedule ticks.
 
 pub mod backoff;
 pub(crate) mod circuit_breaker;
+#[cfg(feature = "recurring")]
+pub(crate) mod cron;
 pub mod retry;

@@ -150,6 +150,12 @@ pub struct SagaRegistration {
     pub ignores_without_start: Option<Duration>,
     /// The age at which a running saga degrades the health; `None` for no limit.
     pub overdue_after: Option<Duration>,
+    /// Whether the attribute has `unique_across_tenants`.
+    pub is_unique_across_tenants: bool,
+    /// Whether a message without a tenant is refused, if the service has tenants.
+    pub needs_tenant: bool,
+    /// Decodes a state of a version, and drops it.
+    pub decode: fn(u32, &str) -> Result<(), InvalidValue>,
     /// The names of the events that it declares.
     pub events: &'static [&'static str],
     /// The name of each timeout, and its former names.

@@ -35,8 +35,21 @@ pub(crate) fn handle_event<S: On<E>, E: DomainEvent, DB: Backend>(
     call: HandlerCall<'_, DB>,
 ) -> Handling<'_> {
     Box::pin(async move {
-        let event = Envelope::<E>::open(call.message).map_err(HandlerError::undecodable)?;
-        let id = S::correlate(&event).to_string();
+        let shown = call
+            .unit_of_work
+            .outbox()
+            .inner
+            .test_time
+            .shown(call.message);
+        let event = Envelope::<E>::open(shown.as_ref().unwrap_or(call.message))
+            .map_err(HandlerError::undecodable)?;
+        let id = match S::REGISTRATION.is_unique_across_tenants {
+            true => S::correlate(&event).to_string(),
+            false => call
+                .unit_of_work
+                .key_scope()
+                .apply(S::correlate(&event).to_string()),
+        };
         let starts = matches!(S::METHOD, Some(Method::Start(_)));
         let step = |row| on_event::<S, E>(row, &event);
         let handled = step_or_park(call, (const { &S::REGISTRATION }, &id), starts, &step);
@@ -71,6 +84,12 @@ async fn step_or_park<DB: Backend>(
     let Some(mut saga) = saga else {
         return ignore();
     };
+    if !registration.is_unique_across_tenants && saga.is_of_other_tenant() {
+        return Ok(Err(HandlerError::permanent(format!(
+            "the saga {name} {id:?} belongs to another tenant; call `Tenants::separate_keys` and requeue the message, or \
+             add `unique_across_tenants` if several tenants take part in one saga"
+        ))));
+    }
     let key = inbox_key(&saga.row.key, message_id);
     // Early messages wait for the start, so it can't wait behind them.
     let is_start = starts && saga.row.status == SagaStatus::NotStarted;
@@ -151,7 +170,7 @@ pub(crate) async fn fire_timeouts<DB: Backend>(
     key: &str,
     until: i64,
 ) -> Result<bool, Error> {
-    let mut unit_of_work = outbox.begin(MessageContext::new()).await?;
+    let mut unit_of_work = outbox.begin(MessageContext::new().without_tenant()).await?;
     let (connection, store) = unit_of_work.store().await?;
     let row = store.try_lock_saga(connection, key).await;
     if let Some(row) = row.map_err(Error::database("firing a timeout of a saga"))? {

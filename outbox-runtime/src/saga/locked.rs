@@ -83,6 +83,27 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
         ))
     }
 
+    /// Whether the saga has started for another tenant than that of the message.
+    pub(super) fn is_of_other_tenant(&self) -> bool {
+        let tenants = self.unit_of_work.outbox().inner.tenants;
+        let own = self
+            .tenant_of(&self.row)
+            .or_else(|| tenants?.default.as_deref());
+        let both = self.unit_of_work.tenant().zip(own);
+        self.row.status != SagaStatus::NotStarted
+            && both.is_some_and(|(of_message, own)| of_message != own)
+    }
+
+    fn tenant_of<'r>(&self, row: &'r SagaRow) -> Option<&'r str> {
+        let header = &self.unit_of_work.outbox().inner.tenants?.header;
+        let (_, tenant) = row
+            .progress
+            .headers
+            .iter()
+            .find(|(name, _)| name == header)?;
+        Some(tenant.as_str()).filter(|tenant| !tenant.trim().is_empty())
+    }
+
     /// Whether the saga's lane has messages.
     pub(super) async fn has_parked(&mut self) -> Result<bool, Error> {
         if self.row.progress.has_parked {
@@ -174,6 +195,12 @@ impl<'a, DB: Backend> LockedSaga<'a, DB> {
         let (mut row, mut events) = step;
         let context = self.unit_of_work.context();
         row.progress.keep_headers(&context.headers);
+        if let Some(tenants) = self.unit_of_work.outbox().inner.tenants {
+            let scope = tenants.scope(self.tenant_of(&row));
+            let all = events.iter_mut().chain(&mut row.progress.undos);
+            all.filter(|event| !is_stored(event))
+                .for_each(|event| event.add_scope(&scope));
+        }
         let (saga, id) = (&row.saga, &row.id);
         let (connection, store) = self.unit_of_work.store().await?;
         if was_parked || row.progress.is_compensated {

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::definition::{On, read_state};
-use crate::domain::{DomainEvent, Message, MessageId};
+use crate::domain::{DomainEvent, KeyScope, Message, MessageId};
 use crate::handler::HandlerError;
 use crate::store::SagaRow;
 
@@ -42,9 +42,11 @@ pub(super) fn parked_key(saga_key: &str, message: &Message) -> String {
 
 pub(crate) fn event_key<S: On<E>, E: DomainEvent>(
     message: &Message,
+    scope: &KeyScope,
 ) -> Result<String, HandlerError> {
     let event = E::decode(message.metadata.schema_version, &message.payload);
     let id = S::correlate(&event.map_err(HandlerError::undecodable)?);
+    let id = format_args!("{}{id}", scope.as_str());
     let key = SagaRow::key_of(S::REGISTRATION.name, &id).map_err(HandlerError::permanent)?;
     Ok(inbox_key(&key, message.metadata.message_id))
 }

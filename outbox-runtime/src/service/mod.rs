@@ -8,9 +8,11 @@ mod connection_watch;
 mod notifier;
 mod pool_state;
 mod signals;
+mod test_time;
 mod transaction;
 mod write_connection;
 
+use std::collections::BTreeSet;
 use std::fmt;
 use std::ops::Deref;
 use std::sync::Arc;
@@ -21,9 +23,10 @@ use tokio::sync::{Mutex, Semaphore};
 pub(crate) use self::connection::{Connection, dead_connection, fault_point};
 use self::notifier::Notifier;
 use self::pool_state::PoolState;
+use self::test_time::TestTime;
 pub(crate) use self::transaction::{AfterCommit, WriteTransaction};
 use crate::clock::Clock;
-use crate::domain::PropagatedHeaders;
+use crate::domain::{PropagatedHeaders, Tenants};
 use crate::store::{Capabilities, Driver, Names, Signals};
 use crate::telemetry::metrics::Metrics;
 
@@ -37,7 +40,11 @@ pub(crate) struct Shared {
     pub(crate) database: Capabilities,
     pub(crate) pool_state: Arc<PoolState>,
     pub(crate) propagated: PropagatedHeaders,
+    pub(crate) tenants: Option<&'static Tenants>,
+    /// The consumers whose inbox keys all had a tenant at startup.
+    pub(crate) with_only_scoped_keys: std::sync::Mutex<BTreeSet<&'static str>>,
     pub(crate) clock: Clock,
+    pub(crate) test_time: TestTime,
     metrics: Metrics,
     pub(crate) signals: Signals,
     /// Held by the task that receives the signals of other processes.
@@ -57,6 +64,7 @@ impl Service {
         store: Arc<dyn Driver>,
         clock: Clock,
         propagated: PropagatedHeaders,
+        tenants: Option<&'static Tenants>,
         notifies: bool,
     ) -> Self {
         let database = store.capabilities();
@@ -67,7 +75,10 @@ impl Service {
             database,
             pool_state: Arc::default(),
             propagated,
+            tenants,
+            with_only_scoped_keys: Default::default(),
             clock,
+            test_time: TestTime::default(),
             signals: Signals::default(),
             listening: Mutex::default(),
             saw_crash: AtomicBool::new(false),
@@ -88,6 +99,7 @@ impl Service {
             store,
             self.clock.clone(),
             PropagatedHeaders::default(),
+            None,
             notifies,
         )
     }

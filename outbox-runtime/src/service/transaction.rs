@@ -25,6 +25,8 @@ pub(crate) struct WriteTransaction {
     // Fields are dropped in this order: the permit must be dropped after the transaction has ended.
     transaction: Connection,
     permit: Option<OwnedSemaphorePermit>,
+    /// Whether a unit of work may have set its tenant.
+    pub(crate) has_setting: bool,
 }
 
 impl WriteTransaction {
@@ -118,6 +120,7 @@ impl Service {
         Ok(WriteTransaction {
             transaction: transaction.await?,
             permit,
+            has_setting: false,
         })
     }
 

@@ -72,6 +72,10 @@ pub trait Values: Syntax {
     #[doc(hidden)]
     const STORES_NAN: bool;
 
+    /// Whether sqlx converts a time to UTC, which panics outside of the years -9999 to 9999.
+    #[doc(hidden)]
+    const CONVERTS_TO_UTC: bool;
+
     /// Adds a value.
     ///
     /// # Errors

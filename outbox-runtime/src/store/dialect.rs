@@ -3,6 +3,7 @@
 use std::future::Future;
 use std::ops::Deref;
 use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
 
 use futures_util::TryStreamExt;
 use futures_util::stream::BoxStream;
@@ -24,6 +25,8 @@ pub struct Store {
     pub(crate) facts: KnownFacts,
     /// The statements that let a role read this outbox. Empty for a database without roles.
     pub(crate) reader_grants: String,
+    /// Set when the table of the schedules was found.
+    pub(super) has_recurring: AtomicBool,
 }
 
 impl Store {
@@ -33,6 +36,7 @@ impl Store {
             sql,
             facts: KnownFacts::default(),
             reader_grants: String::new(),
+            has_recurring: AtomicBool::new(false),
         }
     }
 }
@@ -62,6 +66,8 @@ pub struct Capabilities {
     /// Ids can be taken without a write transaction.
     pub(crate) has_sequences: bool,
     pub(crate) has_schemas: bool,
+    /// A transaction can have settings of its own, such as a tenant.
+    pub(crate) has_settings: bool,
     /// A process can wake others.
     pub(crate) has_notifications: bool,
     /// A missing id of the outbox never appears later.

@@ -303,9 +303,9 @@ pub enum Error {
         /// The limit.
         years: u32,
     },
-    /// An event without a business key was cancelled or rescheduled.
+    /// An event without a business key was cancelled, rescheduled or passed to `raise_every`.
     #[error(
-        "{event_type} has no business key, so it can't be cancelled or rescheduled; add `key = \"..\"` to its \
+        "{event_type} has no business key, so it can't be cancelled, rescheduled or repeated; add `key = \"..\"` to its \
          `#[domain_event]`, with a field that has a value"
     )]
     NoBusinessKey {
@@ -330,6 +330,13 @@ pub enum Error {
     /// A schema was set on SQLite.
     #[error("SQLite does not support schemas; set a `prefix`, or use a separate database file")]
     NoSchemas,
+    /// The declaration of the [`Tenants`](crate::Tenants) is invalid.
+    #[error("invalid declaration of tenants: {reason}")]
+    #[non_exhaustive]
+    InvalidTenants {
+        /// The problem and its remedy.
+        reason: String,
+    },
     /// The outbox tables are missing or outdated.
     #[error(
         "the outbox tables are at migration {found}, but this program needs {needed}; \
@@ -473,17 +480,6 @@ pub enum Error {
         #[source]
         source: sqlx::Error,
     },
-}
-
-impl Error {
-    pub(crate) fn check_range(parameter: &'static str, value: u64, max: u64) -> Result<(), Self> {
-        let error = Self::OutOfRange {
-            parameter,
-            value,
-            max,
-        };
-        (1..=max).contains(&value).then_some(()).ok_or(error)
-    }
 }
 
 /// The names of the events. The business keys are left out, because they can be personal data.

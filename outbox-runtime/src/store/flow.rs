@@ -9,7 +9,7 @@ use super::{CallRow, Session, SqlResult, Store};
 use crate::domain::{MessageId, Shard, shard_of};
 
 /// A row of `outbox_message` or `outbox_scheduled`, without the payload.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct FlowEvent {
     pub(crate) position: i64,
     pub(crate) shard: Shard,
@@ -61,6 +61,27 @@ impl Store {
     ) -> SqlResult<Vec<FlowEvent>> {
         let query = self.sql.flow_correlated.query().bind(correlation_id);
         query.all(connection).await
+    }
+
+    /// Like [`correlated_events`](Self::correlated_events), for the events with this aggregate id, with one of these
+    /// causes, or with one of these ids.
+    pub(crate) async fn branch_events(
+        &self,
+        connection: &mut dyn Session,
+        correlation_id: &str,
+        aggregate_id: Option<&str>,
+        causes: &[MessageId],
+        ids: &[MessageId],
+    ) -> SqlResult<Vec<FlowEvent>> {
+        let causes = Vec::from_iter(causes.iter().map(MessageId::to_string));
+        let ids = Vec::from_iter(ids.iter().map(MessageId::as_uuid));
+        let query = self
+            .sql
+            .flow_branch
+            .query()
+            .bind(correlation_id)
+            .bind(aggregate_id);
+        query.bind(&*causes).bind(&*ids).all(connection).await
     }
 
     /// Returns the lowest and the highest id of the events of a time range, or 0.

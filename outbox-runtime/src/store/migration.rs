@@ -17,6 +17,9 @@ pub(crate) const SEQUENCES_MIGRATION: i64 = 14;
 /// The migration that only `DatabaseBroker` needs.
 pub(crate) const SUBSCRIPTIONS_MIGRATION: i64 = 15;
 
+/// The migration that only recurring events need.
+pub(crate) const RECURRING_MIGRATION: i64 = 16;
+
 /// A migration of the outbox tables.
 ///
 /// Apply migrations with `Outbox::migrate`, or add their SQL to your own migrations. Each one records itself in
@@ -179,7 +182,10 @@ impl<DB: MigrationStore> TypedStore<DB> {
         let applied = self.read_applied(pool).await?;
         let is_needed = |version| match version {
             UPGRADE => applied.is_format_1,
-            REQUESTS_MIGRATION | SEQUENCES_MIGRATION | SUBSCRIPTIONS_MIGRATION => false,
+            REQUESTS_MIGRATION
+            | SEQUENCES_MIGRATION
+            | SUBSCRIPTIONS_MIGRATION
+            | RECURRING_MIGRATION => false,
             _ => true,
         };
         let mut versions = DB::MIGRATIONS.iter().map(|one| one.0);
@@ -220,7 +226,7 @@ impl<DB: MigrationStore> TypedStore<DB> {
         }
         if !columns.iter().any(|column| column == "compatible_from") {
             return Ok(Applied {
-                newest: self.sql.format_1_migration.query().one(connection).await?,
+                newest: self.sql.migration_newest.query().one(connection).await?,
                 is_format_1: true,
                 ..Applied::default()
             });

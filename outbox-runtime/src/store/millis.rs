@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use time::OffsetDateTime;
+use time::{OffsetDateTime, PrimitiveDateTime, UtcOffset};
 
 /// Limits a delay, so that databases can add it to the current time.
 pub(super) const MAX_DELAY: Duration = Duration::from_secs(10 * 365 * 24 * 60 * 60);
@@ -25,4 +25,18 @@ pub(crate) const fn time_of_millis(millis: i64) -> OffsetDateTime {
 /// Converts a time to Unix milliseconds, rounded down.
 pub(crate) fn millis_of_time(time: OffsetDateTime) -> i64 {
     time.unix_timestamp() * 1_000 + i64::from(time.millisecond())
+}
+
+/// The nearest time in UTC. sqlx panics if a time has no such form, such as the end of the year 9999 in America.
+pub(crate) fn in_utc(time: OffsetDateTime) -> OffsetDateTime {
+    // Databases round to microseconds or less.
+    let last = PrimitiveDateTime::MAX
+        .assume_utc()
+        .saturating_sub(time::Duration::nanoseconds(999_999));
+    let nearest = if time.year() > 0 {
+        last
+    } else {
+        PrimitiveDateTime::MIN.assume_utc()
+    };
+    time.checked_to_offset(UtcOffset::UTC).unwrap_or(nearest)
 }

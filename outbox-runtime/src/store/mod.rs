@@ -55,6 +55,7 @@ mod pauses;
 pub(crate) mod payloads;
 mod persist;
 mod query;
+mod recurring;
 mod relay;
 mod render;
 mod replays;
@@ -82,6 +83,7 @@ mod testing;
 mod transaction;
 mod typed_id;
 mod value;
+mod waiting;
 #[cfg(feature = "postgres-wal")]
 mod wal;
 mod write;
@@ -124,11 +126,13 @@ pub use mapping::{
 pub(crate) use mapping::{
     EntityWrites, Facts, MissedKey, Save, TableFacts, create_statements, table_of,
 };
+#[cfg(feature = "recurring")]
+pub(crate) use migration::RECURRING_MIGRATION;
 #[cfg(feature = "sequences")]
 pub(crate) use migration::SEQUENCES_MIGRATION;
 pub use migration::{Applied, Migration, MigrationStore};
 pub(crate) use migration::{REQUESTS_MIGRATION, SUBSCRIPTIONS_MIGRATION, missing_migrations};
-pub(crate) use millis::{delay_millis, from_millis, millis_of_time, time_of_millis};
+pub(crate) use millis::{delay_millis, from_millis, in_utc, millis_of_time, time_of_millis};
 pub use note::NoteRow;
 pub use parked_lookup::{Criteria, ParkedLookup};
 pub use parked_message::{
@@ -150,6 +154,9 @@ pub(crate) use pauses::{FOLLOWS_PAUSES, PauseInstance};
 pub use persist::{Change, CustomPersistence, Persist, RowLock, Stores};
 #[cfg(feature = "postgres-wal")]
 pub use postgres::wal::{WalError, WalMessage, WalOptions, WalStream};
+pub(crate) use recurring::{Advance, OVERDUE_AFTER, RecurringRow};
+#[cfg(feature = "recurring")]
+pub(crate) use recurring::{RecurringEvent, RecurringState};
 pub(crate) use relay::RowCollector;
 pub use relay::{
     Backlog, JournalEntry, LogRead, LogRequest, LogRow, OldestPending, PassedIds, RelayStore,
@@ -182,6 +189,7 @@ pub(crate) use subscriptions::{
 pub use testing::PendingEvent;
 pub use transaction::{ServerState, TransactionStore};
 pub use value::Value;
+pub(crate) use waiting::{HeaderRows, SAGA_PLACE, Sample};
 #[cfg(feature = "postgres-wal")]
 pub use wal::{SlotState, WalSetup, WalStore};
 pub use write::{Due, EventRow, ScheduledRow, SharedColumns, WriteBatch, WriteStore};

@@ -4,6 +4,8 @@ use super::row::{FromRow, RowReader};
 use super::{Session, SqlResult, Store};
 
 const PAGE_ROWS: i64 = 200;
+/// A page of schedules has no limit in bytes.
+const RECURRING_ROWS: i64 = 20;
 /// A page ends with the row that exceeds this size.
 const PAGE_BYTES: i64 = 8 << 20;
 /// Larger payloads are not read.
@@ -22,13 +24,25 @@ pub(crate) struct StoredPayload {
 }
 
 impl Store {
-    /// Returns the newest rows with an id below `before`. `table` is `stored`, `scheduled` or `parked`.
+    /// Returns the newest rows with an id below `before`. `table` is `stored`, `scheduled`, `recurring` or `parked`.
     pub(crate) async fn payload_page(
         &self,
         connection: &mut dyn Session,
         table: &str,
         before: i64,
     ) -> SqlResult<Vec<StoredPayload>> {
+        if table == "recurring" {
+            if !self.has_recurring(connection).await? {
+                return Ok(Vec::new());
+            }
+            let query = self
+                .sql
+                .recurring_payloads
+                .query()
+                .bind(before)
+                .bind(RECURRING_ROWS);
+            return query.bind(MAX_PAYLOAD_BYTES).all(connection).await;
+        }
         let query = self.sql.payload_page.query().bind(table).bind(before);
         let query = query.bind(PAGE_ROWS).bind(PAGE_BYTES);
         query.bind(MAX_PAYLOAD_BYTES).all(connection).await

@@ -1,10 +1,11 @@
 /// The tables and other objects of an outbox. SQL files contain these names without schema and prefix.
-const OBJECTS: [&str; 40] = [
+const OBJECTS: [&str; 41] = [
     "outbox_migration",
     "outbox_lease",
     "outbox_lease_ended",
     "outbox_message",
     "outbox_scheduled",
+    "outbox_recurring",
     "outbox_shard",
     "outbox_journal",
     "outbox_incident",
@@ -44,13 +45,15 @@ const OBJECTS: [&str; 40] = [
 ];
 
 /// The indexes. `CREATE INDEX` does not allow a schema before their names.
-const INDEXES: [&str; 35] = [
+const INDEXES: [&str; 37] = [
     "outbox_message_business_key",
     "outbox_scheduled_due",
     "outbox_scheduled_business_key",
     "outbox_message_correlation",
     "outbox_message_occurred",
     "outbox_scheduled_correlation",
+    "outbox_recurring_due",
+    "outbox_recurring_invalid",
     "outbox_request_claimed_at",
     "inbox_message_id",
     "inbox_message_processed_at",

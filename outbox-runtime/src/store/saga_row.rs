@@ -12,7 +12,7 @@ use uuid::Uuid;
 use super::millis::time_of_millis;
 use super::row::{FromRow, RowReader};
 use super::{Dialect, Error, Names, SqlResult, TableMapping, Value};
-use crate::domain::{AnyEvent, InvalidValue, KeyWriter, MessageId, is_reserved_header};
+use crate::domain::{AnyEvent, InvalidValue, KeyScope, KeyWriter, MessageId, is_reserved_header};
 use crate::lock::lock;
 
 /// The name of a fired timeout that stores the pivot. A release without pivots would drop a new field, but it keeps an
@@ -150,6 +150,12 @@ impl EncodedEvent {
         };
         crate::store::storable::check_event(event, &encoded.payload)?;
         Ok(encoded)
+    }
+
+    /// Adds the tenant to its business key.
+    pub(crate) fn add_scope(&mut self, scope: &KeyScope) {
+        let key = self.business_key.take();
+        self.business_key = key.map(|key| scope.apply_to_event(&self.event_type, key));
     }
 }
 

@@ -34,7 +34,7 @@ statements! {
     attempt_alone attempt_begin attempt_end audit_runs audit_subjects backlog call_add call_find call_list
     call_lock call_note call_update call_wait call_wake check_objects check_server consumers_end consumers_read
     consumers_register consumers_rename count_rows flow_calls flow_correlated flow_events flow_range
-    flow_receipts flow_subscriptions format_1_causes format_1_leases format_1_migration format_1_set_causes
+    flow_receipts flow_subscriptions format_1_causes format_1_leases format_1_set_causes
     inbox_done inbox_key_owner inbox_key_use inbox_missing inbox_times inbox_traces inbox_unclaim incident_close
     incident_open incident_read incident_see incident_see_all lease_begin lease_end log_doubtful log_rewind
     log_state log_trimmed migration_columns migrations_applied note_add now park_events parked_attempts
@@ -54,7 +54,10 @@ statements! {
     subscription_exists subscription_start subscription_first subscription_complete subscription_add subscription_lock
     subscription_claim subscription_advance subscription_join subscription_joined subscription_lowest subscription_state
     subscription_rewind subscription_forget subscription_list subscription_unread history_begin history_end
-    payload_page
+    payload_page migration_newest flow_branch waiting_samples tenant_rows tenant_schedules tenant_plain_keys
+    recurring_advance recurring_due recurring_expire recurring_list recurring_lock recurring_next recurring_overdue
+    recurring_put recurring_raise recurring_remove recurring_renew recurring_samples recurring_unmark
+    recurring_payloads testing_advance_parked testing_end_declarations
     activity_journal activity_probes event_ids event_index event_rows
     #[cfg(feature = "metrics")] parked_oldest_dead
     #[cfg(feature = "sequences")] sequence_advance

@@ -38,6 +38,25 @@ impl Store {
         Ok(())
     }
 
+    /// Moves the times back at which the parked messages occurred.
+    pub(crate) async fn age_parked(
+        &self,
+        connection: &mut dyn Session,
+        time: Duration,
+    ) -> SqlResult<()> {
+        let query = self.sql.testing_advance_parked.query();
+        query.bind(time.min(MAX_DELAY)).run(connection).await
+    }
+
+    /// Ends the leases of declared schedules.
+    pub(crate) async fn end_declarations(&self, connection: &mut dyn Session) -> SqlResult<()> {
+        self.sql
+            .testing_end_declarations
+            .query()
+            .run(connection)
+            .await
+    }
+
     /// Makes all retries due.
     pub(crate) async fn make_retries_due(&self, connection: &mut dyn Session) -> SqlResult<()> {
         self.sql.testing_calls_due.query().run(connection).await?;

@@ -35,6 +35,25 @@ pub trait TransactionStore: Database {
         async { Ok(()) }
     }
 
+    /// Changes a setting until the end of the transaction; `None` is its default. It needs the capability `has_settings`.
+    fn set_local(
+        _connection: &mut Self::Connection,
+        name: &str,
+        _value: Option<&str>,
+    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send {
+        std::future::ready(Err(sqlx::Error::InvalidArgument(format!(
+            "{} has no setting {name}",
+            Self::NAME
+        ))))
+    }
+
+    /// The names of some tables whose row-level security does not apply to the connection's role.
+    fn bypassed_policies(
+        _connection: &mut Self::Connection,
+    ) -> impl Future<Output = Result<Vec<String>, sqlx::Error>> + Send {
+        async { Ok(Vec::new()) }
+    }
+
     /// Fails if the transaction has ended, or if an earlier statement aborted it. Later writes would not be part of it,
     /// and a COMMIT would silently roll back.
     fn check_transaction(

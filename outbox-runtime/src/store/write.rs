@@ -11,7 +11,7 @@ use super::mapping::VersionCheck;
 use super::{
     AnswerRow, Backend, Dialect, Error, MissedKey, RowWrite, SqlResult, Table, TypedStore,
 };
-use crate::domain::{CHAIN_HEADER, MessageId, SOURCE_TIME_HEADER, Shard};
+use crate::domain::{CHAIN_HEADER, MessageId, Shard};
 
 /// Number of arguments after which a statement ends. PostgreSQL's limit is 65,535, and one more write must fit.
 pub(super) const MAX_ARGUMENTS: usize = 30_000;
@@ -36,8 +36,10 @@ pub struct EventRow {
     pub business_key: Option<String>,
     /// The event as JSON text.
     pub payload: String,
-    /// The header that only a forwarded event has.
-    pub(crate) source_time: Option<String>,
+    /// A header that the other events of the commit lack: the time of a forwarded event, or another tenant.
+    pub(crate) own_header: Option<(&'static str, String)>,
+    /// It replaces the shared one.
+    pub(crate) correlation_id: Option<String>,
 }
 
 /// The end of the key of a rescheduled event whose business key is already in the outbox. A template can't contain a
@@ -82,17 +84,24 @@ pub struct SharedColumns {
 }
 
 impl SharedColumns {
-    /// The headers of a forwarded event as JSON text. `None` for other events.
-    pub(super) fn forwarded_headers(&self, event: &EventRow) -> Option<String> {
-        let time = event.source_time.clone()?;
+    /// The headers of an event with one of its own, as JSON text. `None` for other events.
+    pub(super) fn own_headers(&self, event: &EventRow) -> Option<String> {
+        let (name, value) = event.own_header.clone()?;
         let mut headers = self.headers.clone();
-        headers.insert(SOURCE_TIME_HEADER.to_owned(), time);
+        headers.insert(name.to_owned(), value);
         headers_json(&headers)
+    }
+
+    pub(super) fn correlation_id_of<'a>(&'a self, event: &'a EventRow) -> &'a str {
+        event
+            .correlation_id
+            .as_ref()
+            .unwrap_or(&self.correlation_id)
     }
 
     /// The headers of scheduled events as JSON text. Such an event starts a new chain, so that a handler that repeats at
     /// an interval does not count as a loop.
-    pub(super) fn scheduled_headers(&self) -> Option<String> {
+    pub(crate) fn scheduled_headers(&self) -> Option<String> {
         let mut headers = self.headers.clone();
         headers.remove(CHAIN_HEADER);
         headers_json(&headers)

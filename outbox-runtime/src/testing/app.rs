@@ -1,27 +1,31 @@
 use std::fmt;
 use std::time::Duration;
 
+use time::OffsetDateTime;
 use tokio::time::{Instant, sleep, timeout};
 
 use super::broker::TestBroker;
 use super::error::TestError;
-use super::progress::{AttemptsBefore, Progress, has_saga_backlog};
+use super::progress::{AttemptsBefore, Progress};
 use crate::app::{App, RunningApp};
+use crate::clock::Clock;
 use crate::domain::{DecodeError, DomainEvent, Envelope, Message, Metadata};
 use crate::handler::HandlerRegistration;
+use crate::saga::definition::SagaRegistration;
+use crate::service::Service;
 use crate::store::storable::Strict;
 use crate::store::{Backend, Error, Signal};
 use crate::unit_of_work::Outbox;
 
 /// Maximum time that a method waits.
-const TIME_LIMIT: Duration = Duration::from_secs(60);
+pub(super) const TIME_LIMIT: Duration = Duration::from_secs(60);
 /// Pause between two queries.
-const PAUSE: Duration = Duration::from_millis(5);
+pub(super) const PAUSE: Duration = Duration::from_millis(5);
 
 /// A service that runs in a test, with a broker in the same process.
 ///
 /// Save aggregates as usual, or [`deliver`](Self::deliver) events of other services. Then call
-/// [`handle_all`](Self::handle_all) and check the effects. No method waits longer than about a minute. Dropping the app
+/// [`handle_all`](Self::handle_all) and check the effects. No wait takes longer than about a minute. Dropping the app
 /// stops the service like a crash.
 ///
 /// While the app exists, a value that is read back as another one is refused in the whole Tokio runtime, with
@@ -60,8 +64,10 @@ const PAUSE: Duration = Duration::from_millis(5);
 /// }
 /// ```
 pub struct TestApp<DB: Backend> {
-    outbox: Outbox<DB>,
-    broker: TestBroker,
+    pub(super) outbox: Outbox<DB>,
+    pub(super) broker: TestBroker,
+    /// The names of the sagas that it runs.
+    pub(super) sagas: Vec<&'static str>,
     running: RunningApp,
     _strict: Strict,
 }
@@ -73,9 +79,13 @@ impl<DB: Backend> TestApp<DB> {
     /// The problems that [`App::start`] finds.
     pub async fn start(app: App<DB>) -> Result<Self, TestError> {
         let strict = Strict::in_runtime();
-        let broker = TestBroker::default();
-        let (outbox, app) = app.for_tests(broker.clone());
+        let outbox = app.outbox().clone();
+        let broker = TestBroker::new(outbox.inner.service.clone());
+        let (sagas, app) = app.for_tests(broker.clone());
         outbox.migrate().await.map_err(TestError::of)?;
+        end_declarations(&outbox.inner)
+            .await
+            .map_err(TestError::of)?;
         let running = app.start().await.map_err(TestError::of)?;
         if timeout(TIME_LIMIT, running.started()).await.is_err() {
             let health = running.health().get();
@@ -86,6 +96,7 @@ impl<DB: Backend> TestApp<DB> {
         Ok(Self {
             outbox,
             broker,
+            sagas,
             running,
             _strict: strict,
         })
@@ -116,6 +127,7 @@ impl<DB: Backend> TestApp<DB> {
             metadata: Metadata {
                 event_type: E::NAME.to_owned(),
                 schema_version: E::VERSION,
+                occurred_at: self.stored_time(event.metadata.occurred_at),
                 ..event.metadata.clone()
             },
             payload: event.event.encode().map_err(TestError::of)?,
@@ -145,22 +157,18 @@ impl<DB: Backend> TestApp<DB> {
     pub async fn handle_all(&self) -> Result<(), TestError> {
         let deadline = Instant::now() + TIME_LIMIT;
         let mut before = AttemptsBefore::new();
+        let sagas = Vec::from_iter(SagaRegistration::all().map(|saga| saga.name));
         loop {
-            // The events can come from another `Outbox` on the same database, which does not wake this relay.
-            self.outbox.inner.signals.send(Signal::Events);
-            self.outbox.inner.signals.send(Signal::Scheduled);
+            self.wake();
             let finished = self.broker.finished();
-            let progress = Progress::query(&self.outbox, &finished).await?;
+            let progress = Progress::query(&self.outbox, &finished, &sagas).await?;
             // The handler of an event that was finished during the queries can have parked it after the first one.
             let is_current = self.broker.finished().len() == finished.len();
             if is_current && progress.is_finished() {
                 return Ok(());
             }
             if Instant::now() >= deadline {
-                let health = self.running.health().get();
-                return Err(progress.error(&format!(
-                    "some events were not handled within {TIME_LIMIT:?}; the app is {health}"
-                )));
+                return Err(self.timed_out(&progress));
             }
             if !progress.has_only_parked() {
                 before.clear();
@@ -187,42 +195,6 @@ impl<DB: Backend> TestApp<DB> {
             .collect()
     }
 
-    /// Lets time pass for scheduled events, sagas, retries and external calls, and wakes the service. It moves their
-    /// times in the database back. Your own tables and the clocks stay unchanged.
-    ///
-    /// Committed events for sagas with timeouts are handled first, because they occurred before this time.
-    ///
-    /// ```rust,standalone_crate
-    /// use std::time::Duration;
-    /// use outbox_runtime::prelude::*;
-    /// use outbox_runtime::testing::{TestApp, sqlite_pool};
-    ///
-    /// #[domain_event(version = 1)]
-    /// struct CartExpired { cart_id: i64 }
-    ///
-    /// #[tokio::main]
-    /// async fn main() -> Result<(), Box<dyn std::error::Error>> {
-    ///     let outbox = Outbox::new("shop", sqlite_pool().await?);
-    ///     let app = TestApp::start(App::new(outbox)).await?;
-    ///     let mut uow = app.outbox().begin(MessageContext::new()).await?;
-    ///     uow.raise_after(CartExpired { cart_id: 1 }, Duration::from_secs(3600))?;
-    ///     uow.commit().await?;
-    ///
-    ///     app.handle_all().await?;
-    ///     assert_eq!(app.published::<CartExpired>()?.len(), 0);
-    ///     app.advance(Duration::from_secs(3600)).await?;
-    ///     app.handle_all().await?;
-    ///     assert_eq!(app.published::<CartExpired>()?.len(), 1);
-    ///     Ok(())
-    /// }
-    /// ```
-    ///
-    /// # Errors
-    /// [`TestError`] if the database fails.
-    pub async fn advance(&self, time: Duration) -> Result<(), TestError> {
-        self.pass_time(time).await.map_err(TestError::of)
-    }
-
     /// Shuts the service down gracefully, for example to start it again on the same database.
     ///
     /// # Errors
@@ -231,25 +203,27 @@ impl<DB: Backend> TestApp<DB> {
         self.running.shutdown().await.map_err(TestError::of)
     }
 
-    async fn pass_time(&self, time: Duration) -> Result<(), Error> {
-        let deadline = Instant::now() + TIME_LIMIT;
-        while has_saga_backlog(&self.outbox, &self.broker.finished()).await?
-            && Instant::now() < deadline
-        {
-            self.outbox.inner.signals.send(Signal::Events);
-            sleep(PAUSE).await;
+    /// The events can come from another `Outbox` on the same database, which does not wake this app.
+    pub(super) fn wake(&self) {
+        let service = &self.outbox.inner;
+        service.signals.send(Signal::Events);
+        service.signals.send(Signal::Scheduled);
+        service.test_time.has_passed.notify_waiters();
+    }
+
+    pub(super) fn timed_out(&self, progress: &Progress) -> TestError {
+        let health = self.running.health().get();
+        progress.error(&format!(
+            "some events were not handled within {TIME_LIMIT:?}; the app is {health}"
+        ))
+    }
+
+    /// [`envelope`](super::envelope) has the real time, which stands for the current time of the app's clock.
+    fn stored_time(&self, occurred_at: OffsetDateTime) -> OffsetDateTime {
+        match (OffsetDateTime::from(Clock::system().now()) - occurred_at).abs() < TIME_LIMIT {
+            true => occurred_at,
+            false => self.outbox.inner.test_time.to_stored(occurred_at),
         }
-        let mut writing = self.outbox.inner.write_connection().await?;
-        self.outbox
-            .inner
-            .store
-            .pass_time(writing.connection(), time)
-            .await
-            .map_err(Error::database("advancing the time"))?;
-        writing.finish().await?;
-        self.outbox.inner.signal(Signal::Scheduled);
-        self.outbox.inner.signal(Signal::Parked);
-        Ok(())
     }
 
     async fn make_retries_due(&self) -> Result<(), Error> {
@@ -264,6 +238,14 @@ impl<DB: Backend> TestApp<DB> {
         self.outbox.inner.signals.send(Signal::Parked);
         Ok(())
     }
+}
+
+/// Lets the schedules of a restarted app apply at once.
+async fn end_declarations(service: &Service) -> Result<(), Error> {
+    let mut writing = service.write_connection().await?;
+    let ended = service.store.end_declarations(writing.connection()).await;
+    ended.map_err(Error::database("ending the leases of schedules"))?;
+    writing.finish().await
 }
 
 impl<DB: Backend> fmt::Debug for TestApp<DB> {

@@ -10,10 +10,12 @@ use crate::broker::{
 };
 use crate::domain::{Message, MessageId, Metadata};
 use crate::lock::lock;
+use crate::service::Service;
 
 /// The in-process broker with a record of the events that the relay has published.
-#[derive(Clone, Default)]
+#[derive(Clone)]
 pub(super) struct TestBroker {
+    service: Service,
     broker: InProcessBroker,
     record: Arc<Mutex<Record>>,
 }
@@ -29,6 +31,14 @@ struct Record {
 pub(super) type EventId = (Uuid, Option<String>);
 
 impl TestBroker {
+    pub(super) fn new(service: Service) -> Self {
+        Self {
+            service,
+            broker: InProcessBroker::default(),
+            record: Arc::default(),
+        }
+    }
+
     /// All published events.
     pub(super) fn published(&self) -> Vec<Message> {
         lock(&self.record).published.values().cloned().collect()
@@ -54,12 +64,16 @@ fn id_of(metadata: &Metadata) -> EventId {
 #[async_trait]
 impl Publisher for TestBroker {
     async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
-        let by_id = messages
-            .iter()
-            .map(|message| (message.metadata.message_id, message.clone()));
+        let by_id = messages.iter().map(|message| {
+            let shown = self.service.test_time.shown(message);
+            (
+                message.metadata.message_id,
+                shown.unwrap_or_else(|| message.clone()),
+            )
+        });
         lock(&self.record).published.extend(by_id);
         // It confirms a message after each consumer has acknowledged it.
-        let results = self.broker.publish(messages).await;
+        let results = self.broker.publish_to(messages, None).await;
         let finished = messages.iter().zip(&results);
         let finished = finished.filter(|(_, result)| result.is_ok());
         let finished = finished.map(|(message, _)| id_of(&message.metadata));

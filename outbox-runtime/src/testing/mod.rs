@@ -11,7 +11,8 @@
 //! - [`SagaTest`] runs a saga without a database, also with every order of arrival.
 //! - [`TestApp`] runs a service with a broker in the process of the test. It delivers events, also twice or out of
 //!   order, waits until all of them are handled, and returns what was published.
-//! - [`TestApp::advance`] makes scheduled events, timeouts of sagas and retries due.
+//! - [`TestApp::advance`] lets time pass for scheduled and recurring events, timeouts of sagas and retries.
+//!   [`TestApp::start_at`] adds a clock.
 //! - [`crashes`] simulates a crash at each step of a handler and of its external call.
 //! - `sqlite_pool` creates a database in a temporary file. It needs the feature `sqlite`. For PostgreSQL, use the pool of
 //!   `#[sqlx::test]`.
@@ -25,6 +26,7 @@ mod progress;
 mod saga;
 #[cfg(feature = "sqlite")]
 mod sqlite;
+mod time;
 
 pub use app::TestApp;
 pub use crash::{Crash, crash_point, crashes};

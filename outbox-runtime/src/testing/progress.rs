@@ -6,7 +6,7 @@ use super::error::TestError;
 use crate::handler::HandlerRegistration;
 use crate::operator::dead_letters::{ParkedFilter, ParkedId, ParkedMessage, ParkedState};
 use crate::saga::definition::SagaRegistration;
-use crate::store::{Backend, Error, PendingEvent};
+use crate::store::{Backend, Error, PendingEvent, millis_of_time};
 use crate::unit_of_work::Outbox;
 
 /// Maximum number of events and of parked messages to query.
@@ -22,7 +22,7 @@ pub(super) struct Progress {
     events: Vec<PendingEvent>,
     /// Whether there may be more such events.
     has_more: bool,
-    /// Whether a scheduled event or a timeout of a saga is due.
+    /// Whether a scheduled event, a tick or a timeout of a saga is due.
     is_due: bool,
     parked: Vec<ParkedMessage>,
 }
@@ -39,9 +39,10 @@ impl Progress {
     pub(super) async fn query<DB: Backend>(
         outbox: &Outbox<DB>,
         finished: &HashSet<EventId>,
+        sagas: &[&str],
     ) -> Result<Self, TestError> {
-        // A timeout that is due becomes a parked message.
-        let has_timeout = is_timeout_due(outbox).await.map_err(TestError::of)?;
+        // A timeout that is due becomes a parked message, and a tick an event.
+        let timer = next_timer(outbox, sagas).await.map_err(TestError::of)?;
         let filter = ParkedFilter::new().parked();
         let dead_letters = outbox.dead_letters();
         let parked = dead_letters.list(&filter, None, MAX_QUERIED).await;
@@ -52,7 +53,7 @@ impl Progress {
         Ok(Self {
             events,
             has_more,
-            is_due: has_timeout || next_due.is_some_and(|millis| millis <= 0),
+            is_due: timer.into_iter().chain(next_due).any(|millis| millis <= 0),
             parked,
         })
     }
@@ -64,6 +65,32 @@ impl Progress {
     /// Whether only parked messages are left.
     pub(super) fn has_only_parked(&self) -> bool {
         self.events.is_empty() && !self.has_more && !self.is_due
+    }
+
+    /// Whether a parked message that was not tried yet can run, such as a timeout.
+    pub(super) async fn has_untried<DB: Backend>(
+        &self,
+        outbox: &Outbox<DB>,
+    ) -> Result<bool, Error> {
+        if self.parked.is_empty() {
+            return Ok(false);
+        }
+        let (mut connection, store) = (outbox.inner.connection().await?, &outbox.inner.store);
+        let failed = |source| Error::database("querying parked messages")(source);
+        let list = store
+            .consumer_list(&mut *connection)
+            .await
+            .map_err(failed)?;
+        let now = store.current_time(&mut *connection).await.map_err(failed)?;
+        let is_due = |parked: &ParkedMessage| {
+            parked.attempts == 0 && parked.next_attempt_at.is_some_and(|at| at <= now)
+        };
+        let is_paused = |consumer: &String| list.pause_of(list.names.stored(consumer)).is_some();
+        let mut first = self
+            .parked
+            .iter()
+            .filter(|parked| parked.waits_behind.is_none());
+        Ok(first.any(|parked| is_due(parked) && !parked.consumer.as_ref().is_some_and(is_paused)))
     }
 
     /// Whether further retries are useless: a message is dead or keeps failing, although nothing else is in progress.
@@ -135,16 +162,46 @@ async fn next_timeout<DB: Backend>(outbox: &Outbox<DB>, saga: &str) -> Result<Op
     Ok(next.first().map(|&(_, wait)| wait))
 }
 
-async fn is_timeout_due<DB: Backend>(outbox: &Outbox<DB>) -> Result<bool, Error> {
-    for saga in SagaRegistration::all() {
-        if next_timeout(outbox, saga.name)
-            .await?
-            .is_some_and(|wait| wait <= 0)
-        {
-            return Ok(true);
+/// The milliseconds until the next timeout of these sagas, or the next tick.
+async fn next_timer<DB: Backend>(
+    outbox: &Outbox<DB>,
+    sagas: &[&str],
+) -> Result<Option<i64>, Error> {
+    let mut waits = Vec::new();
+    for saga in sagas {
+        waits.extend(next_timeout(outbox, saga).await?);
+    }
+    if cfg!(feature = "recurring") {
+        let service = &outbox.inner;
+        let state = service
+            .store
+            .recurring_state(&mut *service.connection().await?, None)
+            .await;
+        if let Some(state) = state.map_err(Error::database("querying the schedules"))? {
+            let now = millis_of_time(
+                state
+                    .now
+                    .saturating_add(service.test_time.calendar_offset()),
+            );
+            waits.extend(state.next_at.map(|next| millis_of_time(next) - now));
         }
     }
-    Ok(false)
+    Ok(waits.into_iter().min())
+}
+
+/// The milliseconds until the next scheduled event, tick or timeout of these sagas.
+pub(super) async fn next_due<DB: Backend>(
+    outbox: &Outbox<DB>,
+    sagas: &[&str],
+) -> Result<Option<i64>, Error> {
+    let timer = next_timer(outbox, sagas).await?;
+    let scheduled = outbox
+        .inner
+        .store
+        .next_due(&mut *outbox.inner.connection().await?)
+        .await;
+    let scheduled = scheduled.map_err(Error::database("querying scheduled events"))?;
+    Ok(timer.into_iter().chain(scheduled).min())
 }
 
 async fn query_events<DB: Backend>(

@@ -4,7 +4,7 @@ use std::time::{Duration, Instant};
 use tracing::{Instrument, Span};
 
 use super::saga_effects::SagaEffects;
-use super::session::Session;
+use super::session::Link;
 use super::work::UnitOfWork;
 use crate::domain::CommitFlag;
 use crate::fault::Point;
@@ -130,9 +130,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             self.step.tracker.committed();
             return Ok(None);
         }
-        let next = match std::mem::replace(&mut self.session, Session::Idle) {
+        let next = match std::mem::replace(&mut self.session.link, Link::Idle) {
             // If the transaction still needs a check, nothing was written since then, so the commit can do it.
-            Session::Transaction(transaction) => {
+            Link::Transaction(transaction) => {
                 transaction
                     .commit_then(&*self.outbox.inner.store, after, written.needs_check)
                     .await?
@@ -195,8 +195,8 @@ impl<DB: Backend> UnitOfWork<'static, DB> {
         let write = self.write_staged(!DB::CAPABILITIES.has_server);
         let written = write.instrument(span.clone()).await;
         let written = written.inspect_err(|_| spans::failed(&span, "transient"))?;
-        match self.session {
-            Session::Transaction(transaction) => {
+        match self.session.link {
+            Link::Transaction(transaction) => {
                 // The next handler must not write outside of a transaction.
                 transaction.require_open()?;
                 Ok((transaction, written))

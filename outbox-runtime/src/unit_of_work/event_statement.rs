@@ -73,10 +73,10 @@ pub struct EventStatementBuilder<'a, DB: Backend> {
 impl<DB: Backend> Outbox<DB> {
     /// Begins an [`EventStatement`], with which SeaORM, Diesel or another library stores events in its own transaction.
     pub fn statement(&self, context: MessageContext) -> EventStatementBuilder<'_, DB> {
-        let stage = context.check().map_err(Error::from);
+        let stage = self.complete(context.clone());
         EventStatementBuilder {
             outbox: self,
-            stage: stage.map(|()| Stage::new(self.service(), &context, self.inner.clock.clone())),
+            stage: stage.map(|context| Stage::new(&self.inner, &context)),
             context,
         }
     }

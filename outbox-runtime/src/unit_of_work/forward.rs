@@ -43,7 +43,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             let message_id = handled.id;
             return Err(ForwardError::AlreadyForwarded { message_id }.into());
         }
-        let source_time = source.metadata.source_time_header();
+        let source_time = source
+            .metadata
+            .source_time_header(self.outbox.inner.test_time.offset());
         self.stage.forward(&event, aggregate, source_time)?;
         self.step.tracker.changed(E::NAME);
         self.step.finish();

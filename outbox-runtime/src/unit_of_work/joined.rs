@@ -3,7 +3,7 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use sqlx::Transaction;
 
 use super::outbox::Outbox;
-use super::session::Session;
+use super::session::Link;
 use super::work::UnitOfWork;
 use crate::domain::{CommitFlag, MessageContext};
 use crate::store::{Backend, Error};
@@ -50,13 +50,13 @@ impl<DB: Backend> Outbox<DB> {
         connection: &'a mut DB::Connection,
         context: MessageContext,
     ) -> Result<UnitOfWork<'a, DB>, Error> {
-        context.check()?;
+        let context = self.complete(context)?;
         if !sqlx::Connection::is_in_transaction(connection) {
             return Err(Error::NotInTransaction);
         }
         Ok(UnitOfWork::new(
             self.clone(),
-            Session::Joined(connection),
+            Link::Joined(connection),
             context,
         ))
     }

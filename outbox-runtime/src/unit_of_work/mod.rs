@@ -9,6 +9,7 @@
 //!   In a transaction of the user (`joined.rs`), they are written at once, because the user can commit it at any time.
 //! - `commit.rs` writes the rest and commits. If there is no transaction yet, PostgreSQL needs only one statement.
 //! - `event_statement.rs` uses a `Stage` without a session: another database library writes its events.
+//! - `tenant.rs` checks the tenant. The `Session` sets it in the transaction, and the `Stage` adds it to keys.
 //! - `once/` adds the key and the answer of a request to the transaction.
 //! - `forgotten/` reports new aggregates and units of work that are dropped by mistake.
 
@@ -24,6 +25,8 @@ mod load;
 mod next_id;
 mod once;
 mod outbox;
+#[cfg(feature = "recurring")]
+mod recurring;
 mod retry;
 mod saga;
 mod saga_effects;
@@ -34,6 +37,7 @@ mod session;
 mod stage;
 mod step;
 mod tables;
+mod tenant;
 mod update;
 mod work;
 

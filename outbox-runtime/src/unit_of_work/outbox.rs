@@ -3,11 +3,12 @@ use std::ops::Deref;
 use std::sync::Arc;
 
 use sqlx::Pool;
+use time::OffsetDateTime;
 
 use super::joined_units::JoinedUnits;
 use super::limits::{EventLimits, LimitCheck};
 use crate::clock::Clock;
-use crate::domain::PropagatedHeaders;
+use crate::domain::{PropagatedHeaders, Tenants};
 use crate::service::Service;
 use crate::store::{self, Backend, Error, Migration, Names, Signal, TypedDriver};
 
@@ -69,6 +70,7 @@ pub struct OutboxBuilder<DB: Backend> {
     notify: bool,
     limits: EventLimits,
     propagated: PropagatedHeaders,
+    tenants: Option<Tenants>,
     clock: Clock,
 }
 
@@ -78,7 +80,7 @@ impl<DB: Backend> Outbox<DB> {
     /// `service` is the service's name: the `producer` of its events, and the default name of its consumer
     /// group.
     pub fn new(service: impl Into<String>, pool: Pool<DB>) -> Self {
-        Self::builder(service, pool).with_names(Names::default())
+        Self::builder(service, pool).with_names(Names::default(), None)
     }
 
     /// Creates an outbox with other options.
@@ -91,6 +93,7 @@ impl<DB: Backend> Outbox<DB> {
             notify: true,
             limits: EventLimits::default(),
             propagated: PropagatedHeaders::default(),
+            tenants: None,
             clock: Clock::system(),
         }
     }
@@ -98,6 +101,20 @@ impl<DB: Backend> Outbox<DB> {
     /// The service's name.
     pub fn service(&self) -> &str {
         self.inner.name()
+    }
+
+    /// The current time in UTC, by the [clock](OutboxBuilder::clock) of this process. Use it instead of the system clock,
+    /// so that the test kit can set and advance it.
+    pub fn now(&self) -> OffsetDateTime {
+        let since = self
+            .inner
+            .clock
+            .now()
+            .duration_since(std::time::UNIX_EPOCH)
+            .unwrap_or_default();
+        let since = time::Duration::try_from(since).unwrap_or(time::Duration::MAX);
+        OffsetDateTime::UNIX_EPOCH
+            .saturating_add(since.saturating_add(self.inner.test_time.offset()))
     }
 
     /// The connection pool.
@@ -145,7 +162,7 @@ impl<DB: Backend> Outbox<DB> {
     /// Checks that this program supports the database version and the outbox tables.
     ///
     /// Tables of a newer release are supported if its migrations allow it. So a release can be rolled back.
-    /// Migration 13 can be missing, because only [`begin_once`](Self::begin_once) needs it.
+    /// The migrations from 13 on can be missing, because each has a table that only one feature needs.
     ///
     /// # Errors
     /// [`Error::DatabaseTooOld`] if the database version is not supported, [`Error::NotMigrated`] if the
@@ -219,7 +236,7 @@ impl<DB: Backend> OutboxBuilder<DB> {
         self
     }
 
-    /// Adds headers that the events of a handler inherit from its message, such as a tenant. Default: none.
+    /// Adds headers that the events of a handler inherit from its message, such as a user. Default: none.
     ///
     /// Names are case-sensitive. A saga stores the first value that it receives for each name, and all its events have
     /// that value, also those of timeouts and operators.
@@ -228,13 +245,22 @@ impl<DB: Backend> OutboxBuilder<DB> {
     /// # use outbox_runtime::prelude::*;
     /// # #[cfg(feature = "sqlite")]
     /// # fn example(pool: sqlx::SqlitePool) -> Result<()> {
-    /// let outbox = Outbox::builder("billing", pool).propagate_headers(["tenant"]).build()?;
+    /// let outbox = Outbox::builder("billing", pool).propagate_headers(["user"]).build()?;
     /// # Ok(())
     /// # }
     /// ```
     #[must_use]
     pub fn propagate_headers(mut self, names: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.propagated.0.extend(names.into_iter().map(Into::into));
+        self
+    }
+
+    /// Declares the service's tenants. Their header is propagated and required. Default: none.
+    ///
+    /// Give all processes of the service the same declaration.
+    #[must_use]
+    pub fn tenants(mut self, tenants: Tenants) -> Self {
+        self.tenants = Some(tenants);
         self
     }
 
@@ -249,17 +275,24 @@ impl<DB: Backend> OutboxBuilder<DB> {
     ///
     /// # Errors
     /// [`Error::Names`] if the schema or the prefix is not a valid identifier, [`Error::NoSchemas`] for a
-    /// schema on SQLite, [`Error::Context`] if the name of a propagated header is invalid or reserved.
-    pub fn build(self) -> Result<Outbox<DB>, Error> {
+    /// schema on SQLite, [`Error::Context`] if the name of a propagated header is invalid or reserved,
+    /// [`Error::InvalidTenants`].
+    pub fn build(mut self) -> Result<Outbox<DB>, Error> {
+        let (tenants, has_schema) = (self.tenants.take(), self.schema.is_some());
+        let tenants = tenants.map(|tenants| super::tenant::declare::<DB>(tenants, has_schema));
+        let tenants = tenants.transpose()?;
+        self.propagated
+            .0
+            .extend(tenants.map(|tenants| tenants.header.clone()));
         self.propagated.check()?;
         let names = Names::new(self.schema.as_deref(), &self.prefix)?;
         if !DB::CAPABILITIES.has_schemas && names.schema().is_some() {
             return Err(Error::NoSchemas);
         }
-        Ok(self.with_names(names))
+        Ok(self.with_names(names, tenants))
     }
 
-    fn with_names(self, names: Names) -> Outbox<DB> {
+    fn with_names(self, names: Names, tenants: Option<&'static Tenants>) -> Outbox<DB> {
         let (pool, store) = (self.pool, DB::new_store(&names));
         let typed = Arc::new(TypedDriver { pool, store });
         let driver = DB::erase_driver(Arc::clone(&typed));
@@ -270,6 +303,7 @@ impl<DB: Backend> OutboxBuilder<DB> {
                     driver,
                     self.clock,
                     self.propagated,
+                    tenants,
                     self.notify,
                 ),
                 typed,

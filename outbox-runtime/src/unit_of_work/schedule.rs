@@ -4,7 +4,7 @@ use time::OffsetDateTime;
 
 use super::work::UnitOfWork;
 use crate::domain::{DomainEvent, KeyLookup};
-use crate::store::{Backend, Due, Error, REPEATED_KEY};
+use crate::store::{Backend, Due, Error, REPEATED_KEY, in_utc};
 
 /// Maximum number of years until a scheduled event is due.
 const MAX_YEARS: u32 = 1_000;
@@ -36,6 +36,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// The errors of [`raise`](Self::raise). If the business key is already stored or scheduled, a later
     /// operation or the commit returns [`Error::DuplicateEvent`], unless this unit of work has cancelled the key.
     pub fn raise_at<E: DomainEvent>(&mut self, event: E, at: OffsetDateTime) -> Result<(), Error> {
+        let at = self.outbox.inner.test_time.to_stored(in_utc(at));
         // Not all databases support times before 1970.
         self.schedule(&event, Due::At(at.max(OffsetDateTime::UNIX_EPOCH)))
     }
@@ -173,10 +174,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         self.step.begin()?;
         let connection = self.session.writer(&self.outbox).await?;
         let store = &self.outbox.inner.store;
-        let KeyLookup {
-            certain: mut keys,
-            ambiguous,
-        } = lookup;
+        let scoped = |key| self.stage.scope.apply_to_event(event_type, key);
+        let [mut keys, ambiguous] = [lookup.certain, lookup.ambiguous]
+            .map(|keys| Vec::from_iter(keys.into_iter().map(scoped)));
         let is_cancelled = store
             .cancel_scheduled(connection, event_type, &with_repeated(&keys))
             .await

@@ -1,9 +1,19 @@
 use super::outbox::Outbox;
+use crate::domain::Tenants;
 use crate::service::{Connection, WriteTransaction};
 use crate::store::{Backend, Error};
 
-/// The database connection of a unit of work.
-pub(crate) enum Session<'a, DB: Backend> {
+/// The access of a unit of work to the database.
+pub(crate) struct Session<'a, DB: Backend> {
+    pub(super) link: Link<'a, DB>,
+    /// The name and the value of the tenant's setting, until the transaction has it.
+    setting: Option<(&'static str, Option<String>)>,
+    /// Whether the unit of work has asked for the connection.
+    pub(super) is_used: bool,
+}
+
+/// The connection of a session.
+pub(crate) enum Link<'a, DB: Backend> {
     /// No connection.
     Idle,
     /// A connection for reading, without a transaction.
@@ -14,15 +24,38 @@ pub(crate) enum Session<'a, DB: Backend> {
     Joined(&'a mut DB::Connection),
 }
 
-impl<DB: Backend> Session<'_, DB> {
+impl<'a, DB: Backend> Session<'a, DB> {
+    pub(super) const fn new(link: Link<'a, DB>) -> Self {
+        Self {
+            link,
+            setting: None,
+            is_used: false,
+        }
+    }
+
+    /// Sets the tenant before the first statement. Without one, it removes that of an earlier unit of work in the
+    /// transaction.
+    pub(super) fn use_tenant(&mut self, tenants: &'static Tenants, tenant: Option<&str>) {
+        let has_other = match &self.link {
+            Link::Transaction(transaction) => transaction.has_setting,
+            Link::Joined(_) => true,
+            Link::Idle | Link::Reading(_) => false,
+        };
+        self.setting = tenants
+            .setting_for(tenant)
+            .filter(|_| tenant.is_some() || has_other);
+    }
+
     /// A connection for reading.
     pub(crate) async fn reader(
         &mut self,
         outbox: &Outbox<DB>,
     ) -> Result<&mut DB::Connection, Error> {
-        if let Self::Idle = self {
-            let connection = outbox.inner.acquire().await?;
-            *self = Self::Reading(connection);
+        if self.setting.is_some() {
+            return Box::pin(self.writer(outbox)).await;
+        }
+        if let Link::Idle = self.link {
+            self.link = Link::Reading(outbox.inner.acquire().await?);
         }
         self.connection()
     }
@@ -32,11 +65,21 @@ impl<DB: Backend> Session<'_, DB> {
         &mut self,
         outbox: &Outbox<DB>,
     ) -> Result<&mut DB::Connection, Error> {
-        if let Self::Idle | Self::Reading(_) = self {
+        if let Link::Idle | Link::Reading(_) = self.link {
             // Return the connection before the transaction acquires one, so that a pool with one
             // connection is enough.
-            *self = Self::Idle;
-            *self = Self::Transaction(outbox.inner.begin_write().await?);
+            self.link = Link::Idle;
+            self.link = Link::Transaction(outbox.inner.begin_write().await?);
+        }
+        if let Some((name, value)) = self.setting.clone() {
+            if let Link::Transaction(transaction) = &mut self.link {
+                transaction.has_setting = true;
+            }
+            let set = DB::set_local(self.connection()?, name, value.as_deref());
+            Box::pin(set)
+                .await
+                .map_err(Error::database("setting the tenant"))?;
+            self.setting = None;
         }
         self.connection()
     }
@@ -47,23 +90,25 @@ impl<DB: Backend> Session<'_, DB> {
         outbox: &'o Outbox<DB>,
     ) -> impl Future<Output = ()> + use<'o, DB> {
         let pool = &outbox.inner.pool_state;
-        pool.lost(match self {
-            Self::Reading(connection) => connection.generation,
-            Self::Transaction(transaction) => transaction.generation(),
-            Self::Idle | Self::Joined(_) => pool.generation(),
+        pool.lost(match &self.link {
+            Link::Reading(connection) => connection.generation,
+            Link::Transaction(transaction) => transaction.generation(),
+            Link::Idle | Link::Joined(_) => pool.generation(),
         })
     }
 
+    /// Whether its statements run in a transaction. A setting needs one.
     pub(crate) fn in_transaction(&self) -> bool {
-        matches!(self, Self::Transaction(_) | Self::Joined(_))
+        self.setting.is_some() || matches!(self.link, Link::Transaction(_) | Link::Joined(_))
     }
 
     fn connection(&mut self) -> Result<&mut DB::Connection, Error> {
-        match self {
-            Self::Idle => Err(Error::MustRollBack),
-            Self::Reading(connection) => Ok(connection.typed::<DB>()?),
-            Self::Transaction(transaction) => Ok(transaction.connection().typed::<DB>()?),
-            Self::Joined(connection) => Ok(connection),
+        self.is_used = true;
+        match &mut self.link {
+            Link::Idle => Err(Error::MustRollBack),
+            Link::Reading(connection) => Ok(connection.typed::<DB>()?),
+            Link::Transaction(transaction) => Ok(transaction.connection().typed::<DB>()?),
+            Link::Joined(connection) => Ok(connection),
         }
     }
 }

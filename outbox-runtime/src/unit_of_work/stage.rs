@@ -6,7 +6,11 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use tracing::Span;
 
 use crate::clock::Clock;
-use crate::domain::{Aggregate, AggregateRef, AnyEvent, MessageContext, MessageId, shard_of};
+use crate::domain::{
+    Aggregate, AggregateRef, AnyEvent, KeyScope, MessageContext, MessageId, SOURCE_TIME_HEADER,
+    Tenants, shard_of,
+};
+use crate::service::Service;
 use crate::store::{
     AnswerRow, Backend, Change, Due, EncodedEvent, EntityWrites, Error, EventRow, Facts, MissedKey,
     RowWrite, SagaRow, Save, ScheduledRow, SharedColumns, Stores, TableMapping, WriteBatch,
@@ -29,6 +33,10 @@ pub(crate) struct Stage<DB: Backend> {
     batch: WriteBatch<DB>,
     /// The clock for message ids.
     clock: Clock,
+    /// The scope of business keys.
+    pub(super) scope: KeyScope,
+    /// The correlation id of the next events, if it is not the shared one.
+    pub(super) correlation_id: Option<String>,
     /// The types and ids of the aggregates in the batch.
     rows: HashSet<(&'static str, String)>,
     /// The latest sequence that the user has passed for each type and id.
@@ -45,20 +53,23 @@ pub(crate) struct Stage<DB: Backend> {
 }
 
 impl<DB: Backend> Stage<DB> {
-    pub(crate) fn new(service: &str, context: &MessageContext, clock: Clock) -> Self {
+    pub(crate) fn new(service: &Service, context: &MessageContext) -> Self {
         let mut batch = WriteBatch::default();
         let trace = context.trace();
         batch.shared = SharedColumns {
-            producer: service.to_owned(),
+            producer: service.name().to_owned(),
             correlation_id: context.correlation_id.clone().unwrap_or_default(),
             causation_id: context.causation_id.clone(),
             traceparent: trace.map(|trace| trace.traceparent.to_owned()),
             tracestate: trace.and_then(|trace| trace.tracestate).map(str::to_owned),
             headers: context.headers.clone(),
         };
+        let scope = |tenants: &Tenants| tenants.scope(tenants.named_in(&context.headers));
         Self {
             batch,
-            clock,
+            clock: service.clock.clone(),
+            scope: service.tenants.map(scope).unwrap_or_default(),
+            correlation_id: None,
             rows: HashSet::new(),
             sequences: HashMap::new(),
             watched: Vec::new(),
@@ -203,7 +214,7 @@ impl<DB: Backend> Stage<DB> {
         aggregate: Option<(&'static str, String, i64)>,
     ) -> Result<(), Error> {
         let aggregate = aggregate.map(|(kind, id, sequence)| (kind.into(), id, sequence));
-        let row = self.event_row(EncodedEvent::new(event)?, aggregate);
+        let row = self.event_row(encode(event, &self.scope)?, aggregate);
         self.batch.events.push(row);
         Ok(())
     }
@@ -217,10 +228,40 @@ impl<DB: Backend> Stage<DB> {
     ) -> Result<(), Error> {
         let aggregate =
             aggregate.map(|of| (of.aggregate_type.into(), of.aggregate_id, of.sequence));
-        let row = self.event_row(EncodedEvent::new(event)?, aggregate);
+        let row = self.event_row(encode(event, &self.scope)?, aggregate);
         self.forwarded = Some(self.batch.events.len());
-        self.batch.events.push(EventRow { source_time, ..row });
+        let own_header = source_time.map(|time| (SOURCE_TIME_HEADER, time));
+        self.batch.events.push(EventRow { own_header, ..row });
         Ok(())
+    }
+
+    /// Stages an event of another tenant.
+    pub(crate) fn event_of_tenant(
+        &mut self,
+        event: &dyn AnyEvent,
+        tenants: &'static Tenants,
+        tenant: &str,
+    ) -> Result<(), Error> {
+        let row = self.event_row(encode(event, &tenants.scope(Some(tenant)))?, None);
+        let own_header = Some((tenants.header.as_str(), tenant.to_owned()));
+        self.batch.events.push(EventRow { own_header, ..row });
+        Ok(())
+    }
+
+    /// Returns an event with the headers of the stage, without staging it.
+    #[cfg(feature = "recurring")]
+    pub(crate) fn unstaged(&mut self, event: &dyn AnyEvent) -> Result<WriteBatch<DB>, Error> {
+        let mut batch = WriteBatch::default();
+        batch.shared = self.batch.shared.clone();
+        batch
+            .events
+            .push(self.event_row(EncodedEvent::new(event)?, None));
+        // Its id must not become the default for the other events.
+        self.batch
+            .shared
+            .correlation_id
+            .clone_from(&batch.shared.correlation_id);
+        Ok(batch)
     }
 
     pub(crate) const fn has_forwarded(&self) -> bool {
@@ -270,7 +311,7 @@ impl<DB: Backend> Stage<DB> {
     /// Stages a scheduled event.
     pub(crate) fn schedule(&mut self, event: &dyn AnyEvent, due: Due) -> Result<(), Error> {
         let event_type = event.event_type();
-        let event = self.event_row(EncodedEvent::new(event)?, None);
+        let event = self.event_row(encode(event, &self.scope)?, None);
         let mut entries = self.cancellations.iter();
         let latest = entries.rfind(|(name, key, _)| event.key() == Some((name, key)));
         let is_rescheduled = matches!(latest, Some((.., true)));
@@ -343,7 +384,8 @@ impl<DB: Backend> Stage<DB> {
             schema_version: event.schema_version,
             business_key: event.business_key,
             payload: event.payload,
-            source_time: None,
+            own_header: None,
+            correlation_id: self.correlation_id.clone(),
             aggregate,
         };
         if self.batch.shared.correlation_id.is_empty() {
@@ -398,4 +440,10 @@ impl<DB: Backend> Stage<DB> {
         all.answer = self.batch.answer.take();
         all
     }
+}
+
+fn encode(event: &dyn AnyEvent, scope: &KeyScope) -> Result<EncodedEvent, Error> {
+    let mut encoded = EncodedEvent::new(event)?;
+    encoded.add_scope(scope);
+    Ok(encoded)
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::outbox::Outbox;
-use super::session::Session;
+use super::session::{Link, Session};
 use super::work::UnitOfWork;
 use crate::domain::Aggregate;
 use crate::store::{Backend, ColumnTypes, Error, Facts, Stores, TableMapping, create_statements};
@@ -42,10 +42,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ) -> Result<Arc<Facts>, Error> {
         self.step.begin()?;
         let (outbox, is_joined) = (&self.outbox, self.is_joined);
-        let mut temporary = Session::Idle;
-        let session = match &mut self.session {
-            Session::Idle => &mut temporary,
-            session => session,
+        let mut temporary = Session::new(Link::Idle);
+        let session = match self.session.link {
+            Link::Idle if !self.session.in_transaction() => &mut temporary,
+            _ => &mut self.session,
         };
         let connection = session.reader(outbox).await?;
         let read = async {

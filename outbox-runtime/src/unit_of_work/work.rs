@@ -1,11 +1,12 @@
 use std::fmt;
 
+use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::forgotten::Tracker;
 use super::outbox::Outbox;
 use super::saga_effects::SagaEffects;
-use super::session::Session;
+use super::session::{Link, Session};
 use super::stage::Stage;
 use super::step::Step;
 use crate::domain::{CommitFlag, DomainEvent, HandledMessage, MessageContext};
@@ -90,13 +91,16 @@ impl<DB: Backend> Outbox<DB> {
     /// Begins a unit of work. It uses no connection before the first load or write.
     ///
     /// # Errors
-    /// [`Error::Context`] if the context is invalid.
+    /// [`Error::Context`] if the context is invalid, or lacks a required [tenant](crate::Tenants).
     ///
     /// # Cancel safety
     /// Cancelling it has no effect.
     pub async fn begin(&self, context: MessageContext) -> Result<UnitOfWork<'static, DB>, Error> {
-        context.check()?;
-        Ok(UnitOfWork::new(self.clone(), Session::Idle, context))
+        Ok(UnitOfWork::new(
+            self.clone(),
+            Link::Idle,
+            self.complete(context)?,
+        ))
     }
 
     /// Begins a unit of work in a handler's transaction.
@@ -105,24 +109,25 @@ impl<DB: Backend> Outbox<DB> {
         transaction: WriteTransaction,
         context: MessageContext,
     ) -> UnitOfWork<'static, DB> {
-        UnitOfWork::new(self.clone(), Session::Transaction(transaction), context)
+        UnitOfWork::new(self.clone(), Link::Transaction(transaction), context)
     }
 }
 
 impl<'a, DB: Backend> UnitOfWork<'a, DB> {
-    pub(crate) fn new(
-        outbox: Outbox<DB>,
-        session: Session<'a, DB>,
-        context: MessageContext,
-    ) -> Self {
-        let tracker = match session {
-            Session::Transaction(_) => Tracker::default(),
-            _ => Tracker::begin(matches!(session, Session::Joined(_))),
+    pub(crate) fn new(outbox: Outbox<DB>, link: Link<'a, DB>, context: MessageContext) -> Self {
+        let is_joined = matches!(link, Link::Joined(_));
+        let tracker = match link {
+            Link::Transaction(_) => Tracker::default(),
+            _ => Tracker::begin(is_joined),
         };
+        let mut session = Session::new(link);
+        if let Some(tenants) = outbox.inner.tenants {
+            session.use_tenant(tenants, tenants.named_in(&context.headers));
+        }
         Self {
-            stage: Stage::new(outbox.service(), &context, outbox.inner.clock.clone()),
-            is_joined: matches!(session, Session::Joined(_)),
-            needs_check: matches!(session, Session::Joined(_)),
+            stage: Stage::new(&outbox.inner, &context),
+            is_joined,
+            needs_check: is_joined,
             outbox,
             session,
             context,
@@ -144,6 +149,11 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     /// The context of the events.
     pub fn context(&self) -> &MessageContext {
         &self.context
+    }
+
+    /// The current time, see [`Outbox::now`].
+    pub fn now(&self) -> OffsetDateTime {
+        self.outbox.now()
     }
 
     /// Raises an event without an aggregate. Such events have no guaranteed order. To keep the order of a handler's
@@ -222,8 +232,8 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     /// After a cancelled call, everything is still rolled back.
     pub async fn rollback(mut self) -> Result<(), Error> {
         self.step.tracker.rolled_back();
-        match self.session {
-            Session::Transaction(transaction) => transaction.rollback().await,
+        match self.session.link {
+            Link::Transaction(transaction) => transaction.rollback().await,
             _ => Ok(()),
         }
     }

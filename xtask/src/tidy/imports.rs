@@ -32,7 +32,11 @@ const LAYERS: &[(&str, &str)] = &[
     ("task", "error policy store health service"),
     (
         "unit_of_work",
-        "domain telemetry clock lock fault store service",
+        "domain telemetry clock lock policy fault store service",
+    ),
+    (
+        "recurring",
+        "error telemetry policy store health service task",
     ),
     ("handler", "domain error store unit_of_work"),
     ("axum", "domain error store health unit_of_work"),

@@ -6,6 +6,7 @@ mod late_events;
 mod lost_events;
 mod personal_data;
 mod read_models;
+mod recurring;
 mod webhooks;
 
 use outbox_runtime::prelude::*;

@@ -338,7 +338,7 @@ async fn a_context_is_inherited_by_events() -> Result<(), Error> {
         .correlation_id("transfer-2026-000123")
         .causation_id("request 7f3a")
         .traceparent("00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01")
-        .header("tenant", "blue");
+        .header("user", "ada");
     let mut uow = outbox.begin(context).await?;
     // ANCHOR_END: context
     uow.raise(DayClosed {
@@ -352,7 +352,7 @@ async fn a_context_is_inherited_by_events() -> Result<(), Error> {
             .expect("a row");
     assert_eq!(
         (correlation.as_str(), headers.as_str()),
-        ("transfer-2026-000123", r#"{"tenant":"blue"}"#)
+        ("transfer-2026-000123", r#"{"user":"ada"}"#)
     );
     Ok(())
 }

@@ -11,7 +11,7 @@ use crate::app::running::{AppParts, RunningApp};
 #[cfg(feature = "metrics")]
 use crate::app::sampling::Sampler;
 use crate::app::unused::warn_about_unused;
-use crate::app::{checks, debezium};
+use crate::app::{checks, debezium, stored_values, tenant_check};
 use crate::broker::{DatabaseBroker, Publisher, Subscriber};
 use crate::error::error_text::NO_PREPARED_STATEMENTS;
 use crate::error::problem::Problem;
@@ -45,7 +45,10 @@ impl Setup {
         }
         self.subscriber =
             (self.subscriber.take()).map(|one| DatabaseBroker::bind(one, &self.service));
-        let group = self.consumer_options.group_of(self.service.name());
+        let group = &*self
+            .consumer_options
+            .group_of(self.service.name())
+            .to_owned();
         let mut handlers = Handlers::collect(&*self.typed, group, &self.selection, &self.states);
         // Without consumers, the tables can belong to another group.
         let group = self.is_consuming(&handlers).then_some(group);
@@ -82,6 +85,15 @@ impl Setup {
         warn_about_sagas(&self.service)
             .await
             .map_err(AppError::Database)?;
+        stored_values::warn_about_stored_values(&self.service)
+            .await
+            .map_err(AppError::Database)?;
+        if let Some(tenants) = self.service.tenants {
+            let own = handlers.as_ref().ok().filter(|_| self.with_consumers);
+            tenant_check::warn_about_tenants(&self.service, tenants, own)
+                .await
+                .map_err(AppError::Database)?;
+        }
         // The programs of format 1 rely on inbox keys that are never deleted.
         let was_format_1 = self.service.store.complete_upgrade().await;
         if was_format_1.map_err(AppError::Database)? && self.has_default_retention {
@@ -91,6 +103,8 @@ impl Setup {
             Some(retention) => tracing::info!("retention: keeping {retention}"),
             None => tracing::info!("retention is off: keeping all rows"),
         }
+        #[cfg(feature = "recurring")]
+        let recurring = self.declare_schedules().await?;
         let publisher = self
             .publisher
             .as_ref()
@@ -143,6 +157,8 @@ impl Setup {
             consumer,
             starting: self.starting,
             cleaner,
+            #[cfg(feature = "recurring")]
+            recurring,
             brokers,
             routing: routing.filter(|_| self.with_relay),
             #[cfg(feature = "metrics")]
@@ -211,6 +227,8 @@ impl Setup {
             .check_database(group.and(handlers.as_ref().ok()), tables)
             .await;
         problems.extend(in_database.map_err(AppError::Database)?);
+        #[cfg(feature = "recurring")]
+        problems.extend(self.check_schedules().await?);
         problems.sort_by_key(Problem::location);
         Ok(problems)
     }
@@ -229,6 +247,9 @@ impl Setup {
             if let Some(slot) = &self.debezium_slot {
                 problems.extend(debezium::check(&self.service, slot).await?);
             }
+        }
+        if let Some(tenants) = self.service.tenants.filter(|_| problems.is_empty()) {
+            problems = tenant_check::check_stored_rows(&self.service, tenants).await?;
         }
         problems.extend(tables.await?);
         Ok(problems)

@@ -74,11 +74,17 @@ impl HandlerCaller {
             check_republished(context, &mut transaction, row.keyed()).await?;
             messages.push(row.item.message);
         }
-        let cause = match more {
+        let mut cause = match more {
             [] => self.cause(item),
-            // The headers of one message, such as its tenant, must not apply to the others.
+            // The headers of one message must not apply to the others. Only the tenant is the same.
             _ => MessageContext::new(),
         };
+        if let Some((tenants, tenant)) = item.handler.tenants.zip(item.handler.tenant(item.message))
+        {
+            cause
+                .headers
+                .insert(tenants.header.clone(), tenant.to_owned());
+        }
         #[cfg(feature = "sequences")]
         {
             let (connection, lane) = (transaction.connection(), item.parked.unzip().0);
@@ -91,6 +97,15 @@ impl HandlerCaller {
                     effect,
                 });
             }
+        }
+        // A saga also needs the stored time, so it converts that itself.
+        let is_shown = || item.handler.registration.saga_key().is_none();
+        let shown = messages
+            .iter()
+            .map_while(|message| context.service.test_time.shown(message));
+        let shown = Vec::from_iter(shown.filter(|_| is_shown()));
+        if shown.len() == messages.len() {
+            messages = shown.iter().collect();
         }
         let mut work = context.typed.begin_work(transaction, cause);
         let handler = work.call(Arguments {

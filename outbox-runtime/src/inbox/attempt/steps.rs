@@ -200,7 +200,7 @@ impl Attempts {
         }
         let is_duplicate = row.result == ClaimResult::Duplicate
             || keyed
-                .was_handled_without_id(&self.context, transaction)
+                .was_handled_under_former_key(&self.context, transaction)
                 .await?
             || self.replays.unclaim_if_dropped(transaction, keyed).await?;
         Ok(match is_duplicate {
@@ -211,13 +211,14 @@ impl Attempts {
 }
 
 impl<'a, 'b> Call<'a, 'b> {
-    /// Adds a message to the slice of its handler, or as a call of its own.
+    /// Adds a message to the slice of its handler and its tenant, or as a call of its own.
     fn add(calls: &mut Vec<Self>, row: &'a Row<'a>, attempt: &'a mut Attempt<'b>) {
         let handler = row.item.handler;
         let mut slices = calls.iter_mut().take_while(|_| handler.takes_slices);
-        match slices
-            .find(|call| ptr::eq(call.first.item.handler.registration, handler.registration))
-        {
+        match slices.find(|call| {
+            ptr::eq(call.first.item.handler.registration, handler.registration)
+                && handler.tenant(call.first.item.message) == handler.tenant(row.item.message)
+        }) {
             Some(call) => call.more.push(row),
             None => calls.push(Self {
                 first: row,

@@ -16,7 +16,7 @@ pub(crate) use self::release::hash_executable;
 pub(crate) use self::renames::resolve_names;
 use super::failure::Failure;
 use super::typed::TypedOutbox;
-use crate::domain::{Message, Metadata};
+use crate::domain::{Message, Metadata, Tenants};
 use crate::error::problem::Problem;
 use crate::handler::{CallRegistration, HandlerRegistration, Start, StateRequirement, States};
 use crate::saga::messages::TIMEOUT_EVENT;
@@ -41,6 +41,8 @@ pub(crate) struct Handler {
     pub(crate) name: &'static str,
     pub(crate) registration: &'static HandlerRegistration,
     pub(crate) takes_slices: bool,
+    /// Those of the service.
+    pub(crate) tenants: Option<&'static Tenants>,
 }
 
 impl Handlers {
@@ -81,6 +83,7 @@ impl Handlers {
                 name: registration.consumer,
                 registration,
                 takes_slices: typed.takes_slices(registration),
+                tenants: typed.shared().tenants,
             });
         }
         if problems.is_empty() {
@@ -155,7 +158,7 @@ impl Handlers {
         self.by_event.values().flatten().copied()
     }
 
-    pub(super) fn registrations(&self) -> impl Iterator<Item = &'static HandlerRegistration> {
+    pub(crate) fn registrations(&self) -> impl Iterator<Item = &'static HandlerRegistration> {
         self.all().map(|handler| handler.registration)
     }
 
@@ -254,10 +257,20 @@ fn names(handlers: impl Iterator<Item = &'static HandlerRegistration>) -> Vec<&'
 impl Handler {
     /// The idempotency key of a message. Its template can call code of the program, which can panic.
     pub(super) fn key(&self, message: &Message) -> Result<String, Failure> {
-        match catch_unwind(AssertUnwindSafe(|| self.registration.key_of(message))) {
+        match catch_unwind(AssertUnwindSafe(|| {
+            self.registration.key_of(message, self.tenants)
+        })) {
             Ok(key) => key.map_err(|error| Failure::of_handler(&error)),
             Err(panic) => Err(Failure::of_panic(&*panic)),
         }
+    }
+
+    /// The tenant of a message whose key is valid.
+    pub(super) fn tenant<'a>(&self, message: &'a Message) -> Option<&'a str> {
+        let needs_tenant = self.registration.needs_tenant;
+        self.tenants?
+            .resolve(&message.metadata.headers, needs_tenant)
+            .ok()?
     }
 }
 

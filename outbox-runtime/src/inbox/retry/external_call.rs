@@ -64,7 +64,9 @@ impl ExternalCalls {
         let claim = keyed.claim(None);
         let (is_handled, _) = store.is_handled(transaction.connection(), claim).await?;
         if is_handled
-            || keyed.was_handled_without_id(context, transaction).await?
+            || keyed
+                .was_handled_under_former_key(context, transaction)
+                .await?
             || self.attempts.replays.is_dropped(transaction, keyed).await?
         {
             return Ok(None);

@@ -84,7 +84,7 @@ async fn take_turn(
     rule: &SequenceRule,
     parked_in: Option<&str>,
 ) -> Result<Turn, Failure> {
-    let position = Position::of(rule, keyed.message)?;
+    let position = Position::of(rule, keyed.handler, keyed.message)?;
     let (numbered, number) = (position.numbered(rule), position.number);
     let key = StreamKey {
         consumer: keyed.handler.registration.consumer,
@@ -183,7 +183,7 @@ impl EarlyMessage {
 pub(super) fn batch_order(handler: Handler, message: &Message) -> Option<(String, i64)> {
     let rule = handler.registration.sequence()?;
     // The attempt reports a failure or a panic.
-    let position = catch_unwind(AssertUnwindSafe(|| Position::of(rule, message)));
+    let position = catch_unwind(AssertUnwindSafe(|| Position::of(rule, handler, message)));
     let position = position.ok()?.ok()?;
     Some((position.stream, position.number))
 }

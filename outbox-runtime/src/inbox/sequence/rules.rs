@@ -7,6 +7,7 @@ use time::OffsetDateTime;
 use crate::domain::{Message, has_no_values};
 use crate::handler::{SequenceRule, StreamNumber};
 use crate::inbox::failure::Failure;
+use crate::inbox::handlers::Handler;
 use crate::store::{NumberedMessage, StreamRow, millis_of_time};
 
 const NO_SEQUENCE: &str = "the message has no aggregate with a sequence from 1, so its order is unknown; add a counter \
@@ -28,7 +29,13 @@ pub(super) struct Position {
 
 impl Position {
     /// The template of the stream can call code of the program, which can panic.
-    pub(super) fn of(rule: &SequenceRule, message: &Message) -> Result<Self, Failure> {
+    pub(super) fn of(
+        rule: &SequenceRule,
+        handler: Handler,
+        message: &Message,
+    ) -> Result<Self, Failure> {
+        let scope = handler.registration.scope_of(message, handler.tenants);
+        let scope = scope.map_err(|error| Failure::of_handler(&error))?;
         let position = (rule.position)(message).map_err(|error| Failure::of_handler(&error))?;
         let (number, aggregate) = match (position.number, &message.metadata.aggregate) {
             (StreamNumber::OfEvent(Some(number)), _) => (number, String::new()),
@@ -40,7 +47,7 @@ impl Position {
             return Err(Failure::refused(NO_STREAM));
         }
         Ok(Self {
-            stream: position.stream,
+            stream: scope.apply(position.stream),
             number,
             aggregate,
             occurred_at: message.metadata.source_time(),

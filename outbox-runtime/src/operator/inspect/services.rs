@@ -1,9 +1,10 @@
 //! Follows events through the databases of several services.
 //!
-//! `delivery.rs` decides what became of an event at each consumer. `trace.rs` uses that for one business process, and
-//! `reconcile.rs` for a time range. `locate.rs` finds the process of an id, and `problems.rs` where it is stuck.
-//! `contracts.rs` checks a release against the databases.
+//! `delivery.rs` decides what became of an event at each consumer. `tracer.rs` uses that for one business process, and
+//! `reconcile.rs` for a time range. `locate.rs` finds the process of an id, `branch.rs` the part of one aggregate, and
+//! `problems.rs` where it is stuck. `contracts.rs` checks a release against the databases.
 
+mod branch;
 #[cfg(feature = "contracts")]
 mod contracts;
 mod database;
@@ -13,6 +14,7 @@ mod problems;
 mod reconcile;
 mod repairs;
 mod trace;
+mod tracer;
 
 use std::time::Duration;
 

@@ -49,6 +49,8 @@ pub struct Status {
     pub calls: CallCounts,
     /// The running sagas, by name.
     pub sagas: Vec<SagaCount>,
+    /// The [schedules](crate::schedules) that are overdue or invalid.
+    pub overdue_schedules: u64,
     /// The open incidents.
     pub incidents: Vec<Incident>,
 }
@@ -188,6 +190,7 @@ impl Service {
         let parked = store.parked_summary(connection, FAILING).await?;
         let calls = store.unsettled_calls(connection, 0, most).await?;
         let sagas = store.count_sagas(connection, most).await?;
+        let overdue_schedules = store.count_overdue_recurring(connection, most).await?;
         let calls = |state| calls.iter().filter(|call| call.state == state).count() as u64;
         let shard = |(shard, position, owner)| ShardStatus {
             shard,
@@ -218,6 +221,7 @@ impl Service {
                 unknown: calls(CallState::Unknown),
             },
             sagas: sagas.into_iter().map(SagaCount::new).collect(),
+            overdue_schedules: overdue_schedules.unsigned_abs(),
             incidents: Vec::new(),
         })
     }

@@ -44,6 +44,17 @@ impl Status {
             let remedy = self.command("sagas list --overdue");
             findings.push(Finding::warning("overdue_sagas", problem, remedy));
         }
+        if self.overdue_schedules > 0 {
+            let problem = format!(
+                "{} schedule(s) are overdue or invalid",
+                count(self.overdue_schedules)
+            );
+            findings.push(Finding::warning(
+                "overdue_schedules",
+                problem,
+                self.command("schedules list"),
+            ));
+        }
         findings.sort_by_key(|finding| !finding.is_critical);
         findings
     }

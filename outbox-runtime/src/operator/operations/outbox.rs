@@ -27,6 +27,7 @@ use crate::operator::pause::{PauseError, PauseReport};
 use crate::operator::purge::PurgeError;
 use crate::operator::republish::{RepublishError, RepublishRequest, Republished};
 use crate::operator::sagas::{SagaAction, SagaDetails, SagaReport, SagaSummary, SagasError};
+use crate::operator::schedules::{Schedule, ScheduleError};
 #[cfg(feature = "sequences")]
 use crate::operator::sequences::{SequencesError, StreamChange, StreamFilter, StreamSummary};
 use crate::relay::RelayOptions;
@@ -185,6 +186,14 @@ impl<DB: Backend> Operations for Outbox<DB> {
         self.inner
             .set_sequence(consumer, stream, number, mode)
             .await
+    }
+
+    async fn list_schedules(&self, from: &str, limit: u32) -> Result<Vec<Schedule>, Error> {
+        Outbox::list_schedules(self, from, limit).await
+    }
+
+    async fn raise_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError> {
+        Outbox::raise_schedule(self, name, mode).await
     }
 
     async fn resolve_incident(

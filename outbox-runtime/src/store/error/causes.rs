@@ -27,6 +27,15 @@ pub(super) fn describe_operation(operation: &str) -> String {
 }
 
 impl Error {
+    pub(crate) fn check_range(parameter: &'static str, value: u64, max: u64) -> Result<(), Self> {
+        let error = Self::OutOfRange {
+            parameter,
+            value,
+            max,
+        };
+        (1..=max).contains(&value).then_some(()).ok_or(error)
+    }
+
     pub(in crate::store) fn writing_key(aggregate_type: &str, fields: &str) -> String {
         format!("{WRITING_KEY}{fields}` of {aggregate_type}")
     }

@@ -26,6 +26,25 @@ impl TransactionStore for Postgres {
     const BEGIN_WITH_LOCK_TIMEOUT: &'static str =
         "BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL lock_timeout = '1s'";
 
+    async fn set_local(
+        connection: &mut PgConnection,
+        name: &str,
+        value: Option<&str>,
+    ) -> SqlResult<()> {
+        let query = sqlx::query(include_str!("sql/set_local.sql"));
+        query
+            .bind(name)
+            .bind(value)
+            .execute(connection)
+            .await
+            .map(drop)
+    }
+
+    async fn bypassed_policies(connection: &mut PgConnection) -> SqlResult<Vec<String>> {
+        let query = sqlx::query_scalar(include_str!("sql/bypassed_policies.sql"));
+        query.fetch_all(connection).await
+    }
+
     async fn server_state(connection: &mut PgConnection) -> SqlResult<ServerState> {
         let query = sqlx::query_as(include_str!("sql/server_state.sql"));
         let (started_at, is_read_only) = query.fetch_one(connection).await?;
@@ -90,6 +109,8 @@ impl TransactionStore for Postgres {
 
 impl Values for Postgres {
     const STORES_NAN: bool = true;
+
+    const CONVERTS_TO_UTC: bool = true;
     const FOR_UPDATE: &'static str = " FOR UPDATE";
     const NOW: &'static str = "now()";
     const WITH_OWN_ID: &'static str = " OVERRIDING SYSTEM VALUE";

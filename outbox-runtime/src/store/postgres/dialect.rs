@@ -13,7 +13,7 @@ use crate::store::query::Statement;
 use crate::store::statement::{Statements, include_statements, statements};
 use crate::store::{
     Capabilities, Dialect, Driver, ErrorClass, Names, Request, Response, Row, SqlResult, Store,
-    TypedDriver, TypedStore, Value,
+    TypedDriver, TypedStore, Value, in_utc,
 };
 
 statements! {
@@ -42,6 +42,7 @@ impl Dialect for Postgres {
         has_server: true,
         has_sequences: true,
         has_schemas: true,
+        has_settings: true,
         has_notifications: true,
         commits_in_id_order: false,
         counts_changes_in_views: true,
@@ -72,7 +73,7 @@ impl Dialect for Postgres {
             Value::Integer(value) => arguments.add(value),
             Value::Text(value) => arguments.add(value),
             Value::Uuid(value) => arguments.add(value),
-            Value::Time(value) => arguments.add(value),
+            Value::Time(value) => arguments.add(value.map(in_utc)),
             Value::Duration(value) => arguments.add(seconds(value)),
             Value::Table(names, table) => arguments.add(names.qualified(table)),
             Value::Booleans(list) => arguments.add(list),

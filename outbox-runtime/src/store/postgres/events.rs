@@ -228,7 +228,12 @@ impl<'a> Columns<'a> {
         self.add("business_key", without_keys, keys)?;
         let payloads = all().map(|e| e.payload.as_str());
         self.add("payload", is_one, payloads)?;
-        self.add_shared("correlation_id", shared.correlation_id.as_str())?;
+        let is_one_process = is_one || all().all(|e| e.correlation_id.is_none());
+        self.add(
+            "correlation_id",
+            is_one_process,
+            all().map(|e| shared.correlation_id_of(e)),
+        )?;
         self.add_shared("causation_id", shared.causation_id.as_deref())?;
         self.add_shared("producer", shared.producer.as_str())?;
         self.add_shared("traceparent", shared.traceparent.as_deref())?;
@@ -237,10 +242,10 @@ impl<'a> Columns<'a> {
             InsertOf::Scheduled | InsertOf::Rescheduled => shared.scheduled_headers(),
             InsertOf::Events | InsertOf::KeyedEvents => headers_json(&shared.headers),
         };
-        if all().all(|e| e.source_time.is_none()) {
+        if all().all(|e| e.own_header.is_none()) {
             return self.add_shared("headers", headers);
         }
-        let headers = all().map(|e| shared.forwarded_headers(e).or_else(|| headers.clone()));
+        let headers = all().map(|e| shared.own_headers(e).or_else(|| headers.clone()));
         self.add("headers", is_one, headers)
     }
 

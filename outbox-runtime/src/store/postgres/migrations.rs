@@ -23,6 +23,11 @@ impl MigrationStore for Postgres {
             "subscriptions",
             include_str!("migrations/0015_subscriptions.sql"),
         ),
+        (
+            16,
+            "recurring",
+            include_str!("migrations/0016_recurring.sql"),
+        ),
     ];
 
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade.sql");

@@ -118,6 +118,8 @@ impl TransactionStore for Sqlite {
 
 impl Values for Sqlite {
     const STORES_NAN: bool = false;
+
+    const CONVERTS_TO_UTC: bool = false;
     const FOR_UPDATE: &'static str = "";
     const NOW: &'static str = "strftime('%Y-%m-%dT%H:%M:%fZ')";
     const WITH_OWN_ID: &'static str = "";

@@ -46,6 +46,7 @@ impl Dialect for Sqlite {
         has_server: false,
         has_sequences: false,
         has_schemas: false,
+        has_settings: false,
         has_notifications: false,
         commits_in_id_order: true,
         counts_changes_in_views: false,

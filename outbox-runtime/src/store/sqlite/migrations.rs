@@ -24,6 +24,11 @@ impl MigrationStore for Sqlite {
             "subscriptions",
             include_str!("migrations/0015_subscriptions.sql"),
         ),
+        (
+            16,
+            "recurring",
+            include_str!("migrations/0016_recurring.sql"),
+        ),
     ];
 
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade_format_1.sql");

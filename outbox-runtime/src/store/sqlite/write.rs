@@ -286,12 +286,12 @@ fn bind_event(
     arguments.add(aggregate.map(|a| a.2))?;
     arguments.add(event.business_key.as_deref())?;
     arguments.add(event.payload.as_str())?;
-    arguments.add(shared.correlation_id.as_str())?;
+    arguments.add(shared.correlation_id_of(event))?;
     arguments.add(shared.causation_id.as_deref())?;
     arguments.add(shared.producer.as_str())?;
     arguments.add(shared.traceparent.as_deref())?;
     arguments.add(shared.tracestate.as_deref())?;
-    arguments.add(shared.forwarded_headers(event).as_deref().or(headers))?;
+    arguments.add(shared.own_headers(event).as_deref().or(headers))?;
     Ok(())
 }
 

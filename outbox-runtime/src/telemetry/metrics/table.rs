@@ -93,6 +93,8 @@ metrics! {
         "Scheduled events that were due and were moved to the outbox";
     SCHEDULED_DROPPED: Counter of Count, "outbox_relay_scheduled_dropped_total" [],
         "Scheduled events that were due and were dropped, because their business key was already in the outbox";
+    MISSED_TICKS: Counter of Count, "outbox_recurring_missed_total" [],
+        "Ticks of schedules that were skipped, because a newer one was due too; counted up to 1,000 for a schedule at a time";
     PENDING: Gauge of Count, "outbox_relay_pending_messages" [],
         "Sampled: messages in the outbox that are neither published nor parked, counted up to the relay's limit";
     OLDEST_PENDING: Gauge of Seconds, "outbox_relay_oldest_pending_age_seconds" [],

@@ -1,10 +1,14 @@
+use std::collections::BTreeSet;
 use std::fmt;
+use std::sync::Mutex;
 use std::time::Duration;
 
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
+use crate::domain::{MessageContext, Tenants};
+use crate::lock::lock;
 use crate::store::{Error, OnceError, RequestRow};
 
 const MAX_OPERATION_BYTES: usize = 255;
@@ -51,7 +55,8 @@ impl fmt::Debug for IdempotencyKey {
 #[derive(Clone)]
 pub struct OnceRequest {
     /// `None` without a key.
-    pub(super) row: Option<RequestRow>,
+    row: Option<RequestRow>,
+    is_unique_across_tenants: bool,
     pub(super) max_wait: Duration,
 }
 
@@ -95,6 +100,7 @@ impl OnceRequest {
         };
         Ok(Self {
             row,
+            is_unique_across_tenants: false,
             max_wait: DEFAULT_WAIT,
         })
     }
@@ -105,6 +111,37 @@ impl OnceRequest {
     pub fn max_wait(mut self, wait: Duration) -> Self {
         self.max_wait = wait.min(MAX_WAIT);
         self
+    }
+
+    /// Declares that no two [tenants](crate::Tenants) have the same caller, so that the key needs no tenant.
+    #[must_use]
+    pub const fn unique_across_tenants(mut self) -> Self {
+        self.is_unique_across_tenants = true;
+        self
+    }
+
+    /// The row for the tenant of a context. Requests are not registered, so the first one of an operation has the warning
+    /// that other keys get at startup.
+    pub(super) fn row_for(
+        &self,
+        tenants: Option<&Tenants>,
+        context: &MessageContext,
+    ) -> Option<RequestRow> {
+        static WARNED: Mutex<BTreeSet<&str>> = Mutex::new(BTreeSet::new());
+        let mut row = self.row?;
+        if let Some(tenants) = tenants.filter(|_| !self.is_unique_across_tenants) {
+            let scope = tenants.scope(tenants.named_in(&context.headers));
+            if !scope.is_empty() {
+                row.id = hash(&[scope.as_str(), &row.id.to_string()]);
+            } else if tenants.shares_keys() && lock(&WARNED).insert(row.operation) {
+                tracing::warn!(
+                    operation = row.operation,
+                    "the key of a request lacks the tenant, so one tenant can get another's answer; call \
+                     `Tenants::separate_keys`, or `OnceRequest::unique_across_tenants` if no two tenants have the same caller"
+                );
+            }
+        }
+        Some(row)
     }
 }
 

@@ -11,7 +11,7 @@ use super::request::OnceRequest;
 use crate::domain::{InvalidValue, MessageContext};
 use crate::store::{AnswerRow, Backend, Error, OnceError, RequestRow, storable};
 use crate::unit_of_work::forgotten::Forgotten;
-use crate::unit_of_work::session::Session;
+use crate::unit_of_work::session::Link;
 use crate::unit_of_work::{Outbox, UnitOfWork};
 
 /// Maximum size of an answer as JSON.
@@ -85,8 +85,9 @@ impl<DB: Backend> Outbox<DB> {
         context: MessageContext,
         request: &OnceRequest,
     ) -> Result<Once<DB, A>, Error> {
-        self.begin_request(context, request.row, request.max_wait)
-            .await
+        let context = self.complete(context)?;
+        let row = request.row_for(self.inner.tenants, &context);
+        self.begin_request(context, row, request.max_wait).await
     }
 
     async fn begin_request<A: DeserializeOwned>(
@@ -99,7 +100,7 @@ impl<DB: Backend> Outbox<DB> {
         if let Some(row) = request {
             let claim = Box::pin(self.claim_request(row, max_wait));
             match self.inner.unless_lost("beginning a request", claim).await? {
-                Claim::New(transaction) => inner.session = Session::Transaction(transaction),
+                Claim::New(transaction) => inner.session.link = Link::Transaction(transaction),
                 Claim::Done(json) => {
                     // An aggregate that the caller has created in advance was not forgotten.
                     inner.step.tracker.rolled_back();
@@ -107,6 +108,8 @@ impl<DB: Backend> Outbox<DB> {
                 }
             }
             inner.unanswered = Some(row.id);
+            // The key belongs to the current tenant, which must not change.
+            inner.session.is_used = true;
         }
         Ok(Once::New(OnceUnitOfWork {
             inner,
@@ -163,7 +166,11 @@ impl<DB: Backend, A: Serialize + DeserializeOwned> OnceUnitOfWork<DB, A> {
         let outbox = self.inner.outbox.clone();
         // A savepoint would keep the key, but would cost each request a round trip.
         self.inner.rollback().await?;
-        let begun = outbox.begin_request(MessageContext::new(), self.request, self.max_wait);
+        let begun = outbox.begin_request(
+            MessageContext::new().without_tenant(),
+            self.request,
+            self.max_wait,
+        );
         match begun.await? {
             Once::New(empty) => empty.commit(answer).await,
             Once::Done(stored) => Ok(stored),

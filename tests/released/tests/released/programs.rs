@@ -91,7 +91,8 @@ async fn the_second_program_drains_its_database<DB: TestDatabase>() {
             "12 from 1",
             "13 from 1",
             "14 from 1",
-            "15 from 1"
+            "15 from 1",
+            "16 from 1"
         ]
     );
 }

@@ -3,6 +3,8 @@ use std::time::Duration;
 use outbox_runtime::app::App;
 use outbox_runtime::broker::{DatabaseBroker, Subscriber, Subscription};
 use outbox_runtime::prelude::*;
+use outbox_runtime::recurring::Cron;
+use outbox_runtime::testing::TestApp;
 use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase, bank};
 
@@ -13,7 +15,8 @@ use crate::support::*;
 
 in_one_thread!(
     an_app_samples_the_backlog_of_its_tables,
-    a_stopped_reader_has_a_delay
+    a_stopped_reader_has_a_delay,
+    missed_ticks_are_counted
 );
 
 pub const WATCH: &str = "ledger.watch";
@@ -190,4 +193,22 @@ async fn park<DB: TestDatabase>(fixture: &Fixture<DB>, consumer: &str, shard: &s
              FROM outbox_message {which} ORDER BY id"
         ))
         .await;
+}
+
+pub async fn missed_ticks_are_counted<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let recording = Recording::start();
+    fixture.run_sql(bank::SCHEMA).await;
+    for day in [0, 3] {
+        let daily = Cron::new("@daily", "UTC").unwrap();
+        let app = App::new(fixture.outbox.clone())
+            .without_consumers()
+            .without_table_check::<crate::batches::Sum>()
+            .without_table_check::<Account>();
+        let app = app.recurring("bell", daily, bank::BellRang { times: 1 });
+        let now = time::OffsetDateTime::UNIX_EPOCH + time::Duration::hours(day * 24 + 12);
+        let app = TestApp::start_at(app, now).await.unwrap();
+        app.handle_all().await.unwrap();
+        app.shutdown().await.unwrap();
+    }
+    assert_eq!(recording.figures().count("recurring_missed_total", ""), 2);
 }

@@ -29,6 +29,7 @@ macro_rules! every_name_is_emitted {
         work::rows_that_retention_removes($fixture).await;
         sampled::an_app_samples_the_backlog_of_its_tables($fixture).await;
         sampled::a_stopped_reader_has_a_delay($fixture).await;
+        sampled::missed_ticks_are_counted($fixture).await;
         let table: BTreeSet<_> = METRICS.iter().map(|metric| metric.name).collect();
         assert_eq!(recording::names(), table);
     }};

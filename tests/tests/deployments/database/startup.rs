@@ -35,7 +35,9 @@ async fn an_outbox_without_the_migration_is_refused_and_works_with_other_brokers
         "{error}"
     );
 
-    let undo = "DROP TABLE outbox_start; DROP TABLE outbox_subscription; DELETE FROM outbox_migration WHERE version = 15";
+    let undo =
+        "DROP TABLE outbox_start; DROP TABLE outbox_subscription; DROP TABLE outbox_recurring;
+        DELETE FROM outbox_migration WHERE version >= 15";
     site.fixture.run_sql(undo).await;
     let process = site.on_database(0);
     for app in [process.web(SHOP), process.worker(BILLING)] {

@@ -85,8 +85,8 @@ struct Scan {
 impl Services {
     /// Checks whether this program can be deployed as `service`.
     ///
-    /// It decodes the `newest` events of the outbox, and all scheduled and parked ones, with this program's event
-    /// types. It also compares the versions that the program publishes with the consumers in all databases. The event
+    /// It decodes the `newest` events of the outbox, and all scheduled, recurring and parked ones, with this program's
+    /// event types. It also compares the versions that the program publishes with the consumers in all databases. The event
     /// types in `ignored` are skipped. No finding contains a payload.
     ///
     /// # Errors
@@ -108,6 +108,12 @@ impl Services {
         (check.scheduled, _) = scan
             .table(&program, own, &list, Table::Scheduled, u64::MAX)
             .await?;
+        let (recurring, _) = scan
+            .table(&program, own, &list, Table::Recurring, u64::MAX)
+            .await?;
+        check.scheduled.decoded += recurring.decoded;
+        check.scheduled.failed += recurring.failed;
+        check.scheduled.skipped += recurring.skipped;
         (check.stored, check.has_older) = scan
             .table(&program, own, &list, Table::Stored, newest)
             .await?;
@@ -172,7 +178,9 @@ impl Scan {
                 }
                 if let (Some(name), None) = (program.name(&row.event_type), &row.consumer) {
                     self.raised.insert(name);
-                    if table == Table::Scheduled && self.scheduled.len() < MAX_KINDS {
+                    if matches!(table, Table::Scheduled | Table::Recurring)
+                        && self.scheduled.len() < MAX_KINDS
+                    {
                         self.scheduled.insert((name, row.version));
                     }
                 }

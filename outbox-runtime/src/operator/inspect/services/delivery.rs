@@ -214,9 +214,11 @@ impl<'a> Inbox<'a> {
             .iter()
             .find(|handler| handler.accepts(metadata.schema_version))
             .and_then(|handler| {
-                catch_unwind(AssertUnwindSafe(|| handler.key_of(&message)))
-                    .ok()?
-                    .ok()
+                catch_unwind(AssertUnwindSafe(|| {
+                    handler.key_of(&message, self.database.reader.tenants)
+                }))
+                .ok()?
+                .ok()
             });
         let Some(idempotency_key) = key.as_deref() else {
             return Ok(None);

@@ -17,6 +17,7 @@ const MAX_NAME_CHARS: usize = 200;
 pub(super) enum Table {
     Stored,
     Scheduled,
+    Recurring,
     Parked,
 }
 
@@ -25,6 +26,7 @@ impl Table {
         match self {
             Self::Stored => "stored",
             Self::Scheduled => "scheduled",
+            Self::Recurring => "recurring",
             Self::Parked => "parked",
         }
     }

@@ -1,0 +1,85 @@
+//! Listings of the guide on recurring events.
+
+use std::time::Duration;
+
+use outbox_runtime::prelude::*;
+use outbox_runtime::recurring::{Cron, Missed};
+use outbox_runtime::testing::TestApp;
+use sqlx::Sqlite;
+use time::{Date, Month};
+
+use crate::{BoxError, TestResult, outbox};
+
+const DAY: Duration = Duration::from_secs(24 * 3600);
+
+// ANCHOR: declare
+#[domain_event(version = 1)]
+pub struct DayEnded {}
+
+fn app(outbox: Outbox<Sqlite>) -> Result<App<Sqlite>, BoxError> {
+    let nightly = Cron::new("30 2 * * *", "Europe/Berlin")?.missed(Missed::All);
+    Ok(App::new(outbox).recurring("end-day", nightly, DayEnded {}))
+}
+// ANCHOR_END: declare
+
+#[domain_event(version = 1)]
+pub struct RenewalDue {
+    pub subscription: i64,
+}
+
+// ANCHOR: job
+#[idempotent_handler(consumer = "renewals.start", key = "{message_id}")]
+async fn renew(tick: Envelope<DayEnded>, uow: &mut UnitOfWork<'_, Sqlite>) -> Result<(), BoxError> {
+    let day = tick.metadata.occurred_at.date();
+    let query = sqlx::query_scalar("SELECT id FROM subscriptions WHERE renews_on = $1").bind(day);
+    let due: Vec<i64> = query.fetch_all(uow.connection().await?).await?;
+    for subscription in due {
+        uow.set_correlation_id(format!("renewal-{day}-{subscription}"))?;
+        uow.raise(RenewalDue { subscription })?;
+    }
+    Ok(())
+}
+// ANCHOR_END: job
+
+// ANCHOR: report
+#[domain_event(version = 1, key = "{customer}")]
+pub struct ReportDue {
+    pub customer: i64,
+}
+
+async fn subscribe(
+    uow: &mut UnitOfWork<'_, Sqlite>,
+    customer: i64,
+    zone: &str,
+) -> Result<(), BoxError> {
+    let weekly = Cron::new("0 8 * * MON", zone)?;
+    Ok(uow.raise_every(ReportDue { customer }, weekly).await?)
+}
+// ANCHOR_END: report
+
+#[tokio::test]
+async fn a_week_has_one_renewal_and_one_report() -> TestResult {
+    let outbox = outbox().await?;
+    let table = "CREATE TABLE subscriptions (id INTEGER, renews_on TEXT);
+        INSERT INTO subscriptions VALUES (7, '2027-03-28')";
+    sqlx::raw_sql(table).execute(outbox.pool()).await?;
+    let app = app(outbox.clone())?.select_consumers(|name| name.starts_with("renewals."));
+    // ANCHOR: clock
+    let start = Date::from_calendar_date(2027, Month::March, 25)?.with_hms(12, 0, 0)?;
+    let app = TestApp::start_at(app, start.assume_utc()).await?;
+    app.advance(7 * DAY).await?;
+    app.handle_all().await?;
+    assert_eq!(app.published::<DayEnded>()?.len(), 7);
+    assert_eq!(app.outbox().now().month(), Month::April);
+    // ANCHOR_END: clock
+    let renewals = app.published::<RenewalDue>()?;
+    assert_eq!(renewals.len(), 1);
+    assert_eq!(renewals[0].metadata.correlation_id, "renewal-2027-03-28-7");
+
+    let mut uow = outbox.begin(MessageContext::new()).await?;
+    subscribe(&mut uow, 1, "Asia/Tokyo").await?;
+    uow.commit().await?;
+    app.advance(7 * DAY).await?;
+    assert_eq!(app.published::<ReportDue>()?.len(), 1);
+    Ok(())
+}

@@ -1,0 +1,121 @@
+//! The schedules that an app declares.
+
+use std::collections::BTreeSet;
+use std::panic::Location;
+
+use super::{App, Setup};
+use crate::app::error::AppError;
+use crate::domain::DomainEvent;
+use crate::error::error_text;
+use crate::error::problem::Problem;
+use crate::handler::HandlerRegistration;
+use crate::recurring::{Cron, Declared, RecurringTask};
+use crate::store::{Backend, RECURRING_MIGRATION};
+use crate::unit_of_work::retry;
+
+impl<DB: Backend> App<DB> {
+    /// Raises `event` at each tick of `cron`, once for all instances. It needs the cargo feature `recurring`.
+    ///
+    /// `name` identifies the schedule across releases: 1 to 100 of the characters a-z, A-Z, 0-9, `.`, `_` and `-`. The
+    /// `occurred_at` of a tick is its planned time. A start raises no tick of its own.
+    ///
+    /// A changed expression or event applies 30 s after the last instance with the former one has stopped. Without the
+    /// call, the ticks end. [`start`](Self::start) reports an invalid name or event.
+    ///
+    /// ```
+    /// # use outbox_runtime::prelude::*;
+    /// use outbox_runtime::recurring::{Cron, CronError};
+    ///
+    /// #[domain_event(version = 1)]
+    /// pub struct DayEnded {}
+    ///
+    /// fn app<DB: Backend>(outbox: Outbox<DB>) -> Result<App<DB>, CronError> {
+    ///     let nightly = Cron::new("30 2 * * *", "Europe/Berlin")?;
+    ///     Ok(App::new(outbox).recurring("close-day", nightly, DayEnded {}))
+    /// }
+    /// ```
+    #[must_use]
+    #[track_caller]
+    pub fn recurring(
+        mut self,
+        name: impl Into<String>,
+        cron: Cron,
+        event: impl DomainEvent,
+    ) -> Self {
+        let (name, caller) = (name.into(), Location::caller());
+        let declared = match self.outbox.encode_declared(&event, &cron) {
+            _ if self
+                .setup
+                .declared
+                .iter()
+                .flatten()
+                .any(|other| other.name == name) =>
+            {
+                Err("another one has its name; rename the newer one".to_owned())
+            }
+            Ok(event) => Declared::new(name.clone(), cron, event),
+            Err(error) => Err(error_text::of_error(&error)),
+        };
+        let problem = |reason| {
+            Problem::at(
+                caller.file(),
+                caller.line(),
+                format!("invalid schedule {name:?}: {reason}"),
+            )
+        };
+        self.setup.declared.push(declared.map_err(problem));
+        self
+    }
+}
+
+impl Setup {
+    pub(super) async fn check_schedules(&self) -> Result<Vec<Problem>, AppError> {
+        let problems = self.declared.iter().filter_map(|one| one.as_ref().err());
+        let mut problems = Vec::from_iter(problems.cloned());
+        if !self.declared.is_empty() {
+            match self
+                .service
+                .store
+                .require_migration(RECURRING_MIGRATION)
+                .await
+            {
+                Err(error @ crate::Error::Database { .. }) => {
+                    return Err(AppError::Database(error));
+                }
+                Err(error) => problems.push(Problem::new(format!(
+                    "recurring events can't be stored: {error}"
+                ))),
+                Ok(()) => {}
+            }
+        }
+        Ok(problems)
+    }
+
+    /// Stores the declared schedules, and returns the task that raises their ticks.
+    pub(super) async fn declare_schedules(&mut self) -> Result<RecurringTask, AppError> {
+        let declared = Vec::from_iter(std::mem::take(&mut self.declared).into_iter().flatten());
+        let tenants = self.service.tenants;
+        if tenants.is_some_and(|tenants| tenants.resolve(&Default::default(), true).is_err()) {
+            let types =
+                BTreeSet::from_iter(declared.iter().map(|one| one.event.event_type.as_str()));
+            let handlers =
+                HandlerRegistration::all().filter(|handler| types.contains(handler.event_type));
+            for handler in handlers.filter(|handler| handler.needs_tenant) {
+                let text = format!(
+                    "the ticks of a declared schedule have no tenant, so `{}` would refuse them; add `without_tenant` to it",
+                    handler.function
+                );
+                tracing::warn!("{}", Problem::at(handler.file, handler.line, text));
+            }
+        }
+        let task = tokio::sync::Mutex::new(RecurringTask::new(
+            self.service.clone(),
+            self.health.clone(),
+            declared,
+        ));
+        // With a stricter isolation level, two instances can conflict.
+        let stored = retry(|| async { task.lock().await.declare().await }).await;
+        stored.map_err(AppError::Database)?;
+        Ok(task.into_inner())
+    }
+}

@@ -1,0 +1,247 @@
+//! Lists the schedules of recurring events, and raises a tick out of turn. Start with [`Outbox::list_schedules`].
+
+use serde::Serialize;
+use time::OffsetDateTime;
+
+use super::mode::Mode;
+use crate::service::Service;
+use crate::store::{Advance, Backend, Error, OVERDUE_AFTER, RecurringRow, Signal, time_of_millis};
+use crate::unit_of_work::Outbox;
+
+/// The maximum `limit` of a list.
+pub const MAX_LIMIT: u32 = 1_000;
+const READING: &str = "reading the schedules";
+
+/// The schedule of a recurring event.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Schedule {
+    /// The declared name, or the event type, a slash and the business key.
+    pub name: String,
+    /// The cron expression.
+    pub expression: String,
+    /// The IANA name of its time zone.
+    pub time_zone: String,
+    /// The type of its events.
+    pub event_type: String,
+    /// Whether it ticks.
+    pub state: ScheduleState,
+    /// The planned time of its last tick.
+    #[serde(with = "time::serde::rfc3339::option")]
+    pub last_at: Option<OffsetDateTime>,
+    /// The planned time of its next tick.
+    #[serde(with = "time::serde::rfc3339")]
+    pub next_at: OffsetDateTime,
+    /// Why it is invalid.
+    pub problem: Option<String>,
+}
+
+/// Whether a [`Schedule`] ticks.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum ScheduleState {
+    /// It waits for its next tick.
+    Active,
+    /// Its next tick is more than a minute late.
+    Overdue,
+    /// No running instance declares it.
+    Stopped,
+    /// Its expression or its time zone can't be evaluated.
+    Invalid,
+}
+
+impl ScheduleState {
+    /// The name in JSON.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Active => "active",
+            Self::Overdue => "overdue",
+            Self::Stopped => "stopped",
+            Self::Invalid => "invalid",
+        }
+    }
+}
+
+/// Why a tick was not raised.
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum ScheduleError {
+    /// No schedule has this name.
+    #[error("unknown schedule {name:?}; see `outbox schedules list`")]
+    #[non_exhaustive]
+    NotFound {
+        /// The requested name.
+        name: String,
+    },
+    /// A planned tick is due, and must come first.
+    #[error(
+        "a tick of the schedule {name:?} is already due; wait for it, or start an instance that has the schedule and the \
+         feature `recurring`"
+    )]
+    #[non_exhaustive]
+    AlreadyDue {
+        /// The schedule's name.
+        name: String,
+    },
+    /// The database failed.
+    #[error(transparent)]
+    Store(#[from] Error),
+}
+
+impl<DB: Backend> Outbox<DB> {
+    /// Lists up to `limit` schedules in the order of their names, beginning with `from`.
+    ///
+    /// ```
+    /// # use outbox_runtime::prelude::*;
+    /// # async fn example<DB: Backend>(outbox: Outbox<DB>) -> Result<()> {
+    /// for schedule in outbox.list_schedules("", 100).await? {
+    ///     println!("{}: {}", schedule.name, schedule.next_at);
+    /// }
+    /// # Ok(())
+    /// # }
+    /// ```
+    ///
+    /// # Errors
+    /// [`Error::OutOfRange`] unless `limit` is 1 to 1,000, [`Error::Database`] if the database fails.
+    ///
+    /// # Cancel safety
+    /// Cancel safe: it changes nothing.
+    pub async fn list_schedules(&self, from: &str, limit: u32) -> Result<Vec<Schedule>, Error> {
+        self.inner.list_schedules(from, limit).await
+    }
+
+    /// Raises a tick now, in addition to the planned ones. Returns the schedule with that tick as its last one.
+    ///
+    /// # Errors
+    /// [`ScheduleError`] if the schedule does not exist, a planned tick is due, or the database fails.
+    ///
+    /// # Cancel safety
+    /// A cancelled call has its whole effect or none. The schedule's last tick shows which.
+    pub async fn raise_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError> {
+        self.inner.raise_schedule(name, mode).await
+    }
+}
+
+impl Service {
+    async fn list_schedules(&self, from: &str, limit: u32) -> Result<Vec<Schedule>, Error> {
+        Error::check_range("limit", limit.into(), MAX_LIMIT.into())?;
+        let (mut connection, failed) = (self.connection().await?, |error| {
+            Error::database(READING)(error)
+        });
+        if !self
+            .store
+            .has_recurring(&mut *connection)
+            .await
+            .map_err(failed)?
+        {
+            return Ok(Vec::new());
+        }
+        let now = self
+            .store
+            .current_time(&mut *connection)
+            .await
+            .map_err(failed)?;
+        let from = from.replace('\0', "");
+        let rows = self
+            .store
+            .list_recurring(&mut *connection, &from, limit)
+            .await;
+        Ok(rows
+            .map_err(failed)?
+            .into_iter()
+            .map(|row| self.schedule(row, now))
+            .collect())
+    }
+
+    async fn raise_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError> {
+        let not_found = || ScheduleError::NotFound {
+            name: name.to_owned(),
+        };
+        let failed = |error| Error::database("raising a tick")(error);
+        let listed = self.list_schedules(name, 1).await?.pop();
+        let listed = listed
+            .filter(|schedule| schedule.name == name)
+            .ok_or_else(not_found)?;
+        let Mode::Apply(note) = mode else {
+            let now = self
+                .store
+                .current_time(&mut *self.connection().await?)
+                .await;
+            return self.with_extra_tick(listed, now.map_err(failed)?);
+        };
+        let mut transaction = self.begin_write().await?;
+        let connection = transaction.connection();
+        let row = self
+            .store
+            .lock_recurring(connection, name)
+            .await
+            .map_err(failed)?;
+        let row = row.ok_or_else(not_found)?;
+        let now = self.store.current_time(connection).await.map_err(failed)?;
+        let schedule = self.with_extra_tick(self.schedule(row.clone(), now), now)?;
+        let mut advance = Advance::of(&row);
+        advance
+            .ticks
+            .extend(schedule.last_at.map(OffsetDateTime::unix_timestamp));
+        let ahead = self.test_time.calendar_offset();
+        self.store
+            .raise_ticks(connection, &[advance], ahead)
+            .await
+            .map_err(failed)?;
+        let note = note.row(self.clock.new_id());
+        self.store
+            .add_note(connection, "raise_schedule", name, note)
+            .await
+            .map_err(failed)?;
+        transaction.commit().await?;
+        self.signal_now(Signal::Events).await;
+        Ok(schedule)
+    }
+
+    /// Each tick has its own second, which is its sequence.
+    fn with_extra_tick(
+        &self,
+        schedule: Schedule,
+        now: OffsetDateTime,
+    ) -> Result<Schedule, ScheduleError> {
+        let now = now
+            .saturating_add(self.test_time.calendar_offset())
+            .unix_timestamp();
+        let second = schedule
+            .last_at
+            .map_or(now, |last| now.max(last.unix_timestamp() + 1));
+        if second >= schedule.next_at.unix_timestamp() {
+            return Err(ScheduleError::AlreadyDue {
+                name: schedule.name,
+            });
+        }
+        Ok(Schedule {
+            last_at: Some(time_of_millis(second * 1_000)),
+            ..schedule
+        })
+    }
+
+    fn schedule(&self, row: RecurringRow, now: OffsetDateTime) -> Schedule {
+        let state = if row.problem.is_some() {
+            ScheduleState::Invalid
+        } else if row.declared_until.is_some_and(|end| end <= now) {
+            ScheduleState::Stopped
+        } else if now.saturating_add(self.test_time.calendar_offset()) - row.next_at > OVERDUE_AFTER
+        {
+            ScheduleState::Overdue
+        } else {
+            ScheduleState::Active
+        };
+        Schedule {
+            name: row.name,
+            expression: row.expression,
+            time_zone: row.time_zone,
+            event_type: row.event_type,
+            state,
+            last_at: row.last_at,
+            next_at: row.next_at,
+            problem: row.problem,
+        }
+    }
+}

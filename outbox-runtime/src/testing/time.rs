@@ -1,0 +1,209 @@
+//! Lets time pass in a [`TestApp`]. `service/test_time.rs` explains how.
+
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+
+use time::OffsetDateTime;
+use tokio::time::{Instant, sleep};
+
+use super::app::{PAUSE, TIME_LIMIT, TestApp};
+use super::error::TestError;
+use super::progress::{Progress, has_saga_backlog, next_due};
+use crate::app::App;
+use crate::store::{Backend, Error, Signal, delay_millis, from_millis};
+
+/// Maximum number of due moments in one call.
+const MAX_STEPS: u32 = 10_000;
+const ADVANCING: &str = "advancing the time";
+
+impl<DB: Backend> TestApp<DB> {
+    /// Like [`start`](Self::start), with a clock that begins at `now`. It runs with the real time, and
+    /// [`advance`](Self::advance) moves it.
+    ///
+    /// The clock applies to [`Outbox::now`](crate::Outbox::now), to `raise_at`, to schedules, and to the `occurred_at`
+    /// that handlers and the test see. Leases, timeouts of handlers, `now()` in SQL and the system clock keep the real
+    /// time. Only the app's outbox and its clones have the clock.
+    ///
+    /// ```rust,standalone_crate
+    /// use std::time::Duration;
+    /// use outbox_runtime::prelude::*;
+    /// use outbox_runtime::testing::{TestApp, sqlite_pool};
+    /// use time::{Date, Month};
+    ///
+    /// #[tokio::main]
+    /// async fn main() -> Result<(), Box<dyn std::error::Error>> {
+    ///     let outbox = Outbox::new("shop", sqlite_pool().await?);
+    ///     let noon = Date::from_calendar_date(2028, Month::February, 28)?.with_hms(12, 0, 0)?;
+    ///     let app = TestApp::start_at(App::new(outbox), noon.assume_utc()).await?;
+    ///     app.advance(Duration::from_secs(24 * 3600)).await?;
+    ///     assert_eq!(app.outbox().now().day(), 29);
+    ///     Ok(())
+    /// }
+    /// ```
+    ///
+    /// # Errors
+    /// The problems that [`App::start`] finds.
+    pub async fn start_at(app: App<DB>, now: OffsetDateTime) -> Result<Self, TestError> {
+        let outbox = app.outbox();
+        outbox
+            .inner
+            .test_time
+            .has_clock
+            .store(true, Ordering::Relaxed);
+        // Rounded up, so that the clock is never before `now`.
+        let millis = (now - outbox.now()).whole_milliseconds() + 1;
+        outbox
+            .inner
+            .test_time
+            .add(i64::try_from(millis).unwrap_or_default());
+        Self::start(app).await
+    }
+
+    /// Lets time pass for scheduled and recurring events, sagas, retries and external calls.
+    ///
+    /// It steps from one due event or timeout to the next, and lets the handlers run in between. So a reminder that
+    /// schedules the next one is repeated. Call [`handle_all`](Self::handle_all) for what is due at the end, and to see
+    /// failures. It does not wait for the retries of a message that has failed.
+    ///
+    /// It moves the times in the outbox tables back. Your own tables stay unchanged, and so does the time that the program
+    /// sees, unless the app has [a clock](Self::start_at). With a clock, all committed events are handled before the time
+    /// passes. Without one, only those for sagas with timeouts are.
+    ///
+    /// ```rust,standalone_crate
+    /// use std::time::Duration;
+    /// use outbox_runtime::prelude::*;
+    /// use outbox_runtime::testing::{TestApp, sqlite_pool};
+    ///
+    /// #[domain_event(version = 1)]
+    /// struct CartExpired { cart_id: i64 }
+    ///
+    /// #[tokio::main]
+    /// async fn main() -> Result<(), Box<dyn std::error::Error>> {
+    ///     let outbox = Outbox::new("shop", sqlite_pool().await?);
+    ///     let app = TestApp::start(App::new(outbox)).await?;
+    ///     let mut uow = app.outbox().begin(MessageContext::new()).await?;
+    ///     uow.raise_after(CartExpired { cart_id: 1 }, Duration::from_secs(3600))?;
+    ///     uow.commit().await?;
+    ///
+    ///     app.handle_all().await?;
+    ///     assert_eq!(app.published::<CartExpired>()?.len(), 0);
+    ///     app.advance(Duration::from_secs(3600)).await?;
+    ///     app.handle_all().await?;
+    ///     assert_eq!(app.published::<CartExpired>()?.len(), 1);
+    ///     Ok(())
+    /// }
+    /// ```
+    ///
+    /// # Errors
+    /// [`TestError`] if the database fails. With a clock, also if a step takes more than a minute, or after 10,000 steps.
+    /// Without one, the rest of the time passes in one step after a minute.
+    pub async fn advance(&self, time: Duration) -> Result<(), TestError> {
+        let has_clock = self
+            .outbox
+            .inner
+            .test_time
+            .has_clock
+            .load(Ordering::Relaxed);
+        let (mut left, mut deadline) = (delay_millis(time), Instant::now() + TIME_LIMIT);
+        match has_clock {
+            true => self.settle(deadline).await?,
+            false => self
+                .handle_saga_backlog(deadline)
+                .await
+                .map_err(TestError::of)?,
+        }
+        for _ in 0..MAX_STEPS {
+            let sagas = self.running_sagas().await.map_err(TestError::of)?;
+            let next = next_due(&self.outbox, &sagas)
+                .await
+                .map_err(TestError::of)?;
+            let step = next.map(|wait| wait.max(0)).filter(|&wait| wait < left);
+            let Some(step) = step.filter(|_| has_clock || Instant::now() < deadline) else {
+                return self.pass_time(left, has_clock).await.map_err(TestError::of);
+            };
+            self.pass_time(step, has_clock)
+                .await
+                .map_err(TestError::of)?;
+            left -= step;
+            if has_clock {
+                deadline = Instant::now() + TIME_LIMIT;
+            }
+            match self.settle(deadline).await {
+                Err(error) if !has_clock => {
+                    tracing::warn!("the rest of the time passes in one step: {error}")
+                }
+                result => result?,
+            }
+        }
+        Err(TestError::new(format!(
+            "more than {MAX_STEPS} moments are due within {time:?}; advance by less"
+        )))
+    }
+
+    /// Waits until nothing can run before more time passes.
+    async fn settle(&self, deadline: Instant) -> Result<(), TestError> {
+        let sagas = self.running_sagas().await.map_err(TestError::of)?;
+        loop {
+            self.wake();
+            let finished = self.broker.finished();
+            let progress = Progress::query(&self.outbox, &finished, &sagas).await?;
+            if self.broker.finished().len() == finished.len()
+                && progress.has_only_parked()
+                && !progress
+                    .has_untried(&self.outbox)
+                    .await
+                    .map_err(TestError::of)?
+            {
+                return Ok(());
+            }
+            if Instant::now() >= deadline {
+                return Err(self.timed_out(&progress));
+            }
+            sleep(PAUSE).await;
+        }
+    }
+
+    /// The sagas whose timeouts this app handles now.
+    async fn running_sagas(&self) -> Result<Vec<&'static str>, Error> {
+        let (service, mut sagas) = (&self.outbox.inner, self.sagas.clone());
+        if !sagas.is_empty() {
+            let list = service
+                .store
+                .consumer_list(&mut *service.connection().await?)
+                .await;
+            let list = list.map_err(Error::database(ADVANCING))?;
+            sagas.retain(|saga| list.pause_of(saga).is_none());
+        }
+        Ok(sagas)
+    }
+
+    /// These events occurred before the deadlines that are about to pass.
+    async fn handle_saga_backlog(&self, deadline: Instant) -> Result<(), Error> {
+        while has_saga_backlog(&self.outbox, &self.broker.finished()).await?
+            && Instant::now() < deadline
+        {
+            self.outbox.inner.signals.send(Signal::Events);
+            sleep(PAUSE).await;
+        }
+        Ok(())
+    }
+
+    async fn pass_time(&self, millis: i64, has_clock: bool) -> Result<(), Error> {
+        let service = &self.outbox.inner;
+        // A transaction could deadlock with a retry, which locks its lane before its saga.
+        let (mut writing, time) = (service.write_connection().await?, from_millis(millis));
+        if has_clock {
+            let aged = service.store.age_parked(writing.connection(), time).await;
+            aged.map_err(Error::database(ADVANCING))?;
+        }
+        // A handler that becomes due must see the new time.
+        service.test_time.add(millis);
+        let passed = service.store.pass_time(writing.connection(), time).await;
+        passed.map_err(Error::database(ADVANCING))?;
+        writing.finish().await?;
+        service.test_time.has_passed.notify_waiters();
+        service.signal(Signal::Scheduled);
+        service.signal(Signal::Parked);
+        Ok(())
+    }
+}

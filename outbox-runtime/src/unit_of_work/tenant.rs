@@ -1,0 +1,119 @@
+use std::sync::Mutex;
+
+use super::outbox::Outbox;
+use super::work::UnitOfWork;
+use crate::domain::{ContextError, DomainEvent, KeyScope, MessageContext, Tenants};
+use crate::lock::lock;
+use crate::store::{Backend, Error};
+
+/// Tenants.
+impl<DB: Backend> UnitOfWork<'_, DB> {
+    /// The tenant. It is `None` if the service has no [`Tenants`], or if this unit of work needs none.
+    pub fn tenant(&self) -> Option<&str> {
+        self.outbox.inner.tenants?.named_in(&self.context.headers)
+    }
+
+    /// Raises an event without an aggregate for another tenant. So a job can start work for each tenant.
+    ///
+    /// ```
+    /// # use outbox_runtime::prelude::*;
+    /// # #[domain_event(version = 1)] pub struct DayEnded {}
+    /// # #[domain_event(version = 1)] pub struct ClosingDue {}
+    /// #[idempotent_handler(consumer = "days.end", key = "{message_id}", without_tenant)]
+    /// async fn end_day<DB: Backend>(_: Envelope<DayEnded>, uow: &mut UnitOfWork<'_, DB>) -> Result<()> {
+    ///     for tenant in ["blue", "green"] {
+    ///         uow.raise_for_tenant(tenant, ClosingDue {})?;
+    ///     }
+    ///     Ok(())
+    /// }
+    /// ```
+    ///
+    /// # Errors
+    /// [`Error::Context`] if the tenant is invalid or the service has no [`Tenants`], and the errors of
+    /// [`raise`](Self::raise).
+    pub fn raise_for_tenant<E: DomainEvent>(
+        &mut self,
+        tenant: &str,
+        event: E,
+    ) -> Result<(), Error> {
+        self.step.begin()?;
+        let tenants = self
+            .outbox
+            .inner
+            .tenants
+            .ok_or(ContextError::InvalidTenant {
+                reason: "needs a declaration; call `OutboxBuilder::tenants`",
+            })?;
+        tenants.check_tenant(tenant)?;
+        self.stage.event_of_tenant(&event, tenants, tenant)?;
+        self.step.tracker.changed(E::NAME);
+        self.step.finish();
+        Ok(())
+    }
+
+    /// The scope of the keys of its tenant.
+    pub(crate) const fn key_scope(&self) -> &KeyScope {
+        &self.stage.scope
+    }
+
+    /// Prepares a change of a header, which can be that of the tenant.
+    pub(super) fn change_tenant(&mut self, header: &str, value: &str) -> Result<(), ContextError> {
+        let Some(tenants) = self
+            .outbox
+            .inner
+            .tenants
+            .filter(|tenants| tenants.header == header)
+        else {
+            return Ok(());
+        };
+        tenants.check_tenant(value)?;
+        if self.session.is_used || self.stage.has_rows() {
+            return Err(ContextError::TenantTooLate);
+        }
+        self.stage.scope = tenants.scope(Some(value));
+        self.session.use_tenant(tenants, Some(value));
+        Ok(())
+    }
+}
+
+impl<DB: Backend> Outbox<DB> {
+    /// Checks the context of a request, and adds the default tenant.
+    pub(super) fn complete(&self, mut context: MessageContext) -> Result<MessageContext, Error> {
+        context.check()?;
+        if let Some(tenants) = self.inner.tenants {
+            tenants.complete(&mut context)?;
+        }
+        Ok(context)
+    }
+}
+
+/// Checks a declaration. Like the mappings of aggregates, each different one lives as long as the process.
+pub(super) fn declare<DB: Backend>(
+    tenants: Tenants,
+    has_schema: bool,
+) -> Result<&'static Tenants, Error> {
+    static DECLARED: Mutex<Vec<&'static Tenants>> = Mutex::new(Vec::new());
+    let invalid = |reason| Error::InvalidTenants { reason };
+    tenants.check().map_err(invalid)?;
+    match tenants.setting_for(None) {
+        Some(_) if !DB::CAPABILITIES.has_settings => {
+            return Err(invalid(format!(
+                "{} has neither settings nor schemas; remove `setting` or `schemas`, and put the tenant into your ids",
+                DB::NAME
+            )));
+        }
+        Some(("search_path", _)) if !has_schema => {
+            return Err(invalid(
+                "with `schemas`, the outbox tables would not be found; set their schema with `OutboxBuilder::schema`".to_owned(),
+            ));
+        }
+        _ => {}
+    }
+    let mut declared = lock(&DECLARED);
+    if let Some(known) = declared.iter().find(|known| ***known == tenants) {
+        return Ok(known);
+    }
+    let new = Box::leak(Box::new(tenants));
+    declared.push(new);
+    Ok(new)
+}

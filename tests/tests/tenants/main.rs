@@ -1,0 +1,14 @@
+//! Services with tenants: no message of one is taken for another's.
+#![allow(
+    missing_docs,
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::panic,
+    clippy::indexing_slicing,
+    unreachable_pub
+)]
+
+mod isolation;
+mod keys;
+mod shop;
+mod startup;

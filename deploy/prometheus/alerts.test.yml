@@ -690,6 +690,22 @@ tests:
           - { labels: '{service="shop", call="charge"}', value: 1 }
           - { labels: '{service="removed"}', value: 1 }
 
+  - name: a schedule stays overdue
+    interval: 1m
+    input_series:
+      - series: 'outbox_status_findings{service="shop", instance="a", code="overdue_schedules"}'
+        values: 1x5
+      - series: 'outbox_status_findings{service="brief", instance="a", code="overdue_schedules"}'
+        values: 1x4 0
+    promql_expr_test:
+      - expr: sum without (alertname, alertstate, severity, finding) (ALERTS{alertname="OutboxOverdueSchedules", alertstate="firing"})
+        eval_time: 4m
+        exp_samples: []
+      - expr: sum without (alertname, alertstate, severity, finding) (ALERTS{alertname="OutboxOverdueSchedules", alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - { labels: '{service="shop"}', value: 1 }
+
   - name: a saga stays overdue, also one that no instance has
     interval: 1m
     input_series:

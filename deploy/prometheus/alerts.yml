@@ -360,6 +360,17 @@ groups:
           description: 'Run `outbox calls list --service {{ $labels.service }}`.'
           runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#unknown-call'
 
+      - alert: OutboxOverdueSchedules
+        expr: max by (service) (outbox_status_findings{code="overdue_schedules"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+          finding: overdue_schedules
+        annotations:
+          summary: '{{ $labels.service }}: a recurring event is not raised'
+          description: 'Run `outbox schedules list --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#overdue-schedule'
+
       - alert: OutboxOverdueSagas
         expr: |
           max by (service, saga) (outbox_saga_overdue) > 0

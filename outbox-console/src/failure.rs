@@ -5,6 +5,7 @@ use outbox_runtime::external_calls::ExternalCallsError;
 use outbox_runtime::inspect::text;
 use outbox_runtime::operations::PauseError;
 use outbox_runtime::saga::SagasError;
+use outbox_runtime::schedules::ScheduleError;
 
 pub(crate) type Result<T, E = Failure> = std::result::Result<T, E>;
 
@@ -56,4 +57,10 @@ macro_rules! from_operation {
     )+};
 }
 
-from_operation!(DeadLetterError, ExternalCallsError, PauseError, SagasError);
+from_operation!(
+    DeadLetterError,
+    ExternalCallsError,
+    PauseError,
+    SagasError,
+    ScheduleError
+);

@@ -19,12 +19,13 @@ pub(crate) enum Page {
     Relays,
     Sagas,
     Saga,
+    Schedules,
     Calls,
     Audit,
     Change,
 }
 
-const PATHS: [(Page, &str); 13] = [
+const PATHS: [(Page, &str); 14] = [
     (Page::Overview, "overview"),
     (Page::Failures, "failures"),
     (Page::Messages, "messages"),
@@ -35,6 +36,7 @@ const PATHS: [(Page, &str); 13] = [
     (Page::Relays, "relays"),
     (Page::Sagas, "sagas"),
     (Page::Saga, "saga"),
+    (Page::Schedules, "schedules"),
     (Page::Calls, "calls"),
     (Page::Audit, "audit"),
     (Page::Change, "change"),

@@ -112,6 +112,7 @@ impl Shared {
             Page::Relays => pages::relays::show(&request).await,
             Page::Sagas => pages::sagas::list(&request).await,
             Page::Saga => pages::sagas::show(&request).await,
+            Page::Schedules => pages::schedules::show(&request).await,
             Page::Calls => pages::calls::show(&request).await,
             Page::Audit => pages::audit::show(&request).await,
             Page::Change => return change::respond(&request, &form, &self.changes).await,

@@ -15,6 +15,7 @@ mod reconcile;
 mod relay;
 mod republish;
 mod sagas;
+mod schedules;
 mod sequences;
 mod status;
 mod trace;
@@ -44,6 +45,9 @@ pub(crate) enum Command {
     /// List sagas, show their history, and end them or fire a timeout
     #[command(subcommand)]
     Sagas(sagas::Command),
+    /// List recurring events with their last and next tick, and raise one now
+    #[command(subcommand)]
+    Schedules(schedules::Command),
     /// List external calls with an unknown result, and settle them
     #[command(subcommand)]
     Calls(calls::Command),
@@ -89,6 +93,7 @@ impl Command {
             Self::Console(args) => args.run(session).await,
             Self::Messages(command) => command.run(session).await,
             Self::Sagas(command) => command.run(session).await,
+            Self::Schedules(command) => command.run(session).await,
             Self::Calls(command) => command.run(session).await,
             Self::Sequences(command) => command.run(session).await,
             Self::Consumers(command) => command.run(session).await,

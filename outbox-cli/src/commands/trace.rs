@@ -63,7 +63,10 @@ impl Report for Traced {
         } else if trace.is_in_progress() {
             text.heading("Still in progress. If it does not continue: outbox status");
         } else if self.severity() == Severity::Ok {
-            text.heading("Nothing is stuck in these databases.");
+            text.heading(match trace.branch_of {
+                Some(_) => "Nothing is stuck in this branch.",
+                None => "Nothing is stuck in these databases.",
+            });
         }
         for problem in problems.iter().take(MAX_PROBLEMS) {
             text.verdict(Severity::Warning, &problem.summary);
@@ -117,6 +120,12 @@ fn write_origin(text: &mut Text, trace: &Trace) {
         }
     };
     text.line(format!("Found by {kind} id. Correlation id: {id}"));
+    if trace.branch_of.is_some() {
+        let whole = command("trace", &[&trace.correlation_id], "");
+        text.line(format!(
+            "Only its branch is shown. The whole process: {whole}"
+        ));
+    }
 }
 
 /// `date` is that of the previous step.

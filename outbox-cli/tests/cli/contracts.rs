@@ -14,6 +14,7 @@ use crate::command::{Output, assert_fields, outbox};
 
 on_both_databases!(
     payloads_that_the_program_cannot_read_are_reported_without_their_content,
+    the_payloads_of_schedules_are_decoded,
     pages_of_many_and_of_large_payloads_skip_no_row,
     published_versions_are_compared_with_the_consumers_of_other_services
 );
@@ -156,6 +157,22 @@ async fn payloads_that_the_program_cannot_read_are_reported_without_their_conten
     let expected =
         "undecodable undecodable handler_version unknown_version handler_version undecodable";
     assert_eq!(codes(&report).join(" "), expected);
+}
+
+async fn the_payloads_of_schedules_are_decoded<DB: TestDatabase>(shop: Fixture<DB>) {
+    let next_at = if DB::NAME == "SQLite" { "0" } else { "'epoch'" };
+    let row = |n| {
+        format!("('{n}', '@daily', 'UTC', false, 'crate.sealed', 3, '{{}}', 'shop', {next_at})")
+    };
+    let columns = "name, expression, time_zone, raises_missed, event_type, schema_version, payload, producer, next_at";
+    let rows = Vec::from_iter((0..45).map(row)).join(",");
+    shop.run_sql(&format!(
+        "INSERT INTO outbox_recurring ({columns}) VALUES {rows}"
+    ))
+    .await;
+    check(&shop.url, "", "")
+        .await
+        .check(1, &["45 recurring crate.sealed v3"]);
 }
 
 async fn pages_of_many_and_of_large_payloads_skip_no_row<DB: TestDatabase>(shop: Fixture<DB>) {

@@ -28,6 +28,7 @@ mod released;
 mod repairs;
 mod replay;
 mod rows;
+mod schedules;
 mod sequences;
 mod setup;
 mod status;

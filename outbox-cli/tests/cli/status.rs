@@ -94,7 +94,7 @@ async fn a_backlog_is_explained_until_it_is_published<DB: TestDatabase>(fixture:
     let status = report(url, "status").await;
     assert_fields(
         &status,
-        "calls consumers error findings group incidents instances name read_at relay sagas severity shards unread",
+        "calls consumers error findings group incidents instances name overdue_schedules read_at relay sagas severity shards unread",
     );
     assert_fields(
         &status["relay"],

@@ -7,6 +7,7 @@ mod consumers;
 mod messages;
 mod progress;
 mod sagas;
+mod schedules;
 
 use std::sync::Arc;
 
@@ -22,6 +23,7 @@ use self::consumers::PauseConsumer;
 use self::messages::ChangeMessages;
 use self::progress::Progress;
 use self::sagas::ChangeSaga;
+use self::schedules::RaiseTick;
 use crate::failure::{Failure, Result};
 use crate::html::layout::View;
 use crate::html::parts::{self, card};
@@ -94,6 +96,10 @@ pub(crate) async fn respond(
         "fire" => {
             let timeout = params.require("timeout")?.to_owned();
             step.run(saga(SagaAction::FireTimeout(timeout))?).await
+        }
+        "raise" => {
+            step.run(RaiseTick(params.require("schedule")?.to_owned()))
+                .await
         }
         "happened" => step.run(SettleCall::happened(params, form)?).await,
         "did_not_happen" => step.run(SettleCall::did_not_happen(params)?).await,

@@ -16,13 +16,14 @@ pub(crate) const ICON: &str = include_str!("icon.svg");
 pub(crate) const END: &str = "</main></body></html>";
 
 /// The entries of the menu, each with the pages that belong to it.
-const MENU: [(&str, Page, &[Page]); 8] = [
+const MENU: [(&str, Page, &[Page]); 9] = [
     ("Overview", Page::Overview, &[]),
     ("Failures", Page::Failures, &[Page::Messages, Page::Message]),
     ("Events", Page::Events, &[]),
     ("Consumers", Page::Consumers, &[]),
     ("Relays", Page::Relays, &[]),
     ("Sagas", Page::Sagas, &[Page::Saga]),
+    ("Schedules", Page::Schedules, &[]),
     ("Calls", Page::Calls, &[]),
     ("Audit", Page::Audit, &[]),
 ];

@@ -11,6 +11,7 @@ pub(crate) mod overview;
 pub(crate) mod process;
 pub(crate) mod relays;
 pub(crate) mod sagas;
+pub(crate) mod schedules;
 
 /// The rows of a page.
 const ROWS: u32 = 50;

@@ -35,6 +35,9 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
         @for service in &trace.unreachable {
             (notice(Tone::Bad, html! { strong { "Incomplete without " (service.service) ": " } (with_code(&service.error)) }))
         }
+        @if trace.branch_of.is_some() {
+            (notice(Tone::Plain, html! { "Only the branch of this aggregate is shown. The whole process: " (process(&trace.correlation_id)) }))
+        }
         @if trace.is_truncated { (notice(Tone::Warn, "Incomplete: too many messages belong to this id.")) }
         @for problem in problems.iter().take(MAX_PROBLEMS) { (show_problem(request, problem)) }
         @if problems.len() > MAX_PROBLEMS { p { "The picture marks all " (problems.len()) " problems." } }
@@ -72,7 +75,11 @@ fn verdict(trace: &Trace) -> Markup {
     } else if trace.is_in_progress() {
         notice(Tone::Plain, html! { strong { "In progress." } })
     } else if trace.unreachable.is_empty() && !trace.is_truncated {
-        let text = html! { strong { "Nothing is stuck" } " in these databases." };
+        let place = trace
+            .branch_of
+            .as_ref()
+            .map_or(" in these databases.", |_| " in this branch.");
+        let text = html! { strong { "Nothing is stuck" } (place) };
         notice(Tone::Good, text)
     } else {
         html! {}

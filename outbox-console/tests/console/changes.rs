@@ -95,6 +95,24 @@ async fn sagas_calls_and_consumers_change_with_a_note<DB: TestDatabase>(fixture:
 }
 
 #[tokio::test]
+async fn a_tick_is_raised_with_a_note() {
+    let scene = Scene::start(outbox_tests::sqlite().await, "trip.tickets").await;
+    scene.schedule().await;
+    let page = scene.site.get("schedules").await;
+    let link = page
+        .check(200, &["OffersDue/1", "0 8 29 2 *", ">active<"])
+        .link("action=raise");
+    scene
+        .site
+        .get(&link)
+        .await
+        .check(200, &["raises one more OffersDue"]);
+    assert_eq!(scene.fixture.events().await, 0);
+    scene.site.confirm(&link).await;
+    assert_eq!((scene.fixture.events().await, scene.notes().await), (1, 1));
+}
+
+#[tokio::test]
 async fn a_stopped_reader_is_shown() {
     let scene = Scene::start(outbox_tests::sqlite().await, "trip.tickets").await;
     scene.commit("a").await;

@@ -13,7 +13,7 @@ on_both_databases!(
     bad_parameters_name_their_cause
 );
 
-pub const PAGES: &str = "audit calls change consumers events failures icon.svg message messages overview process relays saga sagas style.css";
+pub const PAGES: &str = "audit calls change consumers events failures icon.svg message messages overview process relays saga sagas schedules style.css";
 
 async fn each_link_works_and_each_stored_text_stays_text<DB: TestDatabase>(fixture: Fixture<DB>) {
     let scene = Scene::with_markup(fixture).await;
@@ -35,7 +35,7 @@ async fn each_link_works_and_each_stored_text_stays_text<DB: TestDatabase>(fixtu
     assert_eq!(Vec::from_iter(all).join(" "), PAGES);
     assert_eq!(
         Vec::from_iter(with_text).join(" "),
-        "audit calls change consumers events failures message messages overview process relays saga sagas"
+        "audit calls change consumers events failures message messages overview process relays saga sagas schedules"
     );
 }
 

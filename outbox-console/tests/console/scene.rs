@@ -83,6 +83,11 @@ pub struct Scene<DB: TestDatabase> {
     consumers: i64,
 }
 
+#[domain_event(version = 1, key = "{customer}")]
+struct OffersDue {
+    customer: i64,
+}
+
 impl<DB: TestDatabase> Scene<DB> {
     /// Runs the consumers whose names begin with `prefix`: one, or all three with `trip.`.
     pub async fn start(fixture: Fixture<DB>, prefix: &'static str) -> Self {
@@ -109,12 +114,14 @@ impl<DB: TestDatabase> Scene<DB> {
         done.unwrap();
         let paused = outbox.pause_consumer("trip.saga", Mode::Apply(note)).await;
         paused.unwrap();
+        scene.schedule().await;
         let text = MARKUP.replace('\'', "''");
         let sql = format!(
             "UPDATE outbox_parked_message SET event_type = '{text}', aggregate_type = '{text}', aggregate_id = '{text}', \
              producer = '{text}' WHERE id = 1;
              UPDATE outbox_message SET event_type = '{text}', aggregate_type = '{text}', aggregate_id = '{text}' WHERE id = 1;
              UPDATE inbox_call SET name = '{text}' WHERE id = 1;
+             UPDATE outbox_recurring SET name = '{text}', event_type = '{text}';
              UPDATE outbox_lease SET process = '{text}'"
         );
         scene.fixture.run_sql(&sql).await;
@@ -140,6 +147,21 @@ impl<DB: TestDatabase> Scene<DB> {
         let mut uow = self.fixture.outbox.begin(context).await.unwrap();
         let (trip, card) = (trip.to_owned(), SECRET.to_owned());
         uow.raise(TripBooked { trip, card }).unwrap();
+        uow.commit().await.unwrap();
+    }
+
+    /// Commits a schedule that ticks once in four years.
+    pub async fn schedule(&self) {
+        let mut uow = self
+            .fixture
+            .outbox
+            .begin(MessageContext::new())
+            .await
+            .unwrap();
+        let cron = outbox_runtime::recurring::Cron::new("0 8 29 2 *", "Europe/Berlin").unwrap();
+        uow.raise_every(OffersDue { customer: 1 }, cron)
+            .await
+            .unwrap();
         uow.commit().await.unwrap();
     }
 

@@ -1,0 +1,48 @@
+use maud::{Markup, html};
+use outbox_runtime::dead_letters::Note;
+use outbox_runtime::operations::Mode;
+use outbox_runtime::schedules::Schedule;
+
+use super::progress::Progress;
+use super::{Change, Plan};
+use crate::failure::Result;
+use crate::html::values::time;
+use crate::link::{Link, Page};
+use crate::service::Outbox;
+
+/// Raises a tick of the schedule with this name.
+pub(super) struct RaiseTick(pub(super) String);
+
+fn describe(schedule: &Schedule) -> Markup {
+    html! {
+        p {
+            strong { (schedule.name) } " raises one more " (schedule.event_type) ". Its next planned tick stays at "
+            (time(schedule.next_at)) "."
+        }
+    }
+}
+
+impl Change for RaiseTick {
+    fn verb(&self) -> &'static str {
+        "Raise a tick now"
+    }
+
+    fn is_final(&self) -> bool {
+        true
+    }
+
+    fn page(&self, service: &str) -> Link {
+        Page::Schedules.of(service)
+    }
+
+    async fn plan(&self, outbox: &Outbox, here: Link) -> Result<Plan> {
+        let schedule = outbox.raise_schedule(&self.0, Mode::DryRun).await?;
+        Ok(Plan::new(describe(&schedule), Some(here)))
+    }
+
+    async fn apply(&self, outbox: &Outbox, note: Note, _: &Progress) -> Result<Markup> {
+        Ok(describe(
+            &outbox.raise_schedule(&self.0, Mode::Apply(note)).await?,
+        ))
+    }
+}

@@ -120,7 +120,7 @@ async fn a_job_with_absolute_times_runs_once_a_day<DB: TestDatabase>(fixture: Fi
     let days = Vec::from_iter(closed.iter().map(|event| event.days));
     assert_eq!(days, [26, 27, 28, 29, 1, 2].map(|day| [day; 2]));
     let night = second.published::<Night>().unwrap().pop().unwrap();
-    // Only the time of the restart is imprecise.
+    // Stored times are rounded.
     assert!(
         (night.metadata.occurred_at - at("2020-03-02T02:00:00Z")).abs() < Duration::from_secs(1)
     );

@@ -59,14 +59,29 @@ impl Shards {
         self.owned.get(&shard).map(|owned| owned.epoch)
     }
 
-    /// The shards that are not in `leases`, which has all shards of this relay according to the database, and those whose
-    /// stored position the database has lost.
+    /// The shards that are not in `leases`, which has all shards of this relay according to the database. If the database
+    /// has lost a stored position, it returns all, because each can have new events below its cursor.
     pub(crate) fn lost(&self, leases: &[ShardLease]) -> ShardSet {
-        let kept = leases.iter().filter(|lease| {
-            let owned = self.owned.get(&lease.shard);
-            owned.is_some_and(|owned| owned.epoch == lease.epoch && owned.stored <= lease.position)
-        });
+        let went_back = |lease: &ShardLease| {
+            (self.owned.get(&lease.shard)).is_some_and(|owned| lease.position < owned.stored)
+        };
+        if leases.iter().any(went_back) {
+            return self.all();
+        }
+        let kept = leases
+            .iter()
+            .filter(|lease| self.epoch(lease.shard) == Some(lease.epoch));
         self.all().without(kept.map(|lease| lease.shard).collect())
+    }
+
+    /// The shard with the highest stored position, and that position.
+    pub(crate) fn furthest(&self) -> (Shard, i64) {
+        let all = self
+            .owned
+            .iter()
+            .map(|(&shard, owned)| (shard, owned.stored));
+        all.max_by_key(|&(_, position)| position)
+            .unwrap_or_default()
     }
 
     pub(crate) fn add(&mut self, lease: ShardLease) {

@@ -109,14 +109,21 @@ impl Positions {
         }
         let service = context.service.clone();
         let (instance, anchor) = (context.instance, cursors.anchor());
-        let stored = positions.clone();
+        let (stored, furthest) = (positions.clone(), shards.furthest());
         let store = async move {
             fault_point(Point::BeforeSettle, Error::database(STORING)).await?;
             let mut writing = service.write_connection().await?;
             let start = Instant::now();
             let store = &*service.store;
             let moved = store
-                .advance(writing.connection(), instance, &stored, journal, anchor)
+                .advance(
+                    writing.connection(),
+                    instance,
+                    &stored,
+                    journal,
+                    anchor,
+                    furthest,
+                )
                 .await
                 .map_err(Error::database(STORING))?;
             writing.finish().await?;

@@ -221,7 +221,7 @@ steps! { |connection, store|
     fn read_log(request: &'a LogRequest<'a>) -> SqlResult<LogRead>;
     fn writers_in_flight() -> SqlResult<Writers>;
     fn advance(
-        instance: Uuid, shards: &'a [ShardLease], journal: Option<JournalEntry>, anchor: Anchor
+        instance: Uuid, shards: &'a [ShardLease], journal: Option<JournalEntry>, anchor: Anchor, furthest: (i16, i64)
     ) -> SqlResult<ShardSet>;
     fn replication(slot: &'a str) -> Result<Option<Replication>, Error> = DB::replication(connection, &store.names, slot);
     fn unsafe_settings() -> SqlResult<Vec<FindingRow>>;

@@ -406,7 +406,8 @@ pub trait RelayStore: Dialect {
     ) -> impl Future<Output = SqlResult<Writers>> + Send;
 
     /// Stores new positions of the shards that the instance still owns in the given epochs, and returns these shards.
-    /// Also writes the journal entry. Fails unless the outbox matches the anchor.
+    /// Also writes the journal entry. Fails unless the outbox matches the anchor, and the shard of `furthest` still has
+    /// that position. The anchor alone can match after a restore, because a tick is raised again with its message id.
     fn advance(
         connection: &mut Self::Connection,
         store: &TypedStore<Self>,
@@ -414,6 +415,7 @@ pub trait RelayStore: Dialect {
         shards: &[ShardLease],
         journal: Option<JournalEntry>,
         anchor: Anchor,
+        furthest: (i16, i64),
     ) -> impl Future<Output = SqlResult<ShardSet>> + Send;
 
     /// Returns the state of a replication slot, through which a program such as Debezium reads the outbox. `None` if

@@ -5,7 +5,7 @@ use crate::store::{Anchor, FindingRow, HistoryStore, SqlResult, TypedStore, Valu
 
 pub(super) const LOG: &str = "outbox_message";
 
-/// Binds the four arguments of `outbox_require_log`, which are the last ones of a statement.
+/// Binds the four arguments of `outbox_require_log`.
 pub(super) fn require<'q>(
     query: Query<'q, Postgres, PgArguments>,
     store: &TypedStore<Postgres>,

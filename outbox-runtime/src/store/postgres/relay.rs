@@ -80,6 +80,7 @@ impl RelayStore for Postgres {
         shards: &[ShardLease],
         journal: Option<JournalEntry>,
         anchor: Anchor,
+        furthest: (i16, i64),
     ) -> SqlResult<ShardSet> {
         let all = || shards.iter();
         let query = sqlx::query(store.own.sql.relay_advance.sql())
@@ -92,6 +93,8 @@ impl RelayStore for Postgres {
             .bind(journal.map(|entry| entry.to))
             .bind(journal.map(|entry| i32::try_from(entry.messages).unwrap_or(i32::MAX)));
         let moved = require(query, store, Some(anchor))
+            .bind(furthest.0)
+            .bind(furthest.1)
             .fetch_all(connection)
             .await?;
         moved.iter().map(|row| row.try_get::<i16, _>(0)).collect()

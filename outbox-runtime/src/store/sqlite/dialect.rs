@@ -26,7 +26,7 @@ statements! {
     lease_remove_ended lease_renew log_require park_check park_lane park_message parked_attempt parked_behind
     parked_behind_event parked_cause parked_delete parked_discard parked_due_events parked_due_lanes
     parked_failed parked_forget parked_lock parked_note parked_own_lane parked_requeue parked_take
-    partition_owned relay_advance relay_journal relay_lock relay_owned relay_read relay_read_on
+    partition_owned relay_advance relay_journal relay_went_back relay_lock relay_owned relay_read relay_read_on
     relay_read_together request_answer retention_see_discarded retention_see_inbox retention_see_journal
     retention_see_notes retention_see_outbox retention_see_requests scheduled_cancel scheduled_move scheduled_moved
 }

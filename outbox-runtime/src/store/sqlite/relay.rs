@@ -8,6 +8,7 @@ use uuid::Uuid;
 use super::history::require;
 use super::reading::{read_measured, read_on};
 use crate::domain::Shard;
+use crate::store::error::LOG_CHANGED;
 use crate::store::value::as_i64;
 use crate::store::{
     Anchor, Error, JournalEntry, LogRead, LogRequest, Names, RelayStore, Replication, ShardLease,
@@ -44,8 +45,17 @@ impl RelayStore for Sqlite {
         shards: &[ShardLease],
         journal: Option<JournalEntry>,
         anchor: Anchor,
+        furthest: (i16, i64),
     ) -> SqlResult<ShardSet> {
         require(connection, store, anchor).await?;
+        let query = store
+            .own
+            .relay_went_back
+            .query()
+            .bind(i64::from(furthest.0));
+        if query.bind(furthest.1).has_rows(connection).await? {
+            return Err(sqlx::Error::InvalidArgument(LOG_CHANGED.to_owned()));
+        }
         if let Some(entry) = journal {
             sqlx::query(store.own.relay_journal.sql())
                 .bind(instance)

@@ -18,6 +18,7 @@ use super::{POSITION, clean, critical, note, wait_for_health};
 
 on_both_databases!(
     a_restore_under_a_running_relay_skips_nothing,
+    a_restore_that_repeats_the_last_event_skips_nothing,
     an_emptied_outbox_whose_ids_start_again_is_published,
     old_events_beside_reused_ids_stop_relay_and_retention_until_a_backfill,
     accepting_reused_ids_publishes_only_later_events,
@@ -96,6 +97,53 @@ async fn a_restore_under_a_running_relay_skips_nothing<DB: TestDatabase>(fixture
     relay.stop().await;
     assert_eq!(publisher.distinct(), published);
     assert_eq!(fixture.outbox.incidents().list().await.unwrap(), []);
+}
+
+/// A tick or a scheduled event is raised again with its message id, and can get its former row.
+async fn a_restore_that_repeats_the_last_event_skips_nothing<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let highest = "SELECT max(position) FROM outbox_shard";
+    let publisher = RecordingPublisher::new();
+    let relay = RunningRelay::start(&fixture.outbox, &publisher);
+    fixture.run_sql(&insert_events("first", [1])).await;
+    fixture.wait_for(highest, 1).await;
+    // Either the next position or the next renewal of the lease shows the restore.
+    for (lost_id, later) in [(2, insert_events("new", [3])), (5, "SELECT 1".to_owned())] {
+        fixture.run_sql(BACK_UP_SHARDS).await;
+        at_once(
+            &fixture,
+            &[
+                &insert_events("lost", [1]),
+                &insert_events("tick", [lost_id]),
+            ],
+        )
+        .await;
+        fixture.wait_for(highest, lost_id + 1).await;
+        let id = if DB::NAME == "SQLite" {
+            "randomblob(16)"
+        } else {
+            "gen_random_uuid()"
+        };
+        let replace = format!(
+            "UPDATE outbox_message SET aggregate_id = 'new', sequence = id, message_id = {id} WHERE id = {lost_id}"
+        );
+        at_once(&fixture, &[RESTORE_SHARDS, &replace, &later]).await;
+        eventually!(
+            publisher
+                .sequences()
+                .get("new")
+                .is_some_and(|all| all.contains(&lost_id))
+        );
+        fixture
+            .wait_for(
+                highest,
+                fixture.number("SELECT max(id) FROM outbox_message").await,
+            )
+            .await;
+    }
+    relay.stop().await;
+    assert_eq!(publisher.distinct(), 8);
 }
 
 async fn an_emptied_outbox_whose_ids_start_again_is_published<DB: TestDatabase>(

@@ -1,5 +1,6 @@
 -- $1 instance, $2 shards, $3 epochs, $4 positions, $5 the numbers of parkings that the instance knows of, $6 to $8 the
--- journal entry or NULL, $9 to $12 the anchor. A statement that was given up can arrive late, and then changes nothing.
+-- journal entry or NULL, $9 to $12 the anchor, $13 a shard, $14 a position that was stored for it. If that is lost,
+-- no row matches the anchor. A statement that was given up can arrive late, and then changes nothing.
 WITH journal AS (
     INSERT INTO outbox_journal (instance, from_position, to_position, messages)
     SELECT $1, $6, $7, $8 WHERE $6::bigint IS NOT NULL
@@ -13,7 +14,9 @@ mine AS MATERIALIZED (
     FROM unnest($2::smallint[], $3::bigint[], $4::bigint[], $5::bigint[]) AS given (shard, epoch, position, parkings)
     JOIN outbox_shard AS mine
         ON mine.shard = given.shard AND mine.epoch = given.epoch AND mine.owner = $1 AND mine.parkings >= given.parkings
-    WHERE (SELECT outbox_require_log($9::text::regclass, $10, $11, $12))
+    WHERE (SELECT outbox_require_log($9::text::regclass, $10, CASE
+        WHEN (SELECT position FROM outbox_shard WHERE shard = $13) < $14 THEN -1 ELSE $11
+    END, $12))
     ORDER BY mine.shard
     FOR UPDATE OF mine
 ),

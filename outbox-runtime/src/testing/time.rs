@@ -96,7 +96,7 @@ impl<DB: Backend> TestApp<DB> {
     ///
     /// # Errors
     /// [`TestError`] if the database fails. With a clock, also if a step takes more than a minute, or after 10,000 steps.
-    /// Without one, the rest of the time passes in one step after a minute.
+    /// Without one, the rest of the time then passes in one step.
     pub async fn advance(&self, time: Duration) -> Result<(), TestError> {
         let has_clock = self
             .outbox
@@ -134,6 +134,9 @@ impl<DB: Backend> TestApp<DB> {
                 }
                 result => result?,
             }
+        }
+        if !has_clock {
+            return self.pass_time(left, false).await.map_err(TestError::of);
         }
         Err(TestError::new(format!(
             "more than {MAX_STEPS} moments are due within {time:?}; advance by less"

@@ -8,7 +8,6 @@ use crate::domain::{Isolation, KeyedEvent, Tenants};
 use crate::error::problem::Problem;
 use crate::handler::HandlerRegistration;
 use crate::inbox::Handlers;
-use crate::lock::lock;
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::service::Service;
 use crate::store::{Error, HeaderRows, SAGA_PLACE};
@@ -136,8 +135,12 @@ pub(super) async fn warn_about_tenants(
 ) -> Result<(), Error> {
     let handlers = Vec::from_iter(handlers.into_iter().flat_map(Handlers::registrations));
     warn_about_shared_keys(&handlers, tenants.shares_keys());
-    if let Some(existing) = &tenants.with_plain_keys {
-        check_inbox_keys(service, &handlers, existing.is_empty()).await?;
+    if tenants
+        .with_plain_keys
+        .as_ref()
+        .is_some_and(|existing| existing.is_empty())
+    {
+        check_inbox_keys(service, &handlers).await?;
     }
     if let Some(Isolation::Setting(_)) = tenants.isolation {
         let tables = service
@@ -183,11 +186,10 @@ fn warn_about_shared_keys(handlers: &[&HandlerRegistration], shares_all: bool) {
     }
 }
 
-/// Finds out whether a redelivery can have been handled under a key without its tenant.
+/// Warns if the inbox has keys without a tenant, although no tenant keeps such keys.
 async fn check_inbox_keys(
     service: &Service,
     handlers: &[&HandlerRegistration],
-    is_for_all: bool,
 ) -> Result<(), Error> {
     let is_scoped = |handler: &HandlerRegistration| {
         handler.template.is_some() && !handler.is_unique_across_tenants
@@ -199,10 +201,6 @@ async fn check_inbox_keys(
         .consumers_with_plain_keys(&mut *service.acquire().await?, &consumers)
         .await;
     let mut found = found.map_err(Error::database(CHECKING))?;
-    let without = consumers
-        .iter()
-        .filter(|&consumer| !found.iter().any(|one| one == consumer));
-    lock(&service.with_only_scoped_keys).extend(without);
     // Other handlers of a consumer can write such keys.
     found.retain(|consumer| {
         let mut own = handlers
@@ -210,7 +208,7 @@ async fn check_inbox_keys(
             .filter(|handler| handler.consumer == consumer);
         own.all(|handler| is_scoped(handler) && handler.needs_tenant)
     });
-    if is_for_all && !found.is_empty() {
+    if !found.is_empty() {
         warn!(
             consumers = found.join(", "),
             "the inbox has keys without a tenant, so a new message with one of them is handled although it is a \

@@ -13,7 +13,6 @@ use super::failure::Failure;
 use super::handlers::Handler;
 use crate::domain::Message;
 use crate::error::error_text;
-use crate::lock::lock;
 use crate::service::WriteTransaction;
 use crate::store::{Claim, Error, TakenMessage};
 use crate::telemetry::spans::log_parent;
@@ -68,35 +67,22 @@ impl<'a> KeyedMessage<'a> {
         Box::pin(found).await.map_err(Error::database(CHECKING))
     }
 
-    /// Whether another release has handled the message under another key: without the id that a key without values gets,
-    /// or without the tenant.
-    pub(super) async fn was_handled_under_former_key(
-        self,
-        context: &Context,
-        transaction: &mut WriteTransaction,
-    ) -> Result<bool, Error> {
-        let plain = self.key_without_tenant(context);
-        let without_id = self.handler.registration.key_without_id(self.key);
-        let Some(key) = plain.as_deref().or(without_id) else {
-            return Ok(false);
-        };
-        let owner = KeyedMessage { key, ..self }
-            .owner(context, transaction)
-            .await?;
-        Ok(owner.is_some_and(|(id, _)| id == self.message.metadata.message_id.as_uuid()))
+    /// The key that another release has for the message: without the tenant, or without the id that a key without values
+    /// gets.
+    fn former_key(self) -> Option<String> {
+        let without_id = || self.handler.registration.key_without_id(self.key);
+        self.key_without_tenant()
+            .or_else(|| without_id().map(str::to_owned))
     }
 
-    /// Returns `None` if the key has no tenant, or if the inbox can't have it without one.
-    fn key_without_tenant(self, context: &Context) -> Option<String> {
+    /// Returns `None` if the key has no tenant.
+    fn key_without_tenant(self) -> Option<String> {
         let registration = self.handler.registration;
         let scope = registration
             .scope_of(self.message, Some(self.handler.tenants?))
             .ok()?;
-        let has_only_scoped =
-            lock(&context.service.with_only_scoped_keys).contains(registration.consumer);
-        let is_possible = registration.saga_key().is_some()
-            || (registration.template.is_some() && !has_only_scoped);
-        (is_possible && !scope.is_empty()).then(|| registration.plain_key_of(self.message).ok())?
+        let has_values = registration.saga_key().is_some() || registration.template.is_some();
+        (has_values && !scope.is_empty()).then(|| registration.plain_key_of(self.message).ok())?
     }
 
     /// Reports a duplicate whose key belongs to an event of another type. The report stays until the process ends.
@@ -117,7 +103,10 @@ impl<'a> KeyedMessage<'a> {
             return Ok(());
         }
         let event_type = registration.event_type;
-        let owner = self.owner(context, transaction).await?;
+        let keys = [self.key.to_owned()];
+        let owner = owners(context, transaction, registration.consumer, &keys)
+            .await?
+            .pop();
         let Some((_, other)) = owner.filter(|(_, other)| other != event_type) else {
             return Ok(());
         };
@@ -133,19 +122,43 @@ impl<'a> KeyedMessage<'a> {
         context.health.degrade(&part, reason);
         Ok(())
     }
+}
 
-    /// The id and the event type of the message that was handled under the key.
-    async fn owner(
-        self,
-        context: &Context,
-        transaction: &mut WriteTransaction,
-    ) -> Result<Option<(Uuid, String)>, Error> {
-        let consumer = self.handler.registration.consumer;
-        let owner = context
-            .store()
-            .key_owner(transaction.connection(), consumer, self.key);
-        Box::pin(owner).await.map_err(Error::database(CHECKING))
+/// The ids of those messages of one consumer that another release has handled under a former key. It needs at most one
+/// statement.
+pub(super) async fn handled_under_former_keys(
+    context: &Context,
+    transaction: &mut WriteTransaction,
+    messages: impl Iterator<Item = KeyedMessage<'_>>,
+) -> Result<Vec<Uuid>, Error> {
+    let (mut consumer, mut keys, mut ids) = ("", Vec::new(), Vec::new());
+    for keyed in messages {
+        consumer = keyed.handler.registration.consumer;
+        if let Some(key) = keyed.former_key() {
+            keys.push(key);
+            ids.push(keyed.message.metadata.message_id.as_uuid());
+        }
     }
+    if keys.is_empty() {
+        return Ok(Vec::new());
+    }
+    let owners = owners(context, transaction, consumer, &keys).await?;
+    // A former key can be the current one of another tenant's message in the same batch.
+    ids.retain(|id| owners.iter().any(|(owner, _)| owner == id));
+    Ok(ids)
+}
+
+/// The ids and the event types of the messages that were handled under these keys.
+async fn owners(
+    context: &Context,
+    transaction: &mut WriteTransaction,
+    consumer: &str,
+    keys: &[String],
+) -> Result<Vec<(Uuid, String)>, Error> {
+    let owners = context
+        .store()
+        .key_owners(transaction.connection(), consumer, keys);
+    Box::pin(owners).await.map_err(Error::database(CHECKING))
 }
 
 /// The key under which a parked message is handled.

@@ -12,7 +12,6 @@ mod test_time;
 mod transaction;
 mod write_connection;
 
-use std::collections::BTreeSet;
 use std::fmt;
 use std::ops::Deref;
 use std::sync::Arc;
@@ -41,8 +40,6 @@ pub(crate) struct Shared {
     pub(crate) pool_state: Arc<PoolState>,
     pub(crate) propagated: PropagatedHeaders,
     pub(crate) tenants: Option<&'static Tenants>,
-    /// The consumers whose inbox keys all had a tenant at startup.
-    pub(crate) with_only_scoped_keys: std::sync::Mutex<BTreeSet<&'static str>>,
     pub(crate) clock: Clock,
     pub(crate) test_time: TestTime,
     metrics: Metrics,
@@ -76,7 +73,6 @@ impl Service {
             pool_state: Arc::default(),
             propagated,
             tenants,
-            with_only_scoped_keys: Default::default(),
             clock,
             test_time: TestTime::default(),
             signals: Signals::default(),

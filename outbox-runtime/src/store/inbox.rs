@@ -104,20 +104,15 @@ impl Store {
         query.one(connection).await
     }
 
-    /// Returns the id and the event type of the message that was handled under a key.
-    pub(crate) async fn key_owner(
+    /// Returns the ids and the event types of the messages that were handled under these keys.
+    pub(crate) async fn key_owners(
         &self,
         connection: &mut dyn Session,
         consumer: &str,
-        idempotency_key: &str,
-    ) -> SqlResult<Option<(Uuid, String)>> {
-        let query = self
-            .sql
-            .inbox_key_owner
-            .query()
-            .bind(consumer)
-            .bind(idempotency_key);
-        query.optional(connection).await
+        keys: &[String],
+    ) -> SqlResult<Vec<(Uuid, String)>> {
+        let query = self.sql.inbox_key_owner.query().bind(consumer).bind(keys);
+        query.all(connection).await
     }
 
     /// Records a step of an attempt.

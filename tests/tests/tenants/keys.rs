@@ -16,6 +16,7 @@ on_both_databases!(
     a_saga_refuses_the_message_of_another_tenant,
     a_running_service_gets_tenants_and_repeats_nothing,
     a_redelivery_is_recognised_after_its_key_got_the_tenant,
+    a_redelivery_is_recognised_if_an_old_instance_has_handled_it_since_the_start,
 );
 
 fn from<E: DomainEvent>(tenant: &str, event: E) -> Envelope<E> {
@@ -277,4 +278,24 @@ async fn a_redelivery_is_recognised_after_its_key_got_the_tenant<DB: TestDatabas
     );
     assert_eq!(fixture.number("SELECT count(*) FROM inbox_saga").await, 1);
     assert_eq!(fixture.number("SELECT count(*) FROM inbox_call").await, 1);
+}
+
+async fn a_redelivery_is_recognised_if_an_old_instance_has_handled_it_since_the_start<
+    DB: TestDatabase,
+>(
+    fixture: Fixture<DB>,
+) {
+    let new = start(&outbox(&fixture, tenants().separate_keys())).await;
+    let reminder = from("blue", ReminderDue { order: 1 });
+    new.deliver(&reminder).await.unwrap();
+    new.handle_all().await.unwrap();
+    // The row that an old instance writes.
+    fixture
+        .run_sql(
+            "UPDATE inbox_message SET idempotency_key = replace(idempotency_key, '@blue/', '')",
+        )
+        .await;
+    new.deliver(&reminder).await.unwrap();
+    new.handle_all().await.unwrap();
+    assert_eq!(effects(&new, "blue"), "reminded");
 }

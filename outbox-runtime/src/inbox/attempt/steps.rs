@@ -5,6 +5,7 @@ use std::{mem, ptr};
 use futures_util::FutureExt;
 use tokio::time::Instant;
 use tracing::{Instrument, Span};
+use uuid::Uuid;
 
 use super::batching::{Batching, sort};
 use super::call::HandlerCaller;
@@ -15,6 +16,7 @@ use crate::inbox::context::Context;
 use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
 use crate::inbox::incidents::ReplayCheck;
+use crate::inbox::keys::handled_under_former_keys;
 use crate::inbox::parking::Parking;
 use crate::service::{AfterCommit, WriteTransaction, dead_connection};
 use crate::store::{ClaimResult, Error, MessageToPark, ParkResult};
@@ -116,8 +118,14 @@ impl Attempts {
             return Ok(());
         };
         let (mut transaction, mut calls) = (claimed.transaction, Vec::new());
+        let handled = handled_under_former_keys(
+            context,
+            &mut transaction,
+            claimed.rows.iter().map(Row::keyed),
+        )
+        .await?;
         for (row, attempt) in claimed.rows.iter().zip(attempts) {
-            attempt.effect = self.verify(&mut transaction, row).await?;
+            attempt.effect = self.verify(&mut transaction, row, &handled).await?;
             if attempt.effect == Effect::Committed {
                 Call::add(&mut calls, row, attempt);
             }
@@ -187,6 +195,7 @@ impl Attempts {
         &self,
         transaction: &mut WriteTransaction,
         row: &Row<'_>,
+        handled: &[Uuid],
     ) -> Result<Effect, Failure> {
         let keyed = row.keyed();
         if row.result == ClaimResult::LaneParked {
@@ -199,9 +208,7 @@ impl Attempts {
             });
         }
         let is_duplicate = row.result == ClaimResult::Duplicate
-            || keyed
-                .was_handled_under_former_key(&self.context, transaction)
-                .await?
+            || handled.contains(&keyed.message.metadata.message_id.as_uuid())
             || self.replays.unclaim_if_dropped(transaction, keyed).await?;
         Ok(match is_duplicate {
             true => Effect::Duplicate,

@@ -23,7 +23,7 @@ use crate::inbox::attempt::{Attempts, check_republished};
 use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
-use crate::inbox::keys::{KeyedMessage, key_of_parked};
+use crate::inbox::keys::{KeyedMessage, handled_under_former_keys, key_of_parked};
 use crate::service::WriteTransaction;
 use crate::store::{
     CallRow, CallState, DueLane, Error, Session, Signal, TakenMessage, first_call_key,
@@ -64,9 +64,9 @@ impl ExternalCalls {
         let claim = keyed.claim(None);
         let (is_handled, _) = store.is_handled(transaction.connection(), claim).await?;
         if is_handled
-            || keyed
-                .was_handled_under_former_key(context, transaction)
+            || !handled_under_former_keys(context, transaction, [keyed].into_iter())
                 .await?
+                .is_empty()
             || self.attempts.replays.is_dropped(transaction, keyed).await?
         {
             return Ok(None);

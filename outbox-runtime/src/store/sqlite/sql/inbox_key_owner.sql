@@ -1,2 +1,3 @@
--- ?1 consumer, ?2 idempotency key. Returns the message that was handled under the key.
-SELECT message_id, event_type FROM inbox_message WHERE consumer = ?1 AND idempotency_key = ?2
+-- ?1 consumer, ?2 idempotency keys. Returns the messages that were handled under them.
+SELECT message_id, event_type FROM inbox_message
+WHERE consumer = ?1 AND idempotency_key IN (SELECT value FROM json_each(?2))

@@ -165,7 +165,10 @@ async fn a_new_consumer_gets_the_history_in_order_beside_old_instances_and_resta
     }
     let _new = start(service.app(&["live", "all"])).await;
     eventually!({
-        service.commit(1).await;
+        // A history catches up only with spare capacity, so the load must end.
+        if service.rounds < 50 {
+            service.commit(1).await;
+        }
         service.wait_for("live", 1).await;
         service.fixture.number(MARKS).await == 0
     });

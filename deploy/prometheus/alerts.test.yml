@@ -728,3 +728,81 @@ tests:
         exp_samples:
           - { labels: '{service="shop", saga="order"}', value: 1 }
           - { labels: '{service="removed"}', value: 1 }
+
+  - name: a slow and a failing consumer page once within 15 minutes; bursts and restarts never do
+    interval: 1m
+    input_series:
+      - series: 'outbox_inbox_delay_seconds{service="slow", instance="a", consumer="mail"}'
+        values: 0+30x40
+      - series: 'outbox_inbox_delay_seconds{service="slow", instance="a", consumer="ledger"}'
+        values: 0+30x40
+      - series: 'outbox_inbox_delay_seconds{service="failing", instance="a", consumer="mail"}'
+        values: 0+60x40
+      - series: 'outbox_inbox_delay_seconds{service="brokerless", instance="a", consumer="mail"}'
+        values: 0+60x40
+      - series: 'outbox_relay_oldest_pending_age_seconds{service="brokerless", instance="a"}'
+        values: 10+60x40
+      - series: 'outbox_inbox_delay_seconds{service="bursts", instance="a", consumer="mail"}'
+        values: 0 50 110 170 60 0 0 55 100 20 0x30
+      - series: 'outbox_inbox_delay_seconds{service="restarted", instance="a", consumer="mail"}'
+        values: 0 0 3000 3060 0 0 stale _ 90 0x30
+    promql_expr_test:
+      - expr: max by (service, alertname) (max_over_time(ALERTS{alertstate="firing", service!=""}[1h]))
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{service="slow", alertname="OutboxConsumerLate"}', value: 1 }
+          - { labels: '{service="failing", alertname="OutboxConsumerLate"}', value: 1 }
+          - { labels: '{service="brokerless", alertname="OutboxConsumerLate"}', value: 1 }
+      - expr: max by (service, alertname) (max_over_time(ALERTS{alertstate="firing", service!=""}[1h]))
+        eval_time: 40m
+        exp_samples:
+          - { labels: '{service="slow", alertname="OutboxConsumerLate"}', value: 1 }
+          - { labels: '{service="failing", alertname="OutboxConsumerLate"}', value: 1 }
+          - { labels: '{service="brokerless", alertname="OutboxConsumerLate"}', value: 1 }
+
+  - name: an outage of the broker fires one alert; a backlog that stays afterwards fires another
+    interval: 1m
+    input_series:
+      - series: 'outbox_sample_success{service="shop", instance="a", source="broker"}'
+        values: 1 0x19 1x20
+      - series: 'outbox_relay_circuit_state{service="shop", instance="a"}'
+        values: 1x20 0x20
+      - series: 'outbox_status_findings{service="shop", instance="a", code="degraded"}'
+        values: 1x20 0x20
+      - series: 'outbox_relay_oldest_pending_age_seconds{service="shop", instance="a"}'
+        values: 0+60x20 600 0x20
+      - series: 'outbox_inbox_delay_seconds{service="shop", instance="a", consumer="mail"}'
+        values: 0+60x20 1200-200x6 0x14
+      - series: 'outbox_sample_success{service="stuck", instance="a", source="broker"}'
+        values: 1 0x19 1x20
+      - series: 'outbox_relay_circuit_state{service="stuck", instance="a"}'
+        values: 1x20 0x20
+      - series: 'outbox_status_findings{service="stuck", instance="a", code="degraded"}'
+        values: 1x20 0x20
+      - series: 'outbox_relay_oldest_pending_age_seconds{service="stuck", instance="a"}'
+        values: 0+60x20 600 0x20
+      - series: 'outbox_inbox_delay_seconds{service="stuck", instance="a", consumer="mail"}'
+        values: 0+60x40
+    promql_expr_test:
+      - expr: max by (service, alertname) (max_over_time(ALERTS{alertstate="firing", service!=""}[1h]))
+        eval_time: 40m
+        exp_samples:
+          - { labels: '{service="shop", alertname="OutboxBrokerFailed"}', value: 1 }
+          - { labels: '{service="stuck", alertname="OutboxBrokerFailed"}', value: 1 }
+          - { labels: '{service="stuck", alertname="OutboxConsumerLate"}', value: 1 }
+
+  - name: a late consumer hides no later problem of the relay, and a call in automatic retry has no alert
+    interval: 1m
+    input_series:
+      - series: 'outbox_inbox_delay_seconds{service="shop", instance="a", consumer="mail"}'
+        values: 0+60x40
+      - series: 'outbox_relay_oldest_pending_age_seconds{service="shop", instance="a"}'
+        values: 0x20 60+60x19
+      - series: 'outbox_call_unsettled{service="retried", instance="a", call="card.charge", state="unknown"}'
+        values: 1x40
+    promql_expr_test:
+      - expr: max by (service, alertname) (max_over_time(ALERTS{alertstate="firing", service!=""}[1h]))
+        eval_time: 40m
+        exp_samples:
+          - { labels: '{service="shop", alertname="OutboxConsumerLate"}', value: 1 }
+          - { labels: '{service="shop", alertname="OutboxOldBacklog"}', value: 1 }

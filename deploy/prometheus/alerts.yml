@@ -3,6 +3,9 @@
 # Each instance reports the gauges of the whole database, so the rules take their maximum. They add up only counters.
 # The label `finding` is the code under which `outbox status` reports the same problem.
 # The external label `outbox_runbooks` is the URL of your copy of the runbooks. Default: their path in the repository.
+#
+# One incident pages once: an alert is silent while that of its cause fires, and for 10 minutes after it, in which the
+# backlog drains. That works because the alert of a cause has the shorter `for`.
 groups:
   - name: outbox-monitoring
     rules:
@@ -40,7 +43,9 @@ groups:
           runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#database-down'
 
       - alert: OutboxBrokerFailed
-        expr: min by (service) (outbox_sample_success{source="broker"}) == 0
+        expr: |
+          min by (service) (outbox_sample_success{source="broker"}) == 0
+            unless on (service) ALERTS{alertstate="firing", alertname=~"Outbox(DatabaseFailed|NoRelay)"}
         for: 5m
         labels:
           severity: critical
@@ -75,7 +80,9 @@ groups:
           runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#expired-lease'
 
       - alert: OutboxDegraded
-        expr: max by (service) (outbox_status_findings{code="degraded"}) > 0
+        expr: |
+          max by (service) (outbox_status_findings{code="degraded"}) > 0
+            unless on (service) ALERTS{alertstate="firing", alertname=~"Outbox(DatabaseFailed|BrokerFailed|RelayCircuitOpen)"}
         for: 10m
         labels:
           severity: warning
@@ -98,9 +105,15 @@ groups:
           description: 'Start the service, or `outbox relay`.'
           runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#backlog-grows'
 
-      # Objective: the delay of events.
+      # Objective: the delay of events. Without a broker, a late consumer holds back the relay, so both have about the
+      # same delay. The last term leaves that to OutboxConsumerLate.
       - alert: OutboxOldBacklog
-        expr: max by (service) (outbox_relay_oldest_pending_age_seconds) > 300
+        expr: |
+          max by (service) (outbox_relay_oldest_pending_age_seconds) > 300
+            unless on (service) max_over_time(ALERTS{alertstate="firing", alertname=~"Outbox(DatabaseFailed|BrokerFailed|NoRelay|RelayStopped|ReusedIds)"}[10m])
+            unless on (service) abs(
+              max by (service) (outbox_relay_oldest_pending_age_seconds) - (max by (service) (outbox_inbox_delay_seconds) > 300)
+            ) < 120
         for: 2m
         labels:
           severity: critical
@@ -122,7 +135,9 @@ groups:
           runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#relay-stopped'
 
       - alert: OutboxRelayCircuitOpen
-        expr: max by (service) (outbox_relay_circuit_state) > 0
+        expr: |
+          max by (service) (outbox_relay_circuit_state) > 0
+            unless on (service) outbox_sample_success{source="broker"} == 0
         for: 2m
         labels:
           severity: warning
@@ -218,6 +233,20 @@ groups:
 
   - name: outbox-consumers
     rules:
+      # Objective: the delay of events. Consumers share their subscription, so the service has one alert for all.
+      - alert: OutboxConsumerLate
+        expr: |
+          max by (service) (outbox_inbox_delay_seconds) > 300
+            unless on (service) max_over_time(ALERTS{alertstate="firing", alertname=~"Outbox(DatabaseFailed|BrokerFailed|NoRelay|RelayStopped|ReusedIds)"}[10m])
+        for: 3m
+        labels:
+          severity: critical
+          finding: late_consumer
+        annotations:
+          summary: '{{ $labels.service }}: a consumer is {{ $value | humanizeDuration }} late'
+          description: 'Run `outbox status --broker URL --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#late-consumer'
+
       # A program reports the consumers of other programs as (other). That counts only if no consumer is named.
       - alert: OutboxDeadLetters
         expr: |
@@ -345,10 +374,12 @@ groups:
 
   - name: outbox-workflows
     rules:
-      # Only instances that have the call or the saga report the first metric of these two rules.
+      # Only instances that have the call or the saga report the first metric of these two rules. Unlike the finding, that
+      # of calls includes those in automatic retry.
       - alert: OutboxUnknownCalls
         expr: |
           max by (service, call) (outbox_call_unsettled{state="unknown"}) > 0
+            and on (service) outbox_status_findings{code="unknown_calls"} > 0
             or on (service)
           max by (service) (outbox_status_findings{code="unknown_calls"}) > 0
         for: 5m

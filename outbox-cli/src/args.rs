@@ -11,6 +11,7 @@ use std::sync::Arc;
 use anyhow::{Context, Result, ensure};
 use outbox_runtime::broker::{self, Broker, BrokerOptions, Routing, Topics};
 use outbox_runtime::dead_letters::Note;
+use outbox_runtime::operations::MessageRef;
 
 pub(crate) use self::answer::{is_standard_input, read_answer};
 pub(crate) use self::times::{parse_duration, parse_end_time, parse_min_age, parse_time};
@@ -157,4 +158,8 @@ fn setting(value: &Option<String>) -> Option<&str> {
         .as_deref()
         .map(unquote)
         .filter(|text| !text.is_empty())
+}
+
+pub(crate) fn parse_message(text: &str) -> Result<MessageRef, &'static str> {
+    MessageRef::parse(text).ok_or("use a number from a list, or a message id from the log")
 }

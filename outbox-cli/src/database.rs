@@ -1,7 +1,9 @@
 //! From `NAME=URL` to an outbox.
 
 mod entries;
+mod parameters;
 
+use std::str::FromStr;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -13,8 +15,11 @@ use sqlx::{ConnectOptions, Connection};
 use tokio::sync::OnceCell;
 use tokio::time::timeout;
 
+use self::parameters::Url;
+use crate::output::warn;
+
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
-const DEFAULT_NAME: &str = "default";
+pub(crate) const DEFAULT_NAME: &str = "default";
 const UNSUPPORTED: &str = "unsupported database URL; use postgres://USER@HOST/DATABASE, sqlite://FILE, or libpq's \
                            `host=HOST dbname=DATABASE`, with single quotes around values that have spaces";
 const ENCODE: &str = "percent-encode the password: / as %2F, ? as %3F, # as %23, and % as %25";
@@ -23,9 +28,7 @@ const ENCODE: &str = "percent-encode the password: / as %2F, ? as %3F, # as %23,
 #[derive(Clone)]
 pub(crate) struct Database {
     pub(crate) name: String,
-    url: String,
-    schema: Option<String>,
-    prefix: Option<String>,
+    url: Url,
     outbox: OnceCell<Arc<dyn Operations>>,
 }
 
@@ -39,24 +42,9 @@ impl Database {
     }
 
     fn new(name: &str, url: &str) -> Self {
-        let (base, query) = url.split_once('?').unwrap_or((url, ""));
-        let (mut schema, mut prefix, mut others) = (None, None, Vec::new());
-        for parameter in query.split_terminator('&') {
-            match parameter.split_once('=') {
-                Some(("outbox_schema", value)) => schema = Some(value.to_owned()),
-                Some(("outbox_prefix", value)) => prefix = Some(value.to_owned()),
-                _ => others.push(parameter),
-            }
-        }
-        let url = match others.is_empty() {
-            true => base.to_owned(),
-            false => format!("{base}?{}", others.join("&")),
-        };
         Self {
             name: name.to_owned(),
-            url,
-            schema,
-            prefix,
+            url: Url::parse(url),
             outbox: OnceCell::new(),
         }
     }
@@ -71,7 +59,7 @@ impl Database {
 
     /// Whether it is the outbox of the program that mounts the command.
     pub(crate) fn is_own(&self) -> bool {
-        self.url.is_empty() && self.outbox.initialized()
+        self.url.base.is_empty() && self.outbox.initialized()
     }
 
     /// The outbox, if it is connected.
@@ -89,30 +77,79 @@ impl Database {
     /// Connects, whatever the state of the tables.
     pub(crate) async fn connect(&self) -> Result<Arc<dyn Operations>> {
         let connect = async {
-            match self.url.split(':').next() {
-                #[cfg(feature = "sqlite")]
-                Some("sqlite") => self.connect_to::<sqlx::Sqlite>().await,
-                #[cfg(feature = "postgres")]
-                Some("postgres" | "postgresql") => self.connect_to::<sqlx::Postgres>().await,
-                #[cfg(not(feature = "sqlite"))]
-                Some("sqlite") => {
-                    bail!("this build has no SQLite; install it with `--features sqlite`")
-                }
-                #[cfg(not(feature = "postgres"))]
-                Some("postgres" | "postgresql") => {
-                    bail!("this build has no PostgreSQL; install it with `--features postgres`")
-                }
-                _ => bail!(UNSUPPORTED),
+            let outbox = self.connect_quietly().await?;
+            // Only now is it certain that no parameter is a part of the password.
+            for warning in self.url.warnings() {
+                warn(format!(
+                    "in the URL of {}, {warning}",
+                    outbox.shown_name().await
+                ));
             }
+            Ok(outbox)
         };
         self.outbox.get_or_try_init(|| connect).await.cloned()
     }
 
-    async fn connect_to<DB: Backend>(&self) -> Result<Arc<dyn Operations>> {
+    /// Fails if an ignored parameter names a schema that has outbox tables. New ones would split the service's events.
+    pub(crate) async fn refuse_second_outbox(&self) -> Result<()> {
+        let Some((parameter, schema)) = self.url.ignored_schema() else {
+            return Ok(());
+        };
+        let mut other = self.clone();
+        other.url.schema = Some(schema.clone());
+        if let Ok(outbox) = other.connect_quietly().await
+            && let Ok(missing) = outbox.missing_migrations().await
+            && missing.first().is_none_or(|first| first.version > 1)
+        {
+            bail!(
+                "this would create a second outbox beside that in the schema {schema}, because `{parameter}` has no effect; write `outbox_schema={schema}` in the URL"
+            );
+        }
+        Ok(())
+    }
+
+    /// The name in texts for people.
+    pub(crate) async fn shown_name(&self) -> String {
+        match self.outbox.get() {
+            Some(outbox) => timeout(CONNECT_TIMEOUT, outbox.shown_name())
+                .await
+                .unwrap_or_else(|_| self.name.clone()),
+            None => self.name.clone(),
+        }
+    }
+
+    async fn connect_quietly(&self) -> Result<Arc<dyn Operations>> {
+        match self.url.base.split(':').next() {
+            #[cfg(feature = "sqlite")]
+            Some("sqlite") => self.connect_to::<sqlx::Sqlite>(self.options()?).await,
+            #[cfg(feature = "postgres")]
+            Some("postgres" | "postgresql") => {
+                self.connect_to::<sqlx::Postgres>(self.url.with_system_roots(self.options()?))
+                    .await
+            }
+            #[cfg(not(feature = "sqlite"))]
+            Some("sqlite") => {
+                bail!("this build has no SQLite; install it with `--features sqlite`")
+            }
+            #[cfg(not(feature = "postgres"))]
+            Some("postgres" | "postgresql") => {
+                bail!("this build has no PostgreSQL; install it with `--features postgres`")
+            }
+            _ => bail!(UNSUPPORTED),
+        }
+    }
+
+    fn options<T: FromStr>(&self) -> Result<T> {
         // The error of the parser can contain a part of the password.
         let invalid =
             |_| anyhow!("invalid database URL; check its port and parameters, and {ENCODE}");
-        let options: <DB::Connection as Connection>::Options = self.url.parse().map_err(invalid)?;
+        self.url.text().parse().map_err(invalid)
+    }
+
+    async fn connect_to<DB: Backend>(
+        &self,
+        options: <DB::Connection as Connection>::Options,
+    ) -> Result<Arc<dyn Operations>> {
         // A pool would retry until its timeout, and hide the cause.
         let connection = timeout(CONNECT_TIMEOUT, options.connect())
             .await
@@ -121,13 +158,18 @@ impl Database {
             // The error can name a part of the password as the host or the database.
             bail!("can't connect, and the URL has an @ after its host; {ENCODE}");
         }
+        if let Err(sqlx::Error::Io(_)) = connection
+            && let Some(problem) = self.url.unreadable_file()
+        {
+            bail!(problem);
+        }
         let _ = connection.context("can't connect")?.close().await;
         let pool = PoolOptions::new()
             .acquire_timeout(CONNECT_TIMEOUT)
             .connect_lazy_with(options);
         let mut builder = Outbox::<DB>::builder(&self.name, pool)
-            .prefix(self.prefix.as_deref().unwrap_or_default());
-        if let Some(schema) = &self.schema {
+            .prefix(self.url.prefix.as_deref().unwrap_or_default());
+        if let Some(schema) = &self.url.schema {
             builder = builder.schema(schema);
         }
         Ok(builder.build()?.operations())
@@ -135,8 +177,8 @@ impl Database {
 
     /// Whether the host may have ended within a password, at a character that is not encoded.
     fn has_late_at_sign(&self) -> bool {
-        let rest = self
-            .url
+        let url = self.url.text();
+        let rest = url
             .split_once("://")
             .filter(|(scheme, _)| *scheme != "sqlite");
         let parts = rest.and_then(|(_, rest)| rest.split_once(['/', '?', '#']));

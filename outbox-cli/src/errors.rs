@@ -1,5 +1,6 @@
 //! Errors as one sentence with the remedy.
 
+use std::io::ErrorKind;
 use std::time::Duration;
 
 use anyhow::{Result, anyhow};
@@ -8,6 +9,9 @@ use outbox_runtime::inspect::Finding;
 use tokio::time::timeout;
 
 const UNREACHABLE: &str = "check the host and the port in the URL, and that the server runs";
+const TLS: &str = "check `sslmode` and `sslrootcert` in the URL";
+const CERTIFICATE: &str = "the server's certificate must be current, name the host of the URL, and come from an authority \
+                           in `sslrootcert=FILE` or `sslrootcert=system`";
 const TIMEOUT: Duration = Duration::from_secs(15);
 
 /// Limits the wait for a server, so that monitoring always gets an answer.
@@ -67,12 +71,16 @@ fn of_tables(error: &Error) -> Option<String> {
 
 fn of_database(error: &sqlx::Error) -> Option<String> {
     let (cause, remedy) = match error {
+        // rustls reports a failed handshake as invalid data.
+        sqlx::Error::Io(error) if error.to_string().contains("certificate") => {
+            (error.to_string(), CERTIFICATE)
+        }
+        sqlx::Error::Io(error) if error.kind() == ErrorKind::InvalidData => {
+            (error.to_string(), TLS)
+        }
         sqlx::Error::Io(error) => (error.to_string(), UNREACHABLE),
         sqlx::Error::PoolTimedOut => ("the server did not answer".to_owned(), UNREACHABLE),
-        sqlx::Error::Tls(error) => (
-            error.to_string(),
-            "check `sslmode` and `sslrootcert` in the URL",
-        ),
+        sqlx::Error::Tls(error) => (error.to_string(), TLS),
         sqlx::Error::Database(error) => (
             error.message().to_owned(),
             remedy(&error.code().unwrap_or_default()),

@@ -36,6 +36,8 @@ mod args;
 mod commands;
 mod database;
 mod errors;
+#[cfg(any(feature = "console", feature = "monitoring"))]
+mod http;
 mod names;
 mod output;
 mod parser;
@@ -89,7 +91,7 @@ impl Cli {
     }
 
     async fn execute(self, own: Option<AnyOutbox>) -> ExitCode {
-        let result = match Session::new(self.0.global, own.map(AnyOutbox::into_operations)) {
+        let result = match Session::new(self.0.global, own.map(AnyOutbox::into_operations)).await {
             Ok(session) => Box::pin(self.0.command.run(&session)).await,
             Err(error) => Err(error),
         };

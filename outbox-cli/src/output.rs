@@ -2,6 +2,7 @@
 //! characters.
 
 mod json;
+mod payload;
 mod table;
 mod text;
 mod wrap;
@@ -18,6 +19,7 @@ pub(crate) use outbox_runtime::inspect::text::{count, duration, time};
 use outbox_runtime::inspect::text::{hide_passwords, visible};
 use serde::Serialize;
 
+pub(crate) use self::payload::{payload_fields, with_payload};
 pub(crate) use self::text::Text;
 
 /// The width of a terminal that reports none, and of the help in a pipe.

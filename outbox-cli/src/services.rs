@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use anyhow::Result;
 use futures_util::future::join_all;
-use outbox_runtime::inspect::text::{command, option};
 use outbox_runtime::inspect::{Services, UnreachableService};
 
 use crate::database::Database;
@@ -53,23 +52,4 @@ pub(crate) const fn severity(
         ([], true) => Severity::Warning,
         _ => Severity::Critical,
     }
-}
-
-/// The dry run that republishes the selected events of `producer` for a consumer of `service`.
-pub(crate) fn republish_command(
-    producer: &str,
-    service: &str,
-    group: &str,
-    consumer: &str,
-    selection: &str,
-) -> String {
-    let mut options = option("--service", producer);
-    if producer != service {
-        options = format!("{options} {}", option("--group", group));
-    }
-    command(
-        "republish",
-        &[consumer],
-        &format!("{options} {selection} --dry-run"),
-    )
 }

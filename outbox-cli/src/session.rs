@@ -11,7 +11,7 @@ use outbox_runtime::operations::{Mode, Operations};
 use serde::Serialize;
 
 use crate::args::ChangeArgs;
-use crate::database::Database;
+use crate::database::{DEFAULT_NAME, Database};
 use crate::errors::explain;
 use crate::names::{did_you_mean, warn_if_unknown};
 use crate::output::{Report, Severity, Text, print_json, print_prompt};
@@ -61,13 +61,15 @@ pub(crate) struct PerDatabase<R> {
 #[derive(Serialize)]
 struct Outcome<R> {
     name: String,
+    #[serde(skip)]
+    shown_name: String,
     #[serde(flatten)]
     report: Option<R>,
     error: Option<String>,
 }
 
 impl Session {
-    pub(crate) fn new(args: GlobalArgs, own: Option<Arc<dyn Operations>>) -> Result<Self> {
+    pub(crate) async fn new(args: GlobalArgs, own: Option<Arc<dyn Operations>>) -> Result<Self> {
         let mut databases: Vec<_> = own.map(Database::of_service).into_iter().collect();
         for database in args.database.iter().flat_map(|text| Database::parse(text)) {
             let name = &database.name;
@@ -83,6 +85,7 @@ impl Session {
             json: args.json,
         };
         if let Some(wanted) = args.service {
+            let wanted = session.name_of(wanted).await;
             let names = session.names()?;
             let known = session.databases.iter().map(|one| one.name.as_str());
             let near = did_you_mean(&wanted, known);
@@ -94,6 +97,19 @@ impl Session {
             );
         }
         Ok(session)
+    }
+
+    /// Texts and alerts show the stored name of the database without a name, so `--service` accepts that too.
+    async fn name_of(&self, wanted: String) -> String {
+        let find = |name: &str| self.databases.iter().find(|one| one.name == name);
+        match (find(&wanted), find(DEFAULT_NAME)) {
+            (None, Some(unnamed))
+                if unnamed.connect().await.is_ok() && unnamed.shown_name().await == wanted =>
+            {
+                DEFAULT_NAME.to_owned()
+            }
+            _ => wanted,
+        }
     }
 
     pub(crate) fn databases(&self) -> Result<&[Database]> {
@@ -124,15 +140,15 @@ impl Session {
         F: Future<Output = Result<R>>,
     {
         let results = join_all(self.databases()?.iter().map(operation)).await;
-        let outcomes = self
-            .databases
-            .iter()
-            .zip(results)
-            .map(|(database, result)| Outcome {
+        let names = join_all(self.databases.iter().map(Database::shown_name)).await;
+        let outcomes = self.databases.iter().zip(results).zip(names).map(
+            |((database, result), shown_name)| Outcome {
+                shown_name,
                 name: database.name.clone(),
                 error: result.as_ref().err().map(explain),
                 report: result.ok(),
-            });
+            },
+        );
         Ok(PerDatabase {
             databases: outcomes.collect(),
         })
@@ -230,7 +246,7 @@ impl<R: Report> Report for PerDatabase<R> {
     fn write(&self, text: &mut Text) {
         for outcome in &self.databases {
             if self.databases.len() > 1 {
-                text.heading(format!("== {}", outcome.name));
+                text.heading(format!("== {}", outcome.shown_name));
             }
             if let Some(report) = &outcome.report {
                 report.write(text);

@@ -4,6 +4,7 @@ use std::fmt::Display;
 use std::str::FromStr;
 
 use maud::Render;
+use outbox_runtime::operations::MessageRef;
 
 use crate::failure::{Failure, Result};
 
@@ -15,6 +16,7 @@ pub(crate) enum Page {
     Message,
     Process,
     Events,
+    Event,
     Consumers,
     Relays,
     Sagas,
@@ -25,13 +27,14 @@ pub(crate) enum Page {
     Change,
 }
 
-const PATHS: [(Page, &str); 14] = [
+const PATHS: [(Page, &str); 15] = [
     (Page::Overview, "overview"),
     (Page::Failures, "failures"),
     (Page::Messages, "messages"),
     (Page::Message, "message"),
     (Page::Process, "process"),
     (Page::Events, "events"),
+    (Page::Event, "event"),
     (Page::Consumers, "consumers"),
     (Page::Relays, "relays"),
     (Page::Sagas, "sagas"),
@@ -104,6 +107,16 @@ impl Params {
         parse(name, self.require(name)?.trim())
     }
 
+    /// The messages that the parameter names. It can be repeated.
+    pub(crate) fn messages(&self, name: &str) -> Result<Vec<MessageRef>> {
+        let ids = self.0.iter().filter(|(own, _)| own == name);
+        ids.map(|(_, id)| message(id)).collect()
+    }
+
+    pub(crate) fn message(&self, name: &str) -> Result<MessageRef> {
+        message(self.require(name)?)
+    }
+
     /// The value that the parameter names. Default: the first.
     pub(crate) fn choice<T: Copy, const N: usize>(
         &self,
@@ -129,6 +142,12 @@ fn parse<T: FromStr>(name: &str, text: &str) -> Result<T> {
     text.parse().map_err(|_| Failure::invalid(invalid()))
 }
 
+fn message(id: &str) -> Result<MessageRef> {
+    MessageRef::parse(id).ok_or_else(|| {
+        Failure::invalid("`id` is invalid; copy it from a page of the console, or from the log")
+    })
+}
+
 /// A page with its parameters.
 #[derive(Clone)]
 pub(crate) struct Link {
@@ -140,6 +159,17 @@ impl Link {
     pub(crate) fn with(self, name: &str, value: impl Display) -> Self {
         let mut link = self.without(name);
         link.params.0.push((name.to_owned(), value.to_string()));
+        link
+    }
+
+    /// Repeats the parameter for each value.
+    pub(crate) fn with_all(self, name: &str, values: &[impl Display]) -> Self {
+        let mut link = self.without(name);
+        link.params.0.extend(
+            values
+                .iter()
+                .map(|value| (name.to_owned(), value.to_string())),
+        );
         link
     }
 

@@ -34,6 +34,12 @@ impl Request {
         first.ok_or_else(|| Failure::not_found("the console has no service; add one"))
     }
 
+    /// The name of a service in texts.
+    pub(crate) fn shown_name<'a>(&'a self, service: &'a str) -> &'a str {
+        let found = self.services.iter().find(|one| one.name == service);
+        found.map_or(service, Service::shown_name)
+    }
+
     /// Reads from the selected service, or from all at the same time. One that fails does not stop the others.
     pub(crate) async fn each<T, F>(
         &self,

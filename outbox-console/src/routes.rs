@@ -108,6 +108,7 @@ impl Shared {
             Page::Message => pages::message::show(&request).await,
             Page::Process => pages::process::show(&request).await,
             Page::Events => pages::events::show(&request).await,
+            Page::Event => pages::event::show(&request).await,
             Page::Consumers => pages::consumers::show(&request).await,
             Page::Relays => pages::relays::show(&request).await,
             Page::Sagas => pages::sagas::list(&request).await,

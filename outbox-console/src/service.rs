@@ -1,4 +1,4 @@
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use axum::http::StatusCode;
@@ -16,6 +16,7 @@ type Opening = BoxFuture<'static, Result<Outbox, String>>;
 /// The database of one service.
 pub(crate) struct Service {
     pub(crate) name: String,
+    stored_name: OnceLock<String>,
     open: Box<dyn Fn() -> Opening + Send + Sync>,
 }
 
@@ -26,13 +27,29 @@ impl Service {
     {
         Self {
             name,
+            stored_name: OnceLock::new(),
             open: Box::new(move || Box::pin(open())),
         }
     }
 
     pub(crate) async fn open(&self) -> Result<Outbox> {
         let unavailable = |error| Failure::new(StatusCode::SERVICE_UNAVAILABLE, error);
-        in_time(async { (self.open)().await.map_err(unavailable) }).await
+        in_time(async {
+            let outbox = (self.open)().await.map_err(unavailable)?;
+            if self.stored_name.get().is_none() && self.name == outbox.service() {
+                let name = outbox.shown_name().await;
+                if name != self.name {
+                    self.stored_name.get_or_init(|| name);
+                }
+            }
+            Ok(outbox)
+        })
+        .await
+    }
+
+    /// The name in texts. Links have [`name`](Self::name).
+    pub(crate) fn shown_name(&self) -> &str {
+        self.stored_name.get().unwrap_or(&self.name)
     }
 
     /// Runs an operation that changes nothing.

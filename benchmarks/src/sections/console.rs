@@ -19,7 +19,7 @@ const CONSOLES: u32 = 5;
 /// The interval of an overview that keeps refreshing.
 const REFRESH: Duration = Duration::from_secs(10);
 /// Each page, with filters that have an index and with ones that find nothing.
-const PAGES: [&str; 22] = [
+const PAGES: [&str; 25] = [
     "overview",
     "overview?window=24h",
     "failures",
@@ -37,7 +37,10 @@ const PAGES: [&str; 22] = [
     "events",
     "events?state=pending",
     "events?aggregate_id=nothing",
+    "event?id=7",
     "consumers",
+    "consumers?window=24h",
+    "schedules",
     "relays",
     "sagas",
     "calls",
@@ -85,7 +88,8 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     let mut results = vec![pages];
     results.extend(measured.compare(name, "rows/s", &[Goal::AtLeast(0.95)])?);
     // Frees several GB for the next sections.
-    let tables = "TRUNCATE outbox_message, outbox_parked_lane, outbox_parked_message CASCADE";
+    let tables =
+        "TRUNCATE inbox_message, outbox_message, outbox_parked_lane, outbox_parked_message CASCADE";
     script(outbox.pool(), tables).await?;
     Ok(results)
 }

@@ -139,10 +139,13 @@ impl Report for List<'_> {
                 call.name.clone(),
                 if call.is_running {
                     "running"
+                } else if call.is_retried {
+                    "retrying"
                 } else {
                     "unknown"
                 }
                 .to_owned(),
+                or_dash(call.aggregate_id.as_ref()),
                 call.idempotency_key.clone(),
                 call.key.to_string(),
                 call.attempts.to_string(),
@@ -155,6 +158,7 @@ impl Report for List<'_> {
                 "id",
                 "call",
                 "state",
+                "aggregate",
                 "for",
                 "key at the provider",
                 "attempts",

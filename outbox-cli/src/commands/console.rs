@@ -1,3 +1,5 @@
+mod proxy;
+
 use std::sync::Arc;
 
 use anyhow::Result;
@@ -12,7 +14,7 @@ use crate::session::Session;
 
 #[derive(clap::Args)]
 #[command(
-    after_help = "It listens on loopback until Ctrl-C. Its URL has a random token, so keep it secret.
+    after_help = "Without --listen, it listens on loopback until Ctrl-C. Its URL has a random token, so keep it secret.
 From another machine: ssh -L 8080:127.0.0.1:8080 HOST outbox console --port 8080"
 )]
 pub(crate) struct Args {
@@ -28,6 +30,8 @@ pub(crate) struct Args {
     /// Your name in the audit [default: the system's user]
     #[arg(long, value_name = "NAME", conflicts_with = "read_only")]
     by: Option<String>,
+    #[command(flatten)]
+    proxy: proxy::ProxyArgs,
 }
 
 #[derive(serde::Serialize)]
@@ -45,25 +49,30 @@ impl Args {
                 async move { database.open().await.map_err(|error| explain(&error)) }
             });
         }
+        let (read_only, show_payload) = (self.read_only, self.show_payload);
+        if self.proxy.listen.is_some() {
+            let of_operator = move |user: &str| access((!read_only).then_some(user), show_payload);
+            return self.proxy.serve(session, console, of_operator).await;
+        }
+        let operator = match read_only {
+            true => None,
+            // An invalid name would otherwise fail at the first change.
+            false => Some(Note::new(&operator_name(self.by.as_deref())?, "-")?),
+        };
+        let access = access(operator.as_ref().map(Note::operator), show_payload);
         let shutdown = shutdown_signal();
-        let server = LocalServer::bind(self.port.unwrap_or(0), console, self.access()?).await?;
+        let server = LocalServer::bind(self.port.unwrap_or(0), console, access).await?;
         session.print(&Started { url: server.url() })?;
         server.run_until(shutdown).await;
         Ok(Severity::Ok)
     }
+}
 
-    fn access(&self) -> Result<Access> {
-        let access = match self.read_only {
-            true => Access::view(),
-            // An invalid name would otherwise fail at the first change.
-            false => {
-                Access::operate(Note::new(&operator_name(self.by.as_deref())?, "-")?.operator())
-            }
-        };
-        Ok(match self.show_payload {
-            true => access,
-            false => access.without_payloads(),
-        })
+fn access(operator: Option<&str>, show_payload: bool) -> Access {
+    let access = operator.map_or(Access::view(), Access::operate);
+    match show_payload {
+        true => access,
+        false => access.without_payloads(),
     }
 }
 

@@ -1,3 +1,5 @@
+mod show;
+
 use std::time::Duration;
 
 use anyhow::Result;
@@ -16,6 +18,8 @@ use crate::session::Session;
 pub(crate) enum Command {
     /// List the events of the outbox, newest first
     List(ListArgs),
+    /// Show an event with its ids, and its payload on request
+    Show(show::Args),
     /// Show estimates of backlog, delay and throughput over time
     Activity {
         /// The time to cover
@@ -73,6 +77,7 @@ impl Command {
                 }
                 session.print(&lists)
             }
+            Self::Show(args) => args.run(session).await,
             Self::Activity { window, points } => {
                 let activity = session.each(|database| activity(database, window, points));
                 session.print(&activity.await?)
@@ -141,6 +146,13 @@ impl Report for Listed<'_> {
         if let Some(first) = events.first() {
             let id = first.correlation_id.clone();
             let id = id.unwrap_or_else(|| first.message_id.to_string());
+            let event = first
+                .position
+                .map_or_else(|| first.message_id.to_string(), |id| id.to_string());
+            text.line(format!(
+                "One event: {}",
+                command("events show", &[&event], &option("--service", self.service))
+            ));
             text.line(format!("Details: {}", command("trace", &[&id], "")));
         }
     }

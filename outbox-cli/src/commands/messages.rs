@@ -3,19 +3,20 @@ mod change;
 mod filter;
 mod show;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use outbox_runtime::dead_letters::{
     Cause, Causes, MAX_COUNT, OperatorAction, Page, ParkedFilter, ParkedId, ParkedMessage,
-    ParkedState,
+    ParkedState, Refusal,
 };
 use outbox_runtime::inspect::text::option;
 pub(super) use outbox_runtime::inspect::text::shorten;
+use outbox_runtime::operations::{MessageRef, Operations};
 use serde::Serialize;
 
 pub(super) use self::advice::advice;
 use self::filter::FilterArgs;
 use crate::database::Database;
-use crate::output::{self, Report, Severity, Text, or_dash};
+use crate::output::{self, Report, Severity, Text, or_dash, time};
 use crate::session::Session;
 
 /// The maximum length of an error in a table.
@@ -88,6 +89,16 @@ impl Command {
     }
 }
 
+async fn parked_ids(id: MessageRef, outbox: &dyn Operations) -> Result<Vec<ParkedId>> {
+    let ids = id.parked_ids(outbox).await?;
+    ensure!(
+        !ids.is_empty(),
+        "{}; see `outbox trace {id}`",
+        Refusal::NotFound
+    );
+    Ok(ids)
+}
+
 async fn causes(database: &Database, limit: u32) -> Result<OfService<'_, Causes>> {
     let result = database.open().await?.message_causes(limit).await?;
     Ok(OfService {
@@ -119,11 +130,15 @@ impl Report for OfService<'_, Causes> {
                 count(cause.dead),
                 count(cause.retrying),
                 consumer(cause.consumer.as_deref()),
+                or_dash(cause.first_at.map(time)),
+                or_dash(cause.last_at.map(time)),
                 shorten(&cause.example, MAX_ERROR),
             ]
         };
         text.table(
-            ["cause", "dead", "retrying", "consumer", "example"],
+            [
+                "cause", "dead", "retrying", "consumer", "first", "last", "example",
+            ],
             result.causes.iter().map(row),
         );
         if result.has_more {
@@ -158,6 +173,7 @@ impl Report for OfService<'_, Page> {
                 message.state.as_str().to_owned(),
                 consumer(message.consumer.as_deref()),
                 shorten(&message.event_type, 60),
+                shorten(&or_dash(message.aggregate_id.as_ref()), 100),
                 shorten(&or_dash(message.correlation_id.as_ref()), 100),
                 shorten(&or_dash(message.last_cause.as_ref()), MAX_ERROR),
             ]
@@ -168,6 +184,7 @@ impl Report for OfService<'_, Page> {
                 "state",
                 "consumer",
                 "event",
+                "aggregate",
                 "correlation id",
                 "error",
             ],

@@ -72,6 +72,9 @@ async fn run_on(database: &Database, dry_run: bool) -> Result<Migrated> {
             sql: one.sql.into_owned(),
         })
         .collect();
+    if migrations.first().is_some_and(|first| first.version == 1) {
+        database.refuse_second_outbox().await?;
+    }
     if !dry_run && !migrations.is_empty() {
         outbox.migrate().await?;
     }

@@ -1,3 +1,5 @@
+use std::collections::BTreeMap;
+
 use anyhow::{Result, ensure};
 use outbox_runtime::inspect::text::option;
 use outbox_runtime::inspect::{ConsumerTotals, EventTotals, MissingEvent, Reconciliation, Repair};
@@ -5,9 +7,7 @@ use time::OffsetDateTime;
 
 use crate::args::{parse_end_time, parse_time};
 use crate::output::{Report, Severity, Text, or_dash, progress, time};
-use crate::services::{
-    MAY_BE_DUPLICATE, ServicesArgs, republish_command, severity, write_unreachable,
-};
+use crate::services::{MAY_BE_DUPLICATE, ServicesArgs, severity, write_unreachable};
 use crate::session::Session;
 
 #[derive(clap::Args)]
@@ -36,44 +36,75 @@ impl Args {
             bar.set_position(searched);
         };
         let report = services.reconcile(self.since, self.before, show).await?;
-        session.print(&report)
+        let mut names = Names::default();
+        for database in session.databases()? {
+            names
+                .0
+                .insert(database.name.clone(), database.shown_name().await);
+        }
+        session.print(&Reconciled { report, names })
     }
 }
 
-impl Report for Reconciliation {
+#[derive(serde::Serialize)]
+struct Reconciled {
+    #[serde(flatten)]
+    report: Reconciliation,
+    #[serde(skip)]
+    names: Names,
+}
+
+/// The names of the services for people.
+#[derive(Default)]
+struct Names(BTreeMap<String, String>);
+
+impl Names {
+    fn of<'a>(&'a self, service: &'a str) -> &'a str {
+        self.0.get(service).map_or(service, String::as_str)
+    }
+}
+
+impl Report for Reconciled {
     fn write(&self, text: &mut Text) {
-        self.events
+        self.report
+            .events
             .iter()
-            .for_each(|events| write_totals(text, events));
-        for events in &self.events {
+            .for_each(|events| write_totals(text, &self.names, events));
+        for events in &self.report.events {
             for consumer in &events.consumers {
-                write_missing(text, events, consumer);
+                write_missing(text, &self.names, events, consumer);
             }
         }
-        for repair in self.repairs() {
-            write_repair(text, self, &repair);
+        for repair in self.report.repairs() {
+            write_repair(text, &self.names, &self.report, &repair);
         }
-        if self.events.is_empty() {
+        if self.report.events.is_empty() {
             text.line("The outboxes have no events in this time range; try an earlier --since.");
         } else if self.severity() == Severity::Ok {
             text.heading("No event is known to be missing in these databases.");
         }
-        write_unreachable(text, &self.unreachable);
+        write_unreachable(text, &self.report.unreachable);
     }
 
     fn severity(&self) -> Severity {
         let has_gaps = |events: &EventTotals| {
             events.late > 0 || events.consumers.iter().any(|one| one.missing > 0)
         };
-        severity(&self.unreachable, self.events.iter().any(has_gaps))
+        severity(
+            &self.report.unreachable,
+            self.report.events.iter().any(has_gaps),
+        )
     }
 }
 
-fn write_totals(text: &mut Text, events: &EventTotals) {
+fn write_totals(text: &mut Text, names: &Names, events: &EventTotals) {
     let (service, late) = (&events.service, events.late);
     text.heading(format!(
-        "{} from {service}: {} committed, {} published",
-        events.event_type, events.committed, events.published
+        "{} from {}: {} committed, {} published",
+        events.event_type,
+        names.of(service),
+        events.committed,
+        events.published
     ));
     if late > 0 {
         let line = format!(
@@ -87,7 +118,7 @@ fn write_totals(text: &mut Text, events: &EventTotals) {
     }
     let row = |one: &ConsumerTotals| {
         [
-            one.service.clone(),
+            names.of(&one.service).to_owned(),
             one.consumer.clone(),
             one.handled.to_string(),
             one.parked.to_string(),
@@ -130,11 +161,11 @@ fn write_totals(text: &mut Text, events: &EventTotals) {
     }
 }
 
-fn write_missing(text: &mut Text, events: &EventTotals, totals: &ConsumerTotals) {
+fn write_missing(text: &mut Text, names: &Names, events: &EventTotals, totals: &ConsumerTotals) {
     if totals.missing == 0 {
         return;
     }
-    let (service, consumer) = (&totals.service, &totals.consumer);
+    let (service, consumer) = (names.of(&totals.service), &totals.consumer);
     text.heading(format!(
         "Missing at {consumer} in {service}: {} {}, beginning with",
         totals.missing, events.event_type
@@ -156,32 +187,24 @@ fn write_missing(text: &mut Text, events: &EventTotals, totals: &ConsumerTotals)
     }
 }
 
-fn write_repair(text: &mut Text, report: &Reconciliation, repair: &Repair) {
+fn write_repair(text: &mut Text, names: &Names, report: &Reconciliation, repair: &Repair) {
     let Repair {
         producer,
         service,
-        group,
         consumer,
         event_types,
-        positions,
         ..
     } = repair;
     text.heading(format!(
-        "Repair of {consumer} in {service}, with events from {producer}"
+        "Repair of {consumer} in {}, with events from {}",
+        names.of(service),
+        names.of(producer)
     ));
     text.line(format!(
         "Is the consumer down or behind? outbox status {} --broker URL",
         option("--service", service)
     ));
-    let types = event_types.iter().map(|name| option("--event-type", name));
-    let types = Vec::from_iter(types).join(" ");
-    let selection = format!(
-        "{types} --from {} --to {}",
-        positions.start(),
-        positions.end()
-    );
-    let command = republish_command(producer, service, group, consumer, &selection);
-    text.line(format!("If not: {command}"));
+    text.line(format!("If not: {}", repair.command()));
     // The range of one type begins after its handler was added, but that of another one can begin earlier.
     let selected = report
         .events

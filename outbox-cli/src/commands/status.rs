@@ -18,7 +18,7 @@ use crate::session::Session;
 #[command(after_help = "Exit codes:
   0  no problems
   1  dead, failing or stalled messages, unknown calls, overdue sagas, missing or paused consumers, late readers, degraded or crashed instances, more than --max-unread messages at the broker
-  2  a database or the broker can't be queried; events are pending without a relay, or longer than --max-age; an incident is open")]
+  2  a database or the broker can't be queried; events are pending without a relay, or longer than --max-age; a consumer is later than --max-age; an incident is open")]
 pub(crate) struct Args {
     /// Repeat until Ctrl-C
     #[arg(short, long)]
@@ -26,7 +26,7 @@ pub(crate) struct Args {
     /// The pause between two rounds of --watch
     #[arg(long, value_name = "TIME", default_value = "2s", value_parser = crate::args::parse_duration)]
     interval: Duration,
-    /// An older pending event is critical
+    /// An older pending event, or a longer delay of a consumer, is critical
     #[arg(long, value_name = "AGE", default_value = "5m", value_parser = crate::args::parse_duration)]
     max_age: Duration,
     /// With --broker, more unread messages of a consumer group are a warning
@@ -63,16 +63,19 @@ impl Args {
 
     async fn read(&self, database: &Database) -> Result<Overview> {
         let outbox = in_time(database.open()).await?;
-        let status = in_time(outbox.status()).await?;
-        let mut findings = status.findings(self.max_age);
-        let mut unread = None;
+        let mut status = in_time(outbox.status()).await?;
+        let (mut findings, mut unread) = (Vec::new(), None);
         let broker = self.broker.open_for(database).await?;
         if let Some((broker, subscription)) = broker.zip(status.subscription()) {
             match in_time(broker.unread(&subscription)).await {
                 Ok(messages) => unread = Some(messages),
-                Err(error) => findings.insert(0, broker_failed(&error)),
+                Err(error) => findings.push(broker_failed(&error)),
             }
         }
+        if let Some(messages) = unread.flatten() {
+            status.add_unread(messages);
+        }
+        findings.extend(status.findings(self.max_age));
         if let Some(messages) = unread.flatten().filter(|&n| n > self.max_unread) {
             findings.push(Finding::warning(
                 "consumer_behind",
@@ -109,7 +112,7 @@ impl Report for Overview {
             .collect();
         if !rows.is_empty() {
             text.line("");
-            text.table(["consumer", "state", "handled", "parked"], rows);
+            text.table(["consumer", "state", "handled", "parked", "delay"], rows);
         }
         write_readers(&self.status.readers, text);
         if !instances.is_empty() {
@@ -161,7 +164,14 @@ impl Overview {
         }
         if calls.running + calls.unknown > 0 {
             let (running, unknown) = (count(calls.running), count(calls.unknown));
-            fields.push(("calls", format!("{running} running, {unknown} unknown")));
+            let retried = match calls.retried {
+                0 => String::new(),
+                calls => format!(" ({} in automatic retry)", count(calls)),
+            };
+            fields.push((
+                "calls",
+                format!("{running} running, {unknown} unknown{retried}"),
+            ));
         }
         for saga in &self.status.sagas {
             let (name, running, overdue) = (&saga.saga, count(saga.running), count(saga.overdue));
@@ -190,7 +200,7 @@ impl Overview {
     }
 }
 
-fn consumer_row(consumer: &ConsumerStatus) -> [String; 4] {
+fn consumer_row(consumer: &ConsumerStatus) -> [String; 5] {
     let name = match consumer.name.as_str() {
         "" => "(no handler)",
         name => name,
@@ -203,6 +213,7 @@ fn consumer_row(consumer: &ConsumerStatus) -> [String; 4] {
         },
         format!("{:.2}/s", consumer.per_second),
         parked(&consumer.parked),
+        duration(consumer.delay),
     ]
 }
 

@@ -2,8 +2,7 @@ use anyhow::Result;
 use outbox_runtime::dead_letters::ParkedMessage;
 use outbox_runtime::inspect::text::{command, option, quote};
 use outbox_runtime::inspect::{
-    FoundBy, ProblemKind, PublishState, Repair, SearchLimit, Trace, TraceProblem, TraceStep,
-    TracedSaga,
+    FoundBy, ProblemKind, PublishState, SearchLimit, Trace, TraceProblem, TraceStep, TracedSaga,
 };
 use serde::Serialize;
 use time::{Date, UtcOffset};
@@ -11,9 +10,7 @@ use time::{Date, UtcOffset};
 use super::messages::{self, shorten};
 use super::sagas::{status, timeouts};
 use crate::output::{Report, Severity, Text, or_dash, time};
-use crate::services::{
-    MAY_BE_DUPLICATE, ServicesArgs, republish_command, severity, write_unreachable,
-};
+use crate::services::{MAY_BE_DUPLICATE, ServicesArgs, severity, write_unreachable};
 use crate::session::Session;
 
 /// Deeper steps have the same indent, so that the tree fits 80 columns.
@@ -55,18 +52,15 @@ impl Report for Traced {
         write_origin(text, trace);
         let mut date = None;
         for step in &trace.steps {
-            write_step(text, step, &mut date);
+            write_step(text, trace, step, &mut date);
         }
         write_sagas(text, trace);
         if !problems.is_empty() {
             text.heading(format!("Stuck: {}", problems.len()));
         } else if trace.is_in_progress() {
             text.heading("Still in progress. If it does not continue: outbox status");
-        } else if self.severity() == Severity::Ok {
-            text.heading(match trace.branch_of {
-                Some(_) => "Nothing is stuck in this branch.",
-                None => "Nothing is stuck in these databases.",
-            });
+        } else if let Some(verdict) = trace.all_clear() {
+            text.heading(verdict);
         }
         for problem in problems.iter().take(MAX_PROBLEMS) {
             text.verdict(Severity::Warning, &problem.summary);
@@ -85,7 +79,10 @@ impl Report for Traced {
             text.verdict(Severity::Warning, line);
         }
         for limit in &trace.search_limits {
-            text.heading(format!("Not searched in {}", limit.service));
+            text.heading(format!(
+                "Not searched in {}",
+                trace.shown_name(&limit.service)
+            ));
             write_search_limit(text, limit);
         }
         write_unreachable(text, &trace.unreachable);
@@ -129,12 +126,12 @@ fn write_origin(text: &mut Text, trace: &Trace) {
 }
 
 /// `date` is that of the previous step.
-fn write_step(text: &mut Text, step: &TraceStep, date: &mut Option<Date>) {
+fn write_step(text: &mut Text, trace: &Trace, step: &TraceStep, date: &mut Option<Date>) {
     let at = step.at.checked_to_offset(UtcOffset::UTC).unwrap_or(step.at);
     if date.replace(at.date()) != Some(at.date()) {
         text.line(format!("{} (UTC)", at.date()));
     }
-    let service = step.service.as_deref();
+    let service = step.service.as_deref().map(|name| trace.shown_name(name));
     let mut facts = vec![service.unwrap_or("not found in an outbox").to_owned()];
     facts.extend(step.state.map(|state| match state {
         PublishState::Published => "published".to_owned(),
@@ -174,6 +171,7 @@ fn write_sagas(text: &mut Text, trace: &Trace) {
     } in &trace.sagas
     {
         let (saga, status) = (&summary.saga, status(summary));
+        let service = trace.shown_name(service);
         text.line(format!("{saga} {} in {service}: {status}", summary.id));
         if !summary.timeouts.is_empty() {
             text.line(format!("  Timeouts: {}", timeouts(summary)));
@@ -207,7 +205,7 @@ fn advice(trace: &Trace, problem: &TraceProblem) -> Vec<String> {
                 "If it is not:".to_owned(),
             ];
             let repair = trace.repair(problem);
-            advice.extend(repair.map(|repair| format!("  {}", republish(&repair))));
+            advice.extend(repair.map(|repair| format!("  {}", repair.command())));
             let delivery = step.zip(problem.delivery);
             let delivery = delivery.and_then(|(step, index)| step.deliveries.get(index));
             if delivery.is_some_and(|delivery| delivery.may_be_duplicate) {
@@ -216,6 +214,20 @@ fn advice(trace: &Trace, problem: &TraceProblem) -> Vec<String> {
             advice
         }
         ProblemKind::OverdueSaga { saga, id } => vec![command("sagas show", &[saga, id], &service)],
+        ProblemKind::SagaAfterDiscard { saga, id, .. } => vec![
+            format!("Details: {}", command("sagas show", &[saga, id], &service)),
+            format!(
+                "If it waits for that event: {}",
+                command(
+                    "sagas compensate",
+                    &[saga, id],
+                    &format!("{service} --dry-run")
+                )
+            ),
+        ],
+        ProblemKind::InOtherProcess { correlation_id, .. } => {
+            vec![command("trace", &[correlation_id], "")]
+        }
         ProblemKind::Paused { consumer } => {
             let resume = command(
                 "consumers resume",
@@ -246,22 +258,4 @@ fn parked_advice(message: &ParkedMessage, service: &str) -> Vec<String> {
     lines.extend(messages::advice(step, &message.id.to_string(), service));
     lines.extend((message.next_attempt_at).map(|at| format!("Next attempt: {}", time(at))));
     lines
-}
-
-fn republish(repair: &Repair) -> String {
-    let mut options = Vec::new();
-    let (first, last) = (repair.positions.start(), repair.positions.end());
-    if first < last {
-        let types = repair.event_types.iter();
-        options.extend(types.map(|name| option("--event-type", name)));
-    }
-    options.push(format!("--from {first} --to {last}"));
-    let Repair {
-        producer,
-        service,
-        group,
-        consumer,
-        ..
-    } = repair;
-    republish_command(producer, service, group, consumer, &options.join(" "))
 }

@@ -10,6 +10,7 @@ mod command;
 #[cfg(feature = "console")]
 mod console;
 mod contracts;
+mod delays;
 mod deploy;
 mod errors;
 mod find;
@@ -20,6 +21,7 @@ mod input;
 mod large_tables;
 mod messages;
 mod order;
+mod parcels;
 mod passwords;
 mod pause;
 #[cfg(all(feature = "monitoring", feature = "nats"))]
@@ -33,3 +35,5 @@ mod sequences;
 mod setup;
 mod status;
 mod terminal;
+mod urls;
+mod verdicts;

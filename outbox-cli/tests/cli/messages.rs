@@ -88,7 +88,7 @@ async fn a_cause_is_found_requeued_and_audited<DB: TestDatabase>(fixture: Fixtur
     let causes = &read(url, "messages causes").await["causes"];
     assert_eq!(
         fields(&causes[0]),
-        "consumer dead example example_id id retrying"
+        "consumer dead example example_id first_at id last_at retrying"
     );
     assert_eq!([&causes[0]["dead"], &causes[1]["dead"]], [2, 1]);
     let cause = format!("--cause {}", causes[0]["id"].as_str().unwrap());
@@ -126,7 +126,10 @@ async fn a_cause_is_found_requeued_and_audited<DB: TestDatabase>(fixture: Fixtur
         .await
         .check(2, &["cannot be used with"]);
     let plan = read(url, "messages discard --all --dry-run").await;
-    assert_eq!(fields(&plan), "action dry_run sample selected");
+    assert_eq!(
+        fields(&plan),
+        "action dry_run errors sample selected warnings"
+    );
     assert_eq!(plan["selected"], 3);
     assert_eq!(
         read(url, &format!("messages requeue {cause} {CONFIRMED}")).await,

@@ -134,12 +134,18 @@ async fn dead_letters_unknown_calls_and_overdue_sagas_are_warnings<DB: TestDatab
             && status["consumers"][0]["per_second"].as_f64() > Some(0.0)
     });
     assert_fields(&status["findings"][0], "code is_critical problem remedy");
-    assert_fields(&status["consumers"][0], "handlers name parked per_second");
+    assert_fields(
+        &status["consumers"][0],
+        "delay handlers name parked per_second",
+    );
     assert_fields(
         &status["consumers"][0]["parked"],
         "dead failing retrying stalled total",
     );
-    assert_eq!(status["calls"], json!({"running": 0, "unknown": 1}));
+    assert_eq!(
+        status["calls"],
+        json!({"running": 0, "unknown": 1, "retried": 0})
+    );
     assert_eq!(
         status["sagas"],
         json!([{"saga": "tour", "running": 1, "overdue": 1}])

@@ -8,25 +8,31 @@ use time::OffsetDateTime;
 use super::progress::Progress;
 use super::{Change, Plan};
 use crate::failure::{Failure, Result};
-use crate::html::parts::{Tone, notice, table};
-use crate::html::values::{consumer, count, number, or_dash, parked_state, short};
-use crate::link::{Link, Page, Params};
+use crate::html::parts::{Tone, notice, table, with_code};
+use crate::html::values::{consumer, count, error, number, or_dash, parked_state, short};
+use crate::link::{Link, Page};
 use crate::pages::messages::{filter, is_of_filter};
+use crate::request::Request;
 use crate::service::Outbox;
 
 /// The parameters beside those of the filter.
-const OWN: [&str; 6] = ["service", "action", "id", "process", "as_of", "total"];
+const OWN: [&str; 7] = [
+    "service", "action", "id", "ticked", "process", "as_of", "total",
+];
 
 pub(super) struct ChangeMessages {
     action: OperatorAction,
     selection: Selection,
+    /// The messages of a selection by id. A message id could name more of them after the dry run.
+    ids: Vec<ParkedId>,
     /// Whether it is limited to the messages of a dry run.
     is_planned: bool,
     total: Option<u64>,
 }
 
 impl ChangeMessages {
-    pub(super) fn parse(action: OperatorAction, params: &Params) -> Result<Self> {
+    pub(super) async fn parse(action: OperatorAction, request: &Request) -> Result<Self> {
+        let params = &request.params;
         // A misspelt condition would select more messages.
         if let Some(name) = params
             .names()
@@ -36,14 +42,30 @@ impl ChangeMessages {
         }
         let as_of = params.parse("as_of")?;
         let as_of = as_of.and_then(|nanos| OffsetDateTime::from_unix_timestamp_nanos(nanos).ok());
+        let named = params.messages("id")?;
+        let ids = request.service()?.read(|outbox| async move {
+            let mut ids = Vec::new();
+            for id in named {
+                ids.extend(id.parked_ids(&*outbox).await?);
+            }
+            Ok(ids)
+        });
+        let ids = ids.await?;
         let (selection, is_planned) = match (params.get("id"), as_of) {
-            (Some(_), _) => (params.parse_required::<ParkedId>("id")?.into(), true),
+            (Some(_), _) => (ids.iter().copied().collect(), true),
+            // The empty filter would select all dead letters.
+            (None, _) if params.get("ticked").is_some() => {
+                return Err(Failure::invalid(
+                    "no message is ticked; go back, and tick at least one",
+                ));
+            }
             (None, Some(time)) => (filter(params)?.as_of(time).into(), true),
             (None, None) => (filter(params)?.into(), false),
         };
         Ok(Self {
             action,
             selection,
+            ids,
             is_planned,
             total: params.parse("total")?,
         })
@@ -83,21 +105,24 @@ impl Change for ChangeMessages {
             @if selected > 0 {
                 p {
                     strong { (self.verb()) " " (count(selected)) " message(s). " }
-                    @match self.action {
-                        OperatorAction::Requeue => "A requeued message is tried again. If it succeeds, those behind it follow.",
-                        OperatorAction::Discard => "A discarded message can't be requeued. Those behind it continue without it.",
-                    }
+                    (preview.effect())
                 }
             }
-            (table(columns, sample.iter().map(|it| self.row(it)), "No message was found."))
-            @if preview.is_partial {
-                (notice(Tone::Warn, "The dry run has searched only a part of the messages. The change applies to all that match."))
+            @for warning in &preview.warnings { (notice(Tone::Warn, with_code(warning))) }
+            @if !preview.errors.is_empty() {
+                h3 { "Errors" }
+                (table(["Messages", "Last error"], preview.errors.iter().map(|it| [html! { (count(it.messages)) }, error(&it.error)]), ""))
+                h3 { "Messages" }
             }
+            (table(columns, sample.iter().map(|it| self.row(it)), "No message was found."))
             @if is_sample { p.muted { "Only the first " (sample.len()) " are shown and checked." } }
         };
         let as_of = preview.as_of.map(OffsetDateTime::unix_timestamp_nanos);
         let total = (selected < MAX_COUNT.into() && !preview.is_partial).then_some(selected);
-        let confirm = here.with_some("as_of", as_of).with_some("total", total);
+        let confirm = here
+            .with_all("id", &self.ids)
+            .with_some("as_of", as_of)
+            .with_some("total", total);
         let has_effect = is_sample || preview.is_partial || sample.iter().any(Outcome::is_done);
         Ok(Plan::new(description, has_effect.then_some(confirm)))
     }

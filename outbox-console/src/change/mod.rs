@@ -29,7 +29,7 @@ use crate::html::layout::View;
 use crate::html::parts::{self, card};
 use crate::link::{Link, Page, Params};
 use crate::request::Request;
-use crate::service::Outbox;
+use crate::service::{Outbox, in_time};
 
 trait Change: Send + Sync + 'static {
     /// The label of its button.
@@ -78,7 +78,7 @@ pub(crate) async fn respond(
     changes: &Arc<Semaphore>,
 ) -> Result<Response> {
     let params = &request.params;
-    let messages = |action| ChangeMessages::parse(action, params);
+    let messages = |action| ChangeMessages::parse(action, request);
     let consumer = |pauses| PauseConsumer::parse(pauses, params);
     let saga = |action| ChangeSaga::parse(action, params);
     let step = Step {
@@ -87,8 +87,8 @@ pub(crate) async fn respond(
         changes,
     };
     match params.require("action")? {
-        "requeue" => step.run(messages(OperatorAction::Requeue)?).await,
-        "discard" => step.run(messages(OperatorAction::Discard)?).await,
+        "requeue" => step.run(messages(OperatorAction::Requeue).await?).await,
+        "discard" => step.run(messages(OperatorAction::Discard).await?).await,
         "pause" => step.run(consumer(true)?).await,
         "resume" => step.run(consumer(false)?).await,
         "complete" => step.run(saga(SagaAction::Complete)?).await,
@@ -125,7 +125,8 @@ impl Step<'_> {
             Some(id) => Page::Process.link().with("id", id),
             None => change.page(&service.name),
         };
-        let title = format!("{} in {}", change.verb(), service.name);
+        let outbox = service.open().await?;
+        let title = format!("{} in {}", change.verb(), service.shown_name());
         let operator = request.access.operator.as_deref().unwrap_or_default();
         let note = self.form.get("reason").map(|it| Note::new(operator, it));
         let refusal = match note {
@@ -134,7 +135,6 @@ impl Step<'_> {
                     let text = "other changes are running, so nothing was changed; try again when they have ended";
                     Failure::new(StatusCode::SERVICE_UNAVAILABLE, text)
                 })?;
-                let outbox = service.open().await?;
                 let apply = |progress: Progress| async move {
                     let _permit = permit;
                     change.apply(&outbox, note, &progress).await
@@ -144,9 +144,7 @@ impl Step<'_> {
             Some(Err(error)) => Some(Failure::invalid(error.to_string())),
             None => None,
         };
-        let (change, here) = (&change, request.link());
-        let plan = service.read(|outbox| async move { change.plan(&outbox, here).await });
-        let plan = plan.await?;
+        let plan = in_time(change.plan(&outbox, request.link())).await?;
         let style = if change.is_final() {
             "danger"
         } else {

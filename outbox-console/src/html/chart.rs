@@ -1,17 +1,42 @@
 //! A line chart as inline SVG. Its labels are HTML, so they keep their size on a phone.
 
+use std::time::Duration;
+
 use maud::{Markup, html};
-use outbox_runtime::inspect::text;
+use outbox_runtime::inspect::{ActivityPoint, text};
 use time::OffsetDateTime;
 
+pub(crate) const WINDOWS: [(&str, Duration); 4] = [
+    ("15m", Duration::from_mins(15)),
+    ("1h", Duration::from_hours(1)),
+    ("6h", Duration::from_hours(6)),
+    ("24h", Duration::from_hours(24)),
+];
+pub(crate) const POINTS: u32 = 60;
 const HEIGHT: f64 = 100.0;
 
-/// `points` are ordered by time, at equal distances. `format` labels a value.
+pub(crate) fn delay_chart(
+    title: &str,
+    activity: &[ActivityPoint],
+    delay: impl Fn(&ActivityPoint) -> Option<Duration>,
+) -> Markup {
+    let format = |seconds| text::duration(Duration::try_from_secs_f64(seconds).unwrap_or_default());
+    chart(
+        title,
+        activity,
+        |point| delay(point).unwrap_or_default().as_secs_f64(),
+        format,
+    )
+}
+
+/// `format` labels a value.
 pub(crate) fn chart(
     title: &str,
-    points: &[(OffsetDateTime, f64)],
+    activity: &[ActivityPoint],
+    value: impl Fn(&ActivityPoint) -> f64,
     format: impl Fn(f64) -> String,
 ) -> Markup {
+    let points = Vec::from_iter(activity.iter().map(|point| (point.at, value(point))));
     let highest = points.iter().map(|(_, value)| *value).fold(0.0, f64::max);
     let width = points.len().saturating_sub(1).max(1);
     let corner = |(x, (_, value)): (usize, &(_, f64))| {

@@ -10,7 +10,7 @@ use outbox_runtime::inspect::{
 };
 
 use super::parts::{Tone, badge};
-use super::values::{consumer, message_link, short};
+use super::values::{consumer, event_link, message_link, short};
 
 /// The column of events that are in none of the outboxes.
 const ELSEWHERE: &str = "(not in an outbox)";
@@ -33,7 +33,7 @@ pub(crate) fn flow(trace: &Trace, problems: &[TraceProblem]) -> Markup {
     html! {
         div.scroll {
             table.flow {
-                thead { tr { @for service in &picture.columns { th scope="col" { (service) } } } }
+                thead { tr { @for service in &picture.columns { th scope="col" { (trace.shown_name(service)) } } } }
                 @for (index, step) in trace.steps.iter().enumerate() { tbody { (picture.step(index, step)) } }
             }
         }
@@ -80,7 +80,7 @@ impl Picture<'_> {
         let node = |(place, delivery): &(usize, &EventDelivery)| {
             let problem = self.problem(index, Some(*place));
             let column = self.column(&delivery.service);
-            (column, delivery_node(step, delivery, problem))
+            (column, delivery_node(self.trace, step, delivery, problem))
         };
         let mut nodes = deliveries.iter().map(node).peekable();
         let first = nodes.next_if(|(column, _)| *column != from);
@@ -132,8 +132,9 @@ impl Picture<'_> {
         html! {
             div.node.event.stuck[is_stuck(problem)] {
                 (marker(problem))
-                span.service { (origin(step)) }
-                strong { (short(&step.input.to_string())) }
+                span.service { (self.trace.shown_name(origin(step))) }
+                @let name = short(&step.input.to_string());
+                strong { @if step.state.is_some() { a href=(event_link(origin(step), step.position, step.id)) { (name) } } @else { (name) } }
                 small {
                     time datetime=(text::time(step.at)) title=(text::time(step.at)) { "+" (text::duration(offset)) }
                     @if let Some((_, cause)) = cause { " · caused by " (short(&cause.input.to_string())) }
@@ -153,6 +154,7 @@ impl Picture<'_> {
 }
 
 fn delivery_node(
+    trace: &Trace,
     step: &TraceStep,
     delivery: &EventDelivery,
     problem: Option<&TraceProblem>,
@@ -164,7 +166,7 @@ fn delivery_node(
     html! {
         div.node.delivery.done[is_done].stuck[is_stuck(problem)] {
             (marker(problem))
-            span.service { (delivery.service) }
+            span.service { (trace.shown_name(&delivery.service)) }
             strong { (short(consumer(Some(&delivery.consumer)))) }
             small {
                 @if let Some(message) = &delivery.parked {

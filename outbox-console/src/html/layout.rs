@@ -8,7 +8,7 @@ use outbox_runtime::inspect::text::visible;
 use super::parts;
 use crate::access::Access;
 use crate::failure::Failure;
-use crate::link::Page;
+use crate::link::{Link, Page};
 
 pub(crate) const STYLE: &str = include_str!("style.css");
 pub(crate) const ICON: &str = include_str!("icon.svg");
@@ -19,7 +19,7 @@ pub(crate) const END: &str = "</main></body></html>";
 const MENU: [(&str, Page, &[Page]); 9] = [
     ("Overview", Page::Overview, &[]),
     ("Failures", Page::Failures, &[Page::Messages, Page::Message]),
-    ("Events", Page::Events, &[]),
+    ("Events", Page::Events, &[Page::Event]),
     ("Consumers", Page::Consumers, &[]),
     ("Relays", Page::Relays, &[]),
     ("Sagas", Page::Sagas, &[Page::Saga]),
@@ -33,8 +33,8 @@ pub(crate) struct View {
     pub(crate) title: String,
     pub(crate) body: Markup,
     pub(crate) status: StatusCode,
-    /// The seconds after which the browser loads the page again.
-    pub(crate) refresh: Option<u32>,
+    /// The seconds after which the browser loads the page again, and the link to the page.
+    pub(crate) refresh: Option<(u32, Link)>,
     /// Links beside the title.
     pub(crate) tools: Markup,
 }
@@ -70,7 +70,7 @@ impl View {
                 head {
                     meta charset="utf-8";
                     meta name="viewport" content="width=device-width, initial-scale=1";
-                    @if let Some(seconds) = self.refresh {
+                    @if let Some((seconds, _)) = &self.refresh {
                         meta http-equiv="refresh" content=(seconds);
                     }
                     title { (self.title) " · outbox" }
@@ -79,7 +79,7 @@ impl View {
                 }
                 body {
                     a.skip href="#main" { "Skip to the content" }
-                    (header(access, page))
+                    (header(access, page, self.refresh.as_ref().map(|(_, link)| link)))
                     main #main {
                         div.title { h1 { (self.title) } div.tools { (self.tools) } }
                         (self.body)
@@ -97,15 +97,21 @@ pub(crate) fn finish(markup: &Markup) -> String {
     visible(&markup.0).into_owned()
 }
 
-fn header(access: &Access, page: Option<Page>) -> Markup {
+/// A reload would erase what is being typed. So on a page that reloads, the search field is a link that stops the reloads
+/// and focuses the real field.
+fn header(access: &Access, page: Option<Page>, reloading: Option<&Link>) -> Markup {
     html! {
         header {
             div.bar {
                 a.brand href=(Page::Overview.link()) { img src="icon.svg" alt="" width="24" height="24"; "outbox" }
-                form role="search" action=(Page::Process.link()) {
-                    input type="search" name="id" required aria-label="Id of an order, a message or a saga"
-                        placeholder="Id of an order, message or saga" autocapitalize="off" spellcheck="false";
-                    button { "Find" }
+                @if let Some(link) = reloading {
+                    a.search href={ (link.clone().with("refresh", "off")) "#search" } { "Find an order, message or saga" }
+                } @else {
+                    form role="search" action=(Page::Process.link()) {
+                        input #search type="search" name="id" required aria-label="Id of an order, a message or a saga"
+                            placeholder="Id of an order, message or saga" autocapitalize="off" spellcheck="false";
+                        button { "Find" }
+                    }
                 }
                 span.user { (access.operator.as_deref().unwrap_or("view only")) }
             }

@@ -42,9 +42,9 @@ pub(crate) fn failure(failure: &Failure) -> Markup {
     html! { div.notice.bad role="alert" { (sentence(&failure.message)) } }
 }
 
-pub(crate) fn search_limit(limit: &SearchLimit) -> Markup {
+pub(crate) fn search_limit(request: &Request, limit: &SearchLimit) -> Markup {
     let text = html! {
-        strong { (limit.service) } " · " (limit.problem)
+        strong { (request.shown_name(&limit.service)) } " · " (limit.problem)
         @if let Some(sql) = &limit.create_index { p.muted { "To search all, create an index: " code { (sql) } } }
     };
     notice(Tone::Plain, text)
@@ -57,6 +57,11 @@ pub(crate) fn with_code(text: &str) -> Markup {
             @if index % 2 == 1 { code { (part) } } @else { (part) }
         }
     }
+}
+
+/// A repair that only the command makes.
+pub(crate) fn command(when: &str, command: &str) -> Markup {
+    html! { p.muted { (when) ": " code { (command) } } }
 }
 
 /// Errors begin with a small letter.
@@ -99,12 +104,13 @@ pub(crate) fn card(title: &str, content: impl Render) -> Markup {
 
 /// A card for each service, with its result or its failure.
 pub(crate) fn cards<T>(
+    request: &Request,
     results: &[(&str, Result<T>)],
     render: impl Fn(&str, &T) -> Markup,
 ) -> Markup {
     html! {
         @for (service, result) in results {
-            (card(service, result.as_ref().map_or_else(failure, |result| render(service, result))))
+            (card(request.shown_name(service), result.as_ref().map_or_else(failure, |result| render(service, result))))
         }
     }
 }
@@ -129,7 +135,9 @@ pub(crate) fn tabs<'a>(
         nav.tabs aria-label=(name) {
             @for value in values {
                 a href=(request.link().without("after").with(name, value))
-                    aria-current=[(value == current).then_some("true")] { (value.replace('_', " ")) }
+                    aria-current=[(value == current).then_some("true")] {
+                    @if name == "service" { (request.shown_name(value)) } @else { (value.replace('_', " ")) }
+                }
             }
         }
     }

@@ -1,6 +1,7 @@
 //! Numbers, times and names.
 
 use maud::{Markup, html};
+use outbox_runtime::MessageId;
 use outbox_runtime::dead_letters::{MAX_COUNT, ParkedId, ParkedState};
 use outbox_runtime::inspect::{Status, text};
 use time::OffsetDateTime;
@@ -41,6 +42,16 @@ pub(crate) fn short(text: &str) -> String {
     text::shorten(text, MAX_CHARS)
 }
 
+/// A stored error in full. Older releases have stored some with secrets.
+pub(crate) fn error(text: &str) -> Markup {
+    html! { span.error { (text::hide_passwords(text)) } }
+}
+
+/// An aggregate, whose id leads to its business processes.
+pub(crate) fn aggregate(kind: Option<&str>, id: Option<&str>) -> Option<Markup> {
+    Some(html! { (short(kind?)) " " (process(id?)) })
+}
+
 pub(crate) fn or_dash(value: Option<impl maud::Render>) -> Markup {
     html! { @if let Some(value) = value { (value) } @else { span.muted { "–" } } }
 }
@@ -64,6 +75,14 @@ pub(crate) fn parked_state(state: ParkedState) -> Markup {
 
 pub(crate) fn message_link(service: &str, id: ParkedId) -> Link {
     Page::Message.of(service).with("id", id)
+}
+
+/// A scheduled event has no position.
+pub(crate) fn event_link(service: &str, position: Option<i64>, id: MessageId) -> Link {
+    Page::Event
+        .of(service)
+        .with("id", id)
+        .with_some("id", position)
 }
 
 /// An id that leads to its business process.

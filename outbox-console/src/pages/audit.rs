@@ -22,7 +22,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
         request.params.typed("by"),
     );
     let runs = request.each(|outbox| async move { Ok(outbox.audit(since, by, MAX_RUNS).await?) });
-    let cards = parts::cards(&runs.await?, |_, runs: &Vec<_>| {
+    let cards = parts::cards(request, &runs.await?, |_, runs: &Vec<_>| {
         let columns = ["Time", "By", "Action", "About", "Reason"];
         html! {
             (table(columns, runs.iter().map(row), "There was no change in this period."))

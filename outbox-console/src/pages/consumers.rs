@@ -1,10 +1,12 @@
 use maud::{Markup, html};
 use outbox_runtime::inspect::{
-    ConsumerStatus, HandlerState, HandlerStatus, ReaderStatus, Status, text,
+    ActivityPoint, ConsumerStatus, HandlerState, HandlerStatus, ReaderStatus, Status, text,
 };
 
 use super::messages::of_consumer;
+use super::overview::{MAX_AGE, read};
 use crate::failure::Result;
+use crate::html::chart::{WINDOWS, chart, delay_chart};
 use crate::html::layout::View;
 use crate::html::parts::{self, Tone, action, badge, table};
 use crate::html::values::{consumer, number, or_dash, rate, short, status_count, time};
@@ -12,22 +14,64 @@ use crate::link::Page;
 use crate::request::Request;
 
 pub(crate) async fn show(request: &Request) -> Result<View> {
-    let services = request.each(|outbox| async move { Ok(outbox.status().await?) });
-    let body = parts::cards(&services.await?, |service, status: &Status| {
+    let (period, window) = request.params.choice("window", WINDOWS)?;
+    let services = request.each(|outbox| read(outbox, window));
+    let body = parts::cards(request, &services.await?, |service, (status, activity)| {
         let rows = status.consumers.iter().map(|it| row(request, service, it));
-        let columns = ["Consumer", "State", "Handled", "Parked", "Dead", ""];
+        let columns = [
+            "Consumer", "State", "Delay", "Handled", "Parked", "Dead", "",
+        ];
         html! {
             (table(columns, rows, "No consumer has started."))
             @if !status.readers.is_empty() {
                 h3 { "Readers of the outbox" }
                 (table(["Reader", "State", "Events behind", "Oldest"], status.readers.iter().map(reader), ""))
             }
+            (forget_commands(service, status))
+            (activity.as_deref().map_or_else(parts::failure, |activity| charts(status, activity)))
         }
     });
-    Ok(View::new("Consumers", body))
+    Ok(View {
+        tools: parts::tabs(request, "window", period, WINDOWS.map(|(name, _)| name)),
+        ..View::new("Consumers", body)
+    })
 }
 
-fn row(request: &Request, service: &str, status: &ConsumerStatus) -> [Markup; 6] {
+fn forget_commands(service: &str, status: &Status) -> Markup {
+    let missing = status
+        .consumers
+        .iter()
+        .filter(|it| it.state() == Some(HandlerState::Missing));
+    let stopped = status
+        .readers
+        .iter()
+        .filter(|it| !it.is_running && Some(it.name()) != status.group.as_deref());
+    let options = format!("{} --dry-run", text::option("--service", service));
+    html! {
+        @for name in missing.map(|it| it.name.as_str()).chain(stopped.map(ReaderStatus::name)) {
+            (parts::command(&format!("If {} was removed on purpose", short(name)), &text::command("consumers forget", &[name], &options)))
+        }
+    }
+}
+
+fn charts(status: &Status, activity: &[ActivityPoint]) -> Markup {
+    let current = status
+        .consumers
+        .iter()
+        .filter(|it| it.state() > Some(HandlerState::Ended));
+    html! {
+        @for consumer in current {
+            @let own = |point: &ActivityPoint| point.consumers.get(&consumer.name).copied().unwrap_or_default();
+            h3 { (short(&consumer.name)) }
+            div.charts {
+                (delay_chart("Delay", activity, |point| Some(own(point).delay)))
+                (chart("Handled", activity, |point| own(point).handled_per_second, rate))
+            }
+        }
+    }
+}
+
+fn row(request: &Request, service: &str, status: &ConsumerStatus) -> [Markup; 7] {
     let list = |state: &str, messages| {
         let link = Page::Messages.of(service).with("state", state);
         html! { @if messages > 0 { a href=(of_consumer(link, Some(&status.name))) { (status_count(messages)) } } @else { "0" } }
@@ -50,6 +94,10 @@ fn row(request: &Request, service: &str, status: &ConsumerStatus) -> [Markup; 6]
             } @else if let Some(state) = status.state() {
                 (badge(tone(state), state.as_str()))
             }
+        },
+        match text::duration(status.delay) {
+            delay if status.delay > MAX_AGE => badge(Tone::Bad, &delay),
+            delay => html! { (delay) },
         },
         html! { (rate(status.per_second)) },
         list("parked", status.parked.total),

@@ -5,8 +5,7 @@ use super::ROWS;
 use crate::failure::Result;
 use crate::html::layout::View;
 use crate::html::parts::{self, Tone, badge, table};
-use crate::html::values::{or_dash, process, short, time};
-use crate::link::Page;
+use crate::html::values::{aggregate, event_link, or_dash, process, short, time};
 use crate::request::Request;
 
 const STATES: [(&str, Option<PublishState>); 4] = [
@@ -42,8 +41,8 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     let body = html! {
         section.card {
             (parts::filter(request, &INPUTS, &["service", "state"]))
-            (table(columns, page.events.iter().map(row), "No event was found. Names and ids must match exactly."))
-            @if let Some(limit) = &page.search_limit { (parts::search_limit(limit)) }
+            (table(columns, page.events.iter().map(|it| row(&service.name, it)), "No event was found. Names and ids must match exactly."))
+            @if let Some(limit) = &page.search_limit { (parts::search_limit(request, limit)) }
             (parts::next_page(page.next.map(|next| request.link().with("after", next))))
         }
     };
@@ -52,12 +51,11 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
             (parts::service_tabs(request, &service.name))
             (parts::tabs(request, "state", name, STATES.map(|(name, _)| name)))
         },
-        ..View::new(format!("Events of {}", service.name), body)
+        ..View::new(format!("Events of {}", service.shown_name()), body)
     })
 }
 
-fn row(event: &EventSummary) -> [Markup; 5] {
-    let aggregate = (event.aggregate_type.as_ref()).zip(event.aggregate_id.as_ref());
+fn row(service: &str, event: &EventSummary) -> [Markup; 5] {
     let state = match event.state {
         PublishState::Published => badge(Tone::Good, "published"),
         PublishState::Scheduled => badge(Tone::Plain, "scheduled"),
@@ -67,11 +65,14 @@ fn row(event: &EventSummary) -> [Markup; 5] {
     };
     [
         html! {
-            a href=(Page::Process.link().with("id", event.message_id)) { (short(&event.event_type)) }
+            a href=(event_link(service, event.position, event.message_id)) { (short(&event.event_type)) }
             @if let Some(consumer) = &event.republished_for { small { "republished for " (consumer) } }
         },
         html! { (state) @if let Some(at) = event.due_at { small { "for " (time(at)) } } },
-        or_dash(aggregate.map(|(kind, id)| format!("{} {}", short(kind), short(id)))),
+        or_dash(aggregate(
+            event.aggregate_type.as_deref(),
+            event.aggregate_id.as_deref(),
+        )),
         or_dash(event.correlation_id.as_deref().map(process)),
         time(event.occurred_at),
     ]

@@ -6,19 +6,26 @@ use crate::failure::{Failure, Result};
 use crate::html::layout::View;
 use crate::html::parts::{self, Tone, action, card, table};
 use crate::html::values::{
-    consumer, count, message_link, number, or_dash, parked_state, process, short, time,
+    aggregate, consumer, count, error, message_link, number, or_dash, parked_state, process, short,
+    time,
 };
 use crate::link::Page;
 use crate::request::Request;
 
 pub(crate) async fn show(request: &Request) -> Result<View> {
-    let (service, id) = (request.service()?, request.params.parse_required("id")?);
-    let details = service.read(|outbox| async move { Ok(outbox.show_message(id).await?) });
-    let details = details.await?;
-    let details = details.ok_or_else(|| Failure::not_found(Refusal::NotFound.to_string()))?;
+    let (service, id) = (request.service()?, request.params.message("id")?);
+    let found = service.read(|outbox| async move {
+        let not_found = || Failure::not_found(Refusal::NotFound.to_string());
+        let mut ids = id.parked_ids(&*outbox).await?.into_iter();
+        let details = outbox
+            .show_message(ids.next().ok_or_else(not_found)?)
+            .await?;
+        Ok((details.ok_or_else(not_found)?, ids))
+    });
+    let (details, others) = found.await?;
     let (service, message, content) = (service.name.as_str(), &details.message, &details.content);
     let attempts = details.failed_attempts.iter().rev().map(|one| {
-        let cause = html! { span.error { (one.cause) } };
+        let cause = error(&one.cause);
         [html! { (one.attempt) }, time(one.failed_at), cause]
     });
     let notes = details.notes.iter().map(|note| {
@@ -33,6 +40,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     };
     let body = html! {
         (next_step(request, tone, &html! { strong { "This message is " (message.state.as_str()) "." } }, service, message))
+        @for id in others { p { "It is also parked for another consumer: " a href=(message_link(service, id)) { "message " (id) } } }
         section.card { (fields(service, &details)) }
         (card("Failed attempts", table(["Attempt", "Time", "Error"], attempts, "No attempt has failed.")))
         (card("Content", html! {
@@ -41,14 +49,21 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
         }))
         @if !details.notes.is_empty() { (card("Notes of operators", table(["Time", "By", "Action", "Reason"], notes, ""))) }
     };
-    let title = format!("{}, message {id} of {service}", short(&message.event_type));
+    let title = format!(
+        "{}, message {} of {}",
+        short(&message.event_type),
+        message.id,
+        request.shown_name(service)
+    );
     Ok(View::new(title, body))
 }
 
 fn fields(service: &str, details: &ParkedDetails) -> Markup {
     let message = &details.message;
-    let aggregate = (message.aggregate_type.as_ref()).zip(message.aggregate_id.as_ref());
-    let aggregate = aggregate.map(|(kind, id)| html! { (short(kind)) " " (process(id)) });
+    let aggregate = aggregate(
+        message.aggregate_type.as_deref(),
+        message.aggregate_id.as_deref(),
+    );
     let cause = message.cause_id.map(|id| {
         let link = Page::Messages.of(service).with("state", "parked");
         let link = of_consumer(link.with("cause", id), message.consumer.as_deref());
@@ -100,7 +115,7 @@ pub(super) fn next_step(
         div.notice.problem.(tone) {
             div {
                 (heading)
-                @if let Some(cause) = &message.last_cause { p.error { (cause) } }
+                @if let Some(cause) = &message.last_cause { p { (error(cause)) } }
                 p.muted { (advice(step, message)) }
             }
             div.actions {

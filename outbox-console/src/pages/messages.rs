@@ -6,7 +6,7 @@ use crate::failure::Result;
 use crate::html::layout::View;
 use crate::html::parts::{self, Tone, action, table};
 use crate::html::values::{
-    consumer, count, message_link, or_dash, parked_state, process, short, time,
+    aggregate, consumer, count, message_link, or_dash, parked_state, process, short, time,
 };
 use crate::link::{Link, Page, Params};
 use crate::request::Request;
@@ -87,10 +87,21 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
         }
     };
     let messages = page.messages.iter();
+    let may_tick = request.may_operate() && state != "discarded" && !page.messages.is_empty();
     let body = html! {
         section.card {
             (parts::filter(request, &INPUTS, &["service", "state"]))
-            (list(messages.map(|message| (service.name.as_str(), message))))
+            form action=(Page::Change.link()) {
+                (list(messages.map(|message| (service.name.as_str(), message)), may_tick))
+                @if may_tick {
+                    input type="hidden" name="service" value=(service.name);
+                    input type="hidden" name="ticked" value="yes";
+                    div.actions.more {
+                        button name="action" value="requeue" { "Requeue ticked…" }
+                        button name="action" value="discard" { "Discard ticked…" }
+                    }
+                }
+            }
             @if page.is_partial { (parts::notice(Tone::Plain, "Later messages were not searched; the next page continues with them.")) }
             (parts::next_page(page.next.map(|id| request.link().with("after", id))))
             @if (page.is_partial || !page.messages.is_empty()) && state != "discarded" {
@@ -106,15 +117,19 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
             (parts::service_tabs(request, &service.name))
             (parts::tabs(request, "state", state, STATES.map(|(name, _)| name)))
         },
-        ..View::new(format!("Parked messages of {}", service.name), body)
+        ..View::new(format!("Parked messages of {}", service.shown_name()), body)
     })
 }
 
 /// A table of messages, each with the name of its service.
-pub(super) fn list<'a>(messages: impl Iterator<Item = (&'a str, &'a ParkedMessage)>) -> Markup {
+pub(super) fn list<'a>(
+    messages: impl Iterator<Item = (&'a str, &'a ParkedMessage)>,
+    may_tick: bool,
+) -> Markup {
     let row = |(service, message): (&str, &ParkedMessage)| {
         [
             html! {
+                @if may_tick { input type="checkbox" name="id" value=(message.id) aria-label={ "Tick message " (message.id) }; }
                 a href=(message_link(service, message.id)) { (short(&message.event_type)) }
                 small { "message " (message.id) }
             },
@@ -122,13 +137,24 @@ pub(super) fn list<'a>(messages: impl Iterator<Item = (&'a str, &'a ParkedMessag
                 (parked_state(message.state))
                 @if message.behind > 0 { small { (count(message.behind)) " behind it" } }
             },
-            html! { (short(consumer(message.consumer.as_deref()))) },
-            or_dash(message.correlation_id.as_deref().map(process)),
-            time(message.parked_at),
+            html! { (short(consumer(message.consumer.as_deref()))) small { (time(message.parked_at)) } },
+            or_dash(
+                aggregate(
+                    message.aggregate_type.as_deref(),
+                    message.aggregate_id.as_deref(),
+                )
+                .or_else(|| message.correlation_id.as_deref().map(process)),
+            ),
             html! { span.error { (or_dash(message.last_cause.as_deref().map(short))) } },
         ]
     };
-    let columns = ["Event", "State", "Consumer", "Process", "Parked", "Error"];
+    let columns = [
+        "Event",
+        "State",
+        "Consumer",
+        "Aggregate or process",
+        "Error",
+    ];
     table(
         columns,
         messages.map(row),

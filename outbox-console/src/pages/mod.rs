@@ -3,6 +3,7 @@
 pub(crate) mod audit;
 pub(crate) mod calls;
 pub(crate) mod consumers;
+pub(crate) mod event;
 pub(crate) mod events;
 pub(crate) mod failures;
 pub(crate) mod message;

@@ -4,33 +4,22 @@ use maud::{Markup, html};
 use outbox_runtime::inspect::{ActivityPoint, Finding, ParkedCounts, Status, text};
 
 use crate::failure::Result;
-use crate::html::chart::chart;
+use crate::html::chart::{POINTS, WINDOWS, chart, delay_chart};
 use crate::html::layout::View;
 use crate::html::parts::{self, Tone, badge, notice, with_code};
 use crate::html::values::{number, rate, status_count, time};
 use crate::link::{Link, Page};
 use crate::request::Request;
+use crate::service::Outbox;
 
-const WINDOWS: [(&str, Duration); 4] = [
-    ("15m", Duration::from_mins(15)),
-    ("1h", Duration::from_hours(1)),
-    ("6h", Duration::from_hours(6)),
-    ("24h", Duration::from_hours(24)),
-];
-const POINTS: u32 = 60;
 /// The default of `outbox status --max-age`.
-const MAX_AGE: Duration = Duration::from_mins(5);
+pub(super) const MAX_AGE: Duration = Duration::from_mins(5);
 const REFRESH_SECONDS: u32 = 10;
 
 pub(crate) async fn show(request: &Request) -> Result<View> {
     let (name, window) = request.params.choice("window", WINDOWS)?;
     let (_, refreshes) = (request.params).choice("refresh", [("off", false), ("on", true)])?;
-    let services = request.each(|outbox| async move {
-        let status = outbox.status().await?;
-        let activity = outbox.activity(window, POINTS).await;
-        Ok((status, activity.map_err(Into::into)))
-    });
-    let services = services.await?;
+    let services = request.each(|outbox| read(outbox, window)).await?;
     let mut findings = Vec::new();
     for (service, result) in &services {
         let own = match result {
@@ -48,17 +37,17 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
         @if findings.is_empty() {
             (notice(Tone::Good, html! { strong { "No problems in the databases." } " The console does not query the broker." }))
         }
-        @for (service, finding) in &findings { (problem(service, finding)) }
-        (parts::cards(&services, |_, (status, activity): &(_, Result<Vec<_>>)| html! {
+        @for (service, finding) in &findings { (problem(request, service, finding)) }
+        (parts::cards(request, &services, |_, (status, activity): &(_, Result<Vec<_>>)| html! {
             (numbers(status))
             (activity.as_deref().map_or_else(parts::failure, charts))
         }))
         @if let Some((status, _)) = services.iter().find_map(|(_, result)| result.as_ref().ok()) {
-            p.muted { "Read at " (time(status.read_at)) ". The charts are estimates from the relay's journal." }
+            p.muted { "Read at " (time(status.read_at)) ". The charts are estimates." }
         }
     };
     Ok(View {
-        refresh: refreshes.then_some(REFRESH_SECONDS),
+        refresh: refreshes.then(|| (REFRESH_SECONDS, request.link())),
         tools: html! {
             (parts::tabs(request, "window", name, WINDOWS.map(|(name, _)| name)))
             (parts::refresh_switch(request, refreshes))
@@ -67,7 +56,24 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     })
 }
 
-fn problem(service: &str, finding: &Finding) -> Markup {
+/// Reads the status, and the points of the charts. The last one has the delays of the status, because no instance records
+/// those of a stopped consumer.
+pub(super) async fn read(
+    outbox: Outbox,
+    window: Duration,
+) -> Result<(Status, Result<Vec<ActivityPoint>>)> {
+    let status = outbox.status().await?;
+    let mut activity = outbox.activity(window, POINTS).await;
+    if let Some(present) = activity.iter_mut().flatten().next_back() {
+        for consumer in &status.consumers {
+            let own = present.consumers.entry(consumer.name.clone()).or_default();
+            own.delay = own.delay.max(consumer.delay);
+        }
+    }
+    Ok((status, activity.map_err(Into::into)))
+}
+
+fn problem(request: &Request, service: &str, finding: &Finding) -> Markup {
     let (tone, severity) = match finding.is_critical {
         true => (Tone::Bad, "Critical"),
         false => (Tone::Warn, "Warning"),
@@ -75,7 +81,7 @@ fn problem(service: &str, finding: &Finding) -> Markup {
     html! {
         div.notice.problem.(tone) {
             div {
-                (badge(tone, severity)) strong { (service) } " · " (finding.problem)
+                (badge(tone, severity)) strong { (request.shown_name(service)) } " · " (text::hide_passwords(&finding.problem))
                 p.muted {
                     "Next: "
                     @if finding.remedy.starts_with("outbox ") { code { (finding.remedy) } } @else { (with_code(&finding.remedy)) }
@@ -97,7 +103,9 @@ fn page_of(service: &str, code: &str) -> Option<(&'static str, Link)> {
         ),
         "unknown_calls" => ("See the calls", at(Page::Calls)),
         "overdue_sagas" => ("See the sagas", at(Page::Sagas).with("status", "overdue")),
-        "missing_consumer" | "consumer_paused" => ("See the consumers", at(Page::Consumers)),
+        "late_consumer" | "late_reader" | "missing_consumer" | "consumer_paused" => {
+            ("See the consumers", at(Page::Consumers))
+        }
         "no_relay" | "old_backlog" | "relay_stopped" | "expired_lease" | "degraded" => {
             ("See the instances", at(Page::Relays))
         }
@@ -111,9 +119,15 @@ fn numbers(status: &Status) -> Markup {
         let consumers = status.consumers.iter().map(|one| &one.parked);
         total(consumers.chain([&status.relay.parked]).map(of))
     };
+    let delays = status.consumers.iter().map(|one| one.delay);
+    let delay = delays
+        .chain(status.relay.oldest_age)
+        .max()
+        .unwrap_or_default();
     let (dead, retrying) = (parked(|it| it.dead), parked(|it| it.retrying));
     html! {
         dl.numbers {
+            div { dt { "Longest delay" } dd.bad[delay > MAX_AGE] { (text::duration(delay)) } }
             div { dt { "Pending" } dd { (pending(status)) } }
             div { dt { "Published" } dd { (rate(status.relay.per_second)) } }
             div { dt { "Handled" } dd { (rate(handled.fold(0.0, |sum, one| sum + one))) } }
@@ -143,16 +157,12 @@ pub(super) fn pending(status: &Status) -> String {
 }
 
 fn charts(activity: &[ActivityPoint]) -> Markup {
-    let series = |value: fn(&ActivityPoint) -> f64| {
-        Vec::from_iter(activity.iter().map(|point| (point.at, value(point))))
-    };
-    let delays = series(|point| point.delay.unwrap_or_default().as_secs_f64());
-    let delay = |seconds| text::duration(Duration::try_from_secs_f64(seconds).unwrap_or_default());
     html! {
         div.charts {
-            (chart("Backlog", &series(|point| point.backlog as f64), |events| number(events as u64)))
-            (chart("Delay", &delays, delay))
-            (chart("Throughput", &series(|point| point.published_per_second), rate))
+            (delay_chart("Delay of consumers", activity, |point| point.consumers.values().map(|it| it.delay).max()))
+            (delay_chart("Delay of the relay", activity, |point| point.delay))
+            (chart("Backlog", activity, |point| point.backlog as f64, |events| number(events as u64)))
+            (chart("Throughput", activity, |point| point.published_per_second, rate))
         }
     }
 }

@@ -39,10 +39,10 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
             (notice(Tone::Plain, html! { "Only the branch of this aggregate is shown. The whole process: " (process(&trace.correlation_id)) }))
         }
         @if trace.is_truncated { (notice(Tone::Warn, "Incomplete: too many messages belong to this id.")) }
-        @for problem in problems.iter().take(MAX_PROBLEMS) { (show_problem(request, problem)) }
-        @if problems.len() > MAX_PROBLEMS { p { "The picture marks all " (problems.len()) " problems." } }
+        @for problem in problems.iter().take(MAX_PROBLEMS) { (show_problem(request, &trace, problem)) }
+        @if problems.len() > MAX_PROBLEMS { p { "There are " (problems.len()) " problems. The picture marks all of this process." } }
         @if problems.is_empty() { (verdict(&trace)) }
-        @for limit in &trace.search_limits { (parts::search_limit(limit)) }
+        @for limit in &trace.search_limits { (parts::search_limit(request, limit)) }
         @if let Some(first) = trace.steps.iter().map(|step| step.at).min() {
             section.card { p.muted { (found_by(&trace)) "It began at " (time(first)) "." } (flow(&trace, &problems)) }
         }
@@ -52,7 +52,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
         }
     };
     Ok(View {
-        refresh: refreshes.then_some(REFRESH_SECONDS),
+        refresh: refreshes.then(|| (REFRESH_SECONDS, request.link())),
         tools: parts::refresh_switch(request, refreshes),
         ..View::new(short(trace.correlation_id.trim()), body)
     })
@@ -74,19 +74,14 @@ fn verdict(trace: &Trace) -> Markup {
         notice(Tone::Warn, text)
     } else if trace.is_in_progress() {
         notice(Tone::Plain, html! { strong { "In progress." } })
-    } else if trace.unreachable.is_empty() && !trace.is_truncated {
-        let place = trace
-            .branch_of
-            .as_ref()
-            .map_or(" in these databases.", |_| " in this branch.");
-        let text = html! { strong { "Nothing is stuck" } (place) };
-        notice(Tone::Good, text)
+    } else if let Some(verdict) = trace.all_clear() {
+        notice(Tone::Good, html! { strong { (verdict) } })
     } else {
         html! {}
     }
 }
 
-fn show_problem(request: &Request, problem: &TraceProblem) -> Markup {
+fn show_problem(request: &Request, trace: &Trace, problem: &TraceProblem) -> Markup {
     let (service, heading) = (&problem.service, html! { strong { (problem.summary) } });
     let (label, link) = match &problem.kind {
         ProblemKind::Parked(parked) => {
@@ -106,18 +101,22 @@ fn show_problem(request: &Request, problem: &TraceProblem) -> Markup {
             let link = Page::Calls.of(service).with("after", id.saturating_sub(1));
             ("See the call", link)
         }
-        ProblemKind::OverdueSaga { saga, id } => ("See the saga", sagas::link(service, saga, id)),
+        ProblemKind::InOtherProcess { correlation_id, .. } => (
+            "See that process",
+            Page::Process.link().with("id", correlation_id),
+        ),
+        ProblemKind::OverdueSaga { saga, id } | ProblemKind::SagaAfterDiscard { saga, id, .. } => {
+            ("See the saga", sagas::link(service, saga, id))
+        }
         _ => ("See the consumers", Page::Consumers.of(service)),
     };
     html! {
         div.notice.problem.bad {
             div {
                 (heading)
-                @if matches!(problem.kind, ProblemKind::NotReceived) {
-                    p.muted {
-                        "The consumer is down or behind, or the broker has lost the event. "
-                        code { "outbox trace" } " prints the command that republishes it."
-                    }
+                @if let Some(repair) = trace.repair(problem) {
+                    p.muted { "The consumer is down or behind, or the broker has lost the event." }
+                    (parts::command("If the consumer runs and is not late", &repair.command()))
                 }
             }
             a.button href=(link) { (label) }

@@ -12,7 +12,7 @@ use crate::request::Request;
 
 pub(crate) async fn show(request: &Request) -> Result<View> {
     let services = request.each(|outbox| async move { Ok(outbox.status().await?) });
-    let body = parts::cards(&services.await?, |service, status: &Status| {
+    let body = parts::cards(request, &services.await?, |service, status: &Status| {
         let (relay, instances) = (&status.relay, status.instances.iter());
         let free = status.shards.iter().filter(|it| it.owner.is_none()).count();
         let events = Page::Events.of(service).with("state", "pending");

@@ -34,7 +34,7 @@ pub(crate) async fn list(request: &Request) -> Result<View> {
         };
         Ok(outbox.list_sagas(filter, after.as_ref(), ROWS).await?)
     });
-    let body = parts::cards(&services.await?, |service, sagas: &Vec<_>| {
+    let body = parts::cards(request, &services.await?, |service, sagas: &Vec<_>| {
         let last = sagas.last().filter(|_| sagas.len() == ROWS as usize);
         let next = last.map(|last| {
             let link = request.link().with("service", service);
@@ -84,10 +84,10 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
             }
         }
         @for (service, events) in &parked {
-            @let title = format!("Its parked events in {service}");
+            @let title = format!("Its parked events in {}", request.shown_name(service));
             @match events {
                 Ok(events) if events.is_empty() => {},
-                Ok(events) => (card(&title, super::messages::list(events.iter().map(|it| (*service, it))))),
+                Ok(events) => (card(&title, super::messages::list(events.iter().map(|it| (*service, it)), false))),
                 Err(failure) => (card(&title, parts::failure(failure))),
             }
         }

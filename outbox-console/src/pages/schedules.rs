@@ -13,14 +13,18 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     let from = request.params.get("from").unwrap_or_default();
     let services =
         request.each(|outbox| async move { Ok(outbox.list_schedules(from, ROWS + 1).await?) });
-    let cards = parts::cards(&services.await?, |service, schedules: &Vec<Schedule>| {
-        let next = schedules.get(ROWS as usize);
-        let next = next.map(|next| Page::Schedules.of(service).with("from", &next.name));
-        let rows = schedules.iter().take(ROWS as usize);
-        let rows = rows.map(|schedule| row(request, service, schedule));
-        let columns = ["Schedule", "Cron", "State", "Last tick", "Next tick", ""];
-        html! { (table(columns, rows, "No recurring events.")) (parts::next_page(next)) }
-    });
+    let cards = parts::cards(
+        request,
+        &services.await?,
+        |service, schedules: &Vec<Schedule>| {
+            let next = schedules.get(ROWS as usize);
+            let next = next.map(|next| Page::Schedules.of(service).with("from", &next.name));
+            let rows = schedules.iter().take(ROWS as usize);
+            let rows = rows.map(|schedule| row(request, service, schedule));
+            let columns = ["Schedule", "Cron", "State", "Last tick", "Next tick", ""];
+            html! { (table(columns, rows, "No recurring events.")) (parts::next_page(next)) }
+        },
+    );
     let filter = parts::filter(request, &[("from", "From name")], &["service"]);
     Ok(View::new("Schedules", html! { (filter) (cards) }))
 }

@@ -36,7 +36,10 @@ async fn each_role_is_enforced_on_each_route() {
         list.sort();
         list.dedup();
     }
-    assert_eq!(with_payload, ["viewer message", "viewer saga"]);
+    assert_eq!(
+        with_payload,
+        ["viewer event", "viewer message", "viewer saga"]
+    );
     assert_eq!(
         changes.join(" "),
         "compensate complete did_not_happen discard fire happened pause raise requeue resume"

@@ -8,6 +8,7 @@ use crate::scene::{Scene, TripCancelled};
 
 on_both_databases!(
     all_means_the_filter_at_the_time_of_the_dry_run,
+    only_ticked_rows_change,
     sagas_calls_and_consumers_change_with_a_note
 );
 
@@ -149,4 +150,48 @@ async fn a_slow_change_shows_progress_and_outlives_its_page() {
         }
         eventually!(scene.notes().await == id);
     }
+}
+
+async fn only_ticked_rows_change<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let scene = Scene::start(fixture, "trip.tickets").await;
+    let site = &scene.site;
+    for trip in ["oslo", "rome", "bern"] {
+        scene.book(trip).await;
+    }
+    assert!(
+        !site
+            .get_as("viewer", "messages")
+            .await
+            .html
+            .contains("checkbox")
+    );
+    let none = scene.change("action=discard&ticked=yes");
+    site.get(&none).await.check(400, &["No message is ticked"]);
+    let id = scene
+        .fixture
+        .outbox
+        .dead_letters()
+        .show(outbox_runtime::dead_letters::ParkedId::new(3))
+        .await
+        .unwrap()
+        .unwrap()
+        .message
+        .message_id;
+    site.get(&format!("message?id={id}"))
+        .await
+        .check(200, &["no paper for bern"]);
+    let two = format!("{none}&id=1&id={id}");
+    site.get(&two).await.check(
+        200,
+        &[
+            "2 different errors",
+            "no paper for oslo",
+            "no paper for bern",
+        ],
+    );
+    site.confirm(&two)
+        .await
+        .check(200, &["2 message(s) discarded"]);
+    let sql = "SELECT correlation_id FROM outbox_parked WHERE state = 'dead'";
+    assert_eq!(scene.fixture.texts(sql).await, ["rome"]);
 }

@@ -13,7 +13,7 @@ on_both_databases!(
     bad_parameters_name_their_cause
 );
 
-pub const PAGES: &str = "audit calls change consumers events failures icon.svg message messages overview process relays saga sagas schedules style.css";
+pub const PAGES: &str = "audit calls change consumers event events failures icon.svg message messages overview process relays saga sagas schedules style.css";
 
 async fn each_link_works_and_each_stored_text_stays_text<DB: TestDatabase>(fixture: Fixture<DB>) {
     let scene = Scene::with_markup(fixture).await;
@@ -35,7 +35,7 @@ async fn each_link_works_and_each_stored_text_stays_text<DB: TestDatabase>(fixtu
     assert_eq!(Vec::from_iter(all).join(" "), PAGES);
     assert_eq!(
         Vec::from_iter(with_text).join(" "),
-        "audit calls change consumers events failures message messages overview process relays saga sagas schedules"
+        "audit calls change consumers event events failures message messages overview process relays saga sagas schedules"
     );
 }
 
@@ -125,5 +125,41 @@ async fn pages_of_a_list_have_each_row_once() {
         }
         let different = BTreeSet::from_iter(&links).len();
         assert_eq!((links.len(), different), (rows, rows), "{list}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_late_consumer_is_shown_under_the_stored_name_and_without_secrets() {
+    let scene = Scene::start(outbox_tests::sqlite().await, "trip.tickets").await;
+    scene.book("oslo").await;
+    scene.app.shutdown().await.unwrap();
+    let late = "UPDATE outbox_parked_lane SET waits_for = 'retry', next_attempt_at = failing_since - 3600000;
+        UPDATE outbox_parked_attempt SET cause = 'https://sms.example?password=hunter is down'";
+    scene.fixture.run_sql(late).await;
+    let unnamed = outbox_runtime::Outbox::new("default", scene.fixture.pool.clone());
+    let pages = Site::start(Console::new(&unnamed)).await.crawl().await;
+    pages["overview"].check(
+        200,
+        &[
+            "<strong>test</strong> · trip.tickets is 1h ",
+            "Delay of consumers, highest 1h ",
+        ],
+    );
+    pages["consumers"].check(
+        200,
+        &[
+            "Delay, highest 1h ",
+            "outbox consumers forget trip.tickets --service default",
+        ],
+    );
+    for (link, page) in pages {
+        let arguments = ["service=default", "--service default", "value=\"default\""];
+        let text = arguments
+            .iter()
+            .fold(page.html, |text, it| text.replace(it, ""));
+        assert!(
+            !text.contains("default") && !text.contains("hunter"),
+            "{link}: {text}"
+        );
     }
 }

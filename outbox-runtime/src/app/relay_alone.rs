@@ -46,6 +46,7 @@ impl Service {
                 interval: sampling::INTERVAL,
                 consumers: [("", "")].into(),
                 subscriber: None,
+                runs_consumers: false,
             }),
             health,
             deadline,

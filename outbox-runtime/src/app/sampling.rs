@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use async_trait::async_trait;
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 use tracing::debug;
 
 use crate::broker::{Subscriber, Subscription};
@@ -16,8 +16,8 @@ use crate::service::Service;
 use crate::store::Error;
 use crate::task::{Runner, Task};
 use crate::telemetry::metrics::{
-    FINDINGS, INBOX_PARKED_ROWS, OLDEST_DEAD, READER_DELAY, RELAY_PARKED_ROWS, SAMPLE_SUCCESS,
-    UNREAD,
+    CONSUMER_DELAY, FINDINGS, INBOX_PARKED_ROWS, OLDEST_DEAD, READER_DELAY, RELAY_PARKED_ROWS,
+    SAMPLE_SUCCESS, UNREAD,
 };
 
 /// The default interval.
@@ -38,24 +38,31 @@ pub(super) struct Sampler {
     pub(super) interval: Duration,
     /// The consumers of this program, and the empty name for events without a handler, each with its label.
     pub(super) consumers: BTreeMap<&'static str, &'static str>,
-    /// The broker of the consumers, if this instance runs them.
+    /// The broker of the consumers, if this instance has it.
     pub(super) subscriber: Option<Arc<dyn Subscriber>>,
+    /// An instance without consumers queries the broker only while no other one runs them.
+    pub(super) runs_consumers: bool,
 }
 
-/// The subscription that the last sample of the database has found.
-type KnownSubscription = Arc<Mutex<Option<Subscription>>>;
+/// What the last samples of the two tasks have found.
+#[derive(Default)]
+struct Known {
+    subscription: Option<Subscription>,
+    unread: Option<u64>,
+    /// When the broker last had no unread message.
+    empty_at: Option<Instant>,
+}
 
 struct DatabaseSamples {
     sampler: Sampler,
-    subscription: KnownSubscription,
+    known: Arc<Mutex<Known>>,
     findings: BTreeMap<String, u32>,
     readers: BTreeMap<String, Duration>,
 }
 
 struct BrokerSamples {
     sampler: Sampler,
-    subscription: KnownSubscription,
-    was_known: bool,
+    known: Arc<Mutex<Known>>,
 }
 
 #[async_trait]
@@ -66,13 +73,23 @@ impl Task for DatabaseSamples {
 
     async fn tick(&mut self) -> Result<Duration, Error> {
         let sampler = &self.sampler;
-        if let Some((status, oldest_dead)) = sampler.sample("database", sampler.read()).await {
+        if let Some((mut status, oldest_dead)) = sampler.sample("database", sampler.read()).await {
+            if let Known {
+                unread: Some(messages),
+                empty_at,
+                ..
+            } = *lock(&self.known)
+            {
+                status
+                    .add_unread_since(messages, empty_at.map_or(Duration::MAX, |at| at.elapsed()));
+            }
             let metrics = sampler.service.metrics();
             metrics.set(&OLDEST_DEAD, &[], oldest_dead.as_secs_f64());
             sampler.report_findings(&status, &mut self.findings);
             sampler.report_readers(&status, &mut self.readers);
-            sampler.report_parked(&status);
-            *lock(&self.subscription) = status.subscription();
+            sampler.report_messages(&status);
+            let is_needed = sampler.runs_consumers || !status.has_running_consumers();
+            lock(&self.known).subscription = status.subscription().filter(|_| is_needed);
         }
         Ok(sampler.interval)
     }
@@ -85,16 +102,27 @@ impl Task for BrokerSamples {
     }
 
     async fn tick(&mut self) -> Result<Duration, Error> {
-        let (sampler, subscription) = (&self.sampler, lock(&self.subscription).clone());
-        if let (Some(subscriber), Some(subscription)) = (&sampler.subscriber, subscription) {
-            let unread = sampler.sample("broker", subscriber.unread(&subscription));
-            let unread = unread.await.flatten();
-            // A gauge can't be removed, and its last value would keep an alert firing.
-            if unread.is_some() || self.was_known {
-                let value = unread.map_or(f64::NAN, |messages| messages as f64);
-                sampler.service.metrics().set(&UNREAD, &[], value);
-            }
-            self.was_known = unread.is_some();
+        let (sampler, subscription) = (&self.sampler, lock(&self.known).subscription.clone());
+        let unread = match sampler.subscriber.as_ref().zip(subscription.as_ref()) {
+            Some((broker, subscription)) if sampler.runs_consumers => sampler
+                .sample("broker", broker.unread(subscription))
+                .await
+                .flatten(),
+            // Its user at the broker may only be allowed to publish, so a failure is no outage.
+            Some((broker, subscription)) => timeout(TIMEOUT, broker.unread(subscription))
+                .await
+                .ok()
+                .and_then(|unread| unread.ok()?),
+            None => None,
+        };
+        if unread == Some(0) {
+            lock(&self.known).empty_at = Some(Instant::now());
+        }
+        let before = std::mem::replace(&mut lock(&self.known).unread, unread);
+        // A gauge can't be removed, and its last value would keep an alert firing.
+        if unread.or(before).is_some() {
+            let value = unread.map_or(f64::NAN, |messages| messages as f64);
+            sampler.service.metrics().set(&UNREAD, &[], value);
         }
         Ok(sampler.interval.saturating_mul(BROKER_INTERVALS))
     }
@@ -103,15 +131,14 @@ impl Task for BrokerSamples {
 impl Sampler {
     /// Starts two tasks, so that a broker that hangs does not delay the samples of the database.
     pub(super) fn start(self, runner: &Runner) {
-        let subscription = KnownSubscription::default();
+        let known = Arc::default();
         runner.start(BrokerSamples {
             sampler: self.clone(),
-            subscription: Arc::clone(&subscription),
-            was_known: false,
+            known: Arc::clone(&known),
         });
         runner.start(DatabaseSamples {
             sampler: self,
-            subscription,
+            known,
             findings: BTreeMap::new(),
             readers: BTreeMap::new(),
         });
@@ -179,7 +206,7 @@ impl Sampler {
     }
 
     /// Sets all gauges, so that those without messages return to 0.
-    fn report_parked(&self, status: &Status) {
+    fn report_messages(&self, status: &Status) {
         let metrics = self.service.metrics();
         for (state, messages) in by_state(&[&status.relay.parked]) {
             metrics.set(&RELAY_PARKED_ROWS, &[("state", state)], messages as f64);
@@ -188,6 +215,8 @@ impl Sampler {
             let consumers = status.consumers.iter();
             let own = consumers
                 .filter(|one| self.label(one.stored_name.as_ref().unwrap_or(&one.name)) == label);
+            let delay = own.clone().map(|one| one.delay).max().unwrap_or_default();
+            metrics.set(&CONSUMER_DELAY, &[("consumer", label)], delay.as_secs_f64());
             for (state, messages) in by_state(&Vec::from_iter(own.map(|one| &one.parked))) {
                 let labels = [("consumer", label), ("state", state)];
                 metrics.set(&INBOX_PARKED_ROWS, &labels, messages as f64);

@@ -7,6 +7,7 @@ use std::error::Error;
 use sqlx::error::{DatabaseError, UnexpectedNullError};
 use time::error::ComponentRange;
 
+use super::passwords::hide_passwords;
 use crate::domain::InvalidValue;
 
 /// Logs and health reasons keep this many characters of the start of a long error.
@@ -29,8 +30,7 @@ pub(crate) const NO_PREPARED_STATEMENTS: &str = "the connections go through a po
 #[error("{0}")]
 pub(crate) struct Reason(pub(crate) String);
 
-/// An error and its causes in one line, for logs and health reasons. Users and passwords in URLs are
-/// removed.
+/// An error and its causes in one line, for logs and health reasons. Secrets are hidden.
 pub(crate) fn of_error(error: &(dyn Error + 'static)) -> String {
     sanitize(&with_causes(error), MAX_CHARS)
 }
@@ -165,13 +165,9 @@ pub(crate) fn remove_payload(payload: Option<&str>, text: String) -> String {
 /// Writes the text in one line, without control characters and credentials. Of a long one, it keeps the first
 /// `max_chars` and the end.
 fn sanitize(text: &str, max_chars: usize) -> String {
-    let mut words = text.split_whitespace().map(without_credentials);
-    let mut line = words.next().unwrap_or_default();
-    for word in words {
-        line.push(' ');
-        line.push_str(&word);
-    }
+    let mut line = Vec::from_iter(text.split_whitespace()).join(" ");
     line.retain(|c| !c.is_control());
+    let line = hide_passwords(&line).into_owned();
     let length = line.chars().count();
     if length <= max_chars.saturating_add(END_CHARS) {
         return line;
@@ -182,18 +178,6 @@ fn sanitize(text: &str, max_chars: usize) -> String {
         .chain(['…'])
         .chain(end)
         .collect()
-}
-
-/// `amqp://user:password@host` becomes `amqp://host`.
-fn without_credentials(word: &str) -> String {
-    let Some((scheme, rest)) = word.split_once("://") else {
-        return word.to_owned();
-    };
-    let authority = rest.find(['/', '?']).unwrap_or(rest.len());
-    match rest.get(..authority).and_then(|part| part.rfind('@')) {
-        Some(at) => format!("{scheme}://{}", rest.get(at + 1..).unwrap_or_default()),
-        None => word.to_owned(),
-    }
 }
 
 /// Replaces quoted text, and words with a digit or an `@`, by `?`. Stored cause ids depend on the result.
@@ -234,7 +218,7 @@ mod tests {
                 "can't reach\n amqp://me:s3cret@broker:5672/x?y=a@b \u{1b}[31m",
                 MAX_CHARS
             ),
-            "can't reach amqp://broker:5672/x?y=a@b [31m"
+            "can't reach amqp://me:***@broker:5672/x?y=a@b [31m"
         );
         assert_eq!(sanitize("http://host/a@b", MAX_CHARS), "http://host/a@b");
     }

@@ -2,4 +2,5 @@
 
 pub(crate) mod error_text;
 pub(crate) mod options_error;
+pub(crate) mod passwords;
 pub(crate) mod problem;

@@ -13,6 +13,7 @@ use tokio::time::{Instant, timeout, timeout_at};
 use super::admission::Admission;
 use super::attempt::Attempts;
 use super::context::Context;
+use super::delays::DelayTask;
 use super::error::ConsumerError;
 use super::incidents::{AckCheck, CommitCheckTask, ReplayTask};
 use super::pipeline::Pipeline;
@@ -67,6 +68,9 @@ impl Engine {
             Subscriptions::new(&context, subscriber, &pipeline, &replays.tracker, acks, lag);
         tasks.start(RetryTask::new(&attempts, subscriptions.filter.observe()));
         tasks.start(replays.clone());
+        if !context.options.has_test_broker {
+            tasks.start(DelayTask::new(&context, &pipeline, lag, &**subscriber));
+        }
         if context.handlers.sagas().next().is_some() {
             let backlog = SagaBacklog::new(&context, lag, &**subscriber);
             tasks.start(SagaTask::new(&context, backlog));

@@ -107,7 +107,7 @@ impl<'a> KeyedMessage<'a> {
         let owner = owners(context, transaction, registration.consumer, &keys)
             .await?
             .pop();
-        let Some((_, other)) = owner.filter(|(_, other)| other != event_type) else {
+        let Some((.., other)) = owner.filter(|(.., other)| other != event_type) else {
             return Ok(());
         };
         let reason = format!(
@@ -143,18 +143,18 @@ pub(super) async fn handled_under_former_keys(
         return Ok(Vec::new());
     }
     let owners = owners(context, transaction, consumer, &keys).await?;
-    // A former key can be the current one of another tenant's message in the same batch.
-    ids.retain(|id| owners.iter().any(|(owner, _)| owner == id));
-    Ok(ids)
+    let pairs = keys.into_iter().zip(ids);
+    let own = pairs.filter(|(key, id)| owners.iter().any(|one| one.0 == *key && one.1 == *id));
+    Ok(own.map(|(_, id)| id).collect())
 }
 
-/// The ids and the event types of the messages that were handled under these keys.
+/// Those of the keys that are in the inbox, each with the id and the event type of its message.
 async fn owners(
     context: &Context,
     transaction: &mut WriteTransaction,
     consumer: &str,
     keys: &[String],
-) -> Result<Vec<(Uuid, String)>, Error> {
+) -> Result<Vec<(String, Uuid, String)>, Error> {
     let owners = context
         .store()
         .key_owners(transaction.connection(), consumer, keys);

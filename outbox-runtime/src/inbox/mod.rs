@@ -10,6 +10,7 @@
 //!
 //! | folder | job |
 //! |---|---|
+//! | `delays.rs` | stores how long messages wait, for operators |
 //! | `sagas/` | parks a message for each timeout of a saga that is due |
 //! | `retry/` | retries parked messages, and makes their external calls |
 //! | `subscription/` | receives messages while the instance has its lease |
@@ -33,6 +34,7 @@ mod attempt;
 mod consumer;
 mod context;
 mod counters;
+mod delays;
 mod effect;
 mod engine;
 mod error;

@@ -75,6 +75,10 @@ pub struct UnsettledCall {
     pub idempotency_key: String,
     /// Whether an instance is making a request. Otherwise, the result is unknown.
     pub is_running: bool,
+    /// Whether the result is unknown, and the runtime finds it out without an operator. Only lists set it.
+    pub is_retried: bool,
+    /// The id of the aggregate whose event has caused the call. Only lists set it.
+    pub aggregate_id: Option<String>,
     /// The number of requests, including those of an `ask` function.
     pub attempts: u64,
     /// The time since the first request that may have had an effect.
@@ -249,12 +253,33 @@ impl Service {
         if !(1..=MAX_LIMIT).contains(&limit) {
             return Err(ExternalCallsError::Limit(limit));
         }
-        let (mut connection, store) = (self.connection().await?, &*self.store);
-        let rows = store
-            .unsettled_calls(&mut *connection, after.unwrap_or(0), limit.into())
-            .await
-            .map_err(Error::database("listing external calls"))?;
-        Ok(rows.into_iter().map(describe).collect())
+        let mut connection = self.connection().await?;
+        let calls = self
+            .read_calls(&mut *connection, after.unwrap_or(0), limit.into())
+            .await;
+        Ok(calls.map_err(Error::database("listing external calls"))?)
+    }
+
+    pub(super) async fn read_calls(
+        &self,
+        connection: &mut dyn Session,
+        after: i64,
+        limit: i64,
+    ) -> Result<Vec<UnsettledCall>, sqlx::Error> {
+        let rows = self.store.unsettled_calls(connection, after, limit).await?;
+        let ids = Vec::from_iter(rows.iter().map(|row| row.id));
+        let mut calls = Vec::from_iter(rows.into_iter().map(describe));
+        if calls.is_empty() {
+            return Ok(calls);
+        }
+        for (id, is_retried, aggregate_id) in self.store.messages_of_calls(connection, &ids).await?
+        {
+            if let Some(call) = calls.iter_mut().find(|call| call.id == id) {
+                (call.is_retried, call.aggregate_id) =
+                    (is_retried && !call.is_running, aggregate_id);
+            }
+        }
+        Ok(calls)
     }
 
     pub(super) async fn settle_call(
@@ -380,6 +405,8 @@ fn describe(row: CallRow) -> UnsettledCall {
         consumer: row.consumer,
         idempotency_key: row.idempotency_key,
         is_running: row.state == CallState::Running,
+        is_retried: false,
+        aggregate_id: None,
         attempts: row.attempts.unsigned_abs(),
         age: row.age,
         last_cause: row.last_cause,

@@ -1,5 +1,6 @@
 //! All operations of operators behind one trait, whatever the database. Start with [`Operations`].
 
+mod message_ref;
 mod outbox;
 
 use std::fmt::Debug;
@@ -10,6 +11,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 use time::OffsetDateTime;
 
+pub use self::message_ref::MessageRef;
 use super::dead_letters::{
     AuditEntry, Causes, DeadLetterError, OperatorAction, Page, ParkedDetails, ParkedFilter,
     ParkedId, ParkedMessage, Preview, Selection, Totals,
@@ -17,7 +19,7 @@ use super::dead_letters::{
 use super::external_calls::{ExternalCallsError, Settlement, SettlementReport, UnsettledCall};
 use super::incidents::{IncidentError, IncidentKind, Resolution, Resolved};
 pub use super::inspect::Pause;
-use super::inspect::{ActivityPoint, EventCursor, EventFilter, EventPage};
+use super::inspect::{ActivityPoint, EventCursor, EventDetails, EventFilter, EventPage};
 use super::inspect::{DatabaseCheck, KnownNames, Services, Status};
 pub use super::mode::Mode;
 use super::note::Note;
@@ -93,6 +95,9 @@ pub trait Operations: HasService + Debug + Send + Sync {
     /// The service's name.
     fn service(&self) -> &str;
 
+    /// The name in texts for people. For `default`, which a tool uses if it has only a URL, it is the name in the tables.
+    async fn shown_name(&self) -> String;
+
     /// See [`Outbox::status`].
     async fn status(&self) -> Result<Status, Error>;
 
@@ -106,6 +111,12 @@ pub trait Operations: HasService + Debug + Send + Sync {
         after: Option<&EventCursor>,
         limit: u32,
     ) -> Result<EventPage, Error>;
+
+    /// Reads an event of the outbox with its payload. Returns `None` if it is not found.
+    ///
+    /// Without an index on message ids, it searches the newest 100,000 events, and 100,000 around the id's time. It only
+    /// reads, and fails if the database does.
+    async fn show_event(&self, id: MessageRef) -> Result<Option<EventDetails>, Error>;
 
     /// See [`Outbox::activity`].
     async fn activity(&self, window: Duration, points: u32) -> Result<Vec<ActivityPoint>, Error>;

@@ -52,6 +52,20 @@ impl Service {
         read!(self, correlated_events(id))
     }
 
+    /// See [`Operations::shown_name`](super::operations::Operations::shown_name). `name` is that of the tool.
+    pub(super) async fn shown_name(&self, name: &str) -> String {
+        let stored: Result<_> = match name {
+            "default" => async { read!(self, stored_service_name()) }.await,
+            _ => Ok(None),
+        };
+        // The next read reports a failure.
+        stored.ok().flatten().unwrap_or_else(|| name.to_owned())
+    }
+
+    pub(super) async fn processes_with_parked(&self, ids: &[String]) -> Result<Vec<String>> {
+        read!(self, processes_with_parked(ids))
+    }
+
     pub(super) async fn branch_events(
         &self,
         correlation_id: &str,

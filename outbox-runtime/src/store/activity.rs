@@ -84,6 +84,18 @@ impl Store {
         }
     }
 
+    /// The rows of `activity_handled.sql`.
+    pub(crate) async fn handled_in_intervals(
+        &self,
+        connection: &mut dyn Session,
+        ends: &[i64],
+        length: i64,
+        most: i64,
+    ) -> SqlResult<Vec<(i64, String, i64, i64)>> {
+        let query = self.sql.activity_handled.query().bind(ends).bind(length);
+        query.bind(most).all(connection).await
+    }
+
     /// Describes intervals of the journal. Each is the id before its first entry, and its last id.
     pub(crate) async fn journal_intervals(
         &self,

@@ -85,6 +85,34 @@ fn hashed(parts: &[&[u8]]) -> Uuid {
 
 /// External calls. A transaction locks a call first, and the lanes of its messages afterwards.
 impl Store {
+    /// The rows of `parked_calls.sql`.
+    pub(crate) async fn calls_of_parked(
+        &self,
+        connection: &mut dyn Session,
+        ids: &[i64],
+    ) -> SqlResult<Vec<(i64, i64, String, bool)>> {
+        self.sql
+            .parked_calls
+            .query()
+            .bind(ids)
+            .all(connection)
+            .await
+    }
+
+    /// The rows of `call_messages.sql`.
+    pub(crate) async fn messages_of_calls(
+        &self,
+        connection: &mut dyn Session,
+        ids: &[i64],
+    ) -> SqlResult<Vec<(i64, bool, Option<String>)>> {
+        self.sql
+            .call_messages
+            .query()
+            .bind(ids)
+            .all(connection)
+            .await
+    }
+
     /// Adds a call, unless one of this name exists for the message or its idempotency key. Returns its id.
     pub(crate) async fn add_call(
         &self,

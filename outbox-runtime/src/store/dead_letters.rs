@@ -129,6 +129,16 @@ impl Store {
         query.optional(connection).await
     }
 
+    /// Returns the first and the last failure of a group of failed lanes.
+    pub(crate) async fn cause_times(
+        &self,
+        connection: &mut dyn Session,
+        (cause, consumer, waits_for): &(i64, String, String),
+    ) -> SqlResult<(Option<OffsetDateTime>, Option<OffsetDateTime>)> {
+        let query = self.sql.parked_cause_times.query().bind(*cause);
+        query.bind(consumer).bind(waits_for).one(connection).await
+    }
+
     /// Returns the last note of each run, newest first.
     pub(crate) async fn audit_runs(
         &self,

@@ -172,7 +172,7 @@ impl<DB: Backend<Connection: Sync>> Driver for TypedDriver<DB> {
     async fn missing_migrations(&self) -> Result<Vec<Migration>, Error> {
         Ok(missing_migrations::<DB>(
             &self.names,
-            self.read_applied().await?,
+            self.read_applied().await?.for_migrating()?,
         ))
     }
 

@@ -126,6 +126,25 @@ impl Store {
         query.all(connection).await
     }
 
+    /// Returns those of the correlation ids that have a parked or a discarded message.
+    pub(crate) async fn processes_with_parked(
+        &self,
+        connection: &mut dyn Session,
+        ids: &[String],
+    ) -> SqlResult<Vec<String>> {
+        self.sql.flow_parked.query().bind(ids).all(connection).await
+    }
+
+    /// Returns the schema version, the headers and the payload of an event.
+    pub(crate) async fn event_content(
+        &self,
+        connection: &mut dyn Session,
+        event: &FlowEvent,
+    ) -> SqlResult<Option<(i64, Option<String>, String)>> {
+        let query = self.sql.event_content.query().bind(event.due_at.is_some());
+        query.bind(event.position).optional(connection).await
+    }
+
     /// Returns the consumers with their event types, without ended ones.
     pub(crate) async fn subscriptions(
         &self,

@@ -104,13 +104,13 @@ impl Store {
         query.one(connection).await
     }
 
-    /// Returns the ids and the event types of the messages that were handled under these keys.
+    /// Returns those of the keys that are in the inbox, each with the id and the event type of its message.
     pub(crate) async fn key_owners(
         &self,
         connection: &mut dyn Session,
         consumer: &str,
         keys: &[String],
-    ) -> SqlResult<Vec<(Uuid, String)>> {
+    ) -> SqlResult<Vec<(String, Uuid, String)>> {
         let query = self.sql.inbox_key_owner.query().bind(consumer).bind(keys);
         query.all(connection).await
     }

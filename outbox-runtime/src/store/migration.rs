@@ -20,6 +20,9 @@ pub(crate) const SUBSCRIPTIONS_MIGRATION: i64 = 15;
 /// The migration that only recurring events need.
 pub(crate) const RECURRING_MIGRATION: i64 = 16;
 
+/// The migration with which operators see the delays of consumers at the broker.
+pub(crate) const DELAYS_MIGRATION: i64 = 17;
+
 /// A migration of the outbox tables.
 ///
 /// Apply migrations with `Outbox::migrate`, or add their SQL to your own migrations. Each one records itself in
@@ -57,6 +60,23 @@ pub struct Applied {
     pub(crate) is_format_1: bool,
     /// Whether the tables were converted from format 1.
     pub(crate) was_format_1: bool,
+    /// Whether `outbox_migration` exists.
+    pub(crate) has_table: bool,
+}
+
+impl Applied {
+    /// Fails if the tables exist without their rows. The first migration would then create them again.
+    pub(crate) fn for_migrating(self) -> Result<Self, Error> {
+        const EMPTY: &str = "the outbox tables exist, but `outbox_migration` is empty, as after a schema-only dump or a \
+            TRUNCATE; copy the rows of `outbox_migration` and `outbox_shard` from a newly migrated database of the same \
+            release, or drop the outbox and inbox tables and functions if they hold no data, and migrate again";
+        match self.has_table && self.newest == 0 {
+            true => Err(Error::database("migrating the outbox tables")(
+                sqlx::Error::InvalidArgument(EMPTY.to_owned()),
+            )),
+            false => Ok(self),
+        }
+    }
 }
 
 /// Applies migrations and checks versions.
@@ -104,6 +124,7 @@ impl<DB: MigrationStore> TypedStore<DB> {
         let begun = DB::begin_migration(&mut transaction, &self.names).await;
         begun.map_err(failed)?;
         let applied = self.applied(&mut transaction, 0).await.map_err(failed)?;
+        let applied = applied.for_migrating()?;
         // The SQL checks it too, but only after it has locked the tables of the running instances.
         if applied.is_format_1 && applied.newest == UPGRADE - 1 {
             let leases = self
@@ -185,7 +206,8 @@ impl<DB: MigrationStore> TypedStore<DB> {
             REQUESTS_MIGRATION
             | SEQUENCES_MIGRATION
             | SUBSCRIPTIONS_MIGRATION
-            | RECURRING_MIGRATION => false,
+            | RECURRING_MIGRATION
+            | DELAYS_MIGRATION => false,
             _ => true,
         };
         let mut versions = DB::MIGRATIONS.iter().map(|one| one.0);
@@ -228,6 +250,7 @@ impl<DB: MigrationStore> TypedStore<DB> {
             return Ok(Applied {
                 newest: self.sql.migration_newest.query().one(connection).await?,
                 is_format_1: true,
+                has_table: true,
                 ..Applied::default()
             });
         }
@@ -237,6 +260,7 @@ impl<DB: MigrationStore> TypedStore<DB> {
             newest,
             needed,
             is_format_1: false,
+            has_table: true,
             was_format_1,
         })
     }

@@ -33,6 +33,7 @@ mod column_types;
 mod consumer_names;
 mod consumers;
 mod dead_letters;
+mod delays;
 mod dialect;
 mod driver;
 mod error;
@@ -131,7 +132,9 @@ pub(crate) use migration::RECURRING_MIGRATION;
 #[cfg(feature = "sequences")]
 pub(crate) use migration::SEQUENCES_MIGRATION;
 pub use migration::{Applied, Migration, MigrationStore};
-pub(crate) use migration::{REQUESTS_MIGRATION, SUBSCRIPTIONS_MIGRATION, missing_migrations};
+pub(crate) use migration::{
+    DELAYS_MIGRATION, REQUESTS_MIGRATION, SUBSCRIPTIONS_MIGRATION, missing_migrations,
+};
 pub(crate) use millis::{delay_millis, from_millis, in_utc, millis_of_time, time_of_millis};
 pub use note::NoteRow;
 pub use parked_lookup::{Criteria, ParkedLookup};

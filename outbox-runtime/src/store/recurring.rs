@@ -77,7 +77,7 @@ impl Store {
         if self.has_recurring.load(Ordering::Relaxed) {
             return Ok(None);
         }
-        let newest: i64 = self.sql.migration_newest.query().one(connection).await?;
+        let newest = self.newest_migration(connection).await?;
         self.has_recurring
             .store(newest >= RECURRING_MIGRATION, Ordering::Relaxed);
         Ok(Some(newest).filter(|&newest| newest < RECURRING_MIGRATION))

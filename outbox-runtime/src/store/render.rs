@@ -1,11 +1,12 @@
 /// The tables and other objects of an outbox. SQL files contain these names without schema and prefix.
-const OBJECTS: [&str; 41] = [
+const OBJECTS: [&str; 42] = [
     "outbox_migration",
     "outbox_lease",
     "outbox_lease_ended",
     "outbox_message",
     "outbox_scheduled",
     "outbox_recurring",
+    "inbox_delay",
     "outbox_shard",
     "outbox_journal",
     "outbox_incident",

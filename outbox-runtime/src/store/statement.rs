@@ -58,6 +58,8 @@ statements! {
     recurring_advance recurring_due recurring_expire recurring_list recurring_lock recurring_next recurring_overdue
     recurring_put recurring_raise recurring_remove recurring_renew recurring_samples recurring_unmark
     recurring_payloads testing_advance_parked testing_end_declarations
+    delay_absent delay_current delay_expire delay_history delay_parked delay_store
+    activity_handled call_messages event_content flow_parked parked_calls parked_cause_times service_name
     activity_journal activity_probes event_ids event_index event_rows
     #[cfg(feature = "metrics")] parked_oldest_dead
     #[cfg(feature = "sequences")] sequence_advance

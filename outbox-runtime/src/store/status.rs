@@ -24,6 +24,19 @@ impl Store {
         self.sql.server_info.query().one(connection).await
     }
 
+    /// The number of the newest applied migration.
+    pub(crate) async fn newest_migration(&self, connection: &mut dyn Session) -> SqlResult<i64> {
+        self.sql.migration_newest.query().one(connection).await
+    }
+
+    /// The name under which the service has used its tables.
+    pub(crate) async fn stored_service_name(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<Option<String>> {
+        self.sql.service_name.query().one(connection).await
+    }
+
     /// The leases of relays and consumers.
     pub(crate) async fn list_instances(
         &self,

@@ -178,7 +178,12 @@ impl Runner {
 
 async fn catch_panic<T>(name: &str, work: impl Future<Output = T>) -> Result<T, String> {
     let result = AssertUnwindSafe(work).catch_unwind().await;
-    result.map_err(|panic| format!("{name} panicked: {}", error_text::of_panic(&*panic)))
+    result.map_err(|panic| {
+        format!(
+            "{name} panicked: {}",
+            error_text::cause(error_text::of_panic(&*panic), None)
+        )
+    })
 }
 
 /// Runs a part, and cancels its token when `shutdown` resolves.

@@ -55,7 +55,10 @@ fn describe(result: Result<Result<(), String>, Box<dyn Any + Send>>) -> String {
     match result {
         Ok(Ok(())) => "stopped".to_owned(),
         Ok(Err(error)) => format!("failed: {error}"),
-        Err(panic) => format!("panicked: {}", error_text::of_panic(&*panic)),
+        Err(panic) => format!(
+            "panicked: {}",
+            error_text::cause(error_text::of_panic(&*panic), None)
+        ),
     }
 }
 

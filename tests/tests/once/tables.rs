@@ -28,7 +28,7 @@ async fn only_begin_once_needs_its_migration<DB: BankDb>(fixture: Fixture<DB>) {
     fixture.run_sql("DROP TABLE outbox_request").await;
     assert!(lacks_tables().await);
     let forget =
-        "DROP TABLE inbox_sequence; DROP TABLE outbox_start; DROP TABLE outbox_subscription; DROP TABLE outbox_recurring;
+        "DROP TABLE inbox_sequence; DROP TABLE outbox_start; DROP TABLE outbox_subscription; DROP TABLE outbox_recurring; DROP TABLE inbox_delay;
         DELETE FROM outbox_migration WHERE version >= 13";
     fixture.run_sql(forget).await;
     assert!(!lacks_tables().await);

@@ -51,7 +51,7 @@ async fn the_book_names_every_table<DB: BankDb>(fixture: Fixture<DB>) {
             tables.insert(name);
         }
     }
-    assert_eq!(tables.len(), 30);
+    assert_eq!(tables.len(), 31);
 }
 
 async fn tables_that_are_missing_or_newer_are_reported<DB: BankDb>(fixture: Fixture<DB>) {

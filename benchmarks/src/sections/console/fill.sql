@@ -36,6 +36,12 @@ UPDATE outbox_shard SET position = :events;
 
 INSERT INTO inbox_group (consumer_group) VALUES ('shop') ON CONFLICT DO NOTHING;
 
+-- A consumer that has handled each tenth event, and has no instance.
+INSERT INTO inbox_consumer (consumer, event_type, oldest_version, newest_version, registered_at)
+VALUES ('ledger', 'OrderShipped', 1, 1, now() - interval '2 days');
+INSERT INTO inbox_message (consumer, idempotency_key, message_id, event_type, processed_at)
+SELECT 'ledger', message_id::text, message_id, event_type, occurred_at FROM outbox_message WHERE id % 10 = 0;
+
 INSERT INTO outbox_parked_message (
     id, consumer, lane, idempotency_key, parked_at, message_id, event_type, schema_version, aggregate_type, aggregate_id,
     sequence, correlation_id, producer, occurred_at, payload

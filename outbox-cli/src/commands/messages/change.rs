@@ -1,13 +1,13 @@
 use anyhow::{Context, Result, ensure};
 use outbox_runtime::dead_letters::{
-    MAX_COUNT, NextStep, OperatorAction, Outcome, ParkedId, ParkedState, Preview, Selection, Totals,
+    MAX_COUNT, OperatorAction, Outcome, ParkedState, Preview, Selection, Totals,
 };
 use outbox_runtime::inspect::text::option;
-use outbox_runtime::operations::Mode;
+use outbox_runtime::operations::{MessageRef, Mode};
 use serde::Serialize;
 
 use super::filter::FilterArgs;
-use super::{OfService, consumer, count, shorten};
+use super::{OfService, consumer, count, parked_ids, shorten};
 use crate::args::ChangeArgs;
 use crate::output::{Report, Severity, Text, or_dash, progress};
 use crate::session::Session;
@@ -15,9 +15,10 @@ use crate::session::Session;
 #[derive(clap::Args)]
 #[command(after_help = "Filters select dead messages, unless you pass --state.")]
 pub(crate) struct Args {
-    /// The ids from `outbox messages list`
+    /// The ids from `outbox messages list`, or message ids from the log
     #[arg(value_name = "ID", conflicts_with_all = ["all", "FilterArgs"])]
-    ids: Vec<ParkedId>,
+    #[arg(value_parser = crate::args::parse_message)]
+    ids: Vec<MessageRef>,
     /// All dead messages
     #[arg(long)]
     all: bool,
@@ -51,7 +52,11 @@ impl Args {
             );
             self.filter.build(&[ParkedState::Dead]).into()
         } else {
-            self.ids.iter().copied().collect()
+            let (outbox, mut ids) = (session.one().await?, Vec::new());
+            for &id in &self.ids {
+                ids.extend(parked_ids(id, &*outbox).await?);
+            }
+            ids.into_iter().collect()
         };
         change(session, action, selection, &self).await
     }
@@ -152,28 +157,19 @@ impl Report for Planned {
                 text.verdict(Severity::Warning, format!("{id} is refused: {refusal}"));
             }
         }
-        for outcome in sample.iter().filter(|one| one.is_done()) {
-            let step = outcome.message.as_ref().map(|message| message.next_step);
-            if let Some(NextStep::SettleCall(call)) = step {
-                let effect = match action {
-                    OperatorAction::Requeue => "A requeue does not settle it",
-                    OperatorAction::Discard => "If it happened, no handler receives its answer",
-                };
-                let id = outcome.id;
-                text.verdict(
-                    Severity::Warning,
-                    format!("The result of external call {call} of message {id} is unknown. {effect}; see `outbox calls settle --help`."),
-                );
-            }
+        if !self.preview.errors.is_empty() {
+            let errors = self.preview.errors.iter();
+            text.line("");
+            text.table(
+                ["messages", "last error"],
+                errors.map(|one| [count(one.messages), one.error.clone()]),
+            );
+            text.line("");
         }
-        text.line(match action {
-            OperatorAction::Requeue => {
-                "A requeued message is tried again now. If it succeeds, those behind it follow."
-            }
-            OperatorAction::Discard => {
-                "A discarded message can't be requeued. Those behind it continue without it."
-            }
-        });
+        for warning in &self.preview.warnings {
+            text.verdict(Severity::Warning, warning);
+        }
+        text.line(self.preview.effect());
     }
 
     fn severity(&self) -> Severity {

@@ -1,17 +1,17 @@
 use anyhow::{Context, Result};
-use outbox_runtime::dead_letters::{ParkedDetails, ParkedId, Refusal};
-use serde::ser::Error as _;
+use outbox_runtime::dead_letters::{ParkedDetails, Refusal};
+use outbox_runtime::operations::MessageRef;
 use serde::{Serialize, Serializer};
-use serde_json::Value;
 
-use super::{advice, consumer, count};
-use crate::output::{Report, Severity, Text, or_dash, time};
+use super::{advice, consumer, count, parked_ids};
+use crate::output::{Report, Severity, Text, or_dash, payload_fields, time, warn, with_payload};
 use crate::session::Session;
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// The id from `outbox messages list`
-    id: ParkedId,
+    /// The id from `outbox messages list`, or a message id from the log
+    #[arg(value_parser = crate::args::parse_message)]
+    id: MessageRef,
     /// Also print its payload and headers
     #[arg(long)]
     show_payload: bool,
@@ -26,7 +26,15 @@ struct Shown<'a> {
 impl Args {
     pub(super) async fn run(self, session: &Session) -> Result<Severity> {
         let outbox = session.one().await?;
-        let details = outbox.show_message(self.id).await?;
+        let mut ids = parked_ids(self.id, &*outbox).await?.into_iter();
+        let details = outbox
+            .show_message(ids.next().context(Refusal::NotFound)?)
+            .await?;
+        for id in ids {
+            warn(format!(
+                "it is also parked for another consumer, with the id {id}"
+            ));
+        }
         session.print(&Shown {
             service: outbox.service(),
             details: details.context(Refusal::NotFound)?,
@@ -37,13 +45,7 @@ impl Args {
 
 impl Serialize for Shown<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut json = serde_json::to_value(&self.details).map_err(S::Error::custom)?;
-        for name in ["payload", "headers"] {
-            if let Some(hidden) = json.get_mut(name).filter(|_| !self.show_payload) {
-                *hidden = Value::Null;
-            }
-        }
-        json.serialize(serializer)
+        with_payload(&self.details, self.show_payload, serializer)
     }
 }
 
@@ -116,16 +118,11 @@ impl Shown<'_> {
             ("cause", or_dash(message.cause_id)),
             ("waiting behind it", count(message.behind)),
         ];
-        if self.show_payload {
-            fields.push(("headers", or_dash(content.headers.as_ref())));
-            fields.push(("payload", content.payload.clone()));
-        } else {
-            let bytes = message.payload_bytes;
-            fields.push((
-                "payload",
-                format!("{bytes} bytes (hidden; pass --show-payload)"),
-            ));
-        }
+        fields.extend(payload_fields(
+            content.headers.as_deref(),
+            &content.payload,
+            self.show_payload,
+        ));
         fields
     }
 }

@@ -18,7 +18,7 @@ async fn chromium_shows_each_route_for_each_role_as_text_and_on_a_phone() {
         *longest = longest.clone().max((page.html.len(), link));
     }
     routes.retain(|name, _| !name.contains('.'));
-    assert_eq!(routes.len(), 21);
+    assert_eq!(routes.len(), 24);
 
     let mut backgrounds = Vec::new();
     for (width, scheme) in [(1200, "light"), (360, "dark")] {
@@ -48,7 +48,8 @@ async fn chromium_shows_each_route_for_each_role_as_text_and_on_a_phone() {
             browser.open(&site.url(role, link)).await;
             let text = browser.eval("document.body.textContent").await.to_string();
             let may_view = role != "nobody";
-            let has_payload = role == "viewer" && matches!(name.as_str(), "message" | "saga");
+            let has_payload =
+                role == "viewer" && matches!(name.as_str(), "event" | "message" | "saga");
             assert_eq!(text.contains("no access"), !may_view, "{role} {link}");
             assert_eq!(
                 text.contains("not make changes"),
@@ -76,4 +77,52 @@ async fn chromium_cannot_send_a_form_from_another_origin() {
     browser.press(ENTER).await;
     browser.wait_for("does not come from this console").await;
     assert_eq!(scene.notes().await, 0);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs Chromium"]
+async fn chromium_keeps_names_whole_and_typed_text_and_discards_ticked_rows() {
+    let scene = Scene::start(outbox_tests::sqlite().await, "trip.").await;
+    let trip = "019b7a3c-5d10-7c3e-9f41-2a6c8e0d4b57";
+    scene.book(trip).await;
+    scene
+        .fixture
+        .run_sql("UPDATE outbox_parked_message SET event_type = 'TripConfirmationRequested'")
+        .await;
+    let (site, browser) = (&scene.site, Browser::start().await);
+    browser.emulate(1200, "light").await;
+    for page in ["failures", "consumers", "calls", "events", "messages"] {
+        browser.open(&site.url("operator", page)).await;
+        browser.screenshot(&format!("names-{page}")).await;
+        let broken = "[...document.querySelectorAll('.list a:not(.error), .list strong, .list code')]\
+                      .filter(name => name.getClientRects().length > 1).length";
+        assert_eq!(browser.eval(broken).await, 0, "{page}");
+        let cut = "[...document.querySelectorAll('.card')].some(card => card.scrollWidth > card.clientWidth)";
+        assert_eq!(browser.eval(cut).await, false, "{page}");
+    }
+    browser
+        .eval("document.querySelector('[type=checkbox]').click()")
+        .await;
+    browser
+        .eval("document.querySelector('[value=discard]').click()")
+        .await;
+    browser.wait_for("Discard 1 message(s)").await;
+    browser.screenshot("ticked").await;
+
+    browser
+        .open(&site.url("operator", "overview?refresh=on"))
+        .await;
+    assert_eq!(
+        browser
+            .eval("document.querySelectorAll('input').length")
+            .await,
+        0
+    );
+    browser
+        .eval("document.querySelector('.search').click()")
+        .await;
+    browser.wait_for("Keep refreshing").await;
+    outbox_test_support::eventually!(browser.eval("document.activeElement.id").await == "search");
+    browser.press(&format!("{trip}{ENTER}")).await;
+    browser.wait_for("is a dead letter").await;
 }

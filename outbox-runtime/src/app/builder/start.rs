@@ -123,7 +123,8 @@ impl Setup {
             interval,
             service: self.service.clone(),
             consumers: handlers.as_ref().map(Handlers::labels).unwrap_or_default(),
-            subscriber: self.subscriber.clone().filter(|_| group.is_some()),
+            subscriber: self.subscriber.clone(),
+            runs_consumers: group.is_some(),
         });
         let (service, serves_own_inbox) = (self.service.clone(), !self.reads_other_broker());
         let consumer = self.subscriber.filter(|_| self.with_consumers).map(|from| {

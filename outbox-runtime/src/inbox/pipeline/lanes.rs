@@ -40,9 +40,19 @@ pub(super) struct Lanes {
 
 struct Lane {
     current: Identity,
+    arrival: Option<Arrival>,
     /// Redeliveries of the current message.
     redelivered: Vec<PendingAck>,
     waiting: VecDeque<ReceivedMessage>,
+}
+
+/// The event type and the times of a message, from which its delay follows.
+#[derive(Clone)]
+pub(crate) struct Arrival {
+    pub(crate) event_type: String,
+    /// `None` for a republished event, which has the time of its original.
+    pub(crate) occurred_at: Option<OffsetDateTime>,
+    pub(crate) published_at: Option<OffsetDateTime>,
 }
 
 /// A message that is not acknowledged yet.
@@ -65,6 +75,20 @@ pub(super) struct ReceivedMessage {
 impl ReceivedMessage {
     fn identity(&self) -> Identity {
         identity(&self.message.metadata, self.audience.as_ref())
+    }
+
+    /// Returns `None` for an event of the history, which is expected to be old.
+    fn arrival(&self) -> Option<Arrival> {
+        let metadata = &self.message.metadata;
+        let is_history = matches!(self.audience.as_deref(), Some(Audience::History(_)));
+        (!is_history).then(|| Arrival {
+            event_type: metadata.event_type.clone(),
+            occurred_at: metadata
+                .republished_for()
+                .is_none()
+                .then_some(metadata.occurred_at),
+            published_at: self.published_at,
+        })
     }
 
     /// Its handlers in this program, each of another consumer.
@@ -173,6 +197,7 @@ impl Lanes {
         }
         let lane = Lane {
             current: id,
+            arrival: received.arrival(),
             redelivered: Vec::new(),
             waiting: VecDeque::new(),
         };
@@ -184,6 +209,14 @@ impl Lanes {
             is_closed: false,
             _slot: slot,
         })
+    }
+
+    /// The first message of each lane.
+    pub(super) fn arrivals(&self) -> Vec<Arrival> {
+        let open = lock(&self.open);
+        open.values()
+            .filter_map(|lane| lane.arrival.clone())
+            .collect()
     }
 
     /// The number of lanes with messages.
@@ -201,7 +234,7 @@ impl Lanes {
         let redelivered = std::mem::take(&mut lane.redelivered);
         let next = lane.waiting.pop_front();
         match &next {
-            Some(next) => lane.current = next.identity(),
+            Some(next) => (lane.current, lane.arrival) = (next.identity(), next.arrival()),
             None => drop(open.remove(key)),
         }
         (redelivered, next)

@@ -25,7 +25,7 @@ use tracing::Level;
 
 use self::batch_queue::BatchQueue;
 use self::dispatch::{Dispatch, Pending};
-use self::lanes::{Lanes, OpenLane, PendingAck, Received, ReceivedMessage};
+use self::lanes::{Arrival, Lanes, OpenLane, PendingAck, Received, ReceivedMessage};
 use self::recipients::Recipients;
 use super::admission::{Ticket, Work};
 use super::attempt::Attempts;
@@ -72,6 +72,11 @@ impl Pipeline {
     /// The number of lanes with messages.
     pub(crate) fn open_lanes(&self) -> usize {
         self.lanes.len()
+    }
+
+    /// The oldest unfinished message of each lane.
+    pub(crate) fn arrivals(&self) -> Vec<Arrival> {
+        self.lanes.arrivals()
     }
 
     /// Receives a delivery. `in_progress` is dropped when the delivery is acknowledged or redelivered.

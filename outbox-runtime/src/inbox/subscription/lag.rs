@@ -29,6 +29,8 @@ use crate::store::{delay_millis, from_millis, millis_of_time};
 const QUIET: i64 = 500;
 /// The age of a message from which its subscription is behind.
 const BEHIND: i64 = 1_000;
+/// The time for which a subscription without messages must last to end a failure. Some fail right after they open.
+const RECOVERED: i64 = 5_000;
 /// The lag of a subscription that is not open.
 const MAX_LAG: i64 = 30 * 24 * 60 * 60 * 1_000;
 
@@ -63,6 +65,8 @@ struct Position {
     /// Whether the broker holds no message back.
     is_drained: bool,
     has_problem: bool,
+    /// Since when the reader has a problem, and has received nothing.
+    failing_since: Option<i64>,
 }
 
 impl Position {
@@ -75,6 +79,7 @@ impl Position {
             is_behind: true,
             is_drained: false,
             has_problem: false,
+            failing_since: None,
         }
     }
 
@@ -101,6 +106,7 @@ impl Position {
         }
         (self.waiting_since, self.is_drained) = (None, false);
         self.is_behind = now - published >= BEHIND;
+        self.failing_since = None;
     }
 }
 
@@ -120,6 +126,17 @@ impl SubscriptionLag {
         // Without readers, the margin covers a report that reaches the database late.
         let until = received.chain(unfinished).fold(now - QUIET, i64::min);
         from_millis(now.saturating_sub(until).min(MAX_LAG))
+    }
+
+    /// The longest time for which a reader with a problem has received nothing.
+    pub(crate) fn failing_for(&self) -> Duration {
+        let state = lock(&self.state);
+        let since = state
+            .readers
+            .values()
+            .filter_map(|one| one.failing_since)
+            .min();
+        from_millis(since.map_or(0, |since| self.now() - since))
     }
 
     pub(crate) fn owner(&self) -> Option<Uuid> {
@@ -162,7 +179,12 @@ pub(crate) struct Silence {
 impl ReaderLag {
     /// Records that a subscription has begun or ended.
     pub(crate) fn reset(&self) {
-        self.update(|position, now| *position = Position::new(now));
+        self.update(|position, now| {
+            *position = Position {
+                failing_since: position.failing_since,
+                ..Position::new(now)
+            }
+        });
     }
 
     /// Records that the reader waits for the broker.
@@ -171,7 +193,14 @@ impl ReaderLag {
     }
 
     pub(crate) fn set_problem(&self, has_problem: bool) {
-        self.update(|position, _| position.has_problem = has_problem);
+        self.update(|position, now| {
+            position.has_problem = has_problem;
+            if has_problem {
+                position.failing_since.get_or_insert(now);
+            } else if now - position.window_start >= RECOVERED {
+                position.failing_since = None;
+            }
+        });
     }
 
     /// Records a delivery. One for a saga counts until it is acknowledged or dropped.

@@ -156,6 +156,7 @@ impl SubscriptionReader<'_> {
                 Ended::Renewed => {}
                 Ended::Failed(reason) => {
                     failures += 1;
+                    self.lag.set_problem(true);
                     let reason = hide_partition(reason, partition);
                     context.health.degrade(&part, reason);
                     // The service can handle requests without its broker.

@@ -2,6 +2,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use serde::Serialize;
+use time::OffsetDateTime;
 
 use super::error::{DeadLetterError, READING, check_range};
 use super::messages::{DeadLetters, MAX_COUNT};
@@ -31,6 +32,12 @@ pub struct Cause {
     pub dead: u64,
     /// The number of retrying messages, up to [`MAX_COUNT`].
     pub retrying: u64,
+    /// When the first of them began to fail. Both times are from the 100 oldest and the 100 newest messages.
+    #[serde(with = "time::serde::rfc3339::option")]
+    pub first_at: Option<OffsetDateTime>,
+    /// When one of them last failed.
+    #[serde(with = "time::serde::rfc3339::option")]
+    pub last_at: Option<OffsetDateTime>,
     /// One of the messages.
     pub example_id: ParkedId,
     /// Its last error.
@@ -96,10 +103,16 @@ impl Service {
                 consumer: (consumer != RELAY).then_some(consumer),
                 dead: 0,
                 retrying: 0,
+                first_at: None,
+                last_at: None,
                 example_id: ParkedId::new(example_id),
                 example: example.unwrap_or_default(),
                 call,
             });
+            let times = store.cause_times(&mut *connection, &after).await;
+            let (first_at, last_at) = times.map_err(Error::database(READING))?;
+            cause.first_at = cause.first_at.into_iter().chain(first_at).min();
+            cause.last_at = cause.last_at.max(last_at);
             match waits_for.as_str() {
                 "retry" => cause.retrying = count.unsigned_abs(),
                 _ => cause.dead = (cause.dead + count.unsigned_abs()).min(MAX_COUNT.into()),

@@ -11,7 +11,7 @@
 //! - [`requeue`](DeadLetters::requeue) and [`discard`](DeadLetters::discard) change messages, chosen by id or by
 //!   filter. Both need a [`Note`] with the operator and the reason. [`dry_run`](DeadLetters::dry_run) reports what
 //!   they would do: it takes the same locks, makes the same checks, and changes nothing.
-//!   [`preview`](DeadLetters::preview) does that for the first messages only.
+//!   [`preview`](DeadLetters::preview) does that for the first messages, and lists the errors and the external calls of all.
 //! - [`Outbox::audit`](crate::Outbox::audit) lists what operators have done.
 //!
 //! [`Outbox::forget_consumer`](crate::Outbox::forget_consumer) ends a consumer that was removed or renamed.
@@ -36,6 +36,7 @@
 
 mod audit;
 mod causes;
+mod distinct_errors;
 mod error;
 mod filter;
 mod messages;
@@ -52,6 +53,7 @@ pub use crate::store::{
 };
 pub use audit::{AuditEntry, SettledCall};
 pub use causes::{Cause, Causes};
+pub use distinct_errors::ErrorCount;
 pub use error::DeadLetterError;
 pub use filter::ParkedFilter;
 pub use messages::{DeadLetters, MAX_COUNT, Page};

@@ -1,6 +1,9 @@
+use std::collections::{BTreeMap, BTreeSet};
+
 use serde::Serialize;
 use time::OffsetDateTime;
 
+use super::distinct_errors::{ErrorCount, distinct_errors};
 use super::error::{DeadLetterError, READING};
 use super::messages::{DeadLetters, MAX_COUNT};
 use super::report::Outcome;
@@ -8,9 +11,12 @@ use super::run::{RunState, Selection};
 use super::search::Search;
 use crate::operator::mode::Mode;
 use crate::service::Service;
-use crate::store::{Backend, Error, OperatorAction};
+use crate::store::{
+    Backend, Error, OperatorAction, ParkedId, ParkedMessage, ParkedRequest, ParkedState,
+};
 
 const SAMPLE: u32 = 20;
+const MAX_ERRORS: usize = 20;
 
 /// The result of [`DeadLetters::preview`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -25,6 +31,10 @@ pub struct Preview {
     pub is_partial: bool,
     /// What would happen to the first 20.
     pub sample: Vec<Outcome>,
+    /// The different last errors of the selected messages: the 20 most frequent, in that order.
+    pub errors: Vec<ErrorCount>,
+    /// What an operator must know before the change, such as external calls that have happened. The texts can change.
+    pub warnings: Vec<String>,
     /// The selection for the real run. A filter leaves out messages that are parked or become dead after the preview.
     #[serde(skip)]
     pub selection: Selection,
@@ -34,8 +44,22 @@ pub struct Preview {
     pub as_of: Option<OffsetDateTime>,
 }
 
+impl Preview {
+    /// What the action does to a message. The text can change.
+    pub const fn effect(&self) -> &'static str {
+        match self.action {
+            OperatorAction::Requeue => {
+                "A requeued message is tried again now. If it succeeds, those behind it follow."
+            }
+            OperatorAction::Discard => {
+                "A discarded message can't be requeued. Those behind it continue without it."
+            }
+        }
+    }
+}
+
 impl<DB: Backend> DeadLetters<DB> {
-    /// Counts the messages, and makes a [dry run](Self::dry_run) of the first ones.
+    /// Counts the messages, lists their errors and external calls, and makes a [dry run](Self::dry_run) of the first ones.
     ///
     /// # Errors
     /// [`DeadLetterError`] if an argument is invalid or the database fails.
@@ -57,8 +81,12 @@ impl Service {
         action: OperatorAction,
         mut selection: Selection,
     ) -> Result<Preview, DeadLetterError> {
-        let (selected, is_partial) = if let Some(ids) = &selection.ids {
-            (ids.len() as u64, false)
+        let (selected, is_partial, mut messages) = if let Some(ids) = &selection.ids {
+            (
+                ids.len() as u64,
+                false,
+                self.messages_with_ids(ids, &selection).await?,
+            )
         } else {
             let store = &*self.store;
             let now = store
@@ -68,9 +96,10 @@ impl Service {
             selection.filter.criteria.as_of = Some(now);
             let filter = &selection.filter;
             let mut search = Search::new(self, filter, i64::MIN)?.bounded(filter.is_bounded);
-            let count = search.count(MAX_COUNT.into()).await?;
+            let messages = search.list(MAX_COUNT).await?;
+            let count = messages.len() as u64;
             let has_stopped = search.stopped_at().is_some();
-            (count, has_stopped && count < u64::from(MAX_COUNT))
+            (count, has_stopped && count < u64::from(MAX_COUNT), messages)
         };
         let mut run = RunState::new(self, action, selection.clone(), Mode::DryRun);
         run.chunk = SAMPLE;
@@ -79,7 +108,28 @@ impl Service {
             _ => run.next_chunk().await?,
         };
         let sample = chunk.map(|chunk| chunk.outcomes).unwrap_or_default();
+        messages.retain(|one| one.state != ParkedState::Discarded);
+        let mut errors =
+            distinct_errors(messages.iter().filter_map(|one| one.last_cause.as_deref()));
+        let mut warnings = self.call_warnings(action, &messages).await?;
+        if errors.len() > MAX_ERRORS {
+            warnings.push(format!(
+                "Only {MAX_ERRORS} of {} different errors are shown.",
+                errors.len()
+            ));
+            errors.truncate(MAX_ERRORS);
+        } else if errors.len() > 1 && action == OperatorAction::Discard {
+            warnings.push(format!(
+                "The messages have {} different errors. Check that you mean all of them.",
+                errors.len()
+            ));
+        }
+        if is_partial || selected >= MAX_COUNT.into() {
+            warnings.push("The dry run has searched only a part of the messages. The change applies to all that match.".to_owned());
+        }
         Ok(Preview {
+            errors,
+            warnings,
             action,
             selected,
             is_partial,
@@ -87,5 +137,69 @@ impl Service {
             as_of: selection.filter.criteria.as_of,
             selection,
         })
+    }
+
+    async fn messages_with_ids(
+        &self,
+        ids: &BTreeSet<ParkedId>,
+        selection: &Selection,
+    ) -> Result<Vec<ParkedMessage>, DeadLetterError> {
+        let ids = ParkedId::resolve_all(ids, self).await?;
+        let ids = Vec::from_iter(ids.iter().map(|id| id.number()));
+        let request = ParkedRequest {
+            limit: MAX_COUNT.into(),
+            ids: &ids,
+            criteria: &selection.filter.criteria,
+        };
+        let messages = self
+            .store
+            .list_parked(&mut *self.connection().await?, &request)
+            .await;
+        Ok(messages.map_err(Error::database(READING))?)
+    }
+
+    /// Says what has already happened outside, with one sentence for each call and state.
+    async fn call_warnings(
+        &self,
+        action: OperatorAction,
+        messages: &[ParkedMessage],
+    ) -> Result<Vec<String>, Error> {
+        let ids = Vec::from_iter(messages.iter().map(|one| one.id.number()));
+        let calls = self
+            .store
+            .calls_of_parked(&mut *self.connection().await?, &ids)
+            .await;
+        let mut groups = BTreeMap::new();
+        for (message, call, name, has_happened) in calls.map_err(Error::database(READING))? {
+            groups
+                .entry((name, has_happened))
+                .or_insert((0, message, call))
+                .0 += 1;
+        }
+        let describe = |((name, has_happened), (count, message, call)): (_, (u64, _, _))| {
+            let effect = match (has_happened, action) {
+                (true, OperatorAction::Discard) => {
+                    "A discard does not undo it, and no handler records its answer"
+                }
+                (true, OperatorAction::Requeue) => {
+                    "It is not sent again; the handler gets the stored answer"
+                }
+                (false, OperatorAction::Discard) => {
+                    "If it happened, no handler receives its answer; see `outbox calls settle --help`"
+                }
+                (false, OperatorAction::Requeue) => {
+                    "A requeue does not settle it; see `outbox calls settle --help`"
+                }
+            };
+            let state = if has_happened {
+                "has already happened"
+            } else {
+                "has an unknown result"
+            };
+            format!(
+                "The external call {name} {state} for {count} message(s), such as call {call} of message {message}. {effect}."
+            )
+        };
+        Ok(groups.into_iter().map(describe).collect())
     }
 }

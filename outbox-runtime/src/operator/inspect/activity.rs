@@ -1,10 +1,12 @@
 //! Estimates the relay's past from the outbox and the journal. See `docs/decisions/activity.md`.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use serde::Serialize;
 use time::OffsetDateTime;
 
+use super::consumer_activity::{ConsumerActivity, add_consumers};
 use crate::domain::SHARDS;
 use crate::service::Service;
 use crate::store::{
@@ -18,7 +20,7 @@ const MAX_WINDOW_SECONDS: u64 = 366 * 24 * 3_600;
 /// Maximum number of outbox rows to count for the last point.
 const MAX_BACKLOG: u32 = 10_000;
 
-/// The work of the relays at one time, from [`Outbox::activity`].
+/// The work of the relays and the consumers at one time, from [`Outbox::activity`].
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct ActivityPoint {
@@ -32,6 +34,9 @@ pub struct ActivityPoint {
     /// How long the oldest pending event had waited. Without one, how long the last published batch had waited. `None`
     /// if nothing was pending or published.
     pub delay: Option<Duration>,
+    /// The consumers that have handled messages or were late, by name.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub consumers: BTreeMap<String, ConsumerActivity>,
 }
 
 /// The events that are pending at the time of the query.
@@ -58,8 +63,8 @@ impl<DB: Backend> Outbox<DB> {
     /// Estimates backlog, delay and throughput at `points` times, 1 to 1,000, in the last `window`, 1 second to 366 days.
     /// The oldest point is first, and the last one is the present.
     ///
-    /// It reads a few rows of the outbox and the journal for each point, however many events there are. So it is an
-    /// estimate:
+    /// It reads a few rows of the outbox, the journal and the inbox for each point, however many events there are. So it
+    /// is an estimate:
     ///
     /// - It counts ids, so rolled back transactions increase the backlog and a high throughput.
     /// - It expects `occurred_at` to grow with the id. Other writers can set other times.
@@ -151,11 +156,13 @@ impl Service {
                 published_per_second: published as f64 * 1_000.0 / step as f64,
                 backlog: unread + own.stuck,
                 delay: oldest.or(batch).map(from_millis),
+                consumers: BTreeMap::new(),
             });
         }
         if let Some(present) = activity.last_mut().filter(|_| !backlog.is_more) {
             present.backlog = backlog.pending;
         }
+        add_consumers(store, connection, &mut activity, step).await?;
         Ok(activity)
     }
 }

@@ -4,6 +4,7 @@ use std::time::Duration;
 use serde::Serialize;
 
 use super::Pause;
+use super::delays::Absence;
 use crate::store::{ConsumerList, ParkedSummary, RateRow, RegisteredHandler};
 
 /// A consumer in the [`Status`](super::Status).
@@ -20,6 +21,14 @@ pub struct ConsumerStatus {
     pub paused: Option<Pause>,
     /// Handled messages per second, over the last minute at most.
     pub per_second: f64,
+    /// How long its oldest unhandled message has waited, at the broker or parked.
+    ///
+    /// It leaves out dead letters and what waits behind them, pauses, and early messages of sagas and streams. If the
+    /// consumer can't receive its messages, it is the time without progress.
+    pub delay: Duration,
+    /// Set if no instance reads for the group.
+    #[serde(skip)]
+    pub(super) absence: Option<Absence>,
     /// Its parked messages.
     pub parked: ParkedCounts,
     /// Its handlers in all programs and releases.
@@ -117,6 +126,8 @@ pub(super) fn consumers(
             stored_name: (list.names.shown(name) != name).then(|| name.clone()),
             paused,
             per_second: rate_of(Some(name), rates),
+            delay: Duration::ZERO,
+            absence: None,
             parked,
             handlers: own.map(|handler| describe(handler, list)).collect(),
         }

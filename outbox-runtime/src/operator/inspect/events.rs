@@ -1,5 +1,6 @@
 //! Lists the events of an outbox. `events/search.rs` chooses the index, and limits the work.
 
+mod details;
 mod search;
 
 use std::fmt;
@@ -9,7 +10,8 @@ use std::str::FromStr;
 use serde::Serialize;
 use time::OffsetDateTime;
 
-pub(crate) use self::search::{EventSearch, FoundEvents, MAX_SCANNED};
+pub use self::details::EventDetails;
+pub(crate) use self::search::{EventSearch, FoundEvents, end_of_window, time_in};
 use super::PublishState;
 use crate::domain::MessageId;
 use crate::service::Service;

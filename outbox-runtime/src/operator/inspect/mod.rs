@@ -5,7 +5,9 @@
 
 mod activity;
 mod check;
+mod consumer_activity;
 mod consumers;
+mod delays;
 mod events;
 mod finding;
 mod known_names;
@@ -20,8 +22,9 @@ pub mod text;
 pub use activity::ActivityPoint;
 pub(super) use check::supports_operators;
 pub use check::{DatabaseCheck, TableSize};
+pub use consumer_activity::ConsumerActivity;
 pub use consumers::{ConsumerStatus, HandlerState, HandlerStatus, ParkedCounts};
-pub use events::{EventCursor, EventFilter, EventPage, EventSummary, SearchLimit};
+pub use events::{EventCursor, EventDetails, EventFilter, EventPage, EventSummary, SearchLimit};
 pub(super) use events::{EventSearch, FoundEvents};
 pub use finding::Finding;
 pub use known_names::{KnownNames, NameKind};

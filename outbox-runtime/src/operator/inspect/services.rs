@@ -10,6 +10,7 @@ mod contracts;
 mod database;
 mod delivery;
 mod locate;
+mod other_processes;
 mod problems;
 mod reconcile;
 mod repairs;

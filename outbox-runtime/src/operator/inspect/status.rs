@@ -8,11 +8,12 @@ use uuid::Uuid;
 use super::consumers::{ConsumerStatus, HandlerState, ParkedCounts, consumers, parked_of, rate_of};
 use super::{Pause, ReaderStatus, SubscriberStatus};
 use crate::broker::Subscription;
+use crate::operator::external_calls::UnsettledCall;
 use crate::operator::incidents::Incident;
 use crate::saga::counts::SagaCount;
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::service::Service;
-use crate::store::{Backend, CallState, Error, InstanceRow, Session, from_millis};
+use crate::store::{Backend, Error, InstanceRow, Session, from_millis};
 use crate::unit_of_work::Outbox;
 
 /// Maximum number of outbox rows to read.
@@ -109,6 +110,8 @@ pub struct CallCounts {
     pub running: u64,
     /// Calls that may have had their effect.
     pub unknown: u64,
+    /// Those of the unknown calls that are retried without an operator.
+    pub retried: u64,
 }
 
 impl Status {
@@ -188,16 +191,17 @@ impl Service {
             pauses.insert(row.consumer.as_str(), pause);
         }
         let parked = store.parked_summary(connection, FAILING).await?;
-        let calls = store.unsettled_calls(connection, 0, most).await?;
+        let calls = self.read_calls(connection, 0, most).await?;
         let sagas = store.count_sagas(connection, most).await?;
         let overdue_schedules = store.count_overdue_recurring(connection, most).await?;
-        let calls = |state| calls.iter().filter(|call| call.state == state).count() as u64;
+        let calls =
+            |counts: fn(&&UnsettledCall) -> bool| calls.iter().filter(counts).count() as u64;
         let shard = |(shard, position, owner)| ShardStatus {
             shard,
             position,
             owner,
         };
-        Ok(Status {
+        let mut status = Status {
             service: self.name().to_owned(),
             read_at,
             relay: RelayStatus {
@@ -213,17 +217,20 @@ impl Service {
             instances: instances.into_iter().map(instance).collect(),
             shards: shards.into_iter().map(shard).collect(),
             consumers: consumers(&list, &parked, &rates, &pauses),
-            group: list.group,
+            group: list.group.clone(),
             subscribers,
             readers,
             calls: CallCounts {
-                running: calls(CallState::Running),
-                unknown: calls(CallState::Unknown),
+                running: calls(|call| call.is_running),
+                unknown: calls(|call| !call.is_running),
+                retried: calls(|call| call.is_retried),
             },
             sagas: sagas.into_iter().map(SagaCount::new).collect(),
             overdue_schedules: overdue_schedules.unsigned_abs(),
             incidents: Vec::new(),
-        })
+        };
+        status.read_delays(store, connection, &list).await?;
+        Ok(status)
     }
 }
 

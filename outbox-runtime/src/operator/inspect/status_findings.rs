@@ -3,18 +3,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use super::text::{command, option};
+use super::text::{command, duration, option};
 use super::{ConsumerStatus, Finding, HandlerState, ParkedCounts, ReaderStatus, Status};
 use crate::store::Role;
 
 impl Status {
-    /// The problems, critical ones first. A backlog is critical without a relay, or if it is older than `max_age`.
+    /// The problems, critical ones first. A backlog is critical without a relay, or if it is older than `max_age`. So
+    /// is a consumer with a longer [delay](ConsumerStatus::delay).
     pub fn findings(&self, max_age: Duration) -> Vec<Finding> {
         let incidents = self.incidents.iter().map(|one| {
             Finding::critical(one.kind.as_str(), &one.detail, one.remedy(&self.service))
         });
         let mut findings = Vec::from_iter(incidents);
         findings.extend(self.backlog_finding(max_age));
+        let late = self.consumers.iter().filter(|one| one.delay > max_age);
+        findings.extend(late.map(|one| self.delay_finding(one)));
         findings.extend(
             self.late_readers(max_age)
                 .map(|one| self.reader_finding(one, max_age)),
@@ -30,8 +33,8 @@ impl Status {
             findings.extend(self.pause_finding(consumer));
             findings.extend(self.parked_finding(whose, &consumer.parked));
         }
-        if self.calls.unknown > 0 {
-            let calls = count(self.calls.unknown);
+        if self.calls.unknown > self.calls.retried {
+            let calls = count(self.calls.unknown - self.calls.retried);
             let problem = format!("{calls} external call(s) with an unknown result");
             findings.push(Finding::warning(
                 "unknown_calls",
@@ -93,6 +96,24 @@ impl Status {
         })
     }
 
+    fn delay_finding(&self, consumer: &ConsumerStatus) -> Finding {
+        let is_degraded = self.instances.iter().any(|one| !one.health.is_empty());
+        let remedy = if consumer.state() == Some(HandlerState::Missing) {
+            format!(
+                "start the program that has its handlers; see `{}`",
+                self.command("consumers list")
+            )
+        } else if consumer.parked.retrying > 0 {
+            self.command("messages causes")
+        } else if is_degraded && consumer.per_second == 0.0 {
+            "solve the problems of the instances".to_owned()
+        } else {
+            "if the delay does not fall, start more instances or speed up the handlers".to_owned()
+        };
+        let (name, delay) = (&consumer.name, duration(consumer.delay));
+        Finding::critical("late_consumer", format!("{name} is {delay} late"), remedy)
+    }
+
     fn late_readers(&self, max_age: Duration) -> impl Iterator<Item = &ReaderStatus> {
         self.readers.iter().filter(move |one| one.delay() > max_age)
     }
@@ -100,6 +121,9 @@ impl Status {
     fn reader_finding(&self, reader: &ReaderStatus, max_age: Duration) -> Finding {
         let (name, options) = (reader.name(), option("--service", &self.service));
         let (state, remedy) = match reader.is_running {
+            true if self.group.as_ref() == Some(&reader.group) => {
+                ("is slow", "see the delay of each consumer".to_owned())
+            }
             true => (
                 "is slow",
                 format!("run `outbox status` for the service {}", reader.group),

@@ -1,15 +1,14 @@
 //! Pure functions that make stored and typed values safe to show, for the `outbox` command and other tools.
 
-mod passwords;
 mod shell;
 mod values;
 
 use std::borrow::Cow;
 use std::fmt::Write as _;
 
-pub use self::passwords::hide_passwords;
 pub use self::shell::{command, option, quote};
 pub use self::values::{count, duration, time};
+pub use crate::error::passwords::hide_passwords;
 
 /// Whether a character has no glyph, or changes how other characters are shown.
 ///

@@ -7,7 +7,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 use time::OffsetDateTime;
 
-use super::Operations;
+use super::{MessageRef, Operations};
 use crate::broker::{Publisher, Routing};
 use crate::error::options_error::OptionsError;
 use crate::health::HealthHandle;
@@ -19,7 +19,7 @@ use crate::operator::external_calls::{
     ExternalCallsError, Settlement, SettlementReport, UnsettledCall,
 };
 use crate::operator::incidents::{IncidentError, IncidentKind, Resolution, Resolved};
-use crate::operator::inspect::{ActivityPoint, EventCursor, EventFilter, EventPage};
+use crate::operator::inspect::{ActivityPoint, EventCursor, EventDetails, EventFilter, EventPage};
 use crate::operator::inspect::{DatabaseCheck, KnownNames, Status, supports_operators};
 use crate::operator::mode::Mode;
 use crate::operator::note::Note;
@@ -44,6 +44,10 @@ impl<DB: Backend> Operations for Outbox<DB> {
         Outbox::service(self)
     }
 
+    async fn shown_name(&self) -> String {
+        self.inner.shown_name(Outbox::service(self)).await
+    }
+
     async fn status(&self) -> Result<Status, Error> {
         Outbox::status(self).await
     }
@@ -59,6 +63,10 @@ impl<DB: Backend> Operations for Outbox<DB> {
         limit: u32,
     ) -> Result<EventPage, Error> {
         Outbox::list_events(self, filter, after, limit).await
+    }
+
+    async fn show_event(&self, id: MessageRef) -> Result<Option<EventDetails>, Error> {
+        self.inner.show_event(id).await
     }
 
     async fn activity(&self, window: Duration, points: u32) -> Result<Vec<ActivityPoint>, Error> {

@@ -28,6 +28,7 @@ impl MigrationStore for Postgres {
             "recurring",
             include_str!("migrations/0016_recurring.sql"),
         ),
+        (17, "delays", include_str!("migrations/0017_delays.sql")),
     ];
 
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade.sql");

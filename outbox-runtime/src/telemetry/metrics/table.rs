@@ -159,6 +159,8 @@ metrics! {
         "Sampled: time since the oldest dead letter of the relay or a consumer failed for the last time, among the 1,000 that were parked first; 0 if there is none";
     UNREAD: Gauge of Count, "outbox_inbox_unread_messages" [],
         "Sampled: messages that wait at the broker for the service's consumer group, if the broker reports the number";
+    CONSUMER_DELAY: Gauge of Seconds, "outbox_inbox_delay_seconds" ["consumer"],
+        "Sampled: how long the oldest unhandled message has waited, at the broker or parked; without dead letters, pauses and intended waits";
     READER_DELAY: Gauge of Seconds, "outbox_reader_delay_seconds" ["reader"],
         "Sampled: age of the first event that a reader of the outbox has not passed; reader: a consumer group on the database broker, or a consumer that reads the history, which has 0 while it runs";
     FINDINGS: Gauge of Count, "outbox_status_findings" ["code"],

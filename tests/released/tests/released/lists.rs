@@ -66,6 +66,8 @@ fn the_arguments_of_attributes_are_listed() {
 #[test]
 fn the_routes_are_listed() {
     let mut items = BTreeSet::new();
+    let console = sources("outbox-console/src").into_iter();
+    let console: String = console.map(|(_, code)| code).collect();
     for (file, code) in sources("outbox-console/src") {
         let paths = find(r#"\(Page::\w+, "(.*?)"\)|\("(\S+)", _\) => return"#, &code);
         items.extend(paths.iter().map(|[path]| format!("console /{path}")));
@@ -78,7 +80,9 @@ fn the_routes_are_listed() {
                 .map(|[name]| format!("console {page}?{name}")),
         );
         for [name, constant] in find(r#"\.choice\("(\w+)", ([A-Z_]+)\)"#, &code) {
-            let [choices] = find(&format!(r"const {constant}: .*? = (.*?);"), &code)[0];
+            // The constant of this file comes first: another page may have one of the same name.
+            let scope = format!("{code}{console}");
+            let [choices] = find(&format!(r"const {constant}: .*? = (.*?);"), &scope)[0];
             let values = find(r#""(.*?)""#, choices);
             items.extend(
                 values

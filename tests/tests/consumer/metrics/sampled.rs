@@ -161,6 +161,14 @@ where
     let running = app.start().await.unwrap();
     let delay = |figures: &Figures| figures.gauge("reader_delay_seconds", "reader=billing");
     figures_when(&recording, |figures| delay(figures) > Some(0.0)).await;
+    park_in_inbox(&fixture, "mail").await;
+    fixture
+        .run_sql("UPDATE outbox_parked_lane SET waits_for = 'program'")
+        .await;
+    figures_when(&recording, |figures| {
+        figures.gauge("inbox_delay_seconds", "consumer=(other)") > Some(0.0)
+    })
+    .await;
     running.shutdown().await.unwrap();
 }
 

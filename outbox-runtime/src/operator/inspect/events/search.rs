@@ -1,6 +1,8 @@
 //! Finds events in steps. One condition selects candidates, and all conditions are checked for them. See
 //! `docs/decisions/trace-indexes.md`.
 
+use uuid::Uuid;
+
 use crate::domain::Shard;
 use crate::operator::inspect::PublishState;
 use crate::service::Service;
@@ -9,7 +11,7 @@ use crate::store::{
 };
 
 /// Maximum number of events that a search reads for a condition without an index.
-pub(crate) const MAX_SCANNED: u32 = 100_000;
+const MAX_SCANNED: u32 = 100_000;
 /// A correlation id with more events is scanned, because its index is not ordered by id. `event_ids.sql` has it too.
 const MAX_CORRELATED: u32 = 10_000;
 const MAX_STEPS: u32 = 10;
@@ -159,4 +161,16 @@ impl FoundEvents {
             ..self
         }
     }
+}
+
+/// The time in a UUID of version 7, in Unix milliseconds.
+pub(crate) fn time_in(id: Uuid) -> Option<i64> {
+    let millis = i64::try_from(id.as_u128() >> 80).ok()?;
+    (id.get_version_num() == 7).then_some(millis)
+}
+
+/// The end of a search without an index for an event whose id was created near a position. An id is created before its
+/// event is written, so most of the rows are later ones.
+pub(crate) fn end_of_window(near: i64) -> i64 {
+    near.saturating_add((MAX_SCANNED / 4 * 3).into())
 }

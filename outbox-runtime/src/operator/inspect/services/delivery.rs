@@ -57,6 +57,8 @@ pub enum DeliveryState {
 pub struct EventDelivery {
     /// The consumer's service.
     pub service: String,
+    #[serde(skip)]
+    pub(super) shown_service: Option<String>,
     /// The consumer group of that service.
     pub group: String,
     /// The consumer's name. Empty for a parked event without a handler.
@@ -245,6 +247,7 @@ impl<'a> Inbox<'a> {
             .and_then(|any| any.group.as_deref());
         EventDelivery {
             service: service.to_owned(),
+            shown_service: None,
             group: group.unwrap_or(service).to_owned(),
             consumer: consumer.to_owned(),
             state,

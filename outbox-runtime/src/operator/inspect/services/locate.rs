@@ -10,16 +10,16 @@ use uuid::Uuid;
 use super::database::{Database, ServiceError};
 use crate::domain::MessageId;
 use crate::operator::dead_letters::ParkedFilter;
-use crate::operator::inspect::events::{EventSearch, MAX_SCANNED};
+use crate::operator::inspect::events::{EventSearch, end_of_window, time_in};
 use crate::operator::inspect::{PublishState, SearchLimit};
+use crate::operator::operations::MessageRef;
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::store::{
     EventConditions, FlowEvent, ParkedMessage, ParkedState, SagaRow, millis_of_time,
 };
 
 /// Maximum number of events or parked messages of an aggregate that are read from one table.
-const MAX_ROWS: u32 = 200;
-const MAX_OTHER_PROCESSES: usize = 20;
+const MAX_ROWS: u32 = 1_000;
 
 /// What kind of id a trace has found.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -45,7 +45,8 @@ pub(super) struct Process {
     pub(super) matched_id: String,
     /// Messages to include. They can lack the correlation id, or be beyond the limits of a trace.
     pub(super) messages: Vec<Origin>,
-    pub(super) other_processes: Vec<String>,
+    /// The other processes of the aggregate or the saga, the newest first.
+    pub(super) others: Vec<Self>,
     pub(super) limits: Vec<SearchLimit>,
 }
 
@@ -81,8 +82,8 @@ impl Locator<'_> {
     pub(super) async fn find(&self, requested: &str) -> Result<Process, ServiceError> {
         let spellings = spellings(requested);
         for id in &spellings {
-            if self.is_correlation_id(id).await? {
-                return Ok(Process::new(id, Some(FoundBy::CorrelationId)));
+            if let Some(process) = self.find_correlation_id(id).await? {
+                return Ok(process);
             }
         }
         let mut owners = Vec::new();
@@ -90,7 +91,7 @@ impl Locator<'_> {
             owners.push(self.owners(id).await?);
         }
         let (id, mut limits) = (trim(requested).replace('\0', "\u{fffd}"), Vec::new());
-        if let Ok(message_id) = id.parse()
+        if let Some(MessageRef::Id(message_id)) = MessageRef::parse(&id)
             && owners.iter().all(Vec::is_empty)
         {
             let process = self.find_message(message_id).await?;
@@ -101,13 +102,7 @@ impl Locator<'_> {
         }
         let mut aggregate_limits = Vec::new();
         for (id, owners) in spellings.iter().zip(owners) {
-            let conditions = EventConditions {
-                aggregate_id: Some(id.clone()),
-                ..EventConditions::default()
-            };
-            let time = id.parse().ok().and_then(time_in);
-            let mut matches = self.events(&conditions, time).await?;
-            matches.rows.extend(owners);
+            let matches = self.of_aggregate(id, owners).await?;
             if !matches.rows.is_empty() {
                 return Ok(matches.into_process(id));
             }
@@ -151,24 +146,47 @@ impl Locator<'_> {
         let is_found = !matches.rows.is_empty() || received_at.is_some();
         Ok(Process {
             found_by: is_found.then_some(FoundBy::MessageId),
-            other_processes: Vec::new(),
+            others: Vec::new(),
             ..matches.into_process(&text)
         })
     }
 
-    async fn is_correlation_id(&self, id: &str) -> Result<bool, ServiceError> {
+    async fn find_correlation_id(&self, id: &str) -> Result<Option<Process>, ServiceError> {
+        let (mut is_found, mut is_aggregate) = (false, false);
         for database in self.databases {
             let events = database.read(|reader| reader.correlated_events(id)).await?;
-            if !events.is_empty() {
-                return Ok(true);
-            }
+            is_aggregate |= events
+                .iter()
+                .any(|one| one.aggregate_id.as_deref() == Some(id));
             let filter = ParkedFilter::new().correlation_id(id);
-            let page = database.read(|reader| reader.parked(filter, 1)).await?;
-            if !page.messages.is_empty() {
-                return Ok(true);
-            }
+            is_found = is_found
+                || !events.is_empty()
+                || !database
+                    .read(|reader| reader.parked(filter, 1))
+                    .await?
+                    .messages
+                    .is_empty();
         }
-        Ok(false)
+        let mut process = Process::new(id, Some(FoundBy::CorrelationId));
+        // Later requests to an order can have other correlation ids than its own id.
+        if is_aggregate {
+            let matches = self.of_aggregate(id, self.owners(id).await?).await?;
+            (process.others, process.limits) = (processes(matches.rows, id), matches.limits);
+            process.others.retain(|other| other.correlation_id != id);
+        }
+        Ok(is_found.then_some(process))
+    }
+
+    async fn of_aggregate(&self, id: &str, owners: Vec<Match>) -> Result<Matches, ServiceError> {
+        let conditions = EventConditions {
+            aggregate_id: Some(id.to_owned()),
+            ..EventConditions::default()
+        };
+        let mut matches = self
+            .events(&conditions, id.parse().ok().and_then(time_in))
+            .await?;
+        matches.rows.extend(owners);
+        Ok(matches)
     }
 
     /// The sagas with this id, and the parked messages of aggregates with it.
@@ -248,8 +266,7 @@ async fn search_outbox(
             });
             if let (Some(time), None, false) = (time, state, has_original) {
                 let near = database.read(|reader| reader.position_at(time)).await?;
-                // An id is created before its event is written, so most of the rows are later ones.
-                let end = near.saturating_add((MAX_SCANNED / 4 * 3).into());
+                let end = end_of_window(near);
                 search.below = end.min(found.next.unwrap_or(end));
                 let older = database.read(|reader| reader.search_events(search)).await?;
                 found.events.extend(older.events);
@@ -259,6 +276,12 @@ async fn search_outbox(
                 service: database.name.clone(),
                 problem: format!("Only {searched} were searched for this {column}."),
                 create_index: found.create_index,
+            });
+        } else if found.next.is_some() {
+            matches.limits.push(SearchLimit {
+                service: database.name.clone(),
+                problem: format!("Only the newest 1,000 events with this {column} were checked."),
+                create_index: None,
             });
         }
         for (event, _) in found.events {
@@ -312,33 +335,50 @@ impl Match {
 
 impl Matches {
     /// Chooses the newest process in which a message is parked first in its lane, or else the newest one.
-    fn into_process(mut self, id: &str) -> Process {
-        let mut process = Process::new(id, None);
-        process.limits = self.limits;
-        // The sort is stable, so events of the same millisecond keep their order.
-        self.rows.sort_by_key(|row| (Reverse(row.at), row.is_copy));
-        let stuck = self.rows.iter().find(|row| row.is_parked);
-        let Some(chosen) = stuck.or(self.rows.first()) else {
-            return process;
+    fn into_process(self, id: &str) -> Process {
+        let parked = self.rows.iter().filter(|row| row.is_parked);
+        let stuck = parked
+            .min_by_key(|row| Reverse(row.at))
+            .map(|row| row.correlation_id.clone());
+        let mut others = processes(self.rows, id);
+        let chosen = match others
+            .iter()
+            .position(|one| stuck.as_ref().is_none_or(|id| *id == one.correlation_id))
+        {
+            Some(index) => others.remove(index),
+            None => Process::new(id, None),
         };
-        process.correlation_id = chosen.correlation_id.clone();
-        let mut own = Vec::new();
-        for row in self.rows {
-            let others = &mut process.other_processes;
-            if row.correlation_id == process.correlation_id {
-                own.push(row);
-            } else if others.len() < MAX_OTHER_PROCESSES && !others.contains(&row.correlation_id) {
-                others.push(row.correlation_id);
-            }
+        Process {
+            others,
+            limits: self.limits,
+            ..chosen
         }
-        // An event is preferred to a parked message, and that to a saga.
-        let rank = |row: &Match| Reverse(row.message.as_ref().map(|one| one.row.is_some()));
-        if let Some(best) = own.into_iter().min_by_key(rank) {
-            process.found_by = Some(best.found_by);
-            process.messages.extend(best.message);
-        }
-        process
     }
+}
+
+/// The processes of these rows, the newest first.
+fn processes(mut rows: Vec<Match>, id: &str) -> Vec<Process> {
+    // The sort is stable, so events of the same millisecond keep their order.
+    rows.sort_by_key(|row| (Reverse(row.at), row.is_copy));
+    // An event is preferred to a parked message, and that to a saga.
+    let rank = |row: &Match| row.message.as_ref().map(|one| one.row.is_some());
+    let mut best: Vec<Match> = Vec::new();
+    for row in rows {
+        match best
+            .iter_mut()
+            .find(|one| one.correlation_id == row.correlation_id)
+        {
+            Some(known) if rank(&row) > rank(known) => *known = row,
+            Some(_) => {}
+            None => best.push(row),
+        }
+    }
+    let process = |row: Match| Process {
+        correlation_id: row.correlation_id,
+        messages: Vec::from_iter(row.message),
+        ..Process::new(id, Some(row.found_by))
+    };
+    best.into_iter().map(process).collect()
 }
 
 /// The id as it was typed, without surrounding whitespace, and as the standard text of a UUID.
@@ -358,10 +398,4 @@ fn trim(id: &str) -> &str {
     id.trim_matches(|c: char| {
         c.is_whitespace() || matches!(c, '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}')
     })
-}
-
-/// The time in a UUID of version 7, in Unix milliseconds.
-fn time_in(id: Uuid) -> Option<i64> {
-    let millis = i64::try_from(id.as_u128() >> 80).ok()?;
-    (id.get_version_num() == 7).then_some(millis)
 }

@@ -6,15 +6,15 @@ use serde::Serialize;
 
 use super::delivery::{DeliveryState, EventDelivery, PublishState};
 use super::repairs::Repair;
-use super::trace::{Trace, TraceStep};
+use super::trace::{Trace, TraceStep, TracedSaga};
 use crate::operator::inspect::text::duration;
-use crate::store::{CallState, ParkedMessage, ParkedState};
+use crate::store::{CallState, ParkedMessage, ParkedState, SagaStatus};
 
 /// A place where a business process is stuck, from [`Trace::problems`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct TraceProblem {
-    /// The index in [`Trace::steps`]; `None` for a saga.
+    /// The index in [`Trace::steps`]; `None` for a saga or another process.
     pub step: Option<usize>,
     /// The index in that step's [`deliveries`](TraceStep::deliveries); `None` unless a consumer has the problem.
     pub delivery: Option<usize>,
@@ -35,7 +35,7 @@ pub struct TraceProblem {
     reason = "parked messages are the usual kind"
 )]
 pub enum ProblemKind {
-    /// A message is dead, retrying or waiting, at the relay or at a consumer. It has no unknown call.
+    /// A message is dead, retrying or waiting, at the relay or at a consumer. It has no call to settle.
     Parked(ParkedMessage),
     /// The step's message is parked, but the trace lacks the details. List the parked messages with its id.
     ParkedUnlisted,
@@ -46,7 +46,7 @@ pub enum ProblemKind {
     },
     /// The event waits for a relay after the grace period.
     NotPublished,
-    /// An external call may have had its effect. Settle it; a requeue does not help.
+    /// An external call may have had its effect, and is not retried. Settle it; a requeue does not help.
     UnknownCall {
         /// The id for settling it.
         id: i64,
@@ -60,10 +60,24 @@ pub enum ProblemKind {
         /// The saga's id.
         id: String,
     },
+    /// A saga runs without a timeout, and a message of its process was discarded. It may wait for ever.
+    #[non_exhaustive]
+    SagaAfterDiscard {
+        /// The saga's name.
+        saga: String,
+        /// The saga's id.
+        id: String,
+    },
+    /// Another process of the aggregate is stuck. Its trace has the details.
+    #[non_exhaustive]
+    InOtherProcess {
+        /// The correlation id of that process.
+        correlation_id: String,
+    },
 }
 
 impl Trace {
-    /// What is stuck, in the order of the steps. Overdue sagas are last.
+    /// What is stuck, in the order of the steps. Sagas and the other processes of the aggregate are last.
     pub fn problems(&self) -> Vec<TraceProblem> {
         let mut problems = Vec::new();
         for (index, step) in self.steps.iter().enumerate() {
@@ -77,7 +91,7 @@ impl Trace {
                 });
             };
             let service = step.service.as_deref().unwrap_or_default();
-            if let Some(problem) = relay_problem(step, service) {
+            if let Some(problem) = relay_problem(step, self.shown_name(service)) {
                 add(None, service, problem);
             }
             for (index, delivery) in step.deliveries.iter().enumerate() {
@@ -86,25 +100,60 @@ impl Trace {
                 }
             }
         }
-        for overdue in self.sagas.iter().filter(|saga| saga.summary.is_overdue) {
-            let (saga, id) = (overdue.summary.saga.clone(), overdue.summary.id.clone());
-            problems.push(TraceProblem {
-                step: None,
-                delivery: None,
-                service: overdue.service.clone(),
-                summary: format!("The saga {saga} {id} is overdue."),
-                kind: ProblemKind::OverdueSaga { saga, id },
-            });
-        }
+        problems.extend(self.sagas.iter().filter_map(|saga| self.saga_problem(saga)));
+        problems.extend(self.other_problems.iter().cloned());
         problems
+    }
+
+    fn saga_problem(&self, TracedSaga { service, summary }: &TracedSaga) -> Option<TraceProblem> {
+        let (saga, id) = (summary.saga.clone(), summary.id.clone());
+        let waits_for_event = summary.status == SagaStatus::Running && summary.timeouts.is_empty();
+        let (summary, kind) = if summary.is_overdue {
+            (
+                format!("The saga {saga} {id} is overdue."),
+                ProblemKind::OverdueSaga { saga, id },
+            )
+        } else {
+            let event = &self
+                .steps
+                .iter()
+                .find(|step| waits_for_event && is_discarded(step))?
+                .input;
+            let text = format!(
+                "The saga {saga} {id} may wait for ever: it has no timeout, and {event} was discarded."
+            );
+            (text, ProblemKind::SagaAfterDiscard { saga, id })
+        };
+        Some(TraceProblem {
+            step: None,
+            delivery: None,
+            service: service.clone(),
+            summary,
+            kind,
+        })
+    }
+
+    /// The sentence that says that nothing is stuck, and what was checked. `None` if something is stuck or in progress,
+    /// or if the trace is incomplete. The text can change.
+    pub fn all_clear(&self) -> Option<&'static str> {
+        let is_complete =
+            !self.steps.is_empty() && !self.is_truncated && self.unreachable.is_empty();
+        let text = match (&self.branch_of, self.search_limits.is_empty()) {
+            (_, false) => "No problem was found, but not all events were checked.",
+            (Some(_), _) => "Nothing is stuck in this branch.",
+            (None, _) => "Nothing is stuck in these databases.",
+        };
+        (is_complete && !self.is_in_progress() && self.problems().is_empty()).then_some(text)
     }
 
     /// Whether an event is pending, or on its way to a consumer.
     pub fn is_in_progress(&self) -> bool {
         let is_in_flight = |delivery: &EventDelivery| delivery.state == DeliveryState::InFlight;
-        self.steps.iter().any(|step| {
-            step.state == Some(PublishState::Pending) || step.deliveries.iter().any(is_in_flight)
-        })
+        self.is_other_in_progress
+            || self.steps.iter().any(|step| {
+                step.state == Some(PublishState::Pending)
+                    || step.deliveries.iter().any(is_in_flight)
+            })
     }
 
     /// The republish for a problem of the kind [`NotReceived`](ProblemKind::NotReceived). It has all events of that
@@ -138,9 +187,10 @@ impl Trace {
 impl EventDelivery {
     /// The consumer and its service, such as "billing in payment".
     pub fn recipient(&self) -> String {
+        let service = self.shown_service.as_ref().unwrap_or(&self.service);
         match self.consumer.as_str() {
-            "" => format!("{} (no handler)", self.service),
-            consumer => format!("{consumer} in {}", self.service),
+            "" => format!("{service} (no handler)"),
+            consumer => format!("{consumer} in {service}"),
         }
     }
 
@@ -167,6 +217,12 @@ impl EventDelivery {
     }
 }
 
+fn is_discarded(step: &TraceStep) -> bool {
+    let mut deliveries = step.deliveries.iter();
+    step.state == Some(PublishState::Discarded)
+        || deliveries.any(|one| one.state == DeliveryState::Discarded)
+}
+
 fn relay_problem(step: &TraceStep, service: &str) -> Option<(String, ProblemKind)> {
     let subject = format!("{} at the relay of {service}", step.input);
     match (&step.parked, step.state) {
@@ -181,13 +237,14 @@ fn relay_problem(step: &TraceStep, service: &str) -> Option<(String, ProblemKind
 
 fn delivery_problem(step: &TraceStep, delivery: &EventDelivery) -> Option<(String, ProblemKind)> {
     let subject = format!("{} at {}", step.input, delivery.recipient());
-    let mut calls = delivery.calls.iter();
+    let state = delivery.parked.as_ref().map(|message| message.state);
+    let is_retried = matches!(state, Some(ParkedState::Retrying | ParkedState::Waiting));
+    let mut calls = delivery.calls.iter().filter(|_| !is_retried);
     if let Some(call) = calls.find(|call| call.state == CallState::Unknown.as_str()) {
         let summary = format!("{subject}: the result of {} is unknown.", call.name);
         return Some((summary, ProblemKind::UnknownCall { id: call.id }));
     }
-    let is_dead = |message: &ParkedMessage| message.state == ParkedState::Dead;
-    if delivery.is_paused && !delivery.parked.as_ref().is_some_and(is_dead) {
+    if delivery.is_paused && state != Some(ParkedState::Dead) {
         let summary = format!("{subject} waits, because an operator has paused the consumer.");
         let consumer = delivery.consumer.clone();
         return Some((summary, ProblemKind::Paused { consumer }));

@@ -2,6 +2,7 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 use super::Reconciliation;
+use crate::operator::inspect::text::{command, option};
 
 /// One [republish](crate::republish) of all events of an outbox that a consumer lacks.
 ///
@@ -32,6 +33,24 @@ pub struct Repair {
     pub event_types: Vec<String>,
     /// The log ids from the first to the last missing event.
     pub positions: RangeInclusive<i64>,
+}
+
+impl Repair {
+    /// The dry run of the `outbox` command that makes this repair.
+    pub fn command(&self) -> String {
+        let mut options = vec![option("--service", &self.producer)];
+        if self.producer != self.service {
+            options.push(option("--group", &self.group));
+        }
+        options.extend(
+            self.event_types
+                .iter()
+                .map(|name| option("--event-type", name)),
+        );
+        let (first, last) = (self.positions.start(), self.positions.end());
+        options.push(format!("--from {first} --to {last} --dry-run"));
+        command("republish", &[&self.consumer], &options.join(" "))
+    }
 }
 
 impl Reconciliation {

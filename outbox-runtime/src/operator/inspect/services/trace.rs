@@ -1,4 +1,4 @@
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 use time::OffsetDateTime;
@@ -7,6 +7,7 @@ use super::branch::Branch;
 use super::database::{Database, ServiceError};
 use super::delivery::{EventDelivery, PublishState};
 use super::locate::{FoundBy, Locator, Process};
+use super::problems::TraceProblem;
 use super::tracer::Tracer;
 use super::{Services, UnreachableService};
 use crate::domain::MessageId;
@@ -41,6 +42,14 @@ pub struct Trace {
     pub is_truncated: bool,
     /// The services that were left out.
     pub unreachable: Vec<UnreachableService>,
+    /// What is stuck in the other processes.
+    #[serde(skip)]
+    pub(super) other_problems: Vec<TraceProblem>,
+    #[serde(skip)]
+    pub(super) is_other_in_progress: bool,
+    /// The names of the services for people.
+    #[serde(skip)]
+    pub(super) shown_names: BTreeMap<String, String>,
 }
 
 /// An event, a saga's timeout, or an operator's action on a saga.
@@ -97,8 +106,8 @@ impl Services {
     /// Finds the events, parked messages, sagas and external calls of a business process.
     ///
     /// `id` is a correlation id, a message id, or the id of an aggregate or a saga. Surrounding whitespace and the case
-    /// of a UUID don't matter. Of an aggregate's processes, it selects the newest one that is blocked by a parked
-    /// message, or else the newest one. [`Trace::problems`] shows what is stuck.
+    /// of a UUID don't matter. Of an aggregate's processes, it selects one that is stuck, or else the newest one.
+    /// [`Trace::problems`] shows what is stuck in any of them.
     ///
     /// Message ids and aggregate ids have no index by default; [`Trace::search_limits`] names what was left out. A
     /// database that fails is left out, and named in [`Trace::unreachable`].
@@ -106,7 +115,7 @@ impl Services {
         let mut databases: Vec<_> = self.databases.iter().collect();
         let mut unreachable = self.unreachable.clone();
         loop {
-            let result = self.trace_in(&databases, id).await;
+            let result = self.trace_all(&databases, id).await;
             match result {
                 Ok(trace) => {
                     return Trace {
@@ -123,9 +132,14 @@ impl Services {
         }
     }
 
-    async fn trace_in(&self, databases: &[&Database], id: &str) -> Result<Trace, ServiceError> {
+    /// Without `finds_causes`, it leaves out the causes in other processes, whose search can read many rows.
+    pub(super) async fn trace_one(
+        &self,
+        databases: &[&Database],
+        mut process: Process,
+        finds_causes: bool,
+    ) -> Result<Trace, ServiceError> {
         let locator = Locator { databases };
-        let mut process = locator.find(id).await?;
         if let Some(trace) = self.trace_branch(databases, &process).await? {
             return Ok(trace);
         }
@@ -138,7 +152,7 @@ impl Services {
             && process.matched_id == process.correlation_id;
         let first = first.filter(|&id| !is_searched && trace.lacks_row_of(id));
         let missing = BTreeSet::from_iter(trace.causes_in_other_processes().chain(first));
-        if missing.is_empty() {
+        if missing.is_empty() || !finds_causes {
             return Ok(trace);
         }
         for id in missing {
@@ -186,6 +200,21 @@ impl Services {
 }
 
 impl Trace {
+    /// The [name for people](crate::operations::Operations::shown_name) of one of its services.
+    pub fn shown_name<'a>(&'a self, service: &'a str) -> &'a str {
+        self.shown_names
+            .get(service)
+            .map_or(service, String::as_str)
+    }
+
+    pub(super) fn with_names(mut self, names: &BTreeMap<String, String>) -> Self {
+        for delivery in self.steps.iter_mut().flat_map(|step| &mut step.deliveries) {
+            delivery.shown_service = names.get(&delivery.service).cloned();
+        }
+        self.shown_names.clone_from(names);
+        self
+    }
+
     /// Causes that only their handlers know. A job can give its events another correlation id.
     fn causes_in_other_processes(&self) -> impl Iterator<Item = MessageId> {
         let pairs = self.steps.iter().zip(self.steps.iter().skip(1));

@@ -73,12 +73,11 @@ impl<'a> Tracer<'a> {
             correlation_id: self.correlation_id.to_owned(),
             found_by: self.process.found_by,
             branch_of: self.branch.map(|branch| branch.aggregate_id.to_owned()),
-            other_processes: self.process.other_processes.clone(),
             search_limits: self.process.limits.clone(),
             steps: into_tree(self.steps),
             sagas: self.sagas,
             is_truncated: self.is_truncated,
-            unreachable: Vec::new(),
+            ..Trace::default()
         })
     }
 

@@ -1,0 +1,183 @@
+//! Stores how long messages wait for their consumers, so that operators see it without access to the broker. While
+//! nothing waits, it writes nothing. See `docs/decisions/consumer-delay.md`.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use async_trait::async_trait;
+use time::OffsetDateTime;
+use tokio::time::{Instant, sleep};
+use tracing::debug;
+
+use super::context::Context;
+use super::pipeline::Pipeline;
+use super::subscription::SubscriptionLag;
+use crate::broker::Subscriber;
+use crate::clock::Clock;
+use crate::error::error_text;
+use crate::store::{DELAYS_MIGRATION, Error};
+use crate::task::Task;
+
+const STORING: &str = "storing the delays of consumers";
+/// The health key of a delay that can't be stored.
+const UNSTORED: &str = "the delay of consumers";
+/// The interval between two samples. Shorter delays are not stored.
+const INTERVAL: Duration = Duration::from_secs(2);
+/// The interval for parked messages. Only charts need these samples, and each minute must have one.
+const PARKED_INTERVAL: Duration = Duration::from_secs(45);
+/// A longer delay degrades the health if it can't be stored. It is the default of `outbox status --max-age`.
+const MAX_UNSTORED: Duration = Duration::from_mins(5);
+
+/// The delay at the broker and that of the parked messages, by the consumer's stored name.
+type Samples = BTreeMap<String, (Duration, Duration)>;
+
+pub(super) struct DelayTask {
+    context: Arc<Context>,
+    pipeline: Arc<Pipeline>,
+    lag: SubscriptionLag,
+    /// Whether the backlog of a slow consumer waits in the outbox.
+    is_in_process: bool,
+    /// The consumers whose stored delay at the broker may be above 0.
+    late: Vec<String>,
+    parked_sampled_at: Instant,
+}
+
+impl DelayTask {
+    pub(super) fn new(
+        context: &Arc<Context>,
+        pipeline: &Arc<Pipeline>,
+        lag: &SubscriptionLag,
+        broker: &dyn Subscriber,
+    ) -> Self {
+        Self {
+            context: Arc::clone(context),
+            pipeline: Arc::clone(pipeline),
+            lag: lag.clone(),
+            is_in_process: broker.__group_storage().in_process().is_some(),
+            late: Vec::new(),
+            parked_sampled_at: Instant::now(),
+        }
+    }
+
+    /// Brokers deliver the oldest messages first, so those in memory show the age of the backlog.
+    fn sample_broker(&self) -> Samples {
+        let mut samples = Samples::new();
+        let mut add = |consumer: &str, delay: Duration| {
+            if delay >= INTERVAL {
+                let (longest, _) = samples.entry(consumer.to_owned()).or_default();
+                *longest = delay.max(*longest);
+            }
+        };
+        let (now, consumers) = (
+            OffsetDateTime::from(Clock::system().now()),
+            self.context.consumers(),
+        );
+        for arrival in self.pipeline.arrivals() {
+            let published_at = arrival.published_at.filter(|_| !self.is_in_process);
+            let since = published_at.or(arrival.occurred_at).unwrap_or(now);
+            for consumer in consumers.of(&arrival.event_type) {
+                add(consumer, (now - since).try_into().unwrap_or_default());
+            }
+        }
+        let without_progress = self.lag.failing_for();
+        for handler in self.context.handlers.registrations() {
+            add(handler.consumer, without_progress);
+        }
+        samples
+    }
+
+    async fn sample_parked(&self, samples: &mut Samples) -> Result<(), Error> {
+        let (mut connection, store) = (
+            self.context.service.connection().await?,
+            self.context.store(),
+        );
+        let sample = async {
+            let mut parked = store.parked_summary(&mut *connection, 1).await?;
+            parked.retain(|one| one.consumer.is_some());
+            if parked.is_empty() {
+                return Ok(());
+            }
+            let list = store.consumer_list(&mut *connection).await?;
+            for consumer in parked.into_iter().filter_map(|one| one.consumer) {
+                let delay = store
+                    .parked_delay(&mut *connection, &list, &consumer)
+                    .await?;
+                if delay >= INTERVAL {
+                    samples.entry(consumer).or_default().1 = delay;
+                }
+            }
+            Ok(())
+        };
+        sample.await.map_err(Error::database(STORING))
+    }
+
+    async fn store(&mut self, mut samples: Samples) -> Result<(), Error> {
+        let late = Vec::from_iter(samples.keys().cloned());
+        for consumer in std::mem::take(&mut self.late) {
+            samples.entry(consumer).or_default();
+        }
+        self.late = samples.keys().cloned().collect();
+        if self.parked_sampled_at.elapsed() >= PARKED_INTERVAL {
+            self.parked_sampled_at = Instant::now();
+            self.sample_parked(&mut samples).await?;
+        }
+        let Some(instance) = self.lag.owner().filter(|_| !samples.is_empty()) else {
+            return Ok(());
+        };
+        let service = &self.context.service;
+        let newest = service
+            .store
+            .newest_migration(&mut *service.connection().await?)
+            .await;
+        let (found, needed) = (newest.map_err(Error::database(STORING))?, DELAYS_MIGRATION);
+        if found < needed {
+            self.late.clear();
+            return Err(Error::NotMigrated { found, needed });
+        }
+        let mut writing = service.write_connection().await?;
+        let stored = service
+            .store
+            .store_delays(writing.connection(), instance, &samples)
+            .await;
+        stored.map_err(Error::database(STORING))?;
+        writing.finish().await?;
+        self.late = late;
+        Ok(())
+    }
+}
+
+#[async_trait]
+impl Task for DelayTask {
+    fn name(&self) -> &'static str {
+        STORING
+    }
+
+    async fn begin(&mut self) {
+        sleep(INTERVAL).await;
+    }
+
+    /// Handlers don't need the samples, so a failure matters only if it hides a long delay.
+    async fn tick(&mut self) -> Result<Duration, Error> {
+        let samples = self.sample_broker();
+        let very_late = samples.iter().find(|(_, delays)| delays.0 > MAX_UNSTORED);
+        let very_late = very_late.map(|(consumer, _)| consumer.clone());
+        let failure = self
+            .store(samples)
+            .await
+            .err()
+            .map(|error| error_text::of_error(&error));
+        let failure =
+            failure.inspect(|reason| debug!(reason, "can't store the delays of consumers"));
+        match very_late.zip(failure) {
+            Some((consumer, reason)) => {
+                let problem = format!(
+                    "consumer {consumer} is more than 5 minutes late, and can't store its delay: {reason}"
+                );
+                self.context.health.degrade(UNSTORED, problem);
+            }
+            None => self.context.health.recover(UNSTORED),
+        }
+        Ok(INTERVAL)
+    }
+}

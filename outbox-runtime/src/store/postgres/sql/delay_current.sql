@@ -1,0 +1,14 @@
+-- Returns each consumer's delay at the broker in milliseconds, from the last samples of the running instances. Those of
+-- other instances count for 15 seconds, so that a restart does not hide a backlog.
+SELECT consumer, max(at_broker)
+FROM (
+    SELECT *, row_number() OVER (PARTITION BY consumer, instance ORDER BY minute DESC) AS place
+    FROM inbox_delay
+    WHERE minute BETWEEN (extract(epoch FROM statement_timestamp()) / 60)::bigint - 2
+        AND (extract(epoch FROM statement_timestamp()) / 60)::bigint
+) AS sample
+WHERE place = 1 AND (
+    sampled_at > statement_timestamp() - interval '15 seconds'
+    OR instance IN (SELECT owner FROM outbox_lease WHERE ends_at > statement_timestamp())
+)
+GROUP BY consumer

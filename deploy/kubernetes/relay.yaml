@@ -14,7 +14,7 @@ spec:
       terminationGracePeriodSeconds: 30
       containers:
         - name: relay
-          image: registry.example/outbox:0.1.8
+          image: registry.example/outbox:0.1.9
           envFrom:
             # With the keys OUTBOX_DATABASE and OUTBOX_BROKER.
             - secretRef: { name: outbox-relay }
@@ -35,3 +35,4 @@ spec:
             readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false
             capabilities: { drop: [ALL] }
+            seccompProfile: { type: RuntimeDefault }

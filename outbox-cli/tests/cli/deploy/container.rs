@@ -6,7 +6,7 @@ use std::process::Command;
 use serde_json::Value;
 
 use super::{between, path, read};
-use crate::command::command;
+use crate::command::{command, outbox};
 
 const DOCKERFILE: &str = "deploy/Dockerfile";
 const DEPLOYMENT: &str = "deploy/kubernetes/relay.yaml";
@@ -87,4 +87,33 @@ async fn the_command_accepts_the_variables_of_the_container() {
     let port = between(image, "OUTBOX_RELAY_LISTEN=0.0.0.0:", "\n")[0];
     assert_eq!(between(image, "EXPOSE ", "\n"), [port]);
     assert_eq!(between(&deployment, "containerPort: ", " "), [port]);
+}
+
+#[tokio::test]
+async fn each_pod_is_restricted_and_the_command_accepts_its_arguments() {
+    let [relay, console, purge] =
+        ["relay", "console", "purge"].map(|name| read(&format!("deploy/kubernetes/{name}.yaml")));
+    for file in [&relay, &console, &purge] {
+        for line in [
+            "runAsNonRoot: true",
+            "allowPrivilegeEscalation: false",
+            "capabilities: { drop: [ALL] }",
+            "seccompProfile: { type: RuntimeDefault }",
+        ] {
+            assert_eq!(
+                file.matches(line).count(),
+                file.matches(" image: ").count(),
+                "{line}"
+            );
+        }
+    }
+    let arguments = |file| between(file, "args: [", "]")[0].replace(['"', ','], "");
+    let fixture = outbox_tests::sqlite().await;
+    outbox(&fixture.url, &arguments(&purge))
+        .await
+        .check(0, &["Done"]);
+    // It fails after it has parsed the values, and before it opens the port.
+    outbox(&fixture.url, &arguments(&console))
+        .await
+        .check(2, &["OUTBOX_CONSOLE_SECRET"]);
 }

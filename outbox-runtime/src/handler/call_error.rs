@@ -27,7 +27,7 @@ const MAX_DELAY: Duration = Duration::from_secs(24 * 60 * 60);
 #[non_exhaustive]
 pub enum CallError {
     /// The request has certainly had no effect. It is retried.
-    #[error("the request was not sent")]
+    #[error("the request was not sent or not accepted")]
     NotSent(#[source] BoxError),
     /// The request may have had its effect. The call's `on_unknown` decides what happens next.
     #[error("the result of the request is unknown")]

@@ -79,10 +79,10 @@ async fn prepare(broker: &KafkaBroker, own: &[String]) -> Result<UnreadableTopic
         Ok(failed) => failed,
         Err(error) => return Err(broker.with_connection_error(error).await.into()),
     };
+    if let Some((topic, error)) = failed.first().filter(|_| failed.len() == own.len()) {
+        return Err(text(topic, *error).into());
+    }
     for (topic, error) in &failed {
-        if failed.len() == own.len() {
-            return Err(text(topic, *error).into());
-        }
         unreadable.insert(topic, &text(topic, *error));
     }
     Ok(unreadable)

@@ -1,9 +1,10 @@
 //! Classifies the errors and responses of reqwest.
 
+use std::sync::Once;
 use std::time::{Duration, SystemTime};
 
-use reqwest::Response;
 use reqwest::header::RETRY_AFTER;
+use reqwest::{Response, StatusCode};
 use time::OffsetDateTime;
 use time::format_description::well_known::Rfc2822;
 
@@ -16,6 +17,10 @@ use crate::handler::CallError;
 /// Turn the client's redirects off: after a redirect, a connect error follows a request that was sent.
 impl From<reqwest::Error> for CallError {
     fn from(error: reqwest::Error) -> Self {
+        static WARNED: Once = Once::new();
+        if let Some(status) = error.status().filter(StatusCode::is_client_error) {
+            WARNED.call_once(|| tracing::warn!("with `error_for_status`, a request with status {status} has an unknown result, and may be sent again; use `CallError::check_status`"));
+        }
         match error.is_connect() {
             true => Self::not_sent(error.without_url()),
             false => Self::unknown(error.without_url()),

@@ -1,3 +1,4 @@
+use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -24,6 +25,8 @@ pub(super) const READING: &str = "reading the outbox";
 pub(super) struct KeptConnection {
     service: Service,
     kept: Mutex<Option<Kept>>,
+    /// How often plans were renewed for the current backlog.
+    renewals: AtomicU32,
 }
 
 #[derive(Debug)]
@@ -40,6 +43,7 @@ impl KeptConnection {
         Self {
             service,
             kept: Mutex::default(),
+            renewals: AtomicU32::new(0),
         }
     }
 
@@ -47,14 +51,19 @@ impl KeptConnection {
     ///
     /// # Cancel safety
     /// If it is cancelled, the connection returns to the pool.
-    pub(super) async fn read(self: &Arc<Self>, request: &LogRequest<'_>) -> Result<LogRead, Error> {
+    pub(super) async fn read(
+        self: &Arc<Self>,
+        mut request: LogRequest<'_>,
+        has_backlog: bool,
+    ) -> Result<LogRead, Error> {
         let kept = lock(&self.kept).take();
         let is_good = |kept: &Kept| kept.until > Instant::now() && !self.service.store.is_closed();
         if let Some(mut kept) = kept.filter(is_good) {
+            request.renews_plans = self.renews_plans(has_backlog, 1);
             let read = self
                 .service
                 .store
-                .read_log(&mut *kept.connection, request)
+                .read_log(&mut *kept.connection, &request)
                 .await;
             match read {
                 Ok(read) => {
@@ -67,16 +76,33 @@ impl KeptConnection {
                 }
             }
         }
+        // The pool hands out its connections in turn, but not exactly.
+        let connections = self.service.store.max_connections().saturating_mul(2);
+        request.renews_plans = self.renews_plans(has_backlog, connections);
         let since = Instant::now();
         let mut connection = self.service.connection().await?;
         let read = self
             .service
             .store
-            .read_log(&mut *connection, request)
+            .read_log(&mut *connection, &request)
             .await
             .map_err(Error::database(READING))?;
         self.keep(connection, since);
         Ok(read)
+    }
+
+    /// A connection keeps the plans that it has made for an almost empty outbox, which read the whole table. So the first
+    /// reads of a backlog renew them.
+    fn renews_plans(&self, has_backlog: bool, most: u32) -> bool {
+        let before = self.renewals.load(Ordering::Relaxed);
+        let renews = has_backlog && before < most;
+        let after = if has_backlog {
+            before + u32::from(renews)
+        } else {
+            0
+        };
+        self.renewals.store(after, Ordering::Relaxed);
+        renews
     }
 
     fn keep(self: &Arc<Self>, connection: Connection, since: Instant) {

@@ -121,6 +121,7 @@ impl Service {
 
     pub(super) async fn message(&self, position: i64) -> Result<Option<Box<Message>>> {
         let request = LogRequest {
+            renews_plans: false,
             after: position.saturating_sub(1),
             up_to: position,
             gaps: &[],

@@ -105,6 +105,8 @@ pub struct LogRequest<'a> {
     pub measured: bool,
     /// In a measured read from a server, larger rows are [unreadable](super::Unreadable::too_large) instead of being sent.
     pub max_row_bytes: usize,
+    /// Whether the connection first drops its cached query plans.
+    pub renews_plans: bool,
     /// The read fails on a standby, and unless the outbox matches it.
     pub anchor: Option<Anchor>,
 }

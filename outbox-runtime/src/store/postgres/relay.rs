@@ -1,6 +1,6 @@
 use futures_util::TryStreamExt;
 use sqlx::postgres::{PgConnection, PgRow, Postgres};
-use sqlx::{Pool, Row};
+use sqlx::{Executor, Pool, Row};
 use uuid::Uuid;
 
 use super::history::{LOG, require, wal_position};
@@ -23,6 +23,9 @@ impl RelayStore for Postgres {
         store: &TypedStore<Self>,
         request: &LogRequest<'_>,
     ) -> SqlResult<LogRead> {
+        if request.renews_plans {
+            connection.execute("DISCARD PLANS").await?;
+        }
         if request.gaps.is_empty() && !request.measured && !request.with_snapshot {
             return match request.shards == ShardSet::ALL {
                 true => read_on(connection, store, request).await,

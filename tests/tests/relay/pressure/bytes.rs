@@ -100,6 +100,7 @@ async fn read<DB: TestDatabase>(
     let mut reads = Vec::new();
     for (measured, shards) in [(true, 64), (true, 63), (false, 64), (false, 63)] {
         let request = LogRequest {
+            renews_plans: false,
             after,
             up_to: i64::MAX,
             gaps: &[],

@@ -4,7 +4,7 @@
 -- snapshot, so the events of an aggregate are returned in the order of their commits. Rows of other shards have no
 -- content, nor has the last row if it exceeds $8. A row above $10 has its size instead of payload and headers. The size
 -- of an uncompressed value is known without reading it. `occurred_at` is NULL if Rust can't represent it, for example
--- for `infinity`.
+-- for `infinity`. The inner limits are hidden as in relay_read_on.sql, and the outer ones keep the estimated cost low.
 SELECT
     log.id,
     log.shard,
@@ -58,17 +58,25 @@ FROM (
                     FROM unnest($3::bigint[], $4::bigint[]) AS gap (first_id, last_id)
                     CROSS JOIN LATERAL (
                         SELECT *
-                        FROM outbox_message AS message
-                        WHERE message.id BETWEEN gap.first_id AND gap.last_id
-                        ORDER BY message.id
+                        FROM (
+                            SELECT *
+                            FROM outbox_message AS message
+                            WHERE message.id BETWEEN gap.first_id AND gap.last_id
+                            ORDER BY message.id
+                            LIMIT (SELECT $5::bigint)
+                        ) AS page
                         LIMIT $5
                     ) AS in_gap
                     UNION ALL
                     (
                         SELECT *
-                        FROM outbox_message AS message
-                        WHERE message.id > $1 AND message.id <= $2
-                        ORDER BY message.id
+                        FROM (
+                            SELECT *
+                            FROM outbox_message AS message
+                            WHERE message.id > $1 AND message.id <= $2
+                            ORDER BY message.id
+                            LIMIT (SELECT $5::bigint)
+                        ) AS page
                         LIMIT $5
                     )
                 ) AS picked

@@ -1,5 +1,8 @@
 -- $1 only ids above, $2 only ids up to, $3 maximum number of rows, $4 to $7 the anchor. The fastest query, for a relay
 -- that owns all shards, if no id is missing.
+--
+-- Subqueries hide the values from the planner. Without statistics, it would expect fewer rows than the limit, and sort the
+-- whole backlog. With an unknown limit, it follows the index.
 SELECT
     message.id,
     message.shard,
@@ -21,7 +24,7 @@ SELECT
     message.headers::text,
     message.payload::text
 FROM outbox_message AS message
-WHERE message.id > $1 AND message.id <= $2
+WHERE message.id > (SELECT $1::bigint) AND message.id <= (SELECT $2::bigint)
     AND (SELECT outbox_require_log($4::text::regclass, $5, $6, $7))
 ORDER BY message.id
-LIMIT $3
+LIMIT (SELECT $3::bigint)

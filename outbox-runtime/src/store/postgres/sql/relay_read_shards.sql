@@ -6,10 +6,10 @@ WITH look AS MATERIALIZED (
     FROM (
         SELECT message.id
         FROM outbox_message AS message
-        WHERE message.id > $1 AND message.id <= $2
+        WHERE message.id > (SELECT $1::bigint) AND message.id <= (SELECT $2::bigint)
             AND (SELECT outbox_require_log($5::text::regclass, $6, $7, $8))
         ORDER BY message.id
-        LIMIT $3
+        LIMIT (SELECT $3::bigint)
     ) AS page
 )
 SELECT

@@ -32,6 +32,7 @@ async fn insert(pool: &SqlitePool, rows: &str) {
 
 fn request(bytes: usize) -> LogRequest<'static> {
     LogRequest {
+        renews_plans: false,
         after: 0,
         up_to: i64::MAX,
         gaps: &[],

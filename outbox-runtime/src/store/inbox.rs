@@ -59,7 +59,7 @@ pub trait InboxStore: Dialect {
     ) -> impl Future<Output = Result<ClaimResult, Error>> + Send;
 
     /// Like [`claim`](Self::claim), for several messages. No two of them may have the same consumer and key. PostgreSQL
-    /// needs one statement for all.
+    /// needs one statement for a consumer.
     fn claim_all(
         connection: &mut Self::Connection,
         store: &TypedStore<Self>,

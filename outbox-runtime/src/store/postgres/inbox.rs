@@ -1,3 +1,5 @@
+use std::collections::BTreeSet;
+
 use sqlx::Postgres;
 
 use crate::store::inbox::CLAIMING;
@@ -50,31 +52,35 @@ impl InboxStore for Postgres {
         store: &TypedStore<Self>,
         claims: &[Claim<'_>],
     ) -> Result<Vec<ClaimResult>, Error> {
-        let consumers: Vec<_> = claims.iter().map(|claim| claim.consumer).collect();
-        let keys: Vec<_> = claims.iter().map(|claim| claim.idempotency_key).collect();
-        let ids: Vec<_> = claims
-            .iter()
-            .map(|claim| claim.metadata.message_id.as_uuid())
-            .collect();
-        let types: Vec<_> = claims
-            .iter()
-            .map(|claim| claim.metadata.event_type.as_str())
-            .collect();
-        let lanes: Vec<_> = claims.iter().map(|claim| claim.lane).collect();
-        let claimed: Vec<(bool, Option<i32>)> = sqlx::query_as(store.own.sql.inbox_claim_all.sql())
-            .bind(consumers)
-            .bind(keys)
-            .bind(ids)
-            .bind(types)
-            .bind(lanes)
-            .fetch_all(connection)
-            .await
-            .map_err(Error::database(CLAIMING))?;
-        let claimed = claimed.into_iter().map(|claimed| match claimed {
-            (_, process @ Some(_)) => ClaimResult::First { process },
-            (true, None) => ClaimResult::LaneParked,
-            (false, None) => ClaimResult::Duplicate,
-        });
-        Ok(claimed.collect())
+        let mut results = Vec::with_capacity(claims.len());
+        for claims in claims.chunk_by(|one, other| one.consumer == other.consumer) {
+            let all = || claims.iter();
+            let (process, parked, inserted): (_, Vec<String>, Option<Vec<String>>) =
+                sqlx::query_as(store.own.sql.inbox_claim_all.sql())
+                    .bind(claims.first().map(|claim| claim.consumer))
+                    .bind(Vec::from_iter(all().map(|claim| claim.idempotency_key)))
+                    .bind(Vec::from_iter(
+                        all().map(|claim| claim.metadata.message_id.as_uuid()),
+                    ))
+                    .bind(Vec::from_iter(
+                        all().map(|claim| claim.metadata.event_type.as_str()),
+                    ))
+                    .bind(Vec::from_iter(all().map(|claim| claim.lane)))
+                    .fetch_one(&mut *connection)
+                    .await
+                    .map_err(Error::database(CLAIMING))?;
+            let (parked, inserted) = (
+                BTreeSet::from_iter(parked),
+                inserted.map(BTreeSet::from_iter),
+            );
+            results.extend(all().map(|claim| match &inserted {
+                _ if claim.lane.is_some_and(|lane| parked.contains(lane)) => {
+                    ClaimResult::LaneParked
+                }
+                Some(keys) if !keys.contains(claim.idempotency_key) => ClaimResult::Duplicate,
+                _ => ClaimResult::First { process },
+            }));
+        }
+        Ok(results)
     }
 }

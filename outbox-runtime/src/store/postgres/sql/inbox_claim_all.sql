@@ -1,28 +1,19 @@
--- Arrays with one element for each claim: $1 consumers, $2 idempotency keys, $3 message ids, $4 event types, $5
--- lanes. Each key must occur once. Returns a row for each claim, in order: whether its lane is parked, and the server
--- process if it succeeded. Inserts in the order of the keys, which prevents deadlocks.
-WITH asked AS (
-    SELECT *
-    FROM unnest($1::text[], $2::text[], $3::uuid[], $4::text[], $5::text[])
-        WITH ORDINALITY AS claim (consumer, idempotency_key, message_id, event_type, lane, place)
-), checked AS MATERIALIZED (
-    SELECT
-        asked.*,
-        EXISTS (
-            SELECT FROM outbox_parked_lane AS parked
-            WHERE parked.consumer = asked.consumer AND parked.lane = asked.lane
-        ) AS is_parked
-    FROM asked
+-- $1 consumer, and arrays with one element for each claim: $2 idempotency keys, $3 message ids, $4 event types, $5 lanes.
+-- Each key must occur once. Inserts in the order of the arrays. Returns the server process, the parked lanes, and the
+-- inserted keys, or NULL if all were inserted.
+WITH parked AS MATERIALIZED (
+    SELECT lane FROM outbox_parked_lane WHERE consumer = $1 AND lane = ANY ((SELECT $5::text[])::text[])
 ), claimed AS (
     INSERT INTO inbox_message (consumer, idempotency_key, message_id, event_type)
-    SELECT consumer, idempotency_key, message_id, event_type
-    FROM checked
-    WHERE NOT is_parked
-    ORDER BY place
+    SELECT $1, idempotency_key, message_id, event_type
+    FROM (
+        SELECT unnest($2::text[]), unnest($3::uuid[]), unnest($4::text[]), unnest($5::text[])
+    ) AS claim (idempotency_key, message_id, event_type, lane)
+    WHERE lane IS NULL OR lane <> ALL (ARRAY(SELECT lane FROM parked))
     ON CONFLICT (consumer, idempotency_key) DO NOTHING
-    RETURNING consumer, idempotency_key, pg_backend_pid() AS process
+    RETURNING idempotency_key
 )
-SELECT checked.is_parked, claimed.process
-FROM checked
-LEFT JOIN claimed USING (consumer, idempotency_key)
-ORDER BY checked.place
+SELECT
+    pg_backend_pid(),
+    ARRAY(SELECT lane FROM parked),
+    CASE WHEN (SELECT count(*) FROM claimed) < cardinality($2) THEN ARRAY(SELECT idempotency_key FROM claimed) END

@@ -294,6 +294,7 @@ pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `renamed_from = "old-name"` | The former name of the consumer, or an array of them. The consumer keeps its keys and parked messages. | none |
 /// | `shared_key` | Events of other types are meant to have the same key, so that only the first one has an effect. | off |
 /// | `unique_across_tenants`, `without_tenant` | In a service with tenants: the key and the stream need no tenant; a message may lack the tenant. | off |
+/// | `grouped` | The calls for a batch of messages run at the same time, and share the statements of their loads and saves. A call can be cancelled and repeated, so it must have no effect outside of its unit of work. | off |
 /// | `start = beginning` | A new consumer first gets all past events in order, from `DatabaseBroker`. If retention has removed some, the app does not start; `start = oldest` accepts that. On one handler, it applies to the whole consumer. | only new events |
 /// | `versions = 1..=2` | The schema versions that this handler accepts. Another handler can accept the others. | all that the event's type can decode |
 /// | `timeout = "30s"` | The timeout of an attempt, with the unit `ms`, `s`, `m`, `h` or `d`. Then the handler is cancelled, and the message is retried. `timeout = none` turns it off. | 5 minutes |

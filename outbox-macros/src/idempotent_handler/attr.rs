@@ -29,6 +29,7 @@ const SYNTAX: Syntax = Syntax {
         "expires_after = \"10m\"",
         "unique_across_tenants",
         "without_tenant",
+        "grouped",
         "crate = \"::outbox_runtime\"",
     ],
     misplaced: &[
@@ -39,7 +40,7 @@ const SYNTAX: Syntax = Syntax {
         ("version", "write a range: `versions = 1..=2`"),
         (
             "batch",
-            "take `events: &[Envelope<OrderPaid>]`, and set the size with `ConsumerOptions::batch`",
+            "write `grouped` or take `events: &[Envelope<OrderPaid>]`, and set the size with `ConsumerOptions::batch`",
         ),
         ("name", "write `consumer = \"...\"` to name the handler"),
         (
@@ -73,6 +74,7 @@ pub(super) struct HandlerAttribute {
     pub(super) is_key_shared: bool,
     pub(super) is_unique_across_tenants: bool,
     pub(super) needs_tenant: bool,
+    pub(super) grouped: Option<Ident>,
     pub(super) consumer: Option<LitStr>,
     pub(super) renamed_from: Vec<LitStr>,
     pub(super) start: Option<Start>,
@@ -98,6 +100,7 @@ impl HandlerAttribute {
                 .flag("unique_across_tenants", diagnostics)
                 .is_some(),
             needs_tenant: arguments.flag("without_tenant", diagnostics).is_none(),
+            grouped: arguments.flag("grouped", diagnostics).cloned(),
             consumer: string("consumer"),
             renamed_from: arguments
                 .get("renamed_from")

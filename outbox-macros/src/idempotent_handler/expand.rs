@@ -223,6 +223,7 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
         renamed_from,
         is_unique_across_tenants,
         needs_tenant,
+        is_grouped,
         signature,
         ..
     } = handler;
@@ -289,6 +290,7 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
                 template: #template,
                 is_unique_across_tenants: #is_unique_across_tenants,
                 needs_tenant: #needs_tenant,
+                is_grouped: #is_grouped,
                 decode: |__version, __payload| #decode(__version, __payload).map(::core::mem::drop),
                 states: __states,
                 entries: #entries,

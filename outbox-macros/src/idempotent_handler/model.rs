@@ -25,6 +25,7 @@ pub(super) struct Handler {
     pub(super) is_key_shared: bool,
     pub(super) is_unique_across_tenants: bool,
     pub(super) needs_tenant: bool,
+    pub(super) is_grouped: bool,
     pub(super) versions: Option<(RangeInclusive<u32>, TokenStream)>,
     /// `None` for no timeout.
     pub(super) timeout: Option<Duration>,

@@ -64,8 +64,19 @@ pub(super) fn validate(
     {
         diagnostics.error(answer, "an answer needs an external call; add its function to the attribute, such as `after = charge`");
     }
-    if signature.as_ref().is_some_and(|read| read.takes_batch) {
-        check_batch(attribute, diagnostics);
+    let takes_batch = signature.as_ref().is_some_and(|read| read.takes_batch);
+    match (&attribute.grouped, takes_batch) {
+        (Some(grouped), true) => diagnostics.error(
+            grouped,
+            "a slice is a group already; remove `grouped`, or take one `Envelope`",
+        ),
+        (Some(_), false) => check_batch(attribute, "remove `grouped`", diagnostics),
+        (None, true) => check_batch(
+            attribute,
+            "take one `Envelope` instead of a slice",
+            diagnostics,
+        ),
+        (None, false) => {}
     }
     let consumer = attribute.consumer.as_ref();
     let consumer = consumer.map_or_else(|| unraw(name), LitStr::value);
@@ -88,6 +99,7 @@ pub(super) fn validate(
         is_key_shared: attribute.is_key_shared,
         is_unique_across_tenants: attribute.is_unique_across_tenants,
         needs_tenant: attribute.needs_tenant,
+        is_grouped: attribute.grouped.is_some(),
         is_named: attribute.consumer.is_some(),
         literal,
         template,
@@ -100,7 +112,7 @@ pub(super) fn validate(
 }
 
 /// Reports an argument that applies to one message at a time.
-fn check_batch(attribute: &HandlerAttribute, diagnostics: &Diagnostics) {
+fn check_batch(attribute: &HandlerAttribute, remedy: &str, diagnostics: &Diagnostics) {
     let (tokens, name) = match (&attribute.after, &attribute.check) {
         (Some(after), None) => (after.to_token_stream(), "after".to_owned()),
         (None, Some(check)) => (check.key.to_token_stream(), check.key.to_string()),
@@ -109,7 +121,7 @@ fn check_batch(attribute: &HandlerAttribute, diagnostics: &Diagnostics) {
     };
     diagnostics.error(
         tokens,
-        format!("`{name}` needs a handler of single messages; remove it, or take one `Envelope` instead of a slice"),
+        format!("`{name}` needs a handler of single messages; remove it, or {remedy}"),
     );
 }
 

@@ -29,6 +29,7 @@ pub const fn saga_timeouts<S: Saga>(
         template: None,
         is_unique_across_tenants: S::REGISTRATION.is_unique_across_tenants,
         needs_tenant: S::REGISTRATION.needs_tenant,
+        is_grouped: false,
         decode: |_, _| Ok(()),
         states: Vec::new,
         entries: const {

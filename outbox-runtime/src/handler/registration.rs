@@ -39,6 +39,8 @@ pub struct HandlerRegistration {
     pub is_unique_across_tenants: bool,
     /// Whether a message without a tenant is refused, if the service has tenants.
     pub needs_tenant: bool,
+    /// Whether the attribute has `grouped`.
+    pub is_grouped: bool,
     /// Decodes a payload of a version, and drops the event.
     pub decode: fn(u32, &str) -> Result<(), DecodeError>,
     /// Returns the states that the handler needs.

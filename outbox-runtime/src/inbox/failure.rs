@@ -27,7 +27,7 @@ struct HandlerTimeout(Duration);
 
 /// Why an attempt to handle a message failed.
 #[derive(Debug)]
-pub(super) struct Failure {
+pub(crate) struct Failure {
     pub(super) kind: FailureKind,
     pub(super) is_version_conflict: bool,
     /// The conflict is an `add` of an id that the handler did not find. It persists if loads skip the row.

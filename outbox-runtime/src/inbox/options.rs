@@ -118,12 +118,12 @@ impl ConsumerOptions {
         self
     }
 
-    /// Maximum number of messages that are handled in one transaction. Default: 100 for a handler that takes a
-    /// slice of envelopes, and 1 for others. Minimum: 1.
+    /// Maximum number of messages that are handled in one transaction. Default: 100 for a handler that is `grouped` or
+    /// takes a slice of envelopes, and 1 for others. Minimum: 1.
     ///
     /// The option applies to all handlers, also to those of single messages. [`prefetch`](Self::prefetch) limits the
-    /// size. With several consumers on PostgreSQL, the limit is about `prefetch` divided by
-    /// [`concurrency`](Self::concurrency). If it is lower than this option, the consumer logs it at startup.
+    /// size. With several consumers on PostgreSQL, the running batches share three quarters of it. If one batch can't
+    /// have this size, the consumer logs it at startup.
     ///
     /// A batch contains messages of one consumer and different aggregates. It does not wait for more messages. It saves
     /// most of the database's work for a message, above all the commit. If a handler or the commit fails, the whole

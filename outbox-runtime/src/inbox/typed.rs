@@ -1,13 +1,17 @@
 //! What the inbox needs the type of the database for: the units of work of handlers.
 
+use futures_util::TryFutureExt;
 use futures_util::future::{BoxFuture, ready};
 
+use super::failure::Failure;
 use crate::domain::{HandledMessage, Message, MessageContext};
 use crate::handler::{BatchCall, HandlerCall, HandlerError, HandlerRegistration, States};
 use crate::saga::handlers::fire_timeouts;
 use crate::service::{AfterCommit, Service, WriteTransaction};
 use crate::store::{Backend, Error, TakenMessage};
-use crate::unit_of_work::{CommitProgress, Outbox, UnitOfWork, WrittenChanges};
+use crate::unit_of_work::{
+    CommitProgress, GroupCall, GroupHandler, Outbox, UnitOfWork, WrittenChanges,
+};
 
 type Step<'a, T, E = Error> = BoxFuture<'a, Result<T, E>>;
 
@@ -34,9 +38,34 @@ pub(crate) struct Arguments<'a> {
     pub(super) states: &'a States,
 }
 
+/// A grouped handler with its states.
+pub(crate) struct Function<'a>(pub(super) &'a HandlerRegistration, pub(super) &'a States);
+
+impl<DB: Backend> GroupHandler<DB, Failure> for Function<'_> {
+    fn call<'a>(
+        &'a self,
+        unit: &'a mut UnitOfWork<'static, DB>,
+        message: &'a Message,
+    ) -> Step<'a, (), Failure> {
+        let called = unit.call(Arguments {
+            handler: self.0,
+            messages: vec![message],
+            parked: None,
+            states: self.1,
+        });
+        Box::pin(called.map_err(|error| Failure::of_handler(&error)))
+    }
+}
+
 /// The [`UnitOfWork`] of a handler.
 pub(crate) trait TypedWork: Send {
     fn call<'a>(&'a mut self, arguments: Arguments<'a>) -> Step<'a, (), HandlerError>;
+    /// Returns for each call whether it has left the group.
+    fn call_group<'a>(
+        &'a mut self,
+        function: Function<'a>,
+        calls: Vec<GroupCall<'a>>,
+    ) -> Step<'a, Vec<bool>, Failure>;
     fn has_parked(&self) -> bool;
     fn has_events(&self) -> bool;
     fn roll_back(self: Box<Self>) -> Step<'static, ()>;
@@ -97,6 +126,14 @@ impl<DB: Backend> TypedWork for UnitOfWork<'static, DB> {
             unit_of_work: self,
             states: call.states,
         })
+    }
+
+    fn call_group<'a>(
+        &'a mut self,
+        function: Function<'a>,
+        calls: Vec<GroupCall<'a>>,
+    ) -> Step<'a, Vec<bool>, Failure> {
+        Box::pin(async move { self.host(calls, &function).await })
     }
 
     fn has_parked(&self) -> bool {

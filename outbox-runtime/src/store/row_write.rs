@@ -3,7 +3,7 @@ use std::sync::Arc;
 use super::{Change, ConflictMark, Error, Facts, StoredTable, TableMapping};
 
 /// One write to a table of an aggregate. Its arguments are already bound.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct RowWrite {
     /// What happens to the aggregate.
     pub change: Change,

@@ -1,6 +1,7 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, HashSet};
 use std::future::Future;
+use std::sync::Arc;
 use std::time::Duration;
 
 use sqlx::error::{BoxDynError, ErrorKind};
@@ -9,7 +10,8 @@ use time::OffsetDateTime;
 
 use super::mapping::VersionCheck;
 use super::{
-    AnswerRow, Backend, Dialect, Error, MissedKey, RowWrite, SqlResult, Table, TypedStore,
+    AnswerRow, Backend, CombinedWrite, Dialect, Error, MissedKey, RowWrite, SqlResult, Table,
+    TypedStore,
 };
 use crate::domain::{CHAIN_HEADER, MessageId, Shard};
 
@@ -18,6 +20,10 @@ pub(super) const MAX_ARGUMENTS: usize = 30_000;
 /// Number of writes after which a batch is full. The planning time grows with the square of this number, and with
 /// thousands of them PostgreSQL's stack overflows.
 const MAX_WRITES: usize = 200;
+
+/// Binds the arguments of a write.
+pub(crate) type Bind<'a, DB> =
+    &'a dyn Fn(&mut <DB as Database>::Arguments) -> Result<(), BoxDynError>;
 
 /// An event to store.
 #[derive(Debug)]
@@ -40,6 +46,8 @@ pub struct EventRow {
     pub(crate) own_header: Option<(&'static str, String)>,
     /// It replaces the shared one.
     pub(crate) correlation_id: Option<String>,
+    /// The columns of its unit of work, if another one writes it.
+    pub(crate) origin: Option<Arc<SharedColumns>>,
 }
 
 /// The end of the key of a rescheduled event whose business key is already in the outbox. A template can't contain a
@@ -84,10 +92,15 @@ pub struct SharedColumns {
 }
 
 impl SharedColumns {
+    /// The columns that apply to an event.
+    pub(super) fn of<'a>(&'a self, event: &'a EventRow) -> &'a Self {
+        event.origin.as_deref().unwrap_or(self)
+    }
+
     /// The headers of an event with one of its own, as JSON text. `None` for other events.
     pub(super) fn own_headers(&self, event: &EventRow) -> Option<String> {
         let (name, value) = event.own_header.clone()?;
-        let mut headers = self.headers.clone();
+        let mut headers = self.of(event).headers.clone();
         headers.insert(name.to_owned(), value);
         headers_json(&headers)
     }
@@ -96,7 +109,7 @@ impl SharedColumns {
         event
             .correlation_id
             .as_ref()
-            .unwrap_or(&self.correlation_id)
+            .unwrap_or(&self.of(event).correlation_id)
     }
 
     /// The headers of scheduled events as JSON text. Such an event starts a new chain, so that a handler that repeats at
@@ -161,6 +174,16 @@ pub trait WriteStore: Dialect {
         batch: WriteBatch<Self>,
     ) -> impl Future<Output = Result<(), Error>> + Send;
 
+    /// Runs one statement for many aggregates. The caller must roll its transaction back after an error.
+    ///
+    /// It is only called with [`ONE_STATEMENT`](Self::ONE_STATEMENT).
+    fn write_combined(
+        _connection: &mut Self::Connection,
+        _write: CombinedWrite<Self>,
+    ) -> impl Future<Output = Result<(), Error>> + Send {
+        async { Err(Error::MustRollBack) }
+    }
+
     /// The SQL files that together insert the events of one JSON argument.
     fn insert_json_events(store: &TypedStore<Self>) -> Vec<&str>;
 
@@ -223,10 +246,7 @@ impl<DB: WriteStore> WriteBatch<DB> {
     }
 
     /// Binds the arguments of the next write. Returns its [`RowWrite::statement`] and [`RowWrite::first_argument`].
-    pub(crate) fn bind(
-        &mut self,
-        bind: &dyn Fn(&mut DB::Arguments) -> Result<(), BoxDynError>,
-    ) -> Result<(usize, usize), BoxDynError> {
+    pub(crate) fn bind(&mut self, bind: Bind<'_, DB>) -> Result<(usize, usize), BoxDynError> {
         let is_ended = std::mem::take(&mut self.is_statement_ended);
         if !DB::ONE_STATEMENT || is_ended || self.arguments.is_empty() || self.is_statement_full() {
             self.arguments.push(DB::Arguments::default());

@@ -259,6 +259,35 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         DB: Stores<A>,
     {
         self.step.begin()?;
+        let mut found = match (self.session.member(), <DB as Stores<A>>::table(), wanted) {
+            (Some(member), Some(table), Wanted::Ids(ids)) => member.load(table, ids, lock).await,
+            (.., wanted) => self.query(wanted, lock).await?,
+        };
+        self.session.is_used = true;
+        // In a transaction, a load also returns uncommitted changes of that transaction.
+        let flag = match self.session.in_transaction() {
+            true if self.is_joined => self.joined_flag().await?,
+            true => Some(self.flag()),
+            false => None,
+        };
+        for aggregate in &mut found {
+            if let Some(flag) = &flag {
+                aggregate.root_mut().depend_on(flag.clone());
+            }
+            self.stage.watch(aggregate, false);
+        }
+        self.step.finish();
+        Ok(found)
+    }
+
+    async fn query<A: Aggregate>(
+        &mut self,
+        wanted: Wanted<'_, A>,
+        lock: RowLock,
+    ) -> Result<Vec<A>, Error>
+    where
+        DB: Stores<A>,
+    {
         if <DB as Stores<A>>::table().is_none() {
             // `CustomPersistence` runs user code, which can ignore a failed statement.
             self.needs_check = self.session.in_transaction() || lock == RowLock::ForUpdate;
@@ -284,23 +313,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             loaded = load => loaded,
             () = lost => Err(dead_connection()),
         };
-        let mut found = loaded
+        loaded
             .map_err(Error::database("loading an aggregate"))
-            .inspect_err(|error| self.outbox.notice(error))?;
-        // In a transaction, a load also returns uncommitted changes of that transaction.
-        let flag = match self.session.in_transaction() {
-            true if self.is_joined => self.joined_flag().await?,
-            true => Some(self.flag()),
-            false => None,
-        };
-        for aggregate in &mut found {
-            if let Some(flag) = &flag {
-                aggregate.root_mut().depend_on(flag.clone());
-            }
-            self.stage.watch(aggregate, false);
-        }
-        self.step.finish();
-        Ok(found)
+            .inspect_err(|error| self.outbox.notice(error))
     }
 }
 

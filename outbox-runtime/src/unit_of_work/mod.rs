@@ -10,6 +10,7 @@
 //! - `commit.rs` writes the rest and commits. If there is no transaction yet, PostgreSQL needs only one statement.
 //! - `event_statement.rs` uses a `Stage` without a session: another database library writes its events.
 //! - `tenant.rs` checks the tenant. The `Session` sets it in the transaction, and the `Stage` adds it to keys.
+//! - `group/` lets the units of work of several handlers share their statements.
 //! - `once/` adds the key and the answer of a request to the transaction.
 //! - `forgotten/` reports new aggregates and units of work that are dropped by mistake.
 
@@ -17,6 +18,7 @@ mod commit;
 mod event_statement;
 mod forgotten;
 mod forward;
+mod group;
 mod headers;
 mod joined;
 mod joined_units;
@@ -44,6 +46,7 @@ mod work;
 pub(crate) use commit::{CommitProgress, WrittenChanges};
 pub use event_statement::{EventStatement, EventStatementBuilder};
 pub(crate) use forgotten::{Notes, scoped};
+pub(crate) use group::{GroupCall, GroupHandler};
 pub use limits::EventLimits;
 pub use once::{IdempotencyKey, Once, OnceRequest, OnceUnitOfWork};
 pub use outbox::{Outbox, OutboxBuilder};

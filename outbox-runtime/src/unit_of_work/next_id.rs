@@ -2,7 +2,7 @@ use std::any::TypeId;
 
 use super::work::UnitOfWork;
 use crate::service::dead_connection;
-use crate::store::{Backend, Error, GeneratedId, Generates, Row, table_of};
+use crate::store::{Backend, Error, GeneratedId, Generates, Row, Table, table_of};
 
 /// Ids from the database.
 impl<DB: Backend> UnitOfWork<'_, DB> {
@@ -60,6 +60,26 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             return Ok(Vec::new());
         }
         self.step.begin()?;
+        let rows = match self.session.member() {
+            Some(member) => member.next_ids(table, DB::id_type(), count).await,
+            None => self.query_ids(table, DB::id_type(), count).await?,
+        };
+        self.session.is_used = true;
+        let read = |row: &DB::Row| match row.is_null(0) {
+            Ok(true) => Err(refused(table.no_sequence())),
+            _ => DB::read_id(row).map_err(Error::database(TAKING)),
+        };
+        let ids = rows.iter().map(read).collect::<Result<_, _>>()?;
+        self.step.finish();
+        Ok(ids)
+    }
+
+    async fn query_ids(
+        &mut self,
+        table: &Table,
+        id_type: DB::TypeInfo,
+        count: usize,
+    ) -> Result<Vec<DB::Row>, Error> {
         if !DB::CAPABILITIES.has_sequences {
             self.check_transaction().await?;
         }
@@ -68,23 +88,15 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             true => self.session.reader(&self.outbox).await?,
             false => self.session.writer(&self.outbox).await?,
         };
-        let (id_type, count) = (DB::id_type(), i64::try_from(count).unwrap_or(i64::MAX));
+        let count = i64::try_from(count).unwrap_or(i64::MAX);
         let rows = tokio::select! {
             biased;
             rows = DB::next_ids(connection, table, &id_type, count) => rows,
             () = lost => Err(dead_connection()),
         };
-        let rows = rows
-            .map_err(Error::database(TAKING))
+        rows.map_err(Error::database(TAKING))
             .inspect_err(|error| self.outbox.notice(error))
-            .map_err(|error| self.explain(error))?;
-        let read = |row: &DB::Row| match row.is_null(0) {
-            Ok(true) => Err(refused(table.no_sequence())),
-            _ => DB::read_id(row).map_err(Error::database(TAKING)),
-        };
-        let ids = rows.iter().map(read).collect::<Result<_, _>>()?;
-        self.step.finish();
-        Ok(ids)
+            .map_err(|error| self.explain(error))
     }
 }
 

@@ -104,6 +104,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             }
         }
         self.step.begin()?;
+        if let Some((member, table)) = self.session.member().zip(table) {
+            member.reserve(table, aggregate_id.clone()).await;
+        }
         self.step.tracker.changed(A::TYPE);
         let flag = self.flag();
         aggregate.root_mut().depend_on(flag);
@@ -114,9 +117,13 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         }
         self.stage.watch(aggregate, true);
         match facts {
-            Some(facts) => self
-                .stage
-                .row(&facts, aggregate, change, expected_version)?,
+            Some(facts) => self.stage.row(
+                self.session.member(),
+                &facts,
+                aggregate,
+                change,
+                expected_version,
+            )?,
             None => {
                 let written = self.write_now(aggregate, change, expected_version).await;
                 written.inspect_err(super::forgotten::note_error)?;

@@ -1,3 +1,4 @@
+use super::group::Member;
 use super::outbox::Outbox;
 use crate::domain::Tenants;
 use crate::service::{Connection, WriteTransaction};
@@ -22,6 +23,8 @@ pub(crate) enum Link<'a, DB: Backend> {
     Transaction(WriteTransaction),
     /// The user's transaction, which the unit of work has joined.
     Joined(&'a mut DB::Connection),
+    /// The transaction of a group, whose connection only the host can use.
+    Group(Member<DB>),
 }
 
 impl<'a, DB: Backend> Session<'a, DB> {
@@ -38,7 +41,7 @@ impl<'a, DB: Backend> Session<'a, DB> {
     pub(super) fn use_tenant(&mut self, tenants: &'static Tenants, tenant: Option<&str>) {
         let has_other = match &self.link {
             Link::Transaction(transaction) => transaction.has_setting,
-            Link::Joined(_) => true,
+            Link::Joined(_) | Link::Group(_) => true,
             Link::Idle | Link::Reading(_) => false,
         };
         self.setting = tenants
@@ -46,12 +49,20 @@ impl<'a, DB: Backend> Session<'a, DB> {
             .filter(|_| tenant.is_some() || has_other);
     }
 
+    /// Its group, unless it needs the setting of another tenant.
+    pub(super) const fn member(&self) -> Option<&Member<DB>> {
+        match (&self.link, &self.setting) {
+            (Link::Group(member), None) => Some(member),
+            _ => None,
+        }
+    }
+
     /// A connection for reading.
     pub(crate) async fn reader(
         &mut self,
         outbox: &Outbox<DB>,
     ) -> Result<&mut DB::Connection, Error> {
-        if self.setting.is_some() {
+        if self.setting.is_some() || self.member().is_some() {
             return Box::pin(self.writer(outbox)).await;
         }
         if let Link::Idle = self.link {
@@ -65,6 +76,9 @@ impl<'a, DB: Backend> Session<'a, DB> {
         &mut self,
         outbox: &Outbox<DB>,
     ) -> Result<&mut DB::Connection, Error> {
+        if let Link::Group(member) = &self.link {
+            return member.leave().await;
+        }
         if let Link::Idle | Link::Reading(_) = self.link {
             // Return the connection before the transaction acquires one, so that a pool with one
             // connection is enough.
@@ -93,19 +107,19 @@ impl<'a, DB: Backend> Session<'a, DB> {
         pool.lost(match &self.link {
             Link::Reading(connection) => connection.generation,
             Link::Transaction(transaction) => transaction.generation(),
-            Link::Idle | Link::Joined(_) => pool.generation(),
+            Link::Idle | Link::Joined(_) | Link::Group(_) => pool.generation(),
         })
     }
 
     /// Whether its statements run in a transaction. A setting needs one.
     pub(crate) fn in_transaction(&self) -> bool {
-        self.setting.is_some() || matches!(self.link, Link::Transaction(_) | Link::Joined(_))
+        self.setting.is_some() || !matches!(self.link, Link::Idle | Link::Reading(_))
     }
 
     fn connection(&mut self) -> Result<&mut DB::Connection, Error> {
         self.is_used = true;
         match &mut self.link {
-            Link::Idle => Err(Error::MustRollBack),
+            Link::Idle | Link::Group(_) => Err(Error::MustRollBack),
             Link::Reading(connection) => Ok(connection.typed::<DB>()?),
             Link::Transaction(transaction) => Ok(transaction.connection().typed::<DB>()?),
             Link::Joined(connection) => Ok(connection),

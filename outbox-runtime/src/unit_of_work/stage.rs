@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use tracing::Span;
 
+use super::group::Member;
 use crate::clock::Clock;
 use crate::domain::{
     Aggregate, AggregateRef, AnyEvent, KeyScope, MessageContext, MessageId, SOURCE_TIME_HEADER,
@@ -183,6 +184,7 @@ impl<DB: Backend> Stage<DB> {
     /// Stages a change of an aggregate. `expected_version` is the version before the change.
     pub(crate) fn row<A: Aggregate>(
         &mut self,
+        member: Option<&Member<DB>>,
         facts: &Arc<Facts>,
         aggregate: &mut A,
         change: Change,
@@ -193,7 +195,11 @@ impl<DB: Backend> Stage<DB> {
     {
         let id = aggregate.id().to_string();
         self.entities.save = self.watched.len();
+        let mut combined = member.map(|member| (member.group.writes(), member.number));
         let save = Save {
+            combined: combined
+                .as_mut()
+                .map(|(writes, unit)| (&mut **writes, *unit)),
             batch: &mut self.batch,
             entities: &mut self.entities,
             facts,
@@ -385,6 +391,7 @@ impl<DB: Backend> Stage<DB> {
             business_key: event.business_key,
             payload: event.payload,
             own_header: None,
+            origin: None,
             correlation_id: self.correlation_id.clone(),
             aggregate,
         };
@@ -431,6 +438,21 @@ impl<DB: Backend> Stage<DB> {
         rows.scheduled = std::mem::take(&mut self.batch.scheduled);
         rows.arguments = std::mem::take(&mut self.batch.arguments);
         rows
+    }
+
+    pub(crate) fn into_batch(self) -> WriteBatch<DB> {
+        self.batch
+    }
+
+    /// Takes the events of another unit of work, which keep their context.
+    pub(crate) fn adopt_events(&mut self, other: &mut WriteBatch<DB>) {
+        let origin = Arc::new(std::mem::take(&mut other.shared));
+        let scheduled = other.scheduled.iter_mut().map(|row| &mut row.event);
+        for event in other.events.iter_mut().chain(scheduled) {
+            event.origin = Some(Arc::clone(&origin));
+        }
+        self.batch.events.append(&mut other.events);
+        self.batch.scheduled.append(&mut other.scheduled);
     }
 
     /// Removes everything.

@@ -41,6 +41,11 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         table: &'static TableMapping,
     ) -> Result<Arc<Facts>, Error> {
         self.step.begin()?;
+        if let Some(member) = self.session.member() {
+            let facts = member.facts(table).await;
+            self.step.finish();
+            return Ok(facts);
+        }
         let (outbox, is_joined) = (&self.outbox, self.is_joined);
         let mut temporary = Session::new(Link::Idle);
         let session = match self.session.link {

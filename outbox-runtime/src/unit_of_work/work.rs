@@ -117,11 +117,12 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     pub(crate) fn new(outbox: Outbox<DB>, link: Link<'a, DB>, context: MessageContext) -> Self {
         let is_joined = matches!(link, Link::Joined(_));
         let tracker = match link {
-            Link::Transaction(_) => Tracker::default(),
+            Link::Transaction(_) | Link::Group(_) => Tracker::default(),
             _ => Tracker::begin(is_joined),
         };
         let mut session = Session::new(link);
-        if let Some(tenants) = outbox.inner.tenants {
+        // The host of a group has set the tenant.
+        if let (Some(tenants), None) = (outbox.inner.tenants, session.member()) {
             session.use_tenant(tenants, tenants.named_in(&context.headers));
         }
         Self {

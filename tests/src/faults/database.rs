@@ -28,6 +28,8 @@ pub trait FaultDb: BankDb {
     const MESSAGE_ID: &'static str;
     /// Definition of the id column of `effect`. Ids grow in the order of insertion.
     const EFFECT_ID: &'static str;
+    /// An expression for a unique text.
+    const RANDOM_TEXT: &'static str;
     /// Whether lost answers are simulated with fault points, because there are no connections to
     /// cut.
     const SIMULATES_LOST_ANSWERS: bool;
@@ -98,9 +100,11 @@ pub trait FaultDb: BankDb {
 pub(super) fn schema<DB: FaultDb>() -> String {
     format!(
         "{SCHEMA} CREATE TABLE effect (id {}, consumer TEXT NOT NULL, message_id TEXT NOT NULL,
-            aggregate_id TEXT NOT NULL, sequence BIGINT NOT NULL);
+            aggregate_id TEXT NOT NULL, sequence BIGINT NOT NULL,
+            token TEXT NOT NULL UNIQUE DEFAULT ({}), version BIGINT NOT NULL DEFAULT 1);
          CREATE INDEX effect_by_message ON effect (message_id);",
-        DB::EFFECT_ID
+        DB::EFFECT_ID,
+        DB::RANDOM_TEXT
     )
 }
 

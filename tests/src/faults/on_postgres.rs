@@ -34,6 +34,7 @@ impl FaultDb for Postgres {
     const CLI_NAME: &'static str = "postgres";
     const MESSAGE_ID: &'static str = "replace(CAST(message_id AS TEXT), '-', '')";
     const EFFECT_ID: &'static str = "BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY";
+    const RANDOM_TEXT: &'static str = "gen_random_uuid()::text";
     const SIMULATES_LOST_ANSWERS: bool = false;
     const HAS_LISTENER: bool = true;
     const NEWEST_EVENT_TIME: &'static str = "SELECT CAST(extract(epoch FROM occurred_at) AS BIGINT)

@@ -29,6 +29,7 @@ impl FaultDb for Sqlite {
     const CLI_NAME: &'static str = "sqlite";
     const MESSAGE_ID: &'static str = "lower(hex(message_id))";
     const EFFECT_ID: &'static str = "INTEGER PRIMARY KEY AUTOINCREMENT";
+    const RANDOM_TEXT: &'static str = "hex(randomblob(16))";
     const SIMULATES_LOST_ANSWERS: bool = true;
     const HAS_LISTENER: bool = false;
     const NEWEST_EVENT_TIME: &'static str =

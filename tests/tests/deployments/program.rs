@@ -96,7 +96,7 @@ macro_rules! handlers {
 handlers! {
     mail(Placed, key = "{message_id}", after = send);
     board(Published, key = "{message_id}", sequence(of = "{aggregate_id}", late = dead_letter));
-    invoices(Placed, key = "{aggregate_id}:{sequence}");
+    invoices(Placed, key = "{aggregate_id}:{sequence}", grouped);
     refunds(Refunded, key = "{message_id}");
     ratings(Rated, key = "{message_id}");
 }
@@ -133,7 +133,7 @@ async fn sums<DB: Backend>(
         .try_for_each(|event| uow.raise(effect("sums", event)))
 }
 
-#[idempotent_handler(key = "{message_id}")]
+#[idempotent_handler(key = "{message_id}", grouped)]
 async fn publish<DB: Backend>(event: Envelope<Placed>, uow: &mut UnitOfWork<'_, DB>) -> Result<()> {
     uow.raise(effect("publish", &event))?;
     uow.forward(&event, Published {})

@@ -44,6 +44,11 @@ async fn add(event: Envelope<Delivered>, uow: &mut Uow<'_>) -> Result<()> {
     Ok(())
 }
 
+#[idempotent_handler(consumer = "stock.grouped", key = "{message_id}", grouped)]
+async fn add_grouped(event: Envelope<Delivered>, uow: &mut Uow<'_>) -> Result<()> {
+    add(event, uow).await
+}
+
 /// It shares the batches of `add`.
 #[idempotent_handler(consumer = "stock.add", key = "{message_id}", without_tenant)]
 async fn audit(_: Envelope<Audited>, uow: &mut Uow<'_>) -> Result<(), BoxError> {
@@ -94,7 +99,7 @@ async fn run(outbox: &Outbox<Postgres>, first_ids: [i64; 2]) {
         .await
         .unwrap();
     outbox_test_support::eventually!(
-        running.counts().consumers.handled == 200,
+        running.counts().consumers.handled == 280,
         "{:?}",
         running.counts()
     );
@@ -112,7 +117,7 @@ async fn run(outbox: &Outbox<Postgres>, first_ids: [i64; 2]) {
             .fetch_one(uow.connection().await.unwrap())
             .await
             .unwrap();
-        assert_eq!(sums, (40 * units, 40 * units), "{tenant}");
+        assert_eq!(sums, (80 * units, 40 * units), "{tenant}");
         drop(uow);
         let context = MessageContext::new().without_tenant();
         let mut uow = outbox.join(&mut transaction, context).await.unwrap();

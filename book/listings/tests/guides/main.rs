@@ -7,6 +7,7 @@ mod lost_events;
 mod personal_data;
 mod read_models;
 mod recurring;
+mod throughput;
 mod webhooks;
 
 use outbox_runtime::prelude::*;
@@ -23,6 +24,7 @@ async fn outbox() -> TestResult<Outbox<Sqlite>> {
         crates::TABLES,
         personal_data::TABLES,
         read_models::TABLES,
+        throughput::TABLES,
         webhooks::TABLES,
     ] {
         sqlx::raw_sql(tables).execute(&pool).await?;

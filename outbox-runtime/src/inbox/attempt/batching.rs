@@ -12,20 +12,34 @@ use super::claim::Item;
 use crate::domain::Message;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
-use crate::inbox::limits::AllSlots;
+use crate::inbox::limits::{AllSlots, BatchBudget};
 use crate::inbox::options::ConsumerOptions;
 use crate::lock::lock;
 
-/// The default size for handlers that take a slice of envelopes.
+/// The default size for slices and groups.
 const DEFAULT_SIZE: usize = 100;
 /// The maximum size doubles after this number of full batches without a failure. So if every batch fails, at most a
 /// fifth of the attempts is wasted, and after a single failure the size grows quickly.
 const GROW_AFTER: usize = 8;
+/// Maximum number of batches without groups, after groups that most handlers have left.
+const MAX_GROUP_PAUSE: u32 = 64;
 
 pub(crate) struct Batching {
+    pub(crate) budget: BatchBudget,
+    /// The consumers whose handlers have left their groups.
+    pauses: Mutex<BTreeMap<&'static str, GroupPause>>,
     option: Option<usize>,
     /// The consumers with batches.
     sizes: BTreeMap<&'static str, Mutex<BatchSize>>,
+}
+
+/// Handlers that leave their group run twice. So while most of them do, groups are tried less and less often.
+#[derive(Debug, Default)]
+struct GroupPause {
+    /// The number of batches of the last pause, and how many of them are left.
+    length: u32,
+    left: u32,
+    is_reported: bool,
 }
 
 /// The current maximum size of a batch.
@@ -41,10 +55,11 @@ impl Batching {
     pub(super) fn new(context: &Context, slots: &AllSlots) -> Self {
         let options = &context.options;
         let wanted = options.batch.unwrap_or(DEFAULT_SIZE);
-        let size = slots
-            .batch_size(wanted, options.prefetch)
-            .min(options.prefetch);
+        let budget = BatchBudget::new(options.prefetch, slots.hanging_batches());
+        let size = wanted.min(budget.largest());
         let mut batching = Self {
+            budget,
+            pauses: Mutex::default(),
             option: options.batch,
             sizes: BTreeMap::new(),
         };
@@ -66,7 +81,9 @@ impl Batching {
     }
 
     pub(crate) fn applies_to(&self, handler: Handler) -> bool {
-        let is_wanted = self.option.map_or(handler.takes_slices, |size| size > 1);
+        let is_wanted = self
+            .option
+            .map_or(handler.shares_statements(), |size| size > 1);
         is_wanted && handler.registration.after.is_none()
     }
 
@@ -81,6 +98,33 @@ impl Batching {
         self.sizes
             .get(consumer)
             .map_or(1, |size| lock(size).current)
+    }
+
+    /// Whether the next batch has groups.
+    pub(super) fn tries_groups(&self, consumer: &str) -> bool {
+        let mut pauses = lock(&self.pauses);
+        let Some(pause) = pauses.get_mut(consumer).filter(|pause| pause.left > 0) else {
+            return true;
+        };
+        pause.left -= 1;
+        false
+    }
+
+    pub(super) fn record_group(&self, handler: Handler, have_left: &[bool]) {
+        let stayed = have_left.iter().filter(|has_left| !**has_left).count();
+        let mut pauses = lock(&self.pauses);
+        let pause = pauses.entry(handler.registration.consumer).or_default();
+        pause.length = match stayed > 1 && stayed * 4 >= have_left.len() {
+            true => 0,
+            false => (pause.length * 2).clamp(1, MAX_GROUP_PAUSE),
+        };
+        pause.left = pause.length;
+        if pause.length == MAX_GROUP_PAUSE / 4 && !std::mem::replace(&mut pause.is_reported, true) {
+            info!(
+                "`grouped` saves no statements for {}: most of its calls need the connection, or the aggregate of another call",
+                handler.registration.function
+            );
+        }
     }
 
     pub(super) fn reset(&self, consumer: &str) {

@@ -3,7 +3,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::time::timeout;
-use tracing::Level;
+use tracing::{Level, Span};
 
 use super::claim::{Item, Row};
 use super::loops::Loops;
@@ -18,10 +18,10 @@ use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
 #[cfg(feature = "sequences")]
 use crate::inbox::sequence;
-use crate::inbox::typed::{Arguments, TypedWork};
+use crate::inbox::typed::{Arguments, Function, TypedWork};
 use crate::service::{WriteTransaction, fault_point};
 use crate::store::{ClaimResult, Error};
-use crate::unit_of_work::{CommitProgress, Notes, WrittenChanges, scoped};
+use crate::unit_of_work::{CommitProgress, GroupCall, Notes, WrittenChanges, scoped};
 
 /// Timeout for ending the server process of a cancelled handler.
 const END_TIMEOUT: Duration = Duration::from_secs(10);
@@ -41,6 +41,8 @@ pub(super) struct Called {
     pub(super) work: Box<dyn TypedWork>,
     pub(super) notes: Notes,
     pub(super) effect: Effect,
+    /// For each message of a group, whether it has left, and must be called alone.
+    pub(super) have_left: Vec<bool>,
 }
 
 impl HandlerCaller {
@@ -58,12 +60,14 @@ impl HandlerCaller {
     }
 
     /// Calls a handler in the transaction that has claimed its messages, unless a message is late, early or expired.
+    /// `spans` are those of the messages of a group.
     #[cfg_attr(not(feature = "sequences"), allow(unused_variables))]
     pub(super) async fn call(
         &self,
         mut transaction: WriteTransaction,
         first: &Row<'_>,
         more: &[&Row<'_>],
+        spans: Vec<Span>,
         written: &mut WrittenChanges,
     ) -> Result<Called, Failure> {
         let (context, item) = (&*self.context, first.item);
@@ -74,17 +78,11 @@ impl HandlerCaller {
             check_republished(context, &mut transaction, row.keyed()).await?;
             messages.push(row.item.message);
         }
-        let mut cause = match more {
+        let cause = match more {
             [] => self.cause(item),
             // The headers of one message must not apply to the others. Only the tenant is the same.
-            _ => MessageContext::new(),
+            _ => with_tenant(item, MessageContext::new()),
         };
-        if let Some((tenants, tenant)) = item.handler.tenants.zip(item.handler.tenant(item.message))
-        {
-            cause
-                .headers
-                .insert(tenants.header.clone(), tenant.to_owned());
-        }
         #[cfg(feature = "sequences")]
         {
             let (connection, lane) = (transaction.connection(), item.parked.unzip().0);
@@ -92,6 +90,7 @@ impl HandlerCaller {
                 sequence::check(context, connection, written, first.keyed(), lane).await?
             {
                 return Ok(Called {
+                    have_left: Vec::new(),
                     work: context.typed.begin_work(transaction, cause),
                     notes: Notes::default(),
                     effect,
@@ -108,6 +107,24 @@ impl HandlerCaller {
             messages = shown.iter().collect();
         }
         let mut work = context.typed.begin_work(transaction, cause);
+        if !spans.is_empty() {
+            let rows = [first].into_iter().chain(more.iter().copied());
+            let calls =
+                Vec::from_iter(rows.zip(messages).zip(spans).map(|((row, message), span)| {
+                    GroupCall {
+                        message,
+                        cause: self.cause(row.item),
+                        span,
+                    }
+                }));
+            let function = Function(item.handler.registration, &context.states);
+            return Ok(Called {
+                have_left: work.call_group(function, calls).await?,
+                work,
+                notes: Notes::default(),
+                effect: Effect::Committed,
+            });
+        }
         let handler = work.call(Arguments {
             handler: item.handler.registration,
             messages,
@@ -137,6 +154,7 @@ impl HandlerCaller {
             forgotten.warn();
         }
         Ok(Called {
+            have_left: Vec::new(),
             work,
             notes,
             effect,
@@ -150,7 +168,7 @@ impl HandlerCaller {
         if let Some(chain) = self.loops.extend(item.handler.name, metadata) {
             cause.headers.insert(CHAIN_HEADER.to_owned(), chain);
         }
-        cause
+        with_tenant(item, cause)
     }
 
     /// Runs a handler in its transaction, and cancels it at its timeout.
@@ -206,6 +224,15 @@ impl HandlerCaller {
             .health
             .log(Level::WARN, "ending connections", text);
     }
+}
+
+fn with_tenant(item: &Item<'_>, mut cause: MessageContext) -> MessageContext {
+    if let Some((tenants, tenant)) = item.handler.tenants.zip(item.handler.tenant(item.message)) {
+        cause
+            .headers
+            .insert(tenants.header.clone(), tenant.to_owned());
+    }
+    cause
 }
 
 /// Runs the user's function, and returns what its units of work have noted.

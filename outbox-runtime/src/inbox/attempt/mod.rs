@@ -5,10 +5,12 @@
 //! 3. **Commit** the inbox rows, the handlers' changes and their events.
 //! 4. **Record** the result in the spans, the log, the metrics and the circuit (`record.rs`).
 //!
-//! `batching.rs` decides which messages can share an attempt. `loops.rs` finds handlers that trigger themselves.
+//! `batching.rs` decides which messages can share an attempt, and `calls.rs` which share a call. `loops.rs` finds
+//! handlers that trigger themselves.
 
 mod batching;
 mod call;
+mod calls;
 mod claim;
 mod loops;
 mod record;

@@ -1,6 +1,6 @@
+use std::mem;
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
-use std::{mem, ptr};
 
 use futures_util::FutureExt;
 use tokio::time::Instant;
@@ -9,6 +9,7 @@ use uuid::Uuid;
 
 use super::batching::{Batching, sort};
 use super::call::HandlerCaller;
+use super::calls::Calls;
 use super::claim::{Item, Row, claim};
 use super::record::Attempt;
 use crate::inbox::admission::{Admission, Ticket};
@@ -30,14 +31,6 @@ pub(crate) struct Attempts {
     pub(crate) replays: Arc<ReplayCheck>,
     pub(crate) batching: Batching,
     pub(crate) caller: HandlerCaller,
-}
-
-/// One call of a handler, with its first message.
-struct Call<'a, 'b> {
-    first: &'a Row<'a>,
-    /// The other messages, if the handler takes slices.
-    more: Vec<&'a Row<'a>>,
-    attempt: &'a mut Attempt<'b>,
 }
 
 impl Attempts {
@@ -117,7 +110,7 @@ impl Attempts {
         let Some(claimed) = claim(context, items, taken_in, expects_duplicates).await? else {
             return Ok(());
         };
-        let (mut transaction, mut calls) = (claimed.transaction, Vec::new());
+        let (mut transaction, mut calls) = (claimed.transaction, Calls::new(&self.batching));
         let handled = handled_under_former_keys(
             context,
             &mut transaction,
@@ -127,25 +120,26 @@ impl Attempts {
         for (row, attempt) in claimed.rows.iter().zip(attempts) {
             attempt.effect = self.verify(&mut transaction, row, &handled).await?;
             if attempt.effect == Effect::Committed {
-                Call::add(&mut calls, row, attempt);
+                calls.add(row, attempt);
             }
         }
-        let (mut written, mut left) = (WrittenChanges::default(), calls.len());
-        for Call {
-            first,
-            more,
-            attempt,
-        } in calls
-        {
-            left -= 1;
-            let (progress, span) = (CommitProgress::default(), attempt.span.clone());
+        let mut written = WrittenChanges::default();
+        while let Some(call) = calls.pop() {
+            let (first, more, spans) = (call.first.0, call.more_rows(), call.group_spans());
+            let is_own_span = items.len() > 1 && spans.is_empty();
+            let span = if is_own_span {
+                call.first.1.span.clone()
+            } else {
+                Span::none()
+            };
+            let progress = CommitProgress::default();
             let handle = Box::pin(async {
                 let mut called = self
                     .caller
-                    .call(transaction, first, &more, &mut written)
+                    .call(transaction, first, &more, spans, &mut written)
                     .await?;
-                attempt.effect = called.effect;
-                if left > 0 {
+                calls.finish(call, &called);
+                if !calls.is_empty() {
                     let (transaction, changes) = called.work.write().await?;
                     written.add(changes);
                     return Ok(Some(transaction));
@@ -174,7 +168,6 @@ impl Attempts {
                 .admission
                 .slots
                 .note_if_slow(connections, consumer, handle);
-            let span = if items.len() > 1 { span } else { Span::none() };
             match self
                 .caller
                 .limit_time(handle, first, &progress)
@@ -214,24 +207,5 @@ impl Attempts {
             true => Effect::Duplicate,
             false => Effect::Committed,
         })
-    }
-}
-
-impl<'a, 'b> Call<'a, 'b> {
-    /// Adds a message to the slice of its handler and its tenant, or as a call of its own.
-    fn add(calls: &mut Vec<Self>, row: &'a Row<'a>, attempt: &'a mut Attempt<'b>) {
-        let handler = row.item.handler;
-        let mut slices = calls.iter_mut().take_while(|_| handler.takes_slices);
-        match slices.find(|call| {
-            ptr::eq(call.first.item.handler.registration, handler.registration)
-                && handler.tenant(call.first.item.message) == handler.tenant(row.item.message)
-        }) {
-            Some(call) => call.more.push(row),
-            None => calls.push(Self {
-                first: row,
-                more: Vec::new(),
-                attempt,
-            }),
-        }
     }
 }

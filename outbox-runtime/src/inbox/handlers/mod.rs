@@ -86,6 +86,10 @@ impl Handlers {
                 tenants: typed.shared().tenants,
             });
         }
+        // A message that one consumer has handled alone joins no batch any more.
+        for handlers in by_event.values_mut() {
+            handlers.sort_by_key(|handler| !handler.shares_statements());
+        }
         if problems.is_empty() {
             Ok(Self {
                 group: group.to_owned(),
@@ -255,6 +259,11 @@ fn names(handlers: impl Iterator<Item = &'static HandlerRegistration>) -> Vec<&'
 }
 
 impl Handler {
+    /// Whether a larger batch needs no more statements.
+    pub(crate) const fn shares_statements(self) -> bool {
+        self.takes_slices || self.registration.is_grouped
+    }
+
     /// The idempotency key of a message. Its template can call code of the program, which can panic.
     pub(super) fn key(&self, message: &Message) -> Result<String, Failure> {
         match catch_unwind(AssertUnwindSafe(|| {

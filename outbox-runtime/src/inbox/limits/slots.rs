@@ -93,19 +93,16 @@ impl AllSlots {
         }
     }
 
-    /// Limits the size of a batch. A quarter of the prefetched messages is left for others, even if the batches of all other
-    /// consumers hang.
-    pub(crate) fn batch_size(&self, wanted: usize, prefetch: usize) -> usize {
-        let hanging = |slots| match self.by_consumer.len().checked_sub(3) {
-            Some(further) => {
-                (self.without_consumer.concurrency).saturating_add(further.min(self.max_extra))
-            }
-            None => slots,
-        };
-        let fitting = self
-            .slots
-            .map(|slots| (prefetch - prefetch / 4) / hanging(slots));
-        fitting.map_or(wanted, |fitting| wanted.min(fitting).max(1))
+    /// How many batches can hang while another consumer must continue; `None` if there is no other one.
+    pub(crate) fn hanging_batches(&self) -> Option<usize> {
+        self.slots
+            .map(|slots| match self.by_consumer.len().checked_sub(3) {
+                Some(further) => self
+                    .without_consumer
+                    .concurrency
+                    .saturating_add(further.min(self.max_extra)),
+                None => slots,
+            })
     }
 
     /// The number of permits above the concurrency that leaves one to consumers without a slow handler.

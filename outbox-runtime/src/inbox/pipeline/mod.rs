@@ -23,7 +23,7 @@ use tokio::time::timeout;
 use tokio_util::task::task_tracker::TaskTrackerToken;
 use tracing::Level;
 
-use self::batch_queue::BatchQueue;
+use self::batch_queue::{BatchQueue, Waiting};
 use self::dispatch::{Dispatch, Pending};
 use self::lanes::{Arrival, Lanes, OpenLane, PendingAck, Received, ReceivedMessage};
 use self::recipients::Recipients;
@@ -108,7 +108,17 @@ impl Pipeline {
         let Some(queue) = handler.and_then(|one| self.queues.get(one.registration.consumer)) else {
             return self.start_alone([lane], None, AttemptHistory::default());
         };
-        if let Some(worker) = queue.push(lane, self.context.connections.register_waiting()) {
+        let follower = lane
+            .current
+            .handlers(&self.context)
+            .find(|&one| !self.attempts.batching.applies_to(one));
+        let waiting = Waiting {
+            lane,
+            shares_statements: handler.is_some_and(Handler::shares_statements),
+            follower: follower.map(|one| one.registration.consumer),
+            _token: self.context.connections.register_waiting(),
+        };
+        if let Some(worker) = queue.push(waiting) {
             self.tasks
                 .spawn(Arc::clone(self).run_batches(Arc::clone(queue), worker));
         }
@@ -177,11 +187,15 @@ impl Pipeline {
     /// Handles batches until the queue is empty or the consumer stops.
     async fn run_batches(self: Arc<Self>, queue: Arc<BatchQueue>, mut worker: TaskTrackerToken) {
         let (admission, consumer) = (&self.attempts.admission, queue.consumer);
-        while let Some(ticket) = admission.admit(consumer, None, Work::Ordinary, None).await {
-            let Some((token, lanes)) = queue.take(worker, self.attempts.batching.size(consumer))
-            else {
+        loop {
+            let turn = queue.wait_for_turn(&self.attempts).await;
+            let Some(ticket) = admission.admit(consumer, None, Work::Ordinary, None).await else {
+                break;
+            };
+            let Some((token, lanes, _running)) = queue.take(worker, &self.attempts) else {
                 return;
             };
+            drop(turn);
             worker = token;
             match ticket.may_run() {
                 // The future is large.

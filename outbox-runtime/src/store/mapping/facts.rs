@@ -32,7 +32,7 @@ pub(crate) struct Facts {
     /// Why no aggregate can be saved.
     pub(crate) problem: Option<MappingProblem>,
     /// The columns on which an insert can ignore a conflict. `None` if it must look for the id instead.
-    pub(super) id_key: Option<Vec<String>>,
+    pub(in crate::store) id_key: Option<Vec<String>>,
     read_at: Instant,
 }
 

@@ -18,14 +18,14 @@ use super::version::VersionCheck;
 use crate::domain::{Aggregate, AggregateRoot};
 use crate::store::row_write::{ChildAction, ChildWrite, WriteStep};
 use crate::store::storable::UnstorableValue;
-use crate::store::write::MAX_ARGUMENTS;
-use crate::store::{Backend, Change, Error, RowWrite, Stores, WriteBatch};
-
-type Bind<'a, DB> = &'a dyn Fn(&mut <DB as sqlx::Database>::Arguments) -> Result<(), BoxDynError>;
+use crate::store::write::{Bind, MAX_ARGUMENTS};
+use crate::store::{Backend, Change, CombinedWrites, Error, RowWrite, Stores, WriteBatch};
 
 /// One change of an aggregate.
 pub(crate) struct Save<'a, DB: Backend> {
     pub(crate) batch: &'a mut WriteBatch<DB>,
+    /// In a group: its writes, and the number of the unit of work.
+    pub(crate) combined: Option<(&'a mut CombinedWrites<DB>, usize)>,
     pub(crate) entities: &'a mut EntityWrites,
     pub(crate) facts: &'a Arc<Facts>,
     pub(crate) aggregate_type: &'static str,
@@ -287,6 +287,10 @@ impl<DB: Backend> Save<'_, DB> {
             statement,
             first_argument,
         });
+        if let Some((combined, unit)) = &mut self.combined {
+            let added = combined.add(*unit, self.batch, bind);
+            added.map_err(|error| self.not_encoded(error))?;
+        }
         Ok(())
     }
 

@@ -18,6 +18,9 @@ use sqlx::{
 use crate::store::backend::split_query;
 use crate::store::{Backend, ColumnType, ServerState, SqlResult, TransactionStore, Values};
 
+/// PostgreSQL infers the type of such an argument.
+pub(super) const UNKNOWN: PgTypeInfo = PgTypeInfo::with_oid(Oid(705));
+
 impl Backend for Postgres {}
 
 impl TransactionStore for Postgres {
@@ -253,8 +256,7 @@ struct Untyped<'v, T>(&'v T);
 
 impl<T> Type<Postgres> for Untyped<'_, T> {
     fn type_info() -> PgTypeInfo {
-        const UNKNOWN: Oid = Oid(705);
-        PgTypeInfo::with_oid(UNKNOWN)
+        UNKNOWN
     }
 }
 

@@ -228,25 +228,39 @@ impl<'a> Columns<'a> {
         self.add("business_key", without_keys, keys)?;
         let payloads = all().map(|e| e.payload.as_str());
         self.add("payload", is_one, payloads)?;
-        let is_one_process = is_one || all().all(|e| e.correlation_id.is_none());
+        let of_one_unit = all().all(|e| e.origin.is_none());
+        let is_one_process = is_one || of_one_unit && all().all(|e| e.correlation_id.is_none());
         self.add(
             "correlation_id",
             is_one_process,
             all().map(|e| shared.correlation_id_of(e)),
         )?;
-        self.add_shared("causation_id", shared.causation_id.as_deref())?;
+        let units = || all().map(|e| shared.of(e));
+        self.add(
+            "causation_id",
+            of_one_unit,
+            units().map(|unit| unit.causation_id.as_deref()),
+        )?;
         self.add_shared("producer", shared.producer.as_str())?;
-        self.add_shared("traceparent", shared.traceparent.as_deref())?;
-        self.add_shared("tracestate", shared.tracestate.as_deref())?;
-        let headers = match self.shape.of {
-            InsertOf::Scheduled | InsertOf::Rescheduled => shared.scheduled_headers(),
-            InsertOf::Events | InsertOf::KeyedEvents => headers_json(&shared.headers),
+        let of_one_trace = of_one_unit || units().all(|unit| unit.traceparent.is_none());
+        self.add(
+            "traceparent",
+            of_one_trace,
+            units().map(|unit| unit.traceparent.as_deref()),
+        )?;
+        self.add(
+            "tracestate",
+            of_one_trace,
+            units().map(|unit| unit.tracestate.as_deref()),
+        )?;
+        let of = self.shape.of;
+        let of_unit = |unit: &SharedColumns| match of {
+            InsertOf::Scheduled | InsertOf::Rescheduled => unit.scheduled_headers(),
+            InsertOf::Events | InsertOf::KeyedEvents => headers_json(&unit.headers),
         };
-        if all().all(|e| e.own_header.is_none()) {
-            return self.add_shared("headers", headers);
-        }
-        let headers = all().map(|e| shared.own_headers(e).or_else(|| headers.clone()));
-        self.add("headers", is_one, headers)
+        let are_equal = is_one || of_one_unit && all().all(|e| e.own_header.is_none());
+        let headers = all().map(|e| shared.own_headers(e).or_else(|| of_unit(shared.of(e))));
+        self.add("headers", are_equal, headers)
     }
 
     /// Adds a column: one argument if all events have the same value, otherwise an array.

@@ -2,6 +2,7 @@
 
 mod admin;
 mod backend;
+mod combined_write;
 mod commit_sql;
 mod dead_letters;
 mod dialect;

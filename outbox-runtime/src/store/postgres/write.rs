@@ -10,8 +10,8 @@ use super::commit_sql::{CONFLICT, Inserts, lock_statement, statement};
 use super::events::{bind_events, bind_scheduled};
 use crate::store::write::SEVERAL_ROWS;
 use crate::store::{
-    AnswerRow, Change, Error, RowWrite, SqlResult, Table, TypedStore, WriteBatch, WriteStore,
-    key_taken,
+    AnswerRow, Change, CombinedWrite, Error, RowWrite, SqlResult, Table, TypedStore, WriteBatch,
+    WriteStore, key_taken,
 };
 
 /// Marks the error that the statement raises on purpose if a business key is a duplicate.
@@ -64,6 +64,13 @@ impl WriteStore for Postgres {
                 (Err(error), _) => return Err(explain(error, store, &batch, rows)),
             }
         }
+    }
+
+    async fn write_combined(
+        connection: &mut PgConnection,
+        write: CombinedWrite<Self>,
+    ) -> Result<(), Error> {
+        super::combined_write::run(connection, write).await
     }
 
     fn insert_json_events(store: &TypedStore<Self>) -> Vec<&str> {

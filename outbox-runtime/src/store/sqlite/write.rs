@@ -232,8 +232,9 @@ fn insert(
         vec![placeholders; events.len()].join(", ")
     );
     let mut arguments = SqliteArguments::default();
-    let headers = headers_json(&shared.headers);
     for event in events {
+        let shared = shared.of(event);
+        let headers = headers_json(&shared.headers);
         bind_event(&mut arguments, event, shared, headers.as_deref())?;
     }
     Ok((sql, arguments))
@@ -258,8 +259,9 @@ fn insert_scheduled(
         placeholders.join(", ")
     );
     let mut arguments = SqliteArguments::default();
-    let headers = shared.scheduled_headers();
     for row in rows {
+        let shared = shared.of(&row.event);
+        let headers = shared.scheduled_headers();
         let millis = match row.due {
             Due::At(time) => i64::try_from(time.unix_timestamp_nanos() / 1_000_000),
             Due::After(wait) => i64::try_from(wait.as_millis()),

@@ -20,10 +20,22 @@ pub(crate) struct Ledger {
     root: AggregateRoot,
 }
 
-/// A database with the aggregates of the workers.
-pub(crate) trait WorkerDb: FaultDb + Stores<Ledger> {}
+/// The effect of a handler without SQL. Its id is random, so that a repeated effect is stored too.
+#[aggregate(table = "effect")]
+pub(crate) struct Effect {
+    #[aggregate(id)]
+    token: String,
+    consumer: String,
+    message_id: String,
+    aggregate_id: String,
+    sequence: i64,
+    root: AggregateRoot,
+}
 
-impl<DB: FaultDb + Stores<Ledger>> WorkerDb for DB {}
+/// A database with the aggregates of the workers.
+pub(crate) trait WorkerDb: FaultDb + Stores<Ledger> + Stores<Effect> {}
+
+impl<DB: FaultDb + Stores<Ledger> + Stores<Effect>> WorkerDb for DB {}
 
 /// Delays and failures of the handlers.
 #[derive(Clone)]
@@ -48,7 +60,7 @@ pub(crate) enum HandlerError {
     Sql(#[from] sqlx::Error),
 }
 
-#[idempotent_handler(consumer = "faults.ledger", key = "{message_id}")]
+#[idempotent_handler(consumer = "faults.ledger", key = "{message_id}", grouped)]
 async fn enter<DB: WorkerDb>(
     event: Envelope<Deposited>,
     uow: &mut UnitOfWork<'_, DB>,
@@ -66,8 +78,25 @@ async fn enter<DB: WorkerDb>(
     ledger.raise(Entered {
         account_id: event.account_id.clone(),
     });
-    let connection = uow.connection().await?;
-    DB::insert_effect(connection, "faults.ledger", &event.metadata).await?;
+    // Each fourth call leaves its group.
+    if let Some(source) = event
+        .metadata
+        .aggregate
+        .as_ref()
+        .filter(|of| of.sequence % 4 != 0)
+    {
+        let mut effect = Effect {
+            token: uuid::Uuid::new_v4().to_string(),
+            consumer: "faults.ledger".to_owned(),
+            message_id: event.metadata.message_id.as_uuid().simple().to_string(),
+            aggregate_id: source.aggregate_id.clone(),
+            sequence: source.sequence,
+            root: AggregateRoot::new(),
+        };
+        uow.add(&mut effect).await?;
+    } else {
+        DB::insert_effect(uow.connection().await?, "faults.ledger", &event.metadata).await?;
+    }
     if is_new {
         uow.add(&mut ledger).await?;
     } else {

@@ -254,10 +254,18 @@ async fn a_size_that_the_prefetch_lowers_is_logged() {
     let (log, _guard) = Log::record();
     let options = || options().concurrency(4).prefetch(200);
     let cases: [(_, &[_], _); 5] = [
-        (options(), &[SLICES, SUM], Some(("INFO", 50, 100))),
-        (options().batch(60), &[SUM, COUNT], Some(("WARN", 50, 60))),
+        (
+            options().prefetch(100),
+            &[SLICES, SUM],
+            Some(("INFO", 61, 100)),
+        ),
+        (
+            options().batch(160),
+            &[SUM, COUNT],
+            Some(("WARN", 124, 160)),
+        ),
         (options().batch(300), &[SLICES], Some(("WARN", 200, 300))),
-        (options().prefetch(400), &[SLICES, SUM], None),
+        (options(), &[SLICES, SUM], None),
         (options(), &[SUM, COUNT], None),
     ];
     for (number, (options, consumers, expected)) in cases.into_iter().enumerate() {

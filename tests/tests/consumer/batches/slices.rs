@@ -5,6 +5,7 @@ use crate::pauses::{pause, resume};
 
 on_both_databases!(
     a_slice_has_the_new_messages_in_order,
+    slices_are_full_beside_a_consumer_without_batches,
     a_failed_slice_parks_only_the_lane_of_its_poison,
     parked_messages_form_slices_in_their_order,
     a_poison_among_parked_messages_blocks_only_its_lane,
@@ -64,6 +65,25 @@ async fn a_slice_has_the_new_messages_in_order<DB: LedgerDb>(fixture: Fixture<DB
             .await,
         20
     );
+}
+
+async fn slices_are_full_beside_a_consumer_without_batches<DB: LedgerDb>(fixture: Fixture<DB>) {
+    let ledger = Ledger::open(&fixture).await;
+    let (subscriber, running) = ledger.consume(&fixture, options().concurrency(1), &[SUM, SLICES]);
+    let messages = messages(20, 1);
+    let (first, gate) = (
+        message(&paid("a", 1), "before", 1),
+        Arc::new(Semaphore::new(0)),
+    );
+    ledger.wait_at(first.metadata.message_id, &gate);
+    let _answer = subscriber.deliver(&first);
+    eventually!(ledger.is_at_gate());
+    let _answers = Vec::from_iter(messages.iter().map(|one| subscriber.deliver(one)));
+    subscriber.wait_until_received().await;
+    gate.add_permits(2);
+    running.wait_for_handled(42).await;
+    running.stop().await.unwrap();
+    assert_eq!(ledger.take_slices(), [ids([&first]), ids(&messages)]);
 }
 
 /// Delivers the messages during a pause, and resumes the consumer.

@@ -7,12 +7,11 @@ fn limits(consumers: &[&'static str], concurrency: usize) -> AllSlots {
 }
 
 #[test]
-fn a_quarter_of_the_permits_is_left_for_other_consumers() {
-    for (concurrency, expected) in [(2, 1), (3, 2), (4, 3), (8, 6), (16, 12)] {
-        assert_eq!(max_slots(2, concurrency), Some(expected));
-    }
-    assert_eq!(max_slots(1, 16), None);
-    assert_eq!(max_slots(2, 1), None);
+fn more_consumers_can_have_more_hanging_batches() {
+    let hanging = |consumers: &[&'static str]| limits(consumers, 4).hanging_batches();
+    assert_eq!(hanging(&["mail"]), None);
+    assert_eq!(hanging(&["mail", "stock"]), Some(3));
+    assert_eq!(hanging(&["a", "b", "c", "d"]), Some(5));
 }
 
 #[test]

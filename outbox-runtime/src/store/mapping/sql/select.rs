@@ -71,8 +71,17 @@ pub(in crate::store::mapping) fn lock<DB: Values>(
     format!(
         "SELECT 1 {}{}",
         from::<DB>(table, selection),
-        DB::FOR_UPDATE
+        for_update::<DB>(table, selection)
     )
+}
+
+/// Several rows are locked in order, so that two such queries can't deadlock.
+fn for_update<DB: Values>(table: &TableMapping, selection: Selection) -> String {
+    let Selection::Ids(2..) = selection else {
+        return DB::FOR_UPDATE.to_owned();
+    };
+    let ids = quoted::<DB>("", &table.root.columns.ids).join(", ");
+    format!(" ORDER BY {ids}{}", DB::FOR_UPDATE)
 }
 
 /// The query for aggregates with their children. It locks only aggregates without tables of children.
@@ -86,7 +95,7 @@ pub(in crate::store::mapping) fn select<DB: Values>(
     if table.children.is_empty() {
         let row_lock = match row_lock {
             RowLock::None => "",
-            RowLock::ForUpdate => DB::FOR_UPDATE,
+            RowLock::ForUpdate => &for_update::<DB>(table, selection),
         };
         return format!("SELECT {loaded} {from}{row_lock}");
     }

@@ -57,6 +57,44 @@ impl RowWrite {
         }
     }
 
+    /// The same insert or update for each row of the table `v`, whose columns after the first one are the arguments.
+    #[cfg(feature = "postgres")]
+    pub(in crate::store) fn combined_sql<DB: Values>(&self, list: &str) -> String {
+        let (root, version) = (&self.table.root, self.table.version.as_str());
+        let is_insert = self.step == WriteStep::Insert;
+        let new_ids = root
+            .columns
+            .ids
+            .iter()
+            .filter(|_| is_insert)
+            .map(String::as_str);
+        let names = Vec::from_iter(new_ids.chain(self.written(0)).chain([version]));
+        let mut arguments = (2_usize..).map(|number| format!("v.column{number}"));
+        let values = names.iter().zip(&mut arguments);
+        let values = Vec::from_iter(values.map(|(name, value)| self.cast(0, name, value)));
+        let columns = quoted::<DB>("", &names);
+        if is_insert {
+            let key = self
+                .facts
+                .iter()
+                .flat_map(|facts| facts.id_key.iter().flatten());
+            let if_new = DB::ignore_conflict(&quoted::<DB>("", key).join(", "));
+            let (insert, values) = (insert_into::<DB>(root, &columns), values.join(", "));
+            return format!("{insert} SELECT {values} FROM {list} {if_new}");
+        }
+        let mut compared = quoted::<DB>("c.", &root.columns.ids);
+        compared.push(format!("coalesce(c.{}, 0)", DB::quote_name(version)));
+        let expected = Vec::from_iter(arguments.take(compared.len()));
+        let row = pairs(&compared, &expected, " AND ")
+            + &is_live::<DB>("c.", self.table.archive.as_deref());
+        DB::update_from(
+            &root.quoted::<DB>(),
+            &pairs(&columns, &values, ", "),
+            list,
+            &row,
+        )
+    }
+
     /// The condition for the aggregate's row with the expected version.
     pub(in crate::store) fn is_expected_row<DB: Values>(&self) -> String {
         // The lock has checked the version, and a trigger of the children may have raised it since then.

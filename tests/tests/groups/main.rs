@@ -1,0 +1,7 @@
+//! Handlers with `grouped`: their results equal those of single messages, with fewer statements.
+#![cfg(all(feature = "sqlite", feature = "postgres"))]
+#![allow(clippy::unwrap_used, clippy::panic, clippy::indexing_slicing)]
+
+mod on_a_server;
+mod results;
+mod shop;

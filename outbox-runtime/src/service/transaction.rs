@@ -27,6 +27,8 @@ pub(crate) struct WriteTransaction {
     permit: Option<OwnedSemaphorePermit>,
     /// Whether a unit of work may have set its tenant.
     pub(crate) has_setting: bool,
+    /// Whether it is a batch of grouped handlers, which must take its turn before it locks a row.
+    pub(crate) needs_turn: bool,
 }
 
 impl WriteTransaction {
@@ -63,6 +65,7 @@ impl WriteTransaction {
         fault_point(Point::BeforeCommit, Error::committing).await?;
         self.require_open()?;
         if after == AfterCommit::BeginNext {
+            self.needs_turn = false;
             let is_begun = store
                 .commit_and_begin(&mut *self.transaction, checked)
                 .await;
@@ -121,6 +124,7 @@ impl Service {
             transaction: transaction.await?,
             permit,
             has_setting: false,
+            needs_turn: false,
         })
     }
 

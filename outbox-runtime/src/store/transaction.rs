@@ -101,4 +101,12 @@ pub trait TransactionStore: Database {
         connection: &mut Self::Connection,
         sql: String,
     ) -> BoxFuture<'_, Result<(), sqlx::Error>>;
+
+    /// Waits until no other batch locks rows of this table. A batch locks them in no order, so two would deadlock.
+    fn take_turn(
+        _connection: &mut Self::Connection,
+        _table: &str,
+    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send {
+        async { Ok(()) }
+    }
 }

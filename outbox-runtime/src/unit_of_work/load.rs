@@ -1,5 +1,6 @@
 use std::collections::{HashMap, HashSet};
 
+use super::session::Link;
 use super::work::UnitOfWork;
 use crate::domain::Aggregate;
 use crate::service::dead_connection;
@@ -292,12 +293,21 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             // `CustomPersistence` runs user code, which can ignore a failed statement.
             self.needs_check = self.session.in_transaction() || lock == RowLock::ForUpdate;
         }
+        let needs_turn = match (&mut self.session.link, lock) {
+            (Link::Transaction(transaction), RowLock::ForUpdate) => {
+                std::mem::take(&mut transaction.needs_turn)
+            }
+            _ => false,
+        };
         let lost = self.session.lost(&self.outbox);
         let connection = match lock {
             RowLock::None => self.session.reader(&self.outbox).await?,
             RowLock::ForUpdate => self.session.writer(&self.outbox).await?,
         };
         let load = async {
+            if needs_turn {
+                Box::pin(DB::take_turn(connection, table_name::<DB, A>())).await?;
+            }
             let ids = match wanted {
                 Wanted::Ids(ids) => ids,
                 Wanted::Key(key) => return DB::load_by_key(connection, key).await,
@@ -317,6 +327,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             .map_err(Error::database("loading an aggregate"))
             .inspect_err(|error| self.outbox.notice(error))
     }
+}
+
+pub(super) fn table_name<DB: Stores<A>, A: Aggregate>() -> &'static str {
+    DB::table().map_or(A::TYPE, |table| &table.root.name)
 }
 
 fn by_id<A: Aggregate>(all: Vec<A>) -> HashMap<String, A> {

@@ -17,7 +17,7 @@ async fn the_statements_of_a_group_do_not_depend_on_its_size() {
     // A claim, a load, an update, the events and the commit. One statement writes at most 256 aggregates.
     let cases: [(_, &[_], _); 4] = [
         (3, &[Count(1)], 5),
-        (200, &[CountLocked], 6),
+        (200, &[CountLocked], 7),
         (300, &[Count(1)], 6),
         (30, &[Count(1), Receipt, Schedule], 7),
     ];
@@ -82,6 +82,38 @@ async fn a_group_overwrites_nothing_of_another_writer() {
             [expected]
         );
         assert_eq!(fixture.events().await, before + 3);
+    }
+}
+
+/// The second case leaves its group, and locks afterwards.
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn two_batches_that_lock_in_opposite_orders_do_not_deadlock() {
+    let fixture = postgres().await;
+    create_tables(&fixture).await;
+    for start in [Schedule, Connection] {
+        let (one, other) = (Shop::start(&fixture.outbox), Shop::start(&fixture.outbox));
+        for shop in [&one, &other] {
+            // The first messages beside another instance are handled alone.
+            for message in for_carts(101, &[]) {
+                shop.alone(&message).await;
+            }
+            shop.together(&for_carts(2, &[Count(1)])).await;
+        }
+        let batch = |steps: &[_]| [asked(steps.to_vec()), asked([(Schedule, 0)])];
+        let first = batch(&[(start, 0), (CountLocked, 0), (Gate, 0), (CountLocked, 1)]);
+        let second = batch(&[(start, 0), (CountLocked, 1), (CountLocked, 0)]);
+        let release = async || {
+            let waiting = "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
+            fixture.wait_for(waiting, 1).await;
+            one.calls.gate.add_permits(2);
+        };
+        let interfere = async || {
+            one.wait_at_gate().await;
+            other.together_with(&second, release).await;
+        };
+        one.together_with(&first, interfere).await;
+        assert_eq!((one.stop().await, other.stop().await), ((0, 0), (0, 0)));
     }
 }
 

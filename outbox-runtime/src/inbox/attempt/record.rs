@@ -118,6 +118,20 @@ impl<'a> Attempt<'a> {
             reason,
             messages, "a batch was rolled back; its messages are handled one by one"
         );
+        // These don't occur again when the messages are handled alone.
+        if let Some(handler) = all
+            .first()
+            .map(|one| one.item.handler)
+            .filter(|handler| handler.registration.is_grouped && !failure.is_of_handler)
+        {
+            let text = format!(
+                "a batch of consumer {} was rolled back: {reason}",
+                handler.name
+            );
+            context
+                .health
+                .log(Level::INFO, &format!("batches of {}", handler.name), text);
+        }
         context.counters.batch_rolled_back(messages);
     }
 

@@ -123,6 +123,10 @@ impl Attempts {
                 calls.add(row, attempt);
             }
         }
+        transaction.needs_turn = items.len() > 1
+            && items
+                .iter()
+                .any(|item| item.handler.registration.is_grouped);
         let mut written = WrittenChanges::default();
         while let Some(call) = calls.pop() {
             let (first, more, spans) = (call.first.0, call.more_rows(), call.group_spans());

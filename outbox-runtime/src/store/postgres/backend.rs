@@ -43,6 +43,11 @@ impl TransactionStore for Postgres {
             .map(drop)
     }
 
+    async fn take_turn(connection: &mut PgConnection, table: &str) -> SqlResult<()> {
+        let query = sqlx::query(include_str!("sql/batch_turn.sql"));
+        query.bind(table).execute(connection).await.map(drop)
+    }
+
     async fn bypassed_policies(connection: &mut PgConnection) -> SqlResult<Vec<String>> {
         let query = sqlx::query_scalar(include_str!("sql/bypassed_policies.sql"));
         query.fetch_all(connection).await

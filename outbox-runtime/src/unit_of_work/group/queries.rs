@@ -14,6 +14,7 @@ use crate::domain::Aggregate;
 use crate::lock::lock;
 use crate::store::{Backend, Error, Facts, RowLock, SqlResult, Stores, Table, TableMapping};
 use crate::unit_of_work::Outbox;
+use crate::unit_of_work::load::table_name;
 
 /// Maximum number of ids in a statement. It is a power of two.
 const MAX_IDS: usize = 512;
@@ -145,6 +146,9 @@ impl<DB: Stores<A>, A: Aggregate> Query<DB> for Asked<RowLock, Vec<A::Id>, Vec<A
         _: &'a Outbox<DB>,
     ) -> BoxFuture<'a, SqlResult<()>> {
         Box::pin(async move {
+            if self.subject == RowLock::ForUpdate {
+                DB::take_turn(connection, table_name::<DB, A>()).await?;
+            }
             let mut ids = Vec::from_iter(self.members.iter().flat_map(|(ids, _)| ids.clone()));
             let found = load::<DB, A>(connection, &ids, self.subject).await?;
             let mut found: HashMap<_, _> = found

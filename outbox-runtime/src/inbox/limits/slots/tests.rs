@@ -7,22 +7,20 @@ fn limits(consumers: &[&'static str], concurrency: usize) -> AllSlots {
 }
 
 #[test]
+fn a_quarter_of_the_permits_is_left_for_other_consumers() {
+    for (concurrency, expected) in [(2, 1), (3, 2), (4, 3), (8, 6), (16, 12)] {
+        assert_eq!(max_slots(2, concurrency), Some(expected));
+    }
+    assert_eq!(max_slots(1, 16), None);
+    assert_eq!(max_slots(2, 1), None);
+}
+
+#[test]
 fn more_consumers_can_have_more_hanging_batches() {
     let hanging = |consumers: &[&'static str]| limits(consumers, 4).hanging_batches();
     assert_eq!(hanging(&["mail"]), None);
     assert_eq!(hanging(&["mail", "stock"]), Some(3));
     assert_eq!(hanging(&["a", "b", "c", "d"]), Some(5));
-}
-
-#[test]
-fn a_quarter_of_the_prefetched_messages_is_left_for_other_consumers() {
-    let limits_of = |consumers: &[&'static str]| limits(consumers, 4);
-    let several = limits_of(&["mail", "stock"]);
-    assert_eq!(several.batch_size(100, 400), 100);
-    assert_eq!(several.batch_size(100, 200), 50);
-    assert_eq!(several.batch_size(100, 2), 1);
-    assert_eq!(limits_of(&["mail"]).batch_size(100, 200), 100);
-    assert_eq!(limits_of(&["a", "b", "c", "d"]).batch_size(100, 200), 30);
 }
 
 #[test]

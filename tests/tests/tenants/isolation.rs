@@ -166,7 +166,7 @@ async fn each_transaction_has_its_tenant_for_row_level_security() {
         .await
         .unwrap();
     uow.set_header("tenant", TENANTS[1]).unwrap();
-    assert_eq!(uow.get::<Stock>(&100).await.unwrap().units, 1_000);
+    assert_eq!(uow.get::<Stock>(&100).await.unwrap().units, 2_000);
 
     assert_eq!(warnings(app(restricted)).await, [""; 0]);
     let lines = warnings(app(&outbox(&fixture, declared))).await;

@@ -92,23 +92,29 @@ async fn trips(fixture: &Fixture<Postgres>, batch: usize, consumer: &'static str
     let outbox = outbox.notify(false).build().unwrap();
     let options = outbox_tests::without_periodic_statements(batches(batch));
     let subscriber = MockSubscriber::new();
-    let messages = about((0..100).map(|n| n % 10));
-    // They are there before it begins, so it finds as many as it may take.
-    let answers: Vec<_> = messages.iter().map(|one| subscriber.deliver(one)).collect();
     let consuming = Consumer::new(outbox, subscriber.clone())
         .with_states(states)
         .with_options(options)
         .select_consumers(move |name| name == consumer);
     let running = Running::start(consuming);
+    let messages = about((0..120).map(|n| n % 10));
+    let (at_start, counted) = messages.split_at(20);
+    all_acknowledged(&subscriber, at_start).await;
+    // Without the only connection, it handles nothing until all have arrived.
+    let connection = trips.pool.acquire().await.unwrap();
+    let answers: Vec<_> = counted.iter().map(|one| subscriber.deliver(one)).collect();
+    subscriber.wait_until_received().await;
+    trips.take();
+    drop(connection);
     for answer in answers {
         assert_eq!(answer.await.unwrap(), DeliveryOutcome::Acknowledged);
     }
+    let count = trips.take();
     running.stop().await.unwrap();
-    trips.take()
+    count
 }
 
-/// There are some more round trips: to register the handlers, to prepare statements, to query parked messages at the
-/// start, and to begin a transaction after the connection was returned to the pool.
+/// There are some more round trips: for a small first batch, to prepare statements, and for background tasks.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
 async fn a_message_costs_few_round_trips_and_in_a_batch_only_its_own() {
@@ -132,7 +138,7 @@ async fn a_message_costs_few_round_trips_and_in_a_batch_only_its_own() {
             (least..least + 50).contains(&trips),
             "{consumer} in {batch}: {trips}"
         );
-        assert_eq!(crate::support::inbox(&fixture).await, 100);
+        assert_eq!(crate::support::inbox(&fixture).await, 120);
     }
 }
 

@@ -14,8 +14,16 @@ pub(crate) struct Deposited {
     pub(crate) note: String,
 }
 
+/// The answer of a handler to [`Deposited`].
+#[domain_event(version = 1, name = "bench.booked")]
+pub(crate) struct Booked {
+    account_id: AccountId,
+    amount_cents: i64,
+    note: String,
+}
+
 /// The aggregate that the benchmarks change.
-#[aggregate(table = "accounts", events(Deposited))]
+#[aggregate(table = "accounts", events(Deposited, Booked))]
 pub(crate) struct Account {
     pub(crate) id: AccountId,
     pub(crate) balance_cents: i64,
@@ -47,6 +55,15 @@ impl Account {
     pub(crate) fn stored(ids: Range<i64>) -> Vec<Self> {
         ids.map(|id| Self::new(id, AggregateRoot::at_version(1)))
             .collect()
+    }
+
+    pub(crate) fn book(&mut self, amount_cents: i64) {
+        self.balance_cents += amount_cents;
+        self.raise(Booked {
+            account_id: self.id.clone(),
+            amount_cents,
+            note: NOTE.to_owned(),
+        });
     }
 
     /// Adds a cent and raises an event.

@@ -3,9 +3,11 @@
 //!
 //! [`measure`] runs the sides of a comparison in turn, and `sections/` contains the comparisons.
 
+mod chart;
 mod domain;
 mod load;
 mod measure;
+mod overview;
 mod page;
 mod peers;
 mod postgres;
@@ -17,7 +19,7 @@ use std::time::Instant;
 use anyhow::{Result, ensure};
 use clap::Parser as _;
 
-use crate::measure::{Bench, Scale, print};
+use crate::measure::{Bench, Goal, Scale, print};
 
 /// Measures outbox-runtime against hand-written code and other crates.
 #[derive(Debug, clap::Parser)]
@@ -26,6 +28,10 @@ struct Cli {
     /// Run only this section. Repeatable
     #[arg(long, value_name = "SECTION")]
     only: Vec<String>,
+
+    /// Run only the rows of the book. With `--page`, also write its chart and this README
+    #[arg(long, value_name = "README", conflicts_with = "only")]
+    overview: Option<PathBuf>,
 
     /// Use smaller tables and one or two short rounds
     #[arg(long)]
@@ -64,12 +70,17 @@ async fn main() -> Result<()> {
         (_, true) => Scale::Quick,
         _ => Scale::Full,
     };
-    let bench = Bench::new(scale, &cli.postgres, cli.peers)?;
+    let mut bench = Bench::new(scale, &cli.postgres, cli.peers)?;
+    bench.is_overview = cli.overview.is_some();
     if let Some(arguments) = cli.memory {
         return sections::memory::relay(&bench, &arguments).await;
     }
     let (mut all, mut failed) = (Vec::new(), Vec::new());
-    for section in sections::select(&cli.only)? {
+    let names = match bench.is_overview {
+        true => overview::SECTIONS.map(str::to_owned).into(),
+        false => cli.only,
+    };
+    for section in sections::select(&names)? {
         let started = Instant::now();
         let comparisons = (section.run)(&bench).await;
         bench.progress.set_message("");
@@ -97,14 +108,36 @@ async fn main() -> Result<()> {
         "these sections failed, so nothing was compared or written: {}",
         failed.join(", ")
     );
-    let met = all.iter().filter(|comparison| comparison.is_met()).count();
-    let goals = format!("{met} of {} goals are met.", all.len());
+    let answers = overview::answers(&all);
+    let (rows, tables) = match bench.is_overview {
+        true => (
+            answers
+                .iter()
+                .flat_map(|answer| answer.rows.clone())
+                .collect(),
+            overview::tables(&answers),
+        ),
+        false => (all.clone(), print(&all).to_string()),
+    };
+    let with_goals = || rows.iter().filter(|row| row.goal != Goal::More);
+    let met = with_goals().filter(|row| row.is_met()).count();
+    let goals = format!("{met} of {} goals are met.", with_goals().count());
     println!("\n{goals}");
     if let Some(file) = cli.compare {
-        page::compare(&file, &all)?;
+        page::compare(&file, &rows)?;
     }
-    match cli.page {
-        Some(file) => page::write(&file, &bench, &format!("{goals}\n\n{}", print(&all))),
-        None => Ok(()),
+    if let Some(file) = cli.page {
+        page::write(
+            &file,
+            &format!("{} {goals}\n\n{tables}", page::origin(&bench)?),
+        )?;
+        if let Some(readme) = cli.overview {
+            std::fs::write(
+                file.with_file_name("images/performance.svg"),
+                chart::svg(&answers),
+            )?;
+            page::write(&readme, &overview::headlines(&all))?;
+        }
     }
+    Ok(())
 }

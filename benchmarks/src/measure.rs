@@ -33,6 +33,8 @@ pub(crate) struct Bench {
     /// Shows the current side on a terminal.
     pub(crate) progress: ProgressBar,
     pub(crate) scale: Scale,
+    /// Whether only the rows of the book are needed.
+    pub(crate) is_overview: bool,
 }
 
 impl Bench {
@@ -51,11 +53,17 @@ impl Bench {
             peers,
             progress,
             scale,
+            is_overview: false,
         })
     }
 
     pub(crate) fn is_tiny(&self) -> bool {
         self.scale == Scale::Tiny
+    }
+
+    /// All variants, or the first one for the overview.
+    pub(crate) fn variants<T, const N: usize>(&self, all: [T; N]) -> impl Iterator<Item = T> {
+        all.into_iter().take(if self.is_overview { 1 } else { N })
     }
 
     /// The number of rows or messages in a full and in a quick run.
@@ -195,30 +203,33 @@ impl Measured {
 pub(crate) enum Goal {
     AtLeast(f64),
     AtMost(f64),
+    /// No goal, and more is better.
+    More,
 }
 
 impl fmt::Display for Goal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::AtLeast(ratio) => write!(f, "≥ {ratio}"),
+            Self::More => Ok(()),
             Self::AtMost(ratio) => write!(f, "≤ {ratio}"),
         }
     }
 }
 
 /// A row of the result: two figures and their ratio.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct Comparison {
-    what: String,
-    against: String,
+    pub(crate) what: String,
+    pub(crate) against: String,
     unit: &'static str,
     /// The median of our rounds.
     ours: f64,
     /// The ratio of the medians.
-    ratio: f64,
+    pub(crate) ratio: f64,
     /// The lowest and the highest ratio of a single round.
     spread: (f64, f64),
-    goal: Goal,
+    pub(crate) goal: Goal,
 }
 
 impl Comparison {
@@ -258,7 +269,7 @@ impl Comparison {
     /// Describes the change if the ratio is worse than `before` by more than the wider of both spreads.
     pub(crate) fn fall(&self, before: f64, (low, high): (f64, f64)) -> Option<String> {
         let loss = match self.goal {
-            Goal::AtLeast(_) => before - self.ratio,
+            Goal::AtLeast(_) | Goal::More => before - self.ratio,
             Goal::AtMost(_) => self.ratio - before,
         };
         // The table has two decimals.
@@ -272,6 +283,7 @@ impl Comparison {
     pub(crate) fn is_met(&self) -> bool {
         match self.goal {
             Goal::AtLeast(ratio) => self.ratio >= ratio,
+            Goal::More => true,
             Goal::AtMost(ratio) => self.ratio <= ratio,
         }
     }
@@ -309,7 +321,9 @@ pub(crate) fn print(comparisons: &[Comparison]) -> Table {
             format!("{:.2}", comparison.ratio),
             format!("{low:.2} to {high:.2}"),
             comparison.goal.to_string(),
-            if comparison.is_met() {
+            if comparison.goal == Goal::More {
+                ""
+            } else if comparison.is_met() {
                 "met"
             } else {
                 "**missed**"

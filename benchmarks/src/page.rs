@@ -11,8 +11,9 @@ use crate::measure::{Bench, Comparison, Scale};
 const START: &str = "<!-- written by cargo xtask bench -->\n";
 const END: &str = "<!-- end of the results -->";
 
-/// Replaces the results in a page, and names their command and machine.
-pub(crate) fn write(file: &Path, bench: &Bench, results: &str) -> Result<()> {
+/// A sentence with the command and the machine.
+pub(crate) fn origin(bench: &Bench) -> Result<String> {
+    let all = if bench.is_overview { "" } else { " --all" };
     let quick = if bench.scale == Scale::Full {
         ""
     } else {
@@ -27,12 +28,17 @@ pub(crate) fn write(file: &Path, bench: &Bench, results: &str) -> Result<()> {
     let model = processors
         .lines()
         .find_map(|line| line.strip_prefix("model name\t: "));
-    let results = format!(
-        "From `cargo xtask bench{quick}{peers} --write` on {} cores ({}), which also ran all servers. {results}",
+    Ok(format!(
+        "From `cargo xtask bench{all}{quick}{peers} --write` with version {} on {} cores ({}), which also ran all servers.",
+        env!("CARGO_PKG_VERSION"),
         available_parallelism()?,
         model.unwrap_or(std::env::consts::ARCH),
-    );
-    let page = replace(&fs::read_to_string(file)?, &results);
+    ))
+}
+
+/// Replaces the results in a page.
+pub(crate) fn write(file: &Path, results: &str) -> Result<()> {
+    let page = replace(&fs::read_to_string(file)?, results);
     Ok(fs::write(
         file,
         page.context("the page has no marks for the results")?,
@@ -125,7 +131,7 @@ mod tests {
         let written = replace(page, "| new |").unwrap();
         assert!(page.contains("| compared with") && !written.contains("| compared with"));
         assert!(written.contains(&format!("{START}| new |\n\n{END}")));
-        assert!(written.contains("## Method") && written.contains("## Missed goals"));
+        assert!(written.contains("## Method") && written.contains("## Summary"));
         assert_eq!(replace(&written, "| new |").unwrap(), written);
     }
 }

@@ -16,7 +16,7 @@ pub(crate) fn has_batches(peer: &str) -> bool {
     peer.starts_with("pgmq ") || peer.starts_with("obix ")
 }
 
-/// Lets a crate process a backlog, and returns the rows per second. `task` is `run` or `effects`.
+/// Lets a crate process a backlog, and returns the rows per second. `peers/README.md` lists the tasks.
 pub(crate) async fn run(
     program: &Path,
     task: &str,

@@ -174,15 +174,19 @@ pub(crate) struct BenchOptions {
     #[arg(long, value_name = "SECTION")]
     pub(crate) only: Vec<String>,
 
+    /// Run all sections with all their rows, instead of the rows of the book
+    #[arg(long, conflicts_with = "only")]
+    pub(crate) all: bool,
+
     /// Use smaller tables, and one or two short rounds. The results are less exact
     #[arg(long)]
     pub(crate) quick: bool,
 
-    /// Write the results into the book's page on performance
+    /// Write the results into the book and the README, or with `--all` into `benchmarks/RESULTS.md`
     #[arg(long, conflicts_with = "only")]
     pub(crate) write: bool,
 
-    /// Name each ratio that is worse than in the book by more than its spread, and then fail
+    /// Name each ratio that is worse than the written one by more than its spread, and then fail
     #[arg(long, conflicts_with = "write")]
     pub(crate) compare: bool,
 

@@ -86,12 +86,13 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     let time = bench.time(1_000, 600);
     let connections = match bench.is_tiny() {
         true => &[2][..],
+        false if bench.is_overview => &[8],
         false => &[1, 8, 32],
     };
     let mut results = Vec::new();
     for connections in connections.iter().copied() {
         // By default, sqlx tests a connection each time it leaves the pool.
-        for (tests_connections, comparisons) in [(true, 3), (false, 1)] {
+        for (tests_connections, comparisons) in bench.variants([(true, 3), (false, 1)]) {
             let options = PgPoolOptions::new().test_before_acquire(tests_connections);
             let outbox = &Outbox::new("bench", database.pool_with(connections, options).await?);
             outbox.migrate().await?;

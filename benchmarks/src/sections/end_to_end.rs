@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use anyhow::{Result, ensure};
 use outbox_runtime::app::RunningApp;
-use outbox_runtime::broker::{Broker, InProcessBroker};
+use outbox_runtime::broker::Broker;
 use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
 use sqlx::postgres::{PgPool, Postgres};
@@ -19,7 +19,6 @@ use super::children::Cart;
 use super::inbox::{CONSUMER, SLICES, check};
 use super::relay::{fill, reset_positions};
 use crate::measure::{Bench, Comparison, Goal, side};
-use crate::peers;
 use crate::postgres::{Database, FORGET_CONSUMERS, create_accounts, script};
 
 const AGGREGATES: i64 = 1_000;
@@ -58,7 +57,7 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
             Ok([rate])
         };
         let slices = &ConsumerOptions::new().concurrency(SLICE_WORKERS);
-        let sides = vec![
+        let mut sides = vec![
             side("ours", || ours(near, CONSUMER, single)),
             side("ours, with slices", || ours(near, SLICES, slices)),
             side(BY_HAND, || by_hand(near)),
@@ -69,7 +68,14 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
                 bare::run(url, rows, AGGREGATES, Work::Both)
             }),
         ];
-        let measured = bench.measure(sides).await?;
+        if bench.is_overview {
+            sides.truncate(3);
+        }
+        let count = sides.len();
+        let measured = match bench.is_overview {
+            true => bench.measure_slow(sides).await?,
+            false => bench.measure(sides).await?,
+        };
         let way = format!(
             "from the outbox through {} to the committed effect",
             name(url)
@@ -87,60 +93,12 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
                 5,
             ),
         ] {
+            if theirs >= count {
+                continue;
+            }
             let (name, goal) = (format!("{way}{detail}"), Goal::AtLeast(goal));
             let figures = [(ours, 0), (theirs, 0)];
             results.push(measured.compare_figures(name, against, "events/s", goal, figures)?);
-        }
-    }
-    Ok(results)
-}
-
-/// The same beside other crates. They have no broker, so ours is in the process.
-pub(crate) async fn beside_peers(bench: &Bench) -> Result<Vec<Comparison>> {
-    let Some(program) = &bench.peers else {
-        eprintln!("skipped: no other crates; `cargo xtask bench` builds them");
-        return Ok(Vec::new());
-    };
-    let near = bench.server.database("peers").await?;
-    let pool = &near.outbox(1).await?.pool().clone();
-    let (far, all) = (near.one_ms_away()?, peers::list(program).await?);
-    let single = ConsumerOptions::new().concurrency(WORKERS);
-    // The fastest settings that we found, like those of the others.
-    let slices = ConsumerOptions::new().concurrency(4).batch(500);
-    let variants = [
-        (CONSUMER, single, 4_000, ""),
-        (SLICES, slices.prefetch(4_000), 30_000, ", with slices"),
-    ];
-    let mut results = Vec::new();
-    for (consumer, options, rows, how) in variants {
-        let rows = bench.fixed_rows(rows);
-        create_accounts(pool, 0..rows, 0).await?;
-        fill(pool, rows, rows).await?;
-        let is_alike = |peer: &&String| peers::has_batches(peer) == (consumer == SLICES);
-        for (database, place) in [(&near, ""), (&far, ", the database is 1 ms away")] {
-            let ours = async || {
-                reset(pool).await?;
-                let outbox = database.outbox(CONNECTIONS).await?;
-                let broker = Arc::new(InProcessBroker::new());
-                // The time of the others includes their start, too.
-                let started = Instant::now();
-                let app = start(outbox, broker, &options, move |name| name == consumer).await?;
-                wait_for(|| app.counts().consumers.handled, rows.unsigned_abs()).await?;
-                let seconds = started.elapsed().as_secs_f64();
-                app.shutdown().await?;
-                check(pool, usize::try_from(rows)?).await?;
-                Ok([rows as f64 / seconds])
-            };
-            let url = &database.url();
-            let mut sides = vec![side("ours", ours)];
-            sides.extend(all.iter().filter(is_alike).map(|peer| {
-                let run = move || peers::run(program, "effects", peer.clone(), url, rows);
-                side(peer.clone(), run)
-            }));
-            let goals = vec![Goal::AtLeast(2.0); sides.len() - 1];
-            let name = format!("from the outbox to the committed effect{how}{place}");
-            let measured = bench.measure_slow(sides).await?;
-            results.extend(measured.compare(name, "events/s", &goals)?);
         }
     }
     Ok(results)

@@ -16,6 +16,7 @@ use tokio::time::Instant;
 use uuid::Uuid;
 
 use super::children::Cart;
+use super::commit::by_hand::Row;
 use crate::domain::Deposited;
 use crate::measure::{Bench, Comparison, Goal, side};
 use crate::postgres::create_accounts;
@@ -60,7 +61,7 @@ async fn deposit_all(
 ) -> Result<()> {
     let sql = "UPDATE accounts SET balance_cents = balance_cents + new.cents, version = new.version
                FROM unnest($1::bigint[], $2::bigint[], $3::bigint[]) AS new (cents, version, id)
-               WHERE accounts.id = new.id AND accounts.version = new.version - 1";
+               WHERE accounts.id = ANY ($3) AND accounts.id = new.id AND accounts.version = new.version - 1";
     let (cents, sequences, ids): (Vec<_>, Vec<_>, Vec<_>) = (events.iter())
         .map(|event| {
             let sequence = event.metadata.aggregate.as_ref().map(|one| one.sequence);
@@ -80,7 +81,7 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     let database = bench.server.database("inbox").await?;
     let mut results = Vec::new();
     for (concurrency, count) in [(1_u16, 1_500), (8, 5_000), (32, 10_000)] {
-        if bench.is_tiny() && concurrency != 8 {
+        if (bench.is_tiny() || bench.is_overview) && concurrency != 8 {
             continue;
         }
         let messages = &messages(bench.fixed_rows(count));
@@ -103,7 +104,7 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
         };
         let sides = vec![
             side("BEGIN, INSERT ON CONFLICT, UPDATE, COMMIT", || {
-                by_hand(outbox.pool(), workers, messages)
+                by_hand(outbox.pool(), workers, messages, Effect::Update)
             }),
             side("ours", || ours(CONSUMER, &options)),
             side("ours, in batches", || ours(CONSUMER, &batches)),
@@ -151,7 +152,8 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     Ok(results)
 }
 
-/// Lets one consumer handle the messages. Returns the seconds until all are acknowledged.
+/// Lets a consumer, or several with spaces between them, handle the messages.
+/// Returns the seconds until all are acknowledged.
 pub(crate) async fn handle<DB: Backend>(
     outbox: &Outbox<DB>,
     consumer: &'static str,
@@ -165,7 +167,7 @@ pub(crate) async fn handle<DB: Backend>(
         .broker(broker.clone())
         .without_relay()
         .consumer_options(options.clone())
-        .select_consumers(move |name| name == consumer)
+        .select_consumers(move |name| consumer.split(' ').any(|one| one == name))
         .without_table_check::<Cart>()
         .start()
         .await?;
@@ -187,12 +189,31 @@ pub(crate) async fn handle<DB: Backend>(
     Ok(seconds)
 }
 
+/// How a handler by hand changes its account.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Effect {
+    Update,
+    LoadAndSave,
+}
+
 /// The same by hand, with this number of workers.
-async fn by_hand(pool: &PgPool, workers: usize, messages: &Arc<[Message]>) -> Result<[f64; 1]> {
+pub(super) async fn by_hand(
+    pool: &PgPool,
+    workers: usize,
+    messages: &Arc<[Message]>,
+    effect: Effect,
+) -> Result<[f64; 1]> {
     create_accounts(pool, 0..ACCOUNTS, 0).await?;
     let next = Arc::new(AtomicUsize::new(0));
     let started = Instant::now();
-    let workers = (0..workers).map(|_| work(pool.clone(), Arc::clone(messages), Arc::clone(&next)));
+    let workers = (0..workers).map(|_| {
+        work(
+            pool.clone(),
+            Arc::clone(messages),
+            Arc::clone(&next),
+            effect,
+        )
+    });
     let mut workers: JoinSet<_> = workers.collect();
     while let Some(result) = workers.join_next().await {
         result??;
@@ -202,12 +223,17 @@ async fn by_hand(pool: &PgPool, workers: usize, messages: &Arc<[Message]>) -> Re
     Ok([messages.len() as f64 / seconds])
 }
 
-async fn work(pool: PgPool, messages: Arc<[Message]>, next: Arc<AtomicUsize>) -> Result<()> {
+async fn work(
+    pool: PgPool,
+    messages: Arc<[Message]>,
+    next: Arc<AtomicUsize>,
+    effect: Effect,
+) -> Result<()> {
     while let Some(message) = messages.get(next.fetch_add(1, Ordering::Relaxed)) {
         let metadata = &message.metadata;
         let sequence = metadata.aggregate.as_ref().map(|one| one.sequence);
         let (id, payload) = (metadata.message_id.as_uuid(), &message.payload);
-        handle_by_hand(&pool, id, sequence, payload).await?;
+        handle_by_hand(&pool, id, sequence, payload, effect).await?;
     }
     Ok(())
 }
@@ -218,6 +244,7 @@ pub(super) async fn handle_by_hand(
     id: Uuid,
     sequence: Option<i64>,
     payload: &str,
+    effect: Effect,
 ) -> Result<()> {
     let mut transaction = pool.begin().await?;
     let insert = sqlx::query(INSERT)
@@ -227,6 +254,10 @@ pub(super) async fn handle_by_hand(
         .bind("bench.deposited");
     if insert.execute(&mut *transaction).await?.rows_affected() == 1 {
         let event = Deposited::decode(1, payload)?;
+        if effect == Effect::LoadAndSave {
+            Row::load_and_save(&mut transaction, *event.account_id.as_inner()).await?;
+            return Ok(transaction.commit().await?);
+        }
         let update = sqlx::query(UPDATE).bind(event.amount_cents).bind(sequence);
         let update = update.bind(event.account_id.as_inner());
         let updated = update.execute(&mut *transaction).await?.rows_affected();

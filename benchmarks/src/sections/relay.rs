@@ -24,24 +24,29 @@ pub(crate) const AGGREGATES: i64 = 10_000;
 
 /// Publishes a backlog, compared with loops by hand, other crates and a backlog of another size.
 pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
-    let rows = bench.rows(500_000, 100_000);
+    let rows = bench.rows(if bench.is_overview { 200_000 } else { 500_000 }, 100_000);
     let outbox = &bench.server.database("relay").await?.outbox(4).await?;
     bench.progress.set_message(format!("inserting {rows} rows"));
     fill(outbox.pool(), rows, AGGREGATES).await?;
-    let sides = vec![
+    let mut sides = vec![
         side("ours", || drain(outbox, rows)),
         side("plain SELECT", || by_hand::select(outbox.pool(), rows)),
-        side("SKIP LOCKED, UPDATE of a status", || {
-            let mark = "UPDATE queue SET status = 1 WHERE id = ANY($1)";
-            by_hand::skip_locked(outbox.pool(), rows, mark)
-        }),
         side("SKIP LOCKED, DELETE", || {
             by_hand::skip_locked(outbox.pool(), rows, "DELETE FROM queue WHERE id = ANY($1)")
         }),
     ];
+    if !bench.is_overview {
+        sides.push(side("SKIP LOCKED, UPDATE of a status", || {
+            let mark = "UPDATE queue SET status = 1 WHERE id = ANY($1)";
+            by_hand::skip_locked(outbox.pool(), rows, mark)
+        }));
+    }
     let goals = [Goal::AtLeast(0.85), Goal::AtLeast(3.0), Goal::AtLeast(3.0)];
     let measured = bench.measure(sides).await?;
     let mut results = measured.compare(format!("relay, drain {rows} rows"), "rows/s", &goals)?;
+    if bench.is_overview {
+        return Ok(results);
+    }
 
     if let Some(program) = &bench.peers {
         // They need so much time for each message that a smaller backlog shows their speed as well.
@@ -265,16 +270,39 @@ pub(crate) async fn fill(pool: &PgPool, rows: i64, aggregates: i64) -> Result<()
 
 /// Inserts events behind the first ones, in one statement.
 pub(super) async fn insert(pool: &PgPool, first: i64, rows: i64, aggregates: i64) -> Result<()> {
+    insert_with(pool, first, rows, aggregates, Ids::Random).await
+}
+
+/// The message ids and correlation ids of a backlog.
+#[derive(PartialEq, Eq)]
+pub(super) enum Ids {
+    Random,
+    /// Like those of the runtime.
+    Ascending,
+}
+
+pub(super) async fn insert_with(
+    pool: impl sqlx::PgExecutor<'_>,
+    first: i64,
+    rows: i64,
+    aggregates: i64,
+    ids: Ids,
+) -> Result<()> {
     let insert = "INSERT INTO outbox_message (
             shard, message_id, event_type, schema_version, aggregate_type, aggregate_id, sequence,
             payload, correlation_id, producer
         )
         SELECT
-            (n % $2) % 64, gen_random_uuid(), 'bench.deposited', 1, 'Account', (n % $2)::text, n / $2 + 1,
+            (n % $2) % 64, coalesce(id, gen_random_uuid()), 'bench.deposited', 1, 'Account', (n % $2)::text, n / $2 + 1,
             ('{\"account_id\":' || n % $2 || ',\"amount_cents\":1,\"note\":\"' || repeat('x', 250) || '\"}')::json,
-            gen_random_uuid()::text, 'bench'
-        FROM generate_series($3, $3 + $1 - 1) AS n";
-    let insert = sqlx::query(insert).bind(rows).bind(aggregates).bind(first);
+            coalesce(id, gen_random_uuid())::text, 'bench'
+        FROM generate_series($3, $3 + $1 - 1) AS n,
+            LATERAL (SELECT CASE WHEN $4 THEN '01980000-0000-7000-8000-' || lpad(n::text, 12, '0') END::uuid) AS own (id)";
+    let insert = sqlx::query(insert)
+        .bind(rows)
+        .bind(aggregates)
+        .bind(first)
+        .bind(ids == Ids::Ascending);
     insert.execute(pool).await?;
     Ok(())
 }

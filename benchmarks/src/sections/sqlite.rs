@@ -60,20 +60,21 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     let measured = bench.measure(sides).await?;
     let mut results = measured.compare("SQLite, commit", "commits/s", &[Goal::AtLeast(1.0)])?;
 
-    let rows = bench.rows(300_000, 50_000);
-    bench.progress.set_message(format!("inserting {rows} rows"));
-    fill(outbox.pool(), rows).await?;
-    let sides = vec![
-        side("ours", || drain(outbox, rows)),
-        side("plain SELECT", || select(outbox.pool(), rows)),
-    ];
-    let name = format!("SQLite, drain {rows} rows");
-    results.extend(
-        bench
-            .measure(sides)
-            .await?
-            .compare(name, "rows/s", &[Goal::AtLeast(0.7)])?,
-    );
+    if !bench.is_overview {
+        let rows = bench.rows(300_000, 50_000);
+        bench.progress.set_message(format!("inserting {rows} rows"));
+        fill(outbox.pool(), rows).await?;
+        let sides = vec![
+            side("ours", || drain(outbox, rows)),
+            side("plain SELECT", || select(outbox.pool(), rows)),
+        ];
+        let name = format!("SQLite, drain {rows} rows");
+        results.extend(bench.measure(sides).await?.compare(
+            name,
+            "rows/s",
+            &[Goal::AtLeast(0.7)],
+        )?);
+    }
 
     let messages = &messages(bench.fixed_rows(3_000));
     let sides = vec![

@@ -4,7 +4,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result, ensure};
 use sqlx::PgConnection;
 
-use crate::effect::Effects;
+use crate::effect::{Effects, Work};
 use crate::{Database, Done, Seen, System};
 
 /// How long no message may be handled.
@@ -19,10 +19,10 @@ pub(crate) async fn run(
     system: &dyn System,
     url: &str,
     rows: u64,
-    has_effects: bool,
+    work: Option<Work>,
 ) -> Result<f64> {
     let database = Database::create(url, system.about().name).await?;
-    let rate = measure(system, &database, rows, has_effects).await;
+    let rate = measure(system, &database, rows, work).await;
     let dropped = database.drop().await;
     let rate = rate?;
     dropped?;
@@ -33,7 +33,7 @@ async fn measure(
     system: &dyn System,
     database: &Database,
     rows: u64,
-    has_effects: bool,
+    work: Option<Work>,
 ) -> Result<f64> {
     let about = system.about();
     system
@@ -44,9 +44,9 @@ async fn measure(
         .fill(database, rows)
         .await
         .context("cannot store the messages")?;
-    let effects = match has_effects {
-        true => Some(Effects::create(database, rows).await?),
-        false => None,
+    let effects = match work {
+        Some(work) => Some(Effects::create(database, rows, work).await?),
+        None => None,
     };
     let mut connection = database.connect().await?;
     // Statistics are up to date, and nothing is left to write. The queries use an index instead of reading a

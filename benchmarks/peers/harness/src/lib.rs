@@ -18,7 +18,7 @@ pub use seen::Seen;
 pub use system::{About, Done, Drain, System};
 
 /// Runs `list`, which prints the name and the version of each system, or `run SYSTEM POSTGRES_URL ROWS`,
-/// which prints the rows per second. With `effects` instead of `run`, the handler commits an effect.
+/// which prints the rows per second. With another task than `run`, the handler commits an effect.
 ///
 /// The versions are those of the lock file. Another program beside this one, `other`, may have more systems.
 pub async fn main(systems: Vec<Box<dyn System>>, lock: &str, other: Option<&str>) -> Result<()> {
@@ -31,18 +31,23 @@ pub async fn main(systems: Vec<Box<dyn System>>, lock: &str, other: Option<&str>
                 println!("{name} {}", version(lock, name)?);
             }
         }
-        [task @ ("run" | "effects"), name, url, rows] => {
+        [
+            task @ ("run" | "effects" | "keys" | "aggregates"),
+            name,
+            url,
+            rows,
+        ] => {
             let system = systems.iter().find(|system| system.about().name == *name);
             if let Some(system) = system {
                 let invalid = || format!("ROWS must be a whole number, not {rows:?}");
                 let rows = rows.parse().with_context(invalid)?;
-                let rate = bench::run(system.as_ref(), url, rows, *task == "effects");
+                let rate = bench::run(system.as_ref(), url, rows, effect::Work::named(task));
                 println!("{}", rate.await?);
                 return Ok(());
             }
             ensure!(other.is_some(), "unknown system `{name}`");
         }
-        _ => bail!("usage: list | (run | effects) SYSTEM POSTGRES_URL ROWS"),
+        _ => bail!("usage: list | (run | effects | keys | aggregates) SYSTEM POSTGRES_URL ROWS"),
     }
     if let Some(other) = other {
         let program = env::current_exe()?.with_file_name(other);

@@ -1,6 +1,6 @@
 use anyhow::{Result, ensure};
 use sqlx::Postgres;
-use sqlx::postgres::{PgArguments, PgPool};
+use sqlx::postgres::{PgArguments, PgConnection, PgPool};
 use sqlx::query::Query;
 use uuid::Uuid;
 
@@ -128,6 +128,30 @@ impl Row {
         let sql = if events == 1 { INSERT } else { INSERT_MANY };
         self.events(sql, before)?.execute(&mut *transaction).await?;
         Ok(transaction.commit().await?)
+    }
+
+    /// Loads the account, and stores it and one event with the best single statement.
+    pub(crate) async fn load_and_save(connection: &mut PgConnection, id: i64) -> Result<()> {
+        let select = "SELECT balance_cents, owner, version FROM accounts WHERE id = $1";
+        let (balance_cents, owner, version) = sqlx::query_as(select)
+            .bind(id)
+            .fetch_one(&mut *connection)
+            .await?;
+        let mut row = Self {
+            id,
+            balance_cents,
+            owner,
+            version,
+        };
+        let before = row.change(1);
+        let query = row.events(UPDATE_AND_INSERT, before)?;
+        let query = query.bind(row.balance_cents).bind(row.owner);
+        let query = query.bind(row.version).bind(id).bind(before);
+        ensure!(
+            query.execute(connection).await?.rows_affected() == 1,
+            "version conflict"
+        );
+        Ok(())
     }
 
     /// Claims the key of a request, so that a duplicate would wait. Then commits one event with the answer.

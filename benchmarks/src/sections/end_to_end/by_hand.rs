@@ -11,7 +11,7 @@ use tokio::task::JoinSet;
 use super::{CONNECTIONS, WORKERS, rate};
 use crate::postgres::Database;
 use crate::sections::brokers::bare::{Client, Reader, Received};
-use crate::sections::inbox::handle_by_hand;
+use crate::sections::inbox::{Effect, handle_by_hand};
 use crate::sections::relay::read_page;
 
 /// Publishes and handles the backlog. Returns the effects per second.
@@ -86,7 +86,14 @@ async fn handle(
 ) -> Result<()> {
     while let Some(message) = messages.recv().await {
         let [_, id, sequence, payload] = parts(&message)?;
-        handle_by_hand(&pool, id.parse()?, Some(sequence.parse()?), payload).await?;
+        handle_by_hand(
+            &pool,
+            id.parse()?,
+            Some(sequence.parse()?),
+            payload,
+            Effect::Update,
+        )
+        .await?;
         handled.fetch_add(1, Ordering::Relaxed);
         message.ack.await?;
     }

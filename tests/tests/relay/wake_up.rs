@@ -113,9 +113,10 @@ async fn a_reader_that_is_repeatedly_disconnected_skips_nothing() {
     let publisher = RecordingPublisher::new();
     let relay = RunningRelay::start(&fixture.outbox, &publisher);
     let outside = PgPool::connect(&fixture.url).await.unwrap();
+    // The view has only the first kilobyte of a statement.
     let cut_readers = "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
         WHERE datname = current_database() AND pid <> pg_backend_pid()
-            AND query LIKE '%ORDER BY message.id%'";
+            AND query LIKE '-- $1 only ids above%'";
     let mut cut = 0_i64;
     for sequence in 1..=200 {
         sqlx::query(sqlx::AssertSqlSafe(insert_events("a", [sequence])))

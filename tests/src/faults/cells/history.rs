@@ -55,8 +55,14 @@ pub(super) async fn restore<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
 
 async fn start<DB: FaultDb>(run: &mut FaultRun<'_, DB>, instances: u8) {
     run.min_faults = run.min_faults.div_ceil(3);
+    let mut plan = run.plan();
+    if DB::NAME == "SQLite" {
+        // The processes share one write lock, for which a renewal can wait longer than the usual lease. The shards
+        // would then move all the time, and hardly any event would be handled.
+        plan.lease *= 10;
+    }
     for _ in 0..instances {
-        run.start_worker(run.plan());
+        run.start_worker(plan.clone());
     }
     let relays = "SELECT count(*) FROM outbox_lease WHERE role = 'relay'";
     run.wait_for_number(relays, instances.into()).await;

@@ -1,5 +1,5 @@
 use outbox_runtime::prelude::*;
-use outbox_tests::{RoundTrips, message, postgres};
+use outbox_tests::{Log, RoundTrips, message, postgres};
 use sqlx::Postgres;
 
 use crate::shop::Step::*;
@@ -62,6 +62,7 @@ async fn a_group_overwrites_nothing_of_another_writer() {
         ),
         ("DELETE FROM cart WHERE id = 'x'", 1, "1"),
     ] {
+        let (log, _guard) = Log::record();
         let (shop, before) = (Shop::start(&fixture.outbox), fixture.events().await);
         let messages = [
             asked([(Note, "y")]),
@@ -75,6 +76,12 @@ async fn a_group_overwrites_nothing_of_another_writer() {
         };
         shop.together_with(&messages, interfere).await;
         assert_eq!(shop.stop().await, (rolled_back, 0), "{other}");
+        assert_eq!(
+            log.text()
+                .matches("a batch of consumer play was rolled back")
+                .count() as u64,
+            rolled_back
+        );
         assert_eq!(
             fixture
                 .texts("SELECT concat(total, note) FROM cart WHERE id = 'x'")
@@ -115,6 +122,53 @@ async fn two_batches_that_lock_in_opposite_orders_do_not_deadlock() {
         one.together_with(&first, interfere).await;
         assert_eq!((one.stop().await, other.stop().await), ((0, 0), (0, 0)));
     }
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_handler_that_always_leaves_is_logged_once_and_rarely_tried() {
+    let fixture = postgres().await;
+    create_tables(&fixture).await;
+    let (log, _guard) = Log::record();
+    let (shop, mut tried) = (Shop::start(&fixture.outbox), Vec::new());
+    for batch in 0..38 {
+        if shop.together(&for_carts(3, &[Connection])).await > 3 {
+            tried.push(batch);
+        }
+    }
+    assert_eq!(tried, [0, 2, 5, 10, 19, 36]);
+    assert_eq!(
+        log.text()
+            .matches("saves no statements for groups::shop::play")
+            .count(),
+        1
+    );
+    assert_eq!(shop.stop().await, (0, 0));
+}
+
+#[domain_event(version = 1)]
+struct Pinged {
+    hangs: bool,
+}
+
+#[idempotent_handler(key = "{message_id}", grouped, timeout = "2s")]
+async fn ping(event: Envelope<Pinged>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
+    uow.raise(Scanned { number: 0 })?;
+    if event.hangs {
+        std::future::pending::<()>().await;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_call_that_hangs_in_a_group_fails_alone() {
+    let fixture = postgres().await;
+    let shop = Shop::start(&fixture.outbox);
+    let messages = (0..4).map(|n| message(&Pinged { hangs: n == 2 }, &n.to_string(), 1));
+    shop.together(&Vec::from_iter(messages)).await;
+    assert_eq!(shop.stop().await, (1, 1));
+    assert_eq!(fixture.events().await, 3);
 }
 
 #[derive(Clone, Copy, sqlx::Type)]

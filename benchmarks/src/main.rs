@@ -19,7 +19,7 @@ use std::time::Instant;
 use anyhow::{Result, ensure};
 use clap::Parser as _;
 
-use crate::measure::{Bench, Goal, Scale, print};
+use crate::measure::{Bench, Scale, print};
 
 /// Measures outbox-runtime against hand-written code and other crates.
 #[derive(Debug, clap::Parser)]
@@ -119,7 +119,7 @@ async fn main() -> Result<()> {
         ),
         false => (all.clone(), print(&all).to_string()),
     };
-    let with_goals = || rows.iter().filter(|row| row.goal != Goal::More);
+    let with_goals = || rows.iter().filter(|row| row.has_goal());
     let met = with_goals().filter(|row| row.is_met()).count();
     let goals = format!("{met} of {} goals are met.", with_goals().count());
     println!("\n{goals}");

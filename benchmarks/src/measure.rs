@@ -205,6 +205,8 @@ pub(crate) enum Goal {
     AtMost(f64),
     /// No goal, and more is better.
     More,
+    /// No goal, because a profile has shown that the processors allow only about this ratio.
+    Limit(f64),
 }
 
 impl fmt::Display for Goal {
@@ -212,6 +214,7 @@ impl fmt::Display for Goal {
         match self {
             Self::AtLeast(ratio) => write!(f, "≥ {ratio}"),
             Self::More => Ok(()),
+            Self::Limit(ratio) => write!(f, "limit: {ratio}"),
             Self::AtMost(ratio) => write!(f, "≤ {ratio}"),
         }
     }
@@ -269,7 +272,7 @@ impl Comparison {
     /// Describes the change if the ratio is worse than `before` by more than the wider of both spreads.
     pub(crate) fn fall(&self, before: f64, (low, high): (f64, f64)) -> Option<String> {
         let loss = match self.goal {
-            Goal::AtLeast(_) | Goal::More => before - self.ratio,
+            Goal::AtLeast(_) | Goal::More | Goal::Limit(_) => before - self.ratio,
             Goal::AtMost(_) => self.ratio - before,
         };
         // The table has two decimals.
@@ -280,10 +283,14 @@ impl Comparison {
         })
     }
 
+    pub(crate) const fn has_goal(&self) -> bool {
+        matches!(self.goal, Goal::AtLeast(_) | Goal::AtMost(_))
+    }
+
     pub(crate) fn is_met(&self) -> bool {
         match self.goal {
             Goal::AtLeast(ratio) => self.ratio >= ratio,
-            Goal::More => true,
+            Goal::More | Goal::Limit(_) => true,
             Goal::AtMost(ratio) => self.ratio <= ratio,
         }
     }
@@ -321,7 +328,7 @@ pub(crate) fn print(comparisons: &[Comparison]) -> Table {
             format!("{:.2}", comparison.ratio),
             format!("{low:.2} to {high:.2}"),
             comparison.goal.to_string(),
-            if comparison.goal == Goal::More {
+            if !comparison.has_goal() {
                 ""
             } else if comparison.is_met() {
                 "met"

@@ -24,7 +24,7 @@ pub(crate) const AGGREGATES: i64 = 10_000;
 
 /// Publishes a backlog, compared with loops by hand, other crates and a backlog of another size.
 pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
-    let rows = bench.rows(if bench.is_overview { 200_000 } else { 500_000 }, 100_000);
+    let rows = bench.rows(500_000, 100_000);
     let outbox = &bench.server.database("relay").await?.outbox(4).await?;
     bench.progress.set_message(format!("inserting {rows} rows"));
     fill(outbox.pool(), rows, AGGREGATES).await?;
@@ -41,7 +41,7 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
             by_hand::skip_locked(outbox.pool(), rows, mark)
         }));
     }
-    let goals = [Goal::AtLeast(0.85), Goal::AtLeast(3.0), Goal::AtLeast(3.0)];
+    let goals = [Goal::Limit(0.72), Goal::AtLeast(3.0), Goal::AtLeast(3.0)];
     let measured = bench.measure(sides).await?;
     let mut results = measured.compare(format!("relay, drain {rows} rows"), "rows/s", &goals)?;
     if bench.is_overview {

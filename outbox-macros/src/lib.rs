@@ -325,8 +325,7 @@ pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// in one call, at most one of each aggregate. If it fails or raises an event, the call is rolled back, and it gets each
 /// message alone. It can't have `after`, `sequence` or `expires_after`.
 ///
-/// The envelope, the unit of work and the result can be type aliases. The runtime commits when the handler
-/// returns `Ok(())`.
+/// The envelope, the unit of work and the result can be type aliases. The runtime commits after `Ok(())`.
 #[proc_macro_attribute]
 pub fn idempotent_handler(arguments: TokenStream, item: TokenStream) -> TokenStream {
     idempotent_handler::idempotent_handler(arguments.into(), item.into()).into()
@@ -366,6 +365,7 @@ pub fn idempotent_handler(arguments: TokenStream, item: TokenStream) -> TokenStr
 /// | `on_unknown = ..` | What happens after a timeout, a crash or `CallError::Unknown`; see below. | required |
 /// | `timeout = "10s"` | The timeout of a request, with the unit `ms`, `s`, `m`, `h` or `d`. After a crash, the call continues when twice this time has passed. | 20 seconds |
 /// | `concurrency = 4` | Maximum number of requests at the same time in each instance, from 1 to 1,000. | 16 |
+/// | `handler(key = "{event.order_id}")` | Generates an empty handler for a call whose answer is `()`, such as an e-mail. It takes the arguments of `#[idempotent_handler]`; the default `consumer` is the call's `name`. | you write a handler with `after` |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
 /// | `on_unknown` | effect |
@@ -472,6 +472,7 @@ pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `#[timeout] fn(&mut self, &mut SagaContext<Self>) -> Next` | Handles a timeout. `fn not_paid` declares the constant `Self::NOT_PAID`. |
 /// | `#[after_end] fn(&mut self, &Event, &mut SagaContext<Self>)` | Handles an event that arrives after the end. |
 ///
+/// After the context, a method can take settings from `App::state`, such as `State(limits): State<Limits>`.
 /// An event has at most one method with `#[after_end]` and one without. `#[correlate(OrderId::from(event.reference))]`
 /// on one of them computes the id for both; `event` is a reference to the event. Helpers belong in another `impl`.
 ///

@@ -20,13 +20,17 @@ const SYNTAX: Syntax = Syntax {
         "on_unknown = retry(within = \"24h\")",
         "timeout = \"30s\"",
         "concurrency = 16",
+        "handler(key = \"{message_id}\")",
         "crate = \"::outbox_runtime\"",
     ],
     misplaced: &[
-        ("key", "write it in the handler's `#[idempotent_handler]`"),
+        (
+            "key",
+            "write it in the handler's `#[idempotent_handler]`, or in `handler(..)`",
+        ),
         (
             "consumer",
-            "write it in the handler's `#[idempotent_handler]`",
+            "write it in the handler's `#[idempotent_handler]`, or in `handler(..)`",
         ),
     ],
 };
@@ -47,6 +51,8 @@ pub(super) struct CallAttribute {
     pub(super) is_on_unknown_missing: bool,
     pub(super) timeout: Option<Duration>,
     pub(super) concurrency: Option<usize>,
+    /// The arguments in `handler(..)`.
+    pub(super) handler: Option<TokenStream>,
     pub(super) runtime: RuntimePath,
 }
 
@@ -72,6 +78,9 @@ impl CallAttribute {
                 Some(argument) => concurrency(argument, diagnostics),
                 None => Some(DEFAULT_CONCURRENCY),
             },
+            handler: arguments
+                .get("handler")
+                .and_then(|argument| argument.list(diagnostics)),
             runtime: RuntimePath::resolve(string("crate").as_ref(), diagnostics),
         }
     }

@@ -10,6 +10,7 @@ use quote::{ToTokens, quote};
 use syn::Item;
 
 use crate::diagnostics::Diagnostics;
+use crate::idempotent_handler::empty_handler;
 use crate::output;
 
 use self::attr::CallAttribute;
@@ -46,7 +47,19 @@ pub(crate) fn external_call(arguments: TokenStream, tokens: TokenStream) -> Toke
         item.to_token_stream(),
         model,
         diagnostics,
-        |call| expand::expand(call, &attribute.runtime),
+        |call| {
+            let mut code = expand::expand(call, &attribute.runtime);
+            if let (Some(arguments), Some(name)) = (attribute.handler, attribute.name) {
+                code.extend(empty_handler(
+                    arguments,
+                    &call.ident,
+                    name,
+                    &call.event,
+                    attribute.runtime,
+                ));
+            }
+            code
+        },
         || stub,
     )
 }

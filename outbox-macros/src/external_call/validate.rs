@@ -43,6 +43,12 @@ pub(super) fn validate(
     }
     check_qualifiers(signature, WHAT, diagnostics);
     let answer = answer(signature, &attribute.runtime, diagnostics);
+    if let (Some(_), Some(answer)) = (&attribute.handler, &answer)
+        && !matches!(answer, Type::Verbatim(_))
+        && text(answer) != "()"
+    {
+        diagnostics.error(answer, format!("`handler(..)` would ignore this answer; return `()`, or write a handler with `after = {ident}` instead"));
+    }
     let (event, states) = arguments(signature, diagnostics)?;
     Some(ExternalCall {
         visibility: function.vis.clone(),

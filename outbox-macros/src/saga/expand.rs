@@ -4,11 +4,12 @@ use std::time::Duration;
 
 use proc_macro2::{TokenStream, TokenTree};
 use quote::{ToTokens, quote, quote_spanned};
+use syn::Ident;
 use syn::spanned::Spanned;
-use syn::{Ident, Type};
 
+use crate::item::function::text;
 use crate::item::{checked, error_span, unraw};
-use crate::output::register;
+use crate::output::{register, required_states, state_argument};
 use crate::runtime_path::RuntimePath;
 
 use super::attr::SagaAttribute;
@@ -21,11 +22,18 @@ pub(super) fn expand(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
     let state = state_type(ty, runtime);
     let constants = constants(saga, runtime);
     let registration = registration(saga, attribute);
-    let timeouts = saga.timeouts.iter().map(|timeout| &timeout.method);
+    let timeouts = saga
+        .timeouts
+        .iter()
+        .map(|timeout| closure(saga, &timeout.method, &quote!(__state), runtime));
+    let mut states = Vec::from_iter(saga.states.values().flatten().cloned());
+    states.sort_by_key(text);
+    states.dedup_by_key(|state| text(state));
+    let states = required_states(&states, runtime);
     let events = saga
         .events
         .iter()
-        .map(|event| on_event(ty, event, attribute));
+        .map(|event| on_event(saga, event, attribute));
     let handlers = saga
         .events
         .iter()
@@ -46,10 +54,10 @@ pub(super) fn expand(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
             #[automatically_derived]
             impl #runtime::Saga for #ty where __State: #runtime::SagaState {
                 const REGISTRATION: #runtime::SagaRegistration = #registration;
-                const TIMEOUTS: &'static [#runtime::TimeoutMethod<Self>] =
-                    &[#(|__state, __saga| Self::#timeouts(__state, __saga)),*];
+                const TIMEOUTS: &'static [#runtime::TimeoutMethod<Self>] = &[#(#timeouts),*];
             }
 
+            #states
             #(#events)*
             #register_saga
             #register_timeouts
@@ -141,27 +149,39 @@ fn registration(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
             needs_tenant: #needs_tenant,
             decode: |__version, __json| <Self as #runtime::SagaState>::decode(__version, __json).map(::core::mem::drop),
             events: <Self as #runtime::SagaState>::EVENTS,
+            states: __states,
             timeouts: &[#(#timeouts),*],
             undos: &[#(#undos),*],
         }
     }
 }
 
-fn on_event(saga: &Type, event: &Event, attribute: &SagaAttribute) -> TokenStream {
+/// Calls a method with the arguments `first`, the context and its states. It also accepts a method with `&self`.
+fn closure(saga: &Saga, name: &Ident, first: &TokenStream, runtime: &RuntimePath) -> TokenStream {
+    let states = saga.states.get(name).into_iter().flatten();
+    let states = states.map(|state| state_argument(state, &quote!(__given), runtime));
+    quote! {
+        |#first, __saga, __given| ::core::result::Result::Ok(Self::#name(#first, __saga, #(#states),*))
+    }
+}
+
+fn on_event(saga: &Saga, event: &Event, attribute: &SagaAttribute) -> TokenStream {
     let ty = &event.ty;
     let span = error_span(ty.span());
     let runtime = &attribute.runtime.at(span);
-    // A closure also accepts a method with `&self`.
-    let closure =
-        |name: &Ident| quote!(|__state, __event, __saga| Self::#name(__state, __event, __saga));
+    let step = |name| closure(saga, name, &quote!(__state, __event), runtime);
     let method = option(event.method.as_ref().map(|(role, name)| {
-        if *role == Role::Start {
-            return quote!(#runtime::Method::Start(Self::#name));
-        }
-        let step = closure(name);
-        quote!(#runtime::Method::Step(#step))
+        let (variant, closure) = match role {
+            Role::Start => (
+                quote!(Start),
+                closure(saga, name, &quote!(__event), runtime),
+            ),
+            _ => (quote!(Step), step(name)),
+        };
+        quote!(#runtime::Method::#variant(#closure))
     }));
-    let after_end = option(event.after_end.as_ref().map(closure));
+    let after_end = option(event.after_end.as_ref().map(step));
+    let saga = &saga.ty;
     let correlate = correlate(event, attribute.correlate.clone(), runtime);
     quote_spanned! {span=>
         #[automatically_derived]

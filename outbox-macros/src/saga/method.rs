@@ -7,7 +7,9 @@ use syn::{
 };
 
 use crate::diagnostics::Diagnostics;
-use crate::item::function::{contains_word, last_segment, referent, text, unit_of_work};
+use crate::item::function::{
+    contains_word, inner_type, last_segment, referent, text, unit_of_work,
+};
 use crate::item::reject_generics;
 
 use super::attr::MethodAttributes;
@@ -20,6 +22,8 @@ pub(super) struct Method {
     pub(super) role: Role,
     /// `None` for a timeout, and after an error.
     pub(super) event: Option<Type>,
+    /// The types inside `State<...>`, in the order of the arguments.
+    pub(super) states: Vec<Type>,
     pub(super) attributes: MethodAttributes,
     /// The constants that the body schedules or cancels.
     pub(super) used_timeouts: Vec<Ident>,
@@ -50,6 +54,10 @@ pub(super) fn read(function: &mut ImplItemFn, saga: &str, diagnostics: &Diagnost
             .map(|context| body::used_timeouts(body.clone(), context))
             .unwrap_or_default(),
         undos: body::undos(body),
+        states: arguments
+            .iter()
+            .flat_map(|arguments| arguments.states.clone())
+            .collect(),
         event: arguments.and_then(|arguments| arguments.event),
         attributes,
     }
@@ -91,11 +99,12 @@ struct Arguments {
     event: Option<Type>,
     /// The name of the `SagaContext`.
     context: Option<Ident>,
+    states: Vec<Type>,
 }
 
 /// Returns `None` after an error.
 fn arguments(signature: &Signature, role: Role, diagnostics: &Diagnostics) -> Option<Arguments> {
-    let typed: Vec<&PatType> = signature
+    let mut typed: Vec<&PatType> = signature
         .inputs
         .iter()
         .filter_map(|input| match input {
@@ -114,6 +123,20 @@ fn arguments(signature: &Signature, role: Role, diagnostics: &Diagnostics) -> Op
         return reject(
             &argument.ty,
             "a saga method has no unit of work; remove it, and raise an event whose handler changes the aggregate",
+        );
+    }
+    let mut states = Vec::new();
+    while let Some(state) = typed.last().and_then(|last| inner_type(&last.ty, "State")) {
+        states.insert(0, state);
+        typed.pop();
+    }
+    if let Some(state) = typed
+        .iter()
+        .find(|one| inner_type(&one.ty, "State").is_some())
+    {
+        return reject(
+            state,
+            "wrong order of arguments; write each `State` at the end, after the context",
         );
     }
     let name = &signature.ident;
@@ -172,6 +195,7 @@ fn arguments(signature: &Signature, role: Role, diagnostics: &Diagnostics) -> Op
         );
     }
     Some(Arguments {
+        states,
         event: event
             .filter(|_| signature.generics.params.is_empty())
             .map(|event| referent(event).clone()),

@@ -1,6 +1,6 @@
 //! The data from which the code of a saga's `impl` is generated.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use syn::{Expr, Ident, LitStr, Type};
 
@@ -10,6 +10,8 @@ pub(super) struct Saga {
     pub(super) rust_name: String,
     pub(super) events: Vec<Event>,
     pub(super) timeouts: Vec<Timeout>,
+    /// The types inside the `State<...>` arguments of each method.
+    pub(super) states: BTreeMap<Ident, Vec<Type>>,
     /// The type names of requests and their compensations.
     pub(super) undos: BTreeSet<(String, String)>,
 }

@@ -58,6 +58,10 @@ pub(super) fn validate(
         rust_name,
         events,
         timeouts,
+        states: methods
+            .iter()
+            .map(|method| (method.ident.clone(), method.states.clone()))
+            .collect(),
         undos: methods
             .into_iter()
             .flat_map(|method| method.undos)

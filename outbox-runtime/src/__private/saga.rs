@@ -31,7 +31,7 @@ pub const fn saga_timeouts<S: Saga>(
         needs_tenant: S::REGISTRATION.needs_tenant,
         is_grouped: false,
         decode: |_, _| Ok(()),
-        states: Vec::new,
+        states: S::REGISTRATION.states,
         entries: const {
             &[
                 #[cfg(feature = "sqlite")]
@@ -61,6 +61,8 @@ pub const fn saga_handler<S: On<E>, E: DomainEvent>(
         versions: (E::OLDEST_VERSION, E::VERSION),
         key: |message| event_key::<S, E>(message, &KeyScope::default()),
         decode: |version, payload| E::decode(version, payload).map(drop),
+        // The handler of the timeouts has them, so that a missing one is reported once.
+        states: Vec::new,
         entries: const {
             &[
                 &SagaKey(event_key::<S, E>),

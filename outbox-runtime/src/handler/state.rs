@@ -1,10 +1,11 @@
 use std::any::{Any, TypeId, type_name};
 use std::collections::HashMap;
 use std::ops::Deref;
+use std::sync::Arc;
 
 use super::failure::HandlerError;
 
-/// Gives a handler a clone of an application state.
+/// Gives a handler, an external call or a method of a saga a clone of an application state.
 ///
 /// ```
 /// # use outbox_runtime::State;
@@ -41,15 +42,15 @@ impl<T> Deref for State<T> {
 /// assert_eq!(states.extract::<String>()?.0, "EUR");
 /// # Ok::<(), HandlerError>(())
 /// ```
-#[derive(Debug, Default)]
+#[derive(Debug, Default, Clone)]
 pub struct States {
-    values: HashMap<TypeId, Box<dyn Any + Send + Sync>>,
+    values: HashMap<TypeId, Arc<dyn Any + Send + Sync>>,
 }
 
 impl States {
     /// Sets the state of type `T` and replaces an earlier one.
     pub fn insert<T: Clone + Send + Sync + 'static>(&mut self, value: T) {
-        self.values.insert(TypeId::of::<T>(), Box::new(value));
+        self.values.insert(TypeId::of::<T>(), Arc::new(value));
     }
 
     /// Whether a state of this type is set.

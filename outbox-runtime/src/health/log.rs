@@ -3,10 +3,13 @@
 //! A *topic* is either a problem of the health, or something that happens to many messages, such as a failed attempt.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::io::{self, Write};
 use std::mem::take;
 use std::time::Duration;
 
 use tokio::time::Instant;
+use tracing::dispatcher::get_default;
+use tracing::subscriber::NoSubscriber;
 use tracing::{Level, error, info, warn};
 
 use crate::error::error_text::pattern;
@@ -144,12 +147,22 @@ fn topic_of(part: &str) -> &str {
 impl Line {
     pub(super) fn write(self) {
         let text = self.1.replace(char::is_control, " ");
+        if self.0 <= Level::WARN && !has_logger() {
+            // `eprintln!` panics if the stream is closed.
+            let _ = writeln!(io::stderr(), "{} outbox_runtime: {text}", self.0);
+        }
         match self.0 {
             Level::ERROR => error!(parent: log_parent(), "{text}"),
             Level::WARN => warn!(parent: log_parent(), "{text}"),
             _ => info!(parent: log_parent(), "{text}"),
         }
     }
+}
+
+/// Without a subscriber, `tracing` passes its events to the crate `log`, because sqlx enables that.
+fn has_logger() -> bool {
+    !get_default(|subscriber| subscriber.is::<NoSubscriber>())
+        || log::max_level() != log::LevelFilter::Off
 }
 
 #[cfg(test)]

@@ -9,7 +9,7 @@ use serde::de::DeserializeOwned;
 
 use super::context::SagaContext;
 use crate::domain::InvalidValue;
-use crate::handler::EventRegistration;
+use crate::handler::{EventRegistration, HandlerError, StateRequirement, States};
 
 /// The stored state of a saga. `#[saga]` on a struct implements it.
 #[diagnostic::on_unimplemented(
@@ -59,11 +59,14 @@ pub trait Saga: SagaState {
     const TIMEOUTS: &'static [TimeoutMethod<Self>];
 }
 
+/// The result of a method, or the error that one of its `State`s is missing.
+type Called<T> = Result<T, HandlerError>;
+
 /// A method with `#[timeout]`.
-pub type TimeoutMethod<S> = fn(&mut S, &mut SagaContext<S>) -> Next;
+pub type TimeoutMethod<S> = fn(&mut S, &mut SagaContext<S>, &States) -> Called<Next>;
 
 /// A method with `#[after_end]`.
-pub type AfterEndMethod<S, E> = fn(&mut S, &E, &mut SagaContext<S>);
+pub type AfterEndMethod<S, E> = fn(&mut S, &E, &mut SagaContext<S>, &States) -> Called<()>;
 
 /// A saga that receives the event `E`.
 #[diagnostic::on_unimplemented(
@@ -84,9 +87,9 @@ pub trait On<E>: Saga {
 /// The method of a saga for an event.
 pub enum Method<S: SagaState, E> {
     /// It starts the saga.
-    Start(fn(&E, &mut SagaContext<S>) -> S),
+    Start(fn(&E, &mut SagaContext<S>, &States) -> Called<S>),
     /// It continues a running saga.
-    Step(fn(&mut S, &E, &mut SagaContext<S>) -> Next),
+    Step(fn(&mut S, &E, &mut SagaContext<S>, &States) -> Called<Next>),
 }
 
 /// A saga that can raise the event `E`.
@@ -158,6 +161,8 @@ pub struct SagaRegistration {
     pub decode: fn(u32, &str) -> Result<(), InvalidValue>,
     /// The names of the events that it declares.
     pub events: &'static [&'static str],
+    /// The application states that its methods take.
+    pub states: fn() -> Vec<StateRequirement>,
     /// The name of each timeout, and its former names.
     pub timeouts: &'static [(&'static str, &'static [&'static str])],
     /// The names of the Rust types of requests and their compensations, as far as the macro recognises them.

@@ -51,7 +51,8 @@ pub(crate) fn handle_event<S: On<E>, E: DomainEvent, DB: Backend>(
                 .apply(S::correlate(&event).to_string()),
         };
         let starts = matches!(S::METHOD, Some(Method::Start(_)));
-        let step = |row| on_event::<S, E>(row, &event);
+        let states = call.states;
+        let step = |row| on_event::<S, E>(row, &event, states);
         let handled = step_or_park(call, (const { &S::REGISTRATION }, &id), starts, &step);
         handled.await.map_err(HandlerError::transient)?
     })
@@ -151,14 +152,15 @@ pub(crate) fn handle_timeout<S: Saga, DB: Backend>(call: HandlerCall<'_, DB>) ->
             }
         }
         let span = spans::saga_step(&saga.row.saga, &saga.row.id);
-        let result = match span.in_scope(|| on_timeout::<S>(saga.row.clone(), message_id))? {
-            Some(step) => {
-                spans::outcome(&span, step.0.status.as_str());
-                saga.save_step(step, true).await
-            }
-            // The history must not show it.
-            None => saga.unclaim(&due.inbox_key(message_id)).await,
-        };
+        let result =
+            match span.in_scope(|| on_timeout::<S>(saga.row.clone(), message_id, call.states))? {
+                Some(step) => {
+                    spans::outcome(&span, step.0.status.as_str());
+                    saga.save_step(step, true).await
+                }
+                // The history must not show it.
+                None => saga.unclaim(&due.inbox_key(message_id)).await,
+            };
         result.map_err(HandlerError::transient)
     })
 }

@@ -6,7 +6,7 @@ use std::mem;
 use super::context::SagaContext;
 use super::definition::{Method, Next, On, Saga, read_state};
 use crate::domain::{DomainEvent, Envelope, MessageId, Metadata};
-use crate::handler::{HandlerError, Refusal};
+use crate::handler::{HandlerError, Refusal, States};
 use crate::store::storable;
 use crate::store::{EncodedEvent, SagaProgress, SagaRow, SagaStatus, StoredTimeout, delay_millis};
 use crate::telemetry::spans::log_parent;
@@ -18,6 +18,7 @@ pub(crate) type Step = (SagaRow, Vec<EncodedEvent>);
 pub(crate) fn on_event<S: On<E>, E: DomainEvent>(
     row: SagaRow,
     event: &Envelope<E>,
+    states: &States,
 ) -> Result<Step, HandlerError> {
     let (status, name) = (row.status, E::NAME);
     let can_start =
@@ -25,12 +26,12 @@ pub(crate) fn on_event<S: On<E>, E: DomainEvent>(
     let (refusal, reason) = match (status, S::METHOD, S::AFTER_END) {
         (_, Some(Method::Start(method)), _) if can_start => {
             let mut context = start::<S>(row, S::correlate(event), &event.metadata)?;
-            let state = method(event, &mut context);
+            let state = method(event, &mut context, states)?;
             return finish(&state, context, Next::Wait);
         }
         (SagaStatus::Running, Some(Method::Step(method)), _) => {
             let (mut state, mut context) = resume::<S>(row)?;
-            let next = method(&mut state, event, &mut context);
+            let next = method(&mut state, event, &mut context, states)?;
             return finish(&state, context, next);
         }
         (SagaStatus::NotStarted, ..) => (
@@ -47,7 +48,7 @@ pub(crate) fn on_event<S: On<E>, E: DomainEvent>(
         ),
         (.., Some(method)) => {
             let (mut state, mut context) = resume::<S>(row)?;
-            method(&mut state, event, &mut context);
+            method(&mut state, event, &mut context, states)?;
             return finish(&state, context, Next::Complete);
         }
         _ if S::REGISTRATION.ignores_after_end => {
@@ -81,6 +82,7 @@ pub(crate) fn on_event<S: On<E>, E: DomainEvent>(
 pub(crate) fn on_timeout<S: Saga>(
     row: SagaRow,
     message: MessageId,
+    states: &States,
 ) -> Result<Option<Step>, HandlerError> {
     let mut timeouts = row.progress.timeouts.iter();
     let Some(place) = timeouts.position(|timeout| timeout.message == Some(message)) else {
@@ -92,7 +94,7 @@ pub(crate) fn on_timeout<S: Saga>(
         .timeout(&name)
         .and_then(|(index, _)| S::TIMEOUTS.get(index));
     let method = method.ok_or_else(|| unknown_timeout(&context.row, &name))?;
-    let next = method(&mut state, &mut context);
+    let next = method(&mut state, &mut context, states)?;
     finish(&state, context, next).map(Some)
 }
 

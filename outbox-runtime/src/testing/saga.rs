@@ -7,7 +7,7 @@ use std::{fmt, mem};
 use super::events::{RaisedEvent, envelope, or_fail};
 use crate::clock::Clock;
 use crate::domain::{DomainEvent, MessageId};
-use crate::handler::{HandlerError, Refusal};
+use crate::handler::{HandlerError, Refusal, States};
 use crate::saga::definition::{On, Saga};
 use crate::saga::step::{Step, on_event, on_timeout};
 use crate::store::storable::Strict;
@@ -65,7 +65,7 @@ const MAX_TIMEOUTS: usize = 100_000;
 ///
 /// # Panics
 /// The methods panic if a message would become a dead letter, or if an event has the id of another saga. The text has
-/// the order of arrival.
+/// the order of arrival. They also panic if an [`app_state`](Self::app_state) is missing.
 pub struct SagaTest<S> {
     run: Run,
     saga: PhantomData<fn(S)>,
@@ -74,6 +74,7 @@ pub struct SagaTest<S> {
 #[derive(Clone, Default)]
 struct Run {
     row: SagaRow,
+    states: States,
     inbox: HashSet<MessageId>,
     early: Vec<TestMessage>,
     /// When the first early message arrived.
@@ -89,8 +90,10 @@ struct TestMessage {
     id: MessageId,
     event_type: &'static str,
     saga_id: String,
-    step: Arc<dyn Fn(SagaRow) -> Result<Step, HandlerError> + Send + Sync>,
+    step: Arc<StepFn>,
 }
+
+type StepFn = dyn Fn(SagaRow, &States) -> Result<Step, HandlerError> + Send + Sync;
 
 /// An event or a time for [`SagaTest::in_any_order`], from [`arrives`] or [`passes`].
 pub struct Arrival<S>(Input, PhantomData<fn(S)>);
@@ -107,7 +110,7 @@ pub fn arrives<S: On<E>, E: DomainEvent>(event: E) -> Arrival<S> {
         id: event.metadata.message_id,
         event_type: E::NAME,
         saga_id: S::correlate(&event).to_string(),
-        step: Arc::new(move |row| on_event::<S, E>(row, &event)),
+        step: Arc::new(move |row, states| on_event::<S, E>(row, &event, states)),
     };
     Arrival(Input::Message(message), PhantomData)
 }
@@ -126,6 +129,13 @@ impl<S: Saga> SagaTest<S> {
             run,
             saga: PhantomData,
         }
+    }
+
+    /// Sets a value for the methods that take a [`State`](crate::State), as [`App::state`](crate::App::state) does.
+    #[must_use]
+    pub fn app_state<T: Clone + Send + Sync + 'static>(mut self, value: T) -> Self {
+        self.run.states.insert(value);
+        self
     }
 
     /// Delivers an event. Returns the events that the saga raises because of it.
@@ -211,6 +221,13 @@ impl<S: Saga> SagaTest<S> {
     #[track_caller]
     #[allow(clippy::panic, reason = "the test must fail")]
     fn receive(&mut self, arrival: &Arrival<S>) -> Vec<RaisedEvent> {
+        for state in (S::REGISTRATION.states)() {
+            assert!(
+                self.run.states.contains(state.type_id),
+                "the saga needs a state of type `{}`; set it with `SagaTest::app_state`",
+                state.type_name
+            );
+        }
         let _strict = Strict::in_thread();
         let before = self.run.raised.len();
         self.run.order.push(format!("{arrival:?}"));
@@ -246,7 +263,7 @@ impl Run {
         if !self.inbox.insert(message.id) {
             return Ok(());
         }
-        match (message.step)(self.row.clone()) {
+        match (message.step)(self.row.clone(), &self.states) {
             Err(error) if error.refusal() == Some(Refusal::TooEarly) => {
                 if self.early.is_empty() {
                     self.early_since = self.row.now;
@@ -256,7 +273,7 @@ impl Run {
             step => {
                 self.commit(step?);
                 for early in mem::take(&mut self.early) {
-                    self.commit((early.step)(self.row.clone())?);
+                    self.commit((early.step)(self.row.clone(), &self.states)?);
                 }
             }
         }
@@ -278,7 +295,7 @@ impl Run {
             let Some((_, message)) = self.row.fire_next(self.row.now, new_id) else {
                 return Ok(());
             };
-            if let Some(step) = on_timeout::<S>(self.row.clone(), message)? {
+            if let Some(step) = on_timeout::<S>(self.row.clone(), message, &self.states)? {
                 self.commit(step);
             }
         }

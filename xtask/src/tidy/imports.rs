@@ -243,7 +243,10 @@ pub(super) fn check_macros(source: &Source) -> Vec<Finding> {
     let check = |path: &NamedPath| {
         let other = path.segment(0);
         let message = || format!("`{own}` must not import from the macro `{other}`");
-        (other != own && NAMES.contains(&other)).then(|| Finding::new(path.line, message()))
+        // `handler(..)` of a call generates a handler.
+        let is_allowed =
+            other == own || (own, path.segment(1)) == ("external_call", "empty_handler");
+        (!is_allowed && NAMES.contains(&other)).then(|| Finding::new(path.line, message()))
     };
     source
         .paths_in_crate(MACROS)

@@ -7,6 +7,7 @@ use sqlx::{Sqlite, SqlitePool};
 const TABLE: &str = "PRAGMA journal_mode = WAL; CREATE TABLE IF NOT EXISTS orders
     (id TEXT PRIMARY KEY, confirmed BOOLEAN NOT NULL, version INTEGER NOT NULL)";
 
+// ANCHOR: attributes
 #[domain_event(version = 1)]
 struct OrderPlaced {
     order_id: String,
@@ -26,10 +27,10 @@ async fn confirm(event: Envelope<OrderPlaced>, uow: &mut UnitOfWork<'_, Sqlite>)
     println!("{} is confirmed", order.id);
     uow.save(&mut order).await
 }
+// ANCHOR_END: attributes
 
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn std::error::Error>> {
-    // Without a log subscriber, a handler's error prints nothing.
     tracing_subscriber::fmt()
         .with_writer(std::io::stderr)
         .init();

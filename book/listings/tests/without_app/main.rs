@@ -6,5 +6,4 @@ mod custom_persistence;
 mod domain_event;
 mod models;
 mod options;
-mod quick_start;
 mod unit_of_work;

@@ -17,12 +17,13 @@ fn version<'a>(text: &'a str, name: &str) -> &'a str {
 }
 
 #[test]
-fn the_readme_names_the_required_versions() {
+fn the_readme_and_the_quick_start_name_the_required_versions() {
     let (readme, workspace) = (read("README.md"), read("Cargo.toml"));
     let rust = concat!("Rust ", env!("CARGO_PKG_RUST_VERSION"), " or newer");
     assert!(readme.contains(rust), "{rust} is missing");
+    let page = read("book/src/quick-start.md");
     for name in ["sqlx", "tokio", "tracing-subscriber"] {
-        let (shown, required) = (version(&readme, name), version(&workspace, name));
+        let (shown, required) = (version(&page, name), version(&workspace, name));
         assert!(required.starts_with(shown), "{name} {required}");
     }
 }

@@ -9,7 +9,7 @@ use crate::steps::outcome_of;
 use crate::workspace::Workspace;
 
 /// An example that enables no feature except a database.
-const PROGRAM: &str = "quick-start";
+const PROGRAM: &str = "hello";
 const FEATURE: &str = "outbox-runtime/fault-points";
 /// A text that every program with fault points contains.
 const TEXT: &[u8] = b"injected failure at `";

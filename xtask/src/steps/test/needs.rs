@@ -36,6 +36,11 @@ const PGBOUNCER: Debian = Debian {
     is_installed: || command::find("pgbouncer").is_some(),
 };
 
+const CURL: Debian = Debian {
+    package: "curl",
+    is_installed: || command::find("curl").is_some(),
+};
+
 const JDK: Debian = Debian {
     package: "default-jdk-headless",
     is_installed: || command::find("javac").is_some(),
@@ -136,6 +141,7 @@ impl Needs {
     ) -> Result<Self> {
         let (mut needs, policy) = (Self::default(), options.policy);
         needs.require(LIBFAKETIME.find(policy, report)?, "test(with_libfaketime)");
+        needs.require(CURL.find(policy, report)?, "binary(=tutorial)");
         if options.runs(Part::Macros) {
             needs.require(find_compiler(report)?, "test(mistakes_are_compile_errors)");
         }

@@ -21,7 +21,7 @@ const PACKAGES: [&str; 6] = [
     "outbox-personal-data",
     "outbox-contracts",
 ];
-/// The source of the runtime in the README.
+/// The source of the runtime in the quick start.
 const SOURCE: &str = r#"git = "<URL of this repository>""#;
 
 /// The releases, each with the changes to its examples and listings that `book/src/upgrading.md` requires.
@@ -54,12 +54,13 @@ pub(super) fn steps(workspace: &Workspace, report: &mut Report) -> Result<()> {
     report.step("cargo install, with brokers", || {
         user.install("nats,kafka,rabbitmq,redis")
     })?;
-    report.step("the README's program, from git", || {
-        user.run_readme(&format!("git = {:?}", user.url()), "")
+    report.step("the quick start's program, from git", || {
+        user.run_quick_start(&format!("git = {:?}", user.url()), "")
     })?;
-    report.step("the packages, and the README's program with them", || {
-        user.package()
-    })?;
+    report.step(
+        "the packages, and the quick start's program with them",
+        || user.package(),
+    )?;
     Ok(())
 }
 
@@ -154,17 +155,20 @@ impl User<'_> {
         succeed(outbox.current_dir(self.home.path()))
     }
 
-    /// Builds the README's program with its dependencies, and runs it until it has handled its event.
-    fn run_readme(&self, source: &str, manifest_end: &str) -> Result<Outcome> {
-        let readme = fs::read_to_string(self.workspace.root.join("README.md"))?;
+    /// Builds the quick start's program with its dependencies, and runs it until it has handled its event.
+    fn run_quick_start(&self, source: &str, manifest_end: &str) -> Result<Outcome> {
+        let page = fs::read_to_string(self.workspace.root.join("book/src/quick-start.md"))?;
         let block = |language| {
-            let (_, rest) = readme.split_once(&format!("```{language}\n"))?;
+            let (_, rest) = page.split_once(&format!("```{language}\n"))?;
             rest.split("```").next()
         };
         let (code, dependencies) = block("rust")
             .zip(block("toml"))
-            .context("the README lacks a listing")?;
-        ensure!(dependencies.contains(SOURCE), "the README lacks {SOURCE}");
+            .context("the quick start lacks a listing")?;
+        ensure!(
+            dependencies.contains(SOURCE),
+            "the quick start lacks {SOURCE}"
+        );
         let dependencies = dependencies.replace(SOURCE, source);
         let project = tempfile::tempdir()?;
         let project = project.path();
@@ -210,7 +214,7 @@ impl User<'_> {
         }
         let [macros, runtime, ..] = PACKAGES.map(|name| self.folder(&format!("{name}-{VERSION}")));
         let patch = format!("[patch.crates-io]\noutbox-macros = {{ path = {macros:?} }}\n");
-        self.run_readme(&format!("path = {runtime:?}"), &patch)
+        self.run_quick_start(&format!("path = {runtime:?}"), &patch)
     }
 
     /// Checks the examples and listings of a release with the crates of the checkout.

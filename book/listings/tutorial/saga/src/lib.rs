@@ -1,0 +1,18 @@
+pub mod billing;
+pub mod mail;
+pub mod order;
+pub mod payment;
+pub mod web;
+
+use std::time::Duration;
+
+use outbox_runtime::prelude::*;
+use sqlx::Postgres;
+
+pub fn app(outbox: &Outbox<Postgres>) -> anyhow::Result<App<Postgres>> {
+    let seconds = std::env::var("SECONDS_TO_PAY").map_or(Ok(3600), |text| text.parse())?;
+    Ok(App::new(outbox.clone())
+        .state(outbox.clone())
+        .state(mail::Mailer("mail".into()))
+        .state(payment::TimeToPay(Duration::from_secs(seconds))))
+}

@@ -1,0 +1,7 @@
+CREATE TABLE orders (
+    id      uuid   PRIMARY KEY,
+    email   text   NOT NULL,
+    cents   bigint NOT NULL,
+    status  text   NOT NULL,
+    version bigint NOT NULL
+);

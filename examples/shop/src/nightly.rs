@@ -1,0 +1,14 @@
+use outbox_runtime::prelude::*;
+use sqlx::Postgres;
+
+#[domain_event(version = 1, name = "shop.day-ended")]
+pub struct DayEnded {}
+
+#[idempotent_handler(consumer = "billing.book", key = "{message_id}")]
+async fn book(tick: Envelope<DayEnded>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
+    sqlx::query("UPDATE invoices SET booked_on = $1 WHERE booked_on IS NULL")
+        .bind(tick.metadata.occurred_at.date())
+        .execute(uow.connection().await?)
+        .await?;
+    Ok(())
+}

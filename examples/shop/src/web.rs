@@ -1,0 +1,70 @@
+use axum::extract::{Path, State as WebState};
+use axum::http::StatusCode;
+use axum::routing::post;
+use axum::{Json, Router};
+use outbox_runtime::prelude::*;
+use outbox_runtime::{IdempotencyKey, Once, OnceRequest};
+use serde::{Deserialize, Serialize};
+use sqlx::Postgres;
+
+use crate::order::{NotOpen, Order, OrderId};
+
+pub fn router(outbox: Outbox<Postgres>) -> Router {
+    Router::new()
+        .route("/orders", post(place).get(list))
+        .route("/orders/{id}/payment", post(pay))
+        .with_state(outbox)
+}
+
+#[derive(Serialize, Deserialize)]
+struct NewOrder {
+    email: String,
+    cents: u32,
+}
+
+// ANCHOR: handler
+async fn place(
+    WebState(outbox): WebState<Outbox<Postgres>>,
+    context: MessageContext,
+    key: Option<IdempotencyKey>,
+    Json(new): Json<NewOrder>,
+) -> Result<String> {
+    // This service has no login. Yours passes the user's id instead of "anonymous".
+    let request = OnceRequest::new("orders.place", "anonymous", key.as_ref(), &new)?;
+    match outbox.begin_once(context, &request).await? {
+        Once::Done(id) => Ok(id),
+        Once::New(mut uow) => {
+            let mut order = Order::place(&new.email, new.cents);
+            uow.add(&mut order).await?;
+            uow.commit(order.id.to_string()).await
+        }
+    }
+}
+// ANCHOR_END: handler
+
+async fn pay(
+    WebState(outbox): WebState<Outbox<Postgres>>,
+    context: MessageContext,
+    Path(id): Path<OrderId>,
+) -> Result<(StatusCode, &'static str)> {
+    let mut uow = outbox.begin(context).await?;
+    let mut order = uow.get::<Order>(&id).await?;
+    if let Err(NotOpen) = order.pay() {
+        return Ok((StatusCode::CONFLICT, "the order is not open"));
+    }
+    uow.save(&mut order).await?;
+    uow.commit().await?;
+    Ok((StatusCode::OK, "paid"))
+}
+
+#[derive(Serialize, sqlx::FromRow)]
+struct Listed {
+    id: OrderId,
+    cents: i64,
+    status: String,
+}
+
+async fn list(WebState(outbox): WebState<Outbox<Postgres>>) -> Result<Json<Vec<Listed>>> {
+    let newest = sqlx::query_as("SELECT id, cents, status FROM orders ORDER BY id DESC LIMIT 50");
+    Ok(Json(newest.fetch_all(outbox.pool()).await?))
+}

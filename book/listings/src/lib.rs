@@ -1,5 +1,7 @@
 //! What the book's listings share: throw-away databases.
 
+use std::sync::atomic::{AtomicU32, Ordering};
+
 use sqlx::postgres::{PgConnectOptions, PgPoolOptions};
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePool};
 use sqlx::{AssertSqlSafe, PgPool};
@@ -31,15 +33,16 @@ impl SqliteFile {
     }
 }
 
-/// A schema of its own on the test server's PostgreSQL, with the tables that `sql` creates.
+/// A new schema on the test server's PostgreSQL, with the tables that `sql` creates.
 ///
 /// The schema stays behind: the server is thrown away after the tests.
 pub async fn postgres(schema: &str, sql: &'static str) -> PgPool {
+    static NEXT: AtomicU32 = AtomicU32::new(0);
+    let number = NEXT.fetch_add(1, Ordering::Relaxed);
     let url = outbox_test_support::postgres_url();
-    let schema = format!("book_{schema}_{}", std::process::id());
+    let schema = format!("book_{schema}_{}_{number}", std::process::id());
     let options: PgConnectOptions = url.parse().expect("the server's address");
     let pool = PgPoolOptions::new()
-        .max_connections(5)
         .connect_with(options.options([("search_path", schema.as_str())]))
         .await
         .expect("the test server");

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
-use book_listings::SqliteFile;
+use book_listings::postgres;
 use outbox_runtime::HandlerError;
 use outbox_runtime::broker::{
     BrokerOptions, ConfigError, ForeignEvent, ForeignTopic, KafkaBroker, NatsBroker, QueueType,
@@ -13,7 +13,7 @@ use outbox_runtime::broker::{
 };
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
-use sqlx::{PgPool, Postgres, Sqlite};
+use sqlx::{PgPool, Postgres};
 
 #[domain_event(version = 1)]
 pub struct DoorOpened {
@@ -26,7 +26,7 @@ pub struct Seen(Arc<AtomicU32>);
 #[idempotent_handler(consumer = "house.count-doors", key = "{message_id}")]
 async fn count_doors(
     _event: Envelope<DoorOpened>,
-    _uow: &mut UnitOfWork<'_, Sqlite>,
+    _uow: &mut UnitOfWork<'_, Postgres>,
     State(seen): State<Seen>,
 ) -> Result<(), HandlerError> {
     seen.0.fetch_add(1, Ordering::Relaxed);
@@ -35,7 +35,7 @@ async fn count_doors(
 
 // ANCHOR: open
 /// The URL starts with database://, nats://, kafka://, amqp:// or redis://.
-fn app(outbox: Outbox<Sqlite>, broker_url: &str) -> Result<App<Sqlite>, ConfigError> {
+fn app(outbox: Outbox<Postgres>, broker_url: &str) -> Result<App<Postgres>, ConfigError> {
     let broker = open(broker_url, BrokerOptions::new())?;
     Ok(App::new(outbox).broker(broker))
 }
@@ -110,7 +110,7 @@ fn doors(stream: &str) -> ForeignTopic {
 // ANCHOR_END: foreign
 
 #[tokio::test]
-#[ignore = "needs NATS"]
+#[ignore = "needs NATS and PostgreSQL"]
 async fn an_app_relays_and_handles_through_nats() -> Result<(), Box<dyn Error>> {
     drop(replicated("nats://127.0.0.1:4222")?);
     kafka()?;
@@ -118,8 +118,8 @@ async fn an_app_relays_and_handles_through_nats() -> Result<(), Box<dyn Error>> 
     drop(redis()?);
     let _ = options()?.foreign(doors("doors"));
     let url = outbox_test_support::required("OUTBOX_TEST_NATS_URL");
-    let file = SqliteFile::with_tables("").await;
-    let outbox = Outbox::new("house", file.pool.clone());
+    let pool = postgres("brokers", "").await;
+    let outbox = Outbox::new("house", pool);
     outbox.migrate().await?;
     let seen = Seen::default();
     let running = app(outbox.clone(), &url)?

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use book_listings::SqliteFile;
+use book_listings::postgres;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
 use outbox_test_support::eventually;
-use sqlx::Sqlite;
+use sqlx::Postgres;
 use time::OffsetDateTime;
 
 #[domain_event(version = 1, name = "payment.received")]
@@ -61,7 +61,7 @@ pub struct Account {
     root: AggregateRoot,
 }
 
-async fn add(uow: &mut UnitOfWork<'_, Sqlite>, account: &str, cents: i64) -> Result<()> {
+async fn add(uow: &mut UnitOfWork<'_, Postgres>, account: &str, cents: i64) -> Result<()> {
     let mut account = uow.get::<Account>(&account.to_owned()).await?;
     account.cents += cents;
     uow.save(&mut account).await
@@ -69,12 +69,15 @@ async fn add(uow: &mut UnitOfWork<'_, Sqlite>, account: &str, cents: i64) -> Res
 
 // ANCHOR: keys
 #[idempotent_handler(consumer = "accounting.payments", key = "{event.payment_id}:book:v1")]
-async fn book(event: Envelope<PaymentReceived>, uow: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
+async fn book(event: Envelope<PaymentReceived>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     add(uow, "income", event.cents).await
 }
 
 #[idempotent_handler(consumer = "accounting.payments", key = "{event.payment_id}:refund:v1")]
-async fn refund(event: Envelope<PaymentRefunded>, uow: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
+async fn refund(
+    event: Envelope<PaymentRefunded>,
+    uow: &mut UnitOfWork<'_, Postgres>,
+) -> Result<()> {
     add(uow, "income", -event.cents).await
 }
 // ANCHOR_END: keys
@@ -86,7 +89,7 @@ mod wrong {
     #[idempotent_handler(consumer = "time", key = "{event.payment_id}:{event.sent_at}")]
     async fn by_time(
         event: Envelope<PaymentReceived>,
-        uow: &mut UnitOfWork<'_, Sqlite>,
+        uow: &mut UnitOfWork<'_, Postgres>,
     ) -> Result<()> {
         add(uow, "time", event.cents).await
     }
@@ -94,7 +97,7 @@ mod wrong {
     #[idempotent_handler(consumer = "release", key = "{event.payment_id}:v{schema_version}")]
     async fn by_release(
         event: Envelope<PaymentReceived>,
-        uow: &mut UnitOfWork<'_, Sqlite>,
+        uow: &mut UnitOfWork<'_, Postgres>,
     ) -> Result<()> {
         add(uow, "release", event.cents).await
     }
@@ -102,7 +105,7 @@ mod wrong {
     #[idempotent_handler(consumer = "aggregate", key = "{event.order_id}:v1")]
     async fn by_aggregate(
         event: Envelope<PaymentReceived>,
-        uow: &mut UnitOfWork<'_, Sqlite>,
+        uow: &mut UnitOfWork<'_, Postgres>,
     ) -> Result<()> {
         add(uow, "aggregate", event.cents).await
     }
@@ -110,7 +113,7 @@ mod wrong {
     #[idempotent_handler(consumer = "shared", key = "{event.payment_id}:v1")]
     async fn book(
         event: Envelope<PaymentReceived>,
-        uow: &mut UnitOfWork<'_, Sqlite>,
+        uow: &mut UnitOfWork<'_, Postgres>,
     ) -> Result<()> {
         add(uow, "shared", event.cents).await
     }
@@ -118,24 +121,25 @@ mod wrong {
     #[idempotent_handler(consumer = "shared", key = "{event.payment_id}:v1")]
     async fn refund(
         event: Envelope<PaymentRefunded>,
-        uow: &mut UnitOfWork<'_, Sqlite>,
+        uow: &mut UnitOfWork<'_, Postgres>,
     ) -> Result<()> {
         add(uow, "shared", -event.cents).await
     }
 }
 
 const TABLES: &str = "
-    CREATE TABLE orders (id TEXT PRIMARY KEY, version INTEGER NOT NULL);
-    CREATE TABLE accounts (name TEXT PRIMARY KEY, cents INTEGER NOT NULL, version INTEGER NOT NULL);
+    CREATE TABLE orders (id TEXT PRIMARY KEY, version BIGINT NOT NULL);
+    CREATE TABLE accounts (name TEXT PRIMARY KEY, cents BIGINT NOT NULL, version BIGINT NOT NULL);
     INSERT INTO accounts VALUES
         ('income', 0, 1), ('time', 0, 1), ('release', 0, 1), ('aggregate', 0, 1), ('shared', 0, 1);
 ";
 
 /// The payment `a` is raised twice: by the old release, and by the new one when the client repeats its request.
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn only_a_key_of_the_action_has_the_right_effect() -> Result<(), Box<dyn std::error::Error>> {
-    let file = SqliteFile::with_tables(TABLES).await;
-    let outbox = Outbox::new("accounting", file.pool.clone());
+    let pool = postgres("choosing_keys", TABLES).await;
+    let outbox = Outbox::new("accounting", pool.clone());
     outbox.migrate().await?;
     let mut order = Order {
         id: "order-1".to_owned(),
@@ -175,7 +179,7 @@ async fn only_a_key_of_the_action_has_the_right_effect() -> Result<(), Box<dyn s
 
     let accounts: Vec<(String, i64)> =
         sqlx::query_as("SELECT name, cents FROM accounts ORDER BY name")
-            .fetch_all(&file.pool)
+            .fetch_all(&pool)
             .await?;
     let accounts: Vec<_> = accounts
         .iter()
@@ -203,18 +207,19 @@ pub struct FeeCharged {
     renamed_from = "fees",
     key = "{message_id}"
 )]
-async fn book_fee(event: Envelope<FeeCharged>, uow: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
+async fn book_fee(event: Envelope<FeeCharged>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     add(uow, "income", event.cents).await
 }
 // ANCHOR_END: renamed
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_renamed_consumer_keeps_its_stored_name() -> Result<(), Box<dyn std::error::Error>> {
-    let file = SqliteFile::with_tables(TABLES).await;
-    let app = TestApp::start(App::new(Outbox::new("accounting", file.pool.clone()))).await?;
+    let pool = postgres("choosing_keys", TABLES).await;
+    let app = TestApp::start(App::new(Outbox::new("accounting", pool.clone()))).await?;
     app.deliver(&envelope(FeeCharged { cents: 1 })).await?;
     let stored = sqlx::query_scalar("SELECT consumer FROM inbox_message");
-    let stored: Vec<String> = stored.fetch_all(&file.pool).await?;
+    let stored: Vec<String> = stored.fetch_all(&pool).await?;
     assert_eq!(stored, ["fees"]);
     Ok(())
 }

@@ -1,10 +1,10 @@
 //! Listings about the order across consumers.
 
-use book_listings::SqliteFile;
+use book_listings::postgres;
 use outbox_runtime::app::RunningApp;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
-use sqlx::Sqlite;
+use sqlx::{PgPool, Postgres};
 
 #[domain_event(version = 1)]
 pub struct RoomBooked {
@@ -41,7 +41,7 @@ pub struct Charge {
 
 // ANCHOR: handlers
 #[idempotent_handler(consumer = "payment.bookings", key = "{event.booking_id}:charge:v1")]
-async fn charge(event: Envelope<RoomBooked>, uow: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
+async fn charge(event: Envelope<RoomBooked>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     uow.get::<Card>(&event.guest_id).await?; // fails if the guest has no card yet
     let mut charge = Charge {
         booking_id: event.booking_id.clone(),
@@ -52,7 +52,10 @@ async fn charge(event: Envelope<RoomBooked>, uow: &mut UnitOfWork<'_, Sqlite>) -
 }
 
 #[idempotent_handler(consumer = "payment.bookings", key = "{event.booking_id}:refund:v1")]
-async fn refund(event: Envelope<BookingCancelled>, uow: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
+async fn refund(
+    event: Envelope<BookingCancelled>,
+    uow: &mut UnitOfWork<'_, Postgres>,
+) -> Result<()> {
     let Some(mut charge) = uow.find::<Charge>(&event.booking_id).await? else {
         return Ok(()); // nothing to refund
     };
@@ -66,30 +69,30 @@ mod with_two_names {
     use super::*;
 
     #[idempotent_handler(consumer = "payment.charge", key = "{event.booking_id}:v1")]
-    async fn charge(event: Envelope<RoomBooked>, uow: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
+    async fn charge(event: Envelope<RoomBooked>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
         super::charge(event, uow).await
     }
 
     #[idempotent_handler(consumer = "payment.refund", key = "{event.booking_id}:v1")]
     async fn refund(
         event: Envelope<BookingCancelled>,
-        uow: &mut UnitOfWork<'_, Sqlite>,
+        uow: &mut UnitOfWork<'_, Postgres>,
     ) -> Result<()> {
         super::refund(event, uow).await
     }
 }
 
 const TABLES: &str = "
-    CREATE TABLE bookings (id TEXT PRIMARY KEY, version INTEGER NOT NULL);
-    CREATE TABLE cards (guest_id TEXT PRIMARY KEY, version INTEGER NOT NULL);
-    CREATE TABLE charges (booking_id TEXT PRIMARY KEY, cents INTEGER NOT NULL, version INTEGER NOT NULL);
+    CREATE TABLE bookings (id TEXT PRIMARY KEY, version BIGINT NOT NULL);
+    CREATE TABLE cards (guest_id TEXT PRIMARY KEY, version BIGINT NOT NULL);
+    CREATE TABLE charges (booking_id TEXT PRIMARY KEY, cents BIGINT NOT NULL, version BIGINT NOT NULL);
 ";
 
 /// Waits until this many messages are parked and handled.
-async fn wait_for(file: &SqliteFile, app: &RunningApp, parked: i64, handled: u64) {
+async fn wait_for(pool: &PgPool, app: &RunningApp, parked: i64, handled: u64) {
     let count = || sqlx::query_scalar::<_, i64>("SELECT count(*) FROM outbox_parked");
     eventually!(
-        count().fetch_one(&file.pool).await.expect("a count") == parked
+        count().fetch_one(pool).await.expect("a count") == parked
             && app.counts().consumers.handled == handled
     );
 }
@@ -101,8 +104,8 @@ async fn cents_of_cancelled_booking(
     parked: i64,
     handled: u64,
 ) -> Result<i64, Box<dyn std::error::Error>> {
-    let file = SqliteFile::with_tables(TABLES).await;
-    let outbox = Outbox::new("payment", file.pool.clone());
+    let pool = postgres("consumer_order", TABLES).await;
+    let outbox = Outbox::new("payment", pool.clone());
     outbox.migrate().await?;
     let mut booking = Booking {
         id: "booking-1".to_owned(),
@@ -124,7 +127,7 @@ async fn cents_of_cancelled_booking(
         .broker(InProcessBroker::new())
         .select_consumers(consumers);
     let running = app.start().await?;
-    wait_for(&file, &running, parked, handled).await;
+    wait_for(&pool, &running, parked, handled).await;
     let mut card = Card {
         guest_id: "guest-1".to_owned(),
         root: AggregateRoot::new(),
@@ -132,16 +135,17 @@ async fn cents_of_cancelled_booking(
     let mut uow = outbox.begin(MessageContext::new()).await?;
     uow.add(&mut card).await?;
     uow.commit().await?;
-    wait_for(&file, &running, 0, 2).await;
+    wait_for(&pool, &running, 0, 2).await;
     running.shutdown().await?;
 
     let cents = sqlx::query_scalar("SELECT cents FROM charges WHERE booking_id = 'booking-1'")
-        .fetch_one(&file.pool)
+        .fetch_one(&pool)
         .await?;
     Ok(cents)
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_refund_waits_for_its_charge() -> Result<(), Box<dyn std::error::Error>> {
     let cents = cents_of_cancelled_booking(|name| name == "payment.bookings", 2, 0).await?;
     assert_eq!(cents, 0);
@@ -149,6 +153,7 @@ async fn a_refund_waits_for_its_charge() -> Result<(), Box<dyn std::error::Error
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_refund_with_another_consumer_name_overtakes_its_charge()
 -> Result<(), Box<dyn std::error::Error>> {
     let cents = cents_of_cancelled_booking(|name| name != "payment.bookings", 1, 1).await?;

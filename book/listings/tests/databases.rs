@@ -63,13 +63,15 @@ fn write_migrations<DB: Backend>(outbox: &Outbox<DB>, folder: &Path) -> std::io:
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn the_sql_lives_among_own_migrations() -> Result<(), Box<dyn StdError>> {
-    let file = SqliteFile::with_tables("").await;
-    let folder = file.folder().join("migrations");
+    let pool = postgres("databases", "").await;
+    let project = tempfile::tempdir()?;
+    let folder = project.path().join("migrations");
     std::fs::create_dir(&folder)?;
-    let own = "CREATE TABLE lamps (id INTEGER PRIMARY KEY)";
+    let own = "CREATE TABLE lamps (id BIGINT PRIMARY KEY)";
     std::fs::write(folder.join("0001_lamps.sql"), own)?;
-    let outbox = Outbox::new("house", file.pool.clone());
+    let outbox = Outbox::new("house", pool.clone());
     write_migrations(&outbox, &folder)?;
     // An older release can have written other comments.
     for entry in std::fs::read_dir(&folder)? {
@@ -78,10 +80,7 @@ async fn the_sql_lives_among_own_migrations() -> Result<(), Box<dyn StdError>> {
         std::fs::write(&path, format!("-- An older comment.\n{sql}"))?;
     }
     for _ in 0..2 {
-        Migrator::new(folder.as_path())
-            .await?
-            .run(&file.pool)
-            .await?;
+        Migrator::new(folder.as_path()).await?.run(&pool).await?;
         write_migrations(&outbox, &folder)?;
     }
     outbox.check_migrations().await?;
@@ -90,22 +89,24 @@ async fn the_sql_lives_among_own_migrations() -> Result<(), Box<dyn StdError>> {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn own_migrations_and_ours_run_in_either_order() -> Result<(), Box<dyn StdError>> {
     for ours_first in [true, false] {
-        let file = SqliteFile::with_tables("").await;
-        let folder = file.folder().join("migrations");
+        let pool = postgres("databases", "").await;
+        let project = tempfile::tempdir()?;
+        let folder = project.path().join("migrations");
         std::fs::create_dir(&folder)?;
         std::fs::write(
             folder.join("0001_lamps.sql"),
-            "CREATE TABLE lamps (id INTEGER PRIMARY KEY)",
+            "CREATE TABLE lamps (id BIGINT PRIMARY KEY)",
         )?;
-        let outbox = Outbox::new("house", file.pool.clone());
+        let outbox = Outbox::new("house", pool.clone());
         let migrator = Migrator::new(folder).await?;
         if ours_first {
             outbox.migrate().await?;
-            migrator.run(&file.pool).await?;
+            migrator.run(&pool).await?;
         } else {
-            migrator.run(&file.pool).await?;
+            migrator.run(&pool).await?;
             outbox.migrate().await?;
         }
         switch(&outbox).await?;
@@ -114,9 +115,10 @@ async fn own_migrations_and_ours_run_in_either_order() -> Result<(), Box<dyn Std
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_database_without_tables_is_recognised() -> Result<(), Box<dyn StdError>> {
-    let file = SqliteFile::with_tables("").await;
-    let outbox = Outbox::new("house", file.pool.clone());
+    let pool = postgres("databases", "").await;
+    let outbox = Outbox::new("house", pool);
     // ANCHOR: check
     let answer = outbox.check_migrations().await;
     assert!(matches!(answer, Err(Error::NotMigrated { found: 0, .. })));
@@ -125,9 +127,9 @@ async fn a_database_without_tables_is_recognised() -> Result<(), Box<dyn StdErro
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn two_services_share_a_database_by_prefix() -> Result<(), Box<dyn StdError>> {
-    let file = SqliteFile::with_tables("").await;
-    let pool = file.pool.clone();
+    let pool = postgres("databases", "").await;
     // ANCHOR: prefix
     let house = Outbox::builder("house", pool.clone())
         .prefix("house_")
@@ -137,7 +139,7 @@ async fn two_services_share_a_database_by_prefix() -> Result<(), Box<dyn StdErro
     garden.migrate().await?; // garden_outbox_message and the others
     // ANCHOR_END: prefix
     switch(&house).await?;
-    let count = |table| sqlx::query_scalar::<_, i64>(table).fetch_one(&file.pool);
+    let count = |table| sqlx::query_scalar::<_, i64>(table).fetch_one(house.pool());
     assert_eq!(count("SELECT count(*) FROM house_outbox_message").await?, 1);
     assert_eq!(
         count("SELECT count(*) FROM garden_outbox_message").await?,
@@ -147,9 +149,9 @@ async fn two_services_share_a_database_by_prefix() -> Result<(), Box<dyn StdErro
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_renamed_service_keeps_its_group() -> Result<(), Box<dyn StdError>> {
-    let file = SqliteFile::with_tables("").await;
-    let pool = file.pool.clone();
+    let pool = postgres("databases", "").await;
     // ANCHOR: rename
     let outbox = Outbox::new("ordering", pool); // its name was "orders"
     outbox.migrate().await?;
@@ -195,12 +197,13 @@ async fn foreign_writer(pool: &PgPool, schema: &str) -> Result<(), Box<dyn StdEr
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn finished_rows_are_removed() -> Result<(), Box<dyn std::error::Error>> {
     use outbox_runtime::retention::{Cleaner, Keep, Removed, Retention};
     use std::time::Duration;
 
-    let file = SqliteFile::with_tables("").await;
-    let outbox = Outbox::new("shop", file.pool.clone());
+    let pool = postgres("databases", "").await;
+    let outbox = Outbox::new("shop", pool);
     outbox.migrate().await?;
     // ANCHOR: retention
     let day = Duration::from_secs(24 * 3600);

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use book_listings::SqliteFile;
+use book_listings::postgres;
 use outbox_runtime::Message;
 use outbox_runtime::broker::{PublishError, Publisher};
 use outbox_runtime::dead_letters::{
@@ -12,6 +12,7 @@ use outbox_runtime::dead_letters::{
 use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Keep, Retention};
 use outbox_test_support::eventually;
+use sqlx::Postgres;
 
 #[domain_event(version = 1)]
 pub struct LampSwitched {
@@ -32,9 +33,9 @@ impl Publisher for Wall {
 type TestResult = Result<(), Box<dyn std::error::Error>>;
 
 /// A house with three dead letters, and no relay that runs any more.
-async fn house() -> Result<(DeadLetters<sqlx::Sqlite>, SqliteFile), Box<dyn std::error::Error>> {
-    let file = SqliteFile::with_tables("").await;
-    let outbox = Outbox::new("house", file.pool.clone());
+async fn house() -> Result<Outbox<Postgres>, Box<dyn std::error::Error>> {
+    let pool = postgres("dead_letters", "").await;
+    let outbox = Outbox::new("house", pool);
     outbox.migrate().await?;
     for on in [true, false, true] {
         let mut uow = outbox.begin(MessageContext::new()).await?;
@@ -42,16 +43,17 @@ async fn house() -> Result<(DeadLetters<sqlx::Sqlite>, SqliteFile), Box<dyn std:
         uow.commit().await?;
     }
     let dead_letters = outbox.dead_letters();
-    let app = App::new(outbox).publisher(Wall).without_consumers();
+    let app = App::new(outbox.clone()).publisher(Wall).without_consumers();
     let running = app.start().await?;
     eventually!(dead_letters.count(&ParkedFilter::new()).await? >= 3);
     running.shutdown().await?;
-    Ok((dead_letters, file))
+    Ok(outbox)
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn dead_letters_are_listed_and_shown() -> TestResult {
-    let (dead_letters, _file) = house().await?;
+    let dead_letters = house().await?.dead_letters();
     // ANCHOR: list
     let filter = ParkedFilter::new() // dead messages
         .event_type("LampSwitched")
@@ -103,7 +105,7 @@ async fn dead_letters_are_listed_and_shown() -> TestResult {
 }
 
 // ANCHOR: requeue
-async fn retry_lamps<DB: Backend>(dead_letters: &DeadLetters<DB>) -> Result<u64, DeadLetterError> {
+async fn retry_lamps(dead_letters: &DeadLetters<Postgres>) -> Result<u64, DeadLetterError> {
     let lamps = ParkedFilter::new().event_type("LampSwitched");
     let plan = dead_letters.dry_run(OperatorAction::Requeue, lamps.clone());
     let plan = plan.finish().await?;
@@ -120,7 +122,7 @@ async fn retry_lamps<DB: Backend>(dead_letters: &DeadLetters<DB>) -> Result<u64,
 // ANCHOR_END: requeue
 
 // ANCHOR: discard
-async fn give_up<DB: Backend>(dead_letters: &DeadLetters<DB>) -> Result<u64, DeadLetterError> {
+async fn give_up(dead_letters: &DeadLetters<Postgres>) -> Result<u64, DeadLetterError> {
     let ids = [1, 2, 99].map(ParkedId::new);
     let note = Note::new("ada", "test data, agreed with the lamp team")?;
     let mut run = dead_letters.discard(Selection::from_iter(ids), note);
@@ -138,8 +140,9 @@ async fn give_up<DB: Backend>(dead_letters: &DeadLetters<DB>) -> Result<u64, Dea
 // ANCHOR_END: discard
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn dead_letters_are_requeued_and_discarded() -> TestResult {
-    let (dead_letters, _file) = house().await?;
+    let dead_letters = house().await?.dead_letters();
     assert_eq!(retry_lamps(&dead_letters).await?, 3);
     assert_eq!(dead_letters.count(&ParkedFilter::new()).await?, 0);
     assert_eq!(give_up(&dead_letters).await?, 2);
@@ -147,9 +150,9 @@ async fn dead_letters_are_requeued_and_discarded() -> TestResult {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_removed_consumer_is_forgotten() -> TestResult {
-    let (_, file) = house().await?;
-    let outbox = Outbox::new("house", file.pool.clone());
+    let outbox = house().await?;
     // ANCHOR: forget
     let note = Note::new("ada", "removed in release 1.4")?;
     let had_consumer = outbox.forget_consumer("house.count-lamps", note).await?;

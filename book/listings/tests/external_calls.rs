@@ -3,11 +3,12 @@
 use std::io;
 use std::sync::{Arc, Mutex};
 
+use book_listings::postgres;
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::external_calls::Settlement;
 use outbox_runtime::prelude::*;
-use outbox_runtime::testing::{TestApp, crashes, envelope, sqlite_pool};
-use sqlx::Sqlite;
+use outbox_runtime::testing::{TestApp, crashes, envelope};
+use sqlx::{PgPool, Postgres};
 
 type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
@@ -58,7 +59,7 @@ async fn charge(event: &Ordered, call: &Call, bank: State<Bank>) -> Result<i64, 
 #[idempotent_handler(consumer = "payment", key = "{event.order_id}:charge", after = charge)]
 async fn charged(
     event: Envelope<Ordered>,
-    uow: &mut UnitOfWork<'_, Sqlite>,
+    uow: &mut UnitOfWork<'_, Postgres>,
     Answer(receipt): Answer<i64>,
 ) -> Result<()> {
     let order_id = event.order_id;
@@ -79,7 +80,7 @@ async fn find_debit(_: &Ordered, call: &Call, bank: State<Bank>) -> Result<Looku
 // ANCHOR_END: ask
 
 #[idempotent_handler(consumer = "debit", key = "{event.order_id}", after = debit)]
-async fn debited(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
+async fn debited(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     Ok(())
 }
 
@@ -94,7 +95,7 @@ impl Mailer {
 }
 
 // ANCHOR: mail
-#[external_call(name = "mail.receipt", on_unknown = repeat, concurrency = 4)]
+#[external_call(name = "mail.receipt", on_unknown = repeat, handler(key = "{event.order_id}"))]
 async fn mail(event: &Paid, call: &Call, mailer: State<Mailer>) -> Result<(), CallError> {
     let text = format!("Order {} is paid.", event.order_id);
     let sent = mailer.send(call.key(), text).await;
@@ -103,23 +104,19 @@ async fn mail(event: &Paid, call: &Call, mailer: State<Mailer>) -> Result<(), Ca
         _ => CallError::unknown(error),
     })
 }
-
-#[idempotent_handler(consumer = "mail", key = "{event.order_id}:receipt", after = mail)]
-async fn mailed(_: Envelope<Paid>, _: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
-    Ok(())
-}
 // ANCHOR_END: mail
 
-async fn start(bank: &Bank) -> TestResult<TestApp<Sqlite>> {
-    let app = App::new(Outbox::new("shop", sqlite_pool().await?)).state(bank.clone());
+async fn start(pool: PgPool, bank: &Bank) -> TestResult<TestApp<Postgres>> {
+    let app = App::new(Outbox::new("shop", pool)).state(bank.clone());
     Ok(TestApp::start(app.select_consumers(|name| name == "payment")).await?)
 }
 
+#[ignore = "needs PostgreSQL"]
 // ANCHOR: crash
-#[tokio::test]
-async fn a_crash_charges_no_order_twice() -> TestResult {
+#[sqlx::test]
+async fn a_crash_charges_no_order_twice(pool: PgPool) -> TestResult {
     let bank = Bank::default();
-    let app = start(&bank).await?;
+    let app = start(pool, &bank).await?;
     for crash in crashes() {
         let order_id = crash.step().into();
         let ordered = envelope(Ordered { order_id, cents: 5 });
@@ -131,9 +128,10 @@ async fn a_crash_charges_no_order_twice() -> TestResult {
 // ANCHOR_END: crash
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_debit_and_a_mail_are_sent() -> TestResult {
     let (bank, mailer) = (Bank::default(), Mailer::default());
-    let app = App::new(Outbox::new("shop", sqlite_pool().await?))
+    let app = App::new(Outbox::new("shop", postgres("external_calls", "").await))
         .state(bank.clone())
         .state(mailer.clone());
     let app = TestApp::start(app.select_consumers(|name| name != "payment")).await?;
@@ -154,8 +152,9 @@ async fn a_debit_and_a_mail_are_sent() -> TestResult {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn an_operator_settles_a_call() -> TestResult {
-    let app = start(&Bank::default()).await?;
+    let app = start(postgres("external_calls", "").await, &Bank::default()).await?;
     app.deliver(&envelope(Ordered {
         order_id: 1,
         cents: 13,

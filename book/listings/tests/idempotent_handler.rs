@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use book_listings::SqliteFile;
+use book_listings::postgres;
 use outbox_runtime::Error;
 use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
-use sqlx::Sqlite;
+use sqlx::Postgres;
 
 typed_id! { pub struct Sku(String); }
 
@@ -93,7 +93,7 @@ pub struct Limits {
 )]
 async fn reserve_stock(
     event: Envelope<OrderPaid>,
-    uow: &mut UnitOfWork<'_, Sqlite>,
+    uow: &mut UnitOfWork<'_, Postgres>,
     State(limits): State<Limits>,
 ) -> Result<(), ReserveError> {
     if event.quantity > limits.per_order {
@@ -149,7 +149,7 @@ pub struct DeliveryArrived {
 #[idempotent_handler(consumer = "inventory.fill-shelf", key = "{message_id}", versions = 1..=1)]
 async fn fill_shelf_v1(
     event: Envelope<DeliveryArrivedV1>,
-    uow: &mut UnitOfWork<'_, Sqlite>,
+    uow: &mut UnitOfWork<'_, Postgres>,
 ) -> Result<(), Error> {
     fill(uow, &event.sku, 10).await
 }
@@ -157,27 +157,28 @@ async fn fill_shelf_v1(
 #[idempotent_handler(consumer = "inventory.fill-shelf", key = "{message_id}", versions = 2..=2)]
 async fn fill_shelf(
     event: Envelope<DeliveryArrived>,
-    uow: &mut UnitOfWork<'_, Sqlite>,
+    uow: &mut UnitOfWork<'_, Postgres>,
 ) -> Result<(), Error> {
     fill(uow, &event.sku, event.quantity).await
 }
 // ANCHOR_END: versions
 
-async fn fill(uow: &mut UnitOfWork<'_, Sqlite>, sku: &Sku, pieces: i64) -> Result<(), Error> {
+async fn fill(uow: &mut UnitOfWork<'_, Postgres>, sku: &Sku, pieces: i64) -> Result<(), Error> {
     let mut stock = uow.get::<Stock>(sku).await?;
     stock.available += pieces;
     uow.save(&mut stock).await
 }
 
 const TABLES: &str = "
-    CREATE TABLE stock (sku TEXT PRIMARY KEY, available INTEGER NOT NULL, version INTEGER NOT NULL);
-    CREATE TABLE reservations (order_id TEXT PRIMARY KEY, quantity INTEGER NOT NULL, version INTEGER NOT NULL);
+    CREATE TABLE stock (sku TEXT PRIMARY KEY, available BIGINT NOT NULL, version BIGINT NOT NULL);
+    CREATE TABLE reservations (order_id TEXT PRIMARY KEY, quantity BIGINT NOT NULL, version BIGINT NOT NULL);
 ";
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn each_handler_has_its_effect_once() -> Result<(), Box<dyn std::error::Error>> {
-    let file = SqliteFile::with_tables(TABLES).await;
-    let outbox = Outbox::new("inventory", file.pool.clone());
+    let pool = postgres("idempotent_handler", TABLES).await;
+    let outbox = Outbox::new("inventory", pool.clone());
     outbox.migrate().await?;
     let lamp = || Sku::from("lamp".to_owned());
     let mut uow = outbox.begin(MessageContext::new()).await?;
@@ -218,11 +219,11 @@ async fn each_handler_has_its_effect_once() -> Result<(), Box<dyn std::error::Er
     running.shutdown().await?;
 
     let available: i64 = sqlx::query_scalar("SELECT available FROM stock")
-        .fetch_one(&file.pool)
+        .fetch_one(&pool)
         .await?;
     assert_eq!(available, 12);
     let booked: Vec<(String, i64)> = sqlx::query_as("SELECT order_id, quantity FROM reservations")
-        .fetch_all(&file.pool)
+        .fetch_all(&pool)
         .await?;
     assert_eq!(booked, [("order-1".to_owned(), 3)]);
     Ok(())

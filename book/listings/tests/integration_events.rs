@@ -1,14 +1,15 @@
 //! The listings of the chapters on integration events and on headers.
 
+use book_listings::postgres;
 use outbox_runtime::prelude::*;
-use outbox_runtime::testing::{TestApp, envelope, sqlite_pool};
-use sqlx::{Sqlite, SqlitePool};
+use outbox_runtime::testing::{TestApp, envelope};
+use sqlx::{PgPool, Postgres};
 
 type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
 const TABLES: &str = "
-    CREATE TABLE orders (id INTEGER PRIMARY KEY, cents INTEGER NOT NULL, version INTEGER NOT NULL);
-    CREATE TABLE buyers (id INTEGER PRIMARY KEY, card_ending TEXT NOT NULL, version INTEGER NOT NULL);
+    CREATE TABLE orders (id BIGINT PRIMARY KEY, cents BIGINT NOT NULL, version BIGINT NOT NULL);
+    CREATE TABLE buyers (id BIGINT PRIMARY KEY, card_ending TEXT NOT NULL, version BIGINT NOT NULL);
     INSERT INTO buyers VALUES (1, '', 1)";
 
 #[domain_event(version = 1)]
@@ -57,7 +58,11 @@ impl Order {
     }
 }
 
-async fn start_order(mut uow: UnitOfWork<'_, Sqlite>, buyer_id: i64, number: String) -> Result<()> {
+async fn start_order(
+    mut uow: UnitOfWork<'_, Postgres>,
+    buyer_id: i64,
+    number: String,
+) -> Result<()> {
     let (mut order, card) = Order::start(7, 4_900, number);
     let mut buyer = uow.get::<Buyer>(&buyer_id).await?;
     buyer.add_card(&card);
@@ -76,7 +81,7 @@ struct OrderSubmitted {
 }
 
 #[idempotent_handler(consumer = "ordering.publish", key = "{message_id}")]
-async fn publish(event: Envelope<OrderStarted>, uow: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
+async fn publish(event: Envelope<OrderStarted>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     let (order_id, cents) = (event.order_id, event.cents);
     uow.forward(&event, OrderSubmitted { order_id, cents })
 }
@@ -92,15 +97,14 @@ struct TrialStarted {}
 
 // ANCHOR: set_header
 #[idempotent_handler(consumer = "trials.start", key = "{event.tenant}")]
-async fn trial(event: Envelope<TenantCreated>, uow: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
+async fn trial(event: Envelope<TenantCreated>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     uow.set_header("tenant", &event.tenant)?;
     uow.raise(TrialStarted {})
 }
 // ANCHOR_END: set_header
 
-async fn start() -> TestResult<(TestApp<Sqlite>, SqlitePool)> {
-    let pool = sqlite_pool().await?;
-    sqlx::raw_sql(TABLES).execute(&pool).await?;
+async fn start() -> TestResult<(TestApp<Postgres>, PgPool)> {
+    let pool = postgres("integration_events", TABLES).await;
     // ANCHOR: propagate
     let outbox = Outbox::builder("ordering", pool.clone())
         .propagate_headers(["user"])
@@ -110,6 +114,7 @@ async fn start() -> TestResult<(TestApp<Sqlite>, SqlitePool)> {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn an_order_is_forwarded_with_its_user_and_without_its_card() -> TestResult {
     let (app, pool) = start().await?;
     let context = MessageContext::new().header("user", "ada");
@@ -121,13 +126,15 @@ async fn an_order_is_forwarded_with_its_user_and_without_its_card() -> TestResul
     assert_eq!(submitted.headers["user"], "ada");
     let key = ("ordering.publish/Order".to_owned(), "7".to_owned());
     assert_eq!(submitted.ordering_key(), key);
-    let sql = "SELECT count(*), sum(payload LIKE '%4111%'), (SELECT card_ending FROM buyers) FROM outbox_message";
+    let sql = "SELECT count(*), count(*) FILTER (WHERE payload::text LIKE '%4111%'),
+               (SELECT card_ending FROM buyers) FROM outbox_message";
     let stored: (i64, i64, String) = sqlx::query_as(sql).fetch_one(&pool).await?;
     assert_eq!(stored, (2, 0, "1234".to_owned()));
     Ok(())
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_handler_sets_the_tenant() -> TestResult {
     let (app, _) = start().await?;
     let tenant = "green".to_owned();

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
-use book_listings::SqliteFile;
+use book_listings::postgres;
 use outbox_runtime::Message;
 use outbox_runtime::app::AppError;
 use outbox_runtime::backoff::Backoff;
@@ -15,7 +15,7 @@ use outbox_runtime::relay::RelayOptions;
 use outbox_runtime::retry::{OnDead, RetryPolicy};
 use outbox_runtime::{Error, HandlerError};
 use outbox_test_support::eventually;
-use sqlx::Sqlite;
+use sqlx::Postgres;
 
 #[domain_event(version = 1)]
 pub struct LampSwitched {
@@ -28,7 +28,7 @@ pub struct Seen(Arc<AtomicU32>);
 #[idempotent_handler(consumer = "house.count-lamps", key = "{message_id}")]
 async fn count_lamps(
     _event: Envelope<LampSwitched>,
-    _uow: &mut UnitOfWork<'_, Sqlite>,
+    _uow: &mut UnitOfWork<'_, Postgres>,
     State(seen): State<Seen>,
 ) -> Result<(), HandlerError> {
     seen.0.fetch_add(1, Ordering::Relaxed);
@@ -36,7 +36,7 @@ async fn count_lamps(
 }
 
 // ANCHOR: service
-async fn serve(outbox: Outbox<Sqlite>, seen: Seen) -> Result<(), AppError> {
+async fn serve(outbox: Outbox<Postgres>, seen: Seen) -> Result<(), AppError> {
     App::new(outbox.clone())
         .broker(DatabaseBroker::new(&outbox))
         .state(seen)
@@ -46,19 +46,20 @@ async fn serve(outbox: Outbox<Sqlite>, seen: Seen) -> Result<(), AppError> {
 }
 // ANCHOR_END: service
 
-async fn house() -> Result<(Outbox<Sqlite>, SqliteFile), Error> {
-    let file = SqliteFile::with_tables("").await;
-    let outbox = Outbox::new("house", file.pool.clone());
+async fn house() -> Result<Outbox<Postgres>, Error> {
+    let pool = postgres("running", "").await;
+    let outbox = Outbox::new("house", pool);
     outbox.migrate().await?;
     let mut uow = outbox.begin(MessageContext::new()).await?;
     uow.raise(LampSwitched { on: true })?;
     uow.commit().await?;
-    Ok((outbox, file))
+    Ok(outbox)
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_missing_state_is_reported_with_its_location() -> Result<(), Error> {
-    let (outbox, _file) = house().await?;
+    let outbox = house().await?;
     // ANCHOR: startup
     let answer = App::new(outbox.clone())
         .broker(DatabaseBroker::new(&outbox))
@@ -77,8 +78,9 @@ async fn a_missing_state_is_reported_with_its_location() -> Result<(), Error> {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_service_handles_what_was_committed_before_it_started() -> Result<(), Error> {
-    let (outbox, _file) = house().await?;
+    let outbox = house().await?;
     let seen = Seen::default();
     let service = tokio::spawn(serve(outbox, seen.clone()));
     eventually!(seen.0.load(Ordering::Relaxed) == 1);
@@ -87,8 +89,9 @@ async fn a_service_handles_what_was_committed_before_it_started() -> Result<(), 
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn options_are_set_on_the_app() -> Result<(), Box<dyn std::error::Error>> {
-    let (outbox, _file) = house().await?;
+    let outbox = house().await?;
     // ANCHOR: options
     let patient = Backoff::new(Duration::from_millis(500), Duration::from_secs(120));
     let app = App::new(outbox.clone())
@@ -171,8 +174,9 @@ impl WebHook {
 // ANCHOR_END: publisher
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn relay_and_consumers_can_be_separate() -> Result<(), Box<dyn std::error::Error>> {
-    let (outbox, _file) = house().await?;
+    let outbox = house().await?;
     let seen = Seen::default();
     let broker = DatabaseBroker::new(&outbox);
     // ANCHOR: separate
@@ -193,8 +197,9 @@ async fn relay_and_consumers_can_be_separate() -> Result<(), Box<dyn std::error:
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_worker_handles_the_events_of_a_web_process() -> Result<(), Box<dyn std::error::Error>> {
-    let (outbox, _file) = house().await?;
+    let outbox = house().await?;
     let seen = Seen::default();
     // ANCHOR: web_and_worker
     let app = || App::new(outbox.clone()).broker(DatabaseBroker::new(&outbox));
@@ -208,9 +213,9 @@ async fn a_worker_handles_the_events_of_a_web_process() -> Result<(), Box<dyn st
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_service_reads_the_outbox_of_another() -> Result<(), Box<dyn std::error::Error>> {
-    let (_, file) = house().await?;
-    let (pool, seen) = (file.pool.clone(), Seen::default());
+    let (pool, seen) = (house().await?.pool().clone(), Seen::default());
     // ANCHOR: reading
     let billing = Outbox::builder("billing", pool.clone()).prefix("billing_");
     let billing = billing.build()?;
@@ -225,8 +230,9 @@ async fn a_service_reads_the_outbox_of_another() -> Result<(), Box<dyn std::erro
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_broker_that_is_down_degrades_the_health() -> Result<(), Box<dyn std::error::Error>> {
-    let (outbox, _file) = house().await?;
+    let outbox = house().await?;
     let app = App::new(outbox)
         .publisher(WebHook { is_up: false })
         .without_consumers();

@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
+use book_listings::postgres;
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::prelude::*;
 use outbox_runtime::saga::{SagaAction, SagaFilter};
-use outbox_runtime::testing::{SagaTest, TestApp, arrives, envelope, event, passes, sqlite_pool};
-use sqlx::Sqlite;
+use outbox_runtime::testing::{SagaTest, TestApp, arrives, envelope, event, passes};
+use sqlx::Postgres;
 
 type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
@@ -137,11 +138,12 @@ impl Reminders {
     // ANCHOR_END: renamed
 }
 
-async fn start() -> TestResult<TestApp<Sqlite>> {
-    Ok(TestApp::start(App::new(Outbox::new("shop", sqlite_pool().await?))).await?)
+async fn start() -> TestResult<TestApp<Postgres>> {
+    Ok(TestApp::start(App::new(Outbox::new("shop", postgres("saga", "").await))).await?)
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_saga_of_the_previous_release_continues() -> TestResult {
     let app = start().await?;
     app.deliver(&envelope(InvoiceSent { invoice: 1 })).await?;
@@ -157,6 +159,7 @@ async fn a_saga_of_the_previous_release_continues() -> TestResult {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn an_operator_compensates_a_saga() -> TestResult {
     let (app, order) = (start().await?, 17);
     app.deliver(&envelope(OrderPlaced { order, cents: 500 }))

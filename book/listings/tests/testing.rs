@@ -5,8 +5,8 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use outbox_runtime::prelude::*;
-use outbox_runtime::testing::{TestApp, crashes, envelope, event, given, raised, sqlite_pool};
-use sqlx::{PgPool, Sqlite};
+use outbox_runtime::testing::{TestApp, crashes, envelope, event, given, raised};
+use sqlx::{PgPool, Postgres};
 
 typed_id! { pub struct LampId(String); }
 
@@ -59,10 +59,7 @@ pub struct Meter {
 
 /// Counts how often a lamp is switched.
 #[idempotent_handler(consumer = "meter.count", key = "{message_id}")]
-async fn count<DB: Stores<Meter>>(
-    event: Envelope<LampSwitched>,
-    uow: &mut UnitOfWork<'_, DB>,
-) -> Result<()> {
+async fn count(event: Envelope<LampSwitched>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     let mut meter = uow.get::<Meter>(&event.lamp_id).await?;
     meter.switched += 1;
     uow.save(&mut meter).await
@@ -70,9 +67,9 @@ async fn count<DB: Stores<Meter>>(
 
 /// Plans a reminder when a lamp is switched on.
 #[idempotent_handler(consumer = "reminder.plan", key = "{message_id}")]
-async fn plan_reminder<DB: Backend>(
+async fn plan_reminder(
     event: Envelope<LampSwitched>,
-    uow: &mut UnitOfWork<'_, DB>,
+    uow: &mut UnitOfWork<'_, Postgres>,
 ) -> Result<()> {
     if event.on {
         let lamp_id = event.lamp_id.clone();
@@ -97,9 +94,9 @@ impl Phone {
 }
 
 #[idempotent_handler(consumer = "reminder.send", key = "{message_id}")]
-async fn send_reminder<DB: Stores<Lamp>>(
+async fn send_reminder(
     event: Envelope<LampForgotten>,
-    uow: &mut UnitOfWork<'_, DB>,
+    uow: &mut UnitOfWork<'_, Postgres>,
     State(phone): State<Phone>,
 ) -> Result<()> {
     let mut lamp = uow.get::<Lamp>(&event.lamp_id).await?;
@@ -126,7 +123,7 @@ fn lamp_id(id: &str) -> LampId {
 }
 
 /// Installs a lamp with its meter, and switches it on.
-async fn install<DB: Stores<Lamp> + Stores<Meter>>(outbox: &Outbox<DB>, id: &str) -> Result<()> {
+async fn install(outbox: &Outbox<Postgres>, id: &str) -> Result<()> {
     let mut uow = outbox.begin(MessageContext::new()).await?;
     let mut meter = Meter {
         id: lamp_id(id),
@@ -140,7 +137,7 @@ async fn install<DB: Stores<Lamp> + Stores<Meter>>(outbox: &Outbox<DB>, id: &str
     uow.commit().await
 }
 
-async fn switched<DB: Stores<Meter>>(outbox: &Outbox<DB>, id: &str) -> Result<i64> {
+async fn switched(outbox: &Outbox<Postgres>, id: &str) -> Result<i64> {
     let mut uow = outbox.begin(MessageContext::new()).await?;
     let meter = uow.get::<Meter>(&lamp_id(id)).await?;
     Ok(meter.switched)
@@ -178,21 +175,24 @@ fn the_payload_is_what_others_rely_on() -> TestResult {
 }
 // ANCHOR_END: contract
 
+#[ignore = "needs PostgreSQL"]
 // ANCHOR: app
-async fn start(phone: &Phone) -> Result<TestApp<Sqlite>, Box<dyn std::error::Error>> {
-    let pool = sqlite_pool().await?;
-    sqlx::raw_sql(TABLES).execute(&pool).await?;
-    let app = App::new(Outbox::new("house", pool)).state(phone.clone());
-    Ok(TestApp::start(app).await?)
-}
-
-#[tokio::test]
-async fn the_meter_counts() -> TestResult {
-    let app = start(&Phone::default()).await?;
+#[sqlx::test]
+async fn the_meter_counts(pool: PgPool) -> TestResult {
+    let app = start(pool, &Phone::default()).await?;
     install(app.outbox(), "kitchen").await?;
     app.handle_all().await?;
     assert_eq!(switched(app.outbox(), "kitchen").await?, 1);
     Ok(())
+}
+
+async fn start(
+    pool: PgPool,
+    phone: &Phone,
+) -> Result<TestApp<Postgres>, Box<dyn std::error::Error>> {
+    sqlx::raw_sql(TABLES).execute(&pool).await?;
+    let app = App::new(Outbox::new("house", pool)).state(phone.clone());
+    Ok(TestApp::start(app).await?)
 }
 // ANCHOR_END: app
 
@@ -210,10 +210,11 @@ async fn the_meter_counts_on_postgres(pool: PgPool) -> TestResult {
 }
 // ANCHOR_END: postgres
 
+#[ignore = "needs PostgreSQL"]
 // ANCHOR: deliver
-#[tokio::test]
-async fn events_can_arrive_twice_and_too_early() -> TestResult {
-    let app = start(&Phone::default()).await?;
+#[sqlx::test]
+async fn events_can_arrive_twice_and_too_early(pool: PgPool) -> TestResult {
+    let app = start(pool, &Phone::default()).await?;
     let early = envelope(LampSwitched {
         lamp_id: lamp_id("kitchen"),
         on: false,
@@ -230,10 +231,11 @@ async fn events_can_arrive_twice_and_too_early() -> TestResult {
 }
 // ANCHOR_END: deliver
 
+#[ignore = "needs PostgreSQL"]
 // ANCHOR: failure
-#[tokio::test]
-async fn an_unknown_lamp_is_reported() -> TestResult {
-    let app = start(&Phone::default()).await?;
+#[sqlx::test]
+async fn an_unknown_lamp_is_reported(pool: PgPool) -> TestResult {
+    let app = start(pool, &Phone::default()).await?;
     let unknown = LampForgotten {
         lamp_id: lamp_id("attic"),
     };
@@ -245,11 +247,12 @@ async fn an_unknown_lamp_is_reported() -> TestResult {
 }
 // ANCHOR_END: failure
 
+#[ignore = "needs PostgreSQL"]
 // ANCHOR: time
-#[tokio::test]
-async fn a_reminder_comes_after_an_hour() -> TestResult {
+#[sqlx::test]
+async fn a_reminder_comes_after_an_hour(pool: PgPool) -> TestResult {
     let phone = Phone::default();
-    let app = start(&phone).await?;
+    let app = start(pool, &phone).await?;
     install(app.outbox(), "kitchen").await?;
     app.handle_all().await?;
     assert_eq!(phone.messages(), 0);
@@ -261,11 +264,12 @@ async fn a_reminder_comes_after_an_hour() -> TestResult {
 }
 // ANCHOR_END: time
 
+#[ignore = "needs PostgreSQL"]
 // ANCHOR: crash
-#[tokio::test]
-async fn a_crash_repeats_no_reminder() -> TestResult {
+#[sqlx::test]
+async fn a_crash_repeats_no_reminder(pool: PgPool) -> TestResult {
     let phone = Phone::default();
-    let app = start(&phone).await?;
+    let app = start(pool, &phone).await?;
     for crash in crashes() {
         let lamp = format!("lamp-{}", crash.step());
         install(app.outbox(), &lamp).await?;

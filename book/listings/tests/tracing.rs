@@ -2,10 +2,11 @@
 
 use std::sync::{Arc, Mutex};
 
-use book_listings::SqliteFile;
+use book_listings::postgres;
 use opentelemetry_sdk::error::OTelSdkResult;
 use opentelemetry_sdk::trace::SpanData;
 use outbox_runtime::prelude::*;
+use sqlx::Postgres;
 
 // ANCHOR: wiring
 use opentelemetry::trace::TracerProvider;
@@ -38,7 +39,7 @@ struct OrderPlaced {
 // ANCHOR: request
 #[tracing::instrument(skip_all)]
 async fn place_order(
-    outbox: &Outbox<sqlx::Sqlite>,
+    outbox: &Outbox<Postgres>,
     order_id: i64,
 ) -> Result<(), outbox_runtime::Error> {
     let mut uow = outbox.begin(MessageContext::new()).await?;
@@ -67,18 +68,19 @@ impl SpanExporter for Kept {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn an_event_carries_the_context_of_its_commit() {
     let kept = Kept::default();
     let provider = trace_to(kept.clone());
-    let database = SqliteFile::with_tables("").await;
-    let outbox = Outbox::new("ordering", database.pool.clone());
+    let pool = postgres("tracing", "").await;
+    let outbox = Outbox::new("ordering", pool.clone());
     outbox.migrate().await.unwrap();
     place_order(&outbox, 7).await.unwrap();
     let carried: String = sqlx::query_scalar("SELECT traceparent FROM outbox_message")
-        .fetch_one(&database.pool)
+        .fetch_one(&pool)
         .await
         .unwrap();
-    database.pool.close().await;
+    pool.close().await;
     provider.shutdown().unwrap();
 
     let spans = kept.0.lock().unwrap();
@@ -94,10 +96,11 @@ async fn an_event_carries_the_context_of_its_commit() {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn the_headers_of_a_request_are_propagated() {
     let traceparent = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
-    let database = SqliteFile::with_tables("").await;
-    let outbox = Outbox::new("ordering", database.pool.clone());
+    let pool = postgres("tracing", "").await;
+    let outbox = Outbox::new("ordering", pool.clone());
     outbox.migrate().await.unwrap();
     let context = context_of(traceparent, "vendor=1");
     let mut uow = outbox.begin(context).await.unwrap();
@@ -105,7 +108,7 @@ async fn the_headers_of_a_request_are_propagated() {
     uow.commit().await.unwrap();
     let stored: (String, String) =
         sqlx::query_as("SELECT traceparent, tracestate FROM outbox_message")
-            .fetch_one(&database.pool)
+            .fetch_one(&pool)
             .await
             .unwrap();
     assert_eq!(stored, (traceparent.to_owned(), "vendor=1".to_owned()));

@@ -2,7 +2,7 @@
 
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::prelude::*;
-use sqlx::Sqlite;
+use sqlx::Postgres;
 
 use crate::{TestResult, outbox, start};
 
@@ -22,7 +22,7 @@ pub enum ShipOrderAnswered {
 
 // ANCHOR: receiver
 #[idempotent_handler(consumer = "shipping.ship-order", key = "{event.order_id}:ship:v1")]
-async fn ship(event: Envelope<ShipOrder>, uow: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
+async fn ship(event: Envelope<ShipOrder>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     let order_id = event.order_id;
     uow.raise(match event.grams {
         ..=30_000 => ShipOrderAnswered::Accepted { order_id },
@@ -31,7 +31,7 @@ async fn ship(event: Envelope<ShipOrder>, uow: &mut UnitOfWork<'_, Sqlite>) -> R
 }
 // ANCHOR_END: receiver
 
-async fn send(outbox: &Outbox<Sqlite>, order_id: i64, grams: i64) -> Result<()> {
+async fn send(outbox: &Outbox<Postgres>, order_id: i64, grams: i64) -> Result<()> {
     // ANCHOR: send
     let context = MessageContext::new().correlation_id(format!("order-{order_id}"));
     let mut uow = outbox.begin(context).await?;
@@ -42,6 +42,7 @@ async fn send(outbox: &Outbox<Sqlite>, order_id: i64, grams: i64) -> Result<()> 
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn each_command_has_one_answer() -> TestResult {
     let app = start(&outbox().await?, "shipping.").await?;
     for (order_id, grams) in [(1, 500), (1, 500), (2, 40_000)] {
@@ -61,6 +62,7 @@ async fn each_command_has_one_answer() -> TestResult {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_command_before_its_receiver_needs_a_republish() -> TestResult {
     let outbox = outbox().await?;
     let without_receiver = start(&outbox, "house.").await?;

@@ -10,9 +10,10 @@ use outbox_runtime::testing::envelope;
 use crate::{TestResult, outbox, start};
 
 pub const TABLES: &str = "CREATE TABLE orders (
-    id INTEGER PRIMARY KEY, cents INTEGER NOT NULL, is_paid BOOLEAN NOT NULL, version INTEGER NOT NULL)";
+    id BIGINT PRIMARY KEY, cents BIGINT NOT NULL, is_paid BOOLEAN NOT NULL, version BIGINT NOT NULL)";
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_payment_pays_its_order() -> TestResult {
     let app = start(&outbox().await?, "orders.").await?;
     let (order_id, cents) = (1, 500);

@@ -3,7 +3,7 @@
 use outbox_runtime::AggregateRef;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::envelope;
-use sqlx::Sqlite;
+use sqlx::Postgres;
 
 use crate::{TestResult, outbox, start};
 
@@ -41,8 +41,8 @@ pub struct ChimeRequested {
     key = "{message_id}",
     sequence(of = "{event.device_id}", late = skip)
 )]
-async fn show(event: Envelope<DeviceSwitched>, uow: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
-    let sql = "INSERT INTO board VALUES ($1, $2) ON CONFLICT DO UPDATE SET is_on = $2";
+async fn show(event: Envelope<DeviceSwitched>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
+    let sql = "INSERT INTO board VALUES ($1, $2) ON CONFLICT (device_id) DO UPDATE SET is_on = $2";
     let query = sqlx::query(sql).bind(&event.device_id).bind(event.is_on);
     query.execute(uow.connection().await?).await?;
     Ok(())
@@ -55,23 +55,24 @@ async fn show(event: Envelope<DeviceSwitched>, uow: &mut UnitOfWork<'_, Sqlite>)
     key = "{event.account_id}:{event.entry}",
     sequence(of = "{event.account_id}", number = event.entry, first = 1, gap = wait, late = dead_letter)
 )]
-async fn print(event: Envelope<EntryBooked>, uow: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
+async fn print(event: Envelope<EntryBooked>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     uow.raise(EntryPrinted { entry: event.entry })
 }
 // ANCHOR_END: wait
 
 // ANCHOR: expiry
 #[idempotent_handler(consumer = "chime.ring", key = "{message_id}", expires_after = "10m")]
-async fn ring(event: Envelope<DoorbellRang>, uow: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
+async fn ring(event: Envelope<DoorbellRang>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     let door = event.door.clone();
     uow.raise(ChimeRequested { door })
 }
 // ANCHOR_END: expiry
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn the_latest_state_wins() -> TestResult {
     let outbox = outbox().await?;
-    let table = "CREATE TABLE board (device_id TEXT PRIMARY KEY, is_on INTEGER NOT NULL)";
+    let table = "CREATE TABLE board (device_id TEXT PRIMARY KEY, is_on BOOLEAN NOT NULL)";
     sqlx::raw_sql(table).execute(outbox.pool()).await?;
     let app = start(&outbox, "board.").await?;
     // ANCHOR: test
@@ -96,6 +97,7 @@ async fn the_latest_state_wins() -> TestResult {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn an_early_entry_waits() -> TestResult {
     let app = start(&outbox().await?, "statement.").await?;
     let booked = |entry| {
@@ -121,6 +123,7 @@ async fn an_early_entry_waits() -> TestResult {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn an_old_ring_is_skipped() -> TestResult {
     let app = start(&outbox().await?, "chime.").await?;
     for (door, minutes) in [("front", 11), ("back", 0)] {

@@ -5,7 +5,7 @@ use std::time::{Duration, SystemTime};
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::prelude::*;
 use outbox_runtime::republish::{RepublishError, Republished};
-use sqlx::Sqlite;
+use sqlx::Postgres;
 
 use crate::{TestResult, outbox, start};
 
@@ -17,14 +17,14 @@ pub struct LampSwitched {
 #[idempotent_handler(consumer = "house.count-lamps", key = "{message_id}")]
 async fn count_lamps(
     _event: Envelope<LampSwitched>,
-    _uow: &mut UnitOfWork<'_, Sqlite>,
+    _uow: &mut UnitOfWork<'_, Postgres>,
 ) -> Result<(), HandlerError> {
     Ok(())
 }
 
 // ANCHOR: republish
-async fn repeat_yesterday<DB: Backend>(
-    outbox: &Outbox<DB>,
+async fn repeat_yesterday(
+    outbox: &Outbox<Postgres>,
     note: &Note, // Note::new("ada", "the stream was full, incident 4711")?
 ) -> Result<Republished, RepublishError> {
     let day = Duration::from_secs(24 * 3600);
@@ -38,6 +38,7 @@ async fn repeat_yesterday<DB: Backend>(
 // ANCHOR_END: republish
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn lost_events_are_republished() -> TestResult {
     let outbox = outbox().await?;
     // The database knows a consumer after its first start.

@@ -10,16 +10,17 @@ mod recurring;
 mod throughput;
 mod webhooks;
 
+use book_listings::postgres;
 use outbox_runtime::prelude::*;
-use outbox_runtime::testing::{TestApp, sqlite_pool};
-use sqlx::Sqlite;
+use outbox_runtime::testing::TestApp;
+use sqlx::Postgres;
 
 type BoxError = Box<dyn std::error::Error + Send + Sync>;
 type TestResult<T = ()> = Result<T, BoxError>;
 
-/// A new database with all tables, because an app checks each aggregate of its program.
-async fn outbox() -> TestResult<Outbox<Sqlite>> {
-    let pool = sqlite_pool().await?;
+/// A new schema with all tables, because an app checks each aggregate of its program.
+async fn outbox() -> TestResult<Outbox<Postgres>> {
+    let pool = postgres("guides", "").await;
     for tables in [
         crates::TABLES,
         personal_data::TABLES,
@@ -32,7 +33,7 @@ async fn outbox() -> TestResult<Outbox<Sqlite>> {
     Ok(Outbox::new("shop", pool))
 }
 
-async fn start(outbox: &Outbox<Sqlite>, prefix: &'static str) -> TestResult<TestApp<Sqlite>> {
+async fn start(outbox: &Outbox<Postgres>, prefix: &'static str) -> TestResult<TestApp<Postgres>> {
     let app = App::new(outbox.clone()).select_consumers(move |name| name.starts_with(prefix));
     Ok(TestApp::start(app).await?)
 }

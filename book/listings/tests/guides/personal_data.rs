@@ -8,12 +8,12 @@ use outbox_personal_data::{
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope, event, raised};
-use sqlx::Sqlite;
+use sqlx::Postgres;
 
 use crate::{BoxError, TestResult, outbox};
 
 pub const TABLES: &str = "
-    CREATE TABLE members (id TEXT PRIMARY KEY, email TEXT NOT NULL, version INTEGER NOT NULL);
+    CREATE TABLE members (id TEXT PRIMARY KEY, email TEXT NOT NULL, version BIGINT NOT NULL);
     CREATE TABLE member_search (member_id TEXT PRIMARY KEY, email TEXT NOT NULL)";
 
 #[domain_event(version = 1, name = "member.joined")]
@@ -61,7 +61,7 @@ impl Member {
     }
 }
 
-async fn join(outbox: &Outbox<Sqlite>, keys: &SubjectKeys, id: &str, email: &str) -> TestResult {
+async fn join(outbox: &Outbox<Postgres>, keys: &SubjectKeys, id: &str, email: &str) -> TestResult {
     // ANCHOR: encrypt
     let key = keys.of(id).await?; // loads or creates the key
     let mut member = Member::join(id, &key, email)?; // calls `key.encrypt(email)`
@@ -99,7 +99,7 @@ async fn welcome(
 // ANCHOR_END: decrypt
 
 #[idempotent_handler(consumer = "members.welcome", key = "{event.member_id}", after = welcome)]
-async fn welcomed(_: Envelope<MemberJoined>, _: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
+async fn welcomed(_: Envelope<MemberJoined>, _: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     Ok(())
 }
 
@@ -113,7 +113,7 @@ pub struct MemberErased {
 #[idempotent_handler(consumer = "members.destroy-key", key = "{event.member_id}")]
 async fn destroy_key(
     event: Envelope<MemberErased>,
-    _: &mut UnitOfWork<'_, Sqlite>,
+    _: &mut UnitOfWork<'_, Postgres>,
     keys: State<SubjectKeys>,
 ) -> Result<(), HandlerError> {
     let reason = format!("message {}", event.metadata.message_id);
@@ -127,7 +127,7 @@ async fn destroy_key(
 #[idempotent_handler(consumer = "members.search", key = "{message_id}")]
 async fn add_to_search(
     event: Envelope<MemberJoined>,
-    uow: &mut UnitOfWork<'_, Sqlite>,
+    uow: &mut UnitOfWork<'_, Postgres>,
     keys: State<SubjectKeys>,
 ) -> Result<(), BoxError> {
     if let Some(email) = keys.decrypt(&event.email).await? {
@@ -141,7 +141,7 @@ async fn add_to_search(
 #[idempotent_handler(consumer = "members.search", key = "{message_id}")]
 async fn remove_from_search(
     event: Envelope<MemberErased>,
-    uow: &mut UnitOfWork<'_, Sqlite>,
+    uow: &mut UnitOfWork<'_, Postgres>,
 ) -> Result<()> {
     let sql = "DELETE FROM member_search WHERE member_id = $1";
     let delete = sqlx::query(sql).bind(&event.member_id);
@@ -154,6 +154,7 @@ const OLD: &str = "8f2c1be07a5d4396c1e8d20b6f47a9135e0cb7d482f61a39d7054ec2b98a6
 const NEW: &str = "d14a07f3928be56c03b7a1e94d2f68c5b0e39a7156fd842c1b6e90a3f7c25d48";
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_member_is_welcomed_and_erased_and_the_master_key_is_rotated() -> TestResult {
     let (folder, mailer, outbox) = (tempfile::tempdir()?, Mailer::default(), outbox().await?);
     let key_store_url = &format!("sqlite:{}", folder.path().join("keys.db").display());

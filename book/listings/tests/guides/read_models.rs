@@ -8,12 +8,12 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_runtime::testing::envelope;
 use outbox_test_support::eventually;
-use sqlx::{Postgres, Sqlite};
+use sqlx::Postgres;
 
 use crate::{BoxError, TestResult, outbox, start};
 
 pub const TABLES: &str = concat!(
-    "CREATE TABLE accounts (id INTEGER PRIMARY KEY, version INTEGER NOT NULL);
+    "CREATE TABLE accounts (id BIGINT PRIMARY KEY, version BIGINT NOT NULL);
      INSERT INTO accounts VALUES (1, 1), (2, 1), (3, 1);
      CREATE TABLE account_names (account_id bigint PRIMARY KEY, name text NOT NULL);
      CREATE TABLE account_list_v1 (cents bigint NOT NULL);",
@@ -42,7 +42,7 @@ pub struct Account {
 #[idempotent_handler(consumer = "account-list.v1", key = "{message_id}")]
 async fn list_deposit(
     event: Envelope<Deposited>,
-    uow: &mut UnitOfWork<'_, Sqlite>,
+    uow: &mut UnitOfWork<'_, Postgres>,
 ) -> Result<(), BoxError> {
     let query = sqlx::query("INSERT INTO account_list_v1 VALUES ($1)").bind(event.cents);
     query.execute(uow.connection().await?).await?;
@@ -53,7 +53,7 @@ async fn list_deposit(
 #[idempotent_handler(consumer = "account-list.v2", key = "{message_id}")]
 async fn add_deposit(
     event: Envelope<Deposited>,
-    uow: &mut UnitOfWork<'_, Sqlite>,
+    uow: &mut UnitOfWork<'_, Postgres>,
 ) -> Result<(), BoxError> {
     let sql = "INSERT INTO account_list_v2 AS list (account_id, cents) VALUES ($1, $2)
                ON CONFLICT (account_id) DO UPDATE SET cents = list.cents + $2";
@@ -65,7 +65,7 @@ async fn add_deposit(
 #[idempotent_handler(consumer = "account-list.v2", key = "{message_id}")]
 async fn set_name(
     event: Envelope<Renamed>,
-    uow: &mut UnitOfWork<'_, Sqlite>,
+    uow: &mut UnitOfWork<'_, Postgres>,
 ) -> Result<(), BoxError> {
     let account = event.metadata.aggregate.as_ref().ok_or("no aggregate")?;
     let sql =
@@ -83,7 +83,7 @@ async fn set_name(
 #[idempotent_handler(consumer = "account-names.v1", key = "{message_id}", start = beginning)]
 async fn list_name(
     event: Envelope<Renamed>,
-    uow: &mut UnitOfWork<'_, Sqlite>,
+    uow: &mut UnitOfWork<'_, Postgres>,
 ) -> Result<(), BoxError> {
     let sql = "INSERT INTO account_names (account_id, name) VALUES ($1, $2)
                ON CONFLICT (account_id) DO UPDATE SET name = $2";
@@ -97,7 +97,7 @@ async fn list_name(
 #[idempotent_handler(consumer = "account-sums", key = "{message_id}")]
 async fn add_deposits(
     events: &[Envelope<Deposited>],
-    uow: &mut UnitOfWork<'_, Sqlite>,
+    uow: &mut UnitOfWork<'_, Postgres>,
 ) -> Result<(), BoxError> {
     let mut sql =
         sqlx::QueryBuilder::new("INSERT INTO account_list_v2 AS list (account_id, cents) ");
@@ -129,7 +129,7 @@ async fn add_to_balances(
 // ANCHOR_END: arrays
 
 // ANCHOR: rebuild
-async fn rebuild(outbox: &Outbox<Sqlite>) -> Result<(), BoxError> {
+async fn rebuild(outbox: &Outbox<Postgres>) -> Result<(), BoxError> {
     let note = Note::new("ada", "fill account_list_v2")?;
     let history = outbox.republish("account-list.v2").allow_repeated_effects();
     println!("{}", history.finish(&note).await?);
@@ -137,7 +137,7 @@ async fn rebuild(outbox: &Outbox<Sqlite>) -> Result<(), BoxError> {
 }
 
 /// The number of events that the consumer has not handled yet.
-async fn missing(outbox: &Outbox<Sqlite>) -> Result<u64, BoxError> {
+async fn missing(outbox: &Outbox<Postgres>) -> Result<u64, BoxError> {
     let history = outbox.republish("account-list.v2").allow_repeated_effects();
     let report = history.dry_run().await?;
     Ok(report.events - report.duplicates)
@@ -145,7 +145,7 @@ async fn missing(outbox: &Outbox<Sqlite>) -> Result<u64, BoxError> {
 // ANCHOR_END: rebuild
 
 /// Deposits a cent, and renames the account.
-async fn change(outbox: &Outbox<Sqlite>, account_id: i64, name: &str) -> Result<()> {
+async fn change(outbox: &Outbox<Postgres>, account_id: i64, name: &str) -> Result<()> {
     let mut uow = outbox.begin(MessageContext::new()).await?;
     let (cents, name) = (1, name.to_owned());
     let change = |account: &mut Account| {
@@ -157,6 +157,7 @@ async fn change(outbox: &Outbox<Sqlite>, account_id: i64, name: &str) -> Result<
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_new_consumer_rebuilds_the_list_while_events_arrive() -> TestResult {
     let outbox = outbox().await?;
     let old_release = start(&outbox, "account-list.v1").await?;
@@ -196,12 +197,13 @@ async fn a_new_consumer_rebuilds_the_list_while_events_arrive() -> TestResult {
     let list: Vec<(String, i64)> = list.fetch_all(outbox.pool()).await?;
     let list: Vec<_> = list.iter().map(|(name, cents)| (&**name, *cents)).collect();
     assert_eq!(list, [("before", 3), ("during", 7), ("second", 2)]);
-    let old = sqlx::query_scalar::<_, i64>("SELECT sum(cents) FROM account_list_v1");
+    let old = sqlx::query_scalar::<_, i64>("SELECT sum(cents)::bigint FROM account_list_v1");
     assert_eq!(old.fetch_one(outbox.pool()).await?, 12);
     Ok(())
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_new_consumer_starts_at_the_beginning() -> TestResult {
     let outbox = outbox().await?;
     let old_release = start(&outbox, "account-list.v1").await?;
@@ -223,6 +225,7 @@ async fn a_new_consumer_starts_at_the_beginning() -> TestResult {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn the_same_consumer_rebuilds_nothing_and_the_report_says_so() -> TestResult {
     let outbox = outbox().await?;
     let app = start(&outbox, "account-list.v2").await?;
@@ -260,6 +263,7 @@ async fn the_same_consumer_rebuilds_nothing_and_the_report_says_so() -> TestResu
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_batch_handler_adds_each_deposit_once() -> TestResult {
     let outbox = outbox().await?;
     let app = start(&outbox, "account-sums").await?;
@@ -276,7 +280,7 @@ async fn a_batch_handler_adds_each_deposit_once() -> TestResult {
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn a_batch_adds_several_deposits_to_one_row_on_postgres() -> TestResult {
-    let outbox = Outbox::new("shop", book_listings::postgres("balances", TABLES).await);
+    let outbox = outbox().await?;
     outbox.migrate().await?;
     let deposit = |(account_id, cents)| envelope(Deposited { account_id, cents });
     for batch in [[(2, 1), (1, 2), (2, 4)], [(1, 8), (1, 16), (3, 32)]] {

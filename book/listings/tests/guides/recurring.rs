@@ -5,7 +5,7 @@ use std::time::Duration;
 use outbox_runtime::prelude::*;
 use outbox_runtime::recurring::{Cron, Missed};
 use outbox_runtime::testing::TestApp;
-use sqlx::Sqlite;
+use sqlx::Postgres;
 use time::{Date, Month};
 
 use crate::{BoxError, TestResult, outbox};
@@ -16,7 +16,7 @@ const DAY: Duration = Duration::from_secs(24 * 3600);
 #[domain_event(version = 1)]
 pub struct DayEnded {}
 
-fn app(outbox: Outbox<Sqlite>) -> Result<App<Sqlite>, BoxError> {
+fn app(outbox: Outbox<Postgres>) -> Result<App<Postgres>, BoxError> {
     let nightly = Cron::new("30 2 * * *", "Europe/Berlin")?.missed(Missed::All);
     Ok(App::new(outbox).recurring("end-day", nightly, DayEnded {}))
 }
@@ -29,7 +29,10 @@ pub struct RenewalDue {
 
 // ANCHOR: job
 #[idempotent_handler(consumer = "renewals.start", key = "{message_id}")]
-async fn renew(tick: Envelope<DayEnded>, uow: &mut UnitOfWork<'_, Sqlite>) -> Result<(), BoxError> {
+async fn renew(
+    tick: Envelope<DayEnded>,
+    uow: &mut UnitOfWork<'_, Postgres>,
+) -> Result<(), BoxError> {
     let day = tick.metadata.occurred_at.date();
     let query = sqlx::query_scalar("SELECT id FROM subscriptions WHERE renews_on = $1").bind(day);
     let due: Vec<i64> = query.fetch_all(uow.connection().await?).await?;
@@ -48,7 +51,7 @@ pub struct ReportDue {
 }
 
 async fn subscribe(
-    uow: &mut UnitOfWork<'_, Sqlite>,
+    uow: &mut UnitOfWork<'_, Postgres>,
     customer: i64,
     zone: &str,
 ) -> Result<(), BoxError> {
@@ -58,9 +61,10 @@ async fn subscribe(
 // ANCHOR_END: report
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_week_has_one_renewal_and_one_report() -> TestResult {
     let outbox = outbox().await?;
-    let table = "CREATE TABLE subscriptions (id INTEGER, renews_on TEXT);
+    let table = "CREATE TABLE subscriptions (id BIGINT, renews_on DATE);
         INSERT INTO subscriptions VALUES (7, '2027-03-28')";
     sqlx::raw_sql(table).execute(outbox.pool()).await?;
     let app = app(outbox.clone())?.select_consumers(|name| name.starts_with("renewals."));

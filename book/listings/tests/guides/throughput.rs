@@ -1,6 +1,7 @@
 //! The listing of the guide on throughput.
 
 use outbox_runtime::prelude::*;
+use sqlx::Postgres;
 
 use crate::{TestResult, outbox, start};
 
@@ -29,10 +30,7 @@ impl Wallet {
 
 // ANCHOR: grouped
 #[idempotent_handler(consumer = "wallets.credit", key = "{message_id}", grouped)]
-async fn credit<DB: Stores<Wallet>>(
-    event: Envelope<RefundGranted>,
-    uow: &mut UnitOfWork<'_, DB>,
-) -> Result<()> {
+async fn credit(event: Envelope<RefundGranted>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     let mut wallet = uow.get::<Wallet>(&event.wallet_id).await?;
     wallet.credit(event.cents);
     uow.save(&mut wallet).await
@@ -40,6 +38,7 @@ async fn credit<DB: Stores<Wallet>>(
 // ANCHOR_END: grouped
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn each_refund_is_credited_once() -> TestResult {
     let outbox = outbox().await?;
     let app = start(&outbox, "wallets.").await?;

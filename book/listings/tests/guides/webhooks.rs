@@ -11,7 +11,7 @@ use outbox_runtime::testing::{TestApp, envelope};
 use reqwest::redirect::Policy;
 use serde_json::json;
 use sha2::Sha256;
-use sqlx::{Sqlite, SqlitePool};
+use sqlx::{PgPool, Postgres};
 use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 use tokio::net::TcpListener;
@@ -19,8 +19,9 @@ use tokio::net::TcpListener;
 use crate::{BoxError, TestResult, outbox};
 
 pub const TABLES: &str = "CREATE TABLE endpoints (
-    id INTEGER PRIMARY KEY, url TEXT NOT NULL, secret BLOB NOT NULL, is_active BOOLEAN NOT NULL DEFAULT true,
-    sequence INTEGER NOT NULL DEFAULT 0, paused_until INTEGER NOT NULL DEFAULT 0)";
+    id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, url TEXT NOT NULL, secret BYTEA NOT NULL,
+    is_active BOOLEAN NOT NULL DEFAULT true,
+    sequence BIGINT NOT NULL DEFAULT 0, paused_until BIGINT NOT NULL DEFAULT 0)";
 
 #[domain_event(version = 1)]
 pub struct InvoicePaid {
@@ -39,7 +40,7 @@ pub struct WebhookDue {
 #[idempotent_handler(consumer = "webhooks.fan-out", key = "{message_id}")]
 async fn fan_out(
     event: Envelope<InvoicePaid>,
-    uow: &mut UnitOfWork<'_, Sqlite>,
+    uow: &mut UnitOfWork<'_, Postgres>,
 ) -> Result<(), BoxError> {
     let body = json!({
         "type": "invoice.paid",
@@ -60,7 +61,7 @@ async fn fan_out(
 }
 
 /// The events of one endpoint are handled one after another.
-async fn enqueue(uow: &mut UnitOfWork<'_, Sqlite>, webhook: WebhookDue) -> Result<()> {
+async fn enqueue(uow: &mut UnitOfWork<'_, Postgres>, webhook: WebhookDue) -> Result<()> {
     let sql = "UPDATE endpoints SET sequence = sequence + 1 WHERE id = $1 RETURNING sequence";
     let next = sqlx::query_scalar(sql).bind(webhook.endpoint_id);
     match next.fetch_optional(uow.connection().await?).await? {
@@ -80,7 +81,7 @@ fn sign(secret: &[u8], id: &str, timestamp: i64, body: &str) -> String {
 
 #[derive(Clone)]
 struct Sender {
-    pool: SqlitePool,
+    pool: PgPool,
     http: reqwest::Client,
 }
 
@@ -131,7 +132,7 @@ const BACKOFF_MINUTES: [u64; 4] = [5, 60, 360, 1440];
 #[idempotent_handler(consumer = "webhooks.send", key = "{message_id}", after = send)]
 async fn sent(
     event: Envelope<WebhookDue>,
-    uow: &mut UnitOfWork<'_, Sqlite>,
+    uow: &mut UnitOfWork<'_, Postgres>,
     Answer(outcome): Answer<Outcome>,
 ) -> Result<(), BoxError> {
     let mut webhook = event.event;
@@ -163,7 +164,7 @@ pub struct RetryDue {
 }
 
 #[idempotent_handler(consumer = "webhooks.retry", key = "{message_id}")]
-async fn send_again(event: Envelope<RetryDue>, uow: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
+async fn send_again(event: Envelope<RetryDue>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     enqueue(uow, event.event.webhook).await
 }
 // ANCHOR_END: retry
@@ -207,7 +208,7 @@ async fn start_receiver(requests: Requests) -> TestResult<String> {
     Ok(url)
 }
 
-async fn start(paths: &[&str]) -> TestResult<(TestApp<Sqlite>, SqlitePool, Requests)> {
+async fn start(paths: &[&str]) -> TestResult<(TestApp<Postgres>, PgPool, Requests)> {
     let (outbox, requests) = (outbox().await?, Requests::default());
     let (pool, receiver) = (outbox.pool(), start_receiver(requests.clone()).await?);
     for path in paths {
@@ -225,6 +226,7 @@ async fn start(paths: &[&str]) -> TestResult<(TestApp<Sqlite>, SqlitePool, Reque
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_hanging_endpoint_gets_one_request_and_blocks_no_other() -> TestResult {
     let (app, pool, requests) = start(&["/hanging", "/healthy"]).await?;
     for invoice_id in 0..20 {
@@ -247,6 +249,7 @@ async fn a_hanging_endpoint_gets_one_request_and_blocks_no_other() -> TestResult
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn each_endpoint_gets_signed_requests_until_it_answers() -> TestResult {
     let paths = ["/healthy", "/flaky", "/gone", "/broken"];
     let (app, pool, requests) = start(&paths).await?;

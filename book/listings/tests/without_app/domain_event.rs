@@ -1,6 +1,6 @@
 //! Listings of the chapter on `#[domain_event]`.
 
-use book_listings::SqliteFile;
+use book_listings::postgres;
 use outbox_runtime::prelude::*;
 use outbox_runtime::{DecodeError, Error};
 use serde::Deserialize;
@@ -151,9 +151,10 @@ pub struct OrderPaid {
 // ANCHOR_END: key
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_business_key_is_stored_once() -> Result<(), Error> {
-    let file = SqliteFile::with_tables("").await;
-    let outbox = Outbox::new("payment", file.pool.clone());
+    let pool = postgres("domain_event", "").await;
+    let outbox = Outbox::new("payment", pool);
     outbox.migrate().await?;
 
     // ANCHOR: duplicate

@@ -5,7 +5,7 @@ use std::time::Duration;
 use book_listings::{SqliteFile, postgres};
 use outbox_runtime::prelude::*;
 use outbox_runtime::{Aggregate, Error};
-use sqlx::{Sqlite, SqlitePool};
+use sqlx::{PgPool, Postgres};
 
 typed_id! { pub struct AccountId(i64); }
 
@@ -142,14 +142,14 @@ async fn transfers_balance_on_postgres() -> Result<(), TransferError> {
     transfers_balance(Outbox::new("bank", pool)).await
 }
 
-async fn bank() -> Result<(Outbox<Sqlite>, SqliteFile), Error> {
-    let file = SqliteFile::with_tables(TABLES).await;
-    let outbox = Outbox::new("bank", file.pool.clone());
+async fn bank() -> Result<Outbox<Postgres>, Error> {
+    let pool = postgres("unit_of_work", TABLES).await;
+    let outbox = Outbox::new("bank", pool);
     two_accounts(&outbox).await?;
-    Ok((outbox, file))
+    Ok(outbox)
 }
 
-async fn count(pool: &SqlitePool, what: &'static str) -> i64 {
+async fn count(pool: &PgPool, what: &'static str) -> i64 {
     sqlx::query_scalar(what)
         .fetch_one(pool)
         .await
@@ -157,26 +157,28 @@ async fn count(pool: &SqlitePool, what: &'static str) -> i64 {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn own_sql_shares_the_transaction() -> Result<(), Box<dyn std::error::Error>> {
-    let (outbox, file) = bank().await?;
+    let outbox = bank().await?;
     let id = AccountId::from(1);
     // ANCHOR: own_sql
     let mut uow = outbox.begin(MessageContext::new()).await?;
     uow.update(&id, |account: &mut Account| account.change(-500))
         .await??;
-    sqlx::query("INSERT INTO audit (note) VALUES (?)")
+    sqlx::query("INSERT INTO audit (note) VALUES ($1)")
         .bind("500 cents went out")
         .execute(&mut *uow.connection().await?)
         .await?;
     uow.commit().await?; // the account, the event and the note
     // ANCHOR_END: own_sql
-    assert_eq!(count(&file.pool, "SELECT count(*) FROM audit").await, 1);
+    assert_eq!(count(outbox.pool(), "SELECT count(*) FROM audit").await, 1);
     Ok(())
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_savepoint_rolls_back_a_part() -> Result<(), Box<dyn std::error::Error>> {
-    let (outbox, file) = bank().await?;
+    let outbox = bank().await?;
     let (first, second) = (AccountId::from(1), AccountId::from(2));
     // ANCHOR: savepoint
     let mut uow = outbox.begin(MessageContext::new()).await?;
@@ -191,7 +193,7 @@ async fn a_savepoint_rolls_back_a_part() -> Result<(), Box<dyn std::error::Error
     uow.commit().await?;
     // ANCHOR_END: savepoint
     assert_eq!(
-        count(&file.pool, "SELECT count(*) FROM outbox_message").await,
+        count(outbox.pool(), "SELECT count(*) FROM outbox_message").await,
         1
     );
     assert_eq!(
@@ -202,8 +204,9 @@ async fn a_savepoint_rolls_back_a_part() -> Result<(), Box<dyn std::error::Error
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn an_event_needs_no_aggregate() -> Result<(), Error> {
-    let (outbox, file) = bank().await?;
+    let outbox = bank().await?;
     // ANCHOR: raise
     let mut uow = outbox.begin(MessageContext::new()).await?;
     uow.raise(DayClosed {
@@ -212,19 +215,20 @@ async fn an_event_needs_no_aggregate() -> Result<(), Error> {
     uow.commit().await?;
     // ANCHOR_END: raise
     assert_eq!(
-        count(&file.pool, "SELECT count(*) FROM outbox_message").await,
+        count(outbox.pool(), "SELECT count(*) FROM outbox_message").await,
         1
     );
     Ok(())
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_unit_of_work_joins_a_transaction() -> Result<(), Box<dyn std::error::Error>> {
-    let (outbox, file) = bank().await?;
-    let pool = &file.pool;
+    let outbox = bank().await?;
+    let pool = outbox.pool();
     let id = AccountId::from(1);
     // ANCHOR: join
-    let mut transaction = pool.begin_with("BEGIN IMMEDIATE").await?;
+    let mut transaction = pool.begin().await?;
     sqlx::query("INSERT INTO audit (note) VALUES ('from old code')")
         .execute(&mut *transaction)
         .await?;
@@ -241,8 +245,9 @@ async fn a_unit_of_work_joins_a_transaction() -> Result<(), Box<dyn std::error::
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn an_unsaved_event_is_never_lost() -> Result<(), Box<dyn std::error::Error>> {
-    let (outbox, _file) = bank().await?;
+    let outbox = bank().await?;
     // ANCHOR: unsaved
     let mut uow = outbox.begin(MessageContext::new()).await?;
     let mut account = uow.get::<Account>(&AccountId::from(1)).await?;
@@ -259,8 +264,9 @@ pub struct ReminderDue {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn an_event_is_scheduled_and_cancelled() -> Result<(), Error> {
-    let (outbox, file) = bank().await?;
+    let outbox = bank().await?;
     // ANCHOR: schedule
     let mut uow = outbox.begin(MessageContext::new()).await?;
     let account_id = AccountId::from(1);
@@ -271,7 +277,7 @@ async fn an_event_is_scheduled_and_cancelled() -> Result<(), Error> {
     uow.commit().await?;
     // ANCHOR_END: schedule
     let rows = "SELECT count(*) FROM outbox_scheduled";
-    assert_eq!(count(&file.pool, rows).await, 1);
+    assert_eq!(count(outbox.pool(), rows).await, 1);
     // ANCHOR: reschedule
     let mut uow = outbox.begin(MessageContext::new()).await?;
     let account_id = AccountId::from(1);
@@ -280,7 +286,7 @@ async fn an_event_is_scheduled_and_cancelled() -> Result<(), Error> {
         .await?;
     uow.commit().await?;
     // ANCHOR_END: reschedule
-    assert_eq!(count(&file.pool, rows).await, 1);
+    assert_eq!(count(outbox.pool(), rows).await, 1);
     // ANCHOR: cancel
     let mut uow = outbox.begin(MessageContext::new()).await?;
     let account_id = AccountId::from(1);
@@ -289,13 +295,14 @@ async fn an_event_is_scheduled_and_cancelled() -> Result<(), Error> {
     uow.commit().await?;
     // ANCHOR_END: cancel
     assert!(in_time);
-    assert_eq!(count(&file.pool, rows).await, 0);
+    assert_eq!(count(outbox.pool(), rows).await, 0);
     Ok(())
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn many_are_loaded_at_once() -> Result<(), Error> {
-    let (outbox, _file) = bank().await?;
+    let outbox = bank().await?;
     // ANCHOR: loads
     let (first, second) = (AccountId::from(1), AccountId::from(2));
     let mut uow = outbox.begin(MessageContext::new()).await?;
@@ -331,8 +338,9 @@ async fn a_row_lock_makes_others_wait_on_postgres() -> Result<(), TransferError>
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL"]
 async fn a_context_is_inherited_by_events() -> Result<(), Error> {
-    let (outbox, file) = bank().await?;
+    let outbox = bank().await?;
     // ANCHOR: context
     let context = MessageContext::new()
         .correlation_id("transfer-2026-000123")
@@ -346,8 +354,8 @@ async fn a_context_is_inherited_by_events() -> Result<(), Error> {
     })?;
     uow.commit().await?;
     let (correlation, headers): (String, String) =
-        sqlx::query_as("SELECT correlation_id, headers FROM outbox_message")
-            .fetch_one(&file.pool)
+        sqlx::query_as("SELECT correlation_id, headers::text FROM outbox_message")
+            .fetch_one(outbox.pool())
             .await
             .expect("a row");
     assert_eq!(

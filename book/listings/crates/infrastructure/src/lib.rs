@@ -3,12 +3,12 @@
 // ANCHOR: infrastructure
 use orders_domain::{Order, PaymentReceived, WrongAmount};
 use outbox_runtime::prelude::*;
-use sqlx::Sqlite;
+use sqlx::Postgres;
 
 #[idempotent_handler(consumer = "orders.pay", key = "{message_id}")]
 async fn pay(
     event: Envelope<PaymentReceived>,
-    uow: &mut UnitOfWork<'_, Sqlite>,
+    uow: &mut UnitOfWork<'_, Postgres>,
 ) -> Result<(), PayError> {
     let pay = |order: &mut Order| order.pay(event.cents);
     Ok(uow.update(&event.order_id, pay).await??)

@@ -7,7 +7,7 @@ use std::{env, fs};
 use outbox_tests::brokers::suite::Capabilities;
 use outbox_tests::brokers::{Kafka, Nats, RabbitMq, Redis};
 
-const PAGE: &str = "../book/src/brokers/index.md";
+const PAGE: &str = "../book/src/reference/brokers.md";
 const BEGIN: &str = "<!-- capabilities: begin -->\n";
 const END: &str = "<!-- capabilities: end -->";
 /// Makes the test rewrite the table.

@@ -117,7 +117,7 @@ async fn invalid_options_are_explained() {
 
 #[test]
 fn the_book_lists_each_flag() {
-    let page = include_str!("../../../../book/src/relay.md");
+    let page = include_str!("../../../../book/src/reference/relay.md");
     let cli = Cli::command();
     let flags = cli.find_subcommand("relay").unwrap().get_arguments();
     for flag in flags.filter(|flag| flag.get_help_heading() != Some("Broker")) {

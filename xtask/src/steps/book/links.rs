@@ -3,7 +3,7 @@
 //! `cargo xtask ci` checks the links between all Markdown files with `lychee`. But a link to a file outside of the book,
 //! or to a page that `SUMMARY.md` lacks, is broken only here.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Component, Path, PathBuf};
 
 use anyhow::Result;
@@ -14,10 +14,7 @@ const GENERATED: [&str; 3] = ["404.html", "print.html", "toc.html"];
 /// Finds links to missing pages and headings.
 pub(super) fn check(pages: &[PathBuf]) -> Result<Vec<String>> {
     let mut texts = BTreeMap::new();
-    for page in pages
-        .iter()
-        .filter(|page| !GENERATED.iter().any(|name| page.ends_with(name)))
-    {
+    for page in pages.iter().filter(|page| is_written(page)) {
         texts.insert(page.clone(), super::read(page)?);
     }
     let mut errors = Vec::new();
@@ -29,6 +26,24 @@ pub(super) fn check(pages: &[PathBuf]) -> Result<Vec<String>> {
         }
     }
     Ok(errors)
+}
+
+/// All places below `folder` to which others can link, as `page#heading`.
+pub(super) fn targets(folder: &Path, pages: &[PathBuf]) -> Result<BTreeSet<String>> {
+    let mut targets = BTreeSet::new();
+    for page in pages.iter().filter(|page| is_written(page)) {
+        let (name, text) = (page.strip_prefix(folder)?.display(), super::read(page)?);
+        targets.extend(
+            attributes(content(&text), "id")
+                .iter()
+                .map(|id| format!("{name}#{id}")),
+        );
+    }
+    Ok(targets)
+}
+
+fn is_written(page: &Path) -> bool {
+    !GENERATED.iter().any(|name| page.ends_with(name))
 }
 
 fn broken(page: &Path, link: &str, texts: &BTreeMap<PathBuf, String>) -> Option<&'static str> {

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result, bail};
+use outbox_test_support::released;
 
 use crate::cli::{BookOptions, Policy};
 use crate::install::MDBOOK;
@@ -22,12 +23,17 @@ pub(crate) fn run(workspace: &Workspace, options: &BookOptions) -> Result<bool> 
         copy_code(workspace, true)?;
     }
     let mut report = Report::new(false);
-    step(workspace, Policy::default(), &mut report)?;
+    check(workspace, Policy::default(), options.write, &mut report)?;
     Ok(report.finish())
 }
 
 /// Checks the pages, and builds the book.
 pub(super) fn step(workspace: &Workspace, policy: Policy, report: &mut Report) -> Result<()> {
+    check(workspace, policy, false, report)
+}
+
+/// `extends` adds new headings to the list of those that must stay.
+fn check(workspace: &Workspace, policy: Policy, extends: bool, report: &mut Report) -> Result<()> {
     report.step("code in the book's pages", || {
         let mut errors = copy_code(workspace, false)?;
         let chapters = chapters(workspace)?;
@@ -47,6 +53,10 @@ pub(super) fn step(workspace: &Workspace, policy: Policy, report: &mut Report) -
         let mut errors = build(&mdbook, &book)?;
         let pages = files(&book.join("book"), "html")?;
         errors.extend(links::check(&pages)?);
+        let targets = links::targets(&book.join("book"), &pages)?;
+        if let Err(error) = released::check("book", &targets, extends) {
+            errors.push(error.replace("xtask lists", "xtask book"));
+        }
         Ok(outcome(&errors, &pages))
     })?;
     Ok(())

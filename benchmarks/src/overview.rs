@@ -91,15 +91,16 @@ mod tests {
     }
 
     #[test]
-    fn each_row_of_the_book_is_in_the_overview() {
+    fn the_book_has_each_row() {
         let page = include_str!("../../book/src/performance.md");
-        let rows = page
-            .lines()
-            .filter(|line| line.starts_with("| ") && !line.starts_with("| what"));
-        let labels = Vec::from_iter(rows.filter_map(|line| line.split('|').nth(1)));
-        assert!(!labels.is_empty());
-        for label in labels {
-            assert!(ROWS.contains(&format!("| {} |", label.trim())), "{label}");
-        }
+        let labels = |text: &'static str| {
+            let cells = text.lines().filter_map(|line| line.split('|').nth(1));
+            Vec::from_iter(
+                cells
+                    .map(str::trim)
+                    .filter(|label| *label != "what" && !label.starts_with('-')),
+            )
+        };
+        assert_eq!(labels(page), labels(ROWS));
     }
 }

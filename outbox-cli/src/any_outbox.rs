@@ -15,6 +15,9 @@ pub enum AnyOutbox {
     Postgres(Outbox<sqlx::Postgres>),
     /// On any database, from [`Outbox::operations`].
     Operations(Arc<dyn Operations>),
+    /// On MySQL or MariaDB.
+    #[cfg(feature = "mysql")]
+    MySql(Outbox<sqlx::MySql>),
 }
 
 impl AnyOutbox {
@@ -24,6 +27,8 @@ impl AnyOutbox {
             Self::Sqlite(outbox) => outbox.operations(),
             #[cfg(feature = "postgres")]
             Self::Postgres(outbox) => outbox.operations(),
+            #[cfg(feature = "mysql")]
+            Self::MySql(outbox) => outbox.operations(),
             Self::Operations(operations) => operations,
         }
     }
@@ -40,6 +45,13 @@ impl From<Outbox<sqlx::Sqlite>> for AnyOutbox {
 impl From<Outbox<sqlx::Postgres>> for AnyOutbox {
     fn from(outbox: Outbox<sqlx::Postgres>) -> Self {
         Self::Postgres(outbox)
+    }
+}
+
+#[cfg(feature = "mysql")]
+impl From<Outbox<sqlx::MySql>> for AnyOutbox {
+    fn from(outbox: Outbox<sqlx::MySql>) -> Self {
+        Self::MySql(outbox)
     }
 }
 

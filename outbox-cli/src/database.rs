@@ -16,12 +16,17 @@ use tokio::sync::OnceCell;
 use tokio::time::timeout;
 
 use self::parameters::Url;
+use crate::errors::mysql_tls_problem;
 use crate::output::warn;
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 pub(crate) const DEFAULT_NAME: &str = "default";
+/// The name of the migration that creates the tables. Its number depends on the database.
+pub(crate) const FIRST_MIGRATION: &str = "outbox";
 const UNSUPPORTED: &str = "unsupported database URL; use postgres://USER@HOST/DATABASE, sqlite://FILE, or libpq's \
                            `host=HOST dbname=DATABASE`, with single quotes around values that have spaces";
+const MYSQL_MODES: &str =
+    " (`ssl-mode` is disabled, preferred, required, verify_ca or verify_identity)";
 const ENCODE: &str = "percent-encode the password: / as %2F, ? as %3F, # as %23, and % as %25";
 
 /// The database of one service. It is connected when it is first needed.
@@ -99,7 +104,9 @@ impl Database {
         other.url.schema = Some(schema.clone());
         if let Ok(outbox) = other.connect_quietly().await
             && let Ok(missing) = outbox.missing_migrations().await
-            && missing.first().is_none_or(|first| first.version > 1)
+            && missing
+                .first()
+                .is_none_or(|first| first.name != FIRST_MIGRATION)
         {
             bail!(
                 "this would create a second outbox beside that in the schema {schema}, because `{parameter}` has no effect; write `outbox_schema={schema}` in the URL"
@@ -127,6 +134,16 @@ impl Database {
                 self.connect_to::<sqlx::Postgres>(self.url.with_system_roots(self.options()?))
                     .await
             }
+            #[cfg(feature = "mysql")]
+            Some("mysql" | "mariadb") => {
+                let options: sqlx::mysql::MySqlConnectOptions = self.options()?;
+                if options.get_database().is_none() {
+                    bail!(
+                        "the URL names no database; write mysql://USER@HOST/DATABASE, and {ENCODE}"
+                    );
+                }
+                self.connect_to::<sqlx::MySql>(options).await
+            }
             #[cfg(not(feature = "sqlite"))]
             Some("sqlite") => {
                 bail!("this build has no SQLite; install it with `--features sqlite`")
@@ -135,14 +152,21 @@ impl Database {
             Some("postgres" | "postgresql") => {
                 bail!("this build has no PostgreSQL; install it with `--features postgres`")
             }
+            #[cfg(not(feature = "mysql"))]
+            Some("mysql" | "mariadb") => {
+                bail!(
+                    "this build has no MySQL, because the feature `mysql` is unfinished; use postgres:// or sqlite://"
+                )
+            }
             _ => bail!(UNSUPPORTED),
         }
     }
 
     fn options<T: FromStr>(&self) -> Result<T> {
+        let modes = if self.url.is_mysql() { MYSQL_MODES } else { "" };
         // The error of the parser can contain a part of the password.
         let invalid =
-            |_| anyhow!("invalid database URL; check its port and parameters, and {ENCODE}");
+            |_| anyhow!("invalid database URL; check its port and parameters{modes}, and {ENCODE}");
         self.url.text().parse().map_err(invalid)
     }
 
@@ -162,6 +186,12 @@ impl Database {
             && let Some(problem) = self.url.unreadable_file()
         {
             bail!(problem);
+        }
+        if let Err(error) = &connection
+            && self.url.is_mysql()
+            && let Some(problem) = mysql_tls_problem(error)
+        {
+            bail!("can't connect: {problem}");
         }
         let _ = connection.context("can't connect")?.close().await;
         let pool = PoolOptions::new()

@@ -6,6 +6,7 @@ use std::time::Duration;
 use anyhow::{Result, anyhow};
 use outbox_runtime::Error;
 use outbox_runtime::inspect::Finding;
+use sqlx::error::DatabaseError;
 use tokio::time::timeout;
 
 const UNREACHABLE: &str = "check the host and the port in the URL, and that the server runs";
@@ -81,13 +82,45 @@ fn of_database(error: &sqlx::Error) -> Option<String> {
         sqlx::Error::Io(error) => (error.to_string(), UNREACHABLE),
         sqlx::Error::PoolTimedOut => ("the server did not answer".to_owned(), UNREACHABLE),
         sqlx::Error::Tls(error) => (error.to_string(), TLS),
-        sqlx::Error::Database(error) => (
-            error.message().to_owned(),
-            remedy(&error.code().unwrap_or_default()),
-        ),
+        sqlx::Error::Database(error) => (error.message().to_owned(), remedy(&code_of(&**error))),
         _ => return None,
     };
     Some(format!("{cause}; {remedy}"))
+}
+
+/// Explains a failed connection with the parameters of MySQL, which differ from those of PostgreSQL.
+pub(crate) fn mysql_tls_problem(error: &sqlx::Error) -> Option<String> {
+    let cause = match error {
+        sqlx::Error::Configuration(error) if error.to_string().contains("RSA") => {
+            "the server accepts the password only over TLS".to_owned()
+        }
+        sqlx::Error::Io(error) if error.kind() == ErrorKind::InvalidData => error.to_string(),
+        sqlx::Error::Tls(error) => error.to_string(),
+        _ => return None,
+    };
+    let remedy = match cfg!(feature = "postgres") {
+        true => "check `ssl-mode` and `ssl-ca` in the URL, and the server's certificate",
+        false => "install the command with the feature `postgres`, which adds TLS",
+    };
+    Some(format!("{cause}; {remedy}"))
+}
+
+/// The code for [`remedy`]. MySQL has one SQLSTATE for many causes, so its numbers become PostgreSQL's codes.
+fn code_of(error: &dyn DatabaseError) -> String {
+    #[cfg(feature = "mysql")]
+    if let Some(error) = error.try_downcast_ref::<sqlx::mysql::MySqlDatabaseError>() {
+        let code = match error.number() {
+            1045 | 1698 => "28000",
+            1049 => "3D000",
+            1044 | 1142 | 1143 | 1227 => "42501",
+            1290 | 1792 | 1836 => "25006",
+            1021 | 1114 => "53100",
+            1040 | 1053 | 1203 => "53300",
+            _ => "",
+        };
+        return code.to_owned();
+    }
+    error.code().unwrap_or_default().into_owned()
 }
 
 /// The codes with five characters are PostgreSQL's, the others SQLite's.

@@ -17,7 +17,8 @@ const SHOWN_TABLES: usize = 5;
 
 #[derive(clap::Args)]
 #[command(
-    after_help = "It changes nothing. Privileges and settings are those of the user in the URL.
+    after_help = "It repairs nothing. If the database has reused log ids, it can store the incident `reused_ids`.
+Privileges and settings are those of the user in the URL.
 Exit codes: 0 no problems, 1 warnings, 2 a critical problem."
 )]
 pub(crate) struct Args {

@@ -3,7 +3,7 @@ use std::io::{self, IsTerminal};
 use anyhow::Result;
 use serde::Serialize;
 
-use crate::database::Database;
+use crate::database::{Database, FIRST_MIGRATION};
 use crate::output::{Report, Severity, Text};
 use crate::session::{Session, ask};
 
@@ -45,7 +45,10 @@ async fn confirm(session: &Session) -> Result<()> {
     let plans = session.each(|database| run_on(database, true)).await?;
     let (mut text, mut is_change) = (Text::default(), false);
     for (database, Migrated { migrations, .. }) in plans.reports() {
-        if migrations.first().is_some_and(|first| first.version > 1) {
+        if migrations
+            .first()
+            .is_some_and(|first| first.name != FIRST_MIGRATION)
+        {
             is_change = true;
             for Migration { version, name, .. } in migrations {
                 text.line(format!(
@@ -72,7 +75,10 @@ async fn run_on(database: &Database, dry_run: bool) -> Result<Migrated> {
             sql: one.sql.into_owned(),
         })
         .collect();
-    if migrations.first().is_some_and(|first| first.version == 1) {
+    if migrations
+        .first()
+        .is_some_and(|first| first.name == FIRST_MIGRATION)
+    {
         database.refuse_second_outbox().await?;
     }
     if !dry_run && !migrations.is_empty() {

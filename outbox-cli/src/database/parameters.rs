@@ -8,6 +8,8 @@ use percent_encoding::percent_decode_str;
 /// The parameters that sqlx reads, beside those for files.
 const OF_POSTGRES: &str = "sslmode ssl-mode statement-cache-capacity host hostaddr port dbname user password application_name options";
 const OF_SQLITE: &str = "mode cache immutable vfs";
+const OF_MYSQL: &str = "sslmode ssl-mode statement-cache-capacity charset collation socket timezone time-zone tls-sni-servername";
+const MYSQL_ROOT_FILE: &str = "sslca ssl-ca";
 const ROOT_FILE: &str = "sslrootcert ssl-root-cert ssl-ca";
 const CLIENT_FILES: &str = "sslcert ssl-cert sslkey ssl-key";
 const MODE: &str = "sslmode ssl-mode";
@@ -61,9 +63,16 @@ impl Url {
         url
     }
 
+    pub(super) fn is_mysql(&self) -> bool {
+        matches!(self.base.split(':').next(), Some("mysql" | "mariadb"))
+    }
+
     fn reads(&self, name: &str) -> bool {
         match self.base.starts_with("sqlite") {
             true => is_one_of(name, OF_SQLITE),
+            false if self.is_mysql() => [OF_MYSQL, MYSQL_ROOT_FILE, CLIENT_FILES]
+                .iter()
+                .any(|names| is_one_of(name, names)),
             false => {
                 name.starts_with("options[")
                     || [OF_POSTGRES, ROOT_FILE, CLIENT_FILES]
@@ -132,6 +141,9 @@ impl Url {
                 name if names_schema(name) => {
                     "name the schema of the outbox tables with `outbox_schema`"
                 }
+                name if self.is_mysql() && (name.contains("ssl") || name.contains("tls")) => {
+                    "`ssl-mode=verify_identity` requires TLS and verifies the server"
+                }
                 "ssl" | "tls" | "ssl_mode" | "sslmode" | "sslaccept" | "channel_binding" => {
                     "`sslmode=verify-full` requires TLS and verifies the server"
                 }
@@ -143,6 +155,16 @@ impl Url {
             format!("the parameter `{name}` has no effect; {remedy}")
         };
         let mut warnings = Vec::from_iter(self.ignored.iter().map(describe));
+        if self.is_mysql() {
+            let mode = self.value(MODE).unwrap_or_default().to_lowercase();
+            if self.value(MYSQL_ROOT_FILE).is_some() && !mode.starts_with("verify") {
+                warnings.push(
+                    "the parameter `ssl-ca` has no effect; add `ssl-mode=verify_identity`"
+                        .to_owned(),
+                );
+            }
+            return warnings;
+        }
         let mode = self.value(MODE).or_else(|| std::env::var("PGSSLMODE").ok());
         if let Some(root) = self.value(ROOT_FILE)
             && mode.map_or(root != "system", |mode| {
@@ -158,9 +180,18 @@ impl Url {
 
     /// Names a certificate or a key that can't be read. The error of sqlx names neither it nor its parameter.
     pub(super) fn unreadable_file(&self) -> Option<String> {
-        ROOT_FILE.split(' ').chain(CLIENT_FILES.split(' ')).find_map(|name| {
-            let path = self.value(name).or_else(|| std::env::var(format!("PG{}", name.to_uppercase())).ok());
-            let path = path.filter(|path| path != "system" && !path.contains("-----"))?;
+        let root = if self.is_mysql() {
+            MYSQL_ROOT_FILE
+        } else {
+            ROOT_FILE
+        };
+        root.split(' ').chain(CLIENT_FILES.split(' ')).find_map(|name| {
+            let variable = || std::env::var(format!("PG{}", name.to_uppercase())).ok();
+            let path = match self.is_mysql() {
+                true => self.value(name),
+                false => self.value(name).or_else(variable).filter(|path| path != "system"),
+            };
+            let path = path.filter(|path| !path.contains("-----"))?;
             let error = File::open(&path).err()?;
             Some(format!("can't read the certificate or key of `{name}`, {path}: {error}; check its path and permissions"))
         })

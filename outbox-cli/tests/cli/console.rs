@@ -11,7 +11,7 @@ const PARKED: &str = "INSERT INTO outbox_parked_lane (consumer, lane, waits_for)
         INSERT INTO outbox_parked_message (consumer, lane, message_id, event_type, schema_version, occurred_at, payload)
         VALUES ('mail', 'a', randomblob(16), 'Sent', 1, 0, '\"card-4711\"')";
 
-async fn get(url: &str, page: &str) -> String {
+pub async fn get(url: &str, page: &str) -> String {
     get_with(url, page, "").await
 }
 

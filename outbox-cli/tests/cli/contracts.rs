@@ -58,6 +58,10 @@ async fn child_process() {
     let cli = Cli::parse_from(format!("outbox contracts check {args}").split_whitespace());
     let own = match url.starts_with("postgres") {
         true => Outbox::new("shop", sqlx::PgPool::connect_lazy(&url).unwrap()).operations(),
+        #[cfg(feature = "mysql")]
+        false if url.starts_with("mysql") => {
+            Outbox::new("shop", sqlx::MySqlPool::connect_lazy(&url).unwrap()).operations()
+        }
         false => Outbox::new("shop", sqlx::SqlitePool::connect_lazy(&url).unwrap()).operations(),
     };
     let code = cli.run_with(own).await;

@@ -12,7 +12,7 @@ async fn fails(databases: &str, remedy: &str) {
 #[tokio::test]
 async fn wrong_urls_are_explained_without_their_passwords() {
     fails("", "pass `--database NAME=URL`").await;
-    fails("mysql://ada:secret@host/shop", "use postgres://").await;
+    fails("oracle://ada:secret@host/shop", "use postgres://").await;
     fails("postgres://ada:secret/x@host/shop", "percent-encode").await;
     fails(
         "postgres://ada:secret@127.0.0.1:1/shop",

@@ -166,12 +166,12 @@ pub async fn listed<DB: TestDatabase>(
 
 async fn events_are_listed_by_state_in_pages<DB: TestDatabase>(fixture: Fixture<DB>) {
     let rows = format!(
-        "{} INSERT INTO outbox_message (shard, event_type, aggregate_type, aggregate_id, correlation_id, payload)
+        "INSERT INTO outbox_message (shard, event_type, aggregate_type, aggregate_id, correlation_id, payload)
          SELECT n % 2, 'Type' || (n % 3), 'Order', 'order-' || (n % 4), 'request-' || (n % 5), '{{\"card\": \"secret\"}}'
-         FROM numbers;
+         FROM {};
          UPDATE outbox_shard SET position = CASE shard WHEN 0 THEN 4 ELSE 9 END;
          INSERT INTO outbox_scheduled (due_at, event_type, payload) VALUES ({}, 'Reminded', '{{}}')",
-        numbers(12),
+        numbers::<DB>(12),
         ago::<DB>("-3600")
     );
     fixture.run_sql(&rows).await;
@@ -231,15 +231,15 @@ async fn activity_shows_an_outage_of_the_relay<DB: TestDatabase>(fixture: Fixtur
         "INSERT INTO outbox_journal (instance, from_position, to_position, messages, published_at)";
     let (instance, published_at) = (uuid::<DB>(PLACED), ago::<DB>(&format!("{age} - 60")));
     let rows = format!(
-        "{} INSERT INTO outbox_message (shard, event_type, occurred_at, payload)
-         SELECT n % 64, 'Ticked', {}, '{{}}' FROM numbers;
-         {} {journal} SELECT {instance}, CASE WHEN n > 480 THEN n - 3 ELSE n END, n,
+        "INSERT INTO outbox_message (shard, event_type, occurred_at, payload)
+         SELECT n % 64, 'Ticked', {}, '{{}}' FROM {};
+         {journal} SELECT {instance}, CASE WHEN n > 480 THEN n - 3 ELSE n END, n,
              CASE WHEN n > 480 THEN 4 ELSE 1 END, {published_at}
-         FROM numbers WHERE n <= 480 OR n % 4 = 0;
+         FROM {} WHERE n <= 480 OR n % 4 = 0;
          UPDATE outbox_shard SET position = 720",
-        numbers(1_440),
         ago::<DB>(age),
-        numbers(720),
+        numbers::<DB>(1_440),
+        numbers::<DB>(720),
     );
     fixture.run_sql(&rows).await;
     let mut expected = [

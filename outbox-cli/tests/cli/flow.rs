@@ -12,6 +12,7 @@ use outbox_tests::{Fixture, TestDatabase, on_both_databases};
 use serde_json::{Value, json};
 
 use crate::command::{CONFIRMED, assert_fields, outbox};
+use crate::rows::numbers;
 
 on_both_databases!(
     a_nul_in_a_header_stops_no_search,
@@ -94,9 +95,9 @@ async fn start<DB: TestDatabase>(fixture: &Fixture<DB>, prefix: &'static str) ->
 /// Commits `number` events for the kite `red`, with the correlation id `order-1`.
 async fn order<DB: TestDatabase>(fixture: &Fixture<DB>, number: u32) {
     let insert = format!(
-        r#"WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < {number})
-           INSERT INTO outbox_message (event_type, correlation_id, payload)
-           SELECT 'KiteOrdered', 'order-1', '{{"kite": "red", "card": "secret"}}' FROM numbers"#
+        r#"INSERT INTO outbox_message (event_type, correlation_id, payload)
+           SELECT 'KiteOrdered', 'order-1', '{{"kite": "red", "card": "secret"}}' FROM {}"#,
+        numbers::<DB>(number)
     );
     fixture.run_sql(&insert).await;
     fixture.outbox.wake();
@@ -202,10 +203,7 @@ async fn a_trace_names_what_is_stuck<DB: TestDatabase>(fixture: Fixture<DB>) {
         .check(2, &["without down", "without broken", "out of paint"]);
 }
 
-async fn a_lost_event_is_found_and_republished<DB: TestDatabase>(fixture: Fixture<DB>)
-where
-    outbox_cli::AnyOutbox: From<Outbox<DB>>,
-{
+async fn a_lost_event_is_found_and_republished<DB: TestDatabase>(fixture: Fixture<DB>) {
     let url = &fixture.url;
     start(&fixture, "kite.pack").await.shutdown().await.unwrap();
     order(&fixture, 2).await;
@@ -222,7 +220,7 @@ where
     }
     let mounted = || {
         outbox_cli::Cli::parse_from(["outbox", "reconcile", "--grace", "0s"])
-            .run_with(fixture.outbox.clone())
+            .run_with(fixture.outbox.operations())
     };
     assert_eq!(mounted().await, ExitCode::from(1));
     outbox(url, "republish nobody --dry-run")

@@ -19,9 +19,12 @@ async fn an_invalid_row_names_its_column_and_can_be_corrected<DB: TestDatabase>(
 ) {
     let (invalid, valid) = match DB::NAME {
         "SQLite" => ("CURRENT_TIMESTAMP", "0"),
+        "MySQL" => ("'0000-00-00'", "now()"),
         _ => ("'infinity'", "now()"),
     };
-    let insert = "INSERT INTO outbox_message (event_type, payload, occurred_at)";
+    // Otherwise, the default mode of MySQL refuses the zero date.
+    let ignore = if DB::NAME == "MySQL" { "IGNORE" } else { "" };
+    let insert = format!("INSERT {ignore} INTO outbox_message (event_type, payload, occurred_at)");
     fixture
         .run_sql(&format!("{insert} VALUES ('E', '{{}}', {invalid})"))
         .await;

@@ -21,11 +21,11 @@ on_both_databases!(
 /// One published event in each second. Five have the same aggregate and correlation id.
 fn events<DB: TestDatabase>(number: u32) -> String {
     format!(
-        "{} INSERT INTO outbox_message (shard, event_type, aggregate_type, aggregate_id, correlation_id, occurred_at, payload)
-         SELECT n % 64, 'Type' || (n % 2), 'Order', 'order-' || (n / 5), 'request-' || (n / 5), {}, '{{}}' FROM numbers;
+        "INSERT INTO outbox_message (shard, event_type, aggregate_type, aggregate_id, correlation_id, occurred_at, payload)
+         SELECT n % 64, 'Type' || (n % 2), 'Order', 'order-' || (n / 5), 'request-' || (n / 5), {}, '{{}}' FROM {};
          UPDATE outbox_shard SET position = {number}",
-        numbers(number),
         ago::<DB>(&format!("{number} - n")),
+        numbers::<DB>(number),
     )
 }
 
@@ -67,7 +67,11 @@ async fn no_page_skips_a_message_that_was_parked_together_with_another<DB: TestD
 async fn only_the_dry_run_of_a_bounded_filter_ends_early<DB: TestDatabase>(fixture: Fixture<DB>) {
     fixture.run_sql(&events::<DB>(1_001)).await;
     park(&fixture, "mail", "true").await;
-    fixture.run_sql("ANALYZE").await;
+    let analyze = match DB::NAME {
+        "MySQL" => "ANALYZE TABLE outbox_parked_lane, outbox_parked_message",
+        _ => "ANALYZE",
+    };
+    fixture.run_sql(analyze).await;
     let (outbox, filter) = (fixture.outbox.operations(), ParkedFilter::new().bounded());
     let (action, mut ignore) = (OperatorAction::Requeue, |_| {});
     let plan = outbox.change_messages(action, filter.clone().into(), Mode::DryRun, &mut ignore);

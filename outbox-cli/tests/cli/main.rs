@@ -20,6 +20,8 @@ mod hints;
 mod input;
 mod large_tables;
 mod messages;
+#[cfg(all(feature = "mysql", feature = "console"))]
+mod mysql;
 mod order;
 mod parcels;
 mod passwords;

@@ -42,7 +42,7 @@ fn values(number: usize) -> (Vec<String>, std::net::TcpListener) {
             password += MARK;
         }
         let escaped = password.replace('\\', r"\\").replace('\'', r"\'");
-        match rng.usize(..6) {
+        match rng.usize(..8) {
             0 => format!("shop=postgres://ada:{password}@{address}/shop"),
             1 => format!("REDIS://:{password}@{address}"),
             2 => format!("amqps://ada@home:{password}@{address}/%2f?a=b"),
@@ -51,6 +51,8 @@ fn values(number: usize) -> (Vec<String>, std::net::TcpListener) {
                 "kafka://{address}?sasl.password={}",
                 password.replace(' ', "+")
             ),
+            5 => format!("mysql://ada:{password}@{address}/shop"),
+            6 => format!("mariadb://ada:{password}@{address}/shop"),
             _ => format!("user=ada password = '{escaped}' dbname=shop"),
         }
     };

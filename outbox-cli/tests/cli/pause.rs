@@ -113,7 +113,7 @@ async fn a_pause_that_an_instance_ignores_is_no_success<DB: TestDatabase>(fixtur
         .add_lease("consumer", Duration::from_secs(3600))
         .await;
     let handlers = match DB::NAME {
-        "SQLite" => "[1]",
+        "SQLite" | "MySQL" => "[1]",
         _ => "{1}",
     };
     let name = "it's".to_owned() + &"x".repeat(196);

@@ -1,12 +1,20 @@
-//! SQL for both databases that fills the tables.
+//! SQL for all databases that fills the tables.
 
 use outbox_tests::{Fixture, TestDatabase};
 
-/// Defines the table `numbers`, with `n` from 1 to `last`.
-pub fn numbers(last: u32) -> String {
-    format!(
-        "WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < {last})"
-    )
+/// A table for `FROM`, with `n` from 1 to `last`.
+pub fn numbers<DB: TestDatabase>(last: u32) -> String {
+    match DB::NAME {
+        // It ends a recursion after 1,000 rows.
+        "MySQL" => format!(
+            "(SELECT a.slot * 65536 + b.slot * 256 + c.slot + 1 AS n FROM outbox_slot a, outbox_slot b, outbox_slot c
+              WHERE a.slot * 65536 < {last} AND b.slot * 256 < {last} ORDER BY n LIMIT {last}) AS numbers"
+        ),
+        _ => format!(
+            "(WITH RECURSIVE counter (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM counter WHERE n < {last})
+              SELECT n FROM counter) AS numbers"
+        ),
+    }
 }
 
 /// The time a number of seconds ago.
@@ -19,7 +27,7 @@ pub fn ago<DB: TestDatabase>(seconds: &str) -> String {
 
 pub fn uuid<DB: TestDatabase>(id: &str) -> String {
     match DB::NAME {
-        "SQLite" => format!("x'{}'", id.replace('-', "")),
+        "SQLite" | "MySQL" => format!("x'{}'", id.replace('-', "")),
         _ => format!("'{id}'::uuid"),
     }
 }

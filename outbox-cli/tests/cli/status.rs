@@ -61,6 +61,8 @@ fn codes(report: &Value) -> Vec<&str> {
 async fn a_backlog_is_explained_until_it_is_published<DB: TestDatabase>(fixture: Fixture<DB>) {
     let read_only = match DB::NAME {
         "SQLite" => "mode=ro",
+        // No parameter makes its connection read-only.
+        "MySQL" => "",
         _ => "options[role]=pg_read_all_data",
     };
     let url = &with_parameter(&fixture.url, read_only);

@@ -23,7 +23,7 @@ mod key;
 mod keys;
 mod personal;
 pub mod service;
-#[cfg(any(feature = "sqlite", feature = "postgres"))]
+#[cfg(any(feature = "sqlite", feature = "postgres", feature = "mysql"))]
 mod store;
 mod subject;
 #[cfg(feature = "testing")]
@@ -36,7 +36,7 @@ pub use key::SubjectKey;
 pub use keys::SubjectKeys;
 pub use personal::Personal;
 pub use service::Erasure;
-#[cfg(any(feature = "sqlite", feature = "postgres"))]
+#[cfg(any(feature = "sqlite", feature = "postgres", feature = "mysql"))]
 pub use store::{KeyStore, MasterKeyError, MasterKeyUsage, MasterKeys};
 #[cfg(feature = "testing")]
 pub use testing::TestKeys;

@@ -1,7 +1,7 @@
 //! The key store in a database.
 //!
 //! `pool.rs` connects, `statements.rs` runs the SQL files, `schema.rs` migrates and checks, `rotation.rs` replaces a
-//! master key, and `restore.rs` puts lost keys back. `sql/` has the statements that are the same on both databases.
+//! master key, and `restore.rs` puts lost keys back. `sql/` has the statements that PostgreSQL and SQLite share.
 
 mod master_keys;
 mod master_text;
@@ -43,6 +43,9 @@ impl KeyStore {
     ///
     /// `url` begins with `postgres://` or `sqlite:`. On SQLite, the store needs a file of its own.
     ///
+    /// The unfinished feature `mysql` adds `mysql://` and `mariadb://`, only together with `testing`. The server needs
+    /// `innodb_flush_log_at_trx_commit = 1`; otherwise, a crash can lose keys and erasures.
+    ///
     /// # Errors
     /// [`NotMigrated`](PersonalDataError::NotMigrated) if the database has no key store,
     /// [`UnknownMasterKey`](PersonalDataError::UnknownMasterKey) if it uses a master key that `masters` lacks, and the
@@ -64,7 +67,7 @@ impl KeyStore {
     /// Those of [`connect`](Self::connect).
     ///
     /// # Cancel safety
-    /// The migration is one transaction.
+    /// The migration is one transaction. On MySQL, call it again to continue.
     pub async fn migrate(url: &str, masters: MasterKeys) -> Result<Self, PersonalDataError> {
         Self::new(Pool::new(url, true)?, masters)
             .create_if_missing()
@@ -96,7 +99,7 @@ impl KeyStore {
     /// Those of [`connect`](Self::connect).
     ///
     /// # Cancel safety
-    /// The migration is one transaction.
+    /// The migration is one transaction. On MySQL, call it again to continue.
     pub async fn migrate_with<DB: sqlx::Database>(
         pool: &sqlx::Pool<DB>,
         masters: MasterKeys,
@@ -170,7 +173,7 @@ impl KeyService for KeyStore {
 
     async fn erase(&self, subject: &Subject, note: &Note) -> Result<Erasure, PersonalDataError> {
         let mut connection = self.acquire("erasing a subject").await?;
-        connection.begin(Lock::Shared).await?;
+        connection.begin(Lock::Erasure).await?;
         let unused_id = self.masters.first.new_key_id(subject.as_str())?;
         let erased_id = connection.erase(unused_id, subject, note).await?;
         connection.erase_further_keys(subject).await?;

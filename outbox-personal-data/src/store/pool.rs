@@ -1,4 +1,4 @@
-//! Connections to either database, each with a deadline.
+//! Connections to any supported database, each with a deadline.
 
 use std::any::Any;
 use std::time::Duration;
@@ -19,6 +19,8 @@ pub(super) enum Pool {
     /// With the pool of the user, whose options it follows.
     #[cfg(feature = "postgres")]
     Postgres(sqlx::PgPool, Option<sqlx::PgPool>),
+    #[cfg(feature = "mysql")]
+    MySql(sqlx::MySqlPool, Option<sqlx::MySqlPool>),
 }
 
 pub(super) enum Driver {
@@ -26,6 +28,8 @@ pub(super) enum Driver {
     Sqlite(PoolConnection<sqlx::Sqlite>),
     #[cfg(feature = "postgres")]
     Postgres(PoolConnection<sqlx::Postgres>),
+    #[cfg(feature = "mysql")]
+    MySql(PoolConnection<sqlx::MySql>),
 }
 
 /// Compiles an expression for the connection of each database.
@@ -36,6 +40,8 @@ macro_rules! with_driver {
             $crate::store::pool::Driver::Sqlite($connection) => $body,
             #[cfg(feature = "postgres")]
             $crate::store::pool::Driver::Postgres($connection) => $body,
+            #[cfg(feature = "mysql")]
+            $crate::store::pool::Driver::MySql($connection) => $body,
         }
     };
 }
@@ -68,6 +74,8 @@ impl Pool {
                     None,
                 ))
             }
+            #[cfg(feature = "mysql")]
+            Some("mysql" | "mariadb") => Self::mysql(url.parse().map_err(invalid)?, None),
             _ => Err(PersonalDataError::configuration(
                 "the URL of the key store must begin with `postgres://` or `sqlite:`, and `outbox-personal-data` needs \
                  the feature of that name",
@@ -90,6 +98,10 @@ impl Pool {
                 .connect_lazy_with((*pool.connect_options()).clone());
             return Ok(Self::Postgres(own, Some(pool.clone())));
         }
+        #[cfg(feature = "mysql")]
+        if let Some(pool) = pool.downcast_ref::<sqlx::MySqlPool>() {
+            return Self::mysql((*pool.connect_options()).clone(), Some(pool));
+        }
         Err(PersonalDataError::configuration(
             "the key store can't use the database of this pool; enable the feature `postgres` or `sqlite` of \
              `outbox-personal-data`",
@@ -104,6 +116,23 @@ impl Pool {
             // Otherwise, an erased key stays in the free space of the file.
             .pragma("secure_delete", "ON");
         Self::Sqlite(limited(pool).connect_lazy_with(options))
+    }
+
+    #[cfg(feature = "mysql")]
+    fn mysql(
+        options: sqlx::mysql::MySqlConnectOptions,
+        of_user: Option<&sqlx::MySqlPool>,
+    ) -> Result<Self, PersonalDataError> {
+        if !cfg!(feature = "testing") {
+            return Err(PersonalDataError::configuration(
+                "the key store on MySQL and MariaDB is unfinished, and runs only in tests; use PostgreSQL or SQLite",
+            ));
+        }
+        let pool = of_user.map_or_else(PoolOptions::new, |pool| pool.options().clone());
+        Ok(Self::MySql(
+            limited(pool).connect_lazy_with(options),
+            of_user.cloned(),
+        ))
     }
 
     /// Gets a connection for one operation. The wait and all statements together have `limit`.
@@ -128,12 +157,22 @@ impl Pool {
                 }
                 Driver::Postgres(operation.run(pool.acquire()).await?)
             }
+            #[cfg(feature = "mysql")]
+            Self::MySql(pool, of_user) => {
+                if let Some(of_user) = of_user {
+                    pool.set_connect_options((*of_user.connect_options()).clone());
+                }
+                Driver::MySql(operation.run(pool.acquire()).await?)
+            }
         };
-        Ok(Connection {
+        let connection = Connection {
             driver,
             operation,
             is_reusable: false,
-        })
+        };
+        #[cfg(feature = "mysql")]
+        let connection = connection.with_mysql_settings().await?;
+        Ok(connection)
     }
 }
 
@@ -173,6 +212,13 @@ impl Operation {
 }
 
 fn is_not_permitted(error: &sqlx::Error) -> bool {
+    #[cfg(feature = "mysql")]
+    if let sqlx::Error::Database(error) = error
+        && let Some(error) = error.try_downcast_ref::<sqlx::mysql::MySqlDatabaseError>()
+    {
+        // No privilege for the database, the table or the column, and three kinds of read-only mode.
+        return matches!(error.number(), 1044 | 1142 | 1143 | 1290 | 1792 | 1836);
+    }
     let code = error.as_database_error().and_then(|error| error.code());
     // PostgreSQL's `insufficient_privilege` and `read_only_sql_transaction`, and `SQLITE_READONLY`.
     matches!(code.as_deref(), Some("42501" | "25006" | "8"))

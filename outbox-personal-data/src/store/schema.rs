@@ -54,7 +54,7 @@ impl KeyStore {
 
     async fn create_tables(&self) -> Result<(), PersonalDataError> {
         let mut connection = self.acquire("creating the tables").await?;
-        connection.begin(Lock::Exclusive).await?;
+        connection.begin(Lock::Migration).await?;
         let (has_tables, ..) = connection.inspect().await?;
         if !has_tables {
             connection.create_tables().await?;

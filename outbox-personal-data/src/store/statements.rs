@@ -17,6 +17,22 @@ macro_rules! dialect {
             Driver::Sqlite(_) => include_str!(concat!("sqlite/", $file)),
             #[cfg(feature = "postgres")]
             Driver::Postgres(_) => include_str!(concat!("postgres/", $file)),
+            #[cfg(feature = "mysql")]
+            Driver::MySql(_) => include_str!(concat!("mysql/", $file)),
+        }
+    };
+}
+
+/// The file with this name in `sql/`. MySQL has its own, because its placeholders have no numbers.
+macro_rules! shared {
+    ($connection:expr, $file:literal) => {
+        match $connection.driver {
+            #[cfg(feature = "sqlite")]
+            Driver::Sqlite(_) => include_str!(concat!("sql/", $file)),
+            #[cfg(feature = "postgres")]
+            Driver::Postgres(_) => include_str!(concat!("sql/", $file)),
+            #[cfg(feature = "mysql")]
+            Driver::MySql(_) => include_str!(concat!("mysql/", $file)),
         }
     };
 }
@@ -41,13 +57,17 @@ macro_rules! execute {
     };
 }
 
-/// The lock of a transaction. On SQLite, both are the write lock.
+/// The lock of a transaction. On SQLite, each is the write lock.
 #[derive(Clone, Copy)]
 pub(super) enum Lock {
     /// For changes of keys. The current master key stays the same.
     Shared,
-    /// For migrations, restored keys, and for a change of the current master key.
+    /// For restored keys, and for a change of the current master key.
     Exclusive,
+    /// Shared on PostgreSQL. Exclusive on MySQL, where an erasure reads its row first, and locks neighbouring rows.
+    Erasure,
+    /// Exclusive on PostgreSQL. MySQL has no row to lock yet, and its statements can be repeated.
+    Migration,
 }
 
 /// The row of `personal_store`.
@@ -81,27 +101,59 @@ impl From<KeyColumns> for KeyRow {
 }
 
 impl Connection {
+    #[cfg(feature = "mysql")]
+    const fn is_mysql(&self) -> bool {
+        matches!(self.driver, Driver::MySql(_))
+    }
+
+    /// Runs before each operation, because a hook of the pool would replace that of the user.
+    #[cfg(feature = "mysql")]
+    pub(super) async fn with_mysql_settings(mut self) -> Result<Self> {
+        if self.is_mysql() {
+            execute!(self, raw_sql(include_str!("mysql/session.sql")));
+        }
+        Ok(self)
+    }
+
     pub(super) async fn begin(&mut self, lock: Lock) -> Result<()> {
         let sql = match (&self.driver, lock) {
             #[cfg(feature = "sqlite")]
             (Driver::Sqlite(_), _) => include_str!("sqlite/begin.sql"),
             #[cfg(feature = "postgres")]
-            (Driver::Postgres(_), Lock::Shared) => concat!(
+            (Driver::Postgres(_), Lock::Shared | Lock::Erasure) => concat!(
                 include_str!("postgres/begin.sql"),
                 include_str!("postgres/lock_shared.sql")
             ),
             #[cfg(feature = "postgres")]
-            (Driver::Postgres(_), Lock::Exclusive) => concat!(
+            (Driver::Postgres(_), Lock::Exclusive | Lock::Migration) => concat!(
                 include_str!("postgres/begin.sql"),
                 include_str!("postgres/lock_exclusive.sql")
             ),
+            #[cfg(feature = "mysql")]
+            (Driver::MySql(_), Lock::Shared) => concat!(
+                include_str!("mysql/begin.sql"),
+                include_str!("mysql/lock_shared.sql")
+            ),
+            #[cfg(feature = "mysql")]
+            (Driver::MySql(_), Lock::Exclusive | Lock::Erasure) => concat!(
+                include_str!("mysql/begin.sql"),
+                include_str!("mysql/lock_exclusive.sql")
+            ),
+            #[cfg(feature = "mysql")]
+            (Driver::MySql(_), Lock::Migration) => include_str!("mysql/begin.sql"),
         };
         execute!(self, raw_sql(sql));
         Ok(())
     }
 
     pub(super) async fn commit(mut self) -> Result<()> {
-        execute!(self, raw_sql("COMMIT"));
+        let sql = "COMMIT";
+        #[cfg(feature = "mysql")]
+        let sql = match self.is_mysql() {
+            true => include_str!("mysql/commit.sql"),
+            false => sql,
+        };
+        execute!(self, raw_sql(sql));
         self.release();
         Ok(())
     }
@@ -120,7 +172,7 @@ impl Connection {
     }
 
     pub(super) async fn insert_settings(&mut self, master_id: &str) -> Result<()> {
-        let sql = include_str!("sql/settings_insert.sql");
+        let sql = shared!(self, "settings_insert.sql");
         execute!(self, query(sql).bind(master_id));
         Ok(())
     }
@@ -136,14 +188,14 @@ impl Connection {
     }
 
     pub(super) async fn set_master(&mut self, master_id: &str) -> Result<()> {
-        let sql = include_str!("sql/settings_set_master.sql");
+        let sql = shared!(self, "settings_set_master.sql");
         execute!(self, query(sql).bind(master_id));
         Ok(())
     }
 
     /// The ids of the master keys that wrap at least one key.
     pub(super) async fn masters_in_use(&mut self) -> Result<Vec<String>> {
-        let sql = include_str!("sql/masters_in_use.sql");
+        let sql = shared!(self, "masters_in_use.sql");
         Ok(fetch!(self, query_scalar(sql)))
     }
 
@@ -153,12 +205,12 @@ impl Connection {
     }
 
     pub(super) async fn key_by_id(&mut self, id: KeyId) -> Result<Option<KeyRow>> {
-        let sql = include_str!("sql/key_by_id.sql");
+        let sql = shared!(self, "key_by_id.sql");
         self.key_by(sql, &id.to_string()).await
     }
 
     pub(super) async fn key_by_subject(&mut self, subject: &Subject) -> Result<Option<KeyRow>> {
-        let sql = include_str!("sql/key_by_subject.sql");
+        let sql = shared!(self, "key_by_subject.sql");
         self.key_by(sql, subject.as_str()).await
     }
 
@@ -173,7 +225,7 @@ impl Connection {
         master_id: &str,
         after: &str,
     ) -> Result<Vec<KeyRow>> {
-        let sql = include_str!("sql/keys_of_master.sql");
+        let sql = shared!(self, "keys_of_master.sql");
         let rows: Vec<KeyColumns> = fetch!(self, query_as(sql).bind(master_id).bind(after));
         Ok(rows.into_iter().map(KeyRow::from).collect())
     }
@@ -185,7 +237,7 @@ impl Connection {
         master_id: &str,
         wrapped: &[u8],
     ) -> Result<()> {
-        let sql = include_str!("sql/key_insert.sql");
+        let sql = shared!(self, "key_insert.sql");
         execute!(self, {
             let query = query(sql).bind(id.to_string()).bind(subject);
             query.bind(master_id).bind(wrapped)
@@ -195,32 +247,32 @@ impl Connection {
 
     /// The next batch of all rows.
     pub(super) async fn keys_after(&mut self, after: &str) -> Result<Vec<KeyRow>> {
-        let sql = include_str!("sql/keys_after.sql");
+        let sql = shared!(self, "keys_after.sql");
         let rows: Vec<KeyColumns> = fetch!(self, query_as(sql).bind(after));
         Ok(rows.into_iter().map(KeyRow::from).collect())
     }
 
     pub(super) async fn has_erased_sibling(&mut self, id: KeyId) -> Result<bool> {
-        let sql = include_str!("sql/key_erased_sibling.sql");
+        let sql = shared!(self, "key_erased_sibling.sql");
         let rows: Vec<bool> = fetch!(self, query_scalar(sql).bind(id.to_string()));
         Ok(rows.contains(&true))
     }
 
     pub(super) async fn insert_erased(&mut self, id: KeyId, subject: &Subject) -> Result<()> {
-        let sql = include_str!("sql/key_insert_erased.sql");
+        let sql = shared!(self, "key_insert_erased.sql");
         execute!(self, query(sql).bind(id.to_string()).bind(subject.as_str()));
         Ok(())
     }
 
     pub(super) async fn erase_further_keys(&mut self, subject: &Subject) -> Result<()> {
-        let sql = include_str!("sql/keys_erase_further.sql");
+        let sql = shared!(self, "keys_erase_further.sql");
         execute!(self, query(sql).bind(subject.as_str()));
         Ok(())
     }
 
     /// Refuses programs that don't know this migration.
     pub(super) async fn require(&mut self, migration: i64) -> Result<()> {
-        let sql = include_str!("sql/settings_require.sql");
+        let sql = shared!(self, "settings_require.sql");
         execute!(self, query(sql).bind(migration));
         Ok(())
     }
@@ -232,7 +284,7 @@ impl Connection {
         master_id: &str,
         wrapped: &[u8],
     ) -> Result<u64> {
-        let sql = include_str!("sql/key_rewrap.sql");
+        let sql = shared!(self, "key_rewrap.sql");
         Ok(execute!(self, {
             let query = query(sql).bind(row.key_id.as_str());
             let query = query.bind(row.master_id.as_str());
@@ -248,6 +300,20 @@ impl Connection {
         note: &Note,
     ) -> Result<Option<String>> {
         let sql = dialect!(self, "erase.sql");
+        // MySQL has no `RETURNING`.
+        #[cfg(feature = "mysql")]
+        if self.is_mysql() {
+            let id = match self.key_by_subject(subject).await? {
+                Some(row) if row.is_erased => return Ok(None),
+                Some(row) => row.key_id,
+                None => unused_id.to_string(),
+            };
+            execute!(self, {
+                let query = query(sql).bind(id.as_str()).bind(subject.as_str());
+                query.bind(note.operator()).bind(note.reason())
+            });
+            return Ok(Some(id));
+        }
         let mut rows: Vec<String> = fetch!(self, {
             let query = query_scalar(sql).bind(unused_id.to_string());
             let query = query.bind(subject.as_str());

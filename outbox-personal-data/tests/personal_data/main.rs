@@ -14,6 +14,8 @@ mod handlers;
 mod interop;
 mod marker;
 mod master_keys;
+#[cfg(feature = "mysql")]
+mod mysql;
 mod pools;
 mod restores;
 mod rotation;
@@ -33,7 +35,7 @@ use sqlx::Pool;
 const OLD: &str = "8f2c1be07a5d4396c1e8d20b6f47a9135e0cb7d482f61a39d7054ec2b98a6f10";
 const NEW: &str = "d14a07f3928be56c03b7a1e94d2f68c5b0e39a7156fd842c1b6e90a3f7c25d48";
 
-/// Runs each generic test `async fn name<DB: TestDatabase>(database: KeyDatabase<DB>)` on both databases.
+/// Runs each generic test `async fn name<DB: TestDatabase>(database: KeyDatabase<DB>)` on each database.
 macro_rules! on_both_key_stores {
     ($($name:ident),+ $(,)?) => {
         mod on_sqlite {
@@ -48,6 +50,15 @@ macro_rules! on_both_key_stores {
             #[ignore = "needs PostgreSQL"]
             async fn $name() {
                 super::$name($crate::KeyDatabase::<sqlx::Postgres>::new().await).await;
+            })+
+        }
+
+        #[cfg(feature = "mysql")]
+        mod on_mysql {
+            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+            #[ignore = "needs MariaDB"]
+            async fn $name() {
+                super::$name($crate::KeyDatabase::<sqlx::MySql>::new().await).await;
             })+
         }
     };
@@ -89,7 +100,7 @@ impl<DB: TestDatabase> KeyDatabase<DB> {
     }
 }
 
-/// The first text on SQLite, and the second on PostgreSQL.
+/// The first text on SQLite, and the second on the servers.
 fn dialect<DB: TestDatabase, T>(sqlite: T, postgres: T) -> T {
     match DB::NAME {
         "SQLite" => sqlite,

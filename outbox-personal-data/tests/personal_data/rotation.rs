@@ -68,6 +68,12 @@ async fn fail_at_the_last_key<DB: TestDatabase>(database: KeyDatabase<DB>, all: 
              CREATE TRIGGER fail {when} WHEN (old.key_id = '{last}') EXECUTE FUNCTION fail()"
         ),
     );
+    let fail = match DB::NAME {
+        "MySQL" => format!(
+            "CREATE TRIGGER `fail` {when} IF old.key_id = '{last}' THEN SIGNAL SQLSTATE '45000'; END IF"
+        ),
+        _ => fail,
+    };
     database.run_sql(&fail).await;
     assert!(store.rotate().await.is_err());
     assert_eq!(usage(&store).await, [(all - left, false), (left, false)]);
@@ -79,7 +85,10 @@ async fn fail_at_the_last_key<DB: TestDatabase>(database: KeyDatabase<DB>, all: 
         ));
     }
 
-    let repair = dialect::<DB, _>("DROP TRIGGER fail", "DROP TRIGGER fail ON personal_key");
+    let repair = match DB::NAME {
+        "PostgreSQL" => "DROP TRIGGER fail ON personal_key",
+        _ => "DROP TRIGGER fail",
+    };
     database.run_sql(repair).await;
     assert_eq!(store.rotate().await.unwrap(), left);
     assert_eq!(store.rotate().await.unwrap(), 0);
@@ -133,8 +142,12 @@ async fn running_services_follow_a_rotation<DB: TestDatabase>(database: KeyDatab
 
 async fn a_damaged_key_does_not_stop_the_others<DB: TestDatabase>(database: KeyDatabase<DB>) {
     fill(&database.keys().await, 0..3).await;
-    let damage = "UPDATE personal_key SET subject = 'x' WHERE key_id = (SELECT min(key_id) FROM personal_key)";
-    database.run_sql(damage).await;
+    let first = database.texts("SELECT min(key_id) FROM personal_key").await;
+    let damage = format!(
+        "UPDATE personal_key SET subject = 'x' WHERE key_id = '{}'",
+        first[0]
+    );
+    database.run_sql(&damage).await;
     let store = database.store(&[NEW, OLD]).await;
     let error = store.rotate().await.unwrap_err();
     assert!(matches!(error, PersonalDataError::DamagedKey { .. }));

@@ -13,8 +13,8 @@ use sqlx::{ConnectOptions, Postgres, Sqlite};
 use tokio::task::JoinSet;
 
 use crate::{
-    KeyDatabase, NEW, OLD, dialect, encrypt, masters, note, on_both_key_stores, printed, read,
-    text_of, uncached,
+    KeyDatabase, NEW, OLD, encrypt, masters, note, on_both_key_stores, printed, read, text_of,
+    uncached,
 };
 
 on_both_key_stores!(
@@ -84,7 +84,9 @@ async fn concurrent_instances_share_one_store_and_one_key<DB: TestDatabase>(
 ) {
     let serializable = "DO $$ BEGIN EXECUTE format(
         'ALTER DATABASE %I SET default_transaction_isolation = serializable', current_database()); END $$";
-    (database.run_sql(dialect::<DB, _>("SELECT 1", serializable))).await;
+    if DB::NAME == "PostgreSQL" {
+        database.run_sql(serializable).await;
+    }
     let mut instances = JoinSet::new();
     for _ in 0..4 {
         let url = database.url.clone();
@@ -169,6 +171,8 @@ async fn a_reader_decrypts_and_changes_nothing<DB: TestDatabase>(database: KeyDa
     let value = encrypt(&owner, "c-1", "ada").await;
     let urls = match DB::NAME {
         "SQLite" => vec![format!("{}?mode=ro", database.url)],
+        #[cfg(feature = "mysql")]
+        "MySQL" => vec![crate::mysql::reader_url(&database.url).await],
         _ => {
             let options: PgConnectOptions = database.url.parse().unwrap();
             let role = options.get_database().unwrap().to_owned();

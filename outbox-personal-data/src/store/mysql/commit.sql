@@ -1,0 +1,2 @@
+COMMIT;
+SET wait_timeout = @personal_idle

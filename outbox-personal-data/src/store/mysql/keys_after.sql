@@ -1,0 +1,5 @@
+SELECT key_id, subject, master_id, wrapped_key, erased_at IS NOT NULL
+FROM personal_key
+WHERE key_id > ?
+ORDER BY key_id
+LIMIT 100

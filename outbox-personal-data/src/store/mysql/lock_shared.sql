@@ -1,0 +1,1 @@
+SELECT id FROM personal_store WHERE id = 1 LOCK IN SHARE MODE

@@ -1,0 +1,1 @@
+UPDATE personal_store SET master_id = ?

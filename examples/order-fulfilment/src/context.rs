@@ -43,6 +43,16 @@ impl BoundedContext {
         }
     }
 
+    /// The SQL that creates the context's table on MySQL and MariaDB.
+    #[cfg(feature = "mysql")]
+    pub const fn mysql_tables(self) -> &'static str {
+        match self {
+            Self::Ordering => include_str!("../sql/mysql/ordering.sql"),
+            Self::Inventory => include_str!("../sql/mysql/inventory.sql"),
+            Self::Payment => include_str!("../sql/mysql/payment.sql"),
+        }
+    }
+
     /// The SQL that creates the context's table on SQLite.
     pub const fn sqlite_tables(self) -> &'static str {
         match self {

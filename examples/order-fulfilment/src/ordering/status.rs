@@ -32,6 +32,10 @@ where
     fn type_info() -> DB::TypeInfo {
         str::type_info()
     }
+
+    fn compatible(sql_type: &DB::TypeInfo) -> bool {
+        <str as Type<DB>>::compatible(sql_type)
+    }
 }
 
 impl<'q, DB: Database> Encode<'q, DB> for OrderStatus

@@ -5,9 +5,10 @@ use std::time::Duration;
 use anyhow::{Context, bail};
 use async_trait::async_trait;
 use order_fulfilment::{BoundedContext, ShopDb};
-use sqlx::postgres::{PgConnectOptions, PgPoolOptions};
+use sqlx::pool::PoolOptions;
+use sqlx::postgres::PgConnectOptions;
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions, SqliteSynchronous};
-use sqlx::{Connection, PgConnection, PgPool, Pool, Postgres, Sqlite, SqlitePool};
+use sqlx::{AssertSqlSafe, ConnectOptions, Connection, PgPool, Pool, Postgres, Sqlite, SqlitePool};
 use tokio::time::{Instant, sleep, timeout};
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -16,6 +17,8 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 pub(crate) enum Database {
     Sqlite(SqlitePool),
     Postgres(PgPool),
+    #[cfg(feature = "mysql")]
+    MySql(sqlx::MySqlPool),
 }
 
 impl Database {
@@ -23,6 +26,12 @@ impl Database {
     pub(crate) async fn connect(text: &str) -> anyhow::Result<(Self, String)> {
         match text.split_once("://") {
             Some(("postgres" | "postgresql", _)) => connect_postgres(text).await,
+            #[cfg(feature = "mysql")]
+            Some(("mysql" | "mariadb", _)) => super::mysql::connect(text).await,
+            #[cfg(not(feature = "mysql"))]
+            Some(("mysql" | "mariadb", _)) => {
+                bail!("this build has no MySQL; run it with `--features mysql`")
+            }
             Some(("sqlite", path)) => connect_sqlite(path).await,
             Some((scheme, _)) => bail!(
                 "unsupported database URL with the scheme {scheme:?}; use the path of an SQLite file or postgres://USER:PASSWORD@HOST/DATABASE"
@@ -36,6 +45,8 @@ impl Database {
         match self {
             Self::Sqlite(pool) => pool.connect_options().get_filename().with_file_name(""),
             Self::Postgres(_) => PathBuf::new(),
+            #[cfg(feature = "mysql")]
+            Self::MySql(_) => PathBuf::new(),
         }
     }
 }
@@ -99,18 +110,26 @@ async fn connect_postgres(url: &str) -> anyhow::Result<(Database, String)> {
         options.get_host(),
         options.get_port()
     );
+    let pool = open_server::<Postgres>(options, &description).await?;
+    Ok((Database::Postgres(pool), description))
+}
+
+pub(super) async fn open_server<DB: sqlx::Database>(
+    options: <DB::Connection as Connection>::Options,
+    description: &str,
+) -> anyhow::Result<Pool<DB>> {
     // A pool would retry until its timeout. A single connection reports the error immediately.
-    let connected = timeout(CONNECT_TIMEOUT, PgConnection::connect_with(&options)).await;
+    let connected = timeout(CONNECT_TIMEOUT, options.connect()).await;
     let unreachable = || format!("can't connect to the {description}");
     let connection = connected
         .with_context(unreachable)?
         .with_context(unreachable)?;
     connection.close().await.with_context(unreachable)?;
-    let pool = PgPoolOptions::new()
+    let pool = PoolOptions::<DB>::new()
         // 16 for the handlers, the rest for the relay and for placing orders.
         .max_connections(24)
         .connect_lazy_with(options);
-    Ok((Database::Postgres(pool), description))
+    Ok(pool)
 }
 
 /// The progress of all orders.
@@ -145,7 +164,7 @@ pub(crate) trait ProgramDb: ShopDb {
 }
 
 macro_rules! program_db {
-    ($database:ty, $tables:expr, $book_id:expr) => {
+    ($database:ty, $tables:expr, $book_id:expr, $translate:expr) => {
         #[async_trait]
         impl ProgramDb for $database {
             async fn create_tables(pool: &Pool<Self>) -> sqlx::Result<()> {
@@ -174,7 +193,9 @@ macro_rules! program_db {
                 pool: &Pool<Self>,
                 sql: &'static str,
             ) -> sqlx::Result<Vec<(String, i64)>> {
-                sqlx::query_as(sql).fetch_all(pool).await
+                sqlx::query_as(AssertSqlSafe($translate(sql)))
+                    .fetch_all(pool)
+                    .await
             }
 
             async fn book_id(pool: &Pool<Self>) -> sqlx::Result<String> {
@@ -190,10 +211,19 @@ macro_rules! program_db {
 program_db!(
     Sqlite,
     BoundedContext::sqlite_tables,
-    include_str!("../../sql/sqlite/book_id.sql")
+    include_str!("../../sql/sqlite/book_id.sql"),
+    String::from
 );
 program_db!(
     Postgres,
     BoundedContext::postgres_tables,
-    include_str!("../../sql/postgres/book_id.sql")
+    include_str!("../../sql/postgres/book_id.sql"),
+    String::from
+);
+#[cfg(feature = "mysql")]
+program_db!(
+    sqlx::MySql,
+    BoundedContext::mysql_tables,
+    include_str!("../../sql/mysql/book_id.sql"),
+    super::mysql::translate
 );

@@ -4,6 +4,8 @@ mod args;
 mod console;
 mod database;
 mod duplicating_broker;
+#[cfg(feature = "mysql")]
+mod mysql;
 mod payment_process;
 mod progress;
 mod report;

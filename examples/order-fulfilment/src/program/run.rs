@@ -60,6 +60,8 @@ pub(crate) async fn run(args: Args) -> anyhow::Result<bool> {
     match database {
         Database::Sqlite(pool) => program.fulfil(pool).await,
         Database::Postgres(pool) => program.fulfil(pool).await,
+        #[cfg(feature = "mysql")]
+        Database::MySql(pool) => program.fulfil(pool).await,
     }
 }
 

@@ -93,8 +93,8 @@ fn standard_input_is_read() {
 #[test]
 fn invalid_and_unreachable_databases_are_errors() {
     assert_fails(
-        &mut program("mysql://root@localhost/shop"),
-        "unsupported database URL with the scheme \"mysql\"",
+        &mut program("oracle://root@localhost/shop"),
+        "unsupported database URL with the scheme \"oracle\"",
     );
     assert_fails(&mut program("no/such/folder/shop.db"), "can't be opened");
     assert_fails(&mut program(""), "the database is empty");

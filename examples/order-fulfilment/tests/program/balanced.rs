@@ -17,6 +17,13 @@ async fn the_sample_balances_in_two_runs_on_postgres() {
     database.drop().await;
 }
 
+#[cfg(feature = "mysql")]
+#[tokio::test]
+#[ignore = "needs MariaDB"]
+async fn the_sample_balances_in_two_runs_on_mysql() {
+    crate::support::on_mysql(the_sample_balances_twice).await;
+}
+
 fn the_sample_balances_twice(url: &str) {
     let first = balanced(&mut program(url));
     assert_eq!(first["this_run"]["orders_placed"], 500);
@@ -62,6 +69,13 @@ async fn concurrent_runs_share_the_work_on_postgres() {
     let database = PostgresDatabase::new().await;
     concurrent_runs_share_the_work(&database.url());
     database.drop().await;
+}
+
+#[cfg(feature = "mysql")]
+#[tokio::test]
+#[ignore = "needs MariaDB"]
+async fn concurrent_runs_share_the_work_on_mysql() {
+    crate::support::on_mysql(concurrent_runs_share_the_work).await;
 }
 
 fn concurrent_runs_share_the_work(url: &str) {

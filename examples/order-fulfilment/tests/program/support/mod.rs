@@ -75,13 +75,7 @@ impl PostgresDatabase {
     }
 
     pub fn url(&self) -> String {
-        let (address, parameters) = match self.server.split_once('?') {
-            Some((address, parameters)) => (address, format!("?{parameters}")),
-            None => (self.server.as_str(), String::new()),
-        };
-        let (scheme, rest) = address.split_once("://").unwrap();
-        let host = rest.split('/').next().unwrap();
-        format!("{scheme}://{host}/{}{parameters}", self.name)
+        with_database(&self.server, &self.name)
     }
 
     pub async fn drop(self) {
@@ -89,4 +83,26 @@ impl PostgresDatabase {
         let sql = sqlx::AssertSqlSafe(format!("DROP DATABASE {} WITH (FORCE)", self.name));
         connection.execute(sql).await.unwrap();
     }
+}
+
+fn with_database(server: &str, name: &str) -> String {
+    let (address, parameters) = match server.split_once('?') {
+        Some((address, parameters)) => (address, format!("?{parameters}")),
+        None => (server, String::new()),
+    };
+    let (scheme, rest) = address.split_once("://").unwrap();
+    let host = rest.split('/').next().unwrap();
+    format!("{scheme}://{host}/{name}{parameters}")
+}
+
+/// Runs a test with the URL of a new database on the MariaDB server for tests.
+#[cfg(feature = "mysql")]
+pub async fn on_mysql(test: impl FnOnce(&str)) {
+    let server = outbox_test_support::mysql_url();
+    let name = format!("shop_{:016x}", fastrand::u64(..));
+    let sql = |verb: &str| sqlx::AssertSqlSafe(format!("{verb} DATABASE {name}"));
+    let mut connection = sqlx::MySqlConnection::connect(&server).await.unwrap();
+    connection.execute(sql("CREATE")).await.unwrap();
+    test(&with_database(&server, &name));
+    connection.execute(sql("DROP")).await.unwrap();
 }

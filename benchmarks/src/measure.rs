@@ -39,7 +39,12 @@ pub(crate) struct Bench {
 
 impl Bench {
     pub(crate) fn new(scale: Scale, postgres: &str, peers: Option<PathBuf>) -> Result<Self> {
-        let brokers = Kind::ALL.into_iter().filter(|kind| *kind != Kind::Postgres);
+        let brokers = Kind::ALL.into_iter().filter(|kind| {
+            matches!(
+                kind,
+                Kind::Nats | Kind::Kafka | Kind::RabbitMq | Kind::Redis
+            )
+        });
         let progress = ProgressBar::new_spinner();
         progress.set_style(ProgressStyle::with_template(
             "{spinner} {elapsed_precise} {msg}",

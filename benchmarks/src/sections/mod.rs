@@ -12,6 +12,8 @@ mod import;
 mod inbox;
 mod latency;
 pub(crate) mod memory;
+#[cfg(feature = "mysql")]
+mod mysql;
 mod peers;
 mod relay;
 mod saga;
@@ -33,8 +35,8 @@ pub(crate) struct Section {
 }
 
 macro_rules! sections {
-    ($($name:literal, $about:literal, $run:path;)+) => {
-        &[$(Section { name: $name, about: $about, run: |bench| Box::pin($run(bench)) }),+]
+    ($($(#[$condition:meta])? $name:literal, $about:literal, $run:path;)+) => {
+        &[$($(#[$condition])? Section { name: $name, about: $about, run: |bench| Box::pin($run(bench)) }),+]
     };
 }
 
@@ -57,6 +59,8 @@ const ALL: &[Section] = sections! {
     "saga", "the steps of sagas", saga::run;
     "console", "the pages of the web console on large tables", console::run;
     "sqlite", "commit, publish and handle on SQLite", sqlite::run;
+    #[cfg(feature = "mysql")]
+    "mysql", "commit, publish and handle on MySQL or MariaDB", mysql::run;
     "publish", "publish a backlog to brokers", brokers::publish;
     "consume", "receive from brokers", brokers::consume;
     "end-to-end", "from the outbox through brokers to the committed effect", end_to_end::run;

@@ -16,6 +16,9 @@ use crate::domain::{Account, CREATE_ACCOUNTS, Deposited, NOTE, commit_deposits};
 use crate::measure::{Bench, Comparison, Goal, side};
 
 const CONSUMER: &str = "bench.on-sqlite";
+/// Makes the next relay start at the first event.
+pub(super) const RESET_POSITIONS: &str = "UPDATE outbox_shard SET position = 0, owner = NULL;
+                 DELETE FROM outbox_journal; DELETE FROM outbox_lease";
 
 #[idempotent_handler(consumer = "bench.on-sqlite", key = "{message_id}")]
 async fn deposit(event: Envelope<Deposited>, uow: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
@@ -163,9 +166,7 @@ async fn commit_by_hand(pool: &SqlitePool, account: &mut Account, version: i64) 
 
 /// Publishes the backlog to a broker that does nothing.
 async fn drain(outbox: &Outbox<Sqlite>, rows: i64) -> Result<[f64; 1]> {
-    let reset = "UPDATE outbox_shard SET position = 0, owner = NULL;
-                 DELETE FROM outbox_journal; DELETE FROM outbox_lease";
-    script(outbox.pool(), reset).await?;
+    script(outbox.pool(), RESET_POSITIONS).await?;
     let broker = NoopBroker::default();
     let rate = publish(outbox, broker.clone(), rows).await?;
     broker.check(rows)?;

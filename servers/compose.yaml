@@ -6,6 +6,12 @@ services:
     environment:
       POSTGRES_HOST_AUTH_METHOD: trust
     ports: ["127.0.0.1:15432:5432"]
+  mysql:
+    image: mariadb:10.11
+    command: ["--max-connections=1000", "--default-time-zone=+05:30", "--max-recursive-iterations=1000000"]
+    environment:
+      MARIADB_ALLOW_EMPTY_ROOT_PASSWORD: "1"
+    ports: ["127.0.0.1:13306:3306"]
   nats:
     image: nats:2
     command: ["-js", "-sd", "/data"]

@@ -9,6 +9,8 @@ use crate::{StartError, recipes};
 pub enum Kind {
     /// PostgreSQL.
     Postgres,
+    /// MariaDB, or MySQL if its `mysqld` is found first.
+    MySql,
     /// `nats-server` with JetStream on files.
     Nats,
     /// RabbitMQ without plugins, with its own `epmd`.
@@ -21,19 +23,24 @@ pub enum Kind {
 
 impl Kind {
     /// All kinds.
-    pub const ALL: [Self; 5] = [
+    pub const ALL: [Self; 6] = [
         Self::Postgres,
+        Self::MySql,
         Self::Nats,
         Self::RabbitMq,
         Self::Redis,
         Self::Kafka,
     ];
 
+    /// The kinds that are message brokers.
+    pub const BROKERS: [Self; 4] = [Self::Nats, Self::RabbitMq, Self::Redis, Self::Kafka];
+
     /// The product's name. In lower case, it is the kind's name on the command line.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::Postgres => "PostgreSQL",
+            Self::MySql => "MySQL",
             Self::Nats => "NATS",
             Self::RabbitMq => "RabbitMQ",
             Self::Redis => "Redis",
@@ -46,6 +53,7 @@ impl Kind {
     pub const fn variable(self) -> &'static str {
         match self {
             Self::Postgres => "OUTBOX_TEST_POSTGRES_URL",
+            Self::MySql => "OUTBOX_TEST_MYSQL_URL",
             Self::Nats => "OUTBOX_TEST_NATS_URL",
             Self::RabbitMq => "OUTBOX_TEST_RABBITMQ_URL",
             Self::Redis => "OUTBOX_TEST_REDIS_URL",
@@ -53,15 +61,16 @@ impl Kind {
         }
     }
 
-    /// The Debian package that contains the server. Debian has none for Kafka.
+    /// The Debian packages that contain the server. Debian has none for Kafka.
     #[must_use]
-    pub const fn debian_package(self) -> Option<&'static str> {
+    pub const fn debian_packages(self) -> &'static [&'static str] {
         match self {
-            Self::Postgres => Some("postgresql"),
-            Self::Nats => Some("nats-server"),
-            Self::RabbitMq => Some("rabbitmq-server"),
-            Self::Redis => Some("redis-server"),
-            Self::Kafka => None,
+            Self::Postgres => &["postgresql"],
+            Self::MySql => &["mariadb-server-core", "mariadb-client-core"],
+            Self::Nats => &["nats-server"],
+            Self::RabbitMq => &["rabbitmq-server"],
+            Self::Redis => &["redis-server"],
+            Self::Kafka => &[],
         }
     }
 
@@ -97,6 +106,6 @@ impl FromStr for Kind {
                 || (*kind == Self::Postgres && text == "postgres")
         };
         let found = Self::ALL.into_iter().find(is_named);
-        found.ok_or_else(|| "use postgres, nats, rabbitmq, redis or kafka".to_owned())
+        found.ok_or_else(|| "use postgres, mysql, nats, rabbitmq, redis or kafka".to_owned())
     }
 }

@@ -66,14 +66,14 @@ impl Setup {
         self
     }
 
-    /// Adds a line to the configuration file of a broker, or a setting of PostgreSQL as `name=value`.
+    /// Adds a line to the configuration file of a broker, or a setting of a database as `name=value`.
     #[must_use]
     pub fn setting(mut self, line: &str) -> Self {
         self.settings.extend([line, "\n"]);
         self
     }
 
-    /// Runs PostgreSQL with its default settings, so that a commit survives a power failure: for
+    /// Runs a database with its default settings, so that a commit survives a power failure: for
     /// benchmarks. Default: false; a commit then survives only a crash of the server.
     #[must_use]
     pub fn durable(mut self, durable: bool) -> Self {

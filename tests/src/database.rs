@@ -9,6 +9,16 @@ use sqlx::Pool;
 /// A database with queries for tests.
 #[async_trait]
 pub trait TestDatabase: Backend {
+    /// The SQL that the other functions run. On MySQL, they accept that of PostgreSQL.
+    fn translate(sql: &str) -> String {
+        sql.to_owned()
+    }
+
+    /// A name for a schema that no other test sees.
+    fn schema_name(_pool: &Pool<Self>, name: &str) -> String {
+        name.to_owned()
+    }
+
     /// A pool for the same database, on which parking a message takes 5 ms.
     async fn with_slow_parking(pool: &Pool<Self>) -> Pool<Self>;
 
@@ -20,6 +30,9 @@ pub trait TestDatabase: Backend {
 
     /// Runs a query that returns one number.
     async fn number(pool: &Pool<Self>, sql: &str) -> i64;
+
+    /// Like [`number`](Self::number), in a transaction.
+    async fn number_in(connection: &mut Self::Connection, sql: &str) -> i64;
 
     /// Returns the first column of all rows as text.
     async fn texts(pool: &Pool<Self>, sql: &str) -> Vec<String>;
@@ -35,7 +48,7 @@ pub struct Fixture<DB: TestDatabase> {
 }
 
 const OTHER_ON_SQLITE: &str = "x'00000000000000000000000000000001'";
-const OTHER_ON_POSTGRES: &str = "'00000000-0000-0000-0000-000000000001'";
+const OTHER_ON_POSTGRES: &str = "'00000000000000000000000000000001'::uuid";
 
 impl<DB: TestDatabase> Fixture<DB> {
     pub(crate) async fn new(pool: Pool<DB>, url: String) -> Self {
@@ -117,6 +130,15 @@ impl<DB: TestDatabase> Fixture<DB> {
     /// Runs a query that returns one number.
     pub async fn number(&self, sql: &str) -> i64 {
         DB::number(&self.pool, sql).await
+    }
+
+    /// Drops an index of a table.
+    pub async fn drop_index(&self, index: &str, table: &str) {
+        let sql = match DB::NAME {
+            "MySQL" => format!("DROP INDEX {index} ON {table}"),
+            _ => format!("DROP INDEX {index}"),
+        };
+        self.run_sql(&sql).await;
     }
 
     /// Waits until a query returns this number.

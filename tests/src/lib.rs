@@ -18,6 +18,8 @@ mod foreign_writer;
 mod log;
 mod message;
 mod mock_subscriber;
+#[cfg(feature = "mysql")]
+mod mysql;
 mod partitioned_broker;
 #[cfg(feature = "postgres")]
 mod postgres;
@@ -36,6 +38,8 @@ pub use foreign_writer::insert_events;
 pub use log::Log;
 pub use message::message;
 pub use mock_subscriber::{DeliveryOutcome, MockSubscriber};
+#[cfg(feature = "mysql")]
+pub use mysql::{mysql, mysql_on};
 pub use partitioned_broker::PartitionedBroker;
 #[cfg(feature = "postgres")]
 pub use postgres::{postgres, postgres_on};
@@ -48,11 +52,12 @@ pub use running_relay::{RunningRelay, expiring, quick, short_lease};
 #[cfg(feature = "sqlite")]
 pub use sqlite::sqlite;
 
-/// Runs each generic test `async fn name<DB: TestDatabase>(fixture: Fixture<DB>)` on both
-/// databases.
+/// Runs each generic test `async fn name<DB: TestDatabase>(fixture: Fixture<DB>)` on SQLite and PostgreSQL.
+///
+/// With the feature `mysql`, they also run on MySQL, except for those after `not_on_mysql:`.
 #[macro_export]
 macro_rules! on_both_databases {
-    ($($name:ident),+ $(,)?) => {
+    (not_on_mysql: $($name:ident),+ $(,)?) => {
         mod on_sqlite {
             $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
             async fn $name() {
@@ -60,11 +65,49 @@ macro_rules! on_both_databases {
             })+
         }
 
-        mod on_postgres {
+        $crate::on_server!(on_postgres, postgres, "needs PostgreSQL": $($name),+);
+    };
+    ($($name:ident),+ $(,)? $(; not_on_mysql: $($other:ident),+ $(,)?)?) => {
+        $crate::on_both_databases!(not_on_mysql: $($name,)+ $($($other,)+)?);
+        $crate::on_mysql!($($name),+);
+    };
+}
+
+/// Like [`on_both_databases!`], without SQLite: for tests with several writers at once.
+#[macro_export]
+macro_rules! on_database_servers {
+    ($($name:ident),+ $(,)?) => {
+        $crate::on_server!(on_postgres, postgres, "needs PostgreSQL": $($name),+);
+        $crate::on_mysql!($($name),+);
+    };
+}
+
+// A `cfg` inside of a macro would test the feature of the calling package.
+#[cfg(feature = "mysql")]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! on_mysql {
+    ($($name:ident),+) => {
+        $crate::on_server!(on_mysql, mysql, "needs MySQL": $($name),+);
+    };
+}
+
+#[cfg(not(feature = "mysql"))]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! on_mysql {
+    ($($name:ident),+) => {};
+}
+
+#[doc(hidden)]
+#[macro_export]
+macro_rules! on_server {
+    ($module:ident, $fixture:ident, $reason:literal: $($name:ident),+) => {
+        mod $module {
             $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            #[ignore = "needs PostgreSQL"]
+            #[ignore = $reason]
             async fn $name() {
-                super::$name($crate::postgres().await).await;
+                super::$name($crate::$fixture().await).await;
             })+
         }
     };

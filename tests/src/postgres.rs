@@ -126,6 +126,13 @@ impl TestDatabase for Postgres {
         }
     }
 
+    async fn number_in(connection: &mut Self::Connection, sql: &str) -> i64 {
+        sqlx::query_scalar(AssertSqlSafe(sql))
+            .fetch_one(connection)
+            .await
+            .expect(sql)
+    }
+
     async fn texts(pool: &Pool<Self>, sql: &str) -> Vec<String> {
         sqlx::query_scalar(AssertSqlSafe(sql))
             .fetch_all(pool)

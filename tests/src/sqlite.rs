@@ -74,6 +74,13 @@ impl TestDatabase for Sqlite {
             .expect(sql)
     }
 
+    async fn number_in(connection: &mut Self::Connection, sql: &str) -> i64 {
+        sqlx::query_scalar(AssertSqlSafe(sql))
+            .fetch_one(connection)
+            .await
+            .expect(sql)
+    }
+
     async fn texts(pool: &Pool<Self>, sql: &str) -> Vec<String> {
         sqlx::query_scalar(AssertSqlSafe(sql))
             .fetch_all(pool)

@@ -201,7 +201,7 @@ pub(crate) struct BenchOptions {
 
 #[derive(Debug, Args)]
 pub(crate) struct ServersOptions {
-    /// Start only this server: postgres, nats, rabbitmq, redis or kafka. Repeatable
+    /// Start only this server: postgres, mysql, nats, rabbitmq, redis or kafka. Repeatable
     #[arg(long, value_name = "SERVER")]
     pub(crate) only: Vec<Kind>,
 
@@ -249,7 +249,7 @@ fn broker(text: &str) -> Result<Kind, String> {
     match text {
         "database" => Ok(Kind::Postgres),
         _ => (text.parse().ok())
-            .filter(|kind| *kind != Kind::Postgres)
+            .filter(|kind| Kind::BROKERS.contains(kind))
             .ok_or_else(|| "use database, nats, kafka, rabbitmq or redis".to_owned()),
     }
 }

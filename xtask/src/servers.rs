@@ -87,14 +87,14 @@ pub(crate) fn find_or_install(
         }
         ensure!(!policy.no_install, "{kind} is not installed");
         eprintln!("installing {kind}");
-        match kind.debian_package() {
-            Some(package) => install::with_apt(package)?,
-            None => {
+        match kind.debian_packages() {
+            [] => {
                 let project = workspace.root.join("servers/kafka/pom.xml");
                 install::with_maven(&workspace.tools.join(kafka_folder()), &project)?;
                 // The first graceful shutdown writes an archive that makes later starts faster.
                 Server::start(kind)?.stop();
             }
+            packages => packages.iter().copied().try_for_each(install::with_apt)?,
         }
         Ok(kind.program()?)
     };

@@ -1,6 +1,7 @@
 //! How each kind of server is found and run. A new kind is a file here and a line in [`of`].
 
 mod kafka;
+mod mysql;
 mod nats;
 mod postgres;
 mod rabbitmq;
@@ -54,6 +55,7 @@ pub(crate) trait Recipe: Sync {
 pub(crate) fn of(kind: Kind) -> &'static dyn Recipe {
     match kind {
         Kind::Postgres => &postgres::Postgres,
+        Kind::MySql => &mysql::MySql,
         Kind::Nats => &nats::Nats,
         Kind::RabbitMq => &rabbitmq::RabbitMq,
         Kind::Redis => &redis::Redis,

@@ -105,6 +105,14 @@ pub fn postgres_url() -> String {
     required("OUTBOX_TEST_POSTGRES_URL")
 }
 
+/// The URL of the shared MariaDB or MySQL server.
+///
+/// # Panics
+/// If its variable is not set.
+pub fn mysql_url() -> String {
+    required("OUTBOX_TEST_MYSQL_URL")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -191,6 +191,8 @@ fn odd_values<DB: TestDatabase>() -> Vec<&'static str> {
         r#"payload = '{"a":"\u0000\udc00"}'"#,
         "payload = '1e999999'",
     ];
+    // There, the table refuses a lone surrogate in the headers.
+    all.retain(|one| DB::NAME != "MySQL" || !one.contains("ud800"));
     all.extend(match DB::NAME {
         "SQLite" => &[
             "occurred_at = '2026-01-31 08:00:00'",
@@ -202,6 +204,12 @@ fn odd_values<DB: TestDatabase>() -> Vec<&'static str> {
             "aggregate_id = CAST(x'ff' AS TEXT)",
             "correlation_id = x'ff', causation_id = x'ff', producer = x'ff'",
             "sequence = 'one', schema_version = 'two'",
+        ][..],
+        "MySQL" => &[
+            "occurred_at = '9999-12-31 23:59:59.999999'",
+            "occurred_at = '9000-01-01'",
+            "occurred_at = '1000-01-01'",
+            "occurred_at = '0001-01-01'",
         ][..],
         _ => &[
             "occurred_at = 'infinity'",

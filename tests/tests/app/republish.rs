@@ -160,7 +160,7 @@ async fn only_the_named_consumer_handles_lost_events_again<DB: BankDb>(fixture: 
     // Three of them have never reached this consumer.
     let lost = format!(
         "DELETE FROM inbox_message WHERE consumer = '{BILLING}' AND message_id IN \
-         (SELECT message_id FROM outbox_message ORDER BY id LIMIT 3)"
+         (SELECT * FROM (SELECT message_id FROM outbox_message ORDER BY id LIMIT 3) AS oldest)"
     );
     fixture.run_sql(&lost).await;
 

@@ -48,6 +48,10 @@ async fn the_start_warns_unless_an_index_makes_the_id_unique<DB: BankDb>(fixture
         (", PRIMARY KEY (id))", 0),
         (", PRIMARY KEY (tenant, id), UNIQUE (id))", 0),
     ] {
+        // MySQL has no partial indexes.
+        if DB::NAME == "MySQL" && rest.contains("WHERE") {
+            continue;
+        }
         let table = format!("DROP TABLE IF EXISTS account; {TABLE}{rest}");
         fixture.run_sql(&table).await;
         log.clear();

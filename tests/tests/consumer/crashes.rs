@@ -153,6 +153,11 @@ fn exports() -> impl Iterator<Item = Message> {
 #[ignore = "the other tests start it as a process"]
 async fn child_process() {
     let url = env::var(DATABASE).unwrap();
+    #[cfg(feature = "mysql")]
+    if url.starts_with("mysql") {
+        let pool = sqlx::MySqlPool::connect(&url).await.unwrap();
+        return serve(pool).await;
+    }
     match url.starts_with("postgres") {
         true => serve(Pool::<sqlx::Postgres>::connect(&url).await.unwrap()).await,
         false => serve(Pool::<sqlx::Sqlite>::connect(&url).await.unwrap()).await,
@@ -279,6 +284,10 @@ async fn instances_that_share_calls_suspect_no_crash<DB: TestDatabase>(fixture: 
         "SQLite" => {
             "CREATE TRIGGER suspected AFTER UPDATE OF runs_alone ON inbox_attempt WHEN NEW.consumer LIKE '@%' \
                      BEGIN INSERT INTO suspects VALUES (1); END"
+        }
+        "MySQL" => {
+            "CREATE TRIGGER suspected AFTER UPDATE ON inbox_attempt FOR EACH ROW INSERT INTO suspects \
+             SELECT 1 FROM DUAL WHERE NEW.consumer LIKE '@%' AND NEW.runs_alone <> OLD.runs_alone"
         }
         _ => {
             "CREATE FUNCTION suspect() RETURNS trigger LANGUAGE plpgsql AS \

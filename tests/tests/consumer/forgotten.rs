@@ -14,6 +14,8 @@ use crate::support::{
 };
 
 in_one_thread!(
+    // They have event types for two databases, and the warning involves no SQL.
+    not_on_mysql:
     only_a_handler_that_succeeds_without_add_is_reported,
     a_handler_in_a_batch_is_reported,
     a_handler_with_the_answer_of_an_external_call_is_reported,

@@ -261,6 +261,7 @@ async fn an_older_release_is_named<DB: TestDatabase>(fixture: Fixture<DB>) {
         .await;
     let ids = match DB::NAME {
         "SQLite" => "json_group_array(id)",
+        "MySQL" => "json_arrayagg(id)",
         _ => "array_agg(id)",
     };
     let lease = format!(

@@ -61,6 +61,28 @@ impl ColumnDb for Postgres {
     ];
 }
 
+#[cfg(feature = "mysql")]
+impl ColumnDb for sqlx::MySql {
+    const WRONG: &'static [(&'static str, &'static [&'static str])] = &[
+        (
+            "id bigint, amount varchar(9), total bigint, mean double, version bigint",
+            &["`amount` has the type", "`i32` needs INT"],
+        ),
+        (
+            "id bigint, amount int, total bigint unsigned, mean double, version bigint",
+            &["`total` has the type", "`i64` needs BIGINT"],
+        ),
+        (
+            "id bigint, amount int, total bigint, mean decimal(10, 2), version bigint",
+            &["`mean` has the type", "f64>` needs DOUBLE"],
+        ),
+    ];
+    const RIGHT: &'static [&'static str] = &[
+        "id bigint, amount int, total bigint, mean double, version bigint",
+        "id int AUTO_INCREMENT, amount smallint, total mediumint, mean float, version int",
+    ];
+}
+
 impl ColumnDb for sqlx::Sqlite {
     const WRONG: &'static [(&'static str, &'static [&'static str])] = &[
         (

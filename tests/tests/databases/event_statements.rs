@@ -42,9 +42,6 @@ trait Driver: TestDatabase {
         connection: &mut Self::Connection,
         events: &EventStatement,
     ) -> sqlx::Result<u64>;
-
-    /// Increases the version of the only account.
-    async fn next_version(connection: &mut Self::Connection) -> i64;
 }
 
 macro_rules! driver {
@@ -58,18 +55,14 @@ macro_rules! driver {
                 let query = sqlx::query(AssertSqlSafe(events.sql())).bind(events.parameter());
                 Ok(query.execute(connection).await?.rows_affected())
             }
-
-            async fn next_version(connection: &mut Self::Connection) -> i64 {
-                let update = "UPDATE account SET version = version + 1 RETURNING version";
-                let query = sqlx::query_scalar(update);
-                query.fetch_one(connection).await.unwrap()
-            }
         }
     };
 }
 
 driver!(sqlx::Postgres);
 driver!(sqlx::Sqlite);
+#[cfg(feature = "mysql")]
+driver!(sqlx::MySql);
 
 /// Runs the statement as a transaction of its own.
 async fn run<DB: Driver>(fixture: &Fixture<DB>, events: EventStatement) -> sqlx::Result<u64> {
@@ -135,7 +128,9 @@ async fn concurrent_statements_are_published_in_order_and_rollbacks_are_not<DB: 
             let mut transaction = fixture.pool.begin().await.unwrap();
             let mut events = fixture.outbox.statement(MessageContext::new());
             for _ in 0..11 {
-                let version = DB::next_version(&mut transaction).await;
+                let update = "UPDATE account SET version = version + 1";
+                DB::run(&mut transaction, update.to_owned()).await.unwrap();
+                let version = DB::number_in(&mut transaction, "SELECT version FROM account").await;
                 events = events.raise_for("Account", 1, version, noted(&commits.to_string()));
             }
             let events = events.build().unwrap();
@@ -169,11 +164,11 @@ async fn a_statement_with_a_taken_business_key_stores_nothing<DB: Driver>(fixtur
         transaction.commit().await.unwrap();
         result
     };
-    for (seat, reason) in [
-        (1, "business_key"),
-        (2, "outbox-duplicate:2"),
-        (3, "business_key"),
-    ] {
+    let scheduled = match DB::NAME {
+        "MySQL" => "'message_id' cannot be null",
+        _ => "outbox-duplicate:2",
+    };
+    for (seat, reason) in [(1, "business_key"), (2, scheduled), (3, "business_key")] {
         let error = reserve(seat).await.unwrap_err().to_string();
         assert!(error.contains(reason), "{error}");
         assert_eq!(fixture.events().await, 1);
@@ -183,9 +178,10 @@ async fn a_statement_with_a_taken_business_key_stores_nothing<DB: Driver>(fixtur
 
 async fn a_statement_uses_the_prefix_and_the_schema<DB: Driver>(fixture: Fixture<DB>) {
     let builder = Outbox::builder("house", fixture.pool.clone()).prefix("House_");
+    let messaging = DB::schema_name(&fixture.pool, "messaging");
     let (builder, schema) = match DB::NAME {
         "SQLite" => (builder, "main"),
-        _ => (builder.schema("messaging"), "messaging"),
+        _ => (builder.schema(&messaging), &*messaging),
     };
     let outbox = builder.build().unwrap();
     outbox.migrate().await.unwrap();

@@ -20,7 +20,8 @@ async fn outboxes<DB: TestDatabase>(fixture: &Fixture<DB>) -> Vec<Outbox<DB>> {
         builder().build().unwrap(),
         builder().prefix("shop_").build().unwrap(),
     ];
-    outboxes.extend(builder().schema("shop").prefix("s_").build().ok());
+    let schema = DB::schema_name(&fixture.pool, "shop");
+    outboxes.extend(builder().schema(schema).prefix("s_").build().ok());
     for outbox in &outboxes {
         outbox.migrate().await.unwrap();
     }

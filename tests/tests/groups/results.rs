@@ -135,13 +135,16 @@ async fn an_id_in_another_spelling_is_found<DB: ShopDb>(fixture: Fixture<DB>) {
     if fixture.url.starts_with("postgres") {
         fixture.run_sql(collation).await;
     }
-    let tables = fixture
-        .outbox
-        .table_sql::<crate::shop::Cart>()
-        .to_lowercase();
-    fixture
-        .run_sql(&tables.replace(" text", " text COLLATE nocase"))
-        .await;
+    let tables = fixture.outbox.table_sql::<crate::shop::Cart>();
+    let tables = match DB::NAME {
+        "MySQL" => tables
+            .replace("utf8mb4_0900_bin", "utf8mb4_unicode_ci")
+            .replace("utf8mb4_nopad_bin", "utf8mb4_unicode_ci"),
+        _ => tables
+            .to_lowercase()
+            .replace(" text", " text COLLATE nocase"),
+    };
+    fixture.run_sql(&tables).await;
     let shop = Shop::start(&fixture.outbox);
     shop.together(&["a", "b"].map(|id| asked([(Count(1), id)])))
         .await;

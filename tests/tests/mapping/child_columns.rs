@@ -6,7 +6,7 @@ use outbox_tests::{Fixture, TestDatabase, on_both_databases};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use crate::steps::{add, assert_tables_fit, get, run_either, save};
+use crate::steps::{add, assert_tables_fit, get, run_one_of, save};
 
 on_both_databases!(each_kind_of_column_of_a_child_is_loaded_unchanged);
 
@@ -78,6 +78,17 @@ const POSTGRES: &str = r#"
         raw bytea NOT NULL, taken_at timestamptz NOT NULL, range_low float8, range_high float8, notes json,
         twice integer GENERATED ALWAYS AS (number * 2) STORED, PRIMARY KEY (lab_test_id, site, number))"#;
 
+const MYSQL: &str = r#"
+    CREATE TABLE lab_test (
+        id BINARY(16) PRIMARY KEY, version BIGINT NOT NULL, labels JSON NOT NULL DEFAULT ('["new"]'),
+        normal_low DOUBLE NOT NULL DEFAULT 1, normal_high DOUBLE NOT NULL DEFAULT 2);
+    CREATE TABLE sample (
+        lab_test_id BINARY(16) NOT NULL, site VARCHAR(20) NOT NULL, number INT NOT NULL,
+        quality ENUM('good', 'poor') NOT NULL, `order` BIGINT NOT NULL, is_valid BOOLEAN NOT NULL,
+        device BINARY(16), raw BLOB NOT NULL, taken_at DATETIME(6) NOT NULL, range_low DOUBLE, range_high DOUBLE,
+        notes JSON, twice INT GENERATED ALWAYS AS (number * 2) STORED,
+        PRIMARY KEY (lab_test_id, site, number), FOREIGN KEY (lab_test_id) REFERENCES lab_test (id))"#;
+
 const SQLITE: &str = r#"
     CREATE TABLE lab_test (
         id BLOB PRIMARY KEY, version INTEGER NOT NULL, labels TEXT NOT NULL DEFAULT '["new"]',
@@ -127,7 +138,7 @@ fn filled(sample: &Sample) -> Sample {
 async fn each_kind_of_column_of_a_child_is_loaded_unchanged<DB: TestDatabase + Stores<LabTest>>(
     fixture: Fixture<DB>,
 ) {
-    run_either(&fixture, POSTGRES, SQLITE).await;
+    run_one_of(&fixture, POSTGRES, SQLITE, MYSQL).await;
     assert_tables_fit(&fixture, file!()).await;
     let id = Uuid::from_u128(1);
     // In the order of their ids, which is the order of a load.

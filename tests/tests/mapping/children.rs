@@ -126,7 +126,7 @@ async fn reordered_entities_keep_their_rows<DB: PlaylistDb>(fixture: Fixture<DB>
     let references = "
         UPDATE track SET plays = id;
         CREATE TABLE favourite (playlist_id bigint, track_id bigint,
-            FOREIGN KEY (playlist_id, track_id) REFERENCES track ON DELETE CASCADE);
+            FOREIGN KEY (playlist_id, track_id) REFERENCES track (playlist_id, id) ON DELETE CASCADE);
         INSERT INTO favourite SELECT playlist_id, id FROM track";
     fixture.run_sql(references).await;
     let mut playlist = load(&fixture, 1).await;
@@ -183,7 +183,12 @@ async fn two_children_with_one_id_are_refused<DB: PlaylistDb>(fixture: Fixture<D
 
 async fn two_rows_for_an_option_fail_the_load<DB: PlaylistDb>(fixture: Fixture<DB>) {
     create(&fixture, &[1, 2]).await;
-    let second = "DROP INDEX one_cover; INSERT INTO cover VALUES (1, 2, 'second')";
+    // On MySQL, the foreign key needs an index.
+    fixture
+        .run_sql("CREATE INDEX covers ON cover (playlist_id, id)")
+        .await;
+    fixture.drop_index("one_cover", "cover").await;
+    let second = "INSERT INTO cover VALUES (1, 2, 'second')";
     fixture.run_sql(second).await;
     let error = get::<Playlist, DB>(&fixture, &1).await.unwrap_err();
     assert!(matches!(error, Error::Database { .. }), "{error:?}");

@@ -6,14 +6,16 @@ use outbox_tests::{Fixture, Log, TestDatabase, on_both_databases};
 
 use crate::money::Cents;
 use crate::steps::{
-    add, assert_tables_fit, begin, count, get, is_postgres, remove, run_either, save,
+    add, assert_tables_fit, begin, count, get, is_mysql, is_sqlite, remove, run_one_of, save,
     with_one_connection,
 };
 
 on_both_databases!(
     a_part_of_the_id_is_the_primary_key_and_children_are_archived,
     triggers_can_change_the_version,
-    a_taken_key_is_named,
+    a_taken_key_is_named;
+    // MariaDB has no indexes on expressions.
+    not_on_mysql:
     doubtful_keys_and_shared_tables_are_reported,
 );
 
@@ -56,10 +58,10 @@ trait Db: TestDatabase + Stores<Menu> {}
 impl<DB: TestDatabase + Stores<Menu>> Db for DB {}
 
 fn tables<DB: Db>() -> String {
-    let (time, price) = if is_postgres::<DB>() {
-        ("timestamp", "numeric(9, 1)")
-    } else {
+    let (time, price) = if is_sqlite::<DB>() {
         ("text", "integer")
+    } else {
+        ("timestamp", "numeric(9, 1)")
     };
     format!(
         "CREATE TABLE menu (tenant text, title text, version int, id bigint, PRIMARY KEY (id));
@@ -145,6 +147,7 @@ async fn triggers_can_change_the_version<DB: Db>(fixture: Fixture<DB>) {
              CREATE TRIGGER touch BEFORE INSERT OR DELETE ON dish FOR EACH ROW EXECUTE FUNCTION touch()"
         ),
         format!("CREATE TRIGGER a AFTER INSERT ON dish BEGIN {raise} END; CREATE TRIGGER b AFTER DELETE ON dish BEGIN {raise} END"),
+        format!("CREATE TRIGGER a AFTER INSERT ON dish FOR EACH ROW {raise} CREATE TRIGGER b AFTER DELETE ON dish FOR EACH ROW {raise}"),
     );
     let of_root = (
         format!(
@@ -152,10 +155,11 @@ async fn triggers_can_change_the_version<DB: Db>(fixture: Fixture<DB>) {
              CREATE TRIGGER touch BEFORE UPDATE ON menu FOR EACH ROW EXECUTE FUNCTION touch()"
         ),
         "CREATE TRIGGER a AFTER UPDATE ON menu BEGIN UPDATE menu SET version = OLD.version + 1; END".to_owned(),
+        "CREATE TRIGGER a BEFORE UPDATE ON menu FOR EACH ROW SET NEW.version = OLD.version + 1".to_owned(),
     );
-    for (id, (postgres, sqlite), version) in [(1, of_children, 10), (2, of_root, 7)] {
+    for (id, (postgres, sqlite, mysql), version) in [(1, of_children, 10), (2, of_root, 7)] {
         fixture.run_sql(&tables::<DB>()).await;
-        run_either(&fixture, &postgres, &sqlite).await;
+        run_one_of(&fixture, &postgres, &sqlite, &mysql).await;
         assert_tables_fit(&fixture, file!()).await;
         let mut menu = menu("blue", id, "a");
         add(&fixture, &mut menu).await.unwrap();
@@ -185,9 +189,11 @@ async fn triggers_can_change_the_version<DB: Db>(fixture: Fixture<DB>) {
 }
 
 async fn a_taken_key_is_named<DB: Db>(fixture: Fixture<DB>) {
-    fixture
-        .run_sql(&(tables::<DB>() + "CREATE UNIQUE INDEX any_case ON menu (tenant, lower(title))"))
-        .await;
+    let any_case = match is_mysql::<DB>() {
+        true => "ALTER TABLE menu MODIFY title text COLLATE utf8mb4_general_ci",
+        false => "CREATE UNIQUE INDEX any_case ON menu (tenant, lower(title))",
+    };
+    fixture.run_sql(&(tables::<DB>() + any_case)).await;
     add(&fixture, &mut menu("blue", 1, "secret")).await.unwrap();
     for title in ["SECRET", "secret"] {
         let error = add(&fixture, &mut menu("blue", 2, title))
@@ -208,7 +214,9 @@ async fn a_taken_key_is_named<DB: Db>(fixture: Fixture<DB>) {
                 .unwrap(),
             "`id.tenant, title` is already taken"
         );
-        fixture.run_sql("DROP INDEX IF EXISTS any_case").await;
+        if !is_mysql::<DB>() {
+            fixture.run_sql("DROP INDEX IF EXISTS any_case").await;
+        }
     }
 }
 

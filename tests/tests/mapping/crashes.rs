@@ -61,6 +61,11 @@ async fn a_commit_that_is_cancelled_at_any_await_stores_all_or_nothing<DB: Playl
 #[ignore = "another test starts it as a process"]
 async fn child_process() {
     let url = env::var(DATABASE).unwrap();
+    #[cfg(feature = "mysql")]
+    if url.starts_with("mysql") {
+        let pool = sqlx::MySqlPool::connect(&url).await.unwrap();
+        return advance_forever(Outbox::new("test", pool)).await;
+    }
     if url.starts_with("postgres") {
         let pool = PgPool::connect(&url).await.unwrap();
         advance_forever(Outbox::new("test", pool)).await;

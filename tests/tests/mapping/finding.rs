@@ -10,7 +10,7 @@ use outbox_tests::{Fixture, on_both_databases};
 use tokio::sync::Barrier;
 
 use crate::playlist::{Contents, Playlist, PlaylistDb, TABLES, create, load};
-use crate::steps::{add, begin, count, is_postgres, save};
+use crate::steps::{add, begin, count, is_sqlite, save};
 
 on_both_databases!(
     find_by_sees_staged_changes,
@@ -149,9 +149,9 @@ async fn other_violations_are_database_errors_that_name_their_constraint<DB: Pla
     fixture: Fixture<DB>,
 ) {
     create(&fixture, &[1]).await;
-    let [of_name, of_revision] = match is_postgres::<DB>() {
-        true => ["playlist_name", "revisions"],
-        false => ["playlist.name", "playlist.revision"],
+    let [of_name, of_revision] = match is_sqlite::<DB>() {
+        false => ["playlist_name", "revisions"],
+        true => ["playlist.name", "playlist.revision"],
     };
     // The unit of work has not looked for the key.
     let error = add(&fixture, &mut named(2, "list 1")).await.unwrap_err();

@@ -3,7 +3,7 @@
 use outbox_runtime::prelude::*;
 use outbox_tests::{Fixture, Log, TestDatabase, on_both_databases};
 
-use crate::steps::{add, assert_tables_fit, begin, count, get, run_either, save};
+use crate::steps::{add, assert_tables_fit, begin, count, get, run_one_of, save};
 
 on_both_databases!(
     a_key_is_compared_by_the_rules_of_its_column,
@@ -30,6 +30,12 @@ const ON_POSTGRES: &str = "
         nickname varchar(3), version bigint, UNIQUE (country, nickname));
     INSERT INTO member VALUES (39, 'Ada@example.com', 'uk', 'ada', 1)";
 
+const ON_MYSQL: &str = "
+    CREATE TABLE member (
+        id bigint AUTO_INCREMENT PRIMARY KEY, email varchar(99) COLLATE utf8mb4_general_ci NOT NULL UNIQUE,
+        country char(3) NOT NULL, nickname varchar(3), version bigint, UNIQUE (country, nickname));
+    INSERT INTO member VALUES (39, 'Ada@example.com', 'uk', 'ada', 1)";
+
 const ON_SQLITE: &str = "
     CREATE TABLE member (
         id integer PRIMARY KEY, email text NOT NULL COLLATE NOCASE UNIQUE, country text NOT NULL,
@@ -40,7 +46,7 @@ async fn a_key_is_compared_by_the_rules_of_its_column<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Member>,
 {
-    run_either(&fixture, ON_POSTGRES, ON_SQLITE).await;
+    run_one_of(&fixture, ON_POSTGRES, ON_SQLITE, ON_MYSQL).await;
     let mut uow = begin(&fixture).await;
     for (key, id) in [
         (Member::by_email("ada@EXAMPLE.com"), Some(39)),
@@ -59,7 +65,7 @@ async fn ids_come_from_the_sequence_in_the_default<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + outbox_runtime::Generates<Member>,
 {
-    run_either(&fixture, ON_POSTGRES, ON_SQLITE).await;
+    run_one_of(&fixture, ON_POSTGRES, ON_SQLITE, ON_MYSQL).await;
     assert_tables_fit(&fixture, file!()).await;
     let ids = begin(&fixture).await.next_ids::<Member>(2).await;
     assert_eq!(ids.unwrap(), [40, 41]);
@@ -69,7 +75,7 @@ async fn a_repeated_id_and_an_id_of_zero_are_explained<DB>(fixture: Fixture<DB>)
 where
     DB: TestDatabase + Stores<Member>,
 {
-    run_either(&fixture, ON_POSTGRES, ON_SQLITE).await;
+    run_one_of(&fixture, ON_POSTGRES, ON_SQLITE, ON_MYSQL).await;
     let found = begin(&fixture).await.get_many::<Member>(&[39, 39]).await;
     assert!(matches!(found, Err(Error::RepeatedId { .. })));
 
@@ -87,7 +93,7 @@ where
 }
 
 async fn a_null_version_is_version_zero<DB: TestDatabase + Stores<Member>>(fixture: Fixture<DB>) {
-    run_either(&fixture, ON_POSTGRES, ON_SQLITE).await;
+    run_one_of(&fixture, ON_POSTGRES, ON_SQLITE, ON_MYSQL).await;
     fixture.run_sql("UPDATE member SET version = NULL").await;
     let mut first = get::<Member, _>(&fixture, &39).await.unwrap();
     let mut second = get::<Member, _>(&fixture, &39).await.unwrap();

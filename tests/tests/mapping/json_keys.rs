@@ -6,7 +6,7 @@ use outbox_tests::{Fixture, TestDatabase, on_both_databases};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use crate::steps::{get, is_postgres, save};
+use crate::steps::{get, is_sqlite, save};
 
 on_both_databases!(roots_value_objects_and_entities_keep_their_unknown_keys);
 
@@ -47,9 +47,9 @@ async fn roots_value_objects_and_entities_keep_their_unknown_keys<DB>(fixture: F
 where
     DB: TestDatabase + Stores<Album>,
 {
-    let [binary, text] = match is_postgres::<DB>() {
-        true => ["jsonb", "json"],
-        false => ["text"; 2],
+    let [binary, text] = match is_sqlite::<DB>() {
+        false => ["jsonb", "json"],
+        true => ["text"; 2],
     };
     let tables = format!(
         r#"CREATE TABLE album (id bigint PRIMARY KEY, look {binary}, cover_pages bigint, cover_look {text}, version bigint);

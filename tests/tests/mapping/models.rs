@@ -6,7 +6,7 @@ use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
 use outbox_tests::{Fixture, TestDatabase, on_both_databases};
 
-use crate::steps::{add, assert_tables_fit, begin, count, get, save, startup_problems};
+use crate::steps::{add, assert_tables_fit, begin, count, get, is_mysql, save, startup_problems};
 
 on_both_databases!(
     the_startup_check_prints_tables_that_fit,
@@ -86,6 +86,11 @@ pub struct Scooter {
 trait Db: TestDatabase + Stores<Scooter> {}
 impl<DB: TestDatabase + Stores<Scooter>> Db for DB {}
 
+/// Replaces double quotes with those of the database.
+fn quoted<DB: Db>(sql: &str) -> String {
+    sql.replace('"', if is_mysql::<DB>() { "`" } else { "\"" })
+}
+
 async fn create<DB: Db>(fixture: &Fixture<DB>, tables: &str) -> Scooter {
     fixture.run_sql(tables).await;
     assert_tables_fit(fixture, file!()).await;
@@ -134,7 +139,7 @@ async fn the_startup_check_prints_tables_that_fit<DB: Db>(fixture: Fixture<DB>) 
         "panelId",
     ] {
         assert!(
-            tables.contains(&format!("\n    \"{name}\" ")),
+            tables.contains(&quoted::<DB>(&format!("\n    \"{name}\" "))),
             "{name}: {tables}"
         );
     }
@@ -205,13 +210,13 @@ async fn a_failed_load_names_the_aggregate_and_no_value<DB: Db>(fixture: Fixture
 
 async fn children_of_an_entity_need_its_whole_key<DB: Db>(fixture: Fixture<DB>) {
     let tables = fixture.outbox.table_sql::<Scooter>().replace(
-        r#"PRIMARY KEY ("id")"#,
-        r#"PRIMARY KEY ("ScooterId", "id")"#,
+        &quoted::<DB>(r#"PRIMARY KEY ("id")"#),
+        &quoted::<DB>(r#"PRIMARY KEY ("ScooterId", "id")"#),
     );
     fixture
         .run_sql(&tables.replace(
-            r#"FOREIGN KEY ("panelId") REFERENCES "panel" ("id")"#,
-            "CHECK (true)",
+            &quoted::<DB>(r#"FOREIGN KEY ("panelId") REFERENCES "panel" ("id")"#),
+            "CHECK (1 = 1)",
         ))
         .await;
     let problems = startup_problems(&fixture, file!()).await;

@@ -6,7 +6,7 @@ use sqlx::postgres::{PgArgumentBuffer, PgTypeInfo, PgValueRef};
 use sqlx::sqlite::{SqliteTypeInfo, SqliteValueRef};
 use sqlx::{Database, Decode, Encode, Postgres, Sqlite, Type};
 
-/// An amount from 0 to 99,999,999.99 in hundredths: `NUMERIC` on PostgreSQL, `INTEGER` on SQLite.
+/// An amount from 0 to 99,999,999.99 in hundredths: `NUMERIC` on PostgreSQL and MySQL, `INTEGER` on SQLite.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Cents(pub i64);
 
@@ -65,5 +65,38 @@ impl Encode<'_, Sqlite> for Cents {
 impl<'r> Decode<'r, Sqlite> for Cents {
     fn decode(value: SqliteValueRef<'r>) -> Result<Self, BoxDynError> {
         <i64 as Decode<'r, Sqlite>>::decode(value).map(Self)
+    }
+}
+
+/// A `DECIMAL` travels as text.
+#[cfg(feature = "mysql")]
+mod decimal {
+    use sqlx::TypeInfo;
+    use sqlx::mysql::{MySql, MySqlTypeInfo, MySqlValueRef};
+
+    use super::*;
+
+    impl Type<MySql> for Cents {
+        fn type_info() -> MySqlTypeInfo {
+            <str as Type<MySql>>::type_info()
+        }
+
+        fn compatible(ty: &MySqlTypeInfo) -> bool {
+            ty.name() == "DECIMAL"
+        }
+    }
+
+    impl Encode<'_, MySql> for Cents {
+        fn encode_by_ref(&self, buffer: &mut Vec<u8>) -> Result<IsNull, BoxDynError> {
+            Encode::<MySql>::encode(format!("{}.{:02}", self.0 / 100, self.0 % 100), buffer)
+        }
+    }
+
+    impl<'r> Decode<'r, MySql> for Cents {
+        fn decode(value: MySqlValueRef<'r>) -> Result<Self, BoxDynError> {
+            let text = <&str as Decode<MySql>>::decode(value)?;
+            let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
+            Ok(Self(format!("{whole}{fraction:0<2.2}").parse()?))
+        }
     }
 }

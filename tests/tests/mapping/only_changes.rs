@@ -12,7 +12,7 @@ use outbox_tests::{
 use time::OffsetDateTime;
 
 use crate::statements::counted;
-use crate::steps::{begin, count, get, is_postgres, save};
+use crate::steps::{begin, count, get, is_sqlite, save};
 
 on_both_databases!(
     unchanged_columns_keep_their_spelling_and_the_changes_of_others,
@@ -53,10 +53,10 @@ trait Db: TestDatabase + Stores<Member> {}
 impl<DB: TestDatabase + Stores<Member>> Db for DB {}
 
 async fn create<DB: Db>(fixture: &Fixture<DB>, more: &str) -> Member {
-    let (time, json, counter) = if is_postgres::<DB>() {
-        ("timestamptz(0)", "json", "serial")
-    } else {
+    let (time, json, counter) = if is_sqlite::<DB>() {
         ("text", "text", "integer")
+    } else {
+        ("timestamptz(0)", "json", "serial")
     };
     let tables = format!(
         "CREATE TABLE member (id bigint PRIMARY KEY, city text, story text, since {time}, refunds {json}, version bigint);

@@ -4,7 +4,7 @@ use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
 use outbox_tests::{Fixture, TestDatabase};
 
-use crate::steps::{add, get, run_either};
+use crate::steps::{add, get, run_one_of};
 
 #[domain_event(version = 1, name = "playlist.revised")]
 pub struct Revised {
@@ -212,14 +212,15 @@ pub async fn record_writes<DB: TestDatabase>(fixture: &Fixture<DB>) {
                  {trigger} EXECUTE FUNCTION {name}()"
             );
             let sqlite = format!("{trigger} BEGIN {record}; END");
-            run_either(fixture, &postgres, &sqlite).await;
+            run_one_of(fixture, &postgres, &sqlite, &format!("{trigger} {record}")).await;
         }
     }
 }
 
 /// The sorted writes since the last call, such as `update track 3`.
 pub async fn take_writes<DB: TestDatabase>(fixture: &Fixture<DB>) -> Vec<String> {
-    let mut writes = fixture.texts("DELETE FROM written RETURNING entry").await;
+    let mut writes = fixture.texts("SELECT entry FROM written").await;
+    fixture.run_sql("DELETE FROM written").await;
     writes.sort();
     writes
 }

@@ -4,7 +4,7 @@ use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
 use outbox_tests::{Fixture, Log, TestDatabase, on_both_databases};
 
-use crate::steps::{assert_tables_fit, is_postgres, startup_problems};
+use crate::steps::{assert_tables_fit, is_mysql, is_postgres, startup_problems};
 
 on_both_databases!(
     each_wrong_table_is_refused_at_startup,
@@ -49,6 +49,7 @@ const PARTIAL: &str = "WHERE deleted_at IS NULL";
 async fn create<DB: TestDatabase>(fixture: &Fixture<DB>, right: &str, wrong: &str) {
     let (sequence, identity, time) = match is_postgres::<DB>() {
         true => (SEQUENCE, IDENTITY, "timestamptz"),
+        false if is_mysql::<DB>() => ("", "", "datetime(6)"),
         false => ("", "", "text"),
     };
     let tables = format!(
@@ -63,6 +64,20 @@ async fn create<DB: TestDatabase>(fixture: &Fixture<DB>, right: &str, wrong: &st
          {PARENT_INDEX}"
     );
     assert!(tables.contains(right), "{right}");
+    let mut tables = tables.replace(right, wrong);
+    if is_mysql::<DB>() {
+        // A generated column takes the place of the condition.
+        for archive in ["deleted_at", "removed_at"] {
+            let condition = format!(") WHERE {archive} IS NULL");
+            let columns =
+                format!("is_live boolean AS (if({archive} IS NULL, true, NULL)), version bigint");
+            if tables.contains(&condition) {
+                tables = tables
+                    .replace(&condition, ", is_live)")
+                    .replace("version bigint", &columns);
+            }
+        }
+    }
     for table in ["parcel", "other", "shipment"] {
         let sql = format!("DROP TABLE IF EXISTS {table}");
         fixture.run_sql(&sql).await;
@@ -71,7 +86,7 @@ async fn create<DB: TestDatabase>(fixture: &Fixture<DB>, right: &str, wrong: &st
         let sql = "DROP SEQUENCE IF EXISTS shipment_numbers";
         fixture.run_sql(sql).await;
     }
-    fixture.run_sql(tables.replace(right, wrong).trim()).await;
+    fixture.run_sql(tables.trim()).await;
 }
 
 /// A part of the right tables, its replacement, and the words that the report must contain.

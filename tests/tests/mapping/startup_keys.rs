@@ -4,7 +4,7 @@ use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
 use outbox_tests::{Fixture, TestDatabase, on_both_databases};
 
-use crate::steps::{assert_tables_fit, is_postgres, startup_problems};
+use crate::steps::{assert_tables_fit, is_mysql, is_postgres, startup_problems};
 
 on_both_databases!(references_and_composite_ids_need_a_unique_index);
 
@@ -66,6 +66,8 @@ async fn references_and_composite_ids_need_a_unique_index<DB: TestDatabase>(fixt
             "no unique index on `carrier`, `number` alone",
         ),
     ];
+    // MySQL has no partial indexes.
+    mistakes.retain(|(_, wrong, _)| !(is_mysql::<DB>() && wrong.contains("WHERE")));
     if is_postgres::<DB>() {
         let identity = "id bigint GENERATED ALWAYS AS IDENTITY,";
         mistakes.push(("id bigint,", identity, "write `generated` on the id"));

@@ -9,12 +9,31 @@ pub fn is_postgres<DB: TestDatabase>() -> bool {
     DB::NAME == "PostgreSQL"
 }
 
-/// Runs the SQL for the fixture's database.
+pub fn is_mysql<DB: TestDatabase>() -> bool {
+    DB::NAME == "MySQL"
+}
+
+pub fn is_sqlite<DB: TestDatabase>() -> bool {
+    DB::NAME == "SQLite"
+}
+
+/// Runs the SQL for the fixture's database. MySQL gets a translation of PostgreSQL's.
 pub async fn run_either<DB: TestDatabase>(fixture: &Fixture<DB>, postgres: &str, sqlite: &str) {
-    match is_postgres::<DB>() {
-        true => fixture.run_sql(postgres).await,
-        false => fixture.run_sql(sqlite).await,
-    }
+    run_one_of(fixture, postgres, sqlite, postgres).await;
+}
+
+pub async fn run_one_of<DB: TestDatabase>(
+    fixture: &Fixture<DB>,
+    postgres: &str,
+    sqlite: &str,
+    mysql: &str,
+) {
+    let sql = match DB::NAME {
+        "SQLite" => sqlite,
+        "MySQL" => mysql,
+        _ => postgres,
+    };
+    fixture.run_sql(sql).await;
 }
 
 /// Opens the fixture's database with a pool of one connection.

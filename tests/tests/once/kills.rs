@@ -39,6 +39,11 @@ const KILL_EVERY: usize = 20;
 #[ignore = "another test starts it as a process"]
 async fn child_process() {
     let url = env::var(DATABASE).unwrap();
+    #[cfg(feature = "mysql")]
+    if url.starts_with("mysql") {
+        let pool = sqlx::MySqlPool::connect_lazy(&url).unwrap();
+        return serve(Outbox::new("test", pool)).await;
+    }
     if url.starts_with("postgres") {
         serve(Outbox::new("test", PgPool::connect_lazy(&url).unwrap())).await;
     } else {
@@ -167,7 +172,7 @@ async fn each_request_has_one_effect<DB: BankDb>(fixture: Fixture<DB>, requests:
             eventually!(finished.load(Ordering::Relaxed) >= round * KILL_EVERY);
             servers[round % 2] = None;
             servers[round % 2] = Some(start(round % 2));
-            if DB::NAME != "SQLite" {
+            if DB::NAME == "PostgreSQL" {
                 let cut = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity \
                            WHERE datname = current_database() AND application_name = 'web-server' AND state <> 'idle'";
                 fixture.run_sql(cut).await;

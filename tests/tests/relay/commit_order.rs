@@ -1,41 +1,51 @@
-//! What the relay promises on PostgreSQL, where the order of commits is not the order of ids.
+//! What the relay promises on database servers, where the order of commits is not the order of ids.
 
 use std::time::Duration;
 
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, expiring, insert_events, postgres};
-use sqlx::{AssertSqlSafe, Executor, PgPool, Postgres};
+use outbox_tests::{
+    Fixture, RecordingPublisher, RunningRelay, TestDatabase, expiring, insert_events,
+    on_database_servers,
+};
+use sqlx::Pool;
 
-async fn insert(connection: &mut sqlx::PgConnection, aggregate: &str, sequence: i64) {
+on_database_servers!(
+    a_lower_id_that_commits_later_is_relayed,
+    a_crash_behind_an_open_transaction_loses_nothing,
+    a_rollback_leaves_a_gap_that_settles,
+    a_savepoint_that_rolls_back_frees_its_ids_at_the_latest_with_its_transaction,
+    a_long_transaction_on_other_tables_delays_nothing,
+    many_gaps_beside_an_open_transaction_are_relayed_in_order,
+    writers_that_race_and_relays_that_crash_lose_and_reorder_nothing,
+);
+
+async fn insert<DB: TestDatabase>(connection: &mut DB::Connection, aggregate: &str, sequence: i64) {
     let sql = insert_events(aggregate, [sequence]);
-    connection.execute(AssertSqlSafe(sql)).await.unwrap();
+    DB::run(connection, DB::translate(&sql)).await.unwrap();
 }
 
 /// Waits until every shard has come to `position`.
-async fn position_reaches(fixture: &Fixture<Postgres>, position: i64) {
+async fn position_reaches<DB: TestDatabase>(fixture: &Fixture<DB>, position: i64) {
     reaches(fixture, "SELECT min(position) FROM outbox_shard", position).await;
 }
 
 /// Waits until some shard has come to `position`.
-async fn highest_reaches(fixture: &Fixture<Postgres>, position: i64) {
+async fn highest_reaches<DB: TestDatabase>(fixture: &Fixture<DB>, position: i64) {
     reaches(fixture, "SELECT max(position) FROM outbox_shard", position).await;
 }
 
-async fn reaches(fixture: &Fixture<Postgres>, sql: &str, position: i64) {
+async fn reaches<DB: TestDatabase>(fixture: &Fixture<DB>, sql: &str, position: i64) {
     eventually!(
         fixture.number(sql).await >= position,
         "{sql} is below {position}"
     );
 }
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_lower_id_that_commits_later_is_relayed() {
-    let fixture = postgres().await;
+async fn a_lower_id_that_commits_later_is_relayed<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::new();
     let relay = RunningRelay::start(&fixture.outbox, &publisher);
     let mut slow = fixture.pool.begin().await.unwrap();
-    insert(&mut slow, "slow", 1).await;
+    insert::<DB>(&mut slow, "slow", 1).await;
     for sequence in 1..=50 {
         fixture.run_sql(&insert_events("fast", [sequence])).await;
     }
@@ -52,14 +62,11 @@ async fn a_lower_id_that_commits_later_is_relayed() {
     position_reaches(&fixture, 51).await;
 }
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_crash_behind_an_open_transaction_loses_nothing() {
-    let fixture = postgres().await;
+async fn a_crash_behind_an_open_transaction_loses_nothing<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::new();
     let relay = RunningRelay::start(&fixture.outbox, &publisher);
     let mut slow = fixture.pool.begin().await.unwrap();
-    insert(&mut slow, "slow", 1).await;
+    insert::<DB>(&mut slow, "slow", 1).await;
     fixture.run_sql(&insert_events("fast", 1..=50)).await;
     publisher.wait_for(50).await;
     relay.crash().await;
@@ -71,14 +78,11 @@ async fn a_crash_behind_an_open_transaction_loses_nothing() {
     assert_eq!(publisher.sequences()["slow"], [1]);
 }
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_rollback_leaves_a_gap_that_settles() {
-    let fixture = postgres().await;
+async fn a_rollback_leaves_a_gap_that_settles<DB: TestDatabase>(fixture: Fixture<DB>) {
     let publisher = RecordingPublisher::new();
     let relay = RunningRelay::start(&fixture.outbox, &publisher);
     let mut open = fixture.pool.begin().await.unwrap();
-    insert(&mut open, "never", 1).await;
+    insert::<DB>(&mut open, "never", 1).await;
     fixture.run_sql(&insert_events("a", [1])).await;
     publisher.wait_for(1).await;
     open.rollback().await.unwrap();
@@ -90,17 +94,22 @@ async fn a_rollback_leaves_a_gap_that_settles() {
     position_reaches(&fixture, 3).await;
 }
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_savepoint_that_rolls_back_frees_its_ids_at_the_latest_with_its_transaction() {
-    let fixture = postgres().await;
+async fn a_savepoint_that_rolls_back_frees_its_ids_at_the_latest_with_its_transaction<
+    DB: TestDatabase,
+>(
+    fixture: Fixture<DB>,
+) {
     let publisher = RecordingPublisher::new();
     let relay = RunningRelay::start(&fixture.outbox, &publisher);
     let mut open = fixture.pool.begin().await.unwrap();
-    open.execute("SAVEPOINT one").await.unwrap();
-    insert(&mut open, "never", 1).await;
-    open.execute("ROLLBACK TO one").await.unwrap();
-    insert(&mut open, "a", 1).await;
+    DB::run(&mut open, "SAVEPOINT one".to_owned())
+        .await
+        .unwrap();
+    insert::<DB>(&mut open, "never", 1).await;
+    DB::run(&mut open, "ROLLBACK TO one".to_owned())
+        .await
+        .unwrap();
+    insert::<DB>(&mut open, "a", 1).await;
     fixture.run_sql(&insert_events("b", [1])).await;
     publisher.wait_for(1).await;
     open.commit().await.unwrap();
@@ -110,13 +119,12 @@ async fn a_savepoint_that_rolls_back_frees_its_ids_at_the_latest_with_its_transa
     position_reaches(&fixture, 3).await;
 }
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_long_transaction_on_other_tables_delays_nothing() {
-    let fixture = postgres().await;
+async fn a_long_transaction_on_other_tables_delays_nothing<DB: TestDatabase>(fixture: Fixture<DB>) {
     fixture.run_sql("CREATE TABLE other (n bigint)").await;
     let mut batch = fixture.pool.begin().await.unwrap();
-    batch.execute("INSERT INTO other VALUES (1)").await.unwrap();
+    DB::run(&mut batch, "INSERT INTO other VALUES (1)".to_owned())
+        .await
+        .unwrap();
     let publisher = RecordingPublisher::new();
     let relay = RunningRelay::start(&fixture.outbox, &publisher);
     fixture.run_sql(&insert_events("a", 1..=100)).await;
@@ -126,23 +134,22 @@ async fn a_long_transaction_on_other_tables_delays_nothing() {
     batch.rollback().await.unwrap();
 }
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn many_gaps_beside_an_open_transaction_are_relayed_in_order() {
-    let fixture = postgres().await;
+async fn many_gaps_beside_an_open_transaction_are_relayed_in_order<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
     let publisher = RecordingPublisher::new();
     let relay = RunningRelay::start(&fixture.outbox, &publisher);
     let mut slow = fixture.pool.begin().await.unwrap();
-    insert(&mut slow, "slow", 1).await;
+    insert::<DB>(&mut slow, "slow", 1).await;
     for sequence in 1..=300 {
         // Each second id is given out and rolled back.
         let mut failed = fixture.pool.begin().await.unwrap();
-        insert(&mut failed, "never", 1).await;
+        insert::<DB>(&mut failed, "never", 1).await;
         failed.rollback().await.unwrap();
         fixture.run_sql(&insert_events("fast", [sequence])).await;
     }
     publisher.wait_for(300).await;
-    insert(&mut slow, "slow", 2).await;
+    insert::<DB>(&mut slow, "slow", 2).await;
     slow.commit().await.unwrap();
     // What follows on the slow one's aggregate comes after it.
     fixture.run_sql(&insert_events("slow", 3..=4)).await;
@@ -158,18 +165,20 @@ async fn many_gaps_beside_an_open_transaction_are_relayed_in_order() {
 
 /// One writer's life: transactions on random aggregates, in the order of a row lock as a unit of
 /// work has it, with waits before the commit and some rollbacks.
-async fn write_at_random(pool: PgPool, mut rng: fastrand::Rng, transactions: u32) {
+async fn write_at_random<DB: TestDatabase>(
+    pool: Pool<DB>,
+    mut rng: fastrand::Rng,
+    transactions: u32,
+) {
     for _ in 0..transactions {
         let mut transaction = pool.begin().await.unwrap();
         let aggregate = rng.u64(..40);
-        let version: i64 = sqlx::query_scalar(
-            "UPDATE versions SET version = version + 1 WHERE aggregate = $1 RETURNING version",
-        )
-        .bind(i64::try_from(aggregate).unwrap())
-        .fetch_one(&mut *transaction)
-        .await
-        .unwrap();
-        insert(&mut transaction, &format!("a{aggregate}"), version).await;
+        let update =
+            format!("UPDATE versions SET version = version + 1 WHERE aggregate = {aggregate}");
+        DB::run(&mut transaction, update).await.unwrap();
+        let select = format!("SELECT version FROM versions WHERE aggregate = {aggregate}");
+        let version = DB::number_in(&mut transaction, &select).await;
+        insert::<DB>(&mut transaction, &format!("a{aggregate}"), version).await;
         tokio::time::sleep(Duration::from_millis(rng.u64(..15))).await;
         if rng.u64(..10) == 0 {
             transaction.rollback().await.unwrap();
@@ -179,14 +188,13 @@ async fn write_at_random(pool: PgPool, mut rng: fastrand::Rng, transactions: u32
     }
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn writers_that_race_and_relays_that_crash_lose_and_reorder_nothing() {
-    let fixture = postgres().await;
+async fn writers_that_race_and_relays_that_crash_lose_and_reorder_nothing<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
     fixture
         .run_sql(
             "CREATE TABLE versions (aggregate bigint PRIMARY KEY, version bigint NOT NULL);
-             INSERT INTO versions SELECT n, 0 FROM generate_series(0, 39) AS n",
+             INSERT INTO versions SELECT shard, 0 FROM outbox_shard WHERE shard < 40",
         )
         .await;
     let publisher = RecordingPublisher::new();
@@ -198,7 +206,7 @@ async fn writers_that_race_and_relays_that_crash_lose_and_reorder_nothing() {
     }
     // One that stays open for seconds and commits in the end.
     let mut slow = fixture.pool.begin().await.unwrap();
-    insert(&mut slow, "slow", 1).await;
+    insert::<DB>(&mut slow, "slow", 1).await;
     let mut relays = vec![RunningRelay::start_with(
         &fixture.outbox,
         &publisher,

@@ -54,7 +54,7 @@ async fn a_failed_handler_does_not_advance_its_stream<DB: TestDatabase>(fixture:
     assert_eq!(fixture.number(PARKED).await, 4);
     assert_eq!(fixture.number("SELECT number FROM inbox_sequence").await, 1);
 
-    fixture.run_sql("DROP INDEX one_effect").await;
+    fixture.drop_index("one_effect", "outbox_message").await;
     fixture.requeue(ParkedFilter::new().parked()).await;
     fixture.wait_for(PARKED, 0).await;
     assert_eq!(applied(&fixture).await, [1, 2, 3, 4, 5]);

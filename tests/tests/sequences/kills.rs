@@ -34,6 +34,11 @@ async fn child_process() {
     let plan = env::var(PLAN).unwrap();
     let plan: Vec<_> = plan.lines().collect();
     match plan[4] {
+        #[cfg(feature = "mysql")]
+        url if url.starts_with("mysql") => {
+            let pool = sqlx::MySqlPool::connect_lazy(url).unwrap();
+            consume(Outbox::new("test", pool), &plan).await;
+        }
         url if url.starts_with("postgres") => {
             consume(
                 Outbox::new("test", PgPool::connect_lazy(url).unwrap()),

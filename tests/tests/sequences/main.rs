@@ -13,6 +13,8 @@ mod forwarded;
 mod gaps;
 mod kills;
 mod late;
+#[cfg(feature = "mysql")]
+mod on_mysql;
 #[cfg(feature = "postgres")]
 mod on_postgres;
 mod orders;

@@ -14,6 +14,8 @@ fn endings(database: &str) -> &'static [&'static str] {
             "ROLLBACK",
             "COMMIT",
         ],
+        // A failed statement leaves the transaction open, and DDL commits it.
+        "MySQL" => &["DROP TABLE IF EXISTS missing", "ROLLBACK", "COMMIT"],
         _ => &[
             "INSERT INTO account VALUES ('taken', 0, 1)",
             "ROLLBACK",

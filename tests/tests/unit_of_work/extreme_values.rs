@@ -141,8 +141,15 @@ async fn events_are_published_unchanged<DB: TestDatabase>(fixture: Fixture<DB>) 
 }
 
 async fn json_columns_are_loaded_unchanged<DB: TestDatabase + Stores<Probe>>(fixture: Fixture<DB>) {
-    let table = "CREATE TABLE probe (id BIGINT PRIMARY KEY, sample JSONB, version BIGINT)";
-    fixture.run_sql(table).await;
+    // MySQL's `JSON` rounds integers of 128 bits.
+    let json = if DB::NAME == "MySQL" {
+        "LONGTEXT"
+    } else {
+        "JSONB"
+    };
+    let table =
+        format!("CREATE TABLE probe (id BIGINT PRIMARY KEY, sample {json}, version BIGINT)");
+    fixture.run_sql(&table).await;
     let (samples, ids): (_, Vec<_>) = (samples(), (0..).take(SAMPLES).collect());
     let mut uow = fixture.outbox.begin(MessageContext::new()).await.unwrap();
     for (&id, sample) in ids.iter().zip(samples.clone()) {

@@ -50,8 +50,8 @@ async fn a_commit_after_a_failed_statement_is_never_a_silent_rollback<DB: BankDb
         Executor::execute(&mut *transaction, "INSERT INTO no_such_table VALUES (1)").await;
     assert!(ignored.is_err());
     let committed = fixture.outbox.commit(transaction).await;
-    // SQLite takes back only the statement that failed, PostgreSQL the whole transaction.
-    assert_eq!(committed.is_ok(), DB::NAME == "SQLite", "{committed:?}");
+    // SQLite and MySQL take back only the statement that failed, PostgreSQL the whole transaction.
+    assert_eq!(committed.is_ok(), DB::NAME != "PostgreSQL", "{committed:?}");
     assert_eq!(fixture.events().await, i64::from(committed.is_ok()));
     assert_eq!(
         fixture.number("SELECT cents FROM account").await,

@@ -167,7 +167,7 @@ async fn a_field_that_could_not_be_loaded_is_refused<DB: TestDatabase + Stores<M
     let (mut uow, mut meter) = (begin(&fixture).await, Meter::default());
     meter.range.low = Some(f64::NAN);
     let result = uow.add(&mut meter).await;
-    if DB::NAME == "SQLite" {
+    if DB::NAME != "PostgreSQL" {
         assert_refused(uow, result, ["`low` of Meter", "NaN"]).await;
     } else {
         uow.commit().await.unwrap();

@@ -44,6 +44,7 @@ async fn the_book_names_every_table<DB: BankDb>(fixture: Fixture<DB>) {
         .filter(|one| one.version != 8)
     {
         for rest in migration.sql.split("CREATE TABLE ").skip(1) {
+            let rest = rest.trim_start_matches("IF NOT EXISTS ");
             let words = |c: char| !c.is_alphanumeric() && c != '_';
             let table = rest.split(words).find(|word| !word.is_empty()).unwrap();
             let name = format!("`{table}`");
@@ -51,7 +52,7 @@ async fn the_book_names_every_table<DB: BankDb>(fixture: Fixture<DB>) {
             tables.insert(name);
         }
     }
-    assert_eq!(tables.len(), 31);
+    assert_eq!(tables.len(), if DB::NAME == "MySQL" { 33 } else { 31 });
 }
 
 async fn tables_that_are_missing_or_newer_are_reported<DB: BankDb>(fixture: Fixture<DB>) {

@@ -67,6 +67,16 @@ impl Delivers for Fixture<Postgres> {
     }
 }
 
+#[cfg(feature = "mysql")]
+#[async_trait]
+impl Delivers for Fixture<sqlx::MySql> {
+    const KEEPS_FOR_NEW_GROUPS: bool = true;
+
+    async fn env() -> Box<dyn DeliveryEnv> {
+        Box::new(crate::mysql().await)
+    }
+}
+
 impl<DB: TestDatabase> DeliveryEnv for Fixture<DB> {
     fn broker(&self) -> Arc<dyn Broker> {
         self.with_prefetch(256)

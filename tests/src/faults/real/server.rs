@@ -89,6 +89,6 @@ const fn is_built_in(kind: Kind) -> bool {
         Kind::Kafka => cfg!(feature = "kafka"),
         Kind::RabbitMq => cfg!(feature = "rabbitmq"),
         Kind::Redis => cfg!(feature = "redis"),
-        Kind::Postgres => false,
+        Kind::Postgres | Kind::MySql => false,
     }
 }

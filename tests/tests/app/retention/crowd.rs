@@ -130,14 +130,14 @@ async fn fill<DB: BankDb>(fixture: &Fixture<DB>) {
         )
     };
     let events = format!(
-        "{} INSERT INTO outbox_message (event_type, occurred_at, payload) SELECT 'bell.rang', {time}, {payload} FROM n",
+        "INSERT INTO outbox_message (event_type, occurred_at, payload) {} SELECT 'bell.rang', {time}, {payload} FROM n",
         numbers(old_rows)
     );
     // The database orders the numbers as it likes; ids need not follow them.
     fixture.run_sql(&events).await;
     let inbox = format!(
-        "{} INSERT INTO inbox_message (consumer, idempotency_key, message_id, event_type, processed_at) \
-         SELECT 'c', CAST(n AS TEXT), {message_id}, 'e', {time} FROM n",
+        "INSERT INTO inbox_message (consumer, idempotency_key, message_id, event_type, processed_at) \
+         {} SELECT 'c', CAST(n AS TEXT), {message_id}, 'e', {time} FROM n",
         numbers(INBOX_ROWS)
     );
     fixture.run_sql(&inbox).await;

@@ -77,7 +77,7 @@ fn command<B: TestBroker>(program: &str, env: &BrokerEnv<B>) -> Command {
         Kind::Kafka => "kafka",
         Kind::RabbitMq => "rabbitmq",
         Kind::Redis => "redis",
-        Kind::Postgres => unreachable!("it is no broker"),
+        Kind::Postgres | Kind::MySql => unreachable!("it is no broker"),
     };
     command
         // No compiled files among the sources.

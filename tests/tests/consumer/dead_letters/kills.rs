@@ -24,6 +24,11 @@ on_both_databases!(an_operators_program_that_is_killed_leaves_nothing_half_done)
 #[ignore = "the other tests start it as a process"]
 async fn child_process() {
     let url = env::var(DATABASE).unwrap();
+    #[cfg(feature = "mysql")]
+    if url.starts_with("mysql") {
+        let pool = sqlx::MySqlPool::connect(&url).await.unwrap();
+        return discard(Outbox::new("cli", pool)).await;
+    }
     if url.starts_with("postgres") {
         let pool = PgPoolOptions::new().connect(&url).await.unwrap();
         discard(Outbox::new("cli", pool)).await;

@@ -279,6 +279,9 @@ async fn rows_of_other_writers_are_shown<DB: TestDatabase>(fixture: Fixture<DB>)
     let odd = if DB::NAME == "SQLite" {
         "UPDATE outbox_parked_message SET schema_version = 'x', headers = '[1]', occurred_at = 9e99, \
          sequence = 'y', message_id = 'sixteen letters!', correlation_id = 7, producer = NULL"
+    } else if DB::NAME == "MySQL" {
+        "SET @mode = @@sql_mode, sql_mode = ''; UPDATE outbox_parked_message SET schema_version = -1, headers = '[1]', \
+         occurred_at = '0000-00-00', correlation_id = NULL, producer = NULL; SET sql_mode = @mode"
     } else {
         "UPDATE outbox_parked_message SET schema_version = -1, headers = '[1]', occurred_at = 'infinity', \
          correlation_id = NULL, producer = NULL"
@@ -302,9 +305,10 @@ async fn rows_of_other_writers_are_shown<DB: TestDatabase>(fixture: Fixture<DB>)
 }
 
 async fn a_custom_schema_or_prefix_is_used<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let schema = DB::schema_name(&fixture.pool, "elsewhere");
     let mut builder = Outbox::builder("other", fixture.pool.clone()).prefix("p_");
     if DB::NAME != "SQLite" {
-        builder = builder.schema("elsewhere");
+        builder = builder.schema(&schema);
     }
     let outbox = builder.build().unwrap();
     outbox.migrate().await.unwrap();
@@ -320,14 +324,22 @@ async fn a_custom_schema_or_prefix_is_used<DB: TestDatabase>(fixture: Fixture<DB
     let here = if DB::NAME == "SQLite" {
         "p_"
     } else {
-        "elsewhere.p_"
+        &format!("{schema}.p_")
     };
     for table in ["outbox_parked_lane", "outbox_parked_message"] {
         let overriding = match (DB::NAME, table) {
             ("PostgreSQL", "outbox_parked_message") => "OVERRIDING SYSTEM VALUE",
             _ => "",
         };
-        let copy = format!("INSERT INTO {here}{table} {overriding} SELECT * FROM {table}");
+        let copy = match (DB::NAME, table) {
+            // It has a generated column.
+            ("MySQL", "outbox_parked_message") => {
+                let columns =
+                    "id, consumer, lane, log_id, message_id, event_type, schema_version, payload";
+                format!("INSERT INTO {here}{table} ({columns}) SELECT {columns} FROM {table}")
+            }
+            _ => format!("INSERT INTO {here}{table} {overriding} SELECT * FROM {table}"),
+        };
         fixture.run_sql(&copy).await;
     }
     fixture

@@ -149,7 +149,7 @@ async fn inbox_keys_of_parked_messages_stay<DB: TestDatabase>(fixture: Fixture<D
     for (consumer, key, row) in handled {
         let id = row.message_id().as_uuid().simple().to_string();
         let id = match DB::NAME {
-            "SQLite" => format!("X'{id}'"),
+            "SQLite" | "MySQL" => format!("X'{id}'"),
             _ => format!("'{id}'"),
         };
         let key = key.replace('\'', "''");

@@ -174,9 +174,9 @@ pub async fn count<DB: TestDatabase>(fixture: &Fixture<DB>, table: &str) -> i64 
         .await
 }
 
-/// How many deadlocks the database has found; SQLite has none to find.
+/// How many deadlocks the database has found; SQLite has none to find, and MySQL counts only those of the whole server.
 pub async fn deadlocks<DB: TestDatabase>(fixture: &Fixture<DB>) -> i64 {
-    if DB::NAME == "SQLite" {
+    if DB::NAME != "PostgreSQL" {
         return 0;
     }
     let sql = "SELECT deadlocks FROM pg_stat_database WHERE datname = current_database()";

@@ -10,9 +10,9 @@ mod status;
 mod table;
 mod work;
 
-/// Runs each generic test on both databases, all of it on the test's own thread.
+/// Runs each generic test on all databases, all of it on the test's own thread.
 macro_rules! in_one_thread {
-    ($($name:ident),+ $(,)?) => {
+    (not_on_mysql: $($name:ident),+ $(,)?) => {
         mod on_sqlite {
             $(#[tokio::test]
             async fn $name() {
@@ -25,6 +25,18 @@ macro_rules! in_one_thread {
             #[ignore = "needs PostgreSQL"]
             async fn $name() {
                 super::$name(outbox_tests::postgres().await).await;
+            })+
+        }
+    };
+    ($($name:ident),+ $(,)?) => {
+        in_one_thread!(not_on_mysql: $($name),+);
+
+        #[cfg(feature = "mysql")]
+        mod on_mysql {
+            $(#[tokio::test]
+            #[ignore = "needs MySQL"]
+            async fn $name() {
+                super::$name(outbox_tests::mysql().await).await;
             })+
         }
     };

@@ -50,6 +50,11 @@ fn tick(number: i64) -> Message {
 #[ignore = "the other tests start it as a process"]
 async fn child_process() {
     let url = env::var(DATABASE).unwrap();
+    #[cfg(feature = "mysql")]
+    if url.starts_with("mysql") {
+        let pool = sqlx::MySqlPool::connect(&url).await.unwrap();
+        return serve(pool).await;
+    }
     match url.starts_with("postgres") {
         true => serve(Pool::<sqlx::Postgres>::connect(&url).await.unwrap()).await,
         false => serve(Pool::<sqlx::Sqlite>::connect(&url).await.unwrap()).await,

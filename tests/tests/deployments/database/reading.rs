@@ -88,10 +88,12 @@ async fn an_invalid_row_is_a_dead_letter_that_names_it<DB: SiteDb>(fixture: Fixt
     let mut site = Site::new(fixture).await;
     let time = match DB::NAME {
         "SQLite" => "9000000000000000",
+        "MySQL" => "'0000-00-00'",
         _ => "'infinity'",
     };
+    let lenient = if DB::NAME == "MySQL" { "IGNORE" } else { "" };
     let rows = format!(
-        "INSERT INTO outbox_message (event_type, occurred_at, payload) VALUES ('Placed', {time}, '{{}}'), ('Other', {time}, '{{}}')"
+        "INSERT {lenient} INTO outbox_message (event_type, occurred_at, payload) VALUES ('Placed', {time}, '{{}}'), ('Other', {time}, '{{}}')"
     );
     site.fixture.run_sql(&rows).await;
     let process = site.on_database(0);
@@ -115,6 +117,7 @@ async fn cut_outbox<DB: TestDatabase>(fixture: &Fixture<DB>, last: i64) {
         "SQLite" => {
             format!("UPDATE sqlite_sequence SET seq = {last} WHERE name = 'outbox_message'")
         }
+        "MySQL" => format!("ALTER TABLE outbox_message AUTO_INCREMENT = {}", last + 1),
         _ => format!("SELECT setval('outbox_message_id_seq', {last})"),
     };
     fixture

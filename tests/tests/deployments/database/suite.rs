@@ -21,6 +21,16 @@ macro_rules! suite {
                 delivering::$name::<Fixture<sqlx::Postgres>>().await;
             })*
         }
+
+        #[cfg(feature = "mysql")]
+        mod on_mysql {
+            use super::*;
+            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+            #[ignore = "needs MySQL"]
+            async fn $name() {
+                delivering::$name::<Fixture<sqlx::MySql>>().await;
+            })*
+        }
     };
 }
 

@@ -73,6 +73,12 @@ lives! {
     database_on_sqlite: sqlite, database(), 4..5;
     #[ignore = "needs PostgreSQL"]
     database_on_postgres: postgres, database(), 5..7;
+    #[cfg(feature = "mysql")]
+    #[ignore = "needs MySQL"]
+    on_mysql: mysql, in_process(), 8..9;
+    #[cfg(feature = "mysql")]
+    #[ignore = "needs MySQL"]
+    database_on_mysql: mysql, database(), 9..10;
     #[cfg(feature = "nats")]
     #[ignore = "needs PostgreSQL and NATS"]
     on_nats: postgres, real::<outbox_tests::brokers::Nats>(), 7..8;
@@ -90,6 +96,12 @@ mod slow {
         database_on_sqlite: sqlite, database(), 70..73;
         #[ignore = "needs PostgreSQL"]
         database_on_postgres: postgres, database(), 80..86;
+        #[cfg(feature = "mysql")]
+        #[ignore = "needs MySQL"]
+        on_mysql: mysql, in_process(), 90..96;
+        #[cfg(feature = "mysql")]
+        #[ignore = "needs MySQL"]
+        database_on_mysql: mysql, database(), 100..103;
         #[cfg(feature = "nats")]
         #[ignore = "needs PostgreSQL and NATS"]
         on_nats: postgres, real::<outbox_tests::brokers::Nats>(), 40..46;

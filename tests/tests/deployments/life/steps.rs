@@ -237,7 +237,7 @@ impl<DB: SiteDb> Life<DB> {
         instance.process.outboxes[SHOP].pool().close().await;
         // Leases don't expire in tests.
         for owner in instance.leases.iter().map(|owner| owner.simple()) {
-            let blob = if DB::NAME == "SQLite" { "x" } else { "" };
+            let blob = if DB::NAME == "PostgreSQL" { "" } else { "x" };
             for prefix in PREFIXES {
                 let sql = format!(
                     "UPDATE {prefix}outbox_lease SET ends_at = started_at WHERE owner = {blob}'{owner}'"

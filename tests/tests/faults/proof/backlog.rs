@@ -46,6 +46,15 @@ impl Publisher for CountingPublisher {
 #[ignore = "the other tests start it as a process"]
 async fn child_process() {
     let url = env::var(DATABASE).unwrap();
+    #[cfg(feature = "mysql")]
+    if url.starts_with("mysql") {
+        let pool = sqlx::mysql::MySqlPoolOptions::new()
+            .max_connections(4)
+            .connect(&url)
+            .await
+            .unwrap();
+        return drain(Outbox::new("test", pool)).await;
+    }
     if url.starts_with("postgres") {
         let pool = PgPoolOptions::new().max_connections(4).connect(&url);
         drain(Outbox::new("test", pool.await.unwrap())).await;
@@ -124,18 +133,30 @@ async fn a_backlog_is_drained_in_bounded_memory_on_sqlite() {
     check(&fixture, grown);
 }
 
-/// An open transaction with a lower id keeps all positions from moving.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[cfg_attr(not(target_os = "linux"), ignore = "needs /proc")]
 async fn a_backlog_behind_an_open_transaction_is_drained_in_bounded_memory_on_postgres() {
-    let fixture = outbox_tests::postgres().await;
-    let mut open = fixture.pool.begin().await.unwrap();
-    sqlx::query(sqlx::AssertSqlSafe(fill("(SELECT -1 AS n) AS one")))
-        .execute(&mut *open)
-        .await
-        .unwrap();
     let rows = format!("generate_series(0, {}) AS n", ROWS - 1);
-    fixture.run_sql(&fill(&rows)).await;
+    drain_behind_an_open_transaction(outbox_tests::postgres().await, &rows).await;
+}
+
+#[cfg(feature = "mysql")]
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs MySQL"]
+async fn a_backlog_behind_an_open_transaction_is_drained_in_bounded_memory_on_mysql() {
+    let rows = format!(
+        "(SELECT a.shard * 4096 + b.shard * 64 + c.shard AS n \
+         FROM outbox_shard a, outbox_shard b, outbox_shard c ORDER BY n LIMIT {ROWS}) AS numbers"
+    );
+    drain_behind_an_open_transaction(outbox_tests::mysql().await, &rows).await;
+}
+
+/// An open transaction with a lower id keeps all positions from moving.
+async fn drain_behind_an_open_transaction<DB: TestDatabase>(fixture: Fixture<DB>, rows: &str) {
+    let mut open = fixture.pool.begin().await.unwrap();
+    let first = DB::translate(&fill("(SELECT -1 AS n) AS one"));
+    DB::run(&mut open, first).await.unwrap();
+    fixture.run_sql(&fill(rows)).await;
     let grown = start(&fixture.url).await;
     let moved = fixture.number("SELECT max(position) FROM outbox_shard");
     assert_eq!(moved.await, 0, "a position passed the open transaction");

@@ -26,6 +26,20 @@ async fn fifty_thousand_events_of_32_writers_on_postgres() {
     none_is_lost_or_out_of_order(outbox_tests::postgres().await, of_32_writers(50_000)).await;
 }
 
+#[cfg(feature = "mysql")]
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs MySQL"]
+async fn ten_thousand_events_of_32_writers_on_mysql() {
+    none_is_lost_or_out_of_order(outbox_tests::mysql().await, of_32_writers(10_000)).await;
+}
+
+#[cfg(feature = "mysql")]
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs MySQL"]
+async fn fifty_thousand_events_of_32_writers_on_mysql() {
+    none_is_lost_or_out_of_order(outbox_tests::mysql().await, of_32_writers(50_000)).await;
+}
+
 fn of_32_writers(events: u64) -> Load {
     Load {
         events,

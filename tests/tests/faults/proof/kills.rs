@@ -32,6 +32,15 @@ outbox_tests::on_both_databases!(a_process_that_is_killed_at_random_loses_and_re
 #[ignore = "the other tests start it as a process"]
 async fn child_process() {
     let url = env::var(DATABASE).unwrap();
+    #[cfg(feature = "mysql")]
+    if url.starts_with("mysql") {
+        let pool = sqlx::mysql::MySqlPoolOptions::new()
+            .max_connections(20)
+            .connect(&url)
+            .await
+            .unwrap();
+        return run(Outbox::new("test", pool)).await;
+    }
     if url.starts_with("postgres") {
         let pool = PgPoolOptions::new().max_connections(20).connect(&url);
         run(Outbox::new("test", pool.await.unwrap())).await;

@@ -64,6 +64,15 @@ impl ProofDb for sqlx::Postgres {
         WHERE datname = current_database() AND state LIKE 'idle in transaction%'";
 }
 
+#[cfg(feature = "mysql")]
+impl ProofDb for sqlx::MySql {
+    const WRITERS_OVERLAP: bool = true;
+    const MESSAGE_ID: &str = "lower(hex(message_id))";
+    // The server refreshes `innodb_trx` only if nobody has read it for 100 ms.
+    const LEFT_OPEN: &str = "DO sleep(0.2); SELECT count(*) FROM information_schema.innodb_trx \
+        JOIN information_schema.processlist ON id = trx_mysql_thread_id WHERE db = database() AND command = 'Sleep'";
+}
+
 impl ProofDb for sqlx::Sqlite {
     const WRITERS_OVERLAP: bool = false;
     const MESSAGE_ID: &str = "lower(hex(message_id))";

@@ -4,7 +4,7 @@ use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
 use outbox_tests::{Fixture, TestDatabase, on_both_databases};
 
-use crate::steps::{add, assert_tables_fit, begin, count, get, is_postgres, remove, save};
+use crate::steps::{add, assert_tables_fit, begin, count, get, is_sqlite, remove, save};
 
 on_both_databases!(
     children_refer_to_a_column_that_is_not_the_id,
@@ -81,9 +81,9 @@ impl<DB: TestDatabase + Stores<Cargo>> CargoDb for DB {}
 
 /// Creates the tables, and the cargos `A` and `B`.
 async fn create<DB: CargoDb>(fixture: &Fixture<DB>) {
-    let (surrogate, json) = match is_postgres::<DB>() {
-        true => ("bigserial", "jsonb"),
-        false => ("INTEGER", "TEXT"),
+    let (surrogate, json) = match is_sqlite::<DB>() {
+        false => ("bigserial", "jsonb"),
+        true => ("INTEGER", "TEXT"),
     };
     let tables = format!(
         "CREATE TABLE cargo (
@@ -194,14 +194,15 @@ async fn an_optional_value_object_is_none_only_if_all_its_columns_are_null<DB: C
         let filled = "cargo WHERE delivery_expected_location IS NOT NULL";
         assert_eq!(count(&fixture, filled).await, rows);
     }
-    for (values, missing) in [
-        ("'load', NULL, NULL", "delivery_expected_location"),
-        ("NULL, 'Tokyo', NULL", "delivery_expected_kind"),
-        ("NULL, NULL, 'V1'", "delivery_expected_"),
+    for ([kind, location, voyage], missing) in [
+        (["'load'", "NULL", "NULL"], "delivery_expected_location"),
+        (["NULL", "'Tokyo'", "NULL"], "delivery_expected_kind"),
+        (["NULL", "NULL", "'V1'"], "delivery_expected_"),
     ] {
         let sql = format!(
             "UPDATE cargo
-             SET (delivery_expected_kind, delivery_expected_location, delivery_expected_voyage) = ({values})"
+             SET delivery_expected_kind = {kind}, delivery_expected_location = {location},
+             delivery_expected_voyage = {voyage}"
         );
         fixture.run_sql(&sql).await;
         let error = load(&fixture, "A").await.unwrap_err();

@@ -11,7 +11,9 @@ use crate::steps::{
     with_one_connection,
 };
 
+// Not on MySQL: all tests of a server would share the schema `ordering`.
 on_both_databases!(
+    not_on_mysql:
     buyers_and_orders_are_stored_in_the_tables_of_eshop,
     ids_from_a_sequence_are_never_used_twice,
 );

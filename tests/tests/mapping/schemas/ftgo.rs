@@ -11,7 +11,9 @@ use crate::steps::{add, assert_tables_fit, begin, count, get, remove, run_either
 
 on_both_databases!(
     orders_are_stored_in_the_tables_of_ftgo,
-    a_row_with_version_0_is_loaded_saved_and_removed,
+    a_row_with_version_0_is_loaded_saved_and_removed;
+    // There, `generated` requires that no other program inserts.
+    not_on_mysql:
     a_generated_id_follows_the_rows_of_other_programs,
 );
 
@@ -97,6 +99,8 @@ trait FtgoDb: TestDatabase + Stores<Order> + Stores<Ticket> + Generates<Order> {
 
 impl FtgoDb for sqlx::Postgres {}
 impl FtgoDb for sqlx::Sqlite {}
+#[cfg(feature = "mysql")]
+impl FtgoDb for sqlx::MySql {}
 
 const POSTGRES: &str = include_str!("ftgo.sql");
 const SQLITE: &str = "

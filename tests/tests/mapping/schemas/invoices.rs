@@ -8,7 +8,7 @@ use time::format_description::well_known::Rfc3339;
 
 use crate::money::Cents;
 use crate::steps::{
-    add, assert_tables_fit, begin, count, get, is_postgres, remove, run_either, save,
+    add, assert_tables_fit, begin, count, get, is_sqlite, remove, run_one_of, save,
 };
 
 on_both_databases!(
@@ -87,6 +87,21 @@ trait InvoiceDb: TestDatabase + Stores<Invoice> {}
 
 impl<DB: TestDatabase + Stores<Invoice>> InvoiceDb for DB {}
 
+const MYSQL: &str = "
+    CREATE TABLE invoices (
+        tenant_id VARCHAR(20), id BIGINT, number VARCHAR(20) NOT NULL,
+        state ENUM('draft', 'issued', 'paid') NOT NULL,
+        net DECIMAL(12, 2) NOT NULL, gross DECIMAL(12, 2) GENERATED ALWAYS AS (net * 1.2) STORED,
+        discount_code TEXT, discount_percent DECIMAL(5, 2), created_at TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP,
+        updated_at TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP ON UPDATE CURRENT_TIMESTAMP,
+        deleted_at TIMESTAMP NULL, version INT NOT NULL, PRIMARY KEY (tenant_id, id),
+        is_live BOOLEAN AS (if(deleted_at IS NULL, true, NULL)), UNIQUE numbers (tenant_id, number, is_live),
+        CHECK ((discount_code IS NULL) = (discount_percent IS NULL))) ENGINE InnoDB;
+    CREATE TABLE invoice_lines (
+        tenant_id VARCHAR(20), invoice_id BIGINT, sku VARCHAR(20), position INT NOT NULL, price DECIMAL(12, 2) NOT NULL,
+        PRIMARY KEY (tenant_id, invoice_id, sku), UNIQUE (tenant_id, invoice_id, position),
+        FOREIGN KEY (tenant_id, invoice_id) REFERENCES invoices (tenant_id, id)) ENGINE InnoDB";
+
 const SQLITE: &str = "
     CREATE TABLE invoices (
         tenant_id TEXT NOT NULL, id INTEGER NOT NULL, number TEXT NOT NULL, state TEXT NOT NULL DEFAULT 'draft',
@@ -130,7 +145,7 @@ fn invoice(tenant: &str, id: i64, number: &str) -> Invoice {
 
 /// Creates the tables, and the invoices 1 and 2 of the tenants `blue` and `red`.
 async fn create<DB: InvoiceDb>(fixture: &Fixture<DB>) {
-    run_either(fixture, include_str!("invoices.sql"), SQLITE).await;
+    run_one_of(fixture, include_str!("invoices.sql"), SQLITE, MYSQL).await;
     for (tenant, id) in [("blue", 1), ("blue", 2), ("red", 1), ("red", 2)] {
         let mut invoice = invoice(tenant, id, &format!("N-{id}"));
         add(fixture, &mut invoice).await.unwrap();
@@ -220,7 +235,7 @@ async fn remove_archives_the_row_and_keeps_its_children<DB: InvoiceDb>(fixture: 
     let expected = ["blue 1 paid v2 a", "blue 1 paid v2 b"];
     assert_eq!(fixture.texts(archived).await, expected);
     assert_eq!(fixture.events().await, 1);
-    if !is_postgres::<DB>() {
+    if is_sqlite::<DB>() {
         let times = "SELECT deleted_at FROM invoices WHERE deleted_at IS NOT NULL";
         let time = OffsetDateTime::parse(&fixture.texts(times).await[0], &Rfc3339).unwrap();
         assert!(time.offset().is_utc(), "{time}");

@@ -125,8 +125,10 @@ where
     }
 
     let other_program = "INSERT INTO line_item (order_id, product_id, price, quantity)
-                         VALUES ('order-1', 'other', 1, 1) RETURNING id";
-    assert_eq!(fixture.number(other_program).await, 4);
+                         VALUES ('order-1', 'other', 1, 1)";
+    fixture.run_sql(other_program).await;
+    let its_id = "SELECT id FROM line_item WHERE product_id = 'other'";
+    assert_eq!(fixture.number(its_id).await, 4);
     remove(&fixture, &mut order).await.unwrap();
     let tables = [
         "orders",

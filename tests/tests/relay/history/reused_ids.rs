@@ -43,6 +43,7 @@ fn set_sequence<DB: TestDatabase>(last: i64) -> String {
         "SQLite" => {
             format!("UPDATE sqlite_sequence SET seq = {last} WHERE name = 'outbox_message'")
         }
+        "MySQL" => format!("ALTER TABLE outbox_message AUTO_INCREMENT = {}", last + 1),
         _ => format!(
             "SELECT setval(pg_get_serial_sequence('outbox_message', 'id'), {last} + 1, false)"
         ),
@@ -51,12 +52,18 @@ fn set_sequence<DB: TestDatabase>(last: i64) -> String {
 
 /// Runs statements in one transaction, so that the relay sees no state in between.
 async fn at_once<DB: TestDatabase>(fixture: &Fixture<DB>, statements: &[&str]) {
-    let begin = match DB::NAME {
-        "SQLite" => "BEGIN IMMEDIATE",
-        _ => "BEGIN; LOCK outbox_shard IN EXCLUSIVE MODE",
+    let (begin, end) = match DB::NAME {
+        "SQLite" => ("BEGIN IMMEDIATE", "COMMIT"),
+        // A change of the counter would commit a transaction.
+        "MySQL" => (
+            "LOCK TABLES outbox_shard WRITE, outbox_message WRITE, outbox_parked_message WRITE, \
+             outbox_parked_lane WRITE, outbox_lease WRITE, outbox_slot WRITE, backup READ",
+            "UNLOCK TABLES",
+        ),
+        _ => ("BEGIN; LOCK outbox_shard IN EXCLUSIVE MODE", "COMMIT"),
     };
     fixture
-        .run_sql(&format!("{begin}; {}; COMMIT", statements.join("; ")))
+        .run_sql(&format!("{begin}; {}; {end}", statements.join("; ")))
         .await;
 }
 
@@ -257,7 +264,8 @@ async fn removed_events_and_an_older_relay_repeat_nothing<DB: TestDatabase>(fixt
     let publisher = RecordingPublisher::new();
     let relay = RunningRelay::start(&fixture.outbox, &publisher);
     let all = match DB::NAME {
-        "SQLite" => "DELETE FROM outbox_message",
+        // On MySQL, `TRUNCATE` resets the counter.
+        "SQLite" | "MySQL" => "DELETE FROM outbox_message",
         _ => "TRUNCATE outbox_message",
     };
     for (id, removal) in [

@@ -78,7 +78,7 @@ async fn an_old_row_degrades_the_health_until_it_is_published<DB: TestDatabase>(
 ) {
     // By the database's clock, like a writer that sets no time.
     fixture.run_sql(&insert_events("a", 1..=2)).await;
-    let long_ago = if DB::NAME == "PostgreSQL" {
+    let long_ago = if DB::NAME != "SQLite" {
         "occurred_at - interval '1 hour'"
     } else {
         "occurred_at - 3600000"

@@ -101,6 +101,8 @@ async fn child_process() {
     fault::install_from_env().unwrap();
     match url.starts_with("sqlite") {
         true => run::<sqlx::Sqlite>(&url).await,
+        #[cfg(feature = "mysql")]
+        false if url.starts_with("mysql") => run::<sqlx::MySql>(&url).await,
         false => run::<sqlx::Postgres>(&url).await,
     }
 }

@@ -86,6 +86,7 @@ async fn a_retry_waits_as_long_as_the_provider_asks<DB: TestDatabase>(fixture: F
         .await;
     let waits = match DB::NAME {
         "SQLite" => "(next_attempt_at - failing_since + 30000) / 60000",
+        "MySQL" => "(timestampdiff(SECOND, failing_since, next_attempt_at) + 30) DIV 60",
         _ => "(extract(epoch FROM next_attempt_at - failing_since) / 60)::bigint",
     };
     assert_eq!(

@@ -76,6 +76,8 @@ async fn child_process() {
     fault::install_from_env().unwrap();
     match url.starts_with("sqlite") {
         true => run::<sqlx::Sqlite>(&url).await,
+        #[cfg(feature = "mysql")]
+        false if url.starts_with("mysql") => run::<sqlx::MySql>(&url).await,
         false => run::<sqlx::Postgres>(&url).await,
     }
 }
@@ -191,7 +193,7 @@ async fn duplicate<DB: TestDatabase>(fixture: &Fixture<DB>, after: i64) -> i64 {
 }
 
 async fn check_books<DB: TestDatabase>(fixture: &Fixture<DB>, sagas: i64) {
-    let id = if DB::NAME == "SQLite" {
+    let id = if DB::NAME != "PostgreSQL" {
         "hex(message_id)"
     } else {
         "message_id"

@@ -181,7 +181,8 @@ async fn release<DB: Backend>(
 async fn startup_reports_what_can_not_continue<DB: TestDatabase>(fixture: Fixture<DB>) {
     let rows = "INSERT INTO inbox_saga (key, saga, id, status, state_version, timeouts) VALUES \
                 ('a', 'gone', '1', 'running', 1, ''), ('b', 'order', '1', 'running', 7, 'not_paid'), \
-                ('c', 'order', '2', 'running', 1, 'not_paid former'), ('d', 'order', '3', 'completed', 9, '')";
+                ('c', 'order', '2', 'running', 1, 'not_paid former'), ('d', 'order', '3', 'running', 9, ''); \
+                UPDATE inbox_saga SET status = 'completed' WHERE id = '3'";
     fixture.run_sql(rows).await;
     let (log, _guard) = outbox_tests::Log::record();
     let app =

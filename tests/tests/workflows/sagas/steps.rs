@@ -149,8 +149,8 @@ async fn a_panic_stores_nothing_and_blocks_only_its_saga<DB: TestDatabase>(fixtu
 
 async fn a_schema_and_a_prefix_apply_to_sagas<DB: TestDatabase>(fixture: Fixture<DB>) {
     let mut builder = Outbox::builder("other", fixture.pool.clone()).prefix("other_");
-    if DB::NAME == "PostgreSQL" {
-        builder = builder.schema("Elsewhere");
+    if DB::NAME != "SQLite" {
+        builder = builder.schema(DB::schema_name(&fixture.pool, "Elsewhere"));
     }
     let outbox = builder.build().unwrap();
     outbox.migrate().await.unwrap();

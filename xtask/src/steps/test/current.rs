@@ -57,19 +57,28 @@ pub(crate) fn programs(
     report: &mut Report,
 ) -> Result<Option<PathBuf>> {
     let folder = workspace.tools.join("current");
-    let is_found = report.step("find current brokers", || find(&folder, policy))?;
+    let required = format!("{} {VALKEY} {NATS}\n", PACKAGES.join(" "));
+    let is_found = report.step("find current brokers", || {
+        find(&folder, &required, install_all, policy)
+    })?;
     Ok(is_found.then(|| folder.join("bin")))
 }
 
-fn find(folder: &Path, policy: Policy) -> Result<Outcome> {
+/// Installs into an empty folder, unless it has the `required` versions.
+pub(super) fn find(
+    folder: &Path,
+    required: &str,
+    install: fn(&Path) -> Result<()>,
+    policy: Policy,
+) -> Result<Outcome> {
     // Written last, it says which versions the folder contains.
     let marker = folder.join("installed.txt");
-    let required = format!("{} {VALKEY} {NATS}\n", PACKAGES.join(" "));
     if !fs::read_to_string(&marker).is_ok_and(|installed| installed == required) {
         if policy.no_install {
             return Ok(Outcome::NotExercised("not installed".to_owned()));
         }
-        if let Err(error) = install_all(folder) {
+        let _none = fs::remove_dir_all(folder);
+        if let Err(error) = install(folder) {
             process::check_interrupted()?;
             return Ok(Outcome::NotExercised(format!("{error:#}")));
         }
@@ -79,7 +88,6 @@ fn find(folder: &Path, policy: Policy) -> Result<Outcome> {
 }
 
 fn install_all(folder: &Path) -> Result<()> {
-    let _none = fs::remove_dir_all(folder);
     install::with_conda(folder, &PACKAGES)?;
     install::with_conda(&folder.join("valkey"), &[VALKEY])?;
     symlink(

@@ -10,7 +10,7 @@ use crate::steps::{DENY_WARNINGS, outcome_of};
 use crate::workspace::{Workspace, command};
 
 /// Features of `outbox-runtime` without public items, so their documentation has no other links.
-const WITHOUT_DOCS: &str = "default,sqlite,postgres,kafka-tls,opentelemetry,reqwest,schemars";
+const WITHOUT_DOCS: &str = "default,sqlite,postgres,mysql,kafka-tls,opentelemetry,reqwest,schemars";
 
 pub(super) fn steps(workspace: &Workspace, policy: Policy, report: &mut Report) -> Result<()> {
     report.step("documentation", || {
@@ -39,7 +39,7 @@ pub(super) fn steps(workspace: &Workspace, policy: Policy, report: &mut Report) 
             "outbox-cli",
             "--each-feature",
         ]);
-        hack.args(["--include-features", "sqlite,postgres,postgres-wal"]);
+        hack.args(["--include-features", "sqlite,postgres,postgres-wal,mysql"]);
         outcome_of(hack.args(DENY_WARNINGS).current_dir(&workspace.root))
     })?;
     // In a build of the workspace, other packages enable the databases.

@@ -9,6 +9,7 @@ mod drivers;
 mod fault_points;
 mod features;
 mod invariants;
+mod mysql;
 pub(super) mod needs;
 mod parts;
 mod quick;
@@ -77,18 +78,22 @@ pub(super) fn steps(
     let seed = seed(options.full)?;
     let has_core = everything && (!options.full || options.runs(Part::Core));
     let tests = match options.full {
+        // Without a name, the part `mysql` alone runs its tests.
+        true if everything => parts::tests_of(options.parts())
+            .map(|tests| format!("({tests}) and not ({})", mysql::TESTS)),
         true => parts::tests_of(options.parts()),
         false => Some("all()".to_owned()),
     };
     ensure!(
-        everything || tests.is_some(),
+        everything || tests.is_some() || options.runs(Part::Mysql),
         "this part can't select tests by name; run it without a name"
     );
     if has_core {
         tidy::step(workspace, report)?;
     }
     needs::find_build_libraries(policy, report)?;
-    if (tests.is_some() || options.runs(Part::Current)) && !build(workspace, options, report)? {
+    let has_tests = tests.is_some() || options.runs(Part::Current) || options.runs(Part::Mysql);
+    if has_tests && !build(workspace, options, report)? {
         return Ok(());
     }
     if has_core {
@@ -103,14 +108,22 @@ pub(super) fn steps(
     if has_core {
         check_docs_and_api(workspace, options, seed, report)?;
     }
+    if options.runs(Part::Mysql) {
+        let mut tests = nextest(workspace, options, "run")?;
+        tests.env(SEED, seed.to_string()).args(&options.filter);
+        // The name can belong to a test of another part.
+        tests.args((options.parts().len() > 1).then_some("--no-tests=pass"));
+        mysql::steps(workspace, policy, &mut tests, report)?;
+    }
     if !everything {
         return Ok(());
     }
     for part in options.parts() {
         match part {
-            Part::Core | Part::Faults | Part::Macros | Part::Benchmarks => {}
+            Part::Core | Part::Faults | Part::Macros | Part::Benchmarks | Part::Mysql => {}
             Part::Brokers => {
-                demo::steps(workspace, policy, &Kind::ALL, seed, report)?;
+                let brokers = [&[Kind::Postgres][..], &Kind::BROKERS].concat();
+                demo::steps(workspace, policy, &brokers, seed, report)?;
             }
             Part::Current => {
                 let mut tests = nextest_with(workspace, options, "run", "current")?;

@@ -172,11 +172,13 @@ impl Needs {
         Ok(needs)
     }
 
-    /// Leaves out the tests of brokers that do not run. Their names contain the broker's name.
+    /// Leaves out the tests of servers that do not run. Their names contain the server's name.
     pub(super) fn add_servers(&mut self, running: &[Server]) {
         let find = |kind| running.iter().find(|server| server.kind() == kind);
         self.postgres_url = find(Kind::Postgres).map(|server| server.url().to_owned());
-        for kind in Kind::ALL.into_iter().filter(|kind| *kind != Kind::Postgres) {
+        let on_mysql = format!("{} or binary(life) or binary(smoke)", super::mysql::TESTS);
+        self.require(find(Kind::MySql).is_some(), &on_mysql);
+        for kind in Kind::BROKERS {
             let name = kind.name().to_lowercase();
             let of_all = "test(/^capabilities::/) or binary(life) or binary(smoke)";
             self.require(find(kind).is_some(), &format!("test({name}) or {of_all}"));

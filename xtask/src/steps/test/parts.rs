@@ -12,6 +12,8 @@ pub(crate) enum Part {
     Brokers,
     /// NATS, RabbitMQ and Redis in their current versions
     Current,
+    /// All tests of the feature `mysql`, on MariaDB and on MySQL
+    Mysql,
     /// The compile errors of the attributes
     Macros,
     /// Each benchmark, with little data

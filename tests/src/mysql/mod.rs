@@ -1,0 +1,136 @@
+mod translation;
+
+use async_trait::async_trait;
+use rustix::io::Errno;
+use rustix::process::{Pid, test_kill_process};
+use sqlx::mysql::{MySqlConnectOptions, MySqlConnection, MySqlPoolOptions};
+use sqlx::{AssertSqlSafe, ConnectOptions, Connection, Executor, MySql, Pool, Row};
+use uuid::Uuid;
+
+use crate::{Fixture, TestDatabase};
+
+/// The start of each database's name. The id of its process follows.
+const PREFIX: &str = "outboxtest_";
+
+/// The tests' own tables compare texts as on the other databases.
+const COLLATION: &str =
+    "CHARACTER SET utf8mb4 /*!80000 COLLATE utf8mb4_0900_bin */ /*M! COLLATE utf8mb4_nopad_bin */";
+
+/// Creates a database on the shared server. A test that calls it has `#[ignore = "needs MySQL"]`, and `mysql` in its
+/// name or its module.
+pub async fn mysql() -> Fixture<MySql> {
+    mysql_on(&outbox_test_support::mysql_url()).await
+}
+
+/// Creates a database on the server with this URL.
+pub async fn mysql_on(server: &str) -> Fixture<MySql> {
+    let (pool, url) = create_on(server).await;
+    Fixture::new(pool, url).await
+}
+
+async fn create_on(server: &str) -> (Pool<MySql>, String) {
+    let options: MySqlConnectOptions = server.parse().expect("a MySQL URL");
+    let mut connection = options
+        .connect()
+        .await
+        .expect("the server accepts connections");
+    let name = format!(
+        "{PREFIX}{}_{:08x}",
+        std::process::id(),
+        Uuid::new_v4().as_fields().0
+    );
+    let create = format!("CREATE DATABASE {name} {COLLATION}");
+    connection
+        .execute(AssertSqlSafe(create))
+        .await
+        .expect("the database is created");
+    drop_abandoned(&mut connection)
+        .await
+        .expect("the server lists its databases");
+    connection.close().await.expect("the connection closes");
+    let options = options.database(&name);
+    let url = options.to_url_lossy().to_string();
+    let pool = MySqlPoolOptions::new()
+        .max_connections(40)
+        .connect_with(options);
+    (pool.await.expect("the database accepts connections"), url)
+}
+
+/// Drops the databases of processes that have ended, because the server's folder can be in memory.
+async fn drop_abandoned(connection: &mut MySqlConnection) -> sqlx::Result<()> {
+    let list = "SET lock_wait_timeout = 1, innodb_lock_wait_timeout = 1; SHOW DATABASES";
+    for row in connection.fetch_all(list).await? {
+        let name: String = row.try_get_unchecked(0)?;
+        let has_ended =
+            owner_of(&name).is_some_and(|pid| test_kill_process(pid) == Err(Errno::SRCH));
+        let claim = format!("SELECT get_lock('{name}', 0)");
+        if has_ended && MySql::number_in(connection, &claim).await == 1 {
+            let drop = format!("DROP DATABASE IF EXISTS {name}");
+            let _left_for_the_next_test = connection.execute(AssertSqlSafe(drop)).await;
+        }
+    }
+    Ok(())
+}
+
+fn owner_of(database: &str) -> Option<Pid> {
+    let (pid, _) = database.strip_prefix(PREFIX)?.split_once('_')?;
+    Pid::from_raw(pid.parse().ok()?)
+}
+
+/// The first column of all rows. Without arguments, the server sends each type as text.
+async fn first_column(connection: &mut MySqlConnection, sql: &str) -> Vec<String> {
+    let sql = MySql::translate(sql);
+    let rows = connection
+        .fetch_all(AssertSqlSafe(&*sql))
+        .await
+        .expect(&sql);
+    rows.iter()
+        .map(|row| row.try_get_unchecked(0).expect(&sql))
+        .collect()
+}
+
+#[async_trait]
+impl TestDatabase for MySql {
+    fn translate(sql: &str) -> String {
+        translation::translate(sql)
+    }
+
+    /// A schema is a database of the shared server.
+    fn schema_name(pool: &Pool<Self>, name: &str) -> String {
+        let options = pool.connect_options();
+        format!("{}_{name}", options.get_database().expect("a database"))
+    }
+
+    async fn with_slow_parking(pool: &Pool<Self>) -> Pool<Self> {
+        let trigger = "CREATE TRIGGER slowly BEFORE INSERT ON outbox_parked_message FOR EACH ROW DO sleep(0.005)";
+        Self::run_sql(pool, trigger).await;
+        pool.clone()
+    }
+
+    async fn create() -> (Pool<Self>, String) {
+        create_on(&outbox_test_support::mysql_url()).await
+    }
+
+    /// Locks no gaps, as on PostgreSQL. The runtime gets the connection with the server's default.
+    async fn run_sql(pool: &Pool<Self>, sql: &str) {
+        let sql = format!(
+            "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED; {};
+             SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ",
+            Self::translate(sql).trim_end().trim_end_matches(';')
+        );
+        pool.execute(AssertSqlSafe(&*sql)).await.expect(&sql);
+    }
+
+    async fn number(pool: &Pool<Self>, sql: &str) -> i64 {
+        Self::number_in(&mut pool.acquire().await.expect(sql), sql).await
+    }
+
+    async fn number_in(connection: &mut Self::Connection, sql: &str) -> i64 {
+        let column = first_column(connection, sql).await;
+        column.first().expect(sql).parse().expect(sql)
+    }
+
+    async fn texts(pool: &Pool<Self>, sql: &str) -> Vec<String> {
+        first_column(&mut pool.acquire().await.expect(sql), sql).await
+    }
+}

@@ -1,0 +1,54 @@
+//! Runs all tests with `mysql` in their name on MariaDB, and again on MySQL.
+
+use std::process::Command;
+
+use anyhow::Result;
+use outbox_servers::{Kind, PROGRAMS, Setup};
+
+use super::current;
+use crate::cli::Policy;
+use crate::install;
+use crate::report::Report;
+use crate::servers::Servers;
+use crate::steps::outcome_of;
+use crate::workspace::Workspace;
+
+/// The tests that need the server, as a filter of nextest.
+pub(super) const TESTS: &str = "test(mysql) or binary(=mysql)";
+
+const PACKAGE: &str = "mysql-server=8.4";
+
+/// `nextest` runs the tests.
+pub(super) fn steps(
+    workspace: &Workspace,
+    policy: Policy,
+    nextest: &mut Command,
+    report: &mut Report,
+) -> Result<()> {
+    nextest.args(["--run-ignored", "all", "--filterset", TESTS]);
+    let run = |name: &str, setup, nextest: &mut Command, report: &mut Report| {
+        let servers = Servers::start(&[Kind::MySql], setup, workspace, policy, report)?;
+        if !servers.running.is_empty() {
+            servers.set_environment(nextest);
+            report.step(name, || outcome_of(nextest))?;
+        }
+        anyhow::Ok(())
+    };
+    run("tests on MariaDB", Setup::default(), nextest, report)?;
+    let folder = workspace.tools.join("mysql");
+    let find = || {
+        current::find(
+            &folder,
+            PACKAGE,
+            |folder| install::with_conda(folder, &[PACKAGE]),
+            policy,
+        )
+    };
+    if report.step("find MySQL", find)? {
+        // For the tests that start their own server.
+        nextest.env(PROGRAMS, folder.join("bin"));
+        let setup = Setup::default().program(folder.join("bin/mysqld"));
+        run("tests on MySQL", setup, nextest, report)?;
+    }
+    Ok(())
+}

@@ -65,7 +65,7 @@ pub use self::columns::{
     AsColumn, ColumnValue, Columns, JsonValue, add_embedded, add_json, add_value, check_column,
     has_child_rows, key_values, unknown_label,
 };
-pub use self::databases::{MaybePostgres, MaybeSqlite};
+pub use self::databases::{MaybeMySql, MaybePostgres, MaybeSqlite};
 pub use self::decode::{RaisedBy, UpcastFrom, open, open_all, upcast};
 pub use self::failure::{HandlerFailure, KindKnown, KindOf, KindUnknown, failed};
 #[allow(deprecated)]
@@ -89,6 +89,7 @@ pub use self::signature::{
 };
 pub use self::transaction_end::TransactionEnd;
 pub use crate::__handler_entries as handler_entries;
+pub use crate::__with_mysql as with_mysql;
 pub use crate::store::Stores;
 pub use outbox_macros::{__id_without_duplicates, add_external_call_to_this_function};
 

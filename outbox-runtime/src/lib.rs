@@ -38,7 +38,7 @@
 // Without a database feature, much code is unused. The crate must still build, so that a library of
 // domain types can depend on it and leave the choice of the database to the program.
 #![cfg_attr(
-    not(any(feature = "sqlite", feature = "postgres")),
+    not(any(feature = "sqlite", feature = "postgres", feature = "mysql")),
     allow(dead_code, unused_imports)
 )]
 

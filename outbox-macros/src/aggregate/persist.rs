@@ -251,6 +251,7 @@ pub(super) fn functions(
             use #runtime::{NotStorable as _, Storable as _};
             (&#runtime::TypesOn::<Self, #runtime::MaybeSqlite>::NEW).fill_in(types);
             (&#runtime::TypesOn::<Self, #runtime::MaybePostgres>::NEW).fill_in(types);
+            (&#runtime::TypesOn::<Self, #runtime::MaybeMySql>::NEW).fill_in(types);
         }
     }
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 use proc_macro2::TokenStream;
 use quote::{ToTokens, quote, quote_spanned};
 use syn::spanned::Spanned;
-use syn::{LitStr, Type};
+use syn::{Generics, Ident, LitStr, Type};
 
 use crate::item::{error_span, unraw};
 use crate::output::{register, required_states, state_argument};
@@ -268,10 +268,16 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
             );
             quote_spanned!(span=> &[&#runtime::HandlerEntry::<#database> { call: __handle } #batch #(, #check)*])
         }
-        Database::Generic(..) if signature.takes_batch => {
-            quote!(#runtime::handler_entries!(HandlerEntry = __handle, BatchEntry = __handle_all))
+        Database::Generic(database, generics) => {
+            let optional = |entry, call| optional_entry(database, generics, &entry, &call, runtime);
+            let one = optional(quote!(HandlerEntry), quote!(__handle));
+            if signature.takes_batch {
+                let all = optional(quote!(BatchEntry), quote!(__handle_all));
+                quote!(#runtime::handler_entries!(HandlerEntry = __handle, BatchEntry = __handle_all; #one; #all))
+            } else {
+                quote!(#runtime::handler_entries!(HandlerEntry = __handle; #one #(; #check)*))
+            }
         }
-        Database::Generic(..) => quote!(#runtime::handler_entries!(__handle #(, #check)*)),
     };
     register(
         runtime,
@@ -300,6 +306,32 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
             }
         },
     )
+}
+
+/// The entry for MySQL if the handler's bounds hold for it, so that enabling its feature fails no build. rustc prefers
+/// an inherent constant to that of a trait.
+fn optional_entry(
+    database: &Ident,
+    generics: &Generics,
+    entry: &TokenStream,
+    call: &TokenStream,
+    runtime: &RuntimePath,
+) -> TokenStream {
+    let (parameters, bounds) = (&generics.params, &generics.where_clause);
+    let any = quote!(&'static (dyn ::core::any::Any + ::core::marker::Send + ::core::marker::Sync));
+    quote! {
+        #runtime::with_mysql!({
+            struct __On<__T>(::core::marker::PhantomData<__T>);
+            trait __Unsupported {
+                const __ENTRY: #any = &();
+            }
+            impl<__T> __Unsupported for __On<__T> {}
+            impl<#parameters> __On<#database> #bounds {
+                const __ENTRY: #any = &#runtime::#entry::<#database> { call: #call::<#database> };
+            }
+            <__On<#runtime::MaybeMySql>>::__ENTRY
+        })
+    }
 }
 
 fn key_has(handler: &Handler, field: &str) -> bool {

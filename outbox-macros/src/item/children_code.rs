@@ -73,7 +73,7 @@ impl ChildField {
             use #runtime::ProbeDefaults as _;
             type __Element = #runtime::Probe<<__List as #runtime::Children>::Child>;
             ::core::assert!(
-                __Element::ON_SQLITE | __Element::ON_POSTGRES,
+                __Element::ON_SQLITE | __Element::ON_POSTGRES | __Element::ON_MYSQL,
                 "`column` needs values that fit in one column, such as ids, `String` or `i64`; remove it for entities and value objects with fields"
             );
         });

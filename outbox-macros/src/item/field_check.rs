@@ -39,10 +39,10 @@ impl FieldChecks {
                 let message = format_ident!("IN_{}", attribute.to_uppercase(), span = span);
                 refusals
                     .extend(quote_spanned!(span=> #runtime::refuse::<__Unit>(#alias::#message);));
-                let [sqlite, postgres] =
-                    ["SQLite", "PostgreSQL"].map(|database| column.problem_on(database, attribute));
+                let [sqlite, postgres, mysql] = ["SQLite", "PostgreSQL", "MySQL"]
+                    .map(|database| column.problem_on(database, attribute));
                 on_database.extend(quote_spanned! {span=>
-                    #runtime::refuse::<()>(#alias::problem_on::<__DB>(#sqlite, #postgres));
+                    #runtime::refuse::<()>(#alias::problem_on::<__DB>(#sqlite, #postgres, #mysql));
                 });
             }
         }
@@ -85,7 +85,7 @@ impl Column {
             && !matches!(self.ty, Type::Verbatim(_))
     }
 
-    /// The error on `database` if only the other one stores the field.
+    /// The error on `database` if only others store the field.
     fn problem_on(&self, database: &str, attribute: &str) -> String {
         let json = format!("write `#[{attribute}(json)]` on it");
         let remedy = match (Shape::of(&self.ty), database) {
@@ -96,7 +96,7 @@ impl Column {
                 "use an id around an `i64`, a `String` or a `Uuid`".to_owned()
             }
             (Shape::Known("DECIMAL"), _) => "store cents in an `i64`".to_owned(),
-            (Shape::List(_), "SQLite") => format!("it has no arrays; {json}"),
+            (Shape::List(_), "SQLite" | "MySQL") => format!("it has no arrays; {json}"),
             _ => {
                 format!("use a type that sqlx supports there, such as `i64` or `String`, or {json}")
             }
@@ -160,8 +160,8 @@ impl Column {
         });
         let other = problem(other);
         quote! {
-            if <__Probe<#ty>>::ON_SQLITE | <__Probe<#ty>>::ON_POSTGRES {
-                #runtime::stored_on(<__Probe<#ty>>::ON_SQLITE, <__Probe<#ty>>::ON_POSTGRES)
+            if <__Probe<#ty>>::ON_SQLITE | <__Probe<#ty>>::ON_POSTGRES | <__Probe<#ty>>::ON_MYSQL {
+                #runtime::stored_on(<__Probe<#ty>>::ON_SQLITE, <__Probe<#ty>>::ON_POSTGRES, <__Probe<#ty>>::ON_MYSQL)
             } else #(#cases)* {
                 #other
             }

@@ -2,12 +2,12 @@
 //!
 //! Each has a type, and a macro that replaces a handler's entry with `()` if the database's feature is disabled.
 
-/// The entries of a handler that is generic over its database: each kind of entry for each database, and the check of
-/// its messages.
+/// The entries of a handler that is generic over its database: each kind of entry for SQLite and PostgreSQL, and the
+/// `other` ones: those for MySQL, and the check of its messages.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __handler_entries {
-    ($($entry:ident = $call:ident),+ $(; $check:expr)?) => {
+    ($($entry:ident = $call:ident),+ $(; $other:expr)*) => {
         &[
             $(
                 $crate::__with_sqlite!(&$crate::__private::$entry::<$crate::__private::MaybeSqlite> {
@@ -17,11 +17,8 @@ macro_rules! __handler_entries {
                     call: $call::<$crate::__private::MaybePostgres>,
                 }),
             )+
-            $($check,)?
+            $($other,)*
         ]
-    };
-    ($call:ident $(, $check:expr)?) => {
-        $crate::__handler_entries!(HandlerEntry = $call $(; $check)?)
     };
 }
 
@@ -70,6 +67,31 @@ macro_rules! __with_postgres {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __with_postgres {
+    ($entry:expr) => {
+        &()
+    };
+}
+
+#[cfg(feature = "mysql")]
+pub use sqlx::MySql as MaybeMySql;
+
+/// The placeholder without the feature `mysql`.
+#[cfg(not(feature = "mysql"))]
+pub struct MaybeMySql;
+
+#[cfg(feature = "mysql")]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __with_mysql {
+    ($entry:expr) => {
+        $entry
+    };
+}
+
+#[cfg(not(feature = "mysql"))]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __with_mysql {
     ($entry:expr) => {
         &()
     };

@@ -1,7 +1,7 @@
 //! Reports a field that can't be stored once, on the field. `docs/decisions/field-checks.md` has the reasons.
 
-#[cfg(all(feature = "sqlite", feature = "postgres"))]
-mod one_database;
+#[cfg(any(all(feature = "sqlite", feature = "postgres"), feature = "mysql"))]
+mod some_databases;
 
 use std::marker::PhantomData;
 
@@ -25,8 +25,13 @@ pub trait ProbeDefaults {
     const IS_VALUE_OBJECT: bool = false;
     const IS_CHILD: bool = false;
     /// Without a database, each type passes.
-    const ON_SQLITE: bool = !cfg!(any(feature = "sqlite", feature = "postgres"));
+    const ON_SQLITE: bool = !cfg!(any(
+        feature = "sqlite",
+        feature = "postgres",
+        feature = "mysql"
+    ));
     const ON_POSTGRES: bool = false;
+    const ON_MYSQL: bool = false;
 }
 
 impl<T: ?Sized> ProbeDefaults for Probe<T> {}
@@ -63,6 +68,12 @@ impl<T: ColumnValue<sqlx::Postgres>> Probe<T> {
     pub const ON_POSTGRES: bool = true;
 }
 
+#[cfg(feature = "mysql")]
+impl<T: ColumnValue<sqlx::MySql>> Probe<T> {
+    /// MySQL stores the type in a column.
+    pub const ON_MYSQL: bool = true;
+}
+
 /// The type itself, or rustc's error type if `CHECK` does not compile. rustc reports no errors about that type.
 pub trait Checked<const CHECK: bool> {
     /// `Self`.
@@ -86,30 +97,45 @@ pub const fn is_children<T: Children>() -> bool {
 /// The result of probing a field that is one column: which enabled databases store it, or why none does.
 pub struct Field<const PROBLEM: u8>;
 
-/// Each enabled database can store the field.
+/// The field needs sqlx's traits, and has no stand-in.
 pub const STORABLE: u8 = 0;
+const ONLY_MYSQL: u8 = 251;
+const NOT_ON_POSTGRES: u8 = 252;
+const NOT_ON_SQLITE: u8 = 253;
 const ONLY_SQLITE: u8 = 254;
 const ONLY_POSTGRES: u8 = 255;
 
 /// The result of a probe that passed on at least one database.
-pub const fn stored_on(sqlite: bool, postgres: bool) -> u8 {
+///
+/// A field that only MySQL can't store gets no stand-in. With one, a generic handler would be built for MySQL too, so
+/// enabling the feature would fail the build.
+pub const fn stored_on(sqlite: bool, postgres: bool, mysql: bool) -> u8 {
     let has_both = cfg!(all(feature = "sqlite", feature = "postgres"));
-    match (has_both, sqlite, postgres) {
-        (true, true, false) => ONLY_SQLITE,
-        (true, false, true) => ONLY_POSTGRES,
+    match (has_both, sqlite, postgres, mysql) {
+        (true, true, false, false) => ONLY_SQLITE,
+        (true, true, false, true) => NOT_ON_POSTGRES,
+        (true, false, true, false) => ONLY_POSTGRES,
+        (true, false, true, true) => NOT_ON_SQLITE,
+        (_, false, false, true) => ONLY_MYSQL,
         _ => STORABLE,
     }
 }
 
 impl<const PROBLEM: u8> Field<PROBLEM> {
-    /// The message for `DB`, if only the other database stores the field.
+    /// The message for `DB`, if only other databases store the field.
     pub const fn problem_on<DB: Values>(
         sqlite: &'static str,
         postgres: &'static str,
+        mysql: &'static str,
     ) -> Option<&'static str> {
         match PROBLEM {
-            ONLY_POSTGRES if str_eq(DB::NAME, "SQLite") => Some(sqlite),
-            ONLY_SQLITE if str_eq(DB::NAME, "PostgreSQL") => Some(postgres),
+            ONLY_MYSQL | NOT_ON_SQLITE | ONLY_POSTGRES if str_eq(DB::NAME, "SQLite") => {
+                Some(sqlite)
+            }
+            ONLY_MYSQL | NOT_ON_POSTGRES | ONLY_SQLITE if str_eq(DB::NAME, "PostgreSQL") => {
+                Some(postgres)
+            }
+            ONLY_SQLITE | ONLY_POSTGRES if str_eq(DB::NAME, "MySQL") => Some(mysql),
             _ => None,
         }
     }

@@ -42,6 +42,10 @@ pub const fn saga_timeouts<S: Saga>(
                 &HandlerEntry::<sqlx::Postgres> {
                     call: handle_timeout::<S, _>,
                 },
+                #[cfg(feature = "mysql")]
+                &HandlerEntry::<sqlx::MySql> {
+                    call: handle_timeout::<S, _>,
+                },
             ]
         },
         function,
@@ -72,6 +76,10 @@ pub const fn saga_handler<S: On<E>, E: DomainEvent>(
                 },
                 #[cfg(feature = "postgres")]
                 &HandlerEntry::<sqlx::Postgres> {
+                    call: handle_event::<S, E, _>,
+                },
+                #[cfg(feature = "mysql")]
+                &HandlerEntry::<sqlx::MySql> {
                     call: handle_event::<S, E, _>,
                 },
             ]

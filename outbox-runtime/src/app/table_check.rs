@@ -248,7 +248,9 @@ impl<DB: Backend> Check<'_, DB> {
             return;
         }
         let id_type = fields.first().map_or("", |(_, id)| id.written.name());
-        if ["UUID", "BLOB", "TEXT"].contains(&id_type) {
+        if ["UUID", "BLOB", "TEXT"].contains(&id_type)
+            || id_type == "VARCHAR" && !DB::CAPABILITIES.has_sequences
+        {
             self.refuse(format!(
                 "{subject} has ids of the type {id_type}, but a sequence gives integers; remove `generated` or \
                  `sequence`, and create the ids in your program"
@@ -304,7 +306,10 @@ impl<DB: Backend> Check<'_, DB> {
                     .iter()
                     .filter(|label| !ty.labels().contains(&label.as_str())),
             );
-            if self.is_root(table) && table.columns.ids.iter().any(|id| id == name) {
+            if DB::CASTS_LABELS
+                && self.is_root(table)
+                && table.columns.ids.iter().any(|id| id == name)
+            {
                 self.refuse(format!("{subject} has an enum type in `{name}` of its id; derive `sqlx::Type` for that enum"));
             } else if !missing.is_empty() {
                 self.refuse(format!(
@@ -328,7 +333,7 @@ impl<DB: Backend> Check<'_, DB> {
         if !column.takes_time || !column.is_nullable {
             self.refuse(format!(
                 "{subject} can't archive in `{name}`, which has the type {}{}; `archive` needs a column for a time that \
-                 accepts NULL: `timestamptz` on PostgreSQL, `TEXT` on SQLite",
+                 accepts NULL: `timestamptz` on PostgreSQL, `TEXT` on SQLite, `DATETIME(6)` on MySQL",
                 column.declared_type,
                 if column.is_nullable { "" } else { " NOT NULL" },
             ));

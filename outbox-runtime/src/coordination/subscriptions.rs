@@ -28,7 +28,7 @@ impl Service {
         self.store
             .require_migration(SUBSCRIPTIONS_MIGRATION)
             .await?;
-        let mut transaction = self.begin_with(true).await?;
+        let mut transaction = self.begin_with_lock_timeout().await?;
         let connection = transaction.connection();
         self.start_subscriptions(connection).await?;
         let rows = self.store.subscribers(connection).await;

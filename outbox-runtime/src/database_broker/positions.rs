@@ -114,7 +114,7 @@ pub(super) async fn join_group(
     group_epoch: i64,
     history: Progress,
 ) -> Result<(), Error> {
-    let mut transaction = service.begin_with(true).await?;
+    let mut transaction = service.begin_with_lock_timeout().await?;
     let joined = service
         .store
         .join_group(transaction.connection(), name, group_epoch, history);

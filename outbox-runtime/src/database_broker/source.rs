@@ -123,7 +123,7 @@ impl Source {
                 return Err(Error::NoSchemas);
             }
             store.require_migration(SUBSCRIPTIONS_MIGRATION).await?;
-            let mut transaction = self.service.begin_with(true).await?;
+            let mut transaction = self.service.begin_with_lock_timeout().await?;
             let connection = transaction.connection();
             let server = store.server_state(connection).await.map_err(failed())?;
             if server.is_read_only {

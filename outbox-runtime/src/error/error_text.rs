@@ -63,7 +63,7 @@ pub(crate) fn of_panic(panic: &(dyn Any + Send)) -> &str {
 
 /// The error and its causes, without repetitions.
 ///
-/// Errors of serde_json, sqlx and PostgreSQL contain the rejected value. This function removes it, even if
+/// Errors of serde_json, sqlx and databases contain the rejected value. This function removes it, even if
 /// an outer error repeats the text.
 pub(crate) fn with_causes(error: &(dyn Error + 'static)) -> String {
     let mut text = describe(error);
@@ -143,6 +143,9 @@ pub(crate) fn is_statement_lost(error: &dyn DatabaseError) -> bool {
 
 /// The text of a database error. In SQLSTATE class 22 (invalid data), PostgreSQL's text contains the value.
 fn of_database(error: &dyn DatabaseError) -> String {
+    if let Some(text) = of_numbered(&error.to_string()) {
+        return text;
+    }
     match error.code() {
         _ if is_statement_lost(error) => format!("{error}: {NO_PREPARED_STATEMENTS}"),
         Some(code) if code.len() == 5 && code.starts_with("22") => {
@@ -152,6 +155,34 @@ fn of_database(error: &dyn DatabaseError) -> String {
         Some(code) if code.len() == 5 => error.message().to_owned(),
         _ => error.to_string(),
     }
+}
+
+/// The text of an error of MySQL, which sqlx displays as `1062 (23000): message`. Errors of many classes quote values,
+/// without escaping them. So a text ends at its first quote, unless it is known to have only names.
+fn of_numbered(text: &str) -> Option<String> {
+    let (number, rest) = text.split_once(" (")?;
+    let (number, (code, message)) = (number.parse::<u16>().ok()?, rest.split_once("): ")?);
+    let has_only_names = match number {
+        // A syntax error quotes the statement.
+        1064 => false,
+        1048 | 1264 | 1265 | 1364 | 1406 | 1442 | 1451 | 1452 | 3819 | 4025 => true,
+        _ => ["28", "42"].iter().any(|class| code.starts_with(class)),
+    };
+    let is_quote =
+        |&(at, _): &(usize, &str)| !message.split_at(at).0.ends_with(char::is_alphabetic);
+    let quote = message.match_indices(['\'', '"']).find(is_quote);
+    Some(match (duplicate_key(message), quote) {
+        _ if has_only_names => message.to_owned(),
+        (Some(key), _) if number == 1062 => format!("duplicate entry for key '{key}'"),
+        _ if code.starts_with("22") => format!("invalid value (SQLSTATE {code})"),
+        (_, Some((at, _))) => format!("{}… (error {number})", message.split_at(at).0),
+        _ => message.to_owned(),
+    })
+}
+
+/// The index in MySQL's text for a duplicate.
+pub(crate) fn duplicate_key(message: &str) -> Option<&str> {
+    message.rsplit_once("' for key '")?.1.strip_suffix('\'')
 }
 
 /// Replaces a message's payload in a text. Call it before the text is shortened.
@@ -283,6 +314,40 @@ mod tests {
         assert!(!format!("{store:?}").contains("MARKER"));
         let mismatch = "mismatched types; Rust type `i64` is not compatible with `TEXT`";
         assert!(with_causes(&in_column(mismatch.into())).ends_with(mismatch));
+    }
+
+    #[test]
+    fn values_are_removed_from_numbered_errors() {
+        for (text, kept) in [
+            (
+                "1062 (23000): Duplicate entry 'a' for key 'MARKER' for key 'email'",
+                "'email'",
+            ),
+            (
+                "1366 (HY000): Incorrect integer value: 'it's MARKER' for column 'n'",
+                "Incorrect integer",
+            ),
+            (
+                "1292 (22007): Truncated incorrect DOUBLE value: 'MARKER'",
+                "22007",
+            ),
+            (
+                "1064 (42000): You have an error near 'MARKER' at line 1",
+                "1064",
+            ),
+            (
+                "1146 (42S02): Table 'shop.orders' doesn't exist",
+                "'shop.orders'",
+            ),
+            (
+                "1461 (HY000): Can't create more statements",
+                "more statements",
+            ),
+        ] {
+            let text = of_numbered(text).unwrap();
+            assert!(text.contains(kept) && !text.contains("MARKER"), "{text}");
+        }
+        assert_eq!(of_numbered("(code: 5) database is locked"), None);
     }
 
     #[test]

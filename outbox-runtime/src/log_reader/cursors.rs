@@ -135,6 +135,15 @@ impl Cursors {
         self.cursors.iter_mut().map(|cursor| &mut cursor.gaps)
     }
 
+    /// The missing ids of all cursors.
+    pub(crate) fn all_gaps(&self) -> Vec<(i64, i64)> {
+        let mut ids = Ranges::default();
+        for cursor in &self.cursors {
+            ids.extend(&cursor.gaps.all_ids());
+        }
+        ids.iter().collect()
+    }
+
     /// The next range of the cursor at `index`.
     pub(crate) fn next_range(&self, index: usize) -> Option<ReadRange> {
         let cursor = self.cursors.get(index)?;

@@ -368,12 +368,14 @@ impl LogReader {
         if !self.cursors.has_gaps() {
             return Ok(());
         }
+        let gaps = self.cursors.all_gaps();
         let query = async {
-            let mut connection = context.service.connection().await?;
+            // A database may need locks to find the writers.
+            let mut locking = context.service.write_connection().await?;
             context
                 .service
                 .store
-                .writers_in_flight(&mut *connection)
+                .writers_in_flight(locking.connection(), &gaps)
                 .await
                 .map_err(Error::database(QUERYING))
         };

@@ -21,7 +21,7 @@ use tokio::time::timeout;
 use super::Service;
 use super::pool_state::{ANSWER_TIMEOUT, PoolState};
 use crate::fault::{self, Point};
-use crate::store::{Error, PooledSession, Session};
+use crate::store::{Begin, Error, PooledSession, Session};
 
 /// Maximum number of read-only connections that one acquisition closes.
 const MAX_REPLACED: usize = 3;
@@ -163,7 +163,9 @@ impl Service {
     pub(crate) async fn connection(&self) -> Result<Connection, Error> {
         let mut connection = self.acquire().await?;
         if self.database.has_server && self.pool_state.is_suspect() {
-            connection.begin(self.store.begin_statement(true)).await?;
+            connection
+                .begin(self.store.begin_statement(Begin::WithLockTimeout))
+                .await?;
         }
         Ok(connection)
     }

@@ -6,7 +6,7 @@ use tokio::sync::OwnedSemaphorePermit;
 use super::Service;
 use super::connection::{Connection, fault_point};
 use crate::fault::Point;
-use crate::store::{Driver, Error, Session, TRANSACTION_OVER};
+use crate::store::{Begin, Driver, Error, Session, TRANSACTION_OVER};
 
 /// Timeout for SQLite's write lock.
 const WRITE_LOCK_TIMEOUT: Duration = Duration::from_secs(30);
@@ -73,7 +73,7 @@ impl WriteTransaction {
             return Ok(Some(self).filter(|_| is_begun));
         }
         let ended = match checked {
-            true => store.commit_checked(&mut *self.transaction).await,
+            true => self.transaction.pooled.commit_checked().await,
             false => self.transaction.commit().await,
         };
         ended.map(|()| None).map_err(Error::committing)
@@ -100,19 +100,24 @@ impl WriteTransaction {
 impl Service {
     /// Begins a write transaction. On SQLite it waits for the permit to write.
     pub(crate) async fn begin_write(&self) -> Result<WriteTransaction, Error> {
-        self.begin_with(false).await
+        self.begin_with(Begin::Work).await
     }
 
     /// Like [`begin_write`](Self::begin_write), for a transaction that has only statements of the runtime.
     pub(crate) async fn begin_own(&self) -> Result<WriteTransaction, Error> {
-        self.begin_with(self.pool_state.is_suspect()).await
+        let kind = match self.pool_state.is_suspect() {
+            true => Begin::WithLockTimeout,
+            false => Begin::Own,
+        };
+        self.begin_with(kind).await
     }
 
-    pub(crate) async fn begin_with(
-        &self,
-        has_lock_timeout: bool,
-    ) -> Result<WriteTransaction, Error> {
-        let statement = self.store.begin_statement(has_lock_timeout);
+    pub(crate) async fn begin_with_lock_timeout(&self) -> Result<WriteTransaction, Error> {
+        self.begin_with(Begin::WithLockTimeout).await
+    }
+
+    async fn begin_with(&self, kind: Begin) -> Result<WriteTransaction, Error> {
+        let statement = self.store.begin_statement(kind);
         let permit = self.write_permit().await?;
         // Otherwise, all callers would contain this future, even if they already have a transaction.
         let transaction = Box::pin(async {

@@ -3,8 +3,8 @@ use super::connection::Connection;
 use super::transaction::WriteTransaction;
 use crate::store::{Error, ParkedSummary, Session};
 
-/// A connection for writing outside of a unit of work. On SQLite it has a transaction, which holds the permit
-/// to write.
+/// A connection for writing outside of a unit of work. It has a transaction unless the database's operations are
+/// atomic. On SQLite that holds the permit to write.
 pub(crate) enum WriteConnection {
     Connection(Connection),
     Transaction(WriteTransaction),
@@ -38,8 +38,8 @@ impl Service {
 
     /// Acquires a connection for writing outside of a unit of work.
     pub(crate) async fn write_connection(&self) -> Result<WriteConnection, Error> {
-        if self.database.has_single_writer {
-            return self.begin_write().await.map(WriteConnection::Transaction);
+        if !self.database.has_atomic_operations {
+            return self.begin_own().await.map(WriteConnection::Transaction);
         }
         self.connection().await.map(WriteConnection::Connection)
     }

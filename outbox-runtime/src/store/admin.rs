@@ -32,6 +32,8 @@ pub struct StoredTable {
     pub(crate) is_updatable: bool,
     /// The SQL of its `CHECK` constraints.
     pub(crate) checks: Vec<String>,
+    /// Its storage engine, if that does not commit together with the outbox.
+    pub(crate) unsafe_engine: Option<String>,
 }
 
 /// A row of `table_kind.sql`. Other queries have the columns and the indexes.
@@ -90,6 +92,12 @@ pub struct StoredColumn {
     pub(crate) scale: Option<i64>,
     /// Empty unless its type is an enum.
     pub(crate) labels: Vec<String>,
+    /// Whether an insert of 0 stores a generated number.
+    #[cfg_attr(not(feature = "mysql"), allow(dead_code))]
+    pub(crate) replaces_zero: bool,
+    /// Whether different texts can be equal in it.
+    #[cfg_attr(not(feature = "mysql"), allow(dead_code))]
+    pub(crate) has_collation: bool,
 }
 
 impl FromRow for StoredColumn {
@@ -105,6 +113,8 @@ impl FromRow for StoredColumn {
             takes_time: row.read()?,
             scale: row.read()?,
             labels: read_list(row)?,
+            replaces_zero: false,
+            has_collation: false,
         })
     }
 }

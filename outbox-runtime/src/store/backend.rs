@@ -12,7 +12,8 @@ use super::{
     WriteStore,
 };
 
-/// A supported database: `sqlx::Sqlite` with the cargo feature `sqlite`, `sqlx::Postgres` with `postgres`.
+/// A supported database: `sqlx::Sqlite` with the cargo feature `sqlite`, `sqlx::Postgres` with `postgres`,
+/// `sqlx::MySql` with `mysql` (unfinished).
 ///
 /// The trait is sealed: its supertraits are private, one for each part of the runtime.
 ///
@@ -115,7 +116,7 @@ pub trait Values: Syntax {
 
     /// Removes from such bytes how many zeros the decimal displays at its end.
     #[doc(hidden)]
-    fn normalize_decimal(_encoded: &mut [u8]) {}
+    fn normalize_decimal(_encoded: &mut Vec<u8>) {}
 
     /// Whether the type is an enum of the database.
     #[doc(hidden)]
@@ -192,6 +193,16 @@ pub trait Values: Syntax {
         sql: String,
         arguments: Self::Arguments,
     ) -> BoxFuture<'_, Result<Vec<Self::Row>, sqlx::Error>>;
+
+    /// The same for SQL of the mapping, whose placeholders have numbers and whose arguments come from this trait.
+    #[doc(hidden)]
+    fn fetch_mapped(
+        connection: &mut Self::Connection,
+        sql: String,
+        arguments: Self::Arguments,
+    ) -> BoxFuture<'_, SqlResult<Vec<Self::Row>>> {
+        Self::fetch_all(connection, sql, arguments)
+    }
 }
 
 pub(super) fn split_query<'q, DB: Values>(

@@ -27,6 +27,10 @@ impl<DB: Database> ColumnType<DB> {
         self.inside_option().is_some()
     }
 
+    pub(crate) fn is_uuid(&self) -> bool {
+        self.inside_option().unwrap_or(self.rust_type) == type_name::<uuid::Uuid>()
+    }
+
     fn inside_option(&self) -> Option<&str> {
         let option = type_name::<Option<()>>().strip_suffix("()>")?;
         self.rust_type.strip_prefix(option)?.strip_suffix('>')
@@ -41,7 +45,7 @@ impl<DB: Database> ColumnType<DB> {
     }
 
     /// Replaces the test of the types from which the values can be loaded.
-    #[cfg(feature = "postgres")]
+    #[cfg(any(feature = "postgres", feature = "mysql"))]
     pub(crate) fn accepting(self, can_decode: fn(&DB::TypeInfo) -> bool) -> Self {
         Self { can_decode, ..self }
     }

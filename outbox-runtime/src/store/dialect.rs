@@ -63,6 +63,10 @@ pub struct Capabilities {
     pub(crate) has_single_writer: bool,
     /// Each statement is a round trip, and a connection can die or lead to a standby.
     pub(crate) has_server: bool,
+    /// Each operation of the runtime is atomic without a transaction.
+    pub(crate) has_atomic_operations: bool,
+    /// A migration is one transaction, with which its lock ends.
+    pub(crate) has_atomic_migrations: bool,
     /// Ids can be taken without a write transaction.
     pub(crate) has_sequences: bool,
     pub(crate) has_schemas: bool,
@@ -105,7 +109,7 @@ pub trait Dialect: Database<Row: Row> {
     /// The error of sqlx.
     fn add_value(arguments: &mut Self::Arguments, value: &Value<'_>) -> Result<(), BoxDynError>;
 
-    /// Runs one statement. A database whose placeholders have no numbers maps them to the values here.
+    /// Runs the statements of a file. Unless the dialect has other rules, the result is that of the last one.
     fn run_query(
         connection: &mut Self::Connection,
         request: Request<'_>,
@@ -115,10 +119,10 @@ pub trait Dialect: Database<Row: Row> {
     fn classify_error(error: &(dyn DatabaseError + 'static)) -> Option<ErrorClass>;
 }
 
-/// One statement with its values.
+/// The statements of a file, with the values that each of them gets.
 #[derive(Clone, Copy)]
 pub struct Request<'a> {
-    pub(super) sql: &'a Arc<str>,
+    pub(super) statements: &'a [Arc<str>],
     pub(super) values: &'a [Value<'a>],
     /// Whether the connection keeps the prepared statement.
     pub(super) is_cached: bool,
@@ -126,7 +130,8 @@ pub struct Request<'a> {
 
 impl Request<'_> {
     /// The query for a database whose placeholders have numbers.
-    pub(super) fn numbered<DB>(self) -> SqlResult<Query<'static, DB, DB::Arguments>>
+    #[cfg_attr(not(any(feature = "sqlite", feature = "postgres")), allow(dead_code))]
+    pub(super) fn numbered<DB>(self, sql: &Arc<str>) -> SqlResult<Query<'static, DB, DB::Arguments>>
     where
         DB: Dialect + HasStatementCache,
         DB::Arguments: IntoArguments<DB>,
@@ -135,7 +140,7 @@ impl Request<'_> {
         for value in self.values {
             DB::add_value(&mut arguments, value).map_err(sqlx::Error::Encode)?;
         }
-        let sql = AssertSqlSafe(Arc::clone(self.sql));
+        let sql = AssertSqlSafe(Arc::clone(sql));
         Ok(sqlx::query_with(sql, arguments).persistent(self.is_cached))
     }
 }

@@ -12,7 +12,7 @@ use sqlx::{ConnectOptions, Connection, Pool};
 use uuid::Uuid;
 
 use super::{
-    Anchor, Applied, Backend, Capabilities, Claim, ClaimResult, Dialect, DueEvent, DueLane,
+    Anchor, Applied, Backend, Begin, Capabilities, Claim, ClaimResult, Dialect, DueEvent, DueLane,
     DueRequest, Error, FailedRetry, FindingRow, HealthReport, JournalEntry, LaneRequest, LogRead,
     LogRequest, MessageToPark, Migration, MovedEvents, Names, NoteRow, OperatorAction, ParkResult,
     PooledSession, RelayReport, RemovalRequest, RemovalResult, Renewal, Replication, ServerState,
@@ -41,7 +41,7 @@ pub trait Driver: Steps + Deref<Target = Store> + Send + Sync {
     fn database_name(&self) -> &'static str;
     fn address(&self) -> String;
     fn capabilities(&self) -> Capabilities;
-    fn begin_statement(&self, has_lock_timeout: bool) -> &'static str;
+    fn begin_statement(&self, kind: Begin) -> &'static str;
     fn created_objects(&self) -> Vec<String>;
     /// The driver for other tables in the same pool.
     fn with_names(&self, names: &Names) -> Arc<dyn Driver>;
@@ -86,10 +86,11 @@ impl<DB: Backend<Connection: Sync>> Driver for TypedDriver<DB> {
         DB::CAPABILITIES
     }
 
-    fn begin_statement(&self, has_lock_timeout: bool) -> &'static str {
-        match has_lock_timeout {
-            true => DB::BEGIN_WITH_LOCK_TIMEOUT,
-            false => DB::BEGIN,
+    fn begin_statement(&self, kind: Begin) -> &'static str {
+        match kind {
+            Begin::Work => DB::BEGIN,
+            Begin::Own => DB::BEGIN_OWN,
+            Begin::WithLockTimeout => DB::BEGIN_WITH_LOCK_TIMEOUT,
         }
     }
 
@@ -126,7 +127,7 @@ impl<DB: Backend<Connection: Sync>> Driver for TypedDriver<DB> {
     }
 
     async fn acquire(&self) -> SqlResult<Box<dyn PooledSession>> {
-        Ok(Box::new(self.pool.acquire().await?))
+        Ok(DB::erase_connection(self.pool.acquire().await?))
     }
 
     async fn connect(&self) -> SqlResult<Box<dyn Session>> {
@@ -216,7 +217,6 @@ steps! { |connection, store|
     fn ping() -> SqlResult<()> = connection.ping();
     fn server_state() -> SqlResult<ServerState> = DB::server_state(connection);
     fn bypassed_policies() -> SqlResult<Vec<String>> = DB::bypassed_policies(connection);
-    fn commit_checked() -> SqlResult<()> = DB::commit_checked(connection);
     fn commit_and_begin(checked: bool) -> SqlResult<bool> = DB::commit_and_begin(connection, checked);
     fn notify(signals: &'a str) -> SqlResult<()> = DB::notify(connection, &store.names, signals);
     fn renew_lease(
@@ -224,7 +224,7 @@ steps! { |connection, store|
     ) -> SqlResult<Option<Renewal>>;
 
     fn read_log(request: &'a LogRequest<'a>) -> SqlResult<LogRead>;
-    fn writers_in_flight() -> SqlResult<Writers>;
+    fn writers_in_flight(gaps: &'a [(i64, i64)]) -> SqlResult<Writers>;
     fn advance(
         instance: Uuid, shards: &'a [ShardLease], journal: Option<JournalEntry>, anchor: Anchor, furthest: (i16, i64)
     ) -> SqlResult<ShardSet>;

@@ -7,12 +7,12 @@ mod codes;
 mod once;
 mod text;
 
-#[cfg(feature = "sqlite")]
+#[cfg(any(feature = "sqlite", feature = "mysql"))]
 pub(super) use causes::{LOG_CHANGED, violated_constraint};
 pub(super) use codes::Classifier;
 pub use codes::ErrorClass;
 pub(crate) use codes::TRANSACTION_OVER;
-#[cfg(feature = "postgres")]
+#[cfg(any(feature = "postgres", feature = "mysql"))]
 pub(super) use codes::of_sqlstate;
 pub(crate) use codes::{Cause, classify};
 pub use once::OnceError;

@@ -3,6 +3,8 @@ use std::time::Duration;
 
 use uuid::Uuid;
 
+use super::millis::from_millis;
+use super::row::{FromRow, RowReader};
 use super::{Dialect, Session, ShardLease, SqlResult, Store, TypedStore, Value};
 use crate::domain::Shard;
 
@@ -79,6 +81,22 @@ pub struct Renewal {
     pub consumer_list: i64,
     /// Whether the lease of another owner had expired, and was deleted.
     pub has_expired: bool,
+}
+
+/// The row of `lease_others.sql`, which has nothing about the own lease.
+impl FromRow for Renewal {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let number = |number: i64| usize::try_from(number).unwrap_or_default();
+        Ok(Self {
+            others: number(row.read()?),
+            older: number(row.read()?),
+            reserved: number(row.read()?),
+            published: row.read::<Option<_>>()?.map(from_millis),
+            next_end: row.read::<Option<_>>()?.map(from_millis),
+            consumer_list: row.read::<Option<_>>()?.unwrap_or_default(),
+            ..Self::default()
+        })
+    }
 }
 
 /// Renews leases.

@@ -1,7 +1,7 @@
 use std::borrow::Cow;
 use std::future::Future;
 
-use sqlx::Pool;
+use sqlx::{Connection, Pool};
 
 use super::{CauseId, Dialect, Error, Names, SqlResult, TransactionStore, TypedStore, Value};
 
@@ -117,10 +117,14 @@ pub(crate) fn missing_migrations<DB: MigrationStore>(
 
 /// Migrations.
 impl<DB: MigrationStore> TypedStore<DB> {
-    /// Applies the missing migrations in one transaction. Several processes can do it at the same time.
+    /// Applies the missing migrations, if possible in one transaction. Several processes can do it at the same time.
     pub(crate) async fn migrate(&self, pool: &Pool<DB>) -> Result<(), Error> {
         let failed = |source| Error::database("migrating the outbox tables")(source);
-        let mut transaction = pool.begin_with(DB::BEGIN).await.map_err(failed)?;
+        let mut connection = pool.acquire().await.map_err(failed)?;
+        if !DB::CAPABILITIES.has_atomic_migrations {
+            connection.close_on_drop();
+        }
+        let mut transaction = connection.begin_with(DB::BEGIN).await.map_err(failed)?;
         let begun = DB::begin_migration(&mut transaction, &self.names).await;
         begun.map_err(failed)?;
         let applied = self.applied(&mut transaction, 0).await.map_err(failed)?;

@@ -91,6 +91,8 @@ mod wal;
 mod write;
 mod writers;
 
+#[cfg(feature = "mysql")]
+pub(crate) mod mysql;
 #[cfg(feature = "postgres")]
 pub(crate) mod postgres;
 #[cfg(feature = "sqlite")]
@@ -163,6 +165,7 @@ pub use postgres::wal::{WalError, WalMessage, WalOptions, WalStream};
 pub(crate) use recurring::{Advance, OVERDUE_AFTER, RecurringRow};
 #[cfg(feature = "recurring")]
 pub(crate) use recurring::{RecurringEvent, RecurringState};
+#[cfg(any(feature = "sqlite", feature = "postgres"))]
 pub(crate) use relay::RowCollector;
 pub use relay::{
     Backlog, JournalEntry, LogRead, LogRequest, LogRow, OldestPending, PassedIds, RelayStore,
@@ -193,7 +196,7 @@ pub(crate) use subscriptions::{
 };
 #[cfg(feature = "testing")]
 pub use testing::PendingEvent;
-pub use transaction::{ServerState, TransactionStore};
+pub use transaction::{Begin, ServerState, TransactionStore};
 pub use value::Value;
 pub(crate) use waiting::{HeaderRows, SAGA_PLACE, Sample};
 #[cfg(feature = "postgres-wal")]
@@ -212,6 +215,8 @@ pub type SqlResult<T> = Result<T, sqlx::Error>;
 
 /// Classifies the errors of each enabled database.
 const CLASSIFIERS: &[error::Classifier] = &[
+    #[cfg(feature = "mysql")]
+    sqlx::MySql::classify_error,
     #[cfg(feature = "postgres")]
     sqlx::Postgres::classify_error,
     #[cfg(feature = "sqlite")]

@@ -43,6 +43,7 @@ impl Statement {
     }
 
     /// The statement for sqlx. The code of a database uses sqlx directly where each message counts.
+    #[cfg_attr(not(any(feature = "sqlite", feature = "postgres")), allow(dead_code))]
     pub(super) fn sql(&self) -> AssertSqlSafe<Arc<str>> {
         AssertSqlSafe(Arc::clone(&self.text))
     }
@@ -93,11 +94,7 @@ impl<'a> Query<'a> {
         self,
         connection: &mut DB::Connection,
     ) -> SqlResult<Vec<DB::Row>> {
-        let mut rows = Vec::new();
-        for sql in &self.statement.parts {
-            rows = DB::run_query(connection, self.request(sql)).await?.rows;
-        }
-        Ok(rows)
+        Ok(DB::run_query(connection, self.request()).await?.rows)
     }
 
     pub(super) async fn all<T: FromRow>(self, connection: &mut dyn Session) -> SqlResult<Vec<T>> {
@@ -119,17 +116,14 @@ impl<'a> Query<'a> {
         row.ok_or(sqlx::Error::RowNotFound)
     }
 
-    async fn send(self, connection: &mut dyn Session) -> SqlResult<Response> {
-        let mut response = Response::empty();
-        for sql in &self.statement.parts {
-            response = connection.run(self.request(sql)).await?;
-        }
-        Ok(response)
+    /// Returns both the rows and the number of changes.
+    pub(super) async fn send(self, connection: &mut dyn Session) -> SqlResult<Response> {
+        connection.run(self.request()).await
     }
 
-    fn request(&'a self, sql: &'a Arc<str>) -> Request<'a> {
+    fn request(&'a self) -> Request<'a> {
         Request {
-            sql,
+            statements: &self.statement.parts,
             values: &self.values,
             is_cached: self.is_cached,
         }

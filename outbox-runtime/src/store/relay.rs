@@ -152,6 +152,7 @@ pub struct PassedIds {
 
 impl PassedIds {
     /// Limits the result to ids up to a row.
+    #[cfg_attr(not(any(feature = "sqlite", feature = "postgres")), allow(dead_code))]
     pub(crate) fn up_to(mut self, last: &LogRow) -> Self {
         (self.last, self.message_id) = (last.id, last.message_id);
         self.missing.retain(|&(first, _)| first < last.id);
@@ -186,9 +187,11 @@ impl LogRequest<'_> {
 }
 
 /// Maximum initial capacity for the rows of a read.
+#[cfg_attr(not(any(feature = "sqlite", feature = "postgres")), allow(dead_code))]
 const MAX_CAPACITY: usize = 1_024;
 
 /// Collects the rows of a read that is not [`measured`](LogRequest::measured).
+#[cfg_attr(not(any(feature = "sqlite", feature = "postgres")), allow(dead_code))]
 pub(crate) struct RowCollector<'r> {
     request: &'r LogRequest<'r>,
     bytes: usize,
@@ -197,6 +200,7 @@ pub(crate) struct RowCollector<'r> {
     no_room_for: Option<usize>,
 }
 
+#[cfg_attr(not(any(feature = "sqlite", feature = "postgres")), allow(dead_code))]
 impl<'r> RowCollector<'r> {
     pub(crate) fn new(request: &'r LogRequest<'r>) -> Self {
         Self {
@@ -401,10 +405,11 @@ pub trait RelayStore: Dialect {
         request: &LogRequest<'_>,
     ) -> impl Future<Output = SqlResult<LogRead>> + Send;
 
-    /// Returns the open transactions that write to the outbox.
+    /// Returns at least the open transactions that can fill these ranges of ids. It can end the connection's transaction.
     fn writers_in_flight(
         connection: &mut Self::Connection,
         store: &TypedStore<Self>,
+        gaps: &[(i64, i64)],
     ) -> impl Future<Output = SqlResult<Writers>> + Send;
 
     /// Stores new positions of the shards that the instance still owns in the given epochs, and returns these shards.

@@ -1,5 +1,5 @@
 /// The tables and other objects of an outbox. SQL files contain these names without schema and prefix.
-const OBJECTS: [&str; 42] = [
+const OBJECTS: [&str; 44] = [
     "outbox_migration",
     "outbox_lease",
     "outbox_lease_ended",
@@ -8,6 +8,8 @@ const OBJECTS: [&str; 42] = [
     "outbox_recurring",
     "inbox_delay",
     "outbox_shard",
+    "outbox_slot",
+    "outbox_counter",
     "outbox_journal",
     "outbox_incident",
     "outbox_routing",
@@ -46,7 +48,7 @@ const OBJECTS: [&str; 42] = [
 ];
 
 /// The indexes. `CREATE INDEX` does not allow a schema before their names.
-const INDEXES: [&str; 37] = [
+const INDEXES: [&str; 38] = [
     "outbox_message_business_key",
     "outbox_scheduled_due",
     "outbox_scheduled_business_key",
@@ -64,6 +66,7 @@ const INDEXES: [&str; 37] = [
     "inbox_saga_running",
     "inbox_saga_status",
     "inbox_saga_ended",
+    "outbox_parked_lane_name",
     "outbox_parked_lane_due",
     "outbox_parked_lane_program",
     "outbox_parked_message_lane",
@@ -176,7 +179,7 @@ impl Names {
         self.qualified_quoted('"', object)
     }
 
-    fn qualified_quoted(&self, quote: char, object: &str) -> String {
+    pub(super) fn qualified_quoted(&self, quote: char, object: &str) -> String {
         let name = format!("{quote}{}{object}{quote}", self.prefix);
         match &self.schema {
             Some(schema) => format!("{quote}{schema}{quote}.{name}"),

@@ -160,3 +160,27 @@ impl RowWrite {
         }
     }
 }
+
+/// The order in which all commits lock rows.
+#[cfg(any(feature = "postgres", feature = "mysql"))]
+pub(super) fn lock_key(row: &RowWrite) -> (Option<&str>, &str, &str) {
+    let table = &row.table.root;
+    (table.schema.as_deref(), &table.name, &row.aggregate_id)
+}
+
+/// The indexes of the existing aggregates in the order of their locks. Empty if the writes have this order, and insert
+/// only after that.
+#[cfg(any(feature = "postgres", feature = "mysql"))]
+pub(super) fn lock_order(rows: &[RowWrite]) -> Vec<usize> {
+    let roots = rows.iter().filter(|row| row.step.is_of_root());
+    if roots.is_sorted_by_key(|row| row.step.checks_version().then(|| lock_key(row)).ok_or(())) {
+        return Vec::new();
+    }
+    let existing = rows.iter().enumerate();
+    let mut existing: Vec<_> = existing
+        .filter(|(_, row)| row.step.checks_version())
+        .collect();
+    existing.sort_by_key(|(_, row)| lock_key(row));
+    existing.dedup_by_key(|(_, row)| lock_key(row));
+    existing.into_iter().map(|(index, _)| index).collect()
+}

@@ -7,11 +7,11 @@ use sqlx::pool::PoolConnection;
 use sqlx::{Connection, Database, SqlSafeStr};
 use sqlx_core::transaction::TransactionManager;
 
-use super::{Dialect, Request, Response, SqlResult};
+use super::{Dialect, Request, Response, SqlResult, TransactionStore};
 
 /// The connection of any database.
 pub trait Session: Any + Send {
-    /// Runs one statement.
+    /// Runs the statements of a file.
     fn run<'a>(&'a mut self, request: Request<'a>) -> BoxFuture<'a, SqlResult<Response>>;
 }
 
@@ -43,6 +43,8 @@ pub trait PooledSession: Send + Sync {
     fn session_mut(&mut self) -> &mut dyn Session;
     fn begin(&mut self, statement: &'static str) -> BoxFuture<'_, SqlResult<()>>;
     fn commit(&mut self) -> BoxFuture<'_, SqlResult<()>>;
+    /// See [`TransactionStore::commit_checked`].
+    fn commit_checked(&mut self) -> BoxFuture<'_, SqlResult<()>>;
     fn rollback(&mut self) -> BoxFuture<'_, SqlResult<()>>;
     fn start_rollback(&mut self);
     fn is_in_transaction(&self) -> bool;
@@ -50,7 +52,7 @@ pub trait PooledSession: Send + Sync {
     fn return_to_pool(&mut self) -> BoxFuture<'static, ()>;
 }
 
-impl<DB: Dialect<Connection: Sync>> PooledSession for PoolConnection<DB> {
+impl<DB: Dialect<Connection: Sync> + TransactionStore> PooledSession for PoolConnection<DB> {
     fn session(&self) -> &dyn Session {
         &**self
     }
@@ -66,6 +68,10 @@ impl<DB: Dialect<Connection: Sync>> PooledSession for PoolConnection<DB> {
 
     fn commit(&mut self) -> BoxFuture<'_, SqlResult<()>> {
         Box::pin(DB::TransactionManager::commit(self))
+    }
+
+    fn commit_checked(&mut self) -> BoxFuture<'_, SqlResult<()>> {
+        Box::pin(DB::commit_checked(self))
     }
 
     fn rollback(&mut self) -> BoxFuture<'_, SqlResult<()>> {

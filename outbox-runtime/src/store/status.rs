@@ -92,12 +92,15 @@ impl Store {
 /// The names of the tables, views and indexes that the migrations create, with the prefix.
 pub(crate) fn created_objects<DB: MigrationStore>(names: &Names) -> Vec<String> {
     let name = |line: &str| {
-        let mut words = line.strip_prefix("CREATE ")?.split(' ');
-        if line.starts_with("CREATE TEMP ") {
+        let is_inline_index =
+            line.starts_with("    INDEX ") || line.starts_with("    UNIQUE INDEX ");
+        if !(line.starts_with("CREATE ") || is_inline_index) || line.starts_with("CREATE TEMP ") {
             return None;
         }
+        let mut words = line.split(' ');
         words.find(|word| ["TABLE", "VIEW", "INDEX"].contains(word))?;
-        Some(format!("{}{}", names.prefix(), words.next()?))
+        let name = words.find(|word| !["IF", "NOT", "EXISTS"].contains(word))?;
+        Some(format!("{}{name}", names.prefix()))
     };
     let lines = creating_sql::<DB>().flat_map(str::lines);
     let mut objects: Vec<_> = lines.filter_map(name).collect();

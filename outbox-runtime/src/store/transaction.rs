@@ -1,9 +1,21 @@
 use std::future::Future;
 
 use futures_util::future::BoxFuture;
+use sqlx::pool::PoolConnection;
 use sqlx::{Database, Pool};
 
-use super::Names;
+use super::{Names, PooledSession};
+
+/// The kinds of transactions that [`TransactionStore`] can begin.
+#[derive(Debug, Clone, Copy)]
+pub enum Begin {
+    /// [`TransactionStore::BEGIN`]
+    Work,
+    /// [`TransactionStore::BEGIN_OWN`]
+    Own,
+    /// [`TransactionStore::BEGIN_WITH_LOCK_TIMEOUT`]
+    WithLockTimeout,
+}
 
 /// The server of a connection.
 #[derive(Debug, Default)]
@@ -19,8 +31,14 @@ pub trait TransactionStore: Database {
     /// The statement that begins a transaction that will write.
     const BEGIN: &'static str;
 
+    /// The same for a transaction without code of the user, which is never idle for long.
+    const BEGIN_OWN: &'static str = Self::BEGIN;
+
     /// The same for a transaction whose statements wait only a short time for a lock, and see each other's commits.
     const BEGIN_WITH_LOCK_TIMEOUT: &'static str;
+
+    /// Hides the type of a connection.
+    fn erase_connection(connection: PoolConnection<Self>) -> Box<dyn PooledSession>;
 
     /// Reads the state of the server. It needs no tables.
     fn server_state(
@@ -105,6 +123,7 @@ pub trait TransactionStore: Database {
     /// Waits until no other batch locks rows of this table. A batch locks them in no order, so two would deadlock.
     fn take_turn(
         _connection: &mut Self::Connection,
+        _names: &Names,
         _table: &str,
     ) -> impl Future<Output = Result<(), sqlx::Error>> + Send {
         async { Ok(()) }

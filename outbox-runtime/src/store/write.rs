@@ -11,7 +11,7 @@ use time::OffsetDateTime;
 use super::mapping::VersionCheck;
 use super::{
     AnswerRow, Backend, CombinedWrite, Dialect, Error, MissedKey, RowWrite, SqlResult, Table,
-    TypedStore,
+    TypedDriver, TypedStore,
 };
 use crate::domain::{CHAIN_HEADER, MessageId, Shard};
 
@@ -192,6 +192,7 @@ pub trait WriteStore: Dialect {
     /// With a single writer, the caller must begin a transaction.
     fn next_ids(
         connection: &mut Self::Connection,
+        driver: &TypedDriver<Self>,
         table: &Table,
         id_type: &Self::TypeInfo,
         count: i64,
@@ -199,6 +200,7 @@ pub trait WriteStore: Dialect {
 }
 
 /// Marks the error that a statement raises on purpose if an update or a delete matches several rows.
+#[cfg(any(feature = "sqlite", feature = "postgres"))]
 pub(super) const SEVERAL_ROWS: &str = "outbox-several-rows:";
 
 impl EventRow {

@@ -248,6 +248,17 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         if ids.iter().any(|id| self.stage.contains::<A>(id)) {
             self.flush().await?;
         }
+        // The snapshot can be older than the save, and would then have the saved row with former children.
+        let may_be_mixed = DB::KEEPS_SNAPSHOT.is_some()
+            && self.is_joined
+            && ids
+                .iter()
+                .any(|id| self.stage.has_saved(A::TYPE, &id.to_string()));
+        let lock = if may_be_mixed {
+            RowLock::ForUpdate
+        } else {
+            lock
+        };
         self.read(Wanted::Ids(ids), lock).await
     }
 
@@ -306,7 +317,12 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         };
         let load = async {
             if needs_turn {
-                Box::pin(DB::take_turn(connection, table_name::<DB, A>())).await?;
+                Box::pin(DB::take_turn(
+                    connection,
+                    self.outbox.names(),
+                    table_name::<DB, A>(),
+                ))
+                .await?;
             }
             let ids = match wanted {
                 Wanted::Ids(ids) => ids,

@@ -11,6 +11,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// On PostgreSQL this opens no transaction, and no id is returned twice. On SQLite it opens the transaction, and a
     /// rollback frees the id. So use the id in this unit of work.
     ///
+    /// On MySQL it opens the transaction, and no id is returned twice. Ids come from a counter of the outbox, so another
+    /// program that inserts with `AUTO_INCREMENT` can take the same one.
+    ///
     /// ```
     /// # use outbox_runtime::prelude::*;
     /// #[aggregate(table = "orders")]
@@ -91,7 +94,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         let count = i64::try_from(count).unwrap_or(i64::MAX);
         let rows = tokio::select! {
             biased;
-            rows = DB::next_ids(connection, table, &id_type, count) => rows,
+            rows = DB::next_ids(connection, &self.outbox.inner.typed, table, &id_type, count) => rows,
             () = lost => Err(dead_connection()),
         };
         rows.map_err(Error::database(TAKING))

@@ -144,13 +144,19 @@ impl<DB: Backend> Stage<DB> {
         });
     }
 
+    fn saved(&self, aggregate_type: &str, aggregate_id: &str) -> impl Iterator<Item = &Watched> {
+        self.watched.iter().filter(move |one| {
+            one.is_saved && one.aggregate_type == aggregate_type && one.aggregate_id == aggregate_id
+        })
+    }
+
+    pub(crate) fn has_saved(&self, aggregate_type: &str, aggregate_id: &str) -> bool {
+        self.saved(aggregate_type, aggregate_id).next().is_some()
+    }
+
     /// Whether two copies of this aggregate were saved.
     pub(crate) fn has_saved_copies(&self, aggregate_type: &str, aggregate_id: &str) -> bool {
-        let mut saved = self.watched.iter().filter(|watched| {
-            watched.is_saved
-                && watched.aggregate_type == aggregate_type
-                && watched.aggregate_id == aggregate_id
-        });
+        let mut saved = self.saved(aggregate_type, aggregate_id);
         let first = saved.next();
         first.is_some_and(|first| saved.any(|other| !Arc::ptr_eq(&first.unsaved, &other.unsaved)))
     }

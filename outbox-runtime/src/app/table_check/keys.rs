@@ -74,7 +74,7 @@ impl<DB: Backend> Check<'_, DB> {
             {
                 self.warn(format!(
                     "in {subject}, an archived row keeps its values of {columns}, so `find_by` finds nothing and `add` \
-                     fails; add `WHERE {archive} IS NULL` to the unique index"
+                     fails; add {} to the unique index", live_rows::<DB>(archive)
                 ));
             }
         }
@@ -132,7 +132,8 @@ impl<DB: Backend> Check<'_, DB> {
             })
         {
             self.refuse(format!(
-                "in {subject}, an archived row keeps its position; add `WHERE {archive} IS NULL` to the unique index `{}`",
+                "in {subject}, an archived row keeps its position; add {} to the unique index `{}`",
+                live_rows::<DB>(archive),
                 index.name
             ));
         }
@@ -176,6 +177,14 @@ impl<DB: Backend> Check<'_, DB> {
                 ));
             }
         }
+    }
+}
+
+/// Describes how an index leaves out archived rows.
+fn live_rows<DB: Backend>(archive: &str) -> String {
+    match DB::HAS_PARTIAL_INDEXES {
+        true => format!("`WHERE {archive} IS NULL`"),
+        false => format!("a column `AS (if({archive} IS NULL, true, NULL))`"),
     }
 }
 

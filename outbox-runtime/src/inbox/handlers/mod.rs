@@ -363,8 +363,8 @@ fn wrong_database(registration: &HandlerRegistration, database: &str) -> Problem
     at(
         registration,
         format!(
-            "the handler `{}` of the consumer `{}` does not support {}; make it generic over the database, or \
-             exclude the consumer with `.select_consumers(..)`",
+            "the handler `{}` of the consumer `{}` does not support {}; make it generic over the database, \
+             with bounds that hold for this one, or exclude the consumer with `.select_consumers(..)`",
             registration.function, registration.consumer, database,
         ),
     )

@@ -89,7 +89,7 @@ pub(super) async fn finish(
                 continue 'consumers;
             }
         }
-        let mut transaction = service.begin_with(true).await?;
+        let mut transaction = service.begin_with_lock_timeout().await?;
         let had_mark = service
             .store
             .end_history(transaction.connection(), consumer)

@@ -129,7 +129,7 @@ impl Service {
                 .report);
         };
         let failed = |source| Error::database(RESOLVING)(source);
-        let mut transaction = self.begin_with(true).await?;
+        let mut transaction = self.begin_with_lock_timeout().await?;
         let (connection, store) = (transaction.connection(), &*self.store);
         if kind != IncidentKind::Replay {
             store.lock_log(connection).await.map_err(failed)?;

@@ -3,6 +3,7 @@
 use sqlx::error::DatabaseError;
 
 use super::{Cause, Error, OnceError, classify};
+use crate::error::error_text::duplicate_key;
 
 /// The error message of a statement whose [`Anchor`](crate::store::Anchor) does not match.
 pub(in crate::store) const LOG_CHANGED: &str = "the outbox has changed since the relay read it";
@@ -82,8 +83,8 @@ impl Error {
 
     /// The constraint that a write has violated, such as a unique index.
     ///
-    /// On PostgreSQL this is its name. SQLite reports the columns of a unique index, such as `buyers.email`, and nothing
-    /// about a foreign key.
+    /// On PostgreSQL and MySQL this is its name. SQLite reports the columns of a unique index, such as `buyers.email`, and
+    /// nothing about a foreign key.
     pub fn constraint(&self) -> Option<&str> {
         violated_constraint(self.of_client()?.as_database_error()?)
     }
@@ -138,9 +139,41 @@ impl Error {
 
 /// A database without the names of constraints has them in the text of the error.
 pub(in crate::store) fn violated_constraint(error: &dyn DatabaseError) -> Option<&str> {
-    let in_text = || Some(error.message().split_once(" constraint failed: ")?.1);
+    let in_text = || constraint_in(error.message());
     match error.kind() {
         sqlx::error::ErrorKind::Other => error.constraint(),
         _ => error.constraint().or_else(in_text),
+    }
+}
+
+fn constraint_in(message: &str) -> Option<&str> {
+    if message.starts_with("Duplicate entry ") {
+        // MySQL has the table before it, and MariaDB doesn't.
+        return duplicate_key(message)?.rsplit('.').next();
+    }
+    let between = |start, end| Some(message.split_once(start)?.1.split_once(end)?.0);
+    let columns = message
+        .split_once(" constraint failed: ")
+        .map(|(_, columns)| columns);
+    columns
+        .or_else(|| between("CONSTRAINT `", '`'))
+        .or_else(|| between("Check constraint '", '\''))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_constraint_is_found_in_the_text_of_each_database() {
+        for message in [
+            "CHECK constraint failed: rule",
+            "Duplicate entry 'a constraint failed: b' for key 'c' for key 'buyers.rule'",
+            "Duplicate entry 'a.b' for key 'rule'",
+            "Check constraint 'rule' is violated.",
+            "CONSTRAINT `rule` failed for `shop`.`buyers`",
+        ] {
+            assert_eq!(constraint_in(message), Some("rule"), "{message}");
+        }
     }
 }

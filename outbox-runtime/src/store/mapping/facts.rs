@@ -109,6 +109,16 @@ impl Facts {
                     .extend(scale.map(|scale| (index, scale, AtomicBool::new(false))));
             }
         }
+        for (table, part) in mapping.tables().zip(&facts.parts) {
+            if let Some(engine) = part.stored.unsafe_engine.clone() {
+                facts
+                    .problem
+                    .get_or_insert(MappingProblem::UnsupportedEngine {
+                        table: table.to_string(),
+                        engine,
+                    });
+            }
+        }
         facts.find_version_triggers();
         for part in (1..facts.parts.len()).rev() {
             facts.find_keys::<DB>(part);

@@ -146,7 +146,7 @@ impl<'r, DB: Values> AggregateRows<'r, DB> {
 pub fn load_mapped<'a, DB: Backend, A: Persist<DB>>(
     connection: &'a mut DB::Connection,
     ids: &'a [A::Id],
-    row_lock: RowLock,
+    mut row_lock: RowLock,
 ) -> BoxFuture<'a, SqlResult<Vec<A>>> {
     let bind = move || {
         let mut arguments = DB::Arguments::default();
@@ -165,13 +165,16 @@ pub fn load_mapped<'a, DB: Backend, A: Persist<DB>>(
             && !DB::CAPABILITIES.has_single_writer
             && !table.children.is_empty();
         if locks_first {
-            let locked = DB::fetch_all(connection, lock::<DB>(table, selection), bind()?);
-            if locked.await?.is_empty() {
+            let locked = DB::fetch_mapped(connection, lock::<DB>(table, selection), bind()?);
+            let Some(locked) = locked.await?.pop() else {
                 return Ok(Vec::new());
+            };
+            if DB::KEEPS_SNAPSHOT.is_none() || !locked.boolean(0)? {
+                row_lock = RowLock::None;
             }
         }
         let sql = select::<DB>(table, selection, row_lock);
-        let rows = DB::fetch_all(connection, sql, bind()?).await?;
+        let rows = DB::fetch_mapped(connection, sql, bind()?).await?;
         read_all(table, &rows)
     })
 }
@@ -189,7 +192,7 @@ pub(crate) fn load_by_key<'a, DB: Backend, A: Persist<DB>>(
         let output = &mut Output::Compared(&mut arguments);
         A::write_key(key.index, &*key.values, output).map_err(sqlx::Error::Encode)?;
         let sql = select::<DB>(table, Selection::Key(key.index), RowLock::None);
-        let rows = DB::fetch_all(connection, sql, arguments).await?;
+        let rows = DB::fetch_mapped(connection, sql, arguments).await?;
         read_all(table, &rows)
     })
 }

@@ -274,5 +274,7 @@ mod tests {
         only_equal_values_have_equal_bytes::<sqlx::Sqlite>();
         #[cfg(feature = "postgres")]
         only_equal_values_have_equal_bytes::<sqlx::Postgres>();
+        #[cfg(feature = "mysql")]
+        only_equal_values_have_equal_bytes::<sqlx::MySql>();
     }
 }

@@ -82,4 +82,15 @@ pub enum MappingProblem {
         /// The table of the children.
         table: String,
     },
+    /// A table has a storage engine that does not commit together with the outbox.
+    #[error(
+        "the table `{table}` uses {engine}, so a rollback or a crash can store a change without its events; run \
+         `ALTER TABLE {table} ENGINE InnoDB`"
+    )]
+    UnsupportedEngine {
+        /// The table.
+        table: String,
+        /// The storage engine.
+        engine: String,
+    },
 }

@@ -25,7 +25,7 @@ impl<DB: Values> VersionCheck<DB> {
         let [select, update] = version_statements::<DB>(self.mapping);
         let mut previous = None;
         loop {
-            let rows = DB::fetch_all(
+            let rows = DB::fetch_mapped(
                 connection,
                 select.clone(),
                 DB::clone_arguments(&self.arguments),
@@ -47,7 +47,7 @@ impl<DB: Values> VersionCheck<DB> {
                 );
                 return Ok(());
             }
-            DB::fetch_all(
+            DB::fetch_mapped(
                 connection,
                 update.clone(),
                 DB::clone_arguments(&self.arguments),

@@ -2,10 +2,13 @@
 
 use time::OffsetDateTime;
 
-use super::requests::{DueEvent, MessageToPark, ParkedEvent, TakeResult, TakenMessage, own_lane};
+use super::requests::{
+    DueEvent, MessageToPark, ParkedEvent, ParkedFailure, TakeResult, TakenMessage, own_lane,
+};
 use crate::domain::Shard;
 use crate::error::error_text::Reason;
 use crate::store::millis::from_millis;
+use crate::store::query::Query;
 use crate::store::stored_message::{LogContent, StoredMessage};
 use crate::store::write::headers_json;
 
@@ -49,6 +52,57 @@ impl<'a> ParkedColumns<'a> {
             occurred_nanos: nanos.into(),
             headers: headers_json(&metadata.headers),
         }
+    }
+}
+
+/// For databases that insert the lane and the message separately.
+#[cfg_attr(not(any(feature = "sqlite", feature = "mysql")), allow(dead_code))]
+impl ParkedColumns<'_> {
+    /// Binds the values of `park_lane.sql`.
+    pub(in crate::store) fn bind_lane<'q>(
+        &'q self,
+        to_park: &MessageToPark<'q>,
+        query: Query<'q>,
+    ) -> Query<'q> {
+        let metadata = &to_park.message.metadata;
+        query
+            .bind(to_park.consumer)
+            .bind(&self.lane)
+            .bind(to_park.failure.map(|failure| &*failure.cause))
+            .bind(to_park.failure.and_then(ParkedFailure::delay))
+            .bind(self.waits_for)
+            .bind(&metadata.event_type)
+            .bind(metadata.schema_version)
+            .bind(self.failed_release)
+    }
+
+    /// Binds the values of `park_message.sql`.
+    pub(in crate::store) fn bind_message<'q>(
+        &'q self,
+        to_park: &MessageToPark<'q>,
+        query: Query<'q>,
+    ) -> Query<'q> {
+        let metadata = &to_park.message.metadata;
+        let aggregate = metadata.aggregate.as_ref();
+        query
+            .bind(to_park.consumer)
+            .bind(&self.lane)
+            .bind(to_park.idempotency_key)
+            .bind(metadata.message_id.as_uuid())
+            .bind(&metadata.event_type)
+            .bind(metadata.schema_version)
+            .bind(aggregate.map(|of| &*of.aggregate_type))
+            .bind(aggregate.map(|of| &*of.aggregate_id))
+            .bind(aggregate.map(|of| of.sequence))
+            .bind(&metadata.correlation_id)
+            .bind(&metadata.causation_id)
+            .bind(&metadata.producer)
+            .bind(self.occurred_at)
+            .bind(self.occurred_nanos)
+            .bind(&metadata.traceparent)
+            .bind(&metadata.tracestate)
+            .bind(&self.headers)
+            .bind(&to_park.message.payload)
     }
 }
 

@@ -4,6 +4,7 @@ use futures_util::future::BoxFuture;
 use serde_json::value::RawValue;
 use sqlx::encode::IsNull;
 use sqlx::error::BoxDynError;
+use sqlx::pool::PoolConnection;
 use sqlx::postgres::types::Oid;
 use sqlx::postgres::{
     PgArgumentBuffer, PgArguments, PgConnection, PgRow, PgTypeInfo, PgTypeKind, PgValueRef,
@@ -16,7 +17,9 @@ use sqlx::{
 };
 
 use crate::store::backend::split_query;
-use crate::store::{Backend, ColumnType, ServerState, SqlResult, TransactionStore, Values};
+use crate::store::{
+    Backend, ColumnType, Names, PooledSession, ServerState, SqlResult, TransactionStore, Values,
+};
 
 /// PostgreSQL infers the type of such an argument.
 pub(super) const UNKNOWN: PgTypeInfo = PgTypeInfo::with_oid(Oid(705));
@@ -28,6 +31,10 @@ impl TransactionStore for Postgres {
 
     const BEGIN_WITH_LOCK_TIMEOUT: &'static str =
         "BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL lock_timeout = '1s'";
+
+    fn erase_connection(connection: PoolConnection<Self>) -> Box<dyn PooledSession> {
+        Box::new(connection)
+    }
 
     async fn set_local(
         connection: &mut PgConnection,
@@ -43,7 +50,7 @@ impl TransactionStore for Postgres {
             .map(drop)
     }
 
-    async fn take_turn(connection: &mut PgConnection, table: &str) -> SqlResult<()> {
+    async fn take_turn(connection: &mut PgConnection, _: &Names, table: &str) -> SqlResult<()> {
         let query = sqlx::query(include_str!("sql/batch_turn.sql"));
         query.bind(table).execute(connection).await.map(drop)
     }
@@ -170,7 +177,7 @@ impl Values for Postgres {
         Some(4 * (index - exponent) - zeros)
     }
 
-    fn normalize_decimal(encoded: &mut [u8]) {
+    fn normalize_decimal(encoded: &mut Vec<u8>) {
         if let [_, _, _, displayed_places, ..] = encoded.as_chunks_mut().0 {
             *displayed_places = [0, 0];
         }

@@ -40,6 +40,8 @@ impl Dialect for Postgres {
     const CAPABILITIES: Capabilities = Capabilities {
         has_single_writer: false,
         has_server: true,
+        has_atomic_operations: true,
+        has_atomic_migrations: true,
         has_sequences: true,
         has_schemas: true,
         has_settings: true,
@@ -91,8 +93,12 @@ impl Dialect for Postgres {
         connection: &mut PgConnection,
         request: Request<'_>,
     ) -> SqlResult<Response<Self::Row>> {
-        let results = connection.fetch_many(request.numbered::<Self>()?);
-        Response::collect(results, PgQueryResult::rows_affected).await
+        let mut response = Response::empty();
+        for sql in request.statements {
+            let results = connection.fetch_many(request.numbered::<Self>(sql)?);
+            response = Response::collect(results, PgQueryResult::rows_affected).await?;
+        }
+        Ok(response)
     }
 
     fn classify_error(error: &(dyn DatabaseError + 'static)) -> Option<ErrorClass> {

@@ -63,6 +63,7 @@ impl RelayStore for Postgres {
     async fn writers_in_flight(
         connection: &mut PgConnection,
         store: &TypedStore<Self>,
+        _gaps: &[(i64, i64)],
     ) -> SqlResult<Writers> {
         let writers: Vec<(String, Vec<i64>)> = sqlx::query_as(store.own.sql.relay_writers.sql())
             .bind(store.names.qualified(LOG))

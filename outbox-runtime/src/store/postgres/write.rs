@@ -8,10 +8,11 @@ use sqlx::{Arguments, AssertSqlSafe, TypeInfo};
 use super::admin::with_sequence;
 use super::commit_sql::{CONFLICT, Inserts, lock_statement, statement};
 use super::events::{bind_events, bind_scheduled};
+use crate::store::row_write::{lock_key, lock_order};
 use crate::store::write::SEVERAL_ROWS;
 use crate::store::{
-    AnswerRow, Change, CombinedWrite, Error, RowWrite, SqlResult, Table, TypedStore, WriteBatch,
-    WriteStore, key_taken,
+    AnswerRow, Change, CombinedWrite, Error, RowWrite, SqlResult, Table, TypedDriver, TypedStore,
+    WriteBatch, WriteStore, key_taken,
 };
 
 /// Marks the error that the statement raises on purpose if a business key is a duplicate.
@@ -80,6 +81,7 @@ impl WriteStore for Postgres {
 
     async fn next_ids(
         connection: &mut PgConnection,
+        _: &TypedDriver<Self>,
         table: &Table,
         id_type: &PgTypeInfo,
         count: i64,
@@ -128,12 +130,6 @@ fn bind_answer(arguments: &mut PgArguments, answer: AnswerRow) -> SqlResult<usiz
     bound.map(|()| first).map_err(sqlx::Error::Encode)
 }
 
-/// The order in which all commits lock rows.
-fn key(row: &RowWrite) -> (Option<&str>, &str, &str) {
-    let table = &row.table.root;
-    (table.schema.as_deref(), &table.name, &row.aggregate_id)
-}
-
 /// A row that does not exist can't be locked. So consecutive inserts into one table are sorted instead, which is safe
 /// because they free no unique value.
 fn sort_new_aggregates(rows: &mut [RowWrite]) {
@@ -145,22 +141,6 @@ fn sort_new_aggregates(rows: &mut [RowWrite]) {
     for run in rows.chunk_by_mut(is_run) {
         run.sort_by(|a, b| a.aggregate_id.cmp(&b.aggregate_id));
     }
-}
-
-/// The indexes of the existing aggregates in the order of their locks. Empty if the writes have this order, and insert
-/// only after that.
-fn lock_order(rows: &[RowWrite]) -> Vec<usize> {
-    let roots = rows.iter().filter(|row| row.step.is_of_root());
-    if roots.is_sorted_by_key(|row| row.step.checks_version().then(|| key(row)).ok_or(())) {
-        return Vec::new();
-    }
-    let existing = rows.iter().enumerate();
-    let mut existing: Vec<_> = existing
-        .filter(|(_, row)| row.step.checks_version())
-        .collect();
-    existing.sort_by_key(|(_, row)| key(row));
-    existing.dedup_by_key(|(_, row)| key(row));
-    existing.into_iter().map(|(index, _)| index).collect()
 }
 
 /// Takes the `locks` that the batch's statement can't take, and leaves the others.
@@ -181,7 +161,7 @@ async fn lock_first(
         // The writes themselves must lock in the right order.
         batch
             .rows
-            .sort_by(|a, b| (a.statement, key(a)).cmp(&(b.statement, key(b))));
+            .sort_by(|a, b| (a.statement, lock_key(a)).cmp(&(b.statement, lock_key(b))));
         locks.clear();
     } else if batch.arguments.len() > 1 {
         let runs: Vec<_> = locked.chunk_by(|a, b| a.statement == b.statement).collect();

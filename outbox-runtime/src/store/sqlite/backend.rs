@@ -4,6 +4,7 @@ use futures_util::future::BoxFuture;
 use serde_json::value::RawValue;
 use sqlx::encode::IsNull;
 use sqlx::error::BoxDynError;
+use sqlx::pool::PoolConnection;
 use sqlx::query::{Query, QueryScalar};
 use sqlx::sqlite::{
     Sqlite, SqliteArguments, SqliteArgumentsBuffer, SqliteConnection, SqliteRow,
@@ -15,7 +16,9 @@ use sqlx_core::transaction::TransactionManager;
 
 use crate::store::backend::split_query;
 use crate::store::error::TRANSACTION_OVER;
-use crate::store::{Backend, ColumnType, Names, ServerState, SqlResult, TransactionStore, Values};
+use crate::store::{
+    Backend, ColumnType, Names, PooledSession, ServerState, SqlResult, TransactionStore, Values,
+};
 
 /// The end of SQLite's error for `BEGIN` in a transaction.
 const WITHIN: &str = "within a transaction";
@@ -32,6 +35,10 @@ impl TransactionStore for Sqlite {
 
     /// The connection's `busy_timeout` applies.
     const BEGIN_WITH_LOCK_TIMEOUT: &'static str = Self::BEGIN;
+
+    fn erase_connection(connection: PoolConnection<Self>) -> Box<dyn PooledSession> {
+        Box::new(connection)
+    }
 
     /// SQLite has no server.
     async fn server_state(_: &mut SqliteConnection) -> SqlResult<ServerState> {

@@ -44,6 +44,8 @@ impl Dialect for Sqlite {
     const CAPABILITIES: Capabilities = Capabilities {
         has_single_writer: true,
         has_server: false,
+        has_atomic_operations: false,
+        has_atomic_migrations: true,
         has_sequences: false,
         has_schemas: false,
         has_settings: false,
@@ -81,8 +83,12 @@ impl Dialect for Sqlite {
         connection: &mut SqliteConnection,
         request: Request<'_>,
     ) -> SqlResult<Response<Self::Row>> {
-        let results = connection.fetch_many(request.numbered::<Self>()?);
-        Response::collect(results, SqliteQueryResult::rows_affected).await
+        let mut response = Response::empty();
+        for sql in request.statements {
+            let results = connection.fetch_many(request.numbered::<Self>(sql)?);
+            response = Response::collect(results, SqliteQueryResult::rows_affected).await?;
+        }
+        Ok(response)
     }
 
     fn classify_error(error: &(dyn DatabaseError + 'static)) -> Option<ErrorClass> {

@@ -4,7 +4,6 @@ use sqlx::sqlite::{Sqlite, SqliteConnection};
 use uuid::Uuid;
 
 use crate::store::lease::partition_numbers;
-use crate::store::millis::from_millis;
 use crate::store::{
     HealthReport, LeaseStore, RelayReport, Renewal, SqlResult, TypedStore, UsedList,
 };
@@ -36,22 +35,14 @@ impl LeaseStore for Sqlite {
         if renew.count_changes(connection).await? == 0 {
             return Ok(None);
         }
-        let others: (i64, i64, i64, Option<i64>, Option<i64>, Option<i64>) =
-            sql.lease_others.query().bind(owner).one(connection).await?;
+        let others = sql.lease_others.query().bind(owner).one(connection).await?;
         let shards = sql.relay_owned.query().bind(owner).all(connection).await?;
         let partitions = sql.partition_owned.query().bind(owner);
-        let (others, older, reserved, published, next_end, consumer_list) = others;
-        let number = |number: i64| usize::try_from(number).unwrap_or_default();
         Ok(Some(Renewal {
-            others: number(others),
-            older: number(older),
-            reserved: number(reserved),
-            published: published.map(from_millis),
-            next_end: next_end.map(from_millis),
             shards,
             partitions: partition_numbers::<i64>(partitions.all(connection).await?),
-            consumer_list: consumer_list.unwrap_or_default(),
             has_expired,
+            ..others
         }))
     }
 }

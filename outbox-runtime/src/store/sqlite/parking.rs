@@ -88,7 +88,6 @@ impl ParkingStore for Sqlite {
         to_park: MessageToPark<'_>,
     ) -> SqlResult<ParkResult> {
         let (sql, metadata) = (&store.own, &to_park.message.metadata);
-        let aggregate = metadata.aggregate.as_ref();
         let columns = ParkedColumns::of(&to_park);
         let check = sql
             .park_check
@@ -101,39 +100,9 @@ impl ParkingStore for Sqlite {
             (false, true) => return Ok(ParkResult::AlreadyParked),
             (false, false) => {}
         }
-        let lane = sql
-            .park_lane
-            .query()
-            .bind(to_park.consumer)
-            .bind(&columns.lane)
-            .bind(to_park.failure.map(|failure| &*failure.cause))
-            .bind(to_park.failure.and_then(ParkedFailure::delay))
-            .bind(columns.waits_for)
-            .bind(&metadata.event_type)
-            .bind(metadata.schema_version)
-            .bind(columns.failed_release);
+        let lane = columns.bind_lane(&to_park, sql.park_lane.query());
         let new_lanes = lane.count_changes(connection).await?;
-        let message = sql
-            .park_message
-            .query()
-            .bind(to_park.consumer)
-            .bind(&columns.lane)
-            .bind(to_park.idempotency_key)
-            .bind(metadata.message_id.as_uuid())
-            .bind(&metadata.event_type)
-            .bind(metadata.schema_version)
-            .bind(aggregate.map(|of| &*of.aggregate_type))
-            .bind(aggregate.map(|of| &*of.aggregate_id))
-            .bind(aggregate.map(|of| of.sequence))
-            .bind(&metadata.correlation_id)
-            .bind(&metadata.causation_id)
-            .bind(&metadata.producer)
-            .bind(columns.occurred_at)
-            .bind(columns.occurred_nanos)
-            .bind(&metadata.traceparent)
-            .bind(&metadata.tracestate)
-            .bind(&columns.headers)
-            .bind(&to_park.message.payload);
+        let message = columns.bind_message(&to_park, sql.park_message.query());
         let id = message.one(connection).await?;
         if let Some(failure) = to_park.failure {
             record_failure(connection, store, id, 1, failure).await?;

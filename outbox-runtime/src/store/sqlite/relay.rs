@@ -34,6 +34,7 @@ impl RelayStore for Sqlite {
     async fn writers_in_flight(
         _connection: &mut SqliteConnection,
         _store: &TypedStore<Self>,
+        _gaps: &[(i64, i64)],
     ) -> SqlResult<Writers> {
         Ok(Writers::default())
     }

@@ -7,7 +7,8 @@ use crate::store::query::Statement;
 use crate::store::write::{SEVERAL_ROWS, headers_json};
 use crate::store::{
     AnswerRow, Dialect, Due, Error, EventRow, REPEATED_KEY, RowWrite, ScheduledRow, SharedColumns,
-    SqlResult, StoredIndex, Table, TypedStore, WriteBatch, WriteStep, WriteStore, key_taken,
+    SqlResult, StoredIndex, Table, TypedDriver, TypedStore, WriteBatch, WriteStep, WriteStore,
+    key_taken,
 };
 
 /// The number of columns of an event.
@@ -90,6 +91,7 @@ impl WriteStore for Sqlite {
     /// Counts in `sqlite_sequence`, as `AUTOINCREMENT` does. That also works for a table without this keyword.
     async fn next_ids(
         connection: &mut SqliteConnection,
+        _: &TypedDriver<Self>,
         table: &Table,
         _: &SqliteTypeInfo,
         count: i64,

@@ -143,11 +143,11 @@ impl<DB: Stores<A>, A: Aggregate> Query<DB> for Asked<RowLock, Vec<A::Id>, Vec<A
     fn answer<'a>(
         self: Box<Self>,
         connection: &'a mut DB::Connection,
-        _: &'a Outbox<DB>,
+        outbox: &'a Outbox<DB>,
     ) -> BoxFuture<'a, SqlResult<()>> {
         Box::pin(async move {
             if self.subject == RowLock::ForUpdate {
-                DB::take_turn(connection, table_name::<DB, A>()).await?;
+                DB::take_turn(connection, outbox.names(), table_name::<DB, A>()).await?;
             }
             let mut ids = Vec::from_iter(self.members.iter().flat_map(|(ids, _)| ids.clone()));
             let found = load::<DB, A>(connection, &ids, self.subject).await?;
@@ -218,13 +218,14 @@ impl<DB: Backend> Query<DB> for Asked<(&'static Table, DB::TypeInfo), usize, Vec
     fn answer<'a>(
         self: Box<Self>,
         connection: &'a mut DB::Connection,
-        _: &'a Outbox<DB>,
+        outbox: &'a Outbox<DB>,
     ) -> BoxFuture<'a, SqlResult<()>> {
         Box::pin(async move {
             let ((table, id_type), counts) = (self.subject, self.members.iter());
             let count = counts.fold(0, |sum, (count, _)| count.saturating_add(sum));
             let rows = DB::next_ids(
                 connection,
+                &outbox.inner.typed,
                 table,
                 &id_type,
                 i64::try_from(count).unwrap_or(i64::MAX),

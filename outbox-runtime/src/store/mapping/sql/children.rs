@@ -10,7 +10,7 @@ use crate::store::row_write::{ChildAction, ChildWrite};
 use crate::store::{RowWrite, Values};
 
 /// For each part, the expressions for the id of a row or of its owner there.
-type Path = Vec<Vec<String>>;
+pub(super) type Path = Vec<Vec<String>>;
 
 /// The expressions for the arguments of a row, in the order of [`ChildWrite`].
 struct Arguments<'w, DB> {
@@ -139,7 +139,7 @@ impl RowWrite {
     }
 
     /// The condition for the rows of `part` below the `rows` of the part `top`, or below the aggregate.
-    fn is_below<DB: Values>(&self, part: usize, top: usize, rows: &str) -> String {
+    pub(super) fn is_below<DB: Values>(&self, part: usize, top: usize, rows: &str) -> String {
         let child = self.table.child(part);
         let parent = quoted::<DB>("c.", &child.parent);
         let owners = match child.owner {
@@ -161,14 +161,14 @@ impl RowWrite {
         )
     }
 
-    fn root_path(&self) -> Path {
+    pub(super) fn root_path(&self) -> Path {
         let mut path = vec![Vec::new(); self.table.children.len() + 1];
         path[0] = placeholders(self.first_argument, self.table.root.columns.ids.len());
         path
     }
 
     /// The values of a child's foreign key.
-    fn parent<DB: Values>(&self, part: usize, path: &Path) -> Vec<String> {
+    pub(super) fn parent<DB: Values>(&self, part: usize, path: &Path) -> Vec<String> {
         let value = |name: &String| match self.table.origin(part, name) {
             Origin::Id(part, index) => path[part][index].clone(),
             Origin::Column(part, name) => {
@@ -216,7 +216,7 @@ impl<'w, DB: Values> Arguments<'w, DB> {
             .columns
             .ids
             .iter()
-            .map(|name| row.cast(part, name, self.next()))
+            .map(|name| row.cast::<DB>(part, name, self.next()))
             .collect();
         path
     }
@@ -244,7 +244,8 @@ impl<'w, DB: Values> Arguments<'w, DB> {
             .extend(quoted::<DB>("c.", &child.table.columns.ids));
         key.values.extend_from_slice(&path[part]);
         if child.has_fingerprints() {
-            let (stored, known, position) = (fingerprint::<DB>(child), self.next(), self.next());
+            let (stored, known, position) =
+                (fingerprint::<DB>("c.", child), self.next(), self.next());
             let column = child.position_column().map(DB::quote_name);
             // A row that was inserted since the load has only its position.
             key.check = column
@@ -292,7 +293,7 @@ impl<'w, DB: Values> Arguments<'w, DB> {
         all.extend(
             row.written(part)
                 .chain(position)
-                .map(|name| (name, row.cast(part, name, self.next()))),
+                .map(|name| (name, row.cast::<DB>(part, name, self.next()))),
         );
         all.into_iter().unzip()
     }

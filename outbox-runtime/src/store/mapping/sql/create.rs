@@ -52,6 +52,36 @@ impl<'a> Definition<'a> {
             self.columns.push((name, rest));
         }
     }
+
+    fn prepare_indexes<DB: Values>(&mut self) {
+        if let Some(archive) = self.archive.filter(|_| !DB::HAS_PARTIAL_INDEXES)
+            && self.indexes.iter().any(|(_, is_unique)| *is_unique)
+        {
+            // A unique index ignores rows with a NULL.
+            const LIVE: &str = "is_not_archived";
+            self.add(
+                LIVE,
+                format!(
+                    "BOOLEAN AS (if({} IS NULL, true, NULL)) STORED",
+                    DB::quote_name(archive)
+                ),
+            );
+            for (columns, _) in self.indexes.iter_mut().filter(|(_, is_unique)| *is_unique) {
+                columns.push(LIVE.to_owned());
+            }
+        }
+        let constraints = self
+            .constraints
+            .iter()
+            .filter_map(|sql| sql.split(" REFERENCES ").next());
+        let mut indexed = String::from_iter(constraints) + &list::<DB>(&self.primary_key);
+        indexed.extend(self.indexes.iter().map(|(columns, _)| list::<DB>(columns)));
+        for (name, rest) in &mut self.columns {
+            if indexed.contains(&DB::quote_name(name)) {
+                *rest = DB::indexed_column(rest);
+            }
+        }
+    }
 }
 
 impl<'a, DB: Values> Tables<'a, DB> {
@@ -75,6 +105,7 @@ impl<'a, DB: Values> Tables<'a, DB> {
         if let Some(archive) = definition.archive {
             definition.add(archive, DB::TIME_TYPE.to_owned());
         }
+        definition.prepare_indexes::<DB>();
         let mut sql = String::new();
         if let (Some(IdSource::Sequence(name)), false) = (table.id_source, DB::IDENTITY.is_empty())
         {
@@ -93,12 +124,15 @@ impl<'a, DB: Values> Tables<'a, DB> {
         let lines = Vec::from_iter(columns.chain(key).chain(definition.constraints));
         let _ = writeln!(
             sql,
-            "CREATE TABLE {} (\n    {}\n);",
+            "CREATE TABLE {} (\n    {}\n){};",
             table.quoted::<DB>(),
-            lines.join(",\n    ")
+            lines.join(",\n    "),
+            DB::AFTER_CREATE_TABLE
         );
         for (columns, is_unique) in definition.indexes {
-            let archive = definition.archive.filter(|_| is_unique);
+            let archive = definition
+                .archive
+                .filter(|_| is_unique && DB::HAS_PARTIAL_INDEXES);
             let _ = writeln!(
                 sql,
                 "CREATE {}INDEX {} ({}){};",
@@ -149,17 +183,14 @@ impl<'a, DB: Values> Tables<'a, DB> {
                     (part, name)
                 }
             };
-            let ty = self.types.get(&origin).map(|ty| DB::type_sql(&ty.written));
+            let ty = self.types.get(&origin).map(|ty| type_sql(ty));
             definition.add(
                 name,
                 format!("{} NOT NULL", ty.as_deref().unwrap_or(DB::BIGINT)),
             );
         }
         if let Some(position) = child.position_column() {
-            let ty = self
-                .types
-                .get(&(part, position))
-                .map(|ty| DB::type_sql(&ty.written));
+            let ty = self.types.get(&(part, position)).map(|ty| type_sql(ty));
             definition.add(
                 position,
                 format!("{} NOT NULL", ty.as_deref().unwrap_or(DB::BIGINT)),
@@ -204,9 +235,9 @@ impl<'a, DB: Values> Tables<'a, DB> {
     fn add_fields(&self, definition: &mut Definition<'a>, part: usize) {
         let table = self.mapping.table(part);
         for name in table.columns.all() {
-            let ty = &self.types[&(part, name)].written;
+            let ty = self.types[&(part, name)];
             let is_in = |names: &[String]| names.iter().any(|other| other == name);
-            let mut rest = DB::type_sql(ty);
+            let mut rest = type_sql(ty);
             if !self.is_optional(part, name) {
                 rest.push_str(" NOT NULL");
             }
@@ -229,7 +260,10 @@ impl<'a, DB: Values> Tables<'a, DB> {
         if definition.columns.iter().any(|(other, _)| *other == name) {
             return;
         }
-        definition.add(name, format!("{} NOT NULL{}", DB::BIGINT, DB::IDENTITY));
+        definition.add(
+            name,
+            format!("{} NOT NULL{}", DB::BIGINT, DB::COUNTER_CLAUSE),
+        );
         let key = std::mem::replace(&mut definition.primary_key, vec![name.to_owned()]);
         definition
             .constraints
@@ -246,6 +280,12 @@ impl<'a, DB: Values> Tables<'a, DB> {
                 .iter()
                 .any(|other| other == name)
     }
+}
+
+fn type_sql<DB: Values>(ty: &ColumnType<DB>) -> String {
+    DB::TYPE_OF_UUIDS
+        .filter(|_| ty.is_uuid())
+        .map_or_else(|| DB::type_sql(&ty.written), str::to_owned)
 }
 
 fn list<DB: Values>(columns: &[String]) -> String {

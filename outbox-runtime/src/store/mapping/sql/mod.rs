@@ -3,6 +3,8 @@
 
 mod children;
 mod create;
+#[cfg(feature = "mysql")]
+mod plain;
 mod select;
 mod syntax;
 mod write;
@@ -45,10 +47,13 @@ fn is_live<DB: Dialect>(prefix: &str, archive: Option<&str>) -> String {
         .unwrap_or_default()
 }
 
-/// The fingerprint of the row `c`. In a list, `order_by` tells equal values apart.
-fn fingerprint<DB: Syntax>(child: &ChildTable) -> String {
+/// The fingerprint of a row. In a list, `order_by` tells equal values apart.
+fn fingerprint<DB: Syntax>(prefix: &str, child: &ChildTable) -> String {
     let order = child
         .order_by
         .filter(|_| child.collection == Collection::List);
-    DB::fingerprint(&quoted::<DB>("c.", child.table.columns.all().chain(order)))
+    DB::fingerprint(&quoted::<DB>(
+        prefix,
+        child.table.columns.all().chain(order),
+    ))
 }

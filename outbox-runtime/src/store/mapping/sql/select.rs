@@ -69,7 +69,8 @@ pub(in crate::store::mapping) fn lock<DB: Values>(
     selection: Selection,
 ) -> String {
     format!(
-        "SELECT 1 {}{}",
+        "SELECT {} {}{}",
+        DB::KEEPS_SNAPSHOT.unwrap_or("1"),
         from::<DB>(table, selection),
         for_update::<DB>(table, selection)
     )
@@ -84,7 +85,7 @@ fn for_update<DB: Values>(table: &TableMapping, selection: Selection) -> String 
     format!(" ORDER BY {ids}{}", DB::FOR_UPDATE)
 }
 
-/// The query for aggregates with their children. It locks only aggregates without tables of children.
+/// The query for aggregates with their children. With children, a lock needs `Syntax::KEEPS_SNAPSHOT`.
 pub(in crate::store::mapping) fn select<DB: Values>(
     table: &TableMapping,
     selection: Selection,
@@ -100,8 +101,20 @@ pub(in crate::store::mapping) fn select<DB: Values>(
         return format!("SELECT {loaded} {from}{row_lock}");
     }
     let layout = Layout::of::<DB>(table);
+    let lock = match row_lock {
+        RowLock::None => "",
+        RowLock::ForUpdate => DB::FOR_UPDATE,
+    };
+    // If each use evaluates a part again, only an order gives its rows the same numbers.
+    let order = match DB::MATERIALIZED {
+        "" => format!(
+            "ORDER BY {}",
+            quoted::<DB>("", &table.root.columns.ids).join(", ")
+        ),
+        _ => String::new(),
+    };
     let mut owners = format!(
-        "outbox_part0 AS {} (SELECT {loaded}{}, {} * row_number() OVER () AS outbox_number {from})",
+        "outbox_part0 AS {} (SELECT {loaded}{}, {} * row_number() OVER ({order}) AS outbox_number {from}{lock})",
         DB::MATERIALIZED,
         keys::<DB>(table, 0, ""),
         layout.first.len(),
@@ -116,14 +129,18 @@ pub(in crate::store::mapping) fn select<DB: Values>(
             quoted::<DB>("", child.table.columns.all()).join(", "),
             child.table.quoted::<DB>(),
         );
-        children.push_str(&select_children::<DB>(table, &layout, part, &mut owners));
+        let branch = select_children::<DB>(table, &layout, part, lock, &mut owners);
+        let _ = match lock {
+            "" => write!(children, "\nUNION ALL {branch}"),
+            _ => write!(children, "\nUNION ALL ({branch}{lock})"),
+        };
         columns.extend(quoted::<DB>(
             &format!("c{part}."),
             child.table.columns.all(),
         ));
     }
     let (no_number, no_bytes) = (
-        format!("CAST(NULL AS {})", DB::BIGINT),
+        format!("CAST(NULL AS {})", DB::BIGINT_IN_CAST),
         format!("CAST(NULL AS {})", DB::BYTES_TYPE),
     );
     let last = layout.last_columns(["r.outbox_number", &no_number, &no_number, &no_bytes]);
@@ -152,6 +169,7 @@ fn select_children<DB: Values>(
     table: &TableMapping,
     layout: &Layout,
     part: usize,
+    lock: &str,
     owners: &mut String,
 ) -> String {
     let child = table.child(part);
@@ -166,7 +184,7 @@ fn select_children<DB: Values>(
     };
     let position = child
         .position
-        .map(|_| format!("CAST({} AS {})", order.concat(), DB::BIGINT));
+        .map(|_| format!("CAST({} AS {})", order.concat(), DB::BIGINT_IN_CAST));
     let counted = format!("row_number() OVER ({order_by})");
     let rank = position.as_ref().unwrap_or(&counted);
     let referenced =
@@ -180,16 +198,29 @@ fn select_children<DB: Values>(
     let columns = quoted::<DB>("c.", child.table.columns.all()).join(", ");
     let tag = format!("r.outbox_number + {part}");
     let fingerprint = if child.has_fingerprints() {
-        &fingerprint::<DB>(child)
+        &fingerprint::<DB>("c.", child)
     } else {
         "NULL"
     };
     let joined = format!("{owner} JOIN {name} AS c ON {of_owner}");
     let (last, source) = if !table.below(part).is_empty() {
+        let number = match DB::MATERIALIZED {
+            "" => &format!(
+                "row_number() OVER (ORDER BY r.outbox_number{})",
+                quoted::<DB>(
+                    ", c.",
+                    table
+                        .fields_of(part)
+                        .flat_map(|below| &table.child(below).references)
+                )
+                .concat()
+            ),
+            _ => &counted,
+        };
         let _ = write!(
             owners,
             ",\noutbox_part{part} AS {} (SELECT {columns}{}, {tag} AS outbox_tag, {rank} AS outbox_rank, \
-             {} * {counted} AS outbox_number FROM {joined})",
+             {} * {number} AS outbox_number FROM {joined}{lock})",
             DB::MATERIALIZED,
             keys::<DB>(table, part, "c."),
             layout.first.len(),
@@ -227,7 +258,7 @@ fn select_children<DB: Values>(
         .count();
     let (before, after) = ("NULL, ".repeat(layout.first[part]), "NULL, ".repeat(after));
     format!(
-        "\nUNION ALL SELECT {before}{columns}, {after}{} FROM {source}",
+        "SELECT {before}{columns}, {after}{} FROM {source}",
         layout.last_columns(last)
     )
 }
@@ -252,11 +283,10 @@ fn from<DB: Values>(table: &TableMapping, selection: Selection) -> String {
         }
         _ if rows == 1 => pairs(&columns, &placeholders(0, width), " AND "),
         _ => {
-            let list = DB::row_list(&Vec::from_iter(
+            let list = DB::rows_after_in(&Vec::from_iter(
                 (0..rows).map(|row| placeholders(row * width, width)),
             ));
-            // SQLite uses the index only with the `SELECT`.
-            format!("({}) IN (SELECT * FROM {list})", columns.join(", "))
+            format!("({}) IN ({list})", columns.join(", "))
         }
     };
     let live = is_live::<DB>("", table.archive.as_deref());

@@ -12,8 +12,23 @@ pub trait Syntax: Dialect {
     const IDENTITY: &'static str;
     /// The columns that identify a row of `c` within one statement.
     const ROW_ID: &'static str;
-    /// The word with which a common table expression is evaluated once.
+    /// The word with which a common table expression is evaluated once. Empty if there is none.
     const MATERIALIZED: &'static str = "MATERIALIZED";
+    /// [`BIGINT`](Self::BIGINT) as the target of a cast.
+    const BIGINT_IN_CAST: &'static str = Self::BIGINT;
+    /// The type for a `Uuid`, if it differs from sqlx's.
+    const TYPE_OF_UUIDS: Option<&'static str> = None;
+    /// The clause of a primary key that no field has.
+    const COUNTER_CLAUSE: &'static str = Self::IDENTITY;
+    /// The options at the end of `CREATE TABLE`.
+    const AFTER_CREATE_TABLE: &'static str = "";
+    /// Whether an index can have `WHERE`.
+    const HAS_PARTIAL_INDEXES: bool = true;
+    /// Whether a column with an enum type refuses a text.
+    const CASTS_LABELS: bool = true;
+    /// The condition that the transaction can lock a row that is newer than its snapshot. Only locking reads then see the
+    /// children of that row.
+    const KEEPS_SNAPSHOT: Option<&'static str> = None;
 
     /// An expression for bytes that are equal only if these columns have the same stored values. It must work for types
     /// without equality, and not depend on the settings of the session.
@@ -21,6 +36,16 @@ pub trait Syntax: Dialect {
 
     /// The name of a type in `CREATE TABLE`.
     fn type_sql(ty: &Self::TypeInfo) -> String;
+
+    /// Changes the definition of a column, without its name, so that an index can contain it.
+    fn indexed_column(definition: &str) -> String {
+        definition.to_owned()
+    }
+
+    /// These rows between the parentheses of `IN`. SQLite uses the index only with the `SELECT`.
+    fn rows_after_in(rows: &[Vec<String>]) -> String {
+        format!("SELECT * FROM {}", Self::row_list(rows))
+    }
 
     /// The part of `CREATE INDEX` before the columns. `name` is for a database that requires one.
     fn index_on(table: &Table, name: &str) -> String;

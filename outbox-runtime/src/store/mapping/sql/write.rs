@@ -16,7 +16,7 @@ impl RowWrite {
             let values = names
                 .iter()
                 .zip(placeholders(self.first_argument, names.len()));
-            Vec::from_iter(values.map(|(name, value)| self.cast(0, name, value)))
+            Vec::from_iter(values.map(|(name, value)| self.cast::<DB>(0, name, value)))
         };
         match self.step {
             WriteStep::Insert => {
@@ -71,7 +71,7 @@ impl RowWrite {
         let names = Vec::from_iter(new_ids.chain(self.written(0)).chain([version]));
         let mut arguments = (2_usize..).map(|number| format!("v.column{number}"));
         let values = names.iter().zip(&mut arguments);
-        let values = Vec::from_iter(values.map(|(name, value)| self.cast(0, name, value)));
+        let values = Vec::from_iter(values.map(|(name, value)| self.cast::<DB>(0, name, value)));
         let columns = quoted::<DB>("", &names);
         if is_insert {
             let key = self
@@ -143,12 +143,14 @@ impl RowWrite {
     }
 
     /// The label of an enum is bound as a text, which a column with an enum type does not accept.
-    pub(super) fn cast(&self, part: usize, column: &str, value: String) -> String {
+    pub(super) fn cast<DB: Values>(&self, part: usize, column: &str, value: String) -> String {
         let mut columns = self
             .facts
             .iter()
             .flat_map(|facts| &facts.parts[part].stored.columns);
-        match columns.find(|stored| stored.name == column && !stored.labels.is_empty()) {
+        match columns
+            .find(|stored| DB::CASTS_LABELS && stored.name == column && !stored.labels.is_empty())
+        {
             Some(stored) => format!("CAST({value} AS {})", stored.declared_type),
             None => value,
         }

@@ -1,0 +1,186 @@
+//! Writes all of a commit except for its aggregates.
+
+use std::collections::BTreeSet;
+
+use sqlx::error::BoxDynError;
+use sqlx::mysql::{MySql, MySqlConnection};
+
+use super::dialect::{DUPLICATE_KEY, error_number};
+use super::placeholders::Bound;
+use crate::store::query::Statement;
+use crate::store::write::headers_json;
+use crate::store::{
+    AnswerRow, Due, Error, EventRow, REPEATED_KEY, SharedColumns, SqlResult, TypedStore, Value,
+    WriteBatch, key_taken,
+};
+
+/// Limits of one insert with several events. `max_allowed_packet` limits a whole statement.
+const MAX_EVENTS: usize = 256;
+const MAX_PAYLOAD_BYTES: usize = 1 << 20;
+
+pub(super) async fn write_events(
+    connection: &mut MySqlConnection,
+    store: &TypedStore<MySql>,
+    mut batch: WriteBatch<MySql>,
+) -> Result<(), Error> {
+    if let Some(AnswerRow { request, json }) = batch.answer.take() {
+        let query = store
+            .own
+            .request_answer
+            .query()
+            .bind(request.id)
+            .bind(request.fingerprint);
+        let stored = query
+            .bind(request.operation)
+            .bind(&json)
+            .run(connection)
+            .await;
+        stored.map_err(Error::database("storing the answer to a request"))?;
+    }
+    check_keys(connection, store, &mut batch).await?;
+    let events = Vec::from_iter(batch.events.iter().map(|event| (event, None)));
+    let scheduled = Vec::from_iter(
+        batch
+            .scheduled
+            .iter()
+            .map(|row| (&row.event, Some(row.due))),
+    );
+    for (statement, rows) in [
+        (&store.own.insert_events, events),
+        (&store.own.insert_scheduled, scheduled),
+    ] {
+        match insert(connection, store, statement, &batch.shared, &rows).await {
+            Err(error) if error_number(&error) == Some(DUPLICATE_KEY) => {
+                return Err(batch.duplicate_event(key_taken()));
+            }
+            other => other.map_err(Error::database("writing a commit's events"))?,
+        }
+    }
+    Ok(())
+}
+
+/// Checks that no business key is in the other table, and marks the rescheduled events whose key is.
+async fn check_keys(
+    connection: &mut MySqlConnection,
+    store: &TypedStore<MySql>,
+    batch: &mut WriteBatch<MySql>,
+) -> Result<(), Error> {
+    batch.check_keys()?;
+    let keys = Vec::from_iter(batch.events.iter().filter_map(EventRow::key));
+    let mut is_duplicate = !taken(connection, &store.own.keys_scheduled, &keys)
+        .await?
+        .is_empty();
+    let keys = Vec::from_iter(batch.scheduled.iter().filter_map(|row| row.event.key()));
+    let stored = taken(connection, &store.own.keys_stored, &keys).await?;
+    for row in &mut batch.scheduled {
+        if let Some(key) = &mut row.event.business_key
+            && stored.contains(&(row.event.event_type.to_string(), key.clone()))
+        {
+            match row.is_rescheduled {
+                true => key.push_str(REPEATED_KEY),
+                false => is_duplicate = true,
+            }
+        }
+    }
+    match is_duplicate {
+        true => Err(batch.duplicate_event(key_taken())),
+        false => Ok(()),
+    }
+}
+
+async fn taken(
+    connection: &mut MySqlConnection,
+    statement: &Statement,
+    keys: &[(&str, &str)],
+) -> Result<BTreeSet<(String, String)>, Error> {
+    let mut taken = BTreeSet::new();
+    for keys in keys.chunks(MAX_EVENTS) {
+        let rows = Value::Rows(vec![
+            ("event_type", Value::texts(keys.iter().map(|key| key.0))),
+            ("business_key", Value::texts(keys.iter().map(|key| key.1))),
+        ]);
+        let found = statement
+            .query()
+            .bind(rows)
+            .all::<(String, String)>(connection)
+            .await;
+        taken.extend(found.map_err(Error::database("checking business keys"))?);
+    }
+    Ok(taken)
+}
+
+async fn insert(
+    connection: &mut MySqlConnection,
+    store: &TypedStore<MySql>,
+    statement: &Statement,
+    shared: &SharedColumns,
+    rows: &[(&EventRow, Option<Due>)],
+) -> SqlResult<()> {
+    let mut rows = rows.iter().peekable();
+    while rows.peek().is_some() {
+        let mut bound = Bound::new(statement.as_str(), &[], &[])?;
+        let (mut count, mut bytes) = (0, 0);
+        while let Some(&(event, due)) = rows.next_if(|row| {
+            count == 0 || count < MAX_EVENTS && bytes + row.0.payload.len() <= MAX_PAYLOAD_BYTES
+        }) {
+            // The server computes the first row, and so takes its lock, before it hands out an id.
+            let (start, slot) = match count {
+                0 => ("(", &store.own.slot_lock),
+                _ => (", (", &store.own.slot_current),
+            };
+            bound
+                .sql
+                .extend([start, if due.is_none() { slot.as_str() } else { "" }]);
+            push_row(&mut bound, event, due, shared.of(event)).map_err(sqlx::Error::Encode)?;
+            (count, bytes) = (count + 1, bytes + event.payload.len());
+        }
+        bound.is_unique = count > 8 && !count.is_power_of_two();
+        bound.query().execute(&mut *connection).await?;
+    }
+    Ok(())
+}
+
+fn push_row(
+    bound: &mut Bound,
+    event: &EventRow,
+    due: Option<Due>,
+    shared: &SharedColumns,
+) -> Result<(), BoxDynError> {
+    match due {
+        Some(Due::At(time)) => bound.push(&time.into())?,
+        Some(Due::After(wait)) => {
+            bound.sql.push_str("utc_timestamp(6) + INTERVAL ");
+            bound.push(&wait.into())?;
+            bound.sql.push_str(" * 1000 MICROSECOND");
+        }
+        None => {}
+    }
+    let headers = shared.own_headers(event).or_else(|| match due {
+        Some(_) => shared.scheduled_headers(),
+        None => headers_json(&shared.headers),
+    });
+    let aggregate = event.aggregate.as_ref();
+    let values: [Value<'_>; 15] = [
+        i64::from(event.shard).into(),
+        event.message_id.as_uuid().into(),
+        (&*event.event_type).into(),
+        event.schema_version.into(),
+        aggregate.map(|of| &*of.0).into(),
+        aggregate.map(|of| &*of.1).into(),
+        aggregate.map(|of| of.2).into(),
+        (&event.business_key).into(),
+        (&event.payload).into(),
+        shared.correlation_id_of(event).into(),
+        (&shared.causation_id).into(),
+        (&shared.producer).into(),
+        (&shared.traceparent).into(),
+        (&shared.tracestate).into(),
+        (&headers).into(),
+    ];
+    for value in &values {
+        bound.sql.push_str(", ");
+        bound.push(value)?;
+    }
+    bound.sql.push(')');
+    Ok(())
+}

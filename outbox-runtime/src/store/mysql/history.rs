@@ -1,0 +1,84 @@
+use sqlx::mysql::{MySql, MySqlConnection};
+use sqlx::{Executor, Pool};
+
+use super::settings;
+use crate::store::error::LOG_CHANGED;
+use crate::store::{Anchor, FindingRow, HistoryStore, SqlResult, TypedStore, created_objects};
+
+/// Returns the error that a write would get.
+pub(super) async fn refuse_read_only(
+    connection: &mut MySqlConnection,
+    is_read_only: bool,
+) -> SqlResult<()> {
+    if is_read_only {
+        connection.execute("SIGNAL SQLSTATE '25006' SET MESSAGE_TEXT = 'the server is read-only; connect to the primary'").await?;
+    }
+    Ok(())
+}
+
+pub(super) fn log_changed() -> sqlx::Error {
+    sqlx::Error::InvalidArgument(LOG_CHANGED.to_owned())
+}
+
+/// Fails unless the outbox is on the primary, matches the anchor, and has the position of a shard.
+pub(super) async fn require(
+    connection: &mut MySqlConnection,
+    store: &TypedStore<MySql>,
+    anchor: Anchor,
+    (shard, position): (i16, i64),
+) -> SqlResult<()> {
+    let query = store
+        .own
+        .log_require
+        .query()
+        .bind(anchor.up_to)
+        .bind(anchor.id)
+        .bind(anchor.message_id);
+    let (is_read_only, matches): (bool, bool) = query
+        .bind(i64::from(shard))
+        .bind(position)
+        .one(connection)
+        .await?;
+    refuse_read_only(connection, is_read_only).await?;
+    matches.then_some(()).ok_or_else(log_changed)
+}
+
+impl HistoryStore for MySql {
+    fn address(pool: &Pool<Self>) -> String {
+        let options = pool.connect_options();
+        let server = (options.get_host(), options.get_socket(), options.get_port());
+        format!("{server:?}/{}", options.get_database().unwrap_or_default())
+    }
+
+    async fn unsafe_settings(
+        connection: &mut MySqlConnection,
+        store: &TypedStore<Self>,
+    ) -> SqlResult<Vec<FindingRow>> {
+        let mut findings = settings::check(connection).await?;
+        let tables = created_objects::<Self>(&store.names);
+        let query = store
+            .own
+            .log_engines
+            .query()
+            .bind(&*tables)
+            .bind(store.names.schema());
+        for (table, engine) in query.all::<(String, String)>(connection).await? {
+            findings.push((
+                true,
+                "engine".to_owned(),
+                format!("the table {table} uses {engine}, so a rollback or a crash can leave a part of a commit"),
+                format!("ALTER TABLE {table} ENGINE InnoDB;"),
+            ));
+        }
+        Ok(findings)
+    }
+
+    async fn lock_log(connection: &mut MySqlConnection, store: &TypedStore<Self>) -> SqlResult<()> {
+        store.own.log_lock.query().run(connection).await
+    }
+
+    /// No relay reads the binary log.
+    async fn backfill(_: &mut MySqlConnection, _: &TypedStore<Self>, _: i64) -> SqlResult<()> {
+        Ok(())
+    }
+}

@@ -1,0 +1,134 @@
+use sqlx::mysql::{MySql, MySqlConnection};
+use sqlx::{Executor, Pool};
+
+use crate::store::row::decode;
+use crate::store::{Dialect, Error, MigrationStore, Names, SqlResult, TransactionStore};
+
+const CHECKING: &str = "checking the server and its connections";
+
+impl MigrationStore for MySql {
+    const MIGRATIONS: &'static [(i64, &'static str, &'static str)] = &[
+        (12, "outbox", include_str!("migrations/0012_outbox.sql")),
+        (13, "requests", include_str!("migrations/0013_requests.sql")),
+        (
+            14,
+            "sequences",
+            include_str!("migrations/0014_sequences.sql"),
+        ),
+        (
+            15,
+            "subscriptions",
+            include_str!("migrations/0015_subscriptions.sql"),
+        ),
+        (
+            16,
+            "recurring",
+            include_str!("migrations/0016_recurring.sql"),
+        ),
+        (17, "delays", include_str!("migrations/0017_delays.sql")),
+    ];
+
+    /// That format never existed here.
+    const UPGRADE_OF_FORMAT_1: &'static str = "";
+
+    /// The lock ends with the connection.
+    async fn begin_migration(connection: &mut MySqlConnection, names: &Names) -> SqlResult<()> {
+        let lock = sqlx::query(include_str!("sql/migration_lock.sql"))
+            .bind(names.schema())
+            .bind(names.schema());
+        let (is_locked, has_schema): (bool, bool) = decode(&connection.fetch_one(lock).await?)?;
+        if !is_locked {
+            let text =
+                "another migration has been running for 10 minutes; wait for it, and migrate again";
+            return Err(sqlx::Error::Io(std::io::Error::new(
+                std::io::ErrorKind::TimedOut,
+                text,
+            )));
+        }
+        match names.schema().filter(|_| !has_schema).map(Self::quote_name) {
+            Some(schema) => {
+                Self::run(
+                    connection,
+                    format!("CREATE DATABASE IF NOT EXISTS {schema}"),
+                )
+                .await
+            }
+            None => Ok(()),
+        }
+    }
+
+    async fn check_version(pool: &Pool<Self>) -> Result<(), Error> {
+        if !cfg!(feature = "fault-points") {
+            return Err(refused(
+                "the support of MySQL and MariaDB is unfinished, and runs only in tests; use PostgreSQL or SQLite",
+            ));
+        }
+        // sqlx has no getter for it.
+        if format!("{:?}", pool.connect_options()).contains("found_rows: false") {
+            return Err(refused(
+                "with `found_rows(false)`, a save can't tell an unchanged row from a missing one; remove it",
+            ));
+        }
+        let row = pool.fetch_one("SELECT version(), @@autocommit").await;
+        let (version, has_autocommit): (String, bool) = row
+            .and_then(|row| decode(&row))
+            .map_err(Error::database(CHECKING))?;
+        if !has_autocommit {
+            return Err(refused(
+                "without autocommit, the relay reads an old snapshot and can skip events; set autocommit = 1",
+            ));
+        }
+        require_supported(version)
+    }
+}
+
+fn refused(reason: &str) -> Error {
+    Error::database(CHECKING)(sqlx::Error::InvalidArgument(reason.to_owned()))
+}
+
+fn require_supported(found: String) -> Result<(), Error> {
+    if let Some(engine) = ["TiDB", "Vitess", "PlanetScale"]
+        .into_iter()
+        .find(|name| found.contains(name))
+    {
+        return Err(refused(&format!(
+            "{engine} is not supported: without the ids and locks of InnoDB, the relay can skip events; use MySQL or MariaDB"
+        )));
+    }
+    let (database, major, minor) = match found.contains("MariaDB") {
+        true => ("MariaDB", 10, 11),
+        false => ("MySQL", 8, 4),
+    };
+    let mut numbers = found
+        .split('.')
+        .map(|number| number.parse::<u32>().unwrap_or(0));
+    match (numbers.next(), numbers.next()) >= (Some(major), Some(minor)) {
+        true => Ok(()),
+        false => Err(Error::DatabaseTooOld {
+            database,
+            found,
+            oldest: format!("{major}.{minor}"),
+        }),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn old_versions_and_other_engines_are_refused() {
+        for version in ["8.4.0", "9.6.0-log", "10.11.2-MariaDB-1", "11.4.1-MariaDB"] {
+            assert!(require_supported(version.to_owned()).is_ok(), "{version}");
+        }
+        for version in [
+            "8.0.40",
+            "10.6.2-MariaDB",
+            "8.4.0-TiDB-v9.0.0",
+            "8.4.6-Vitess",
+            "",
+        ] {
+            assert!(require_supported(version.to_owned()).is_err(), "{version}");
+        }
+    }
+}

@@ -1,0 +1,37 @@
+use sqlx::mysql::{MySql, MySqlConnection};
+
+use crate::store::row::decode;
+use crate::store::{RemovalRequest, RemovalResult, RetentionStore, SqlResult, TypedStore};
+
+impl RetentionStore for MySql {
+    async fn remove_finished(
+        connection: &mut MySqlConnection,
+        store: &TypedStore<Self>,
+        request: &RemovalRequest,
+    ) -> SqlResult<RemovalResult> {
+        let last_id = store.last_removable(connection, request.table).await?;
+        let query = store
+            .removal(request.table)
+            .query()
+            .bind(request.age)
+            .bind(request.after)
+            .bind(request.floor);
+        let response = query
+            .bind(request.chunk)
+            .bind(request.archive)
+            .bind(last_id)
+            .send(connection)
+            .await?;
+        let removed = response.rows_affected;
+        // Only tables that are read in the order of their ids return a row.
+        let (up_to, seen): (Option<i64>, i64) = match response.rows.first() {
+            Some(row) => decode(&**row)?,
+            None => (None, removed.cast_signed()),
+        };
+        Ok(RemovalResult {
+            up_to: up_to.unwrap_or(request.after),
+            removed,
+            more: seen >= request.chunk && removed > 0,
+        })
+    }
+}

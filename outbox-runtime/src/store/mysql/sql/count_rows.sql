@@ -1,0 +1,2 @@
+-- Counts the rows of another statement, and takes its arguments.
+SELECT count(*) FROM ({rows}) AS counted

@@ -1,0 +1,14 @@
+-- Returns each consumer's delay at the broker in milliseconds, from the last samples of the running instances. Those of
+-- other instances count for 15 seconds, so that a restart does not hide a backlog.
+SELECT consumer, max(at_broker)
+FROM (
+    SELECT inbox_delay.*, row_number() OVER (PARTITION BY consumer, instance ORDER BY minute DESC) AS place
+    FROM inbox_delay
+    WHERE minute BETWEEN unix_timestamp() DIV 60 - 2
+        AND unix_timestamp() DIV 60
+) AS sample
+WHERE place = 1 AND (
+    sampled_at > utc_timestamp(6) - INTERVAL 15 SECOND
+    OR instance IN (SELECT owner FROM outbox_lease WHERE ends_at > utc_timestamp(6))
+)
+GROUP BY consumer

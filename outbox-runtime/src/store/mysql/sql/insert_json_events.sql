@@ -1,0 +1,34 @@
+-- Its argument is a JSON array of rows. If a business key is already scheduled, the NULL fails the statement on
+-- purpose.
+INSERT INTO outbox_message (
+    writer_slot, shard, message_id, event_type, schema_version, aggregate_type, aggregate_id, sequence, business_key,
+    payload, correlation_id, causation_id, producer, traceparent, tracestate, headers
+)
+SELECT
+    (SELECT slot FROM outbox_slot
+        WHERE slot = timestampdiff(MICROSECOND, '2000-01-01', utc_timestamp(6)) DIV 100000 % 256 LOCK IN SHARE MODE),
+    e.shard,
+    CASE WHEN e.business_key IS NULL OR NOT EXISTS (
+        SELECT 1 FROM outbox_scheduled AS own WHERE own.event_type = e.event_type AND own.business_key = e.business_key
+    ) THEN unhex(e.message_id) END,
+    e.event_type, e.schema_version, e.aggregate_type, e.aggregate_id, e.sequence, e.business_key, e.payload,
+    e.correlation_id, e.causation_id, e.producer, e.traceparent, e.tracestate, e.headers
+FROM json_table(?, '$[*]' COLUMNS (
+    place FOR ORDINALITY,
+    shard BIGINT PATH '$.shard',
+    message_id LONGTEXT CHARACTER SET utf8mb4 PATH '$.message_id',
+    event_type LONGTEXT CHARACTER SET utf8mb4 PATH '$.event_type',
+    schema_version BIGINT PATH '$.schema_version',
+    aggregate_type LONGTEXT CHARACTER SET utf8mb4 PATH '$.aggregate_type',
+    aggregate_id LONGTEXT CHARACTER SET utf8mb4 PATH '$.aggregate_id',
+    sequence BIGINT PATH '$.sequence',
+    business_key LONGTEXT CHARACTER SET utf8mb4 PATH '$.business_key',
+    payload LONGTEXT CHARACTER SET utf8mb4 PATH '$.payload',
+    correlation_id LONGTEXT CHARACTER SET utf8mb4 PATH '$.correlation_id',
+    causation_id LONGTEXT CHARACTER SET utf8mb4 PATH '$.causation_id',
+    producer LONGTEXT CHARACTER SET utf8mb4 PATH '$.producer',
+    traceparent LONGTEXT CHARACTER SET utf8mb4 PATH '$.traceparent',
+    tracestate LONGTEXT CHARACTER SET utf8mb4 PATH '$.tracestate',
+    headers LONGTEXT CHARACTER SET utf8mb4 PATH '$.headers'
+)) AS e
+ORDER BY e.place

@@ -1,0 +1,36 @@
+-- ?1 the outbox table, ?2 to ?4 an anchor, or NULL.
+-- Returns a row for each shard: its number, epoch and position; the id and the message id of the highest row up to the
+-- position; the id of the stored anchor unless it is outdated, whether its row has the same message, and the stored
+-- lowest id. Then, equal in all rows: the lowest id, whether its event is newer than all positions, the last id that
+-- was handed out, whether the outbox matches the given anchor, and the detail of the open incident of reused ids.
+SELECT
+    own.shard,
+    own.epoch,
+    own.position,
+    top.id,
+    top.message_id,
+    CASE WHEN own.anchor_position = own.position THEN own.anchor_id END,
+    (
+        SELECT coalesce(message_id = own.anchor_message_id, true)
+        FROM outbox_message WHERE id = own.anchor_id
+    ),
+    own.lowest_id,
+    (SELECT min(id) FROM outbox_message),
+    (
+        SELECT occurred_at BETWEEN (SELECT max(anchored_at) FROM outbox_shard) AND utc_timestamp(6)
+        FROM outbox_message ORDER BY id LIMIT 1
+    ),
+    -- `information_schema` can show an outdated counter.
+    NULL,
+    coalesce((
+        SELECT id = ?3 AND coalesce(message_id = ?4, true)
+        FROM outbox_message WHERE id <= ?2 ORDER BY id DESC LIMIT 1
+    ), ?3 = 0, true),
+    (SELECT detail FROM outbox_incident WHERE kind = 'reused_ids' AND detected_at IS NOT NULL)
+FROM outbox_shard AS own
+-- The last subquery can read the whole backlog. It is needed only if the position is the id of a rollback.
+LEFT JOIN outbox_message AS top ON top.id = CASE WHEN own.position >= (SELECT min(id) FROM outbox_message)
+    THEN coalesce(
+    (SELECT id FROM outbox_message WHERE id = own.position),
+    (SELECT id FROM outbox_message WHERE id <= own.position ORDER BY id DESC LIMIT 1)
+) END

@@ -1,0 +1,8 @@
+-- ?1 [{"consumer", "lane"}, ...]. Removes those without messages.
+SELECT given.consumer, given.lane FROM rows_of(?1) AS given WHERE (
+    SELECT head.id FROM outbox_parked_message AS head FORCE INDEX (outbox_parked_message_lane)
+    WHERE head.consumer = given.consumer AND head.lane = given.lane ORDER BY head.id LIMIT 1
+) IS NULL;
+DELETE lane FROM rows_of(?found) AS found
+STRAIGHT_JOIN outbox_parked_lane AS lane FORCE INDEX (PRIMARY) ON lane.consumer = found.consumer
+    AND lane.lane = found.lane

@@ -1,0 +1,10 @@
+-- ?1 owner, ?2 number of partitions, ?3 maximum number to claim.
+-- Claims nothing if the owner's lease was deleted since its renewal, because only that deletion releases partitions.
+-- @required
+SELECT 1 FROM outbox_lease WHERE owner = ?1 LOCK IN SHARE MODE;
+-- @result
+SELECT `partition` FROM inbox_partition FORCE INDEX (PRIMARY) WHERE owner IS NULL AND `partition` < ?2
+    ORDER BY 1 LIMIT ?3 FOR UPDATE SKIP LOCKED;
+UPDATE rows_of(?found) AS found
+STRAIGHT_JOIN inbox_partition AS own FORCE INDEX (PRIMARY) ON own.partition = found.partition
+SET own.owner = ?1

@@ -1,0 +1,6 @@
+-- ?1 how long a declaration that no instance has is kept.
+SELECT name FROM outbox_recurring WHERE declared_until < utc_timestamp(6) - INTERVAL ?1 * 1000 MICROSECOND
+    ORDER BY name;
+DELETE own FROM rows_of(?found) AS found
+STRAIGHT_JOIN outbox_recurring AS own FORCE INDEX (PRIMARY) ON own.name = found.name
+WHERE own.declared_until < utc_timestamp(6) - INTERVAL ?1 * 1000 MICROSECOND

@@ -1,0 +1,15 @@
+-- Adds or replaces a schedule: ?1 name, ?2 expression, ?3 time zone, ?4 whether it raises missed ticks, ?5 event type,
+-- ?6 version, ?7 payload, ?8 headers, ?9 producer, ?10 next tick, ?11 a stored next tick up to this time stays, or
+-- NULL.
+-- For a declared one: ?12 fingerprint, ?13 lease. The lease of another declaration prevents the change.
+INSERT INTO outbox_recurring (
+    name, expression, time_zone, raises_missed, event_type, schema_version, payload, headers, producer, next_at,
+    fingerprint, declared_until
+)
+VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?12, utc_timestamp(6) + INTERVAL ?13 * 1000 MICROSECOND)
+ON DUPLICATE KEY UPDATE name = name;
+UPDATE outbox_recurring
+SET expression = ?2, time_zone = ?3, raises_missed = ?4, event_type = ?5, schema_version = ?6, payload = ?7,
+    headers = ?8, producer = ?9, fingerprint = ?12, problem = NULL,
+    declared_until = utc_timestamp(6) + INTERVAL ?13 * 1000 MICROSECOND, next_at = if(next_at <= ?11, next_at, ?10)
+WHERE name = ?1 AND (declared_until IS NULL OR declared_until <= utc_timestamp(6))

@@ -1,0 +1,17 @@
+-- ?1 cause id, ?2 id of a replay. Makes its dead letters due.
+SELECT lane.consumer, lane.lane FROM outbox_parked_lane AS lane
+WHERE ?2 = (SELECT substr(cause, 8, 32) FROM outbox_parked_attempt FORCE INDEX (outbox_parked_attempt_of)
+    WHERE parked_id = lane.failed_id ORDER BY id DESC LIMIT 1)
+    AND lane.cause_id = ?1 AND lane.attempts > 0 AND lane.waits_for = 'operator'
+ORDER BY 1, 2;
+SELECT lane.consumer, lane.lane
+FROM rows_of(?found) AS found
+STRAIGHT_JOIN outbox_parked_lane AS lane FORCE INDEX (PRIMARY) ON lane.consumer = found.consumer
+    AND lane.lane = found.lane
+WHERE lane.cause_id = ?1 AND lane.attempts > 0 AND lane.waits_for = 'operator'
+FOR UPDATE /*!80000 OF lane */ SKIP LOCKED;
+UPDATE rows_of(?found) AS found
+STRAIGHT_JOIN outbox_parked_lane AS lane FORCE INDEX (PRIMARY) ON lane.consumer = found.consumer
+    AND lane.lane = found.lane
+SET lane.waits_for = 'retry', lane.next_attempt_at = utc_timestamp(6), lane.attempts = 0, lane.failing_since = NULL,
+    lane.failed_release = NULL

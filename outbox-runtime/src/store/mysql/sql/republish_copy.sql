@@ -1,0 +1,23 @@
+-- Adds events to the end of the log again, in their order. ?1 ids, ?2 headers to add, ?3 run, ?4 consumer,
+-- ?5 operator, ?6 reason. A copy has no business key, because keys are unique.
+INSERT INTO outbox_operator_note (run, action, consumer, message_id, event_type, operator, reason)
+SELECT ?3, 'republish', ?4, event.message_id, event.event_type, ?5, ?6
+FROM outbox_message AS event
+WHERE event.id IN (?1)
+ORDER BY event.id;
+
+SELECT (SELECT slot FROM outbox_slot
+    WHERE slot = timestampdiff(MICROSECOND, '2000-01-01', utc_timestamp(6)) DIV 100000 % 256
+    LOCK IN SHARE MODE) AS slot;
+INSERT INTO outbox_message (
+    writer_slot, shard, message_id, event_type, schema_version, aggregate_type, aggregate_id, sequence, correlation_id,
+    causation_id, producer, occurred_at, traceparent, tracestate, headers, payload
+)
+SELECT
+    ?found.slot, event.shard, event.message_id, event.event_type, event.schema_version, event.aggregate_type,
+    event.aggregate_id, event.sequence, event.correlation_id, event.causation_id, event.producer,
+    event.occurred_at, event.traceparent, event.tracestate,
+    json_merge_patch(CASE json_type(event.headers) WHEN 'OBJECT' THEN event.headers ELSE '{}' END, ?2), event.payload
+FROM outbox_message AS event
+WHERE event.id IN (?1)
+ORDER BY event.id

@@ -1,0 +1,35 @@
+-- ?1 minimum age in milliseconds, ?2 only ids above, ?3 number of newest rows to keep, ?4 maximum number of rows to
+-- check, ?5 whether to archive the rows, ?6 only ids up to. Returns the last checked id and the number of checked rows,
+-- and counts the deleted rows.
+-- @result
+SELECT max(id) AS up_to, count(*) FROM (
+    SELECT id FROM outbox_message AS own
+    WHERE id > ?2 AND id <= (SELECT least(min(position), ?6) FROM outbox_shard)
+        AND (?3 = 0 OR own.id < (SELECT min(id)
+            FROM (SELECT id FROM outbox_message ORDER BY id DESC LIMIT ?3) AS newest))
+    ORDER BY id LIMIT ?4
+) AS seen;
+SELECT id FROM outbox_message AS own FORCE INDEX (PRIMARY)
+WHERE id > ?2 AND id <= ?found.up_to AND occurred_at < utc_timestamp(6) - INTERVAL ?1 * 1000 MICROSECOND;
+SELECT own.id FROM rows_of(?found) AS found
+STRAIGHT_JOIN outbox_message AS own FORCE INDEX (PRIMARY) ON own.id = found.id
+FOR UPDATE /*!80000 OF own */ SKIP LOCKED;
+INSERT INTO outbox_message_archive (
+    id, occurred_at, shard, message_id, event_type, schema_version, aggregate_type, aggregate_id, sequence,
+    business_key, payload, correlation_id, causation_id, producer, traceparent, tracestate, headers
+)
+SELECT
+    -- An id that was used again may be in the archive. Then the row gets a negative one.
+    CASE
+        WHEN EXISTS (SELECT 1 FROM outbox_message_archive AS other WHERE other.id = own.id)
+        THEN (SELECT least(min(other.id), 0) FROM outbox_message_archive AS other) - (own.id - ?2)
+        ELSE own.id
+    END,
+    occurred_at, shard, message_id, event_type, schema_version, aggregate_type, aggregate_id, sequence, business_key,
+    payload, correlation_id, causation_id, producer, traceparent, tracestate, headers
+FROM rows_of(?found) AS found
+STRAIGHT_JOIN outbox_message AS own FORCE INDEX (PRIMARY) ON own.id = found.id
+WHERE ?5;
+-- @result
+DELETE own FROM rows_of(?found) AS found
+STRAIGHT_JOIN outbox_message AS own FORCE INDEX (PRIMARY) ON own.id = found.id

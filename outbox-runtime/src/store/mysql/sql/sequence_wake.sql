@@ -1,0 +1,11 @@
+-- Makes lanes of early messages due, even if they are dead. ?1 consumer, ?2 first lane, ?3 last lane.
+SELECT lane.consumer, lane.lane FROM outbox_parked_lane AS lane
+WHERE lane.consumer = ?1 AND lane.lane BETWEEN ?2 AND ?3
+    AND (lane.waits_for = 'operator' OR lane.next_attempt_at > utc_timestamp(6))
+ORDER BY 1, 2;
+UPDATE rows_of(?found) AS found
+STRAIGHT_JOIN outbox_parked_lane AS lane FORCE INDEX (PRIMARY) ON lane.consumer = found.consumer
+    AND lane.lane = found.lane
+SET lane.waits_for = 'retry', lane.next_attempt_at = utc_timestamp(6), lane.attempts = 0, lane.failing_since = NULL,
+    lane.failed_release = NULL
+WHERE (lane.waits_for = 'operator' OR lane.next_attempt_at > utc_timestamp(6))

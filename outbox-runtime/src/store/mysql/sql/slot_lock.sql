@@ -1,0 +1,2 @@
+(SELECT slot FROM outbox_slot WHERE slot = timestampdiff(MICROSECOND, '2000-01-01', utc_timestamp(6)) DIV 100000 % 256
+    LOCK IN SHARE MODE)

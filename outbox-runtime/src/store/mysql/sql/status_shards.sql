@@ -1,0 +1,2 @@
+-- Returns all shards.
+SELECT shard, position, owner FROM outbox_shard ORDER BY shard

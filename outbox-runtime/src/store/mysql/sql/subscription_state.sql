@@ -1,0 +1,20 @@
+-- Returns the group and the consumer of each partition that is read, and the first columns of `log_state.sql`.
+SELECT
+    own.consumer_group,
+    own.consumer,
+    own.partition,
+    own.epoch,
+    own.position,
+    top.id,
+    top.message_id,
+    own.anchor_id,
+    (SELECT coalesce(message_id = own.anchor_message_id, true) FROM outbox_message WHERE id = own.anchor_id),
+    0
+FROM outbox_subscription AS own
+-- The last subquery can read the whole backlog. It is needed only if the position is the id of a rollback.
+LEFT JOIN outbox_message AS top ON top.id = CASE WHEN own.position >= (SELECT min(id) FROM outbox_message)
+    THEN coalesce(
+    (SELECT id FROM outbox_message WHERE id = own.position),
+    (SELECT id FROM outbox_message WHERE id <= own.position ORDER BY id DESC LIMIT 1)
+) END
+WHERE own.state = 'reading'

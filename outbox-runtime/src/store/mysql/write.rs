@@ -1,0 +1,162 @@
+use sqlx::mysql::{MySql, MySqlConnection, MySqlRow, MySqlTypeInfo};
+
+use super::arguments::Records;
+use super::dialect::{DUPLICATE_KEY, error_number};
+use super::{counters, events};
+use crate::store::error::violated_constraint;
+use crate::store::row_write::lock_order;
+use crate::store::{
+    Error, RowWrite, SqlResult, StoredIndex, Table, TypedDriver, TypedStore, WriteBatch, WriteStep,
+    WriteStore,
+};
+
+const WRITING: &str = "writing a commit's aggregates";
+
+impl WriteStore for MySql {
+    const ONE_STATEMENT: bool = false;
+
+    async fn write(
+        connection: &mut MySqlConnection,
+        store: &TypedStore<Self>,
+        mut batch: WriteBatch<Self>,
+    ) -> Result<(), Error> {
+        let records: SqlResult<Vec<_>> = batch.arguments.drain(..).map(Records::of).collect();
+        let records = records.map_err(Error::database(WRITING))?;
+        for index in lock_order(&batch.rows) {
+            if let Some((row, records)) = batch.rows.get(index).zip(records.get(index)) {
+                let sql = format!(
+                    "SELECT 1 FROM {} WHERE {} FOR UPDATE",
+                    row.table.root.quoted::<Self>(),
+                    row.has_id::<Self>()
+                );
+                count_rows(connection, records, &sql)
+                    .await
+                    .map_err(Error::database(WRITING))?;
+            }
+        }
+        for (row, records) in batch.rows.iter().zip(&records) {
+            let written = match row.step {
+                WriteStep::Insert => insert(connection, store, row, records).await,
+                WriteStep::Lock => count_rows(connection, records, &row.sql::<Self>("true")).await,
+                _ => change_rows(connection, row, records).await,
+            };
+            let written = written.map_err(|error| explain(error, row, &batch))?;
+            if row.step.needs_all_rows() && written < row.count as u64 {
+                return Err(row.refused());
+            }
+            if row.step.checks_version() && written > 1 {
+                return Err(row.not_unique());
+            }
+        }
+        events::write_events(connection, store, batch).await
+    }
+
+    fn insert_json_events(store: &TypedStore<Self>) -> Vec<&str> {
+        vec![store.own.insert_json_events.as_str()]
+    }
+
+    async fn next_ids(
+        connection: &mut MySqlConnection,
+        driver: &TypedDriver<Self>,
+        table: &Table,
+        id_type: &MySqlTypeInfo,
+        count: i64,
+    ) -> SqlResult<Vec<MySqlRow>> {
+        Box::pin(counters::next_ids(
+            connection, driver, table, id_type, count,
+        ))
+        .await
+    }
+}
+
+async fn count_rows(
+    connection: &mut MySqlConnection,
+    records: &Records,
+    sql: &str,
+) -> SqlResult<u64> {
+    Ok(records
+        .bind(sql)?
+        .query()
+        .fetch_all(connection)
+        .await?
+        .len() as u64)
+}
+
+/// Returns the number of rows that the write has hit.
+async fn change_rows(
+    connection: &mut MySqlConnection,
+    row: &RowWrite,
+    records: &Records,
+) -> SqlResult<u64> {
+    let statements = row.plain_sql::<MySql>();
+    // Lists of all lengths would displace the other prepared statements.
+    let is_unique = statements.len() == 1 && row.count > 8 && !row.count.is_power_of_two();
+    let mut all = 0;
+    for alternatives in statements {
+        for sql in alternatives {
+            let query = records.bind(&sql)?.query().persistent(!is_unique);
+            let written = query.execute(&mut *connection).await?.rows_affected();
+            all += written;
+            if written > 0 {
+                break;
+            }
+        }
+    }
+    Ok(all)
+}
+
+/// Inserts an aggregate's own row. Returns 0 if its id exists.
+async fn insert(
+    connection: &mut MySqlConnection,
+    store: &TypedStore<MySql>,
+    row: &RowWrite,
+    records: &Records,
+) -> SqlResult<u64> {
+    let root = &row.table.root;
+    if let Some(stored) = row.stored_table()
+        && stored.indexes.is_some()
+        && !stored.keys().any(|index| is_of_id(index, row))
+    {
+        if !stored.is_partitioned {
+            store.facts.forget();
+            return Err(sqlx::Error::InvalidArgument(format!(
+                "the table `{root}` could store an id twice; add a primary key or a unique index on the id"
+            )));
+        }
+        if count_rows(connection, records, &row.taken_id_sql::<MySql>()).await? > 0 {
+            return Ok(0);
+        }
+    }
+    match change_rows(connection, row, records).await {
+        // The error names only one of the violated indexes, and that can belong to the table of a trigger.
+        Err(error) if error_number(&error) == Some(DUPLICATE_KEY) => {
+            match count_rows(connection, records, &row.taken_id_sql::<MySql>()).await? {
+                0 => Err(error),
+                _ => Ok(0),
+            }
+        }
+        other => other,
+    }
+}
+
+fn is_of_id(index: &StoredIndex, row: &RowWrite) -> bool {
+    index.makes_unique::<MySql>(&row.table.root.columns.ids)
+}
+
+fn explain(error: sqlx::Error, row: &RowWrite, batch: &WriteBatch<MySql>) -> Error {
+    let name = error
+        .as_database_error()
+        .filter(|error| error.is_unique_violation())
+        .and_then(violated_constraint);
+    let mut indexes = row
+        .stored_table()
+        .into_iter()
+        .flat_map(|table| table.indexes.iter().flatten());
+    let index = indexes.find(|index| Some(&*index.name) == name && !is_of_id(index, row));
+    batch.explain_violation(
+        std::slice::from_ref(row),
+        |_| index.cloned(),
+        WRITING,
+        error,
+    )
+}

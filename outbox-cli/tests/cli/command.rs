@@ -108,7 +108,7 @@ pub async fn add_call<DB: TestDatabase>(fixture: &Fixture<DB>, answer: Option<&s
     });
     let insert = format!(
         "INSERT INTO inbox_call (name, consumer, idempotency_key, message_id, event_type, call_key, first_sent_at, state, answer)
-         VALUES ('card.charge', 'pay', 'order-' || (SELECT count(*) FROM inbox_call), {uuid}, 'E', {uuid}, {now}, {values})"
+         VALUES ('card.charge', 'pay', 'order-' || (SELECT count(*) FROM inbox_call AS earlier), {uuid}, 'E', {uuid}, {now}, {values})"
     );
     fixture.run_sql(&insert).await;
     fixture.number("SELECT max(id) FROM inbox_call").await

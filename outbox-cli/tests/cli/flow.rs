@@ -349,7 +349,7 @@ async fn the_real_run_searches_what_the_dry_run_left_out<DB: TestDatabase>(fixtu
     order(&fixture, 1).await;
     let skip_ids = match fixture.url.starts_with("sqlite") {
         true => "UPDATE sqlite_sequence SET seq = 299999 WHERE name = 'outbox_message'",
-        false => "ALTER TABLE outbox_message ALTER id RESTART 300000",
+        false => "ALTER TABLE outbox_message ALTER COLUMN id RESTART WITH 300000",
     };
     fixture.run_sql(skip_ids).await;
     order(&fixture, 1).await;

@@ -42,7 +42,7 @@ const READS: &[(&str, &str)] = &[
 ];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs MariaDB"]
+#[ignore = "needs MySQL"]
 async fn each_read_command_and_each_page_works() {
     let fixture = outbox_tests::mysql().await;
     let (app, url) = (start(&fixture, "label mail pay saga").await, &fixture.url);
@@ -106,7 +106,7 @@ async fn crawl(database: &str) -> BTreeSet<String> {
 }
 
 #[tokio::test]
-#[ignore = "needs MariaDB"]
+#[ignore = "needs MySQL"]
 async fn mistakes_in_urls_are_explained_without_their_passwords() {
     let fixture = outbox_tests::mysql().await;
     let url = fixture.url.replacen("mysql:", "mariadb:", 1);
@@ -135,7 +135,7 @@ async fn mistakes_in_urls_are_explained_without_their_passwords() {
 }
 
 #[tokio::test]
-#[ignore = "needs MariaDB"]
+#[ignore = "needs MySQL"]
 async fn migrate_creates_no_second_outbox() {
     let fixture = outbox_tests::mysql().await;
     let (_pool, empty) = <sqlx::MySql as outbox_tests::TestDatabase>::create().await;

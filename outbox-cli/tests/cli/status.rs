@@ -220,9 +220,13 @@ async fn check_finds_a_damaged_schema_and_a_wrong_clock<DB: TestDatabase>(fixtur
     // A server for tests can have unsafe settings.
     assert_ne!(check["findings"][0]["is_critical"], true, "{check}");
     assert!(!codes(&check).contains(&"clock"));
+    let drop_index = match DB::NAME {
+        "MySQL" => "DROP INDEX a_inbox_saga_due ON a_inbox_saga",
+        _ => "DROP INDEX a_inbox_saga_due",
+    };
     for (damage, finding) in [
         ("DELETE FROM a_outbox_shard WHERE shard = 7", "shards [7]"),
-        ("DROP INDEX a_inbox_saga_due", "indexes: a_inbox_saga_due"),
+        (drop_index, "indexes: a_inbox_saga_due"),
     ] {
         fixture.run_sql(damage).await;
         outbox(url, "check").await.check(2, &[finding]);

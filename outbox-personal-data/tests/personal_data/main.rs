@@ -56,7 +56,7 @@ macro_rules! on_both_key_stores {
         #[cfg(feature = "mysql")]
         mod on_mysql {
             $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            #[ignore = "needs MariaDB"]
+            #[ignore = "needs MySQL"]
             async fn $name() {
                 super::$name($crate::KeyDatabase::<sqlx::MySql>::new().await).await;
             })+

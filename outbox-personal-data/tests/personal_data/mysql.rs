@@ -21,7 +21,7 @@ pub async fn reader_url(url: &str) -> String {
 }
 
 #[tokio::test]
-#[ignore = "needs MariaDB"]
+#[ignore = "needs MySQL"]
 async fn similar_subjects_have_their_own_keys() {
     let database = KeyDatabase::<MySql>::new().await;
     database
@@ -40,7 +40,7 @@ async fn similar_subjects_have_their_own_keys() {
 }
 
 #[tokio::test]
-#[ignore = "needs MariaDB"]
+#[ignore = "needs MySQL"]
 async fn an_interrupted_migration_continues() {
     let database = KeyDatabase::<MySql>::new().await;
     database.store(&[OLD]).await;
@@ -58,7 +58,7 @@ async fn an_interrupted_migration_continues() {
 }
 
 #[tokio::test]
-#[ignore = "needs MariaDB"]
+#[ignore = "needs MySQL"]
 async fn a_pool_without_autocommit_sees_an_erasure() {
     let database = KeyDatabase::<MySql>::new().await;
     let owner = database.keys().await;

@@ -30,6 +30,7 @@ async fn the_test_vectors_are_decrypted<DB: TestDatabase>(database: KeyDatabase<
         let text = |name: &str| row[name].as_str().unwrap_or_default();
         let (hex, master) = (text("wrapped_key"), text("master_id"));
         let rest = match row["erased_at"].is_null() {
+            true if DB::NAME == "MySQL" => format!("'{master}', unhex('{hex}'), NULL"),
             true => dialect::<DB, _>(
                 format!("'{master}', x'{hex}', NULL"),
                 format!("'{master}', '\\x{hex}', NULL"),

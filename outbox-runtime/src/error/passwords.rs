@@ -13,7 +13,7 @@ const KEYS: &str = "secret token apikey api_key api-key accesskey access_key acc
 /// The names of secrets in the query of a URL.
 const IN_QUERY: &str = "pass key subscription-key sig auth jwt";
 /// In these URLs, a user without a password is no secret. In others, it can be a token.
-const USER_SCHEMES: &str = "postgres postgresql mysql sqlite sip ssh file";
+const USER_SCHEMES: &str = "postgres postgresql mysql mariadb sqlite sip ssh file";
 /// A lower number after a colon is more likely the start of a password.
 const MIN_PORT: u16 = 20;
 /// The bytes of a URL that are searched. The limit bounds the time for a long text.

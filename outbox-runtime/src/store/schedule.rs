@@ -58,3 +58,13 @@ impl Store {
         self.sql.scheduled_next.query().one(connection).await
     }
 }
+
+/// Maximum number of attempts to cancel an event that other transactions keep replacing.
+#[cfg(any(feature = "postgres", feature = "mysql"))]
+pub(super) const MAX_CANCELLATIONS: usize = 100;
+
+#[cfg(any(feature = "postgres", feature = "mysql"))]
+pub(super) fn always_rescheduled() -> sqlx::Error {
+    let text = "other transactions keep rescheduling the event; retry the unit of work";
+    sqlx::Error::Io(std::io::Error::other(text))
+}

@@ -40,6 +40,13 @@ pub trait TransactionStore: Database {
     /// Hides the type of a connection.
     fn erase_connection(connection: PoolConnection<Self>) -> Box<dyn PooledSession>;
 
+    /// Waits for an answer of the server. After a cancelled call, the connection can return to the pool.
+    fn ping_cancel_safely(
+        connection: &mut Self::Connection,
+    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send {
+        sqlx::Connection::ping(connection)
+    }
+
     /// Reads the state of the server. It needs no tables.
     fn server_state(
         connection: &mut Self::Connection,

@@ -15,7 +15,7 @@ use outbox_runtime::prelude::*;
 #[aggregate]
 pub struct Order {
     id: i64,
-    total: u64,
+    total: usize,
     root: AggregateRoot,
 }
 ";

@@ -156,7 +156,7 @@ fn starts_with(words: &[&str], pattern: &[&str]) -> bool {
 fn microseconds(interval: &str) -> i64 {
     let (count, unit) = interval.trim_matches('\'').split_once(' ').expect(interval);
     let millis = match unit.trim_end_matches('s') {
-        "millisecond" => 1,
+        "m" | "millisecond" => 1,
         "second" => 1_000,
         "minute" => 60_000,
         "hour" => 3_600_000,
@@ -168,12 +168,16 @@ fn microseconds(interval: &str) -> i64 {
 
 /// Adds `writer_slot` to an insert into the outbox. The lock of the first row covers the others.
 fn with_slot(statement: String) -> String {
-    let Some((start, rest)) = statement.split_once("INTO outbox_message (") else {
+    let Some((start, rest)) = statement.split_once("outbox_message (") else {
         return statement;
     };
+    let Some((_, prefix)) = start.rsplit_once("INTO ") else {
+        return statement;
+    };
+    let locked_slot = LOCKED_SLOT.replace("outbox_slot", &format!("{prefix}outbox_slot"));
     let (columns, rows) = rest.split_once(')').expect("a list of columns");
-    let mut sql = format!("{start}INTO outbox_message (writer_slot, {columns})");
-    let (has_values, mut slot) = (rows.trim_start().starts_with("VALUES"), LOCKED_SLOT);
+    let mut sql = format!("{start}outbox_message (writer_slot, {columns})");
+    let (has_values, mut slot) = (rows.trim_start().starts_with("VALUES"), &*locked_slot);
     for token in tokens(rows) {
         match token.trim_start().strip_prefix('(') {
             Some(values) if has_values => {

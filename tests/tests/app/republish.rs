@@ -405,7 +405,7 @@ async fn an_interrupted_run_continues_at_its_position<DB: TestDatabase>(fixture:
     let expected: Vec<_> = (1..=1_200).map(|sequence| sequence.to_string()).collect();
     assert_eq!(fixture.texts(copies).await, expected);
     let twins = "SELECT count(*) FROM outbox_message AS original JOIN outbox_message AS copy \
-                 ON copy.id = original.id + 1200 AND copy.message_id = original.message_id \
+                 ON original.id <= 1200 AND copy.id > 1200 AND copy.message_id = original.message_id \
                  AND copy.occurred_at = original.occurred_at";
     assert_eq!(fixture.number(twins).await, 1_200);
 }

@@ -16,7 +16,7 @@ async fn content<DB: ShopDb>(fixture: &Fixture<DB>) -> Vec<String> {
     let event = "concat_ws(' ', aggregate_id, sequence, payload, causation_id, correlation_id, traceparent, tracestate, headers)";
     let mut all = Vec::new();
     for sql in [
-        "SELECT concat_ws(' ', id, total, note, history, version) FROM cart ORDER BY 1",
+        "SELECT concat_ws(' ', id, total, note, CAST(history AS text), version) FROM cart ORDER BY 1",
         "SELECT concat_ws(' ', cart_id, number) FROM line ORDER BY 1",
         "SELECT CAST(count(*) AS text) FROM receipt",
         &format!(

@@ -87,7 +87,9 @@ where
         nickname: None,
         root: AggregateRoot::new(),
     };
-    add(&fixture, &mut member).await.unwrap();
+    // MySQL would store another id.
+    let added = add(&fixture, &mut member).await;
+    assert_eq!(added.is_err(), DB::NAME == "MySQL", "{added:?}");
     let text = log.text();
     assert_eq!(text.matches("from `next_id`").count(), 1, "{text}");
 }

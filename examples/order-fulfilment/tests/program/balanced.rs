@@ -19,7 +19,7 @@ async fn the_sample_balances_in_two_runs_on_postgres() {
 
 #[cfg(feature = "mysql")]
 #[tokio::test]
-#[ignore = "needs MariaDB"]
+#[ignore = "needs MySQL"]
 async fn the_sample_balances_in_two_runs_on_mysql() {
     crate::support::on_mysql(the_sample_balances_twice).await;
 }
@@ -73,7 +73,7 @@ async fn concurrent_runs_share_the_work_on_postgres() {
 
 #[cfg(feature = "mysql")]
 #[tokio::test]
-#[ignore = "needs MariaDB"]
+#[ignore = "needs MySQL"]
 async fn concurrent_runs_share_the_work_on_mysql() {
     crate::support::on_mysql(concurrent_runs_share_the_work).await;
 }

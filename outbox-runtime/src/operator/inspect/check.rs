@@ -213,8 +213,10 @@ pub(crate) const fn supports_operators(migration: i64) -> bool {
 
 /// Whether the SQL of a migration creates the object with this name.
 fn creates(sql: &str, name: &str) -> bool {
-    let mut statements = sql.lines().filter(|line| line.starts_with("CREATE "));
-    statements.any(|line| line.split([' ', '"']).any(|word| word == name))
+    let mut statements = sql
+        .lines()
+        .filter(|line| line.starts_with("CREATE ") || line.starts_with("    INDEX "));
+    statements.any(|line| line.split([' ', '"', '`']).any(|word| word == name))
 }
 
 fn finding((is_critical, code, problem, remedy): FindingRow) -> Finding {

@@ -70,9 +70,7 @@ impl ParkingStore for MySql {
             .bind(&columns.lane);
         let has_lane = hold.has_rows(connection).await?;
         let message = columns.bind_message(&to_park, sql.park_message.query());
-        let Some(id) = message.optional::<i64>(connection).await? else {
-            return Ok(ParkResult::AlreadyParked);
-        };
+        let id: i64 = message.one(connection).await?;
         if let Some(failure) = to_park.failure {
             sql.parked_attempt
                 .query()

@@ -172,7 +172,7 @@ impl Bound {
 
 pub(super) fn code_lines(sql: &str) -> impl Iterator<Item = &str> {
     sql.lines()
-        .filter(|line| !line.trim_start().starts_with("--"))
+        .filter(|line| !line.is_empty() && !line.trim_start().starts_with("--"))
 }
 
 /// The value for `id_in`. The ranges ascend, and include both ends.

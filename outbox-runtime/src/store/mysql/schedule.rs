@@ -1,5 +1,6 @@
 use sqlx::mysql::{MySql, MySqlConnection};
 
+use crate::store::schedule::{MAX_CANCELLATIONS, always_rescheduled};
 use crate::store::{MovedEvents, ScheduleStore, SqlResult, TransactionStore, TypedStore};
 
 impl ScheduleStore for MySql {
@@ -10,13 +11,20 @@ impl ScheduleStore for MySql {
         keys: &[String],
     ) -> SqlResult<bool> {
         Self::check_transaction(connection).await?;
-        let query = store
-            .own
-            .scheduled_cancel
-            .query()
-            .bind(event_type)
-            .bind(keys);
-        Ok(query.count_changes(connection).await? > 0)
+        for _ in 0..MAX_CANCELLATIONS {
+            let query = store
+                .own
+                .scheduled_cancel
+                .query()
+                .bind(event_type)
+                .bind(keys);
+            let response = query.send(connection).await?;
+            // If another transaction has deleted the row, only a new query sees its replacement.
+            if response.rows_affected > 0 || response.rows.is_empty() {
+                return Ok(response.rows_affected > 0);
+            }
+        }
+        Err(always_rescheduled())
     }
 
     async fn move_due(

@@ -98,7 +98,10 @@ impl Bound {
 }
 
 fn has_mark(sql: &str, mark: &str) -> bool {
-    let mut comments = sql.lines().take_while(|line| line.starts_with("--"));
+    let mut comments = sql
+        .trim_start()
+        .lines()
+        .take_while(|line| line.starts_with("--"));
     comments.any(|line| line.starts_with("-- @") && line.contains(mark))
 }
 

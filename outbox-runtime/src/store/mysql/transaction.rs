@@ -57,6 +57,11 @@ impl TransactionStore for MySql {
         Box::new(Pooled::new(connection))
     }
 
+    /// After a cancelled `ping` of sqlx, each statement would get the answer to the one before.
+    async fn ping_cancel_safely(connection: &mut MySqlConnection) -> SqlResult<()> {
+        connection.execute("DO 0").await.map(drop)
+    }
+
     async fn server_state(connection: &mut MySqlConnection) -> SqlResult<ServerState> {
         let row = connection
             .fetch_one(include_str!("sql/server_state.sql"))

@@ -1,9 +1,7 @@
 use sqlx::postgres::{PgConnection, Postgres};
 
+use crate::store::schedule::{MAX_CANCELLATIONS, always_rescheduled};
 use crate::store::{MovedEvents, ScheduleStore, SqlResult, TypedStore};
-
-/// Maximum number of attempts to cancel an event that other transactions keep replacing.
-const MAX_ATTEMPTS: usize = 100;
 
 impl ScheduleStore for Postgres {
     async fn cancel_scheduled(
@@ -12,7 +10,7 @@ impl ScheduleStore for Postgres {
         event_type: &str,
         keys: &[String],
     ) -> SqlResult<bool> {
-        for _ in 0..MAX_ATTEMPTS {
+        for _ in 0..MAX_CANCELLATIONS {
             let query = store
                 .own
                 .sql
@@ -26,8 +24,7 @@ impl ScheduleStore for Postgres {
                 return Ok(is_cancelled);
             }
         }
-        let text = "other transactions keep rescheduling the event; retry the unit of work";
-        Err(sqlx::Error::Io(std::io::Error::other(text)))
+        Err(always_rescheduled())
     }
 
     async fn move_due(

@@ -41,10 +41,8 @@ mod paths {
 }
 
 on_both_databases!(
-    // These releases have no MySQL.
-    not_on_mysql:
     old_ids_name_the_same_messages_after_an_upgrade,
-    parked_messages_are_filtered_by_side,
+    parked_messages_are_filtered_by_side
 );
 
 async fn old_ids_name_the_same_messages_after_an_upgrade<DB: TestDatabase>() {

@@ -5,8 +5,6 @@ use outbox_tests::{Fixture, Release, TestDatabase};
 use tokio::process::Command;
 
 on_both_databases!(
-    // These releases have no MySQL.
-    not_on_mysql:
     the_first_program_drains_its_database,
     the_second_program_drains_its_database,
     the_third_program_drains_its_database,

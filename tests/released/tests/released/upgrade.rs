@@ -12,8 +12,6 @@ use time::OffsetDateTime;
 use crate::schema;
 
 on_both_databases!(
-    // These releases have no MySQL.
-    not_on_mysql:
     everything_is_kept_with_each_schema_and_prefix,
     another_tool_can_run_the_upgrade,
     the_tables_equal_those_of_a_new_database,

@@ -392,7 +392,12 @@ where
     let mut answer = subscriber.deliver(&message(&paid(MISSING, 1), "order-1", 1));
     eventually!(running.consumer.counts().failed_attempts >= 3);
     assert!(answer.try_recv().is_err(), "it was answered");
-    assert_eq!(parked(&fixture).await, 0);
+    assert_eq!(
+        fixture
+            .number("SELECT count(*) FROM outbox_parked_message")
+            .await,
+        0
+    );
     let health = running.consumer.health().get().to_string();
     assert!(
         health.contains("can neither be handled nor parked"),

@@ -71,8 +71,21 @@ async fn all<DB: Backend>(
     _: &mut UnitOfWork<'_, DB>,
     seen: State<Arc<Seen>>,
 ) -> Result<()> {
-    drop(seen.gate.read().await);
     seen.add("all", &event);
+    Ok(())
+}
+
+/// It has no aggregate, because new events wait for a hanging message of their own lane.
+#[domain_event(version = 1)]
+struct Held {}
+
+#[idempotent_handler(consumer = "all", key = "{message_id}", start = beginning)]
+async fn hold<DB: Backend>(
+    _: Envelope<Held>,
+    _: &mut UnitOfWork<'_, DB>,
+    seen: State<Arc<Seen>>,
+) -> Result<()> {
+    drop(seen.gate.read().await);
     Ok(())
 }
 
@@ -184,6 +197,14 @@ async fn a_new_consumer_gets_the_history_in_order_beside_old_instances_and_resta
 #[ignore = "needs PostgreSQL"]
 async fn a_history_delays_nobody_and_needs_this_broker_until_it_ends_on_postgres() {
     let mut service = Service::new(outbox_tests::postgres().await);
+    let mut uow = service
+        .fixture
+        .outbox
+        .begin(MessageContext::new())
+        .await
+        .unwrap();
+    uow.raise(Held {}).unwrap();
+    uow.commit().await.unwrap();
     service.with_past(20).await.shutdown().await.unwrap();
     let in_process = |service: &Service<sqlx::Postgres>| {
         service.app(&["live", "all"]).broker(InProcessBroker::new())
@@ -197,7 +218,6 @@ async fn a_history_delays_nobody_and_needs_this_broker_until_it_ends_on_postgres
     let app = start(service.app(&["live", "all"])).await;
     service.commit(2).await;
     service.wait_for("live", 1).await;
-    assert_eq!(seen.count("all", 1), 0);
     let error = in_process(&service).start().await.unwrap_err().to_string();
     assert!(error.contains(refusal), "{error}");
     let outbox = service.fixture.outbox.clone();

@@ -180,7 +180,8 @@ async fn a_republished_event_is_not_the_oldest<DB: TestDatabase>(fixture: Fixtur
     fixture.run_sql(&insert_events("a", [3])).await;
     let backlog = query_backlog(&fixture, 10).await;
     assert_eq!(backlog.pending, 3);
-    assert_eq!(backlog.oldest.map(|oldest| oldest.id), Some(5));
+    let newest = fixture.number("SELECT max(id) FROM outbox_message").await;
+    assert_eq!(backlog.oldest.map(|oldest| oldest.id), Some(newest));
 }
 
 async fn a_relay_without_shards_measures_the_backlog<DB: TestDatabase>(fixture: Fixture<DB>) {

@@ -268,7 +268,6 @@ CREATE TABLE IF NOT EXISTS outbox_parked_lane (
 ) ENGINE InnoDB ROW_FORMAT DYNAMIC CHARACTER SET utf8mb4
 /*!80000 COLLATE utf8mb4_0900_bin */ /*M! COLLATE utf8mb4_nopad_bin */;
 
--- With `waiting_id`, a message is parked once for each consumer.
 CREATE TABLE IF NOT EXISTS outbox_parked_message (
     id BIGINT NOT NULL AUTO_INCREMENT PRIMARY KEY,
     consumer VARCHAR(255) NOT NULL,
@@ -294,11 +293,9 @@ CREATE TABLE IF NOT EXISTS outbox_parked_message (
     headers LONGTEXT,
     business_key VARCHAR(500),
     payload LONGTEXT NOT NULL,
-    waiting_id BINARY(16) AS (CASE WHEN lane IS NOT NULL AND log_id IS NULL THEN message_id END) STORED,
     CHECK ((discarded_at IS NOT NULL) = (lane IS NULL)),
     INDEX outbox_parked_message_lane (consumer, lane, id),
     UNIQUE INDEX outbox_parked_message_log (log_id),
-    UNIQUE INDEX outbox_parked_message_once (waiting_id, consumer),
     INDEX outbox_parked_message_key (consumer, idempotency_key),
     INDEX outbox_parked_message_call (call_id),
     INDEX outbox_parked_message_id (message_id),
@@ -310,14 +307,14 @@ CREATE TABLE IF NOT EXISTS outbox_parked_message (
 ) ENGINE InnoDB ROW_FORMAT DYNAMIC CHARACTER SET utf8mb4
 /*!80000 COLLATE utf8mb4_0900_bin */ /*M! COLLATE utf8mb4_nopad_bin */;
 
+-- With a foreign key, a running retry would lock a gap here.
 CREATE TABLE IF NOT EXISTS outbox_parked_attempt (
     id BIGINT NOT NULL AUTO_INCREMENT PRIMARY KEY,
     parked_id BIGINT NOT NULL,
     attempt BIGINT NOT NULL,
     failed_at DATETIME(6) NOT NULL DEFAULT (utc_timestamp(6)),
     cause TEXT NOT NULL,
-    INDEX outbox_parked_attempt_of (parked_id, id),
-    FOREIGN KEY (parked_id) REFERENCES outbox_parked_message (id) ON DELETE CASCADE
+    INDEX outbox_parked_attempt_of (parked_id, id)
 ) ENGINE InnoDB ROW_FORMAT DYNAMIC CHARACTER SET utf8mb4
 /*!80000 COLLATE utf8mb4_0900_bin */ /*M! COLLATE utf8mb4_nopad_bin */;
 

@@ -5,5 +5,4 @@ SET log_id = -parked.id
 WHERE parked.log_id > 0 AND NOT EXISTS (
     SELECT 1 FROM outbox_message AS event WHERE event.id = parked.log_id AND event.message_id = parked.message_id
 );
-
 UPDATE outbox_shard SET position = least(position, ?1), epoch = epoch + 1, anchor_position = NULL

@@ -20,8 +20,8 @@ SELECT
         SELECT occurred_at BETWEEN (SELECT max(anchored_at) FROM outbox_shard) AND utc_timestamp(6)
         FROM outbox_message ORDER BY id LIMIT 1
     ),
-    -- `information_schema` can show an outdated counter.
-    NULL,
+    -- `information_schema` can show an outdated counter. The real one is never below this id.
+    (SELECT max(id) FROM outbox_message),
     coalesce((
         SELECT id = ?3 AND coalesce(message_id = ?4, true)
         FROM outbox_message WHERE id <= ?2 ORDER BY id DESC LIMIT 1

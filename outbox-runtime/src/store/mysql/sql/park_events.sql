@@ -22,7 +22,6 @@ FROM rows_of(?1) AS given
 WHERE NOT EXISTS (SELECT 1 FROM outbox_parked_message AS parked WHERE parked.log_id = given.id)
 ORDER BY given.id
 ON DUPLICATE KEY UPDATE attempts = outbox_parked_lane.attempts;
-
 INSERT INTO outbox_parked_message (
     consumer, lane, log_id, message_id, event_type, schema_version, aggregate_type, aggregate_id, sequence,
     correlation_id, causation_id, producer, occurred_at, traceparent, tracestate, headers, business_key,
@@ -37,7 +36,6 @@ FROM rows_of(?1) AS given
 JOIN outbox_message AS event ON event.id = given.id
 WHERE NOT EXISTS (SELECT 1 FROM outbox_parked_message AS parked WHERE parked.log_id = given.id)
 ORDER BY event.id;
-
 SELECT DISTINCT '@relay' AS consumer, given.lane, (
     SELECT head.id FROM outbox_parked_message AS head FORCE INDEX (outbox_parked_message_lane)
     WHERE head.consumer = '@relay' AND head.lane = given.lane ORDER BY head.id LIMIT 1
@@ -47,7 +45,6 @@ UPDATE rows_of(?found) AS found
 STRAIGHT_JOIN outbox_parked_lane AS lane FORCE INDEX (PRIMARY) ON lane.consumer = found.consumer
     AND lane.lane = found.lane
 SET lane.failed_id = coalesce(lane.failed_id, found.id);
-
 INSERT INTO outbox_parked_attempt (parked_id, attempt, cause)
 SELECT parked.id, 1, given.cause
 FROM rows_of(?1) AS given

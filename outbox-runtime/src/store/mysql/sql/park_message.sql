@@ -1,5 +1,4 @@
--- Returns the id, unless the message is already parked.
--- @required @try
+-- Returns the id.
 INSERT INTO outbox_parked_message (
     consumer, lane, idempotency_key, message_id, event_type, schema_version, aggregate_type, aggregate_id,
     sequence, correlation_id, causation_id, producer, occurred_at, occurred_nanos, traceparent, tracestate,

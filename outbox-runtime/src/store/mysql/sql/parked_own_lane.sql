@@ -10,12 +10,10 @@ SELECT
 FROM outbox_parked_message AS parked
 JOIN outbox_parked_lane AS lane ON lane.consumer = parked.consumer AND lane.lane = parked.lane
 WHERE parked.id = ?1;
-
 SELECT consumer, lane FROM outbox_parked_message WHERE id = ?1;
 UPDATE rows_of(?found) AS found
 STRAIGHT_JOIN outbox_parked_lane AS lane FORCE INDEX (PRIMARY) ON lane.consumer = found.consumer
     AND lane.lane = found.lane
 SET lane.waits_for = 'retry', lane.next_attempt_at = utc_timestamp(6), lane.attempts = 0, lane.failing_since = NULL,
     lane.failed_release = NULL;
-
 UPDATE outbox_parked_message SET lane = ?2 WHERE id = ?1

@@ -10,8 +10,9 @@ retried AS (
     SELECT lane, attempts, next_attempt_at, next_attempt_at < utc_timestamp(6) - INTERVAL 1 MINUTE AS is_overdue
     FROM outbox_parked_lane WHERE consumer = ?found.consumer AND waits_for = 'retry' ORDER BY next_attempt_at LIMIT ?2
 ),
+-- MariaDB can't resolve its subquery if it is used twice.
 unread AS (
-    SELECT lane FROM (SELECT lane FROM outbox_parked_lane WHERE consumer = ?found.consumer
+    SELECT count(*) AS lanes, min(lane) AS lane FROM (SELECT lane FROM outbox_parked_lane WHERE consumer = ?found.consumer
         AND waits_for = 'program' LIMIT ?2) AS waiting
     WHERE (
         SELECT head.parked_at FROM outbox_parked_message AS head FORCE INDEX (outbox_parked_message_lane)
@@ -29,13 +30,14 @@ SELECT
     example.message_id, example.event_type, example.schema_version,
     (SELECT cause FROM outbox_parked_attempt FORCE INDEX (outbox_parked_attempt_of) WHERE parked_id = example.id
         ORDER BY id DESC LIMIT 1),
-    (SELECT count(*) FROM unread)
+    chosen.unread
 FROM (
     SELECT coalesce(
         (SELECT lane FROM dead LIMIT 1),
         (SELECT lane FROM retried WHERE attempts >= ?1 OR is_overdue ORDER BY next_attempt_at LIMIT 1),
-        (SELECT lane FROM unread LIMIT 1)
-    ) AS lane
+        unread.lane
+    ) AS lane, unread.lanes AS unread
+    FROM unread
 ) AS chosen
 LEFT JOIN outbox_parked_message AS example ON example.id = (
     SELECT head.id FROM outbox_parked_message AS head FORCE INDEX (outbox_parked_message_lane)

@@ -30,6 +30,7 @@ LEFT JOIN outbox_parked_message AS parked ON parked.id = (
 )
 WHERE lane.consumer = ?1
     AND lane.lane = ?2;
+DELETE failed FROM outbox_parked_attempt AS failed FORCE INDEX (outbox_parked_attempt_of) WHERE parked_id = ?found.id;
 DELETE FROM outbox_parked_message WHERE id = ?found.id;
 UPDATE outbox_parked_lane AS lane FORCE INDEX (PRIMARY)
 SET lane.waits_for = 'retry', lane.next_attempt_at = utc_timestamp(6), lane.attempts = 0, lane.failing_since = NULL,

@@ -5,7 +5,6 @@ SELECT ?3, 'republish', ?4, event.message_id, event.event_type, ?5, ?6
 FROM outbox_message AS event
 WHERE event.id IN (?1)
 ORDER BY event.id;
-
 SELECT (SELECT slot FROM outbox_slot
     WHERE slot = timestampdiff(MICROSECOND, '2000-01-01', utc_timestamp(6)) DIV 100000 % 256
     LOCK IN SHARE MODE) AS slot;

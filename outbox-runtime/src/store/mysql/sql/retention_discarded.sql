@@ -28,5 +28,7 @@ SELECT
 FROM rows_of(?found) AS found
 STRAIGHT_JOIN outbox_parked_message AS own FORCE INDEX (PRIMARY) ON own.id = found.id
 WHERE ?5;
+DELETE failed FROM rows_of(?found) AS found
+STRAIGHT_JOIN outbox_parked_attempt AS failed FORCE INDEX (outbox_parked_attempt_of) ON failed.parked_id = found.id;
 DELETE own FROM rows_of(?found) AS found
 STRAIGHT_JOIN outbox_parked_message AS own FORCE INDEX (PRIMARY) ON own.id = found.id

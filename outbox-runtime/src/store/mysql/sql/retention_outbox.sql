@@ -10,10 +10,15 @@ SELECT max(id) AS up_to, count(*) FROM (
     ORDER BY id LIMIT ?4
 ) AS seen;
 SELECT id FROM outbox_message AS own FORCE INDEX (PRIMARY)
-WHERE id > ?2 AND id <= ?found.up_to AND occurred_at < utc_timestamp(6) - INTERVAL ?1 * 1000 MICROSECOND;
+WHERE id > ?2 AND id <= ?found.up_to AND occurred_at < utc_timestamp(6) - INTERVAL ?1 * 1000 MICROSECOND
+    -- The newest row is the last one to go. So a position above it shows that rows were lost.
+    AND (id < (SELECT max(id) FROM outbox_message) OR ?2 < (SELECT min(id) FROM outbox_message) AND (
+        SELECT max(occurred_at) FROM outbox_message
+    ) < utc_timestamp(6) - INTERVAL ?1 * 1000 MICROSECOND)
+ORDER BY id;
 SELECT own.id FROM rows_of(?found) AS found
 STRAIGHT_JOIN outbox_message AS own FORCE INDEX (PRIMARY) ON own.id = found.id
-FOR UPDATE /*!80000 OF own */ SKIP LOCKED;
+FOR UPDATE /*!80000 OF own */;
 INSERT INTO outbox_message_archive (
     id, occurred_at, shard, message_id, event_type, schema_version, aggregate_type, aggregate_id, sequence,
     business_key, payload, correlation_id, causation_id, producer, traceparent, tracestate, headers

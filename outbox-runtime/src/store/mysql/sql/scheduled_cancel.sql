@@ -1,4 +1,7 @@
--- ?1 event type, ?2 [business key, ...].
-DELETE own FROM rows_of(?2) AS given
-STRAIGHT_JOIN outbox_scheduled AS own FORCE INDEX (outbox_scheduled_business_key) ON own.event_type = ?1
-    AND own.business_key = given.value
+-- ?1 event type, ?2 business keys. Returns the events that were visible, and counts the deleted ones. It locks them
+-- through the same index as scheduled_move.sql, or the two could deadlock.
+-- @result
+SELECT id FROM outbox_scheduled WHERE event_type = ?1 AND business_key IN (?2) ORDER BY id;
+-- @result
+DELETE own FROM rows_of(?found) AS found
+STRAIGHT_JOIN outbox_scheduled AS own FORCE INDEX (PRIMARY) ON own.id = found.id

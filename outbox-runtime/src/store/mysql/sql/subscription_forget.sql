@@ -2,7 +2,6 @@
 SELECT consumer_group, consumer, `partition` FROM outbox_subscription
 WHERE ?2 AND consumer_group = ?1 AND state = 'joined'
     AND NOT EXISTS (SELECT 1 FROM outbox_subscription WHERE consumer_group = ?1 AND active_until > utc_timestamp(6));
-
 DELETE own FROM rows_of(?found) AS found
 STRAIGHT_JOIN outbox_subscription AS own FORCE INDEX (PRIMARY) ON own.consumer_group = found.consumer_group
     AND own.consumer = found.consumer AND own.partition = found.partition;

@@ -5,5 +5,4 @@ INSERT INTO outbox_start (only_row, position)
 SELECT true, (SELECT min(position) FROM outbox_shard)
 FROM DUAL WHERE NOT EXISTS (SELECT 1 FROM outbox_start)
     AND NOT EXISTS (SELECT 1 FROM outbox_parked_lane WHERE consumer = '@relay');
-
 SELECT EXISTS (SELECT 1 FROM outbox_start)

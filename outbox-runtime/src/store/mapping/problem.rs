@@ -84,8 +84,8 @@ pub enum MappingProblem {
     },
     /// A table has a storage engine that does not commit together with the outbox.
     #[error(
-        "the table `{table}` uses {engine}, so a rollback or a crash can store a change without its events; run \
-         `ALTER TABLE {table} ENGINE InnoDB`"
+        "the table `{table}` uses {engine}, so a rollback or a crash can store a change without its events; \
+         change its engine to InnoDB"
     )]
     UnsupportedEngine {
         /// The table.

@@ -39,17 +39,22 @@ pub(super) async fn write_events(
     }
     check_keys(connection, store, &mut batch).await?;
     let events = Vec::from_iter(batch.events.iter().map(|event| (event, None)));
-    let scheduled = Vec::from_iter(
-        batch
-            .scheduled
-            .iter()
-            .map(|row| (&row.event, Some(row.due))),
-    );
-    for (statement, rows) in [
-        (&store.own.insert_events, events),
-        (&store.own.insert_scheduled, scheduled),
-    ] {
-        match insert(connection, store, statement, &batch.shared, &rows).await {
+    let mut inserts = vec![((&store.own.insert_events, ""), events)];
+    for rows in batch
+        .scheduled
+        .chunk_by(|one, other| one.is_rescheduled == other.is_rescheduled)
+    {
+        let end = match rows.iter().any(|row| row.is_rescheduled) {
+            true => include_str!("sql/scheduled_replace.sql"),
+            false => "",
+        };
+        inserts.push((
+            (&store.own.insert_scheduled, end),
+            rows.iter().map(|row| (&row.event, Some(row.due))).collect(),
+        ));
+    }
+    for (sql, rows) in inserts {
+        match insert(connection, store, sql, &batch.shared, &rows).await {
             Err(error) if error_number(&error) == Some(DUPLICATE_KEY) => {
                 return Err(batch.duplicate_event(key_taken()));
             }
@@ -112,7 +117,7 @@ async fn taken(
 async fn insert(
     connection: &mut MySqlConnection,
     store: &TypedStore<MySql>,
-    statement: &Statement,
+    (statement, end): (&Statement, &str),
     shared: &SharedColumns,
     rows: &[(&EventRow, Option<Due>)],
 ) -> SqlResult<()> {
@@ -134,6 +139,7 @@ async fn insert(
             push_row(&mut bound, event, due, shared.of(event)).map_err(sqlx::Error::Encode)?;
             (count, bytes) = (count + 1, bytes + event.payload.len());
         }
+        bound.sql.push_str(end);
         bound.is_unique = count > 8 && !count.is_power_of_two();
         bound.query().execute(&mut *connection).await?;
     }

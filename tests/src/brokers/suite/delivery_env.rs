@@ -103,7 +103,7 @@ impl<DB: TestDatabase> Publisher for Inserting<DB> {
             let (id, time) = match DB::NAME {
                 "SQLite" => (format!("x'{}'", id.simple()), millis.to_string()),
                 _ => (
-                    format!("'{id}'"),
+                    format!("'{}'::uuid", id.simple()),
                     format!("timestamptz 'epoch' + interval '{millis} ms'"),
                 ),
             };

@@ -5,4 +5,11 @@ SELECT given.consumer, given.lane FROM rows_of(?1) AS given WHERE (
 ) IS NULL;
 DELETE lane FROM rows_of(?found) AS found
 STRAIGHT_JOIN outbox_parked_lane AS lane FORCE INDEX (PRIMARY) ON lane.consumer = found.consumer
-    AND lane.lane = found.lane
+    AND lane.lane = found.lane;
+-- After an update of a lane, MariaDB grants the lock of its index entry although park_hold.sql has it. The delete waits
+-- for that transaction, whose message then needs the lane.
+INSERT INTO outbox_parked_lane (consumer, lane, waits_for, next_attempt_at)
+SELECT DISTINCT parked.consumer, parked.lane, 'retry', utc_timestamp(6)
+FROM rows_of(?found) AS found
+STRAIGHT_JOIN outbox_parked_message AS parked FORCE INDEX (outbox_parked_message_lane)
+    ON parked.consumer = found.consumer AND parked.lane = found.lane

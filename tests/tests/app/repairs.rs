@@ -277,8 +277,9 @@ async fn no_odd_row_stops_a_repair<DB: TestDatabase>(fixture: Fixture<DB>) {
     cleaner.clean_once().await.unwrap();
     let archived = "SELECT count(*) FROM outbox_discarded_archive";
     assert_eq!(fixture.number(archived).await, last);
-    // Two times are not in the past, and each has a copy.
-    assert_eq!(fixture.events().await, 4);
+    // Two times are not in the past, and each has a copy. On MySQL, the newest row stays with them.
+    let kept = if DB::NAME == "MySQL" { 5 } else { 4 };
+    assert_eq!(fixture.events().await, kept);
     let archived = "SELECT count(*) FROM outbox_message_archive";
-    assert_eq!(fixture.number(archived).await, last - 4);
+    assert_eq!(fixture.number(archived).await, last - kept);
 }

@@ -87,7 +87,13 @@ async fn messages_that_were_redelivered_twice_are_parked_and_handled_in_order() 
 #[ignore = "needs RabbitMQ"]
 async fn a_release_that_crashes_at_each_message_loses_none() {
     let ((env, broker), fixture) = (filled_queue().await, database().await);
-    for _ in 0..3 * LIMIT {
+    let dead = "SELECT count(*) FROM outbox_parked WHERE state = 'dead'";
+    // A message is dead after four crashes of its own, and the aggregates can take turns.
+    let least = i64::from(3 * LIMIT);
+    for crashes in 0..least + 4 * AGGREGATES {
+        if crashes >= least && fixture.number(dead).await > 0 {
+            break;
+        }
         let mut service = process::Command::new(env::current_exe().unwrap());
         let test = "rabbitmq::delivery_limit::child_process";
         service.args(["--ignored", "--exact", test]);
@@ -102,8 +108,8 @@ async fn a_release_that_crashes_at_each_message_loses_none() {
     }
     let parked = "SELECT count(*) FROM outbox_parked";
     assert_eq!(fixture.number(parked).await, EVENTS);
-    let dead = format!("{parked} WHERE state = 'dead'");
-    assert!(fixture.number(&dead).await > 0, "crashes are detected");
+
+    assert!(fixture.number(dead).await > 0, "crashes are detected");
 
     fixture.end_leases().await;
     fixture.run_sql("DELETE FROM inbox_attempt").await;

@@ -74,7 +74,7 @@ pub(super) async fn listener_cut<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
 /// The wall clocks of two processes are wrong by ten minutes, one ahead and one behind.
 pub(super) async fn skew_process_clocks<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
     for offset in [TEN_MINUTES, -TEN_MINUTES] {
-        let mut plan = run.plan();
+        let mut plan = run.plan_without_timeouts();
         plan.clock_offset = offset;
         run.start_worker(plan);
     }

@@ -56,11 +56,9 @@ pub(super) async fn restore<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
 async fn start<DB: FaultDb>(run: &mut FaultRun<'_, DB>, instances: u8) {
     run.min_faults = run.min_faults.div_ceil(3);
     let mut plan = run.plan();
-    if DB::NAME == "SQLite" {
-        // The processes share one write lock, for which a renewal can wait longer than the usual lease. The shards
-        // would then move all the time, and hardly any event would be handled.
-        plan.lease *= 10;
-    }
+    // A statement times out after a third of the lease, and its connection is replaced. With the short lease for killed
+    // workers, a busy machine would only reconnect, and store no position.
+    plan.lease *= 10;
     for _ in 0..instances {
         run.start_worker(plan.clone());
     }

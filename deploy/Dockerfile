@@ -4,7 +4,7 @@
 
 FROM rust:1.95-bookworm AS build
 # Without Kafka, the build is faster: --build-arg FEATURES=nats
-ARG FEATURES=nats,kafka-tls,rabbitmq,redis,postgres-wal
+ARG FEATURES=nats,kafka-tls,rabbitmq,redis,postgres-wal,mysql
 ENV CARGO_PROFILE_RELEASE_DEBUG=false
 WORKDIR /src
 COPY . .

@@ -31,7 +31,6 @@ fn every_section_works() {
         "ten times the inbox rows",
         "instances on nats",
         "SQLite, handle",
-        #[cfg(feature = "mysql")]
         "MySQL, handle",
     ] {
         assert!(printed.contains(what), "no row for {what:?}:\n{printed}");

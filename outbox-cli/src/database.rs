@@ -154,9 +154,7 @@ impl Database {
             }
             #[cfg(not(feature = "mysql"))]
             Some("mysql" | "mariadb") => {
-                bail!(
-                    "this build has no MySQL, because the feature `mysql` is unfinished; use postgres:// or sqlite://"
-                )
+                bail!("this build has no MySQL; install the command with `--features mysql`")
             }
             _ => bail!(UNSUPPORTED),
         }

@@ -29,7 +29,7 @@
 // `outbox-runtime`, so only `database.rs` and `any_outbox.rs` name a database.
 
 #[cfg(not(any(feature = "sqlite", feature = "postgres", feature = "mysql")))]
-compile_error!("outbox-cli needs a database; enable the feature `sqlite` or `postgres`");
+compile_error!("outbox-cli needs a database; enable the feature `sqlite`, `postgres` or `mysql`");
 
 mod any_outbox;
 mod args;

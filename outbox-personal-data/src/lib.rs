@@ -6,7 +6,7 @@
 //! |---|---|
 //! | put a value into an event, a saga or an aggregate | [`Personal`] |
 //! | encrypt, decrypt and erase | [`SubjectKeys`] |
-//! | store the keys, and rotate master keys | `KeyStore` and `MasterKeys`, with the feature `sqlite` or `postgres` |
+//! | store the keys, and rotate master keys | `KeyStore` and `MasterKeys`, with the feature `sqlite`, `postgres` or `mysql` |
 //! | keep the keys in a service of your own | [`service`] |
 //! | test a service | `test_keys!`, with the feature `testing` |
 //

@@ -11,7 +11,7 @@ use crate::cipher::{self, Secret};
 pub use crate::format::KeyId;
 pub use crate::subject::Subject;
 
-/// Stores one key for each subject. `KeyStore` implements it for PostgreSQL and SQLite.
+/// Stores one key for each subject. `KeyStore` implements it for each supported database.
 ///
 /// Each method must have a timeout and be cancel-safe. Report failures with [`PersonalDataError::store`].
 #[async_trait]

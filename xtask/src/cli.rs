@@ -106,7 +106,7 @@ pub(crate) struct BookOptions {
 #[derive(Debug, Args, Serialize)]
 pub(crate) struct RunOptions {
     /// Use only this database
-    #[arg(long, value_parser = ["sqlite", "postgres"])]
+    #[arg(long, value_parser = ["sqlite", "postgres", "mysql"])]
     pub(crate) database: Option<String>,
 
     /// Repeat the random choices of an earlier run. Timing still differs

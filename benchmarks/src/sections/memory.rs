@@ -12,8 +12,8 @@ use tokio::time::sleep;
 
 use super::database::readers::read;
 use super::end_to_end::wait_for;
-use super::relay::{AGGREGATES, NoopBroker, fill, wait_for_owners};
-use crate::measure::{Bench, Comparison, Goal, side};
+use super::relay::{AGGREGATES, NoopBroker, fill, publish, wait_for_owners};
+use crate::measure::{Bench, Comparison, Goal, Side, side};
 
 /// How much more memory than an idle relay a working one may need, in MiB.
 const LIMIT: f64 = 64.0;
@@ -31,22 +31,37 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
         let measure = async || {
             let database = bench.server.database("memory").await?;
             database.outbox(1).await?;
-            let arguments = format!("{} {rows} {millis} {part}", database.name());
-            let output = Command::new(std::env::current_exe()?)
-                .args(["--postgres", &bench.server.url, "--memory", &arguments])
-                .kill_on_drop(true)
-                .output()
-                .await?;
-            let errors = String::from_utf8_lossy(&output.stderr);
-            ensure!(output.status.success(), "{}", errors.trim());
-            anyhow::Ok([String::from_utf8(output.stdout)?.trim().parse()?, LIMIT])
+            in_process(
+                bench,
+                &format!("{} {rows} {millis} {part}", database.name()),
+            )
+            .await
         };
-        let measured = bench.measure(vec![side("ours", &measure)]).await?;
         let name = format!("memory of a {part} above idle, {rows} rows to {receiver}");
-        let (limit, goal) = (format!("the limit of {LIMIT} MiB"), Goal::AtMost(1.0));
-        results.push(measured.compare_figures(name, limit, "MiB", goal, [(0, 0), (0, 1)])?);
+        results.push(compare(bench, name, side("ours", &measure)).await?);
     }
     Ok(results)
+}
+
+/// Compares the result of [`in_process`] with its limit.
+pub(super) async fn compare(bench: &Bench, name: String, side: Side<'_>) -> Result<Comparison> {
+    let (limit, goal) = (format!("the limit of {LIMIT} MiB"), Goal::AtMost(1.0));
+    bench
+        .measure(vec![side])
+        .await?
+        .compare_figures(name, limit, "MiB", goal, [(0, 0), (0, 1)])
+}
+
+/// Runs [`relay`] in another process. Returns its result and the limit.
+pub(super) async fn in_process(bench: &Bench, arguments: &str) -> Result<[f64; 2]> {
+    let output = Command::new(std::env::current_exe()?)
+        .args(["--postgres", &bench.server.url, "--memory", arguments])
+        .kill_on_drop(true)
+        .output()
+        .await?;
+    let errors = String::from_utf8_lossy(&output.stderr);
+    ensure!(output.status.success(), "{}", errors.trim());
+    Ok([String::from_utf8(output.stdout)?.trim().parse()?, LIMIT])
 }
 
 /// Runs in that process: starts a relay or a reader, gives it a backlog and prints how much more memory it needed
@@ -55,11 +70,18 @@ pub(crate) async fn relay(bench: &Bench, arguments: &str) -> Result<()> {
     let mut arguments = arguments.split(' ');
     let mut next = || arguments.next().context("an argument is missing");
     let (database, rows, millis) = (next()?, next()?.parse::<i64>()?, next()?.parse()?);
-    let outbox = bench.server.existing_database(database).outbox(5).await?;
     let broker = NoopBroker::default();
     let slow = Slow(broker.clone(), Duration::from_millis(millis));
+    let part = next()?;
+    if part == "mysql" {
+        let (outbox, idle) = (super::mysql::connect(database).await?, memory("VmRSS:")?);
+        publish(&outbox, slow, rows).await?;
+        println!("{}", (memory("VmHWM:")? - idle) / 1_024.0);
+        return broker.check(rows);
+    }
+    let outbox = bench.server.existing_database(database).outbox(5).await?;
     let mut tasks = JoinSet::new();
-    if next()? == "reader" {
+    if part == "reader" {
         read(&outbox, "bench", Arc::new(slow), &mut tasks).await?;
     } else {
         let relay = Relay::new(outbox.clone(), slow);

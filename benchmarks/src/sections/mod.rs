@@ -12,7 +12,6 @@ mod import;
 mod inbox;
 mod latency;
 pub(crate) mod memory;
-#[cfg(feature = "mysql")]
 mod mysql;
 mod peers;
 mod relay;
@@ -35,8 +34,8 @@ pub(crate) struct Section {
 }
 
 macro_rules! sections {
-    ($($(#[$condition:meta])? $name:literal, $about:literal, $run:path;)+) => {
-        &[$($(#[$condition])? Section { name: $name, about: $about, run: |bench| Box::pin($run(bench)) }),+]
+    ($($name:literal, $about:literal, $run:path;)+) => {
+        &[$(Section { name: $name, about: $about, run: |bench| Box::pin($run(bench)) }),+]
     };
 }
 
@@ -59,7 +58,6 @@ const ALL: &[Section] = sections! {
     "saga", "the steps of sagas", saga::run;
     "console", "the pages of the web console on large tables", console::run;
     "sqlite", "commit, publish and handle on SQLite", sqlite::run;
-    #[cfg(feature = "mysql")]
     "mysql", "commit, publish and handle on MySQL or MariaDB", mysql::run;
     "publish", "publish a backlog to brokers", brokers::publish;
     "consume", "receive from brokers", brokers::consume;

@@ -12,6 +12,7 @@ use sqlx::mysql::{MySql, MySqlConnectOptions, MySqlPool, MySqlPoolOptions};
 use tokio::time::Instant;
 
 use super::inbox::{ACCOUNTS, handle, messages};
+use super::memory;
 use super::relay::{AGGREGATES, NoopBroker, publish};
 use super::sqlite::RESET_POSITIONS;
 use crate::domain::{Account, CREATE_ACCOUNTS, Deposited, commit_deposits};
@@ -19,6 +20,7 @@ use crate::load;
 use crate::measure::{Bench, Comparison, Goal, side};
 
 const CONSUMER: &str = "bench.on-mysql";
+const DATABASE: &str = "outbox_bench_mysql";
 const WORKERS: u8 = 8;
 const ACCOUNTS_PER_WRITER: i64 = 50;
 
@@ -71,23 +73,38 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     ];
     let (name, goal) = (format!("MySQL, drain {rows} rows"), [Goal::AtLeast(2.0)]);
     results.extend(bench.measure(sides).await?.compare(name, "rows/s", &goal)?);
+    let measure = async || {
+        script(outbox.pool(), RESET_POSITIONS).await?;
+        memory::in_process(bench, &format!("{DATABASE} {rows} 10 mysql")).await
+    };
+    let name = format!("MySQL, memory of a relay, {rows} rows to a slow broker");
+    results.push(memory::compare(bench, name, side("ours", &measure)).await?);
     outbox.pool().close().await;
     Ok(results)
 }
 
-/// Replaces the database of this section.
-async fn new_outbox() -> Result<Outbox<MySql>> {
+fn server_options() -> Result<MySqlConnectOptions> {
     let url = std::env::var("OUTBOX_TEST_MYSQL_URL");
     let url = url.context("set OUTBOX_TEST_MYSQL_URL to a MySQL or MariaDB server")?;
-    let options: MySqlConnectOptions = url.parse().context("invalid MySQL URL")?;
-    let server = MySqlPool::connect_with(options.clone()).await?;
-    script(&server, "DROP DATABASE IF EXISTS outbox_bench_mysql").await?;
-    script(&server, "CREATE DATABASE outbox_bench_mysql").await?;
+    url.parse().context("invalid MySQL URL")
+}
+
+/// Replaces the database of this section.
+async fn new_outbox() -> Result<Outbox<MySql>> {
+    let server = MySqlPool::connect_with(server_options()?).await?;
+    let replace = format!("DROP DATABASE IF EXISTS {DATABASE}; CREATE DATABASE {DATABASE}");
+    sqlx::raw_sql(sqlx::AssertSqlSafe(replace))
+        .execute(&server)
+        .await?;
     server.close().await;
+    connect(DATABASE).await
+}
+
+pub(super) async fn connect(database: &str) -> Result<Outbox<MySql>> {
     // One connection more than handlers, for the other tasks of a consumer.
     let connections = u32::from(WORKERS) + 1;
-    let options = options
-        .database("outbox_bench_mysql")
+    let options = server_options()?
+        .database(database)
         .disable_statement_logging();
     let pool = MySqlPoolOptions::new()
         .min_connections(connections)

@@ -21,6 +21,11 @@ pub async fn commit<DB: Backend>(
     if backend == DbBackend::Sqlite && transaction.execute_unprepared("BEGIN").await.is_ok() {
         return Err(outbox_runtime::Error::MustRollBack.into());
     }
+    // So does a deadlock on MySQL. Outside of a transaction, a savepoint is gone at once.
+    let probe = "SAVEPOINT outbox_probe; RELEASE SAVEPOINT outbox_probe";
+    if backend == DbBackend::MySql && transaction.execute_unprepared(probe).await.is_err() {
+        return Err(outbox_runtime::Error::MustRollBack.into());
+    }
     let insert = Statement::from_sql_and_values(backend, events.sql(), [events.parameter().into()]);
     transaction.execute_raw(insert).await?;
     transaction.commit().await?;

@@ -96,3 +96,5 @@ macro_rules! connection_trait {
 connection_trait!(Postgres);
 #[cfg(feature = "sqlite")]
 connection_trait!(Sqlite);
+#[cfg(feature = "mysql")]
+connection_trait!(MySql);

@@ -27,7 +27,7 @@ use crate::{Erasure, PersonalDataError, cipher};
 
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// The keys of all subjects in PostgreSQL or SQLite, each wrapped (encrypted) with a master key.
+/// The keys of all subjects in a database, each wrapped (encrypted) with a master key.
 ///
 /// Pass it to [`SubjectKeys::new`](crate::SubjectKeys::new). It has its own pool of up to 8 connections, because a
 /// handler that needs a key already holds a connection. Clones share the pool.
@@ -43,7 +43,7 @@ impl KeyStore {
     ///
     /// `url` begins with `postgres://` or `sqlite:`. On SQLite, the store needs a file of its own.
     ///
-    /// The unfinished feature `mysql` adds `mysql://` and `mariadb://`, only together with `testing`. The server needs
+    /// The feature `mysql` adds `mysql://` and `mariadb://`. The server needs
     /// `innodb_flush_log_at_trx_commit = 1`; otherwise, a crash can lose keys and erasures.
     ///
     /// # Errors

@@ -75,9 +75,9 @@ impl Pool {
                 ))
             }
             #[cfg(feature = "mysql")]
-            Some("mysql" | "mariadb") => Self::mysql(url.parse().map_err(invalid)?, None),
+            Some("mysql" | "mariadb") => Ok(Self::mysql(url.parse().map_err(invalid)?, None)),
             _ => Err(PersonalDataError::configuration(
-                "the URL of the key store must begin with `postgres://` or `sqlite:`, and `outbox-personal-data` needs \
+                "the URL of the key store must begin with `mysql://`, `postgres://` or `sqlite:`, and `outbox-personal-data` needs \
                  the feature of that name",
             )),
         }
@@ -100,10 +100,10 @@ impl Pool {
         }
         #[cfg(feature = "mysql")]
         if let Some(pool) = pool.downcast_ref::<sqlx::MySqlPool>() {
-            return Self::mysql((*pool.connect_options()).clone(), Some(pool));
+            return Ok(Self::mysql((*pool.connect_options()).clone(), Some(pool)));
         }
         Err(PersonalDataError::configuration(
-            "the key store can't use the database of this pool; enable the feature `postgres` or `sqlite` of \
+            "the key store can't use the database of this pool; enable the feature `mysql`, `postgres` or `sqlite` of \
              `outbox-personal-data`",
         ))
     }
@@ -119,20 +119,9 @@ impl Pool {
     }
 
     #[cfg(feature = "mysql")]
-    fn mysql(
-        options: sqlx::mysql::MySqlConnectOptions,
-        of_user: Option<&sqlx::MySqlPool>,
-    ) -> Result<Self, PersonalDataError> {
-        if !cfg!(feature = "testing") {
-            return Err(PersonalDataError::configuration(
-                "the key store on MySQL and MariaDB is unfinished, and runs only in tests; use PostgreSQL or SQLite",
-            ));
-        }
+    fn mysql(options: sqlx::mysql::MySqlConnectOptions, of_user: Option<&sqlx::MySqlPool>) -> Self {
         let pool = of_user.map_or_else(PoolOptions::new, |pool| pool.options().clone());
-        Ok(Self::MySql(
-            limited(pool).connect_lazy_with(options),
-            of_user.cloned(),
-        ))
+        Self::MySql(limited(pool).connect_lazy_with(options), of_user.cloned())
     }
 
     /// Gets a connection for one operation. The wait and all statements together have `limit`.

@@ -205,6 +205,8 @@ impl From<Error> for Failure {
         let kind = match error {
             // After a retry, the inbox shows whether the commit was successful.
             Error::CommitOutcomeUnknown { .. } => FailureKind::Transient,
+            // Its inbox row shows whether the transaction was committed early.
+            _ if error.is_transaction_over() => FailureKind::Transient,
             _ => error.failure_kind(),
         };
         Self {

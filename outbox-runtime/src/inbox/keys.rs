@@ -43,6 +43,7 @@ impl<'a> KeyedMessage<'a> {
             idempotency_key: self.key,
             lane,
             metadata: &self.message.metadata,
+            token: 0,
         }
     }
 

@@ -116,7 +116,7 @@ impl Service {
         self.begin_with(Begin::WithLockTimeout).await
     }
 
-    async fn begin_with(&self, kind: Begin) -> Result<WriteTransaction, Error> {
+    pub(crate) async fn begin_with(&self, kind: Begin) -> Result<WriteTransaction, Error> {
         let statement = self.store.begin_statement(kind);
         let permit = self.write_permit().await?;
         // Otherwise, all callers would contain this future, even if they already have a transaction.

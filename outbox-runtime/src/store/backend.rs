@@ -13,7 +13,7 @@ use super::{
 };
 
 /// A supported database: `sqlx::Sqlite` with the cargo feature `sqlite`, `sqlx::Postgres` with `postgres`,
-/// `sqlx::MySql` with `mysql` (unfinished).
+/// `sqlx::MySql` with `mysql`.
 ///
 /// The trait is sealed: its supertraits are private, one for each part of the runtime.
 ///
@@ -26,7 +26,7 @@ use super::{
 /// ```
 #[diagnostic::on_unimplemented(
     message = "`{Self}` is not a supported database",
-    note = "enable the cargo feature `sqlite` or `postgres` of outbox-runtime and use `sqlx::Sqlite` or `sqlx::Postgres`"
+    note = "enable the cargo feature `sqlite`, `postgres` or `mysql` of outbox-runtime and use `sqlx::Sqlite`, `sqlx::Postgres` or `sqlx::MySql`"
 )]
 pub trait Backend:
     Values

@@ -67,6 +67,8 @@ pub struct Capabilities {
     pub(crate) has_atomic_operations: bool,
     /// A migration is one transaction, with which its lock ends.
     pub(crate) has_atomic_migrations: bool,
+    /// DDL commits the open transaction, and a deadlock ends it. The connection then continues in a new one.
+    pub(crate) commits_implicitly: bool,
     /// Ids can be taken without a write transaction.
     pub(crate) has_sequences: bool,
     pub(crate) has_schemas: bool,

@@ -16,8 +16,8 @@ use super::{
     DueRequest, Error, FailedRetry, FindingRow, HealthReport, JournalEntry, LaneRequest, LogRead,
     LogRequest, MessageToPark, Migration, MovedEvents, Names, NoteRow, OperatorAction, ParkResult,
     PooledSession, RelayReport, RemovalRequest, RemovalResult, Renewal, Replication, ServerState,
-    Session, ShardLease, ShardSet, Signals, SqlResult, Store, TakeResult, TypedStore, UsedList,
-    Writers, created_objects, missing_migrations,
+    Session, ShardLease, ShardSet, Signals, SqlResult, Store, TakeResult, TakenMessage, TypedStore,
+    UsedList, Writers, created_objects, missing_migrations,
 };
 use crate::domain::Shard;
 
@@ -89,6 +89,7 @@ impl<DB: Backend<Connection: Sync>> Driver for TypedDriver<DB> {
     fn begin_statement(&self, kind: Begin) -> &'static str {
         match kind {
             Begin::Work => DB::BEGIN,
+            Begin::Commit => DB::BEGIN_COMMIT,
             Begin::Own => DB::BEGIN_OWN,
             Begin::WithLockTimeout => DB::BEGIN_WITH_LOCK_TIMEOUT,
         }
@@ -239,6 +240,7 @@ steps! { |connection, store|
 
     fn claim(claim: Claim<'a>) -> Result<ClaimResult, Error>;
     fn claim_all(claims: &'a [Claim<'a>]) -> Result<Vec<ClaimResult>, Error>;
+    fn undo_claim(claim: Claim<'a>, taken: Option<(&'a str, &'a TakenMessage)>) -> SqlResult<bool>;
 
     fn lock_shards(instance: Uuid, shards: &'a [ShardLease], anchor: Anchor) -> SqlResult<Vec<(Shard, i64)>>;
     fn due_events(request: DueRequest) -> SqlResult<Vec<DueEvent>>;

@@ -219,7 +219,8 @@ pub enum Error {
     /// An event exceeds one of the [`EventLimits`](crate::EventLimits).
     #[error(
         "an event {event_type} is too large: its `{option}` must be at most {limit}, got {size}; store the data \
-         elsewhere and refer to it, or raise the limit with `OutboxBuilder::event_limits`"
+         elsewhere and refer to it, or raise the limit with `OutboxBuilder::event_limits` (on MySQL, also \
+         `max_allowed_packet`)"
     )]
     EventTooLarge {
         /// The event type.
@@ -370,7 +371,7 @@ pub enum Error {
         /// The number of leases. That of a crashed instance ends after its duration.
         leases: u64,
     },
-    /// The version of PostgreSQL or SQLite is not supported.
+    /// The version of the database is not supported.
     #[error("{database} {found} is too old; upgrade it to {oldest} or newer")]
     DatabaseTooOld {
         /// `PostgreSQL` or `SQLite`.

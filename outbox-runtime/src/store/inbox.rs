@@ -3,7 +3,7 @@ use std::future::Future;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::{Dialect, Error, Session, SqlResult, Store, TypedStore};
+use super::{Dialect, Error, Session, SqlResult, Store, TakenMessage, TypedStore};
 use crate::domain::Metadata;
 
 /// The inbox row that a handler's transaction writes first.
@@ -18,6 +18,8 @@ pub struct Claim<'a> {
     pub lane: Option<&'a str>,
     /// The metadata of the message.
     pub metadata: &'a Metadata,
+    /// Tells the row of this attempt from that of another one, for [`InboxStore::undo_claim`].
+    pub token: i64,
 }
 
 /// The result of a claim.
@@ -65,6 +67,17 @@ pub trait InboxStore: Dialect {
         store: &TypedStore<Self>,
         claims: &[Claim<'_>],
     ) -> impl Future<Output = Result<Vec<ClaimResult>, Error>> + Send;
+
+    /// Removes the inbox row if an implicit commit has stored this claim, and returns whether it has. A message that was
+    /// taken from a lane returns to its place.
+    fn undo_claim(
+        _connection: &mut Self::Connection,
+        _store: &TypedStore<Self>,
+        _claim: Claim<'_>,
+        _taken: Option<(&str, &TakenMessage)>,
+    ) -> impl Future<Output = SqlResult<bool>> + Send {
+        async { Ok(false) }
+    }
 }
 
 /// The inbox.

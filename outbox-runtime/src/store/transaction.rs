@@ -11,6 +11,8 @@ use super::{Names, PooledSession};
 pub enum Begin {
     /// [`TransactionStore::BEGIN`]
     Work,
+    /// [`TransactionStore::BEGIN_COMMIT`]
+    Commit,
     /// [`TransactionStore::BEGIN_OWN`]
     Own,
     /// [`TransactionStore::BEGIN_WITH_LOCK_TIMEOUT`]
@@ -30,6 +32,9 @@ pub struct ServerState {
 pub trait TransactionStore: Database {
     /// The statement that begins a transaction that will write.
     const BEGIN: &'static str;
+
+    /// The same for a transaction that only writes the staged changes of a commit, and stops at the first error.
+    const BEGIN_COMMIT: &'static str = Self::BEGIN;
 
     /// The same for a transaction without code of the user, which is never idle for long.
     const BEGIN_OWN: &'static str = Self::BEGIN;
@@ -84,6 +89,13 @@ pub trait TransactionStore: Database {
     fn check_transaction(
         connection: &mut Self::Connection,
     ) -> impl Future<Output = Result<(), sqlx::Error>> + Send;
+
+    /// Fails if a transaction of the runtime has ended implicitly. It can release all savepoints.
+    fn check_same_transaction(
+        _connection: &mut Self::Connection,
+    ) -> impl Future<Output = Result<(), sqlx::Error>> + Send {
+        async { Ok(()) }
+    }
 
     /// Checks the transaction like [`check_transaction`](Self::check_transaction), and commits it. The caller must then
     /// drop the transaction.

@@ -9,7 +9,7 @@ use super::work::UnitOfWork;
 use crate::domain::CommitFlag;
 use crate::fault::Point;
 use crate::service::{AfterCommit, Service, WriteTransaction, dead_connection, fault_point};
-use crate::store::{self, Backend, Error, Signal};
+use crate::store::{self, Backend, Begin, Error, Signal};
 use crate::telemetry::metrics::{COMMIT_DURATION, EVENTS};
 use crate::telemetry::spans;
 
@@ -122,6 +122,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         after: AfterCommit,
         progress: &CommitProgress,
     ) -> Result<Option<WriteTransaction>, Error> {
+        self.session.begin = Begin::Commit;
         let mut written = self.write_staged(self.is_joined).await?;
         written.add(earlier);
         progress.set_committing();
@@ -196,9 +197,13 @@ impl<DB: Backend> UnitOfWork<'static, DB> {
         let written = write.instrument(span.clone()).await;
         let written = written.inspect_err(|_| spans::failed(&span, "transient"))?;
         match self.session.link {
-            Link::Transaction(transaction) => {
+            Link::Transaction(mut transaction) => {
                 // The next handler must not write outside of a transaction.
                 transaction.require_open()?;
+                if DB::CAPABILITIES.commits_implicitly && written.needs_check {
+                    let check = DB::check_same_transaction(transaction.connection().typed::<DB>()?);
+                    check.await.map_err(Error::database("continuing a batch"))?;
+                }
                 Ok((transaction, written))
             }
             _ => Err(Error::MustRollBack),

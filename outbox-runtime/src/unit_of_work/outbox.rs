@@ -136,7 +136,8 @@ impl<DB: Backend> Outbox<DB> {
     /// are running, [`Error::Database`] if the database fails.
     ///
     /// # Cancel safety
-    /// All migrations run in one transaction, so a cancelled call applies all of them or none.
+    /// All migrations run in one transaction, so a cancelled call applies all of them or none. On MySQL, the next call
+    /// continues.
     pub async fn migrate(&self) -> Result<(), Error> {
         self.inner.store.migrate().await
     }
@@ -205,7 +206,8 @@ impl<DB: Backend> fmt::Debug for Outbox<DB> {
 }
 
 impl<DB: Backend> OutboxBuilder<DB> {
-    /// Sets the PostgreSQL schema of the outbox tables. Default: the schema of the connection. On SQLite, use
+    /// Sets the schema of the outbox tables, which on MySQL is a database.
+    /// Default: the schema of the connection. On SQLite, use
     /// a [`prefix`](Self::prefix) or a separate file.
     #[must_use]
     pub fn schema(mut self, schema: impl Into<String>) -> Self {

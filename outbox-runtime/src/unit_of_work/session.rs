@@ -2,7 +2,7 @@ use super::group::Member;
 use super::outbox::Outbox;
 use crate::domain::Tenants;
 use crate::service::{Connection, WriteTransaction};
-use crate::store::{Backend, Error};
+use crate::store::{Backend, Begin, Error};
 
 /// The access of a unit of work to the database.
 pub(crate) struct Session<'a, DB: Backend> {
@@ -11,6 +11,8 @@ pub(crate) struct Session<'a, DB: Backend> {
     setting: Option<(&'static str, Option<String>)>,
     /// Whether the unit of work has asked for the connection.
     pub(super) is_used: bool,
+    /// The kind of transaction that it begins.
+    pub(super) begin: Begin,
 }
 
 /// The connection of a session.
@@ -33,6 +35,7 @@ impl<'a, DB: Backend> Session<'a, DB> {
             link,
             setting: None,
             is_used: false,
+            begin: Begin::Work,
         }
     }
 
@@ -83,7 +86,7 @@ impl<'a, DB: Backend> Session<'a, DB> {
             // Return the connection before the transaction acquires one, so that a pool with one
             // connection is enough.
             self.link = Link::Idle;
-            self.link = Link::Transaction(outbox.inner.begin_write().await?);
+            self.link = Link::Transaction(outbox.inner.begin_with(self.begin).await?);
         }
         if let Some((name, value)) = self.setting.clone() {
             if let Link::Transaction(transaction) = &mut self.link {

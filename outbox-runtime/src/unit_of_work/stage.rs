@@ -47,6 +47,8 @@ pub(crate) struct Stage<DB: Backend> {
     entities: EntityWrites,
     /// The event types and business keys that were cancelled (`true`) or scheduled again (`false`), in order.
     cancellations: Vec<(&'static str, String, bool)>,
+    /// The number of events that [`take_early`](Self::take_early) has taken. They keep their indexes.
+    early_events: usize,
     /// The index of the forwarded event.
     forwarded: Option<usize>,
     /// Whether an event was staged or scheduled. It may be written or rolled back.
@@ -76,6 +78,7 @@ impl<DB: Backend> Stage<DB> {
             watched: Vec::new(),
             entities: EntityWrites::default(),
             cancellations: Vec::new(),
+            early_events: 0,
             forwarded: None,
             had_events: false,
         }
@@ -108,7 +111,7 @@ impl<DB: Backend> Stage<DB> {
     }
 
     pub(crate) fn events(&self) -> usize {
-        self.batch.events.len()
+        self.early_events + self.batch.events.len()
     }
 
     /// The number of aggregates that the commit checks for unsaved events.
@@ -123,7 +126,8 @@ impl<DB: Backend> Stage<DB> {
 
     /// Keeps only the first `events` events, `watched` aggregates and `cancellations`.
     pub(crate) fn truncate(&mut self, events: usize, watched: usize, cancellations: usize) {
-        self.batch.events.truncate(events);
+        self.early_events = self.early_events.min(events);
+        self.batch.events.truncate(events - self.early_events);
         self.forwarded = self.forwarded.filter(|&index| index < events);
         // The sequences of removed events can be used again.
         self.sequences.clear();
@@ -241,7 +245,7 @@ impl<DB: Backend> Stage<DB> {
         let aggregate =
             aggregate.map(|of| (of.aggregate_type.into(), of.aggregate_id, of.sequence));
         let row = self.event_row(encode(event, &self.scope)?, aggregate);
-        self.forwarded = Some(self.batch.events.len());
+        self.forwarded = Some(self.events());
         let own_header = source_time.map(|time| (SOURCE_TIME_HEADER, time));
         self.batch.events.push(EventRow { own_header, ..row });
         Ok(())
@@ -467,6 +471,12 @@ impl<DB: Backend> Stage<DB> {
         all.events = std::mem::take(&mut self.batch.events);
         all.answer = self.batch.answer.take();
         all
+    }
+
+    /// Like [`take`](Self::take), but the events still count for savepoints and the commit.
+    pub(crate) fn take_early(&mut self) -> WriteBatch<DB> {
+        self.early_events = self.events();
+        self.take()
     }
 }
 

@@ -199,7 +199,8 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     /// The connection of the transaction, for your own SQL.
     ///
     /// It opens the transaction and writes the staged changes, so that your SQL sees them. The commit writes
-    /// the events. Do not commit or roll back the transaction with SQL.
+    /// the events. Do not commit or roll back the transaction with SQL. On MySQL, `TRUNCATE` and other DDL commit it,
+    /// so the events are written first.
     ///
     /// ```
     /// # use outbox_runtime::prelude::*;
@@ -247,6 +248,9 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
         let batch = if self.is_joined {
             // The user can commit the transaction at any time, so each change needs its events.
             self.stage.take()
+        } else if DB::CAPABILITIES.commits_implicitly {
+            // So can the user's DDL.
+            self.stage.take_early()
         } else {
             self.stage.take_rows()
         };
@@ -315,7 +319,8 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
 
     /// Checks that the transaction is still open, if user code had access to the connection.
     pub(super) async fn check_transaction(&mut self) -> Result<(), Error> {
-        if self.needs_check {
+        // After an implicit end, an own transaction is followed by another one, whose commit fails.
+        if self.needs_check && (self.is_joined || !DB::CAPABILITIES.commits_implicitly) {
             DB::check_transaction(self.session.writer(&self.outbox).await?)
                 .await
                 .map_err(Error::database(

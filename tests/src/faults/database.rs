@@ -1,7 +1,9 @@
 use std::path::Path;
+use std::time::Duration;
 
 use async_trait::async_trait;
 use outbox_runtime::Metadata;
+use outbox_test_support::next_rng;
 use sqlx::Pool;
 
 use super::test_env::{NotExercised, Requirement, TestEnv};
@@ -36,6 +38,8 @@ pub trait FaultDb: BankDb {
 
     /// Whether a relay has a `LISTEN` connection.
     const HAS_LISTENER: bool;
+    /// Extends all leases. An operation must finish within a third of one, however many statements it has.
+    const LEASE_FACTOR: u32 = 1;
     /// Selects the time of the newest event in seconds since 1970.
     const NEWEST_EVENT_TIME: &'static str;
 
@@ -78,10 +82,18 @@ pub trait FaultDb: BankDb {
     async fn hold_snapshot(connection: &mut Self::Connection) -> Result<(), sqlx::Error>;
 
     /// Environment variables that give a worker the database's clock.
-    fn worker_environment(env: &TestEnv<Self>) -> Vec<(String, String)>;
+    /// A server has that clock itself.
+    fn worker_environment(_: &TestEnv<Self>) -> Vec<(String, String)> {
+        Vec::new()
+    }
 
     /// Makes the database unavailable for a moment.
-    async fn cause_outage(env: &mut TestEnv<Self>);
+    async fn cause_outage(env: &mut TestEnv<Self>) {
+        let server = env.server.as_mut().expect("the run has its own server");
+        server.kill();
+        tokio::time::sleep(Duration::from_millis(next_rng().u64(100..1500))).await;
+        server.run().expect("the server restarts");
+    }
 
     /// Writes a backup of the database to a new file.
     async fn back_up(env: &TestEnv<Self>, file: &Path);
@@ -94,7 +106,9 @@ pub trait FaultDb: BankDb {
     async fn cut_connections(env: &TestEnv<Self>) -> i64;
 
     /// Cuts the `LISTEN` connections and returns their number.
-    async fn cut_listeners(env: &TestEnv<Self>) -> i64;
+    async fn cut_listeners(_: &TestEnv<Self>) -> i64 {
+        0
+    }
 }
 
 pub(super) fn schema<DB: FaultDb>() -> String {
@@ -108,7 +122,7 @@ pub(super) fn schema<DB: FaultDb>() -> String {
     )
 }
 
-/// Inserts an effect. The placeholders work on both databases.
+/// Inserts an effect. The placeholders work on PostgreSQL and SQLite.
 pub(super) const INSERT_EFFECT: &str =
     "INSERT INTO effect (consumer, message_id, aggregate_id, sequence) VALUES ($1, $2, $3, $4)";
 

@@ -11,11 +11,15 @@ mod cells;
 mod counts;
 mod database;
 mod logs;
+#[cfg(feature = "mysql")]
+mod on_mysql;
 mod on_postgres;
 mod on_sqlite;
 mod plan;
 #[cfg(feature = "brokers")]
 pub mod real;
+#[cfg(feature = "mysql")]
+mod replica;
 mod run;
 mod run_result;
 mod soak;

@@ -6,12 +6,11 @@ use async_trait::async_trait;
 use outbox_runtime::Metadata;
 use outbox_servers::command::capture;
 use outbox_servers::{Kind, Setup};
-use outbox_test_support::next_rng;
 use sqlx::postgres::PgPoolOptions;
 use sqlx::{AssertSqlSafe, Pool, Postgres};
 
 use super::database::{FaultDb, INSERT_EFFECT, effect_values};
-use super::test_env::{FakeClock, NotExercised, Requirement, TestEnv, start_server};
+use super::test_env::{NotExercised, Requirement, TestEnv, shared_url, start_database};
 use crate::Fixture;
 
 /// Locks all views and tables. After a deadlock, it is usually a worker that fails.
@@ -42,23 +41,10 @@ impl FaultDb for Postgres {
 
     async fn create_env(requirement: Requirement) -> Result<TestEnv<Self>, NotExercised> {
         if requirement == Requirement::None {
-            let variable = Kind::Postgres.variable();
-            let url = std::env::var(variable)
-                .map_err(|_| NotExercised(format!("{variable} is not set")))?;
-            let fixture = crate::postgres_on(&url).await;
+            let fixture = crate::postgres_on(&shared_url(Kind::Postgres)?).await;
             return Ok(TestEnv::new(fixture, None, None).await);
         }
-        let clock = (requirement == Requirement::Clock)
-            .then(FakeClock::new)
-            .transpose()?;
-        let environment = clock.as_ref().map(FakeClock::environment);
-        let setup = environment
-            .into_iter()
-            .flatten()
-            .fold(Setup::default(), |setup, (name, value)| {
-                setup.environment(name, value)
-            });
-        let server = start_server(Kind::Postgres, setup)?;
+        let (server, clock) = start_database(Kind::Postgres, Setup::default(), requirement)?;
         let url = server.url().to_owned();
         let pool = PgPoolOptions::new()
             .max_connections(10)
@@ -142,18 +128,6 @@ impl FaultDb for Postgres {
         let begin = "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT count(*) FROM outbox_message";
         sqlx::raw_sql(begin).execute(connection).await?;
         Ok(())
-    }
-
-    fn worker_environment(_: &TestEnv<Self>) -> Vec<(String, String)> {
-        // The server itself has the fake clock.
-        Vec::new()
-    }
-
-    async fn cause_outage(env: &mut TestEnv<Self>) {
-        let server = env.server.as_mut().expect("the run has its own server");
-        server.kill();
-        tokio::time::sleep(Duration::from_millis(next_rng().u64(100..1500))).await;
-        server.run().expect("the server restarts");
     }
 
     async fn back_up(env: &TestEnv<Self>, file: &Path) {

@@ -176,8 +176,4 @@ impl FaultDb for Sqlite {
     async fn cut_connections(_: &TestEnv<Self>) -> i64 {
         0
     }
-
-    async fn cut_listeners(_: &TestEnv<Self>) -> i64 {
-        0
-    }
 }

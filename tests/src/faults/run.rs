@@ -119,9 +119,11 @@ impl<'a, DB: FaultDb> FaultRun<'a, DB> {
 
     /// The plan of a worker with writers, a relay and consumers.
     pub fn plan(&self) -> Plan {
+        let plan = Plan::all(&self.env.fixture.url, self.address.clone());
         Plan {
             sabotage: self.settings.sabotage,
-            ..Plan::all(&self.env.fixture.url, self.address.clone())
+            lease: plan.lease * DB::LEASE_FACTOR,
+            ..plan
         }
     }
 

@@ -48,6 +48,28 @@ impl<DB: FaultDb> TestEnv<DB> {
     }
 }
 
+pub(super) fn shared_url(kind: Kind) -> Result<String, NotExercised> {
+    let variable = kind.variable();
+    std::env::var(variable).map_err(|_| NotExercised(format!("{variable} is not set")))
+}
+
+/// Starts a run's own database server, with a fake clock if that is required.
+pub(super) fn start_database(
+    kind: Kind,
+    setup: Setup,
+    requirement: Requirement,
+) -> Result<(Server, Option<FakeClock>), NotExercised> {
+    let clock = (requirement == Requirement::Clock)
+        .then(FakeClock::new)
+        .transpose()?;
+    let environment = clock.as_ref().map(FakeClock::environment);
+    let setup = environment
+        .into_iter()
+        .flatten()
+        .fold(setup, |setup, (name, value)| setup.environment(name, value));
+    Ok((start_server(kind, setup)?, clock))
+}
+
 /// Starts a server that no other test uses.
 ///
 /// # Errors

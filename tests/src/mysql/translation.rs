@@ -32,7 +32,9 @@ const EXPRESSIONS: &[Rule] = &[
     ("key,", "`key`,"),
     ("count(*) WHERE", "count(*) FROM DUAL WHERE"),
     ("OVERRIDING SYSTEM VALUE", ""),
+    ("INSERT INTO lost_commit", "INSERT IGNORE INTO lost_commit"),
     ("outbox_parked_lane ? VALUES ? ON CONFLICT DO NOTHING", "outbox_parked_lane #1 VALUES #2 ON DUPLICATE KEY UPDATE lane = lane"),
+    ("ON CONFLICT DO NOTHING", ""),
 ];
 
 /// For statements that begin with `CREATE` or `ALTER`. MySQL ignores `REFERENCES` in the definition of a column.

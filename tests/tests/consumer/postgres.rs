@@ -65,6 +65,7 @@ async fn a_duplicate_does_not_abort_the_transaction() {
     let message = message(&paid("a", 100), "order-1", 1);
     let store = Postgres::new_store(&Names::default());
     let claim = Claim {
+        token: 0,
         consumer: "c",
         idempotency_key: "k",
         lane: Some("l"),
@@ -176,6 +177,7 @@ async fn a_lane_that_becomes_free_midway_makes_no_duplicate() {
     for n in 0..3_000 {
         let key = n.to_string();
         let claim = Claim {
+            token: 0,
             consumer: "c",
             idempotency_key: &key,
             lane: Some("lane"),

@@ -4,6 +4,7 @@
 
 mod bounds;
 mod columns;
+mod ddl;
 mod migrations;
 mod relay;
 mod settings;

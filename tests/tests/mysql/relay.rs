@@ -45,6 +45,18 @@ async fn an_open_transaction_with_a_lower_id_is_not_skipped() {
     assert_awaited(&fixture, async || open.commit().await.unwrap()).await;
 }
 
+#[tokio::test]
+#[ignore = "needs MySQL"]
+async fn the_writer_of_the_book_is_not_skipped() {
+    let fixture = mysql().await;
+    let listings = include_str!("../../../book/listings/sql/mysql.sql");
+    let mut open = fixture.pool.begin().await.unwrap();
+    open.execute(listings.split_once("ANCHOR: writer").unwrap().1)
+        .await
+        .unwrap();
+    assert_awaited(&fixture, async || open.commit().await.unwrap()).await;
+}
+
 /// Only the lock of its slot shows this writer, because its row does not exist yet.
 #[tokio::test]
 #[ignore = "needs MySQL"]

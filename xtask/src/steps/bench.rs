@@ -76,6 +76,18 @@ pub(crate) fn run(workspace: &Workspace, options: &BenchOptions) -> Result<bool>
             )?);
         }
     }
+    if (options.all || options.only.iter().any(|section| section == "mysql"))
+        && let Some(programs) = super::test::mysql::programs(workspace, policy, &mut report)?
+    {
+        let setup = setup.clone().program(programs.join("mysqld"));
+        servers.push(Servers::start(
+            &[Kind::MySql],
+            setup,
+            workspace,
+            policy,
+            &mut report,
+        )?);
+    }
     servers.push(Servers::start(
         &kinds,
         setup,

@@ -10,7 +10,7 @@ use sea_orm::{
     TransactionTrait,
 };
 use sqlx::sqlite::SqliteConnectOptions;
-use sqlx::{Sqlite, SqlitePool};
+use sqlx::{AssertSqlSafe, Executor, MySql, MySqlPool, Sqlite, SqlitePool};
 use tempfile::TempDir;
 
 use crate::database::{Schema, TABLES};
@@ -27,6 +27,17 @@ async fn sqlite() -> (Outbox<Sqlite>, DatabaseConnection, TempDir) {
     let db = DatabaseConnection::from(outbox.pool().clone());
     db.execute_unprepared(TABLES).await.unwrap();
     (outbox, db, folder)
+}
+
+async fn mysql(test: &str) -> (Outbox<MySql>, DatabaseConnection) {
+    let name = format!("{test}_{}", std::process::id());
+    let server = MySqlPool::connect_lazy(&outbox_test_support::mysql_url()).unwrap();
+    let create = format!("CREATE DATABASE {name}; USE {name}; {TABLES}");
+    server.execute(AssertSqlSafe(create)).await.unwrap();
+    let pool = MySqlPool::connect_lazy_with((*server.connect_options()).clone().database(&name));
+    let outbox = Outbox::new("shop", pool.clone());
+    outbox.migrate().await.unwrap();
+    (outbox, pool.into())
 }
 
 /// The numbers of orders and events.
@@ -87,6 +98,12 @@ async fn entities_commit_with_events_on_postgres() {
     entities_commit_with_events(&outbox, &outbox.pool().clone().into()).await;
 }
 
+#[tokio::test]
+async fn entities_commit_with_events_on_mysql() {
+    let (outbox, db) = mysql("entities").await;
+    entities_commit_with_events(&outbox, &db).await;
+}
+
 async fn an_ignored_failure_forbids_the_commit<DB: Backend>(
     outbox: &Outbox<DB>,
     pool: &DatabaseConnection,
@@ -126,6 +143,13 @@ async fn an_ignored_failure_forbids_the_commit_on_postgres() {
     let outbox = Schema::new("failure").await.outbox;
     let db = outbox.pool().clone().into();
     an_ignored_failure_forbids_the_commit(&outbox, &db, "SELECT 1 / 0").await;
+}
+
+#[tokio::test]
+async fn an_ignored_failure_forbids_the_commit_on_mysql() {
+    let (outbox, db) = mysql("failure").await;
+    // Like a deadlock, it fails and ends the transaction.
+    an_ignored_failure_forbids_the_commit(&outbox, &db, "ROLLBACK; SELECT missing").await;
 }
 
 /// The statement waits for a lock when it is cancelled. The server continues it, and it fails.

@@ -55,6 +55,15 @@ impl<'a, 'b> Calls<'a, 'b> {
         self.waiting.is_empty()
     }
 
+    /// Whether the message with this token waits for its call.
+    pub(super) fn has(&self, token: i64) -> bool {
+        let mut all = self
+            .waiting
+            .iter()
+            .flat_map(|call| call.more.iter().chain([&call.first]));
+        all.any(|(row, _)| row.token == token)
+    }
+
     /// Records the effect, and adds a call for each message that has left its group.
     pub(super) fn finish(&mut self, call: Call<'a, 'b>, called: &Called) {
         call.first.1.effect = called.effect;

@@ -2,6 +2,7 @@
 //! waits for the first one, and is a duplicate if that commits.
 
 use std::borrow::Cow;
+use std::hash::{BuildHasher, RandomState};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use time::OffsetDateTime;
@@ -69,6 +70,7 @@ pub(super) struct Row<'a> {
     /// The lane of a delivered message, which must not have parked ones.
     lane: Option<String>,
     pub(super) result: ClaimResult,
+    pub(super) token: i64,
 }
 
 impl Row<'_> {
@@ -77,7 +79,10 @@ impl Row<'_> {
     }
 
     fn claim(&self) -> Claim<'_> {
-        self.keyed().claim(self.lane.as_deref())
+        Claim {
+            token: self.token,
+            ..self.keyed().claim(self.lane.as_deref())
+        }
     }
 
     fn is_duplicate(&self) -> bool {
@@ -110,6 +115,7 @@ pub(super) async fn claim<'a>(
             key,
             lane,
             result: ClaimResult::Duplicate,
+            token: RandomState::new().hash_one(()).cast_signed(),
         });
     }
     if let Some(mut transaction) = taken_in {

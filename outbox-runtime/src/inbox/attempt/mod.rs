@@ -6,12 +6,13 @@
 //! 4. **Record** the result in the spans, the log, the metrics and the circuit (`record.rs`).
 //!
 //! `batching.rs` decides which messages can share an attempt, and `calls.rs` which share a call. `loops.rs` finds
-//! handlers that trigger themselves.
+//! handlers that trigger themselves. `early_commit.rs` repairs an attempt whose handler has committed its inbox row.
 
 mod batching;
 mod call;
 mod calls;
 mod claim;
+mod early_commit;
 mod loops;
 mod record;
 mod republished;

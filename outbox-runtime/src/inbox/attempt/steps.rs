@@ -11,6 +11,7 @@ use super::batching::{Batching, sort};
 use super::call::HandlerCaller;
 use super::calls::Calls;
 use super::claim::{Item, Row, claim};
+use super::early_commit::OpenClaims;
 use super::record::Attempt;
 use crate::inbox::admission::{Admission, Ticket};
 use crate::inbox::context::Context;
@@ -67,7 +68,9 @@ impl Attempts {
             [only] => only.span.clone(),
             _ => Span::none(),
         };
-        let steps = Box::pin(self.steps(ticket, items, &mut attempts, taken_in));
+        let (mut open, progress) = (OpenClaims::default(), CommitProgress::default());
+        let steps =
+            Box::pin(self.steps(ticket, items, &mut attempts, taken_in, &mut open, &progress));
         // A panic drops the transaction, which rolls it back.
         let steps = AssertUnwindSafe(steps).catch_unwind().instrument(span);
         let mut result = tokio::select! {
@@ -78,6 +81,12 @@ impl Attempts {
                 Err(Failure::of_commit(Error::database("handling a message")(dead_connection())))
             }
         };
+        if result.is_err()
+            && open.needs_check(&progress)
+            && Box::pin(self.repair_early_commit(&open, items, &mut attempts)).await
+        {
+            result = Ok(());
+        }
         let is_handled =
             result.is_ok() && attempts.iter().any(|one| one.effect == Effect::Committed);
         if let Some(item) = items.first().filter(|_| is_handled && ticket.succeeded()) {
@@ -104,6 +113,8 @@ impl Attempts {
         items: &[Item<'_>],
         attempts: &mut [Attempt<'_>],
         taken_in: Option<WriteTransaction>,
+        open: &mut OpenClaims,
+        progress: &CommitProgress,
     ) -> Result<(), Failure> {
         let (context, connections) = (&*self.context, &self.context.connections);
         let expects_duplicates = &self.admission.crashes.expects_duplicates;
@@ -117,10 +128,13 @@ impl Attempts {
             claimed.rows.iter().map(Row::keyed),
         )
         .await?;
-        for (row, attempt) in claimed.rows.iter().zip(attempts) {
+        for (index, (row, attempt)) in claimed.rows.iter().zip(attempts).enumerate() {
             attempt.effect = self.verify(&mut transaction, row, &handled).await?;
             if attempt.effect == Effect::Committed {
                 calls.add(row, attempt);
+                if context.service.database.commits_implicitly {
+                    open.add(index, row);
+                }
             }
         }
         transaction.needs_turn = items.len() > 1
@@ -136,7 +150,7 @@ impl Attempts {
             } else {
                 Span::none()
             };
-            let progress = CommitProgress::default();
+            open.begin_call(&calls);
             let handle = Box::pin(async {
                 let mut called = self
                     .caller
@@ -146,6 +160,7 @@ impl Attempts {
                 if !calls.is_empty() {
                     let (transaction, changes) = called.work.write().await?;
                     written.add(changes);
+                    open.finish_call(&calls);
                     return Ok(Some(transaction));
                 }
                 // The last unit of work commits all, and keeps the connection if another message waits for one.
@@ -156,10 +171,11 @@ impl Attempts {
                     });
                 let next = called
                     .work
-                    .commit_with(mem::take(&mut written), after, &progress)
+                    .commit_with(mem::take(&mut written), after, progress)
                     .await;
                 let next = next.map_err(|error| {
                     called.notes.add_error(&error);
+                    open.is_commit_refused = error.is_transaction_over();
                     Failure::of_commit(error).with_notes(&called.notes)
                 })?;
                 if let Some((next, connected_at)) = next.zip(claimed.connected_at) {
@@ -174,11 +190,11 @@ impl Attempts {
                 .note_if_slow(connections, consumer, handle);
             match self
                 .caller
-                .limit_time(handle, first, &progress)
+                .limit_time(handle, first, progress)
                 .instrument(span)
                 .await?
             {
-                Some(open) => transaction = open,
+                Some(next) => transaction = next,
                 None => return Ok(()),
             }
             ticket.handler_ended();

@@ -227,7 +227,7 @@ impl Parking {
         Ok(self.report_failure(stored, lane, taken, failed))
     }
 
-    async fn record_failure(
+    pub(crate) async fn record_failure(
         &self,
         transaction: &mut WriteTransaction,
         failed: &FailedRetry,
@@ -264,7 +264,7 @@ impl Parking {
         stored
     }
 
-    fn count_failure(&self, consumer: &str, message: &Message, failure: &ParkedFailure) {
+    pub(crate) fn count_failure(&self, consumer: &str, message: &Message, failure: &ParkedFailure) {
         let context = &self.context;
         if failure.retry_after.is_some() {
             return context.counters.retried(consumer);

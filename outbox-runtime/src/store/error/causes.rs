@@ -2,7 +2,7 @@
 
 use sqlx::error::DatabaseError;
 
-use super::{Cause, Error, OnceError, classify};
+use super::{Cause, Error, OnceError, TRANSACTION_OVER, classify};
 use crate::error::error_text::duplicate_key;
 
 /// The error message of a statement whose [`Anchor`](crate::store::Anchor) does not match.
@@ -105,6 +105,11 @@ impl Error {
     pub(crate) fn is_timeout(&self) -> bool {
         matches!(self.of_client(), Some(sqlx::Error::Io(error)) if error.kind() == std::io::ErrorKind::TimedOut)
             || self.has_cause(Cause::LockTimeout)
+    }
+
+    /// Whether a commit was refused because its transaction had ended implicitly.
+    pub(crate) fn is_transaction_over(&self) -> bool {
+        matches!(self.of_client(), Some(sqlx::Error::InvalidArgument(text)) if text.starts_with(TRANSACTION_OVER))
     }
 
     pub(crate) fn is_read_only(&self) -> bool {

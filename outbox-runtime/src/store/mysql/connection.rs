@@ -8,13 +8,15 @@ use sqlx::mysql::MySql;
 use sqlx::pool::PoolConnection;
 
 use super::transaction::{COMMIT, ROLLBACK, run_checked};
-use crate::store::{PooledSession, Request, Response, Session, SqlResult};
+use crate::store::{PooledSession, Request, Response, Session, SqlResult, TransactionStore};
 
 #[derive(Default)]
 pub(super) struct Pooled {
     connection: Option<PoolConnection<MySql>>,
     /// Set before `BEGIN` is sent. sqlx counts a transaction only after the answer, so it misses a cancelled one.
     needs_rollback: bool,
+    /// Whether the transaction has a mark and its own settings.
+    is_marked: bool,
     returned: Returned,
 }
 
@@ -33,6 +35,7 @@ impl Pooled {
         Self {
             connection: Some(connection),
             needs_rollback: false,
+            is_marked: false,
             returned: Returned,
         }
     }
@@ -57,14 +60,18 @@ impl PooledSession for Pooled {
 
     fn begin(&mut self, statement: &'static str) -> BoxFuture<'_, SqlResult<()>> {
         self.needs_rollback = true;
+        self.is_marked = statement != MySql::BEGIN_COMMIT;
         Box::pin(async move { self.connection()?.begin(statement).await })
     }
 
     fn commit(&mut self) -> BoxFuture<'_, SqlResult<()>> {
         Box::pin(async move {
-            run_checked(self.connection()?, COMMIT).await?;
+            match self.is_marked {
+                true => run_checked(self.connection()?, COMMIT).await?,
+                false => self.connection()?.commit().await?,
+            }
             self.needs_rollback = false;
-            // Only this ends the transaction for sqlx without a wait.
+            // Only this ends a marked transaction for sqlx without a wait.
             self.start_rollback();
             Ok(())
         })
@@ -77,8 +84,13 @@ impl PooledSession for Pooled {
     fn rollback(&mut self) -> BoxFuture<'_, SqlResult<()>> {
         Box::pin(async move {
             self.start_rollback();
+            let sql = if self.is_marked {
+                ROLLBACK
+            } else {
+                "ROLLBACK; SELECT 1"
+            };
             // After a cancelled statement, sqlx can take an old packet for the answer. That one lacks the row.
-            if self.connection()?.fetch_all(ROLLBACK).await?.len() != 1 {
+            if self.connection()?.fetch_all(sql).await?.len() != 1 {
                 return Err(sqlx::Error::Protocol(
                     "unexpected answer to a rollback".to_owned(),
                 ));

@@ -7,6 +7,7 @@ use sqlx::mysql::{MySql, MySqlConnection};
 
 use super::dialect::{DUPLICATE_KEY, error_number};
 use super::placeholders::Bound;
+use super::settings::exceeded_limit;
 use crate::store::query::Statement;
 use crate::store::write::headers_json;
 use crate::store::{
@@ -16,7 +17,7 @@ use crate::store::{
 
 /// Limits of one insert with several events. `max_allowed_packet` limits a whole statement.
 const MAX_EVENTS: usize = 256;
-const MAX_PAYLOAD_BYTES: usize = 1 << 20;
+const MAX_BYTES: usize = 1 << 20;
 
 pub(super) async fn write_events(
     connection: &mut MySqlConnection,
@@ -54,6 +55,9 @@ pub(super) async fn write_events(
         ));
     }
     for (sql, rows) in inserts {
+        if let Some((event, _)) = rows.iter().max_by_key(|row| size(row.0, &batch.shared)) {
+            check_size(connection, event, size(event, &batch.shared)).await?;
+        }
         match insert(connection, store, sql, &batch.shared, &rows).await {
             Err(error) if error_number(&error) == Some(DUPLICATE_KEY) => {
                 return Err(batch.duplicate_event(key_taken()));
@@ -62,6 +66,32 @@ pub(super) async fn write_events(
         }
     }
     Ok(())
+}
+
+/// The bytes of the payload and the headers.
+fn size(event: &EventRow, shared: &SharedColumns) -> usize {
+    let headers = shared.of(event).headers.iter();
+    event.payload.len()
+        + headers
+            .map(|(name, value)| name.len() + value.len())
+            .sum::<usize>()
+}
+
+async fn check_size(
+    connection: &mut MySqlConnection,
+    event: &EventRow,
+    size: usize,
+) -> Result<(), Error> {
+    let limit = exceeded_limit(connection, size).await;
+    match limit.map_err(Error::database("reading max_allowed_packet"))? {
+        Some(limit) => Err(Error::EventTooLarge {
+            event_type: event.event_type.to_string(),
+            option: "payload_bytes",
+            size,
+            limit,
+        }),
+        None => Ok(()),
+    }
 }
 
 /// Checks that no business key is in the other table, and marks the rescheduled events whose key is.
@@ -126,7 +156,7 @@ async fn insert(
         let mut bound = Bound::new(statement.as_str(), &[], &[])?;
         let (mut count, mut bytes) = (0, 0);
         while let Some(&(event, due)) = rows.next_if(|row| {
-            count == 0 || count < MAX_EVENTS && bytes + row.0.payload.len() <= MAX_PAYLOAD_BYTES
+            count == 0 || count < MAX_EVENTS && bytes + size(row.0, shared) <= MAX_BYTES
         }) {
             // The server computes the first row, and so takes its lock, before it hands out an id.
             let (start, slot) = match count {
@@ -137,7 +167,7 @@ async fn insert(
                 .sql
                 .extend([start, if due.is_none() { slot.as_str() } else { "" }]);
             push_row(&mut bound, event, due, shared.of(event)).map_err(sqlx::Error::Encode)?;
-            (count, bytes) = (count + 1, bytes + event.payload.len());
+            (count, bytes) = (count + 1, bytes + size(event, shared));
         }
         bound.sql.push_str(end);
         bound.is_unique = count > 8 && !count.is_power_of_two();

@@ -6,7 +6,10 @@ use super::dialect::{DUPLICATE_KEY, error_number};
 use super::placeholders::Bound;
 use crate::store::inbox::CLAIMING;
 use crate::store::query::Statement;
-use crate::store::{Claim, ClaimResult, Error, InboxStore, TypedStore, Value};
+use crate::store::{
+    Claim, ClaimResult, Error, InboxStore, MessageToPark, ParkingStore, SqlResult, TakenMessage,
+    TypedStore, Value,
+};
 
 impl InboxStore for MySql {
     async fn claim(
@@ -20,6 +23,7 @@ impl InboxStore for MySql {
             claim.metadata.message_id.as_uuid().into(),
             claim.metadata.event_type.as_str().into(),
             claim.lane.into(),
+            claim.token.into(),
         ];
         insert(connection, &store.own.inbox_claim, &values).await
     }
@@ -35,6 +39,7 @@ impl InboxStore for MySql {
             let all = || claims.iter();
             let rows = Value::Rows(vec![
                 ("key", Value::texts(all().map(|one| one.idempotency_key))),
+                ("token", Value::integers(all().map(|one| one.token))),
                 (
                     "message_id",
                     Value::Uuids(all().map(|one| one.metadata.message_id.as_uuid()).collect()),
@@ -58,6 +63,32 @@ impl InboxStore for MySql {
             }
         }
         Ok(results)
+    }
+
+    async fn undo_claim(
+        connection: &mut MySqlConnection,
+        store: &TypedStore<Self>,
+        claim: Claim<'_>,
+        taken: Option<(&str, &TakenMessage)>,
+    ) -> SqlResult<bool> {
+        let (consumer, key) = (claim.consumer, claim.idempotency_key);
+        let undo = store.own.inbox_undo.query().bind(consumer).bind(key);
+        let is_undone = undo.bind(claim.token).count_changes(connection).await? > 0;
+        if let Some((lane, taken)) = taken.filter(|_| is_undone) {
+            let to_park = MessageToPark {
+                lane: Some(lane),
+                ..MessageToPark::untried(consumer, Some(key), &taken.message)
+            };
+            Self::park_message(connection, store, to_park).await?;
+            let restore = store.own.parked_restore.query().bind(consumer).bind(lane);
+            restore
+                .bind(claim.metadata.message_id.as_uuid())
+                .bind(taken.id)
+                .bind(taken.call_id)
+                .run(connection)
+                .await?;
+        }
+        Ok(is_undone)
     }
 }
 

@@ -58,11 +58,6 @@ impl MigrationStore for MySql {
     }
 
     async fn check_version(pool: &Pool<Self>) -> Result<(), Error> {
-        if !cfg!(feature = "fault-points") {
-            return Err(refused(
-                "the support of MySQL and MariaDB is unfinished, and runs only in tests; use PostgreSQL or SQLite",
-            ));
-        }
         // sqlx has no getter for it.
         if format!("{:?}", pool.connect_options()).contains("found_rows: false") {
             return Err(refused(

@@ -5,6 +5,7 @@ use uuid::Uuid;
 use super::history::require;
 use super::reading;
 use super::relay::shard_rows;
+use super::settings::{OTHER_COLUMNS, exceeded_limit};
 use super::transaction::LIMIT_IDLE_TIME;
 use crate::domain::Shard;
 use crate::store::parking::columns::{ParkedColumns, into_take_result};
@@ -62,6 +63,15 @@ impl ParkingStore for MySql {
             (true, _) => return Ok(ParkResult::AlreadyHandled),
             (false, true) => return Ok(ParkResult::AlreadyParked),
             (false, false) => {}
+        }
+        let size = to_park.message.payload.len() + columns.headers.as_ref().map_or(0, String::len);
+        // Half of the reserve is enough, so that each event that the outbox accepts can be parked.
+        if let Some(limit) =
+            exceeded_limit(connection, size.saturating_sub(OTHER_COLUMNS / 2)).await?
+        {
+            return Err(sqlx::Error::InvalidArgument(format!(
+                "a parked message must have at most {limit} bytes, got {size}; raise max_allowed_packet"
+            )));
         }
         let hold = sql
             .park_hold

@@ -11,6 +11,11 @@ use crate::store::{Cause, FindingRow, SqlResult, classify};
 /// The name of a variable, whether its value is refused, the consequence and the remedy.
 type Rule = (&'static str, fn(&str) -> bool, &'static str, &'static str);
 
+/// The lowest `max_allowed_packet`.
+const MIN_PACKET: usize = 4 << 20;
+/// The room in a packet for all columns of an event but its payload and its headers.
+pub(super) const OTHER_COLUMNS: usize = 64 << 10;
+
 const ONE_PRIMARY: &str =
     "the relay can't see the locks of other primaries, and can skip their events";
 const DIRTY_READS: &str = "the relay can publish events that are rolled back";
@@ -45,6 +50,12 @@ const RULES: &[Rule] = &[
         |level| level == "READ-UNCOMMITTED",
         DIRTY_READS,
         "use READ-COMMITTED",
+    ),
+    (
+        "max_allowed_packet",
+        |bytes| bytes.parse().is_ok_and(|bytes: usize| bytes < MIN_PACKET),
+        "commits with many events fail",
+        "set max_allowed_packet = 16M or more",
     ),
     (
         "completion_type",
@@ -103,6 +114,21 @@ pub(super) async fn check(connection: &mut MySqlConnection) -> SqlResult<Vec<Fin
         remedy.to_owned(),
     ));
     Ok(findings)
+}
+
+/// Returns the limit if a payload with its headers exceeds it. The server would close the connection.
+pub(super) async fn exceeded_limit(
+    connection: &mut MySqlConnection,
+    bytes: usize,
+) -> SqlResult<Option<usize>> {
+    if bytes <= MIN_PACKET - OTHER_COLUMNS {
+        return Ok(None);
+    }
+    let packet: i64 = decode(&connection.fetch_one("SELECT @@max_allowed_packet").await?)?;
+    let limit = usize::try_from(packet)
+        .unwrap_or(usize::MAX)
+        .saturating_sub(OTHER_COLUMNS);
+    Ok((bytes > limit).then_some(limit))
 }
 
 fn of_variables(variables: &BTreeMap<String, String>) -> Vec<FindingRow> {

@@ -49,6 +49,8 @@ const UNKNOWN_SESSION: u16 = 1094;
 
 impl TransactionStore for MySql {
     const BEGIN: &'static str = begin!("");
+    const BEGIN_COMMIT: &'static str =
+        "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; START TRANSACTION";
     const BEGIN_OWN: &'static str = begin!(", wait_timeout = 5");
     const BEGIN_WITH_LOCK_TIMEOUT: &'static str =
         begin!(", wait_timeout = 5, innodb_lock_wait_timeout = 1, lock_wait_timeout = 1");
@@ -78,6 +80,14 @@ impl TransactionStore for MySql {
         run_checked(
             connection,
             "SAVEPOINT outbox_probe; RELEASE SAVEPOINT outbox_probe",
+        )
+        .await
+    }
+
+    async fn check_same_transaction(connection: &mut MySqlConnection) -> SqlResult<()> {
+        run_checked(
+            connection,
+            "RELEASE SAVEPOINT outbox_mark; SAVEPOINT outbox_mark",
         )
         .await
     }
@@ -159,7 +169,8 @@ pub(super) async fn run_checked(
 ) -> SqlResult<()> {
     match connection.execute(sql).await {
         Err(error) if error_number(&error) == Some(NO_SAVEPOINT) => {
-            Err(sqlx::Error::Protocol(format!(
+            // It is not transient, because a retry would repeat what DDL has committed.
+            Err(sqlx::Error::InvalidArgument(format!(
                 "{TRANSACTION_OVER}; look for an ignored deadlock, or for COMMIT, ROLLBACK, TRUNCATE or other DDL in your code"
             )))
         }

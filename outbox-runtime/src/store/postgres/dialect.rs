@@ -42,6 +42,7 @@ impl Dialect for Postgres {
         has_server: true,
         has_atomic_operations: true,
         has_atomic_migrations: true,
+        commits_implicitly: false,
         has_sequences: true,
         has_schemas: true,
         has_settings: true,

@@ -46,6 +46,7 @@ impl Dialect for Sqlite {
         has_server: false,
         has_atomic_operations: false,
         has_atomic_migrations: true,
+        commits_implicitly: false,
         has_sequences: false,
         has_schemas: false,
         has_settings: false,

@@ -17,10 +17,7 @@ fn the_checksums_of_migrations_are_listed() {
     ] {
         for database in root.join(package).join("src/store").read_dir().unwrap() {
             let database = database.unwrap();
-            // No program outside of tests can apply these yet.
-            if database.file_name() == "mysql" {
-                continue;
-            }
+
             for file in database
                 .path()
                 .join(folder)

@@ -14,6 +14,9 @@ pub(crate) enum Cell {
     Sqlite(Fault),
     /// With the harness's own broker.
     Postgres(Fault),
+    /// With the harness's own broker.
+    #[cfg(feature = "mysql")]
+    MySql(Fault),
     /// With a real broker, on PostgreSQL.
     #[cfg(feature = "brokers")]
     Broker(BrokerFault, &'static str),
@@ -26,6 +29,8 @@ impl Cell {
         let all = faults
             .flat_map(|fault| [Self::Sqlite(fault), Self::Postgres(fault)])
             .filter(|cell| !matches!(cell, Self::Sqlite(fault) if fault.needs_standby()));
+        #[cfg(feature = "mysql")]
+        let all = all.chain(Fault::all().into_iter().map(Self::MySql));
         #[cfg(feature = "brokers")]
         let all = all.chain(
             BROKERS
@@ -58,6 +63,8 @@ impl Cell {
         let (fault, database, broker) = match self {
             Self::Sqlite(fault) => (fault.name(), Sqlite::CLI_NAME, HARNESS),
             Self::Postgres(fault) => (fault.name(), Postgres::CLI_NAME, HARNESS),
+            #[cfg(feature = "mysql")]
+            Self::MySql(fault) => (fault.name(), sqlx::MySql::CLI_NAME, HARNESS),
             #[cfg(feature = "brokers")]
             Self::Broker(fault, broker) => (fault.name(), Postgres::CLI_NAME, *broker),
         };
@@ -71,6 +78,8 @@ impl Cell {
     fn messages(&self) -> u32 {
         match self {
             Self::Sqlite(fault) | Self::Postgres(fault) => fault.messages(),
+            #[cfg(feature = "mysql")]
+            Self::MySql(fault) => fault.messages(),
             #[cfg(feature = "brokers")]
             Self::Broker(fault, _) => fault.messages(),
         }
@@ -87,6 +96,8 @@ impl Cell {
         run.finish(match self {
             Self::Sqlite(fault) => fault.run::<Sqlite>(settings, &on_progress).await,
             Self::Postgres(fault) => fault.run::<Postgres>(settings, &on_progress).await,
+            #[cfg(feature = "mysql")]
+            Self::MySql(fault) => fault.run::<sqlx::MySql>(settings, &on_progress).await,
             #[cfg(feature = "brokers")]
             Self::Broker(fault, broker) => match brokers.get(broker) {
                 Ok(server) => fault.run(server, settings, &on_progress).await,

@@ -58,7 +58,7 @@ pub(crate) async fn matrix(options: &str) -> ExitCode {
         return ExitCode::SUCCESS;
     }
     if cells.is_empty() {
-        return usage_error("no selected cell uses this database; use sqlite or postgres");
+        return usage_error("no selected cell uses this database; use sqlite, postgres or mysql");
     }
     print(&Line::Runs { runs: cells.len() });
     let (mut clean, mut brokers) = (true, Brokers::default());
@@ -75,7 +75,9 @@ pub(crate) async fn soak(options: &str) -> ExitCode {
         Err(error) => return usage_error(&error.to_string()),
     };
     let on = |key: &str| options.database.as_deref().is_none_or(|one| one == key);
-    let runs = usize::from(on(Sqlite::CLI_NAME)) + usize::from(on(Postgres::CLI_NAME));
+    let runs = usize::from(on(Sqlite::CLI_NAME))
+        + usize::from(on(Postgres::CLI_NAME))
+        + usize::from(cfg!(feature = "mysql") && on("mysql"));
     let Ok(duration) = Duration::try_from_secs_f64(options.minutes * 60.0) else {
         return usage_error("`minutes` must be greater than 0");
     };
@@ -86,6 +88,10 @@ pub(crate) async fn soak(options: &str) -> ExitCode {
     }
     if on(Postgres::CLI_NAME) {
         clean &= soak_database::<Postgres>(duration, &options).await;
+    }
+    #[cfg(feature = "mysql")]
+    if on(sqlx::MySql::CLI_NAME) {
+        clean &= soak_database::<sqlx::MySql>(duration, &options).await;
     }
     exit_code(clean)
 }

@@ -33,6 +33,10 @@ pub(crate) async fn run() -> ExitCode {
     fault::install_from_env().expect("valid fault points");
     let plan = env::var(PLAN).expect("a plan");
     let plan: Plan = serde_json::from_str(&plan).expect("a plan");
+    #[cfg(feature = "mysql")]
+    if plan.url.starts_with("mysql") {
+        return work::<sqlx::MySql>(plan).await;
+    }
     if plan.url.starts_with("postgres") {
         work::<sqlx::Postgres>(plan).await
     } else {

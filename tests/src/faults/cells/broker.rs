@@ -89,10 +89,11 @@ pub(super) async fn lossy<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
 
 /// A publish takes longer than the relay's lease.
 pub(super) async fn slow<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
-    run.broker.set_publish_delay(Duration::from_millis(900));
+    run.broker
+        .set_publish_delay(Duration::from_millis(900) * DB::LEASE_FACTOR);
     for _ in 0..2 {
         let mut plan = run.plan();
-        plan.lease = Duration::from_millis(400);
+        plan.lease = Duration::from_millis(400) * DB::LEASE_FACTOR;
         plan.publish_timeout = Duration::from_secs(5);
         run.start_worker(plan);
     }
@@ -108,7 +109,7 @@ pub(super) async fn slow_handler<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
     run.broker.set_ack_timeout(Duration::from_millis(250));
     for _ in 0..2 {
         let mut plan = run.plan();
-        plan.lease = Duration::from_millis(400);
+        plan.lease = Duration::from_millis(400) * DB::LEASE_FACTOR;
         plan.handler_delay = Duration::from_millis(700);
         plan.slow_per_mille = 40;
         run.start_worker(plan);

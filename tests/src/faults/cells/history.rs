@@ -30,6 +30,11 @@ pub(super) async fn failover<DB: FaultDb>(
 ) {
     start(run, instances).await;
     while run.problems.is_empty() && !run.is_done().await {
+        #[cfg(feature = "mysql")]
+        if server(run).kind() == outbox_servers::Kind::MySql {
+            fail_over_to_replica(run, replication).await;
+            continue;
+        }
         let standby = Standby::start(server(run), replication).await;
         match replication {
             Replication::Synchronous => fail_over_with_all_commits(run, standby).await,
@@ -98,6 +103,46 @@ async fn fail_over_and_lose_commits<DB: FaultDb>(run: &mut FaultRun<'_, DB>, sta
     drop(old_primary);
     promote_later(run).await;
     recover(run, &Contents::new(&old), &Contents::new(&new), position).await;
+}
+
+/// On MySQL, the failover without lost commits is a planned one: the primary becomes read-only first.
+#[cfg(feature = "mysql")]
+async fn fail_over_to_replica<DB: FaultDb>(run: &mut FaultRun<'_, DB>, replication: Replication) {
+    use crate::faults::replica;
+
+    let mut other = replica::start(server(run)).await;
+    wait_for_more_effects(run).await;
+    if replication == Replication::Synchronous {
+        replica::texts(server(run), "SET GLOBAL read_only = ON").await;
+    }
+    replica::catch_up_and_stop(&other, server(run)).await;
+    let position = match replication {
+        Replication::Synchronous => None,
+        Replication::Asynchronous => Some(wait_for_commits_to_lose(run).await),
+    };
+    server(run).swap_addresses(&mut other);
+    std::mem::swap(server(run), &mut other);
+    let query = format!(
+        "USE {}; {}",
+        replica::DATABASE,
+        DB::translate(&Contents::query::<DB>())
+    );
+    let contents = async |server: &mut Server| {
+        server.run().expect("the server restarts");
+        Contents::new(&replica::texts(server, &query).await)
+    };
+    // No worker knows the new address of the old primary.
+    let (new, old) = (contents(server(run)).await, contents(&mut other).await);
+    drop(other);
+    run.sleep_between(300, 1200).await;
+    replica::promote(server(run)).await;
+    match position {
+        Some(position) => recover(run, &old, &new, position).await,
+        None => {
+            wait_for_more_effects(run).await;
+            run.faults_injected += 1;
+        }
+    }
 }
 
 /// Promotes the standby after the workers had time to connect to it.

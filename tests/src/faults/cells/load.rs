@@ -60,7 +60,7 @@ pub(super) async fn recovery<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
     for _ in 0..2 {
         let mut plan = run.plan();
         plan.poll = Duration::from_millis(1);
-        plan.lease = Duration::from_millis(300);
+        plan.lease = Duration::from_millis(300) * DB::LEASE_FACTOR;
         plan.failures_per_mille = 200;
         run.start_worker(plan);
     }

@@ -15,8 +15,8 @@ pub(super) async fn paused<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
         run.sleep_between(200, 500).await;
         let number = run.rng.usize(0..3);
         run.workers[number].pause();
-        // The lease lasts 600 ms.
-        run.sleep_between(900, 1800).await;
+        tokio::time::sleep(run.plan().lease).await;
+        run.sleep_between(300, 1200).await;
         run.workers[number].resume();
         run.faults_injected += 1;
     }

@@ -30,6 +30,15 @@ macro_rules! on_both {
                 super::$name::<sqlx::Postgres>().await;
             })+
         }
+
+        #[cfg(feature = "mysql")]
+        mod on_mysql {
+            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+            #[ignore = "needs MySQL"]
+            async fn $name() {
+                super::$name::<sqlx::MySql>().await;
+            })+
+        }
     };
 }
 pub(crate) use on_both;
@@ -95,7 +104,35 @@ mod with_standby {
     }
 }
 
+#[cfg(feature = "mysql")]
+mod with_replica_on_mysql {
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs MySQL"]
+    async fn failover_synchronous_3() {
+        super::failover_synchronous_3::<sqlx::MySql>().await;
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs MySQL"]
+    async fn failover_asynchronous_1() {
+        super::failover_asynchronous_1::<sqlx::MySql>().await;
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs MySQL"]
+    async fn failover_asynchronous_3() {
+        super::failover_asynchronous_3::<sqlx::MySql>().await;
+    }
+}
+
 mod with_libfaketime {
+    #[cfg(feature = "mysql")]
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs libfaketime and MySQL"]
+    async fn database_clock_on_mysql() {
+        super::database_clock::<sqlx::MySql>().await;
+    }
+
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     #[ignore = "needs libfaketime"]
     async fn database_clock_on_sqlite() {

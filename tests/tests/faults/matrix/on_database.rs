@@ -48,3 +48,10 @@ async fn failover_synchronous_on_postgres() {
 async fn failover_asynchronous_on_postgres() {
     check::<sqlx::Postgres>(Fault::Failover(Replication::Asynchronous, 3), 200).await;
 }
+
+#[cfg(feature = "mysql")]
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs MySQL"]
+async fn failover_asynchronous_on_mysql() {
+    check::<sqlx::MySql>(Fault::Failover(Replication::Asynchronous, 3), 200).await;
+}

@@ -33,7 +33,7 @@ pub(crate) fn matrix(workspace: &Workspace, options: &FaultsOptions) -> Result<b
     }
     // Cells on real brokers start their own servers.
     let brokers = match options.run.database.as_deref() {
-        Some("sqlite") => &[][..],
+        Some("sqlite" | "mysql") => &[][..],
         _ => &[Kind::Nats, Kind::Kafka, Kind::RabbitMq, Kind::Redis],
     };
     let command = program(workspace, "matrix", options)?;
@@ -58,7 +58,9 @@ fn run(
     needs::find_build_libraries(policy, &mut report)?;
     let databases = match options.database.as_deref() {
         Some("sqlite") => &[][..],
-        _ => &[Kind::Postgres],
+        Some("mysql") => &[Kind::MySql],
+        Some(_) => &[Kind::Postgres],
+        None => &[Kind::Postgres, Kind::MySql],
     };
     let servers = Servers::start(databases, Setup::default(), workspace, policy, &mut report)?;
     for kind in brokers.iter().copied() {

@@ -19,9 +19,9 @@ pub(super) fn steps(workspace: &Workspace, policy: Policy, report: &mut Report) 
     report.step("drivers: formatting", || {
         outcome_of(drivers.cargo().args(["fmt", "--check"]))
     })?;
-    let kinds = [Kind::Postgres];
+    let kinds = [Kind::Postgres, Kind::MySql];
     let servers = Servers::start(&kinds, Setup::default(), workspace, policy, report)?;
-    if servers.running.is_empty() {
+    if servers.running.len() < kinds.len() {
         return Ok(());
     }
     report.step("drivers: clippy and tests", || {

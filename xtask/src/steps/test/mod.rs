@@ -9,7 +9,7 @@ mod drivers;
 mod fault_points;
 mod features;
 mod invariants;
-mod mysql;
+pub(super) mod mysql;
 pub(super) mod needs;
 mod parts;
 mod quick;

@@ -1,5 +1,6 @@
 //! Runs all tests with `mysql` in their name on MariaDB, and again on MySQL.
 
+use std::path::PathBuf;
 use std::process::Command;
 
 use anyhow::Result;
@@ -35,6 +36,21 @@ pub(super) fn steps(
         anyhow::Ok(())
     };
     run("tests on MariaDB", Setup::default(), nextest, report)?;
+    if let Some(programs) = programs(workspace, policy, report)? {
+        // For the tests that start their own server.
+        nextest.env(PROGRAMS, &programs);
+        let setup = Setup::default().program(programs.join("mysqld"));
+        run("tests on MySQL", setup, nextest, report)?;
+    }
+    Ok(())
+}
+
+/// Finds or installs MySQL, and returns the folder of its programs.
+pub(in crate::steps) fn programs(
+    workspace: &Workspace,
+    policy: Policy,
+    report: &mut Report,
+) -> Result<Option<PathBuf>> {
     let folder = workspace.tools.join("mysql");
     let find = || {
         current::find(
@@ -44,11 +60,5 @@ pub(super) fn steps(
             policy,
         )
     };
-    if report.step("find MySQL", find)? {
-        // For the tests that start their own server.
-        nextest.env(PROGRAMS, folder.join("bin"));
-        let setup = Setup::default().program(folder.join("bin/mysqld"));
-        run("tests on MySQL", setup, nextest, report)?;
-    }
-    Ok(())
+    Ok(report.step("find MySQL", find)?.then(|| folder.join("bin")))
 }

@@ -230,6 +230,7 @@ impl<'a> Inbox<'a> {
             idempotency_key,
             lane: None,
             metadata,
+            token: 0,
         };
         let is_handled = self.database.read(|reader| reader.is_handled(claim));
         is_handled.await.map(Some)

@@ -12,7 +12,7 @@ pub trait Syntax: Dialect {
     const IDENTITY: &'static str;
     /// The columns that identify a row of `c` within one statement.
     const ROW_ID: &'static str;
-    /// The word with which a common table expression is evaluated once. Empty if there is none.
+    /// The word with which a common table expression is evaluated once. Empty without such a word.
     const MATERIALIZED: &'static str = "MATERIALIZED";
     /// [`BIGINT`](Self::BIGINT) as the target of a cast.
     const BIGINT_IN_CAST: &'static str = Self::BIGINT;

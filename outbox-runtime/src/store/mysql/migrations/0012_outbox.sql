@@ -59,8 +59,10 @@ CREATE TABLE IF NOT EXISTS outbox_message (
 ) ENGINE InnoDB ROW_FORMAT DYNAMIC CHARACTER SET utf8mb4
 /*!80000 COLLATE utf8mb4_0900_bin */ /*M! COLLATE utf8mb4_nopad_bin */;
 
+-- `row_key` keeps business keys unique. A unique index would lock the neighbours of a cancelled event, so that
+-- transactions with different keys could deadlock.
 CREATE TABLE IF NOT EXISTS outbox_scheduled (
-    id BIGINT NOT NULL AUTO_INCREMENT PRIMARY KEY,
+    id BIGINT NOT NULL AUTO_INCREMENT,
     due_at DATETIME(6) NOT NULL,
     shard SMALLINT,
     message_id BINARY(16) NOT NULL DEFAULT (unhex(replace(uuid(), '-', ''))),
@@ -78,10 +80,14 @@ CREATE TABLE IF NOT EXISTS outbox_scheduled (
     headers LONGTEXT,
     business_key VARCHAR(500),
     payload LONGTEXT NOT NULL,
+    row_key BINARY(16) NOT NULL DEFAULT (coalesce(
+        unhex(left(sha2(concat(char_length(event_type), ':', event_type, business_key), 256), 32)), message_id
+    )) PRIMARY KEY,
     CHECK (shard BETWEEN 0 AND 63 AND schema_version > 0),
     CHECK (headers IS NULL OR json_valid(headers)),
     CHECK ((aggregate_type IS NULL) = (aggregate_id IS NULL)),
-    UNIQUE INDEX outbox_scheduled_business_key (business_key, event_type),
+    INDEX outbox_scheduled_id (id),
+    INDEX outbox_scheduled_business_key (business_key, event_type),
     INDEX outbox_scheduled_correlation (correlation_id(100)),
     INDEX outbox_scheduled_due (due_at, id)
 ) ENGINE InnoDB ROW_FORMAT DYNAMIC CHARACTER SET utf8mb4
@@ -139,12 +145,14 @@ CREATE TABLE IF NOT EXISTS outbox_counter (
 ) ENGINE InnoDB ROW_FORMAT DYNAMIC CHARACTER SET utf8mb4
 /*!80000 COLLATE utf8mb4_0900_bin */ /*M! COLLATE utf8mb4_nopad_bin */;
 
+-- By its random `token`, a failed attempt finds out whether DDL has committed its row.
 CREATE TABLE IF NOT EXISTS inbox_message (
     consumer VARCHAR(255) NOT NULL,
     idempotency_key VARCHAR(500) NOT NULL,
     message_id BINARY(16) NOT NULL,
     event_type TEXT NOT NULL,
     processed_at DATETIME(6) NOT NULL DEFAULT (utc_timestamp(6)),
+    token BIGINT,
     PRIMARY KEY (consumer, idempotency_key),
     INDEX inbox_message_processed_at (processed_at),
     INDEX inbox_message_id (message_id)

@@ -1,5 +1,5 @@
 -- ?1 handlers of a program as [{"consumer", "event_type", "oldest", "newest"}, ...], ?2 whether the list changes,
--- because one of them is new or may be ended, ?3 consumer group. Also registers the group if there is none. Has no
+-- because one of them is new or may be ended, ?3 consumer group. Also registers a missing group. Has no
 -- effect if there is another one.
 INSERT INTO inbox_group (only_row, consumer_group) VALUES (1, ?3)
 ON DUPLICATE KEY UPDATE consumer_list = consumer_list + (?2 AND consumer_group = ?3);

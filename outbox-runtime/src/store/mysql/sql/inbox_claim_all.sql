@@ -1,5 +1,5 @@
 -- ?1 consumer, ?2 its claims, ?3 their lanes. Like inbox_claim.sql. It inserts all rows or none.
-INSERT INTO inbox_message (consumer, idempotency_key, message_id, event_type)
-SELECT ?1, given.key, unhex(given.message_id), given.event_type FROM rows_of(?2) AS given
+INSERT INTO inbox_message (consumer, idempotency_key, message_id, event_type, token)
+SELECT ?1, given.key, unhex(given.message_id), given.event_type, given.token FROM rows_of(?2) AS given
 WHERE last_insert_id(connection_id()) IS NOT NULL
     AND NOT EXISTS (SELECT 1 FROM outbox_parked_lane WHERE consumer = ?1 AND lane IN (?3))

@@ -1,0 +1,144 @@
+//! On some databases, DDL in a handler commits the inbox rows with a part of the effect. A retry would then count as a
+//! duplicate, or repeat that part without the row. So the message becomes a dead letter.
+
+use std::time::Duration;
+
+use tracing::Level;
+
+use super::calls::Calls;
+use super::claim::{Item, Row};
+use super::record::Attempt;
+use super::steps::Attempts;
+use crate::error::error_text;
+use crate::inbox::effect::Effect;
+use crate::inbox::keys::KeyedMessage;
+use crate::inbox::parking::dead;
+use crate::store::{Claim, Error, FailedRetry, MessageToPark};
+use crate::unit_of_work::CommitProgress;
+
+const CAUSE: &str = "the handler has committed its transaction early, with TRUNCATE, other DDL or COMMIT, so only its \
+    changes until then are stored; remove that statement, and undo them before you requeue the message";
+const CHECKING: &str = "checking whether a failed handler has committed";
+const TIMEOUT: Duration = Duration::from_secs(30);
+
+/// The claimed messages of an attempt whose effects are not completely written.
+#[derive(Default)]
+pub(super) struct OpenClaims {
+    claims: Vec<OpenClaim>,
+    /// Whether the database has refused the commit, because the transaction had ended.
+    pub(super) is_commit_refused: bool,
+}
+
+struct OpenClaim {
+    /// Its index among the items.
+    index: usize,
+    key: String,
+    token: i64,
+    is_called: bool,
+}
+
+impl OpenClaims {
+    pub(super) fn add(&mut self, index: usize, row: &Row<'_>) {
+        self.claims.push(OpenClaim {
+            index,
+            key: row.keyed().key.to_owned(),
+            token: row.token,
+            is_called: false,
+        });
+    }
+
+    /// Notes that a call begins. It has the messages that no longer wait.
+    pub(super) fn begin_call(&mut self, waiting: &Calls<'_, '_>) {
+        for claim in &mut self.claims {
+            claim.is_called = !waiting.has(claim.token);
+        }
+    }
+
+    /// Notes that a call is written, and has left the transaction open.
+    pub(super) fn finish_call(&mut self, waiting: &Calls<'_, '_>) {
+        self.claims.retain(|claim| waiting.has(claim.token));
+    }
+
+    /// Whether a stored claim of a failed attempt can only come from an early commit.
+    pub(super) fn needs_check(&self, progress: &CommitProgress) -> bool {
+        !self.claims.is_empty() && (self.is_commit_refused || !progress.is_committing())
+    }
+}
+
+impl Attempts {
+    /// Returns whether a failed attempt was committed early. Then its finished calls stay handled, the running one has
+    /// dead letters, and the other messages are parked.
+    pub(super) async fn repair_early_commit(
+        &self,
+        open: &OpenClaims,
+        items: &[Item<'_>],
+        attempts: &mut [Attempt<'_>],
+    ) -> bool {
+        let claims = open
+            .claims
+            .iter()
+            .filter_map(|claim| Some((claim, items.get(claim.index)?)));
+        let claims = Vec::from_iter(claims);
+        let repair = self
+            .context
+            .service
+            .in_time(TIMEOUT, CHECKING, self.park_committed(&claims));
+        let is_committed = repair.await.unwrap_or_else(|error| {
+            self.context
+                .health
+                .log(Level::WARN, CHECKING, error_text::of_error(&error));
+            false
+        });
+        for (claim, item) in claims.into_iter().filter(|_| is_committed) {
+            if let Some(attempt) = attempts.get_mut(claim.index) {
+                attempt.effect = Effect::Parked;
+            }
+            if claim.is_called {
+                let consumer = item.handler.registration.consumer;
+                self.parking
+                    .count_failure(consumer, item.message, &dead(CAUSE.to_owned()));
+            }
+        }
+        is_committed
+    }
+
+    async fn park_committed(&self, claims: &[(&OpenClaim, &Item<'_>)]) -> Result<bool, Error> {
+        let store = self.context.store();
+        let mut transaction = self.context.connections.begin_checked().await?;
+        for (open, item) in claims {
+            let keyed = KeyedMessage::new(item.handler, item.message, &open.key);
+            let claim = Claim {
+                token: open.token,
+                ..keyed.claim(None)
+            };
+            let undo = store.undo_claim(transaction.connection(), claim, item.parked);
+            // A commit stores all claims or none.
+            if !undo.await.map_err(Error::database(CHECKING))? {
+                return Ok(false);
+            }
+            match (item.parked, open.is_called.then(|| dead(CAUSE.to_owned()))) {
+                (Some(_), None) => {}
+                (Some((_, taken)), Some(failure)) => {
+                    // Taking the message has reset the attempts of its lane.
+                    let failed = FailedRetry {
+                        id: taken.id,
+                        attempts: 0,
+                        own_lane: None,
+                        failure,
+                    };
+                    self.parking
+                        .record_failure(&mut transaction, &failed)
+                        .await?;
+                }
+                (None, failure) => {
+                    let to_park = MessageToPark {
+                        failure: failure.as_ref(),
+                        ..MessageToPark::untried(claim.consumer, Some(&open.key), item.message)
+                    };
+                    self.parking.park_in(&mut transaction, to_park).await?;
+                }
+            }
+        }
+        transaction.commit().await.map(|()| true)
+    }
+}

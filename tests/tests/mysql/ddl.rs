@@ -38,8 +38,8 @@ async fn import(
     if !event.ending.is_empty() && !is_fixed.load(Ordering::SeqCst) {
         connection.execute("TRUNCATE staging").await?;
         match &*event.ending {
-            "error" => drop(connection.execute("SELECT missing").await?),
-            "disconnect" => drop(connection.execute("KILL connection_id()").await?),
+            "error" => connection.execute("SELECT missing").await.map(drop)?,
+            "disconnect" => connection.execute("KILL connection_id()").await.map(drop)?,
             "panic" => panic!("on purpose"),
             "timeout" => std::future::pending().await,
             _ => {}

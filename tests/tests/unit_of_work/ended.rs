@@ -75,7 +75,12 @@ async fn nothing_is_written_after_the_end_of_a_transaction_and_the_next_ones_wor
             NextStep::Nothing,
         ] {
             let error = continue_after(&fixture, ending, how).await.unwrap_err();
-            assert!(error.is_transient(), "{ending}, {how:?}: {error:?}");
+            // On MySQL, a retry would repeat what DDL has committed.
+            assert_eq!(
+                error.is_transient(),
+                DB::NAME != "MySQL",
+                "{ending}, {how:?}: {error:?}"
+            );
             assert_eq!(fixture.events().await, 0, "{ending}, {how:?}");
             assert_eq!(fixture.texts("SELECT id FROM account").await, ["taken"]);
         }

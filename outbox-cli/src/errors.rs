@@ -112,7 +112,14 @@ fn code_of(error: &dyn DatabaseError) -> String {
         let code = match error.number() {
             1045 | 1698 => "28000",
             1049 => "3D000",
-            1044 | 1142 | 1143 | 1227 => "42501",
+            1044 => "hidden database",
+            1142 if ["CREATE", "DROP", "REFERENCES"]
+                .iter()
+                .any(|ddl| error.message().starts_with(ddl)) =>
+            {
+                "DDL denied"
+            }
+            1142 | 1143 | 1227 => "42501",
             1290 | 1792 | 1836 => "25006",
             1021 | 1114 => "53100",
             1040 | 1053 | 1203 => "53300",
@@ -123,13 +130,17 @@ fn code_of(error: &dyn DatabaseError) -> String {
     error.code().unwrap_or_default().into_owned()
 }
 
-/// The codes with five characters are PostgreSQL's, the others SQLite's.
+/// The codes with five characters are PostgreSQL's, the shorter ones SQLite's, and the words MySQL's.
 fn remedy(code: &str) -> &'static str {
     match code {
         "28000" | "28P01" => {
             "check the user and the password in the URL, where % is written as %25"
         }
         "3D000" => "check the name of the database in the URL",
+        "hidden database" => {
+            "check the name of the database in the URL, and the user's grants for it"
+        }
+        "DDL denied" => "migrate as a user with CREATE, REFERENCES, CREATE VIEW and DROP",
         "42501" => "use another user, or grant the privileges that `outbox check` lists",
         "25006" | "8" => "use the primary database, with the right to write",
         "53100" | "13" => "free some disk space, and repeat the command",

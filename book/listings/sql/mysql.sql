@@ -1,7 +1,13 @@
 -- ANCHOR: grants
 GRANT SELECT, INSERT, UPDATE, DELETE, CREATE TEMPORARY TABLES ON shop.* TO shop_service;
+GRANT /*!80000 REPLICATION CLIENT */ /*M! REPLICA MONITOR */ ON *.* TO shop_service;
 GRANT SELECT, INSERT, UPDATE, CREATE, REFERENCES, CREATE VIEW, DROP ON shop.* TO shop_migrations;
 -- ANCHOR_END: grants
+
+-- ANCHOR: version
+CREATE TRIGGER account_version BEFORE UPDATE ON account FOR EACH ROW
+SET NEW.version = if(NEW.version = OLD.version, OLD.version + 1, NEW.version);
+-- ANCHOR_END: version
 
 -- ANCHOR: writer
 INSERT INTO outbox_message (writer_slot, event_type, payload)

@@ -143,3 +143,37 @@ async fn migrate_creates_no_second_outbox() {
     let url = with_parameter(&empty, &format!("schema={schema}"));
     outbox(&url, "migrate").await.check(2, &["second outbox"]);
 }
+
+#[tokio::test]
+#[ignore = "needs MySQL"]
+async fn check_prints_the_grant_for_each_missing_privilege() {
+    let fixture = outbox_tests::mysql().await;
+    let user = fixture.texts("SELECT database()").await.remove(0);
+    let url = (*fixture.pool.connect_options())
+        .clone()
+        .username(&user)
+        .password("")
+        .to_url_lossy();
+    fixture
+        .run_sql(&format!(
+            "CREATE USER {user}; GRANT SELECT, INSERT, UPDATE, DELETE ON * TO {user}"
+        ))
+        .await;
+    let grant = format!("GRANT SELECT, INSERT, UPDATE, DELETE ON `{user}`.* TO '{user}'@'%';");
+    for privilege in ["INSERT", "UPDATE", "DELETE"] {
+        fixture
+            .run_sql(&format!("REVOKE {privilege} ON * FROM {user}"))
+            .await;
+        outbox(url.as_str(), "check --json")
+            .await
+            .check(1, &[&grant]);
+        fixture.run_sql(&grant).await;
+    }
+    let output = outbox(url.as_str(), "check --json").await;
+    assert!(
+        !output
+            .check(1, &["REPLICATION CLIENT"])
+            .stdout
+            .contains("write_privileges")
+    );
+}

@@ -30,10 +30,7 @@ pub enum AppError {
     #[error("{}", problem::list(.0))]
     Startup(Vec<Problem>),
     /// The startup checks could not read the database.
-    #[error(
-        "the app can't start because its database can't be read: {0}; check the database URL and whether \
-         the database is running"
-    )]
+    #[error("{}", describe_database(.0))]
     Database(#[source] Error),
     /// The shutdown timed out, and the unfinished work was cancelled.
     ///
@@ -91,6 +88,18 @@ impl fmt::Debug for AppError {
             cause = error.source();
         }
         f.write_str(&text)
+    }
+}
+
+fn describe_database(error: &Error) -> String {
+    match error.lacks_privilege() {
+        true => format!(
+            "the app can't start because its user lacks a privilege: {error}; `outbox check` prints the grants"
+        ),
+        false => format!(
+            "the app can't start because its database can't be read: {error}; check the database URL and whether \
+             the database is running"
+        ),
     }
 }
 

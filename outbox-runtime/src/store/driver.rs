@@ -231,6 +231,7 @@ steps! { |connection, store|
     ) -> SqlResult<ShardSet>;
     fn replication(slot: &'a str) -> Result<Option<Replication>, Error> = DB::replication(connection, &store.names, slot);
     fn unsafe_settings() -> SqlResult<Vec<FindingRow>>;
+    fn probe_privileges() -> SqlResult<Option<FindingRow>>;
     fn timeline() -> SqlResult<String> = DB::timeline(connection);
     fn lock_log() -> SqlResult<()>;
     fn backfill(after: i64) -> SqlResult<()>;

@@ -176,6 +176,14 @@ pub trait HistoryStore: Dialect {
         store: &TypedStore<Self>,
     ) -> impl Future<Output = SqlResult<Vec<FindingRow>>> + Send;
 
+    /// Returns the missing privileges that no catalog shows.
+    fn probe_privileges(
+        _connection: &mut Self::Connection,
+        _store: &TypedStore<Self>,
+    ) -> impl Future<Output = SqlResult<Option<FindingRow>>> + Send {
+        async { Ok(None) }
+    }
+
     /// The part of the database's identity that a promotion changes. Empty if the database shows none.
     fn timeline(_: &mut Self::Connection) -> impl Future<Output = SqlResult<String>> + Send {
         std::future::ready(Ok(String::new()))

@@ -82,6 +82,41 @@ async fn an_ignored_deadlock_stores_no_effect_without_its_inbox_row() {
     assert_eq!(fixture.events().await, 1);
 }
 
+#[idempotent_handler(consumer = "equal", key = "{message_id}")]
+async fn equal(_: Envelope<Contended>, uow: &mut UnitOfWork<'_, MySql>) -> Result<()> {
+    uow.raise(Contended)
+}
+
+#[tokio::test]
+#[ignore = "needs MySQL"]
+async fn a_deadlock_of_equal_claims_is_not_a_failed_attempt() {
+    let (fixture, message) = (mysql().await, message(&Contended, "a", 1));
+    let mut first = fixture.pool.begin().await.unwrap();
+    let claim = "INSERT INTO inbox_message (consumer, idempotency_key, message_id, event_type) VALUES ('equal', ?, '', '')";
+    first
+        .execute(sqlx::query(claim).bind(message.metadata.message_id.to_string()))
+        .await
+        .unwrap();
+    let others = [(); 2].map(|()| {
+        let subscriber = MockSubscriber::new();
+        let consumer = Consumer::new(fixture.outbox.clone(), subscriber.clone())
+            .with_options(consumer_options());
+        (
+            RunningConsumer::start(consumer.select_consumers(|name| name == "equal")),
+            subscriber.deliver(&message),
+        )
+    });
+    let waiting = "SELECT count(*) FROM information_schema.processlist WHERE db = database() AND info LIKE 'INSERT INTO inbox_message%'";
+    fixture.wait_for(waiting, 2).await;
+    first.rollback().await.unwrap();
+    for (running, outcome) in others {
+        outcome.await.unwrap();
+        assert_eq!(running.consumer.counts().failed_attempts, 0);
+        running.stop().await.unwrap();
+    }
+    assert_eq!(fixture.events().await, 1);
+}
+
 #[derive(Debug, Clone, Copy)]
 enum Operation {
     Commit,
@@ -141,4 +176,36 @@ async fn a_cancelled_operation_leaves_no_transaction_and_no_setting_in_the_pool(
         }
     }
     assert!(fixture.events().await >= 2);
+}
+
+#[tokio::test]
+#[ignore = "needs MySQL"]
+async fn the_trigger_of_the_book_turns_other_updates_into_conflicts() {
+    let fixture = mysql().await;
+    let listings = include_str!("../../../book/listings/sql/mysql.sql");
+    let trigger = listings
+        .split("\n\n")
+        .find(|sql| sql.contains("TRIGGER"))
+        .unwrap();
+    fixture
+        .run_sql(&format!("{SCHEMA}; INSERT INTO account VALUES ('a', 0, 1)"))
+        .await;
+    fixture.pool.execute(trigger).await.unwrap();
+    run(&fixture.outbox, Operation::Commit).await;
+    let mut transaction = fixture
+        .pool
+        .begin_with("SET TRANSACTION ISOLATION LEVEL READ COMMITTED; BEGIN")
+        .await
+        .unwrap();
+    let mut uow = fixture
+        .outbox
+        .join(&mut transaction, MessageContext::new())
+        .await
+        .unwrap();
+    let mut account = uow.get::<Account>(&id("a")).await.unwrap();
+    fixture.run_sql("UPDATE account SET cents = 50").await;
+    account.deposit(1);
+    uow.save(&mut account).await.unwrap();
+    assert!(uow.commit().await.unwrap_err().is_version_conflict());
+    assert_eq!(fixture.number("SELECT version FROM account").await, 3);
 }

@@ -14,7 +14,10 @@ use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::{KeyedMessage, key_of_parked, reused_key};
 use crate::service::WriteTransaction;
-use crate::store::{Claim, ClaimResult, Error, TakenMessage};
+use crate::store::{Cause, Claim, ClaimResult, Error, TakenMessage};
+
+/// The number of deadlocks of a claim that do not count as a failed attempt.
+const MAX_DEADLOCKS: u32 = 5;
 
 /// A message of an attempt.
 #[derive(Clone, Copy)]
@@ -133,10 +136,20 @@ pub(super) async fn claim<'a>(
     }
     let mut open = context.connections.begin().await?;
     let reads_first = expects_duplicates.load(Ordering::Relaxed);
+    let mut deadlocks = 0;
     let is_reusable = loop {
         match insert(context, &mut open.transaction, &mut rows, reads_first).await {
             // The kept connection may be broken. Nothing was written yet.
             Err(_) if open.is_reused => open = context.connections.replace(open).await?,
+            // Claims that wait for the same key can deadlock when its owner rolls back.
+            Err(error)
+                if deadlocks < MAX_DEADLOCKS
+                    && error.has_cause(Cause::SerializationFailure)
+                    && context.service.database.commits_implicitly =>
+            {
+                deadlocks += 1;
+                open = context.connections.replace(open).await?;
+            }
             result => break result.inspect_err(|error| context.service.notice(error))?,
         }
     };

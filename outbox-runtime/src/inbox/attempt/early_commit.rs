@@ -16,8 +16,8 @@ use crate::inbox::parking::dead;
 use crate::store::{Claim, Error, FailedRetry, MessageToPark};
 use crate::unit_of_work::CommitProgress;
 
-const CAUSE: &str = "the handler has committed its transaction early, with TRUNCATE, other DDL or COMMIT, so only its \
-    changes until then are stored; remove that statement, and undo them before you requeue the message";
+const CAUSE: &str = "TRUNCATE, other DDL or COMMIT in the handler has stored only its first changes; remove that \
+    statement, and undo those changes before you requeue the message";
 const CHECKING: &str = "checking whether a failed handler has committed";
 const TIMEOUT: Duration = Duration::from_secs(30);
 

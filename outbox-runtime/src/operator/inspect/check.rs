@@ -130,6 +130,10 @@ impl Service {
                 .into_iter()
                 .map(finding),
         );
+        let probed = store.probe_privileges(&mut *connection).await;
+        check
+            .findings
+            .extend(probed.map_err(Error::database(CHECKING))?.map(finding));
         let found = store.find_objects(&mut *connection, &objects).await;
         for (name, rows, bytes) in found.map_err(Error::database(CHECKING))? {
             objects.retain(|object| *object != name);

@@ -22,7 +22,7 @@ impl Engine {
     pub(super) fn follow_history(&mut self) {
         if self.context.is_log_changed.swap(false, Ordering::Relaxed) {
             tracing::info!(
-                "the outbox has changed; the relay starts again from the stored positions"
+                "retention or a restore has changed the outbox; the relay starts again from the stored positions"
             );
             self.drop_shards(self.shards.all());
             self.log.forget();

@@ -96,7 +96,7 @@ impl Error {
         }
     }
 
-    fn has_cause(&self, cause: Cause) -> bool {
+    pub(crate) fn has_cause(&self, cause: Cause) -> bool {
         self.of_client()
             .is_some_and(|error| classify(error).cause == cause)
     }

@@ -25,7 +25,7 @@ statements! {
     parked_attempt parked_behind parked_change parked_due_events parked_due_lanes parked_events parked_failed
     parked_lock parked_lock_lanes parked_own_lane parked_take partition_owned relay_advance relay_events relay_journal
     relay_lock relay_owned relay_read request_answer scheduled_cancel scheduled_move slot_current slot_free slot_lock
-    slot_uncommitted table_next_ids inbox_undo parked_restore
+    slot_uncommitted table_next_ids check_privileges inbox_undo parked_restore
 }
 
 /// The statements, and the reserved ids.

@@ -3,7 +3,10 @@ use sqlx::{Executor, Pool};
 
 use super::settings;
 use crate::store::error::LOG_CHANGED;
-use crate::store::{Anchor, FindingRow, HistoryStore, SqlResult, TypedStore, created_objects};
+use crate::store::{
+    Anchor, Cause, Dialect, FindingRow, HistoryStore, SqlResult, TransactionStore, TypedStore,
+    classify, created_objects,
+};
 
 /// Returns the error that a write would get.
 pub(super) async fn refuse_read_only(
@@ -71,6 +74,41 @@ impl HistoryStore for MySql {
             ));
         }
         Ok(findings)
+    }
+
+    async fn probe_privileges(
+        connection: &mut MySqlConnection,
+        store: &TypedStore<Self>,
+    ) -> SqlResult<Option<FindingRow>> {
+        let tables = created_objects::<Self>(&store.names);
+        let query = store
+            .own
+            .check_privileges
+            .query()
+            .bind(&*tables)
+            .bind(store.names.schema());
+        let tables: Vec<(String, String, bool, String)> = query.all(connection).await?;
+        for (database, table, may_write, user) in tables {
+            let database = Self::quote_name(&database);
+            let delete = format!(
+                "EXPLAIN DELETE FROM {database}.{}",
+                Self::quote_name(&table)
+            );
+            let explained = Self::run(connection, delete).await;
+            if !may_write
+                || explained.is_err_and(|error| classify(&error).cause == Cause::NoPrivilege)
+            {
+                return Ok(Some((
+                    false,
+                    "write_privileges".to_owned(),
+                    format!(
+                        "the user {user} may not change tables such as {table}, which services and repairs need"
+                    ),
+                    format!("GRANT SELECT, INSERT, UPDATE, DELETE ON {database}.* TO {user};"),
+                )));
+            }
+        }
+        Ok(None)
     }
 
     async fn lock_log(connection: &mut MySqlConnection, store: &TypedStore<Self>) -> SqlResult<()> {

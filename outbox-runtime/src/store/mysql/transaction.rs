@@ -45,6 +45,7 @@ pub(super) const LIMIT_IDLE_TIME: &str = "SET wait_timeout = 5";
 
 const JOINED_TABLE: &str = "CREATE TEMPORARY TABLE IF NOT EXISTS outbox_joined (unit_of_work BIGINT PRIMARY KEY) ENGINE InnoDB";
 
+const ACCESS_DENIED: u16 = 1044;
 const UNKNOWN_SESSION: u16 = 1094;
 
 impl TransactionStore for MySql {
@@ -125,7 +126,7 @@ impl TransactionStore for MySql {
     /// Stores it in a temporary table, so that a rollback removes it. That table exists as long as the connection, so
     /// old rows are deleted.
     async fn record_joined(connection: &mut MySqlConnection, unit_of_work: i64) -> SqlResult<()> {
-        connection.execute(JOINED_TABLE).await?;
+        create_joined_table(connection).await?;
         for sql in [
             "INSERT INTO outbox_joined VALUES (?)",
             "DELETE FROM outbox_joined WHERE unit_of_work < ? - 1000",
@@ -138,7 +139,7 @@ impl TransactionStore for MySql {
     }
 
     async fn joined(connection: &mut MySqlConnection) -> SqlResult<Vec<i64>> {
-        connection.execute(JOINED_TABLE).await?;
+        create_joined_table(connection).await?;
         sqlx::query_scalar("SELECT unit_of_work FROM outbox_joined")
             .fetch_all(connection)
             .await
@@ -159,6 +160,19 @@ impl TransactionStore for MySql {
 
     fn run(connection: &mut MySqlConnection, sql: String) -> BoxFuture<'_, SqlResult<()>> {
         Box::pin(async move { connection.execute(AssertSqlSafe(sql)).await.map(drop) })
+    }
+}
+
+async fn create_joined_table(connection: &mut MySqlConnection) -> SqlResult<()> {
+    match connection.execute(JOINED_TABLE).await {
+        // The server's message names no privilege.
+        Err(error) if error_number(&error) == Some(ACCESS_DENIED) => {
+            Err(sqlx::Error::InvalidArgument(
+                "`join` needs a temporary table; grant CREATE TEMPORARY TABLES to the user"
+                    .to_owned(),
+            ))
+        }
+        other => other.map(drop),
     }
 }
 

@@ -1,6 +1,5 @@
 -- ?1 the ends of intervals in Unix milliseconds, ?2 their length, ?3 maximum number of rows to read for each. Returns
--- for
--- each end and consumer the number of its handled messages among the newest rows, and the time of the first.
+-- for each end and consumer the number of its handled messages among the newest rows, and the time of the first.
 SELECT value FROM rows_of(?1) AS given;
 -- @each
 SELECT ?found.value + 0, consumer, count(*), min(processed_at)

@@ -1,6 +1,5 @@
 -- Finds the row next to each id of ?2, see `Probe`: ?1 its name. Returns the given id, the row's id, and its time in
--- Unix
--- milliseconds. A republished event has the time of the original, so the time of its note counts.
+-- Unix milliseconds. A republished event has the time of the original, so the time of its note counts.
 SELECT value FROM rows_of(?2) AS given;
 -- @each
 SELECT ?found.value + 0, event.id, coalesce(

@@ -1,6 +1,5 @@
 -- Ends handlers that no running instance has: ?1 consumer, or NULL for all that are not paused, ?2 milliseconds since
--- an
--- instance last had them. Returns whether there were any.
+-- an instance last had them. Returns whether there were any.
 SELECT only_row FROM inbox_group FOR UPDATE;
 SELECT id FROM inbox_consumer AS own
 WHERE ended_at IS NULL

@@ -1,7 +1,6 @@
 -- ?1 the stored name of a consumer, ?2 its current name, ?3 the prefix of a saga's own lane. Returns how many
 -- milliseconds its oldest parked message has waited, or NULL. It reads up to 1,000 lanes of each kind: those that are
--- due
--- first, that have failed first, and that wait for a program.
+-- due first, that have failed first, and that wait for a program.
 WITH candidate AS (
     SELECT * FROM (
         SELECT * FROM outbox_parked_lane WHERE consumer = ?1 AND waits_for = 'retry' ORDER BY next_attempt_at LIMIT 1000

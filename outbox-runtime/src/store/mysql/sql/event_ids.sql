@@ -1,7 +1,6 @@
 -- Finds events by one condition, see `EventLookup`: ?1 its name, ?2 whether they are scheduled, ?3 only ids above, ?4
 -- only ids below, ?5 maximum number. Optional conditions, or NULL: ?6 event type, ?7 aggregate id, ?8 correlation id,
--- ?9
--- message id. Returns ids, the highest first.
+-- ?9 message id. Returns ids, the highest first.
 SELECT id FROM (
     SELECT id FROM outbox_message
     WHERE ?1 = 'scan' AND NOT ?2 AND id > ?3 AND id < ?4

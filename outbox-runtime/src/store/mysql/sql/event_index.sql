@@ -1,6 +1,5 @@
 -- ?1 a table of events, ?2 `message_id` or `aggregate_id`. Returns the statement that creates the optional index on
--- that
--- column, unless the table has it.
+-- that column, unless the table has it.
 SELECT concat(
     'CREATE INDEX ', ?1.name, '_', ?2, ' ON ', concat_ws('.', ?1.schema, ?1.name),
     ' (', ?2, if(?2 = 'aggregate_id', '(200)', ''), ');'

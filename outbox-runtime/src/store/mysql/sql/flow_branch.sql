@@ -1,6 +1,5 @@
 -- ?1 correlation id. Like flow_correlated.sql, but only the events with ?2 this aggregate id, ?3 one of these causes,
--- or
--- ?4 one of these message ids.
+-- or ?4 one of these message ids.
 SELECT
     id, shard, message_id, event_type,
     aggregate_type, aggregate_id, correlation_id, causation_id,

@@ -1,6 +1,5 @@
 -- Returns the lanes of a consumer that a program can continue next, as `DueLane`, in the order in which they are due.
--- ?1
--- consumer, ?2 maximum number of lanes, ?3 what the program can read, ?4 its own
+-- ?1 consumer, ?2 maximum number of lanes, ?3 what the program can read, ?4 its own
 -- release, ?5 handlers that no program has any more, ?6 whether to add the newest
 -- untried lanes, ?7 number of untried lanes whose events are compared to find them.
 SELECT

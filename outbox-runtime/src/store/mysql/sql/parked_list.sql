@@ -1,7 +1,6 @@
 -- Returns parked and discarded messages, ordered by id: ?1 ids, ?3 maximum number, ?4 states. Optional conditions, or
 -- NULL: ?2 neither parked nor failed after this time, ?5 cause id, ?6 event type, ?7 aggregate type, ?8 aggregate id,
--- ?9
--- consumer, ?10 correlation id, ?11 message id, ?12 minimum age and ?13 maximum age in milliseconds, ?14 part of the
+-- ?9 consumer, ?10 correlation id, ?11 message id, ?12 minimum age and ?13 maximum age in milliseconds, ?14 part of the
 -- last cause, ?15 whether it is the relay's. At most 10,000 messages behind each one are counted.
 SELECT
     parked.id,

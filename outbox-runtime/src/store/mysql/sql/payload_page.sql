@@ -1,6 +1,5 @@
 -- ?1 'stored', 'scheduled' or 'parked', ?2 only ids below, ?3 maximum number of rows, ?4 the page ends with the row
--- that
--- exceeds this number of bytes, ?5 payloads above this size are NULL. Returns the newest rows first, without discarded
+-- that exceeds this number of bytes, ?5 payloads above this size are NULL. Returns the newest rows first, without discarded
 -- messages. The payloads are read only after the page is selected.
 SELECT
     measured.id, event_type, schema_version, consumer,

@@ -1,7 +1,6 @@
 -- Adds or replaces a schedule: ?1 name, ?2 expression, ?3 time zone, ?4 whether it raises missed ticks, ?5 event type,
 -- ?6 version, ?7 payload, ?8 headers, ?9 producer, ?10 next tick, ?11 a stored next tick up to this time stays, or
--- NULL.
--- For a declared one: ?12 fingerprint, ?13 lease. The lease of another declaration prevents the change.
+-- NULL. For a declared one: ?12 fingerprint, ?13 lease. The lease of another declaration prevents the change.
 INSERT INTO outbox_recurring (
     name, expression, time_zone, raises_missed, event_type, schema_version, payload, headers, producer, next_at,
     fingerprint, declared_until

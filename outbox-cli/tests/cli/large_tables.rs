@@ -222,8 +222,20 @@ mod slow {
         let page = dead_letters.list(&last.clone().bounded(), None, 9).await;
         let page = page.unwrap();
         assert_eq!((page.messages.len(), page.is_partial), (0, true));
-        assert_eq!(page.next, Some(ParkedId::new(100_000)));
-        assert_eq!(paged(&fixture, &last.clone().bounded(), 9).await, [102_000]);
+        // MySQL leaves gaps between the ids of two inserts.
+        let nth = async |n: i64| {
+            fixture
+                .number(&format!(
+                    "SELECT id FROM outbox_parked_message ORDER BY id LIMIT 1 OFFSET {}",
+                    n - 1
+                ))
+                .await
+        };
+        assert_eq!(page.next, Some(ParkedId::new(nth(100_000).await)));
+        assert_eq!(
+            paged(&fixture, &last.clone().bounded(), 9).await,
+            [nth(102_000).await]
+        );
         let page = dead_letters.list(&last, None, 9).await.unwrap();
         assert_eq!((page.messages.len(), page.is_partial), (1, false));
 

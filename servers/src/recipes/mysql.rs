@@ -76,6 +76,13 @@ impl Recipe for MySql {
         command.arg(format!("--port={}", instance.port));
         if !instance.setup.durable {
             command.args(FAST_SETTINGS);
+            // MySQL offers TLS by default, which is slow in a debug build.
+            command.args(
+                instance
+                    .program
+                    .ends_with("mysqld")
+                    .then_some("--tls-version="),
+            );
         }
         let settings = instance.setup.settings.lines();
         command.args(settings.map(|line| format!("--{line}")));

@@ -61,7 +61,9 @@ impl FaultDb for MySql {
                 return Ok(TestEnv::new(fixture, None, None).await);
             }
             Requirement::Standby => replica::setup(),
-            Requirement::Restart | Requirement::Clock => Setup::default(),
+            Requirement::Restart => Setup::default(),
+            // Otherwise, the timed waits of MySQL return at once, and its threads take all processors.
+            Requirement::Clock => Setup::default().environment("FAKETIME_FORCE_MONOTONIC_FIX", "0"),
         };
         let (server, clock) = start_database(Kind::MySql, setup, requirement)?;
         Ok(TestEnv::new(create_database(&server).await, Some(server), clock).await)

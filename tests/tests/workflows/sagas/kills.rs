@@ -186,7 +186,12 @@ async fn duplicate<DB: TestDatabase>(fixture: &Fixture<DB>, after: i64) -> i64 {
          WHERE id > {after} AND id <= {last} AND id % 5 = 0 ORDER BY id"
     );
     // On SQLite, the workers can hold the write lock for longer than the busy timeout.
-    while let Err(error) = DB::run(&mut fixture.pool.acquire().await.unwrap(), sql.clone()).await {
+    while let Err(error) = DB::run(
+        &mut fixture.pool.acquire().await.unwrap(),
+        DB::translate(&sql),
+    )
+    .await
+    {
         assert!(error.to_string().contains("locked"), "{error}");
     }
     last

@@ -77,22 +77,23 @@ pub(super) fn steps(
     let (policy, everything) = (options.policy, options.filter.is_empty());
     let seed = seed(options.full)?;
     let has_core = everything && (!options.full || options.runs(Part::Core));
+    let has_mysql = options.runs(Part::Mariadb) || options.runs(Part::Mysql);
     let tests = match options.full {
-        // Without a name, the part `mysql` alone runs its tests.
+        // Without a name, only the parts `mariadb` and `mysql` run their tests.
         true if everything => parts::tests_of(options.parts())
             .map(|tests| format!("({tests}) and not ({})", mysql::TESTS)),
         true => parts::tests_of(options.parts()),
         false => Some("all()".to_owned()),
     };
     ensure!(
-        everything || tests.is_some() || options.runs(Part::Mysql),
+        everything || tests.is_some() || has_mysql,
         "this part can't select tests by name; run it without a name"
     );
     if has_core {
         tidy::step(workspace, report)?;
     }
     needs::find_build_libraries(policy, report)?;
-    let has_tests = tests.is_some() || options.runs(Part::Current) || options.runs(Part::Mysql);
+    let has_tests = tests.is_some() || options.runs(Part::Current) || has_mysql;
     if has_tests && !build(workspace, options, report)? {
         return Ok(());
     }
@@ -108,19 +109,24 @@ pub(super) fn steps(
     if has_core {
         check_docs_and_api(workspace, options, seed, report)?;
     }
-    if options.runs(Part::Mysql) {
+    if has_mysql {
         let mut tests = nextest(workspace, options, "run")?;
         tests.env(SEED, seed.to_string()).args(&options.filter);
         // The name can belong to a test of another part.
         tests.args((options.parts().len() > 1).then_some("--no-tests=pass"));
-        mysql::steps(workspace, policy, &mut tests, report)?;
+        mysql::steps(workspace, options, &mut tests, report)?;
     }
     if !everything {
         return Ok(());
     }
     for part in options.parts() {
         match part {
-            Part::Core | Part::Faults | Part::Macros | Part::Benchmarks | Part::Mysql => {}
+            Part::Core
+            | Part::Faults
+            | Part::Macros
+            | Part::Benchmarks
+            | Part::Mariadb
+            | Part::Mysql => {}
             Part::Brokers => {
                 let brokers = [&[Kind::Postgres][..], &Kind::BROKERS].concat();
                 demo::steps(workspace, policy, &brokers, seed, report)?;

@@ -6,8 +6,8 @@ use std::process::Command;
 use anyhow::Result;
 use outbox_servers::{Kind, PROGRAMS, Setup};
 
-use super::current;
-use crate::cli::Policy;
+use super::{Part, current};
+use crate::cli::{Policy, TestOptions};
 use crate::install;
 use crate::report::Report;
 use crate::servers::Servers;
@@ -22,10 +22,11 @@ const PACKAGE: &str = "mysql-server=8.4";
 /// `nextest` runs the tests.
 pub(super) fn steps(
     workspace: &Workspace,
-    policy: Policy,
+    options: &TestOptions,
     nextest: &mut Command,
     report: &mut Report,
 ) -> Result<()> {
+    let policy = options.policy;
     nextest.args(["--run-ignored", "all", "--filterset", TESTS]);
     let run = |name: &str, setup, nextest: &mut Command, report: &mut Report| {
         let servers = Servers::start(&[Kind::MySql], setup, workspace, policy, report)?;
@@ -35,8 +36,12 @@ pub(super) fn steps(
         }
         anyhow::Ok(())
     };
-    run("tests on MariaDB", Setup::default(), nextest, report)?;
-    if let Some(programs) = programs(workspace, policy, report)? {
+    if options.runs(Part::Mariadb) {
+        run("tests on MariaDB", Setup::default(), nextest, report)?;
+    }
+    if options.runs(Part::Mysql)
+        && let Some(programs) = programs(workspace, policy, report)?
+    {
         // For the tests that start their own server.
         nextest.env(PROGRAMS, &programs);
         let setup = Setup::default().program(programs.join("mysqld"));

@@ -12,7 +12,9 @@ pub(crate) enum Part {
     Brokers,
     /// NATS, RabbitMQ and Redis in their current versions
     Current,
-    /// All tests of the feature `mysql`, on MariaDB and on MySQL
+    /// All tests of the feature `mysql`, on MariaDB
+    Mariadb,
+    /// The same tests on MySQL
     Mysql,
     /// The compile errors of the attributes
     Macros,

@@ -86,7 +86,7 @@ CREATE TABLE IF NOT EXISTS outbox_scheduled (
     CHECK (shard BETWEEN 0 AND 63 AND schema_version > 0),
     CHECK (headers IS NULL OR json_valid(headers)),
     CHECK ((aggregate_type IS NULL) = (aggregate_id IS NULL)),
-    INDEX outbox_scheduled_id (id),
+    KEY (id),
     INDEX outbox_scheduled_business_key (business_key, event_type),
     INDEX outbox_scheduled_correlation (correlation_id(100)),
     INDEX outbox_scheduled_due (due_at, id)

@@ -216,26 +216,20 @@ mod slow {
     ) {
         fixture.run_sql(&events::<DB>(102_000)).await;
         park(&fixture, "mail", "id % 2 = 0").await;
+        if DB::NAME == "MySQL" {
+            // It has reserved more ids than it has used.
+            fixture
+                .run_sql("ALTER TABLE outbox_parked_message AUTO_INCREMENT = 1")
+                .await;
+        }
         park(&fixture, "bill", "id % 2 = 1").await;
         let dead_letters = fixture.outbox.dead_letters();
         let last = ParkedFilter::new().cause("lane-101999.");
         let page = dead_letters.list(&last.clone().bounded(), None, 9).await;
         let page = page.unwrap();
         assert_eq!((page.messages.len(), page.is_partial), (0, true));
-        // MySQL leaves gaps between the ids of two inserts.
-        let nth = async |n: i64| {
-            fixture
-                .number(&format!(
-                    "SELECT id FROM outbox_parked_message ORDER BY id LIMIT 1 OFFSET {}",
-                    n - 1
-                ))
-                .await
-        };
-        assert_eq!(page.next, Some(ParkedId::new(nth(100_000).await)));
-        assert_eq!(
-            paged(&fixture, &last.clone().bounded(), 9).await,
-            [nth(102_000).await]
-        );
+        assert_eq!(page.next, Some(ParkedId::new(100_000)));
+        assert_eq!(paged(&fixture, &last.clone().bounded(), 9).await, [102_000]);
         let page = dead_letters.list(&last, None, 9).await.unwrap();
         assert_eq!((page.messages.len(), page.is_partial), (1, false));
 

@@ -2,6 +2,7 @@
 
 use outbox_runtime::broker::PublishError;
 use outbox_runtime::prelude::*;
+use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_tests::bank::BellRang;
 use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, mysql};
 use sqlx::{AssertSqlSafe, ConnectOptions, Connection, Executor, MySql};
@@ -151,4 +152,30 @@ async fn a_shard_stays_locked_until_its_events_are_parked() {
         .wait_for("SELECT count(*) FROM outbox_parked", 1)
         .await;
     relay.stop().await;
+}
+
+#[tokio::test]
+#[ignore = "needs MySQL"]
+async fn an_imported_zero_date_stops_neither_the_relay_nor_the_archive() {
+    let fixture = mysql().await;
+    fixture.run_sql("INSERT IGNORE INTO outbox_message (event_type, payload, occurred_at) VALUES ('E', '{}', 0)").await;
+    let relay = RunningRelay::start(&fixture.outbox, &RecordingPublisher::new());
+    fixture.wait_for(POSITION, 1).await;
+    relay.stop().await;
+    let retention = Retention::new()
+        .outbox(Keep::for_age(std::time::Duration::ZERO))
+        .archive();
+    Cleaner::new(fixture.outbox.clone(), retention)
+        .unwrap()
+        .clean_once()
+        .await
+        .unwrap();
+    for table in ["outbox_parked", "outbox_message_archive"] {
+        assert_eq!(
+            fixture
+                .texts(&format!("SELECT date(occurred_at) FROM {table}"))
+                .await,
+            ["1970-01-01"]
+        );
+    }
 }

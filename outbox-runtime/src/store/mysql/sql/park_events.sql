@@ -30,7 +30,10 @@ INSERT INTO outbox_parked_message (
 SELECT
     '@relay', given.lane, event.id, event.message_id, event.event_type, event.schema_version,
     event.aggregate_type, event.aggregate_id, event.sequence, event.correlation_id, event.causation_id,
-    event.producer, event.occurred_at, event.traceparent, event.tracestate, event.headers,
+    event.producer,
+    -- The default mode of MySQL refuses to copy a zero date.
+    if(concat(event.occurred_at) LIKE '%-00%', TIMESTAMP '1970-01-01 00:00:00', event.occurred_at),
+    event.traceparent, event.tracestate, event.headers,
     event.business_key, event.payload
 FROM rows_of(?1) AS given
 JOIN outbox_message AS event ON event.id = given.id

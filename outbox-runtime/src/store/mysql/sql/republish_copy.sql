@@ -15,7 +15,9 @@ INSERT INTO outbox_message (
 SELECT
     ?found.slot, event.shard, event.message_id, event.event_type, event.schema_version, event.aggregate_type,
     event.aggregate_id, event.sequence, event.correlation_id, event.causation_id, event.producer,
-    event.occurred_at, event.traceparent, event.tracestate,
+    -- The default mode of MySQL refuses to copy a zero date.
+    if(concat(event.occurred_at) LIKE '%-00%', TIMESTAMP '1970-01-01 00:00:00', event.occurred_at),
+    event.traceparent, event.tracestate,
     json_merge_patch(CASE json_type(event.headers) WHEN 'OBJECT' THEN event.headers ELSE '{}' END, ?2), event.payload
 FROM outbox_message AS event
 WHERE event.id IN (?1)

@@ -30,7 +30,9 @@ SELECT
         THEN (SELECT least(min(other.id), 0) FROM outbox_message_archive AS other) - (own.id - ?2)
         ELSE own.id
     END,
-    occurred_at, shard, message_id, event_type, schema_version, aggregate_type, aggregate_id, sequence, business_key,
+    -- The default mode of MySQL refuses to copy a zero date.
+    if(concat(occurred_at) LIKE '%-00%', TIMESTAMP '1970-01-01 00:00:00', occurred_at),
+    shard, message_id, event_type, schema_version, aggregate_type, aggregate_id, sequence, business_key,
     payload, correlation_id, causation_id, producer, traceparent, tracestate, headers
 FROM rows_of(?found) AS found
 STRAIGHT_JOIN outbox_message AS own FORCE INDEX (PRIMARY) ON own.id = found.id

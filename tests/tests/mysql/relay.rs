@@ -158,9 +158,9 @@ async fn a_shard_stays_locked_until_its_events_are_parked() {
 #[ignore = "needs MySQL"]
 async fn an_imported_zero_date_stops_neither_the_relay_nor_the_archive() {
     let fixture = mysql().await;
-    fixture.run_sql("INSERT IGNORE INTO outbox_message (event_type, payload, occurred_at) VALUES ('E', '{}', 0)").await;
+    fixture.run_sql("INSERT IGNORE INTO outbox_message (event_type, payload, occurred_at) VALUES ('E', '{}', 0), ('E', '{}', '2100-01-01')").await;
     let relay = RunningRelay::start(&fixture.outbox, &RecordingPublisher::new());
-    fixture.wait_for(POSITION, 1).await;
+    fixture.wait_for(POSITION, 2).await;
     relay.stop().await;
     let retention = Retention::new()
         .outbox(Keep::for_age(std::time::Duration::ZERO))

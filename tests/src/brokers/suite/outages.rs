@@ -5,6 +5,7 @@ use std::time::{Duration, Instant};
 
 use outbox_runtime::Message;
 use outbox_runtime::broker::{Broker, Publisher, Subscriber, Subscription};
+use outbox_test_support::PATIENCE;
 
 use super::delivering::{last_sequences, publish};
 use super::{BrokerEnv, Member, event};
@@ -53,7 +54,8 @@ pub async fn nothing_is_lost_when_the_broker_is_killed_midway<B: TestBroker>() {
                         )
                     })
                     .collect();
-                publish_all(&broker, messages).await;
+                // A limit would include the start of the server. The waits of the consumer have one.
+                publish_within(Duration::MAX, &broker, messages).await;
                 tokio::time::sleep(Duration::from_millis(5)).await;
             }
         }));
@@ -67,12 +69,15 @@ pub async fn nothing_is_lost_when_the_broker_is_killed_midway<B: TestBroker>() {
         let more = take_more(&mut member, &messages, 400).await;
         messages.extend(more);
     }
-    for task in publishing {
-        task.await.unwrap();
-    }
     let rest = 2400 - messages.len();
     let more = take_more(&mut member, &messages, rest).await;
     messages.extend(more);
+    for task in publishing {
+        let ended = tokio::time::timeout(PATIENCE, task).await;
+        ended
+            .expect("the broker confirms the last messages")
+            .unwrap();
+    }
     let last = last_sequences(&messages);
     assert_eq!(last.len(), 20);
     assert!(last.values().all(|&last| last == 120), "{last:?}");
@@ -108,7 +113,11 @@ pub async fn a_call_to_a_paused_broker_times_out<B: TestBroker>() {
 ///
 /// # Panics
 /// After a minute.
-pub(super) async fn publish_all(broker: &Arc<dyn Broker>, mut messages: Vec<Message>) {
+pub(super) async fn publish_all(broker: &Arc<dyn Broker>, messages: Vec<Message>) {
+    publish_within(Duration::from_secs(60), broker, messages).await;
+}
+
+async fn publish_within(limit: Duration, broker: &Arc<dyn Broker>, mut messages: Vec<Message>) {
     let since = Instant::now();
     loop {
         let mut results = broker.publish(&messages).await.into_iter();
@@ -116,7 +125,7 @@ pub(super) async fn publish_all(broker: &Arc<dyn Broker>, mut messages: Vec<Mess
             Ok(()) => false,
             Err(error) => {
                 assert!(error.is_transient(), "{error}");
-                assert!(since.elapsed() < Duration::from_secs(60), "{error}");
+                assert!(since.elapsed() < limit, "{error}");
                 true
             }
         });

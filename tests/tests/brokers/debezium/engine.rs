@@ -17,7 +17,7 @@ use sqlx::postgres::PgConnectOptions;
 use tempfile::TempDir;
 use tokio::io::{AsyncBufReadExt, BufReader, Lines};
 use tokio::process::{Child, ChildStdout, Command};
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout_at};
 
 const PATIENCE: Duration = Duration::from_secs(120);
 const PACKAGE: &str = env!("CARGO_MANIFEST_DIR");
@@ -89,8 +89,10 @@ impl Engine {
         let subscription = Subscription::new("test", EVENT_TYPES);
         let decoder = Decoder::new(Binding::KAFKA, &subscription, &[]);
         let mut messages = Vec::new();
+        // Heartbeats must not extend the wait.
+        let deadline = Instant::now() + PATIENCE;
         while messages.len() < count {
-            let line = timeout(PATIENCE, self.records.next_line()).await;
+            let line = timeout_at(deadline, self.records.next_line()).await;
             let line = line.expect("Debezium sends events").unwrap();
             let record: Record = serde_json::from_str(&line.expect("Debezium runs")).unwrap();
             if record.topic != "outbox.events" {

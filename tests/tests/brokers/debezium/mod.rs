@@ -77,8 +77,10 @@ async fn debezium_publishes_the_same_messages_as_the_relay() {
     fixture.run_sql(SCHEMA).await;
     fixture.run_sql(PUBLICATION).await;
     let mut engine = Engine::start(&fixture.url, &slot);
-    let connected =
-        format!("SELECT count(*) FROM pg_replication_slots WHERE active AND slot_name = '{slot}'");
+    // A slot is active while it waits for older transactions of any database. It gets no events of that time.
+    let connected = format!(
+        "SELECT count(confirmed_flush_lsn) FROM pg_replication_slots WHERE active AND slot_name = '{slot}'"
+    );
     fixture.wait_for(&connected, 1).await;
 
     write_events(&fixture).await;

@@ -177,14 +177,16 @@ async fn a_new_consumer_gets_the_history_in_order_beside_old_instances_and_resta
         new.shutdown().await.unwrap();
     }
     let _new = start(service.app(&["live", "all"])).await;
-    eventually!({
-        // A history catches up only with spare capacity, so the load must end.
-        if service.rounds < 50 {
-            service.commit(1).await;
-        }
+    // A history catches up only with spare capacity, so the load must end.
+    while service.rounds < 50 && service.fixture.number(MARKS).await > 0 {
+        service.commit(1).await;
         service.wait_for("live", 1).await;
-        service.fixture.number(MARKS).await == 0
-    });
+    }
+    eventually!(
+        service.fixture.number(MARKS).await == 0,
+        "the history has not ended after {} events",
+        service.seen.count("all", 1)
+    );
     old.shutdown().await.unwrap();
     service.commit(2).await;
     service.wait_for("all", 1).await;

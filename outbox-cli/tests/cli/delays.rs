@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use outbox_runtime::app::RunningApp;
 use outbox_runtime::broker::{BrokerError, Deliveries, Subscriber, Subscription};
 use outbox_runtime::inspect::Status;
 use outbox_runtime::prelude::*;
@@ -16,6 +17,7 @@ on_both_databases!(
     an_early_message_of_a_saga_is_not_late,
     a_consumer_without_an_instance_is_late_if_events_wait,
     a_subscription_that_fails_counts_as_time_without_progress,
+    samples_are_kept_for_a_day,
 );
 
 const HOUR: Duration = Duration::from_hours(1);
@@ -197,27 +199,44 @@ async fn a_consumer_without_an_instance_is_late_if_events_wait<DB: TestDatabase>
     assert_eq!(hours(&status), [0, 0]);
 }
 
+struct Refusing;
+
+#[async_trait::async_trait]
+impl Subscriber for Refusing {
+    async fn subscribe(&self, _: Subscription) -> Result<Box<dyn Deliveries>, BrokerError> {
+        Err(BrokerError::new("subscribing", "not allowed"))
+    }
+}
+
+async fn start_without_subscription<DB: TestDatabase>(fixture: &Fixture<DB>) -> RunningApp {
+    let app = app(fixture, "mail", &Gate::default()).without_relay();
+    app.subscriber(Refusing).start().await.unwrap()
+}
+
 async fn a_subscription_that_fails_counts_as_time_without_progress<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {
-    struct Refusing;
-
-    #[async_trait::async_trait]
-    impl Subscriber for Refusing {
-        async fn subscribe(&self, _: Subscription) -> Result<Box<dyn Deliveries>, BrokerError> {
-            Err(BrokerError::new("subscribing", "not allowed"))
-        }
-    }
-
-    let app = app(&fixture, "mail", &Gate::default())
-        .without_relay()
-        .subscriber(Refusing);
-    let app = app.start().await.unwrap();
+    let app = start_without_subscription(&fixture).await;
     eventually!(
         outbox(&fixture.url, "status --max-age 3s")
             .await
             .stdout
             .contains("CRITICAL: parcel.mail is ")
     );
+    app.shutdown().await.unwrap();
+}
+
+async fn samples_are_kept_for_a_day<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let app = start_without_subscription(&fixture).await;
+    eventually!(fixture.number("SELECT count(*) FROM inbox_delay").await > 0);
+    for hours in [23, 25] {
+        let copy = format!(
+            "INSERT INTO inbox_delay SELECT minute - {hours} * 60, '{hours} hours', instance, sampled_at, 0, 0
+             FROM inbox_delay WHERE consumer = 'parcel.mail' LIMIT 1"
+        );
+        fixture.run_sql(&copy).await;
+    }
+    let copies = "SELECT consumer FROM inbox_delay WHERE consumer LIKE '% hours'";
+    eventually!(fixture.texts(copies).await == ["23 hours"]);
     app.shutdown().await.unwrap();
 }

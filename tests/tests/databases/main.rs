@@ -20,5 +20,6 @@ mod old_data;
 mod pgbouncer;
 mod releases;
 mod restrictions;
+mod routing;
 mod servers;
 mod services;

@@ -9,6 +9,7 @@
 )]
 
 mod clock;
+mod expiry;
 mod processes;
 mod recurring;
 mod waiting;

@@ -51,7 +51,7 @@ async fn report<DB: Backend>(
     uow.raise(Reported { customer, second })
 }
 
-fn due(customer: &str) -> ReportDue {
+pub fn due(customer: &str) -> ReportDue {
     let customer = customer.to_owned();
     ReportDue { customer }
 }
@@ -77,7 +77,7 @@ fn reported<DB: Backend>(app: &TestApp<DB>, customer: &str) -> Vec<OffsetDateTim
 }
 
 /// An instance without a relay, whose ticks stay in the outbox.
-async fn instance<DB: Backend>(app: App<DB>) -> RunningApp {
+pub async fn instance<DB: Backend>(app: App<DB>) -> RunningApp {
     app.without_relay()
         .without_consumers()
         .start()

@@ -172,3 +172,22 @@ async fn a_table_without_transactions_is_refused() {
             .await;
     }
 }
+
+#[tokio::test]
+#[ignore = "needs MySQL"]
+async fn a_row_with_an_id_of_the_server_is_loaded_and_saved_in_its_unit_of_work() {
+    let fixture = mysql().await;
+    fixture.run_sql(&tables()).await;
+    let insert = "INSERT INTO product VALUES (NULL, 1, '', uuid(), 0, 'small', 0, '[]')";
+    let mut uow = begin(&fixture.outbox).await;
+    let inserted = sqlx::query(insert).execute(uow.connection().await.unwrap());
+    let id = inserted.await.unwrap().last_insert_id();
+    // Another program inserts before the commit.
+    fixture.run_sql(insert).await;
+    let mut own = uow.get::<Product>(&id).await.unwrap();
+    own.details.is_listed = true;
+    uow.save(&mut own).await.unwrap();
+    uow.commit().await.unwrap();
+    let stored = "SELECT concat_ws(' ', id, version, is_listed) FROM product ORDER BY id";
+    assert_eq!(fixture.texts(stored).await, ["1 2 1", "2 1 0"]);
+}

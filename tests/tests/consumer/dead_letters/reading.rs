@@ -14,6 +14,7 @@ on_both_databases!(
     pages_follow_each_other_while_messages_are_added_and_removed,
     a_message_is_shown_whole_and_byte_for_byte,
     rows_of_other_writers_are_shown,
+    a_deprecated_id_of_the_relay_is_the_id_of_its_event,
     a_custom_schema_or_prefix_is_used,
 );
 
@@ -366,4 +367,25 @@ async fn a_custom_schema_or_prefix_is_used<DB: TestDatabase>(fixture: Fixture<DB
     let notes = format!("SELECT count(*) FROM {here}outbox_operator_note");
     assert_eq!(fixture.number(&notes).await, 3);
     assert_eq!(snapshot(&fixture).await, before);
+}
+
+#[allow(deprecated)]
+async fn a_deprecated_id_of_the_relay_is_the_id_of_its_event<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    use outbox_runtime::dead_letters::{LetterId, Side};
+
+    fill(&fixture, &[Parked::relay(1, "a", "dead")]).await;
+    fixture
+        .run_sql("UPDATE outbox_parked_message SET log_id = 7")
+        .await;
+    let dead_letters = fixture.outbox.dead_letters();
+    let show = async |event| {
+        dead_letters
+            .show(LetterId::new(Side::Relay, event))
+            .await
+            .unwrap()
+    };
+    assert_eq!(show(7).await.unwrap().content.payload, PAYLOAD);
+    assert!(show(1).await.is_none());
 }

@@ -4,10 +4,12 @@ use std::time::Duration;
 
 use outbox_console::Console;
 use outbox_runtime::dead_letters::Note;
+use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
 use outbox_runtime::saga::SagaAction;
 use outbox_runtime::testing::TestApp;
+use outbox_test_support::eventually;
 use outbox_tests::{Fixture, TestDatabase};
 
 use crate::site::Site;
@@ -41,7 +43,7 @@ async fn print_ticket<DB: Backend>(
     Err(HandlerError::permanent(error))
 }
 
-#[external_call(name = "hotel.book", timeout = "100ms", on_unknown = operator)]
+#[external_call(name = "hotel.book", timeout = "1h", on_unknown = operator)]
 async fn book_hotel(event: &TripBooked, _: &Call) -> Result<String, CallError> {
     let error = format!("connection reset while booking {}", event.trip);
     Err(CallError::unknown(error))
@@ -93,6 +95,7 @@ impl<DB: TestDatabase> Scene<DB> {
     pub async fn start(fixture: Fixture<DB>, prefix: &'static str) -> Self {
         let app = App::new(fixture.outbox.clone())
             .select_consumers(move |name| name.starts_with(prefix))
+            .consumer_options(ConsumerOptions::new().poll_interval(Duration::from_millis(100)))
             .without_table_check::<outbox_tests::bank::Account>();
         Self {
             app: TestApp::start(app).await.unwrap(),
@@ -133,12 +136,31 @@ impl<DB: TestDatabase> Scene<DB> {
         let before = self.fixture.number(RESULTS).await;
         self.commit(trip).await;
         let after = before + self.consumers;
-        self.fixture.wait_for(RESULTS, after).await;
+        self.wait_for_results(after).await;
     }
 
     /// Waits until each consumer has a dead letter or a saga for each trip.
     pub async fn wait_for_trips(&self, trips: i64) {
-        self.fixture.wait_for(RESULTS, trips * self.consumers).await;
+        self.wait_for_results(trips * self.consumers).await;
+    }
+
+    /// The message of an unknown call becomes a dead letter when the call's lease ends, so this ends those leases.
+    async fn wait_for_results(&self, results: i64) {
+        let long_ago = match DB::NAME {
+            "SQLite" => "0",
+            _ => "'2000-01-01'",
+        };
+        let leased = format!(
+            "SELECT coalesce(min(id), 0) FROM inbox_call WHERE state = 'unknown' AND lease_until > {long_ago}"
+        );
+        eventually!({
+            while let id @ 1.. = self.fixture.number(&leased).await {
+                let end = format!("UPDATE inbox_call SET lease_until = {long_ago} WHERE id = {id}");
+                self.fixture.run_sql(&end).await;
+                self.fixture.make_due().await;
+            }
+            self.fixture.number(RESULTS).await == results
+        });
     }
 
     /// The trip is also the correlation id.

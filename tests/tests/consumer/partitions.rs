@@ -7,7 +7,6 @@ use crate::support::*;
 use async_trait::async_trait;
 use outbox_runtime::App;
 use outbox_runtime::broker::{BrokerError, Deliveries, Subscriber, Subscription};
-use outbox_runtime::fault::Timers;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use outbox_tests::{
@@ -193,16 +192,28 @@ where
     open_all(&fixture).await;
     let (broker, script) = (PartitionedBroker::new(PARTITIONS), Script::default());
     let lease = Duration::from_secs(2);
-    let expiring = options().lease(lease).timers(Timers::default());
-    let first = consumer(&fixture, &broker, &script, &[CREDIT]).with_options(expiring);
-    let (first, second) = (
-        Running::start(first),
-        start(&fixture, &broker, &script, lease),
-    );
+    let first = start(&fixture, &broker, &script, lease);
+    shared_among(&fixture, 1).await;
+    let (owner, long_ago) = match DB::NAME {
+        "SQLite" => ("hex(owner)", "0"),
+        _ => ("CAST(owner AS text)", "'2000-01-01'"),
+    };
+    let owners = format!("SELECT {owner} FROM outbox_lease");
+    let of_first = format!("{owner} = '{}'", fixture.texts(&owners).await.concat());
+    let second = start(&fixture, &broker, &script, lease);
     shared_among(&fixture, 2).await;
     publish(&broker, 1..=10);
     eventually!(first.consumer.counts().handled > 20);
     first.crash().await;
+    let expire = format!(
+        "UPDATE outbox_lease SET ends_at = {long_ago} WHERE {of_first} AND ends_at > {long_ago}"
+    );
+    let left = format!("SELECT count(*) FROM inbox_partition WHERE {of_first}");
+    eventually!({
+        // The server can finish a renewal after the crash.
+        fixture.run_sql(&expire).await;
+        fixture.number(&left).await == 0
+    });
     eventually!(broker.pending() == 0);
     shared_among(&fixture, 1).await;
     second.stop().await.unwrap();

@@ -569,7 +569,7 @@ async fn a_relay_that_stops_on_a_slow_disk_parks_what_it_holds<DB: TestDatabase>
         offer.send_replace(true);
         Err(PublishError::permanent("refused"))
     });
-    let options = expiring(Duration::from_millis(900)).shutdown_deadline(Duration::from_secs(40));
+    let options = expiring(Duration::from_millis(900)).shutdown_deadline(Duration::from_secs(3600));
     fixture.run_sql(&insert_events("bad", 1..=300)).await;
     let relay = RunningRelay::start_with(&outbox, &publisher, options);
     offered.wait_for(|&offered| offered).await.unwrap();

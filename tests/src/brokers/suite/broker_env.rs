@@ -39,6 +39,13 @@ impl<B: TestBroker> BrokerEnv<B> {
         Self::at(server.url().to_owned(), Some(server))
     }
 
+    /// For a private server that always answers: the confirm timeout is as long as with the shared one.
+    #[must_use]
+    pub fn without_outages(mut self) -> Self {
+        self.has_outages = false;
+        self
+    }
+
     fn at(url: String, server: Option<Server>) -> Self {
         Self {
             url,

@@ -1,7 +1,6 @@
 //! Measures what a broker can do.
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use outbox_runtime::broker::Broker;
 
@@ -143,10 +142,12 @@ async fn keeps_messages(broker: &Arc<dyn Broker>) -> bool {
     let early = Member::join(broker, "early", &["Kept"]).await;
     publish(broker, &[event("Kept", "1", 1)]).await;
     let mut late = Member::join(broker, "late", &["Kept"]).await;
-    let next = late.next_within(Duration::from_secs(5)).await.is_some();
+    // Each broker delivers this message, so the test needs no timeout.
+    publish(broker, &[event("Kept", "1", 2)]).await;
+    let first = sequence(&late.take().await);
     late.leave().await;
     early.leave().await;
-    next
+    first == 1
 }
 
 async fn accepts_unrouted<B: TestBroker>(env: &BrokerEnv<B>) -> bool {

@@ -7,7 +7,7 @@ use outbox_runtime::Message;
 use outbox_runtime::broker::{Broker, Publisher, Subscriber, Subscription};
 use outbox_test_support::PATIENCE;
 
-use super::delivering::{last_sequences, publish};
+use super::delivering::last_sequences;
 use super::{BrokerEnv, Member, event};
 use crate::brokers::TestBroker;
 
@@ -88,7 +88,7 @@ pub async fn a_call_to_a_paused_broker_times_out<B: TestBroker>() {
     let mut env = BrokerEnv::<B>::private();
     let broker = env.broker_with(env.options().confirm_within(Duration::from_millis(1500)));
     let mut member = Member::join(&broker, "group", &["Happened"]).await;
-    publish(&broker, &[event("Happened", "1", 1)]).await;
+    publish_all(&broker, vec![event("Happened", "1", 1)]).await;
     env.server().pause();
     let unconfirmed = [event("Happened", "2", 1)];
     let publishing = broker.publish(&unconfirmed);

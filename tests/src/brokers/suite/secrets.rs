@@ -23,11 +23,13 @@ pub async fn a_password_is_needed_and_never_logged<B: TestBroker>() {
         .unwrap_or(rest)
         .to_owned();
     env.url = format!("{scheme}://shop:se%3Acr%2Fet%20%25%40@{host}");
-    works(&env.broker()).await;
+    // Only a refused client waits for the short timeout.
     let options = env.options();
+    env.has_outages = false;
+    works(&env.broker()).await;
     let broker = open(
         &format!("{scheme}://{host}"),
-        options.clone().credentials("shop", PASSWORD),
+        env.options().credentials("shop", PASSWORD),
     );
     works(&broker.unwrap()).await;
 

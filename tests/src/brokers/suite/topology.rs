@@ -62,6 +62,7 @@ pub async fn a_missing_topic_is_reported_if_declaring_is_off<B: TestBroker>() {
     };
     assert!(error.to_string().contains(namespace), "{error}");
 
+    env.has_outages = false;
     let _maker = Member::join(&env.broker(), "group", &["Happened"]).await;
     publish(&env.broker(), &[event("Happened", "2", 1)]).await;
     eventually!(

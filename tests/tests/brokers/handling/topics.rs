@@ -63,10 +63,9 @@ pub async fn a_missing_topic_blocks_only_its_own_events<B: TestBroker>() {
     let broker = env.broker_with(env.options().declare(false));
     let start = || start_with_health(&fixture, &broker, &Panicked::default(), "both");
     let (health, instance) = start();
+    // The first call also connects, which can take longer than the confirm timeout.
     let first = [event("Happened", "1", 1), event("Billed", "2", 1)];
-    for result in broker.publish(&first).await {
-        result.unwrap();
-    }
+    eventually!(broker.publish(&first).await.iter().all(Result::is_ok));
     handled(2).await;
 
     B::delete(&env.url, &env.topics, "billing").await;

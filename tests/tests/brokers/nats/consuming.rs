@@ -229,8 +229,9 @@ async fn a_long_group_continues_its_consumer_of_format_1() {
 #[tokio::test]
 #[ignore = "needs NATS"]
 async fn only_the_first_acknowledgement_waits_for_a_paused_server() {
-    let mut env = BrokerEnv::<Nats>::private();
+    let mut env = BrokerEnv::<Nats>::private().without_outages();
     let subscription = published(&env, 2).await;
+    env.has_outages = true;
     let mut deliveries = env.broker().subscribe(subscription).await.unwrap();
     let first = deliveries.next().await.unwrap().unwrap();
     let second = deliveries.next().await.unwrap().unwrap();

@@ -166,7 +166,7 @@ async fn no_more_is_read_ahead_than_prefetch_allows() {
 #[tokio::test]
 #[ignore = "needs Redis"]
 async fn a_subscription_that_is_dropped_closes_its_connection() {
-    let env = BrokerEnv::<Redis>::private();
+    let env = BrokerEnv::<Redis>::private().without_outages();
     let broker = broker(&env);
     let blocked = async || {
         let info: String = reported(&env.url, &["INFO", "clients"]).await;

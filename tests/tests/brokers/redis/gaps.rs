@@ -129,7 +129,7 @@ async fn single_deleted_entries_cause_no_gap() {
 #[tokio::test]
 #[ignore = "needs Redis"]
 async fn a_failover_causes_no_gap() {
-    let env = BrokerEnv::<Redis>::private();
+    let env = BrokerEnv::<Redis>::private().without_outages();
     let replica = Server::start(Kind::Redis).unwrap();
     let port = env.server.as_ref().unwrap().port().to_string();
     let _: () = reported(replica.url(), &["REPLICAOF", "127.0.0.1", &port]).await;

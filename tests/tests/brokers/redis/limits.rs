@@ -14,7 +14,8 @@ use crate::redis::support::{
 #[ignore = "needs Redis"]
 async fn a_message_above_a_limit_of_the_server_fails_alone() {
     for setting in ["proto-max-bulk-len", "client-query-buffer-limit"] {
-        let env = BrokerEnv::<Redis>::with(Setup::default().setting(&format!("{setting} 1mb")));
+        let env = BrokerEnv::<Redis>::with(Setup::default().setting(&format!("{setting} 1mb")))
+            .without_outages();
         let broker = broker(&env);
         let limit = broker.check().await.unwrap().max_message_bytes;
         assert_eq!(limit, Some(1 << 20));
@@ -44,7 +45,7 @@ async fn assert_problem(broker: &RedisBroker, text: &str) {
 #[tokio::test]
 #[ignore = "needs Redis"]
 async fn a_wait_that_fails_repeatedly_is_a_problem_until_it_succeeds() {
-    let env = BrokerEnv::<Redis>::private();
+    let env = BrokerEnv::<Redis>::private().without_outages();
     let broker = broker(&env);
     set_permission(&env, "-xread").await;
     for _ in 0..2 {
@@ -60,7 +61,7 @@ async fn a_wait_that_fails_repeatedly_is_a_problem_until_it_succeeds() {
 #[tokio::test]
 #[ignore = "needs Redis"]
 async fn an_acknowledgement_that_fails_repeatedly_is_a_problem_until_it_succeeds() {
-    let env = BrokerEnv::<Redis>::private();
+    let env = BrokerEnv::<Redis>::private().without_outages();
     let broker = broker(&env);
     publish_range(&broker, 1..=1).await;
     set_permission(&env, "-xack").await;
@@ -78,7 +79,7 @@ async fn an_acknowledgement_that_fails_repeatedly_is_a_problem_until_it_succeeds
 #[tokio::test]
 #[ignore = "needs Redis"]
 async fn a_user_without_info_and_config_can_publish_and_consume() {
-    let env = BrokerEnv::<Redis>::private();
+    let env = BrokerEnv::<Redis>::private().without_outages();
     set_permission(&env, "-@dangerous").await;
     let broker = broker(&env);
     publish_range(&broker, 1..=1).await;

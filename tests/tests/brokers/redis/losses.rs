@@ -47,7 +47,7 @@ async fn a_deleted_stream_is_a_gap_only_for_unhandled_messages() {
 #[tokio::test]
 #[ignore = "needs Redis"]
 async fn a_loss_is_found_after_another_publisher_has_created_the_stream_again() {
-    let env = BrokerEnv::<Redis>::private();
+    let env = BrokerEnv::<Redis>::private().without_outages();
     let publisher = broker(&env);
     handle_first(&publisher, &broker(&env)).await;
     publish_range(&publisher, 4..=5).await;
@@ -63,7 +63,8 @@ async fn a_loss_is_found_after_another_publisher_has_created_the_stream_again() 
 #[tokio::test]
 #[ignore = "needs Redis"]
 async fn eviction_is_a_critical_finding_and_a_gap() {
-    let env = BrokerEnv::<Redis>::with(Setup::default().setting("maxmemory-policy allkeys-lru"));
+    let env = BrokerEnv::<Redis>::with(Setup::default().setting("maxmemory-policy allkeys-lru"))
+        .without_outages();
     let publisher = broker(&env);
     let limit = async |bytes| {
         let _: () = reported(&env.url, &["CONFIG", "SET", "maxmemory", bytes]).await;

@@ -36,7 +36,7 @@ async fn a_group_that_was_removed_starts_again_at_the_oldest_entry() {
 #[tokio::test]
 #[ignore = "needs Redis"]
 async fn a_server_that_was_emptied_is_used_as_a_new_one() {
-    let env = BrokerEnv::<Redis>::private();
+    let env = BrokerEnv::<Redis>::private().without_outages();
     let broker = broker(&env);
     published(&broker, &[event("Happened", "1", 1)]).await;
     let mut deliveries = subscribed(&broker).await;
@@ -80,7 +80,7 @@ async fn a_group_that_was_moved_reads_from_there() {
 #[tokio::test]
 #[ignore = "needs Redis"]
 async fn a_user_needs_few_rights() {
-    let env = BrokerEnv::<Redis>::private();
+    let env = BrokerEnv::<Redis>::private().without_outages();
     let mut admin = Redis::connect(&env.url).await;
     let keys = format!("~{{{}.*", env.topics.namespace());
     let common = ["ACL", "SETUSER", "mallory", "on", ">s3cret", &keys, "-@all"];

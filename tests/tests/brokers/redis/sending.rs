@@ -44,7 +44,7 @@ async fn a_rejected_message_is_retried_and_not_overtaken() {
 #[tokio::test]
 #[ignore = "needs Redis"]
 async fn a_full_memory_stops_publishing_and_not_consuming() {
-    let env = BrokerEnv::<Redis>::private();
+    let env = BrokerEnv::<Redis>::private().without_outages();
     let broker = broker(&env);
     published(
         &broker,
@@ -96,7 +96,7 @@ async fn a_server_that_becomes_a_replica_is_waited_for() {
 #[tokio::test]
 #[ignore = "needs Redis"]
 async fn replicas_are_waited_for_if_configured() {
-    let env = BrokerEnv::<Redis>::private();
+    let env = BrokerEnv::<Redis>::private().without_outages();
     let broker = broker(&env).wait_for(1, Duration::from_millis(200));
     let messages = [event("Happened", "1", 1), event("Happened", "2", 1)];
     for error in publish(&broker, &messages).await {
@@ -124,7 +124,7 @@ async fn replicas_are_waited_for_if_configured() {
 #[tokio::test]
 #[ignore = "needs Redis"]
 async fn a_server_that_forgot_the_scripts_receives_them_again() {
-    let env = BrokerEnv::<Redis>::private();
+    let env = BrokerEnv::<Redis>::private().without_outages();
     let broker = broker(&env);
     let mut deliveries = subscribed(&broker).await;
     for n in 1..=3 {

@@ -2,7 +2,6 @@ use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use outbox_runtime::Outbox;
-use outbox_runtime::fault::Timers;
 use outbox_tests::Fixture;
 use sqlx::pool::PoolOptions;
 use tokio_util::sync::CancellationToken;
@@ -11,7 +10,7 @@ use crate::proof::assertions::{
     assert_events_match_state, assert_exact_delivery, wait_for_all_messages, watch_positions,
 };
 use crate::proof::recorder::{Faults, Recorder};
-use crate::proof::relays::{RestartingRelays, RunningRelay, options};
+use crate::proof::relays::{RestartingRelays, RunningRelay};
 use crate::proof::writers::{Load, ProofDb, open_accounts};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -92,8 +91,7 @@ async fn none_is_lost_or_out_of_order<DB: ProofDb>(fixture: Fixture<DB>, load: L
     let counts = load.run(&fixture.outbox, &mut rng).await;
     let written = began.elapsed();
     let stops = relays.finish().await;
-    let last = options().timers(Timers::STOPPED);
-    let relay = RunningRelay::start_with(&fixture.outbox, recorder.clone(), last);
+    let relay = RunningRelay::start(&fixture.outbox, recorder.clone());
     wait_for_all_messages(&fixture, &recorder).await;
     relay.stop().await;
     watch_ends.cancel();

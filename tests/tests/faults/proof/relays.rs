@@ -7,6 +7,7 @@ use fastrand::Rng;
 use outbox_runtime::Outbox;
 use outbox_runtime::backoff::Backoff;
 use outbox_runtime::broker::Publisher;
+use outbox_runtime::fault::Timers;
 use outbox_runtime::health::HealthHandle;
 use outbox_runtime::relay::{Relay, RelayOptions};
 use outbox_tests::TestDatabase;
@@ -105,7 +106,7 @@ async fn run_slot<DB: TestDatabase>(
     stops: Arc<AtomicUsize>,
 ) {
     while !stop.is_cancelled() {
-        let relay = RunningRelay::start(&outbox, publisher.clone());
+        let relay = RunningRelay::start_with(&outbox, publisher.clone(), expiring_options());
         tokio::time::sleep(Duration::from_millis(rng.u64(lifetime_millis.clone()))).await;
         if rng.bool() {
             relay.crash().await;
@@ -116,10 +117,16 @@ async fn run_slot<DB: TestDatabase>(
     }
 }
 
-/// Relay options with a short lease and backoff.
+/// [`options`] with a lease that expires, for relays that crash. Each statement has a third of the lease.
+pub(crate) fn expiring_options() -> RelayOptions {
+    options().timers(Timers::default())
+}
+
+/// Relay options with a short backoff. The lease does not expire, and no statement times out.
 pub(crate) fn options() -> RelayOptions {
     RelayOptions::default()
         .lease(Duration::from_millis(900))
+        .timers(Timers::STOPPED)
         .poll_interval(Duration::from_millis(5), Duration::from_millis(200))
         .backoff(Backoff::new(
             Duration::from_millis(2),

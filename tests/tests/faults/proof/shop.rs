@@ -140,7 +140,7 @@ pub(crate) async fn start_app_with<DB: ShopDb>(
     let backoff = Backoff::new(Duration::from_millis(2), Duration::from_millis(200));
     App::new(outbox.clone())
         .broker(broker)
-        .relay_options(relays::options().lease(LEASE))
+        .relay_options(relays::expiring_options().lease(LEASE))
         .consumer_options(ConsumerOptions::new().backoff(backoff))
         .select_consumers(|name| name.starts_with("shop."))
         .start()

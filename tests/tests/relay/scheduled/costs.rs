@@ -10,10 +10,9 @@ use outbox_tests::{RecordingPublisher, RoundTrips, RunningRelay, quick};
 
 const HOUR: Duration = Duration::from_secs(3600);
 
-/// A connection that goes back to the pool is pinged, in its own time.
+/// Waits until the pool's only connection is free, so that no earlier statement is counted.
 async fn start_counting(trips: &RoundTrips) {
     drop(trips.pool.acquire().await.unwrap());
-    tokio::time::sleep(Duration::from_millis(200)).await;
     trips.take();
 }
 

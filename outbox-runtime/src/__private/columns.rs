@@ -75,7 +75,7 @@ impl<T: Serialize + DeserializeOwned> JsonValue for T {
     }
 }
 
-/// Adds a value as JSON.
+/// Adds a value as JSON. `is_equal` returns `false` for a type without `PartialEq`.
 ///
 /// # Errors
 /// The error of serde or sqlx, or [`UnstorableValue`].
@@ -83,15 +83,24 @@ pub fn add_json<DB: Values, T: JsonValue>(
     output: &mut Output<'_, DB>,
     value: &T,
     field: &'static str,
+    is_equal: fn(&T, &T) -> bool,
 ) -> Result<(), BoxDynError> {
+    let reread = |json: &RawValue| T::from_json(json).ok()?.to_unchecked_json().ok();
+    let stored = output.stored_json();
     match output {
+        Output::Retired { changed, next, .. } => {
+            if let (Some(stored), Some(is_changed @ false)) = (stored, changed.get_mut(*next)) {
+                let loaded = stored.stored().and_then(|json| T::from_json(json).ok());
+                *is_changed = !loaded.is_some_and(|loaded| is_equal(&loaded, value))
+                    && stored.without_retired_keys(&reread).is_some();
+            }
+            *next += 1;
+        }
         Output::Bytes(_) | Output::Nulls(_) => output.compare_json(&value.to_unchecked_json()?)?,
         _ => {
             // Also checks a column that counts as unchanged, because NaN and `None` have the same JSON.
             let json = value.to_json(field)?;
-            let stored = output.stored_json();
             if let Some(arguments) = output.next_argument(&|| DB::json_type().written)? {
-                let reread = |json: &RawValue| T::from_json(json).ok()?.to_unchecked_json().ok();
                 let merged = stored.and_then(|stored| stored.merge(&json, &reread));
                 DB::add_json(arguments, merged.unwrap_or(json))?;
             }

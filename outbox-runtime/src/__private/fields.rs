@@ -17,7 +17,7 @@ use crate::store::{Child, Children, ColumnTypes, Output, ValueObject, Values};
 /// It reads `<Probe<T>>::IS_OPTION` with [`ProbeDefaults`] in scope. An inherent constant is preferred if it exists.
 pub struct Probe<T: ?Sized>(PhantomData<T>);
 
-/// The constants of a [`Probe`] whose type lacks the property.
+/// The items of a [`Probe`] whose type lacks the property.
 #[allow(missing_docs)]
 pub trait ProbeDefaults {
     const IS_OPTION: bool = false;
@@ -32,6 +32,10 @@ pub trait ProbeDefaults {
     ));
     const ON_POSTGRES: bool = false;
     const ON_MYSQL: bool = false;
+
+    fn is_equal<T>(_: &T, _: &T) -> bool {
+        false
+    }
 }
 
 impl<T: ?Sized> ProbeDefaults for Probe<T> {}
@@ -39,6 +43,13 @@ impl<T: ?Sized> ProbeDefaults for Probe<T> {}
 impl<T> Probe<Option<T>> {
     /// The type is an `Option`, also behind an alias.
     pub const IS_OPTION: bool = true;
+}
+
+impl<T: PartialEq> Probe<T> {
+    /// Compares two values.
+    pub fn is_equal(first: &T, second: &T) -> bool {
+        first == second
+    }
 }
 
 impl<T: Aggregate> Probe<T> {

@@ -1,4 +1,6 @@
-//! A changed JSON field keeps the keys that its type lacks.
+//! A changed JSON field keeps the keys that its type lacks, and loses those that the type reads but does not write.
+
+use std::mem::take;
 
 use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
@@ -8,7 +10,10 @@ use serde_json::{Value, json};
 
 use crate::steps::{get, is_sqlite, save};
 
-on_both_databases!(roots_value_objects_and_entities_keep_their_unknown_keys);
+on_both_databases!(
+    roots_value_objects_and_entities_keep_their_unknown_keys,
+    a_retired_key_is_applied_once
+);
 
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Look {
@@ -80,4 +85,65 @@ where
         expected.push(json!({"color": color}));
         assert_eq!(found, expected);
     }
+}
+
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Funds {
+    cents: i64,
+    #[serde(default, skip_serializing)]
+    voucher: i64,
+}
+
+/// Without `PartialEq`, a save can't know whether the voucher was taken.
+#[derive(Serialize, Deserialize)]
+pub struct Savings(Funds);
+
+#[entity]
+pub struct Pocket {
+    id: i64,
+    visits: i64,
+    #[entity(json)]
+    funds: Funds,
+}
+
+#[aggregate]
+pub struct Purse {
+    id: i64,
+    credited: i64,
+    #[aggregate(json)]
+    funds: Funds,
+    #[aggregate(json)]
+    savings: Savings,
+    #[aggregate(children = "pocket")]
+    pockets: Vec<Pocket>,
+    root: AggregateRoot,
+}
+
+async fn a_retired_key_is_applied_once<DB: TestDatabase + Stores<Purse>>(fixture: Fixture<DB>) {
+    let json = if is_sqlite::<DB>() { "text" } else { "jsonb" };
+    let old = json!({"cents": 100, "voucher": 500, "note": "a"});
+    let tables = format!(
+        "CREATE TABLE purse (id bigint PRIMARY KEY, credited bigint, funds {json}, savings {json}, version bigint);
+        CREATE TABLE pocket (id bigint PRIMARY KEY, purse_id bigint, visits bigint, funds {json});
+        INSERT INTO purse VALUES (1, 0, '{old}', '{old}', 1);
+        INSERT INTO pocket VALUES (2, 1, 0, '{old}'), (3, 1, 0, '{old}')"
+    );
+    fixture.run_sql(&tables).await;
+    for _ in 0..3 {
+        let mut purse = get::<Purse, DB>(&fixture, &1).await.unwrap();
+        purse.funds.cents += 1 + take(&mut purse.funds.voucher);
+        // The JSON of these fields stays the same. Nothing takes the voucher of the last pocket.
+        purse.credited += take(&mut purse.savings.0.voucher);
+        purse.credited += take(&mut purse.pockets[0].funds.voucher);
+        purse.pockets.iter_mut().for_each(|one| one.visits += 1);
+        save(&fixture, &mut purse).await.unwrap();
+    }
+    assert_eq!(fixture.number("SELECT credited FROM purse").await, 1000);
+    let stored = "SELECT funds FROM (
+        SELECT 0 AS n, CAST(funds AS text) AS funds FROM purse UNION ALL SELECT 1, CAST(savings AS text) FROM purse
+        UNION ALL SELECT id, CAST(funds AS text) FROM pocket) AS all_funds ORDER BY n";
+    let found = fixture.texts(stored).await;
+    let found = Vec::from_iter(found.iter().map(|text| text.parse::<Value>().unwrap()));
+    let new = |cents: i64| json!({"cents": cents, "note": "a"});
+    assert_eq!(found, [new(603), new(100), new(100), old]);
 }

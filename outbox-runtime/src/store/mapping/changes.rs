@@ -7,7 +7,8 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::facts::Facts;
 use super::matching::Matches;
-use super::snapshot::{Snapshot, changed_columns};
+use super::node::Nodes;
+use super::snapshot::Snapshot;
 use crate::store::Values;
 use crate::store::row_write::ChildAction;
 
@@ -41,6 +42,7 @@ pub(super) fn steps<DB: Values>(
     facts: &Facts,
     old: &Snapshot<DB>,
     new: &Snapshot<DB>,
+    nodes: &[Nodes<'_, DB>],
     matches: &[Matches],
 ) -> Vec<Step> {
     let mut plan = Plan {
@@ -59,7 +61,7 @@ pub(super) fn steps<DB: Values>(
         let (later, now): (Vec<_>, Vec<_>) =
             removed.partition(|row| former_owners.contains(&(part, *row)));
         plan.remove(part, now);
-        plan.update(part, &later);
+        plan.update(part, &nodes[part], &later);
         plan.insert(part);
         postponed.extend((!later.is_empty()).then_some((part, later)));
     }
@@ -184,7 +186,7 @@ impl<DB: Values> Plan<'_, DB> {
     }
 
     /// Rows with the same changed columns share a write.
-    fn update(&mut self, part: usize, removed_later: &[usize]) {
+    fn update(&mut self, part: usize, nodes: &Nodes<'_, DB>, removed_later: &[usize]) {
         let (old, new) = (&self.old.parts[part], &self.new.parts[part]);
         let count = self.facts.mapping.table(part).columns.written.len();
         // A value in a list keeps its row only if it is equal.
@@ -194,8 +196,8 @@ impl<DB: Values> Plan<'_, DB> {
             let owner = self.has_moved(part, from, to);
             let position = old.rows[from].position != new.rows[to].position;
             let (before, after) = (old.fields(from), new.fields(to));
-            let columns =
-                (has_fields && before != after).then(|| changed_columns(before, after, count));
+            let columns = (has_fields && before != after)
+                .then(|| old.changed_columns(from, &*nodes[to], after, count));
             if owner || position || columns.is_some() {
                 kinds.push((owner, columns.unwrap_or_default()));
                 targets.push(self.target(part, Some(from), Some(to)));

@@ -34,6 +34,15 @@ pub enum Output<'a, DB: Values> {
     Bytes(&'a mut Vec<u8>),
     /// Appends for each whether it is `NULL`.
     Nulls(&'a mut Vec<bool>),
+    /// Finds the JSON columns whose change their text does not show, because the type does not write that key.
+    Retired {
+        /// For each column, whether it has changed.
+        changed: &'a mut [bool],
+        /// The JSON columns of the row.
+        json: &'a [StoredJson],
+        /// The index of the next column.
+        next: usize,
+    },
 }
 
 impl<'a, DB: Values> Output<'a, DB> {
@@ -98,6 +107,10 @@ impl<'a, DB: Values> Output<'a, DB> {
                 _ if *as_nulls => DB::add_null(arguments, &ty()).map(|()| None),
                 _ => Ok(Some(arguments)),
             },
+            Self::Retired { next, .. } => {
+                *next += 1;
+                Ok(None)
+            }
             Self::Bytes(_) | Self::Nulls(_) => Ok(None),
         }
     }
@@ -105,7 +118,9 @@ impl<'a, DB: Values> Output<'a, DB> {
     /// The next column as it was loaded, if it has JSON.
     pub(crate) fn stored_json(&self) -> Option<&'a StoredJson> {
         match *self {
-            Self::Selected { json, next, .. } => json.iter().find(|one| one.column == next),
+            Self::Selected { json, next, .. } | Self::Retired { json, next, .. } => {
+                json.iter().find(|one| one.column == next)
+            }
             _ => None,
         }
     }

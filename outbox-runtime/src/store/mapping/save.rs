@@ -12,7 +12,7 @@ use super::moves::EntityWrites;
 use super::node::{Node, Nodes};
 use super::output::Output;
 use super::problem::MappingProblem;
-use super::snapshot::{NO_POSITION, Snapshot, changed_columns};
+use super::snapshot::{NO_POSITION, Snapshot};
 use super::stored_json::StoredJson;
 use super::version::VersionCheck;
 use crate::domain::{Aggregate, AggregateRoot};
@@ -77,11 +77,10 @@ impl<DB: Backend> Save<'_, DB> {
         let old = Snapshot::of(root, mapping).filter(|_| self.change != Change::Insert);
         new.parts[0].rows[0].json = old.and_then(|old| old.parts[0].rows[0].json.clone());
         let (node, fields) = (&*nodes[0][0], new.parts[0].fields(0));
-        let columns = changed_columns(
-            old.and_then(|old| old.parts[0].fields(0)),
-            fields,
-            mapping.others.len(),
-        );
+        let columns = match old {
+            Some(old) => old.parts[0].changed_columns(0, node, fields, mapping.others.len()),
+            None => vec![true; mapping.others.len()],
+        };
         let step = match self.change {
             Change::Insert => WriteStep::Insert,
             Change::Update => WriteStep::Update,
@@ -141,7 +140,7 @@ impl<DB: Backend> Save<'_, DB> {
         if self.change == Change::Insert && facts.is_read_by_children(0) {
             self.batch.end_statement();
         }
-        let steps = steps(facts, old, new, &all);
+        let steps = steps(facts, old, new, nodes, &all);
         for step in &steps {
             match step {
                 Step::Write {

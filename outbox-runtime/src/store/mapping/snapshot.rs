@@ -202,13 +202,29 @@ impl<DB: Values> Rows<DB> {
         self.fingerprints.resize(self.rows.len(), 0..0);
         self.fingerprints[index] = start..self.bytes.len();
     }
-}
 
-/// For each of `count` columns, whether it differs between two results of [`Rows::fields`].
-pub(super) fn changed_columns(old: Option<&[u8]>, new: Option<&[u8]>, count: usize) -> Vec<bool> {
-    let Some((old, new)) = old.zip(new) else {
-        return vec![true; count];
-    };
-    let pairs = split_columns(old).into_iter().zip(split_columns(new));
-    pairs.map(|(old, new)| old != new).collect()
+    /// For each of the `count` columns of a row, whether `node` has changed it. `new` has the [`fields`](Self::fields) of
+    /// `node`.
+    pub(super) fn changed_columns(
+        &self,
+        index: usize,
+        node: &dyn Node<'_, DB>,
+        new: Option<&[u8]>,
+        count: usize,
+    ) -> Vec<bool> {
+        let Some((old, new)) = self.fields(index).zip(new) else {
+            return vec![true; count];
+        };
+        let pairs = split_columns(old).into_iter().zip(split_columns(new));
+        let mut changed = Vec::from_iter(pairs.map(|(old, new)| old != new));
+        if let Some(json) = &self.rows[index].json {
+            // It can't fail, because `new` was encoded.
+            let _ = node.write_fields(&mut Output::Retired {
+                changed: &mut changed,
+                json,
+                next: 0,
+            });
+        }
+        changed
+    }
 }

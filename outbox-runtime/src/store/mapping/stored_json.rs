@@ -1,5 +1,7 @@
 //! Keeps the keys of a JSON column that its Rust type lacks when the field changes. It has no I/O.
 
+mod retired;
+
 use std::collections::{BTreeSet, HashMap, VecDeque};
 use std::fmt;
 
@@ -10,6 +12,9 @@ use serde_json::value::RawValue;
 
 /// Maximum number of keys that are tried one by one.
 const MAX_TRIALS: usize = 64;
+
+/// Decodes and encodes a text with the type of the field.
+type Reread<'a> = &'a dyn Fn(&RawValue) -> Option<String>;
 
 /// A JSON column at a load.
 pub struct StoredJson {
@@ -30,16 +35,22 @@ enum Kept {
 }
 
 impl StoredJson {
-    /// Returns `new` with the stored keys that its type lacks, or `None` without such keys. `reread` decodes and encodes a
-    /// text with that type.
+    pub(crate) fn stored(&self) -> Option<&RawValue> {
+        serde_json::from_slice(&self.stored).ok()
+    }
+
+    /// The stored text without the keys that the type reads but does not write, or `None` without such keys.
+    pub(crate) fn without_retired_keys(&self, reread: Reread<'_>) -> Option<Box<RawValue>> {
+        let loaded = serde_json::from_slice(&self.loaded).ok()?;
+        RawValue::from_string(retired::remove(self.stored()?, loaded, reread)?).ok()
+    }
+
+    /// Returns `new` with the stored keys that its type lacks, or `None` without such keys.
     ///
-    /// A key that the type reads, such as an alias, would change the value. It is left out.
-    pub(crate) fn merge(
-        &self,
-        new: &RawValue,
-        reread: &dyn Fn(&RawValue) -> Option<String>,
-    ) -> Option<Box<RawValue>> {
-        let stored = serde_json::from_slice(&self.stored).ok()?;
+    /// A key that the type reads, such as an alias or a retired key, would change the value. It is left out.
+    pub(crate) fn merge(&self, new: &RawValue, reread: Reread<'_>) -> Option<Box<RawValue>> {
+        let cleaned = self.without_retired_keys(reread);
+        let stored = cleaned.as_deref().or_else(|| self.stored())?;
         let loaded = serde_json::from_slice(&self.loaded).ok()?;
         let keeping = |keeps: &mut dyn FnMut(Kept) -> bool| {
             let merged = merge([stored, loaded, new], keeps)?;
@@ -191,96 +202,4 @@ impl<'a> Visitor<'a> for Entries<'a> {
 }
 
 #[cfg(test)]
-mod tests {
-    use std::collections::BTreeMap;
-
-    use serde::Serialize;
-    use serde::de::DeserializeOwned;
-    use serde_json::json;
-
-    use super::*;
-
-    #[derive(Serialize, Deserialize, Default, Clone, PartialEq, Eq, PartialOrd, Ord)]
-    #[serde(default)]
-    struct Item {
-        #[serde(skip_serializing_if = "Option::is_none")]
-        id: Option<u8>,
-        #[serde(alias = "title")]
-        name: String,
-        #[serde(skip_serializing_if = "Vec::is_empty")]
-        parts: Vec<Item>,
-        #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-        by_name: BTreeMap<String, Item>,
-    }
-
-    /// The text that a save writes.
-    fn save<T: Serialize + DeserializeOwned>(stored: &str, change: impl FnOnce(&mut T)) -> String {
-        let reread = |json: &RawValue| {
-            serde_json::to_string(&serde_json::from_str::<T>(json.get()).ok()?).ok()
-        };
-        let mut value = serde_json::from_str(stored).unwrap();
-        let column = StoredJson {
-            column: 0,
-            stored: stored.into(),
-            loaded: serde_json::to_vec(&value).unwrap(),
-        };
-        change(&mut value);
-        let new = serde_json::value::to_raw_value(&value).unwrap();
-        column.merge(&new, &reread).unwrap_or(new).to_string()
-    }
-
-    #[test]
-    fn unknown_keys_keep_their_bytes_and_an_alias_is_replaced() {
-        let stored = r#"{"title": "a", "rate": 0.10000000000000000001, "\"": [1e2]}"#;
-        assert_eq!(
-            save(stored, |item: &mut Item| item.name = "b".to_owned()),
-            r#"{"name":"b","rate":0.10000000000000000001,"\"":[1e2]}"#
-        );
-    }
-
-    #[test]
-    fn removed_keys_stay_removed() {
-        let stored = r#"{"id": 1, "by_name": {"a": {"x": 1}, "b": {"x": 2}}}"#;
-        let saved = save(stored, |item: &mut Item| {
-            item.id = None;
-            item.by_name.remove("a");
-        });
-        assert_eq!(saved, r#"{"name":"","by_name":{"b":{"name":"","x":2}}}"#);
-    }
-
-    #[test]
-    fn a_set_in_another_order_loses_the_right_element() {
-        let stored = r#"[{"name": "b", "x": 1}, {"name": "a", "x": 2}]"#;
-        let saved = save(stored, |set: &mut BTreeSet<Item>| drop(set.pop_first()));
-        assert_eq!(saved, r#"[{"name":"b"}]"#);
-    }
-
-    #[test]
-    fn keys_follow_their_elements_through_random_changes() {
-        for seed in 0..300 {
-            let mut rng = fastrand::Rng::with_seed(seed);
-            let parts = Vec::from_iter((0..rng.u8(..6)).map(|n| match rng.bool() {
-                true => json!({"id": n, "name": n.to_string(), "of": n}),
-                false => json!({"name": n.to_string(), "of": n}),
-            }));
-            let mut expected = Vec::new();
-            let stored = json!({"parts": parts, "extra": seed}).to_string();
-            let saved = save(&stored, |item: &mut Item| {
-                item.parts.retain(|_| rng.u8(..4) > 0);
-                item.parts.push(Item::default());
-                rng.shuffle(&mut item.parts);
-                for part in &mut item.parts {
-                    let (number, changes) = (part.name.parse::<u8>().ok(), rng.bool());
-                    part.name.extend(changes.then_some('!'));
-                    let mut json = json!(part);
-                    if let Some(number) = number.filter(|_| !changes || part.id.is_some()) {
-                        json["of"] = number.into();
-                    }
-                    expected.push(json);
-                }
-            });
-            let saved: Value = serde_json::from_str(&saved).unwrap();
-            assert_eq!(saved, json!({"name": "", "parts": expected, "extra": seed}));
-        }
-    }
-}
+mod tests;

@@ -1,0 +1,193 @@
+//! Finds the *retired* keys of a JSON column: those that its type reads but does not write, as with `skip_serializing`.
+//!
+//! The written text can't distinguish them from unknown keys. Neither can a deserializer that records ignored keys,
+//! because serde buffers all keys for `flatten` and for most enums. So the type gets a key twice, the second time with
+//! an invalid value. That has no effect only if it ignores the key.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use serde_json::Value;
+use serde_json::value::RawValue;
+
+use super::{Entries, MAX_TRIALS, Reread, by_id, id_of, unordered};
+
+/// Almost no type accepts this value. A derived `Deserialize` refuses the duplicate key before it.
+const INVALID: &str = r#"[{},true,""]"#;
+
+/// Returns `stored` without its retired keys, or `None` if it has none.
+pub(super) fn remove(stored: &RawValue, loaded: &RawValue, reread: Reread<'_>) -> Option<String> {
+    let mut groups = BTreeMap::new();
+    find_unwritten(stored, loaded, Place::default(), &mut groups);
+    if groups.is_empty() {
+        return None;
+    }
+    let trials = Trials {
+        stored,
+        loaded,
+        expected: unordered(loaded.get())?,
+        reread,
+    };
+    let retired = trials.retired(&Vec::from_iter(groups.into_values()));
+    (!retired.is_empty()).then(|| trials.stored_without(&retired))
+}
+
+/// A stored key that the loaded text lacks.
+#[derive(Clone)]
+struct Unwritten<'a> {
+    key: String,
+    /// A part of the stored text.
+    value: &'a RawValue,
+    /// Its object, a part of the loaded text.
+    object: &'a RawValue,
+    place: Place,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+struct Place {
+    depth: usize,
+    is_in_list: bool,
+}
+
+/// Keys with the same place, name and written neighbours. They share their trials, so a long list needs only a few.
+type Groups<'a> = BTreeMap<(Place, String, Vec<String>), Vec<Unwritten<'a>>>;
+
+fn find_unwritten<'a>(
+    stored: &'a RawValue,
+    loaded: &'a RawValue,
+    mut place: Place,
+    groups: &mut Groups<'a>,
+) {
+    if stored.get() == loaded.get() || !stored.get().contains('{') {
+        return;
+    }
+    place.depth += 1;
+    if let Some((stored, loaded)) = elements(stored).zip(elements(loaded)) {
+        place.is_in_list = true;
+        let with_id = by_id(&loaded);
+        for (stored, at_index) in stored.into_iter().zip(loaded) {
+            let same = id_of(stored).and_then(|id| *with_id.get(id)?);
+            find_unwritten(stored, same.unwrap_or(at_index), place, groups);
+        }
+    } else if let Some((entries, written)) = Entries::of(stored).zip(Entries::of(loaded)) {
+        let by_key = written.by_key();
+        for (key, value) in entries.0 {
+            match by_key.get(&*key) {
+                Some(loaded) => find_unwritten(value, loaded, place, groups),
+                // `skip_serializing_if` usually omits these, and they have nothing that could be applied twice.
+                None if matches!(value.get(), "null" | "[]" | "{}") => {}
+                None => {
+                    let neighbours = written.0.iter().map(|(key, _)| key.clone()).collect();
+                    let group = groups.entry((place, key.clone(), neighbours));
+                    group.or_default().push(Unwritten {
+                        key,
+                        value,
+                        object: loaded,
+                        place,
+                    });
+                }
+            }
+        }
+    }
+}
+
+struct Trials<'a> {
+    stored: &'a RawValue,
+    loaded: &'a RawValue,
+    expected: Value,
+    reread: Reread<'a>,
+}
+
+impl<'a> Trials<'a> {
+    /// Bisects the groups, so any number of unknown keys needs one trial.
+    fn retired(&self, groups: &[Vec<Unwritten<'a>>]) -> Vec<Unwritten<'a>> {
+        match groups {
+            _ if !self.reads_any(&groups.concat()) => Vec::new(),
+            [group] if self.is_written_elsewhere(group) => Vec::new(),
+            [group] => {
+                // Variants of an enum can differ in nothing else. Only a long list in which a sample finds no such
+                // difference is decided as a whole, because each trial decodes all of it.
+                let mut sample = group.chunks(1).step_by(group.len().div_ceil(MAX_TRIALS));
+                if sample.all(|one| self.reads_any(one)) {
+                    return group.clone();
+                }
+                let read = group.chunks(1).filter(|one| self.reads_any(one));
+                read.flatten().cloned().collect()
+            }
+            _ => {
+                let (first, second) = groups.split_at(groups.len() / 2);
+                [self.retired(first), self.retired(second)].concat()
+            }
+        }
+    }
+
+    fn reads_any(&self, keys: &[Unwritten<'_>]) -> bool {
+        !self.is_same(self.loaded_with(keys, Some(INVALID)))
+    }
+
+    /// Whether the type writes the value under another key, as with an alias. An unchanged element of a list keeps its
+    /// stored text, so it needs such a key even if the written one has precedence.
+    fn is_written_elsewhere(&self, keys: &[Unwritten<'_>]) -> bool {
+        !self.is_same(self.loaded_with(keys, None))
+            || keys.iter().any(|one| one.place.is_in_list)
+                && !self.is_same(self.stored_without(keys))
+                && self.is_same(self.stored.to_string())
+    }
+
+    /// Whether the type turns a text into the loaded one. A `Deserialize` by hand can panic at an invalid value.
+    fn is_same(&self, json: String) -> bool {
+        let reread = || unordered(&(self.reread)(&RawValue::from_string(json).ok()?)?);
+        catch_unwind(AssertUnwindSafe(reread))
+            .is_ok_and(|value| value.as_ref() == Some(&self.expected))
+    }
+
+    /// Adds each key to the end of its object, and again with the value `second`.
+    fn loaded_with(&self, keys: &[Unwritten<'_>], second: Option<&str>) -> String {
+        let mut keys = Vec::from_iter(keys);
+        keys.sort_by_key(|one| addresses(one.object).end);
+        let (mut json, mut rest) = (String::new(), self.loaded.get());
+        for one in keys {
+            let (before, after) =
+                rest.split_at(addresses(one.object).end - 1 - rest.as_ptr().addr());
+            json.push_str(before);
+            rest = after;
+            for value in [one.value.get()].into_iter().chain(second) {
+                let comma = if json.ends_with('{') { "" } else { "," };
+                json.push_str(&format!("{comma}{}:{value}", Value::from(&*one.key)));
+            }
+        }
+        json + rest
+    }
+
+    fn stored_without(&self, keys: &[Unwritten<'_>]) -> String {
+        let removed = keys.iter().map(|one| addresses(one.value).start);
+        without(self.stored, &removed.collect())
+    }
+}
+
+/// Removes the keys whose values begin at these addresses.
+fn without(json: &RawValue, removed: &BTreeSet<usize>) -> String {
+    if removed.range(addresses(json)).next().is_none() {
+        return json.to_string();
+    }
+    if let Some(list) = elements(json) {
+        let list = Vec::from_iter(list.iter().map(|one| without(one, removed)));
+        return format!("[{}]", list.join(","));
+    }
+    let entries = (Entries::of(json).into_iter().flat_map(|entries| entries.0))
+        .filter(|(_, value)| !removed.contains(&addresses(value).start))
+        .map(|(key, value)| format!("{}:{}", Value::from(key), without(value, removed)));
+    format!("{{{}}}", Vec::from_iter(entries).join(","))
+}
+
+fn elements(json: &RawValue) -> Option<Vec<&RawValue>> {
+    let is_list = json.get().starts_with('[');
+    is_list.then(|| serde_json::from_str(json.get()).ok())?
+}
+
+/// Each value borrows from the whole text, so its addresses identify it.
+fn addresses(value: &RawValue) -> Range<usize> {
+    let start = value.get().as_ptr().addr();
+    start..start + value.get().len()
+}

@@ -17,10 +17,10 @@ use super::delays::DelayTask;
 use super::error::ConsumerError;
 use super::incidents::{AckCheck, CommitCheckTask, ReplayTask};
 use super::pipeline::Pipeline;
-use super::retry::RetryTask;
-use super::sagas::{SagaBacklog, SagaTask};
+use super::retry::{ParkedCountTask, RetryTask};
+use super::sagas::{SagaBacklog, SagaCountTask, SagaTask};
 use super::subscription::{
-    InstanceLease, OwnedPartition, Registration, SubscriptionLag, Subscriptions,
+    InstanceLease, ListCheckTask, OwnedPartition, Registration, SubscriptionLag, Subscriptions,
 };
 use crate::broker::Subscriber;
 use crate::store::ConsumerList;
@@ -66,7 +66,13 @@ impl Engine {
             CommitCheckTask::new(&context, commits, subscriber, &acks, &replays.tracker);
         let subscriptions =
             Subscriptions::new(&context, subscriber, &pipeline, &replays.tracker, acks, lag);
-        tasks.start(RetryTask::new(&attempts, subscriptions.filter.observe()));
+        let (filter, count) = (
+            subscriptions.filter.observe(),
+            ParkedCountTask::new(&context),
+        );
+        tasks.start(RetryTask::new(&attempts, filter, &count));
+        tasks.start(count);
+        tasks.start(ListCheckTask::new(&context));
         tasks.start(replays.clone());
         if !context.options.has_test_broker {
             tasks.start(DelayTask::new(&context, &pipeline, lag, &**subscriber));
@@ -74,6 +80,7 @@ impl Engine {
         if context.handlers.sagas().next().is_some() {
             let backlog = SagaBacklog::new(&context, lag, &**subscriber);
             tasks.start(SagaTask::new(&context, backlog));
+            tasks.start(SagaCountTask::new(&context));
         }
         Self {
             attempts,

@@ -5,9 +5,11 @@ use std::time::Duration;
 use async_trait::async_trait;
 use time::OffsetDateTime;
 use tokio::time::Instant;
+use tracing::Level;
 
 use super::declared::{self, Declared};
 use super::ticks::{self, RAISING};
+use crate::error::error_text;
 use crate::health::HealthHandle;
 use crate::service::Service;
 use crate::store::{Error, OVERDUE_AFTER, RecurringState};
@@ -27,6 +29,8 @@ const DEPLOYMENT: Duration = Duration::from_secs(3_600);
 const CHUNK: i64 = 200;
 /// The key in the health.
 const SCHEDULES: &str = "schedules";
+
+const MAINTAINING: &str = "cleaning up the schedules";
 
 pub(crate) struct RecurringTask {
     service: Service,
@@ -74,17 +78,15 @@ impl RecurringTask {
         state.map_err(Error::database(RAISING))
     }
 
-    async fn maintain(&mut self) -> Result<(), Error> {
-        let mut writing = self.service.write_connection().await?;
+    async fn maintain(&self) -> Result<(), Error> {
+        let mut transaction = self.service.begin_with_lock_timeout().await?;
         let done = self
             .service
             .store
-            .maintain_recurring(writing.connection(), KEPT)
+            .maintain_recurring(transaction.connection(), KEPT)
             .await;
-        done.map_err(Error::database(RAISING))?;
-        writing.finish().await?;
-        self.maintain_at = Instant::now() + MAINTENANCE;
-        Ok(())
+        done.map_err(Error::database(MAINTAINING))?;
+        transaction.commit().await
     }
 
     /// Returns `false` if other transactions have locked all due rows.
@@ -139,7 +141,16 @@ impl Task for RecurringTask {
             return Ok(POLL);
         };
         if state.has_rows && self.maintain_at <= Instant::now() {
-            return self.maintain().await.map(|()| Duration::ZERO);
+            // No valid schedule needs it, so a failure must not stop the ticks.
+            let pause = match self.maintain().await {
+                Ok(()) => MAINTENANCE,
+                Err(error) => {
+                    (self.health).log(Level::WARN, MAINTAINING, error_text::of_error(&error));
+                    POLL
+                }
+            };
+            self.maintain_at = Instant::now() + pause;
+            return Ok(Duration::ZERO);
         }
         let now = state
             .now

@@ -1,4 +1,5 @@
 use std::ops::Deref;
+use std::sync::Mutex;
 
 use uuid::Uuid;
 
@@ -15,6 +16,8 @@ pub(super) struct Context {
     pub(super) counters: Counters,
     /// The id of this relay's lease.
     pub(super) instance: Uuid,
+    /// The lowest id that an open transaction may still fill, for the report of the backlog.
+    pub(super) first_gap: Mutex<Option<i64>>,
 }
 
 impl Deref for Context {

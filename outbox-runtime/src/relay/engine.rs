@@ -7,7 +7,6 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep_until, timeout_at};
 
-use super::backlog;
 use super::context::Context;
 use super::history_check::HistoryCheck;
 use super::item::{Attempts, Item, Key};
@@ -15,13 +14,13 @@ use super::leases::{LeaseChanges, Leases};
 use super::parking::Parking;
 use super::positions::{Positions, StoredPositions};
 use super::publishing::{PublishCallResult, Publishing};
-use super::scheduling::Scheduling;
 use super::source::Source;
 use super::subscribers::Subscribers;
 use crate::broker::Publisher;
 use crate::coordination::lease::Lease;
 use crate::health::Milestone;
-use crate::log_reader::{LogReader, Memory, PeriodicTask, Shards};
+use crate::lock::lock;
+use crate::log_reader::{LogReader, Memory, Shards};
 use crate::store::{Error, LogContent, LogRow, ShardSet};
 use crate::telemetry::metrics::{LEASE_CHANGES, LEASED_SHARDS};
 
@@ -37,7 +36,7 @@ const MAX_DELAYED: usize = 4;
 ///
 /// A crash loses nothing: the database has the positions and the lease.
 pub(super) struct Engine {
-    context: Context,
+    context: Arc<Context>,
     leases: Leases,
     /// The shards of this relay, and which of their events are not published yet.
     shards: Shards,
@@ -46,21 +45,18 @@ pub(super) struct Engine {
     publishing: Publishing,
     parking: Parking,
     positions: Positions,
-    scheduling: Scheduling,
-    /// Plans when to measure the backlog.
-    backlog: PeriodicTask,
     history: HistoryCheck,
 }
 
 impl Engine {
     pub(super) fn new(
-        context: Context,
+        context: Arc<Context>,
         lease: Lease,
         publisher: Arc<dyn Publisher>,
         source: Source,
         subscribers: Option<Subscribers>,
     ) -> Self {
-        let (service, options) = (&context.service, &context.options);
+        let service = &context.service;
         let publisher = subscribers
             .as_ref()
             .map_or(publisher, Subscribers::publisher);
@@ -72,11 +68,6 @@ impl Engine {
             publishing: Publishing::new(publisher, &context),
             parking: Parking::new(&service.signals),
             positions: Positions::new(),
-            scheduling: Scheduling::new(service),
-            backlog: PeriodicTask::new(
-                "the relay can't query its backlog",
-                Instant::now() + options.backlog_interval,
-            ),
             history: HistoryCheck::new(),
             context,
         }
@@ -128,9 +119,6 @@ impl Engine {
         self.follow_history();
         self.update_lease().await;
         self.check_history().await;
-        if self.scheduling.task.is_due() && self.scheduling.move_due(&self.context).await {
-            self.log.read_soon();
-        }
         self.source
             .update(&self.context, &mut self.shards, &self.log.cursors)
             .await;
@@ -157,18 +145,14 @@ impl Engine {
             &self.parking,
         );
         self.store_positions().await;
-        if self.backlog.is_due() {
-            let first_gap = self.log.cursors.first_gap();
-            backlog::measure(&mut self.backlog, &self.context, first_gap).await;
-        }
+        *lock(&self.context.first_gap) = self.log.cursors.first_gap();
         self.follow_history();
     }
 
     /// Waits until there may be work.
     async fn wait(&mut self) {
         let mut next = self.leases.due(&self.context, &self.shards);
-        next = next.min(self.scheduling.task.due());
-        next = next.min(self.backlog.due()).min(self.history.task.due());
+        next = next.min(self.history.task.due());
         if let Some(due) = self.source.due(&self.shards, &self.log.cursors) {
             next = next.min(due);
         }
@@ -197,7 +181,6 @@ impl Engine {
             }
             () = self.log.changed() => {}
             Some(result) = self.positions.result() => self.finish_positions_and_report(result),
-            Ok(()) = self.scheduling.scheduled.changed() => self.scheduling.task.run_now(),
             Ok(()) = self.parking.changes.changed() => self.parking.task.run_now(),
             () = self.leases.changed() => self.leases.renewal.run_now(),
             () = sleep_until(next) => {}

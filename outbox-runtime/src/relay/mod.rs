@@ -21,6 +21,8 @@
 //! `wal.rs` wakes the reader when the write-ahead log has a commit of another writer. `subscribers.rs` stores who
 //! must get the events from an in-process broker.
 //!
+//! `backlog.rs` and `scheduling.rs` run beside the loop, so a slow statement of theirs delays no committed event.
+//!
 //! # Several relays
 //!
 //! The outbox has 64 shards. Each relay owns about the same number of them while it renews its

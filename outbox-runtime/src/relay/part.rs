@@ -1,4 +1,5 @@
-use std::sync::Arc;
+use std::future::pending;
+use std::sync::{Arc, Mutex};
 
 use futures_util::future::BoxFuture;
 use tokio_util::sync::CancellationToken;
@@ -11,6 +12,7 @@ use super::options::RelayOptions;
 use super::source::Source;
 use super::subscribers::Subscribers;
 use super::subscriptions::Subscriptions;
+use super::{backlog, scheduling};
 use crate::broker::Publisher;
 use crate::coordination::lease::Lease;
 use crate::health::HealthHandle;
@@ -90,26 +92,33 @@ impl RelayPart {
             limits.needs_content = false;
             limits.poll_min = limits.poll_min.max(limits.poll_max / 4);
         }
-        let context = Context {
+        let context = Arc::new(Context {
             instance: lease.owner(),
             log: log_reader::Context::new(self.service.clone(), limits, Some(health.clone())),
             options: self.options.clone(),
             health,
             counters: self.counters.clone(),
-        };
+            first_gap: Mutex::default(),
+        });
         #[cfg(feature = "postgres-wal")]
         let _follower = super::wal::start(&context);
         let broker = self.publisher.__in_process_destination();
         let subscribers = broker.map(|one| Subscribers::new(&context, one, self.serves_own_inbox));
         let engine = Engine::new(
-            context,
+            Arc::clone(&context),
             lease,
             Arc::clone(&self.publisher),
             source,
             subscribers,
         );
+        let beside_the_loop = async {
+            let backlog = stop.run_until_cancelled(backlog::run(&context));
+            tokio::join!(backlog, scheduling::run(&context, &stop));
+            pending().await
+        };
         tokio::select! {
             () = engine.run_until(stop.cancelled()) => {}
+            () = beside_the_loop => {}
             () = self.service.listen() => {}
             () = self.health.log_summaries() => {}
             () = self.service.watch_connections_later(self.options.lease / 6) => {}

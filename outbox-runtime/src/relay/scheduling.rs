@@ -1,11 +1,10 @@
 use std::time::Duration;
 
-use tokio::sync::watch;
-use tokio::time::Instant;
+use tokio::time::{Instant, sleep_until};
+use tokio_util::sync::CancellationToken;
 
 use super::context::Context;
 use crate::log_reader::PeriodicTask;
-use crate::service::Service;
 use crate::store::{Error, MovedEvents, Signal};
 use crate::telemetry::metrics::{SCHEDULED_DROPPED, SCHEDULED_MOVED};
 
@@ -16,51 +15,45 @@ const LOCKED: Duration = Duration::from_secs(1);
 /// Pause between two polls if other processes send a signal when they schedule an event.
 const POLL: Duration = Duration::from_secs(10);
 
-/// Moves scheduled events into the outbox when they are due.
-#[derive(Debug)]
-pub(super) struct Scheduling {
-    pub(super) task: PeriodicTask,
-    pub(super) scheduled: watch::Receiver<u64>,
+/// Moves scheduled events into the outbox when they are due, beside the relay's loop.
+pub(super) async fn run(context: &Context, stop: &CancellationToken) {
+    let mut task = PeriodicTask::new("the relay can't move scheduled events", Instant::now());
+    let mut scheduled = context.service.signals.subscribe(Signal::Scheduled);
+    loop {
+        if task.is_due() {
+            scheduled.mark_unchanged();
+            match move_due(context).await {
+                Ok(pause) => task.succeeded(Instant::now() + pause, context),
+                Err(error) => task.failed(&error, context),
+            }
+        }
+        tokio::select! {
+            biased;
+            () = stop.cancelled() => return,
+            Ok(()) = scheduled.changed() => task.run_now(),
+            () = sleep_until(task.due()) => {}
+        }
+    }
 }
 
-impl Scheduling {
-    pub(super) fn new(service: &Service) -> Self {
-        Self {
-            task: PeriodicTask::new("the relay can't move scheduled events", Instant::now()),
-            scheduled: service.signals.subscribe(Signal::Scheduled),
-        }
+/// Returns the pause until the next run.
+async fn move_due(context: &Context) -> Result<Duration, Error> {
+    let (next_due, moved) = query_and_move(context).await?;
+    let metrics = context.service.metrics();
+    let dropped = moved.taken.saturating_sub(moved.stored);
+    metrics.add(&SCHEDULED_MOVED, &[], moved.stored);
+    metrics.add(&SCHEDULED_DROPPED, &[], dropped);
+    if moved.stored > 0 {
+        tracing::debug!(events = moved.stored, "scheduled events are due");
+        context.service.signal(Signal::Events);
     }
-
-    /// Moves the events that are due, and plans the next run for the time of the next event. Returns whether the outbox
-    /// has new events.
-    pub(super) async fn move_due(&mut self, context: &Context) -> bool {
-        self.scheduled.mark_unchanged();
-        let (next_due, moved) = match query_and_move(context).await {
-            Ok(result) => result,
-            Err(error) => {
-                self.task.failed(&error, context);
-                return false;
-            }
-        };
-        let metrics = context.service.metrics();
-        let dropped = moved.taken.saturating_sub(moved.stored);
-        metrics.add(&SCHEDULED_MOVED, &[], moved.stored);
-        metrics.add(&SCHEDULED_DROPPED, &[], dropped);
-        if moved.stored > 0 {
-            tracing::debug!(events = moved.stored, "scheduled events are due");
-            // They may belong to shards of other instances.
-            context.service.signal(Signal::Events);
-        }
-        if moved.stored < moved.taken {
-            tracing::warn!(
-                events = moved.taken - moved.stored,
-                "dropped scheduled events, because events with their business keys exist"
-            );
-        }
-        let pause = pause(context, next_due, moved);
-        self.task.succeeded(Instant::now() + pause, context);
-        moved.stored > 0
+    if moved.stored < moved.taken {
+        tracing::warn!(
+            events = moved.taken - moved.stored,
+            "dropped scheduled events, because events with their business keys exist"
+        );
     }
+    Ok(pause(context, next_due, moved))
 }
 
 async fn query_and_move(context: &Context) -> Result<(Option<i64>, MovedEvents), Error> {

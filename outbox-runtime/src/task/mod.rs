@@ -1,6 +1,8 @@
 //! Runs the background tasks. A [`Task`] only says what to do and when. The [`Runner`] stops it, repeats it with backoff
 //! after an error or a panic, and reports that to the health.
 //!
+//! Work that only reports, such as a count, has its own task. So it delays no message if it fails or hangs.
+//!
 //! The relay and the consumers have their own loops, which `supervisor.rs` restarts.
 
 mod supervisor;
@@ -28,12 +30,19 @@ use crate::store::Error;
 
 /// Minimum time between two ticks, so that under load one serves many signals.
 const MIN_INTERVAL: Duration = Duration::from_millis(20);
+/// The [`Task::timeout`] of reports to the health. Without one, a report that hangs would look like "healthy".
+pub(crate) const REPORT_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Work that is repeated until a stop.
 #[async_trait]
 pub(crate) trait Task: Send {
     /// What it does, such as "retrying parked messages". It is also its key in the health.
     fn name(&self) -> &'static str;
+
+    /// A tick that takes longer is cancelled, and counts as failed.
+    fn timeout(&self) -> Duration {
+        Duration::MAX
+    }
 
     /// Waits until the first tick is due.
     async fn begin(&mut self) {}
@@ -147,11 +156,12 @@ impl Runner {
 
     async fn tick_until_error(&self, task: &mut dyn Task) -> Error {
         loop {
-            let wait = match self.service.unless_lost(task.name(), task.tick()).await {
+            let (limit, name) = (task.timeout(), task.name());
+            let wait = match self.service.in_time(limit, name, task.tick()).await {
                 Ok(wait) => wait,
                 Err(error) => return error,
             };
-            self.health.recover(task.name());
+            self.health.recover(name);
             let _ = tokio::join!(sleep(MIN_INTERVAL), timeout(wait, task.woken()));
         }
     }

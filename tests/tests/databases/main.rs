@@ -23,3 +23,4 @@ mod restrictions;
 mod routing;
 mod servers;
 mod services;
+mod side_tasks;

@@ -469,3 +469,25 @@ mod slow {
         }
     }
 }
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_tick_is_raised_while_the_cleanup_of_schedules_is_blocked() {
+    let fixture = outbox_tests::postgres().await;
+    put(&fixture.outbox, "a", cron("@yearly", "UTC")).await;
+    put(&fixture.outbox, "b", cron("@yearly", "UTC")).await;
+    set_time(&fixture, "next_at", 0).await;
+    let invalid = "UPDATE outbox_recurring SET problem = 'invalid' WHERE name = (SELECT min(name) FROM outbox_recurring)";
+    fixture.run_sql(invalid).await;
+    let mut lock = fixture.pool.begin().await.unwrap();
+    sqlx::query(invalid).execute(&mut *lock).await.unwrap();
+    let (log, _guard) = Log::record();
+    let running = instance(app(&fixture.outbox, "report")).await;
+    eventually!(fixture.events().await == 1);
+    assert!(
+        log.text().contains("cleaning up the schedules"),
+        "{}",
+        log.text()
+    );
+    running.shutdown().await.unwrap();
+}

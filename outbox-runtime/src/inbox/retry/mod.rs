@@ -3,10 +3,12 @@
 //! `task.rs` finds the lanes that are due, and starts a task for each of them. That task retries the messages of its
 //! lane one after another (`lane.rs`). If a handler needs an external call, the retry makes it first
 //! (`external_call.rs`). Lanes with untried messages share a task if their handlers have batches (`batch.rs`).
+//! `count.rs` reports the parked messages.
 
 mod batch;
 mod call_health;
 mod call_request;
+mod count;
 mod external_call;
 #[cfg(feature = "reqwest")]
 mod http_errors;
@@ -15,4 +17,5 @@ mod parked_health;
 mod running_lanes;
 mod task;
 
+pub(crate) use self::count::ParkedCountTask;
 pub(crate) use self::task::RetryTask;

@@ -5,7 +5,7 @@ use crate::store::{ConsumerNames, ParkedExample, ParkedSummary};
 pub(super) struct ParkedHealth {
     problems: Problems,
     /// The consumers that run here.
-    pub(super) consumers: Vec<&'static str>,
+    consumers: Vec<&'static str>,
     /// The consumers of all handlers in the program, selected or not.
     linked: Vec<&'static str>,
     pub(super) names: ConsumerNames,

@@ -2,28 +2,18 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use tokio::sync::watch;
-use tokio::time::Instant;
+use tokio::sync::{Notify, watch};
 
-use super::call_health::report_calls;
+use super::count::ParkedCountTask;
 use super::lane::{LaneRetries, RETRYING};
-use super::parked_health::ParkedHealth;
 use super::running_lanes::RunningLanes;
-use crate::health::Problems;
 use crate::inbox::admission::{Candidate, Search};
 use crate::inbox::attempt::Attempts;
 use crate::inbox::context::Context;
-use crate::inbox::handlers::linked_consumer_names;
 use crate::inbox::subscription::FilterObserver;
 use crate::store::{DueLane, Error, LaneRequest, Signal};
 use crate::task::Task;
 
-/// The number of failed attempts after which a message degrades the health.
-const MAX_HEALTHY_ATTEMPTS: u32 = 5;
-/// Minimum time between two counts of the parked messages.
-const COUNT_INTERVAL: Duration = Duration::from_millis(500);
-/// Number of poll intervals after which the messages are counted again, even without a signal of a change.
-const RECOUNT: u32 = 3;
 /// The lowest value of `max_lanes`.
 const MIN_LANES: usize = 100;
 /// The number of oldest and of newest lanes among which a circuit chooses. Also the most that batches add to `max_lanes`.
@@ -40,16 +30,15 @@ pub(crate) struct RetryTask {
     attempts: Arc<Attempts>,
     filter: FilterObserver,
     signals: watch::Receiver<u64>,
-    health: ParkedHealth,
-    calls: Problems,
+    /// The consumers that run here.
+    consumers: Vec<&'static str>,
+    /// Signals that the parked messages have changed.
+    recount: Arc<Notify>,
     /// The messages that this program can read.
     readable: Vec<(&'static str, &'static str, u32)>,
     running: RunningLanes,
     /// Maximum number of running lanes of a consumer, at least twice the concurrency.
     max_lanes: usize,
-    counted_at: Option<Instant>,
-    /// Whether the parked messages have changed since they were counted.
-    is_changed: bool,
 }
 
 #[async_trait]
@@ -61,6 +50,7 @@ impl Task for RetryTask {
     /// The filter is set when the lease has begun. Before, a crash would leave no sign.
     async fn begin(&mut self) {
         drop(self.filter.next().await);
+        self.recount.notify_one();
     }
 
     async fn tick(&mut self) -> Result<Duration, Error> {
@@ -69,10 +59,10 @@ impl Task for RetryTask {
             .health
             .track_task("the query for parked messages");
         self.attempts.caller.loops.forget_ended();
-        self.is_changed |= self.running.collect()?;
-        let next_retry = self.start_due().await?;
-        let next_count = self.count_parked().await?;
-        Ok(next_count.map_or(next_retry, |next| next.min(next_retry)))
+        if self.running.collect()? {
+            self.recount.notify_one();
+        }
+        self.start_due().await
     }
 
     async fn woken(&mut self) {
@@ -82,7 +72,7 @@ impl Task for RetryTask {
             Ok(()) = self.signals.changed() => {}
             () = self.running.ended() => {}
         }
-        self.is_changed = true;
+        self.recount.notify_one();
     }
 
     async fn drain(&mut self) {
@@ -91,15 +81,13 @@ impl Task for RetryTask {
 }
 
 impl RetryTask {
-    pub(crate) fn new(attempts: &Arc<Attempts>, filter: FilterObserver) -> Self {
+    pub(crate) fn new(
+        attempts: &Arc<Attempts>,
+        filter: FilterObserver,
+        count: &ParkedCountTask,
+    ) -> Self {
         let (context, batching) = (&attempts.context, &attempts.batching);
         let (handlers, concurrency) = (&context.handlers, context.connections.concurrency);
-        let mut health = ParkedHealth::new(
-            &context.health,
-            handlers.consumer_names(),
-            linked_consumer_names(),
-        );
-        health.names = handlers.names.clone();
         let calls: usize = handlers.calls().map(|call| call.concurrency).sum();
         let batch = batching.consumers().map(|one| batching.size(one)).max();
         let in_batches = concurrency.saturating_mul(batch.unwrap_or(1));
@@ -109,13 +97,11 @@ impl RetryTask {
             attempts: Arc::clone(attempts),
             filter,
             signals: context.service.signals.subscribe(Signal::Parked),
-            health,
-            calls: Problems::new(&context.health),
+            consumers: handlers.consumer_names(),
+            recount: Arc::clone(&count.changed),
             readable: handlers.readable(),
             running: RunningLanes::new(LaneRetries::new(attempts)),
             max_lanes: in_batches.clamp(MIN_LANES, MANY_LANES).max(alone),
-            counted_at: None,
-            is_changed: true,
         }
     }
 
@@ -125,7 +111,7 @@ impl RetryTask {
         let (known, mut wait) = (context.consumers(), context.options.poll_interval);
         let ended = known.ended_consumers.iter().map(String::as_str);
         let (mut consumers, mut with_newest, mut compared) = (Vec::new(), Vec::new(), MANY_LANES);
-        for consumer in self.health.consumers.iter().copied().chain(ended) {
+        for consumer in self.consumers.iter().copied().chain(ended) {
             match admission.circuits.get(consumer).map(|all| all.search()) {
                 _ if admission.parks_all(consumer) => {}
                 Some(Search::NotFor(time)) => wait = wait.min(time),
@@ -224,34 +210,5 @@ impl RetryTask {
             }
         }
         wait
-    }
-
-    /// Counts the parked messages for the health, if that is due. If a change has to wait, returns for how long.
-    async fn count_parked(&mut self) -> Result<Option<Duration>, Error> {
-        let max_age = self.context.options.poll_interval.saturating_mul(RECOUNT);
-        let age = self.counted_at.map_or(Duration::MAX, |at| at.elapsed());
-        if age >= max_age || (self.is_changed && age >= COUNT_INTERVAL) {
-            let mut summary = self
-                .context
-                .service
-                .parked_summary(MAX_HEALTHY_ATTEMPTS)
-                .await?;
-            let known = self.context.consumers();
-            for parked in &mut summary {
-                if parked
-                    .consumer
-                    .as_ref()
-                    .is_some_and(|name| known.paused.contains(name))
-                {
-                    // They wait for the operator, not for an instance.
-                    (parked.overdue, parked.unread) = (0, 0);
-                }
-            }
-            report_calls(&self.context, &self.calls).await?;
-            self.health.update(&summary);
-            self.counted_at = Some(Instant::now());
-            self.is_changed = false;
-        }
-        Ok(self.is_changed.then(|| COUNT_INTERVAL.saturating_sub(age)))
     }
 }

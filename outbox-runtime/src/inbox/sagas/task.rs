@@ -3,34 +3,24 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use tokio::sync::watch;
-use tokio::time::Instant;
 use tracing::Level;
 
 use super::backlog::SagaBacklog;
-use crate::health::Problems;
 use crate::inbox::context::Context;
-use crate::saga::SagaCount;
 use crate::store::{Error, Signal, from_millis};
 use crate::task::Task;
-use crate::telemetry::metrics::{OVERDUE_SAGAS, RUNNING_SAGAS};
 
-/// The health key for running sagas that no program has.
-const STRANDED: &str = "sagas without a program";
 /// Delay before the next attempt at a timeout that waits for the backlog, or whose saga is locked.
 const BUSY_DELAY: Duration = Duration::from_millis(100);
-/// Number of poll intervals between two counts of the sagas.
-const RECOUNT: u32 = 3;
 
 const FORCED: &str = "a timeout fires although events from before its deadline may still wait; clear the backlog, or \
                       increase `max_timeout_delay`";
 
-/// Fires the timeouts of sagas, and reports the sagas to the metrics and the health.
+/// Fires the timeouts of sagas.
 pub(crate) struct SagaTask {
     context: Arc<Context>,
     backlog: SagaBacklog,
     signals: watch::Receiver<u64>,
-    problems: Problems,
-    counted_at: Option<Instant>,
 }
 
 impl SagaTask {
@@ -39,8 +29,6 @@ impl SagaTask {
             context: Arc::clone(context),
             backlog,
             signals: context.service.signals.subscribe(Signal::Parked),
-            problems: Problems::from_tables(&context.health),
-            counted_at: None,
         }
     }
 
@@ -54,45 +42,6 @@ impl SagaTask {
             .map(|next| next.first().map(|&(_, wait)| wait))
             .map_err(Error::database("querying the timeouts of sagas"))
     }
-
-    async fn report_sagas(&self) -> Result<(), Error> {
-        let (counts, metrics) = (
-            self.context.service.saga_counts().await?,
-            self.context.service.metrics(),
-        );
-        for saga in self.context.handlers.sagas() {
-            let count = counts.iter().find(|count| count.saga == saga);
-            let (running, overdue) = count.map_or((0, 0), |count| (count.running, count.overdue));
-            metrics.set(&RUNNING_SAGAS, &[("saga", saga)], running as f64);
-            metrics.set(&OVERDUE_SAGAS, &[("saga", saga)], overdue as f64);
-            let part = format!("saga {saga}");
-            let text =
-                format!("{part}: {overdue} overdue; list them with `outbox sagas list --overdue`");
-            self.problems.set(&part, (overdue > 0).then_some(text));
-        }
-        self.report_stranded(&counts);
-        Ok(())
-    }
-
-    /// Reports running sagas whose consumer has ended, as after a rename. Before that, it is reported as missing.
-    fn report_stranded(&self, counts: &[SagaCount]) {
-        let known = self.context.consumers();
-        let stranded = counts
-            .iter()
-            .filter(|count| known.ended_consumers.contains(&count.saga));
-        let names: Vec<_> = stranded
-            .map(|count| format!("{} ({})", count.saga, count.running))
-            .collect();
-        if names.is_empty() {
-            return self.problems.set(STRANDED, None);
-        }
-        let reason = format!(
-            "no program has these running sagas, so their timeouts and compensations wait: {}; deploy them under this \
-             name, or end them with `outbox sagas`",
-            names.join(", ")
-        );
-        self.problems.set(STRANDED, Some(reason));
-    }
 }
 
 #[async_trait]
@@ -105,13 +54,6 @@ impl Task for SagaTask {
     async fn tick(&mut self) -> Result<Duration, Error> {
         let context = &self.context;
         let mut delay = context.options.poll_interval;
-        if self
-            .counted_at
-            .is_none_or(|at| at.elapsed() >= delay.saturating_mul(RECOUNT))
-        {
-            self.report_sagas().await?;
-            self.counted_at = Some(Instant::now());
-        }
         let mut result = Ok(());
         for saga in context.handlers.sagas() {
             let known = context.consumers();

@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 use std::future::pending;
 use std::time::Duration;
 
-use tokio::time::{Instant, timeout};
+use tokio::time::timeout;
 use tokio_util::task::TaskTracker;
 use tracing::{info, warn};
 
@@ -28,19 +28,14 @@ use super::history;
 use crate::broker::Subscriber;
 use crate::health::Problems;
 use crate::inbox::context::Context;
-use crate::inbox::handlers::{
-    Handlers, KnownConsumers, MissingHandlers, check_renamed, missing_consumers,
-};
+use crate::inbox::handlers::{Handlers, KnownConsumers, check_renamed, missing_consumers};
 use crate::inbox::options::ConsumerOptions;
 use crate::service::Service;
 use crate::store::{
-    ConsumerList, Error, HandlerKey, MAX_UNSEEN, MIN_UPTIME, RegisteredHandler, SEEN_INTERVAL,
-    Session, Signal, UsedList,
+    ConsumerList, Error, HandlerKey, RegisteredHandler, SEEN_INTERVAL, Session, Signal, UsedList,
 };
 use crate::telemetry::metrics::INBOX_PAUSED;
 
-/// The interval at which the list is checked for missing handlers, in durations of the lease.
-const CHECK_LEASES: u32 = 2;
 /// Interval of checks whether the other instances know a new handler, if there is no signal.
 const POLL: Duration = Duration::from_millis(400);
 
@@ -59,16 +54,12 @@ pub(crate) struct Registration<'a> {
     used: UsedList,
     /// The subscriptions with former event types.
     former: Vec<TaskTracker>,
-    missing: MissingHandlers,
     paused: Problems,
-    started_at: Instant,
-    next_check: Instant,
 }
 
 impl<'a> Registration<'a> {
     /// Starts with the list from [`announce`]. Nothing is read before [`start_reading`](Self::start_reading).
     pub(crate) fn new(context: &'a Context, filter: &'a EventFilter, list: &ConsumerList) -> Self {
-        let now = Instant::now();
         let mut registration = Self {
             context,
             filter,
@@ -77,10 +68,7 @@ impl<'a> Registration<'a> {
             latest: UsedList::default(),
             used: UsedList::default(),
             former: Vec::new(),
-            missing: MissingHandlers::new(&context.health),
             paused: Problems::from_tables(&context.health),
-            started_at: now,
-            next_check: now + context.options.lease * CHECK_LEASES,
         };
         registration.adopt(list);
         registration
@@ -127,10 +115,9 @@ impl<'a> Registration<'a> {
         self.former.extend(self.filter.set(None));
     }
 
-    /// Adopts the current list, whose number is given, and checks it at intervals.
+    /// Adopts the current list, whose number is given.
     pub(super) async fn follow(&mut self, number: i64) -> Result<(), Error> {
-        let is_due = self.next_check <= Instant::now();
-        if number == self.latest.number && !is_due {
+        if number == self.latest.number {
             return Ok(());
         }
         let (service, group) = (&self.context.service, &self.context.handlers.group);
@@ -139,11 +126,6 @@ impl<'a> Registration<'a> {
         if list.number != self.latest.number {
             let list = read_from_primary(service, group).await?;
             self.adopt(&list);
-        }
-        if is_due {
-            self.missing.update(&list);
-            self.end_unseen(&list).await?;
-            self.next_check = Instant::now() + self.context.options.lease * CHECK_LEASES;
         }
         Ok(())
     }
@@ -190,33 +172,6 @@ impl<'a> Registration<'a> {
             );
             (format!("operator's pause of {}", pause.consumer), text)
         }));
-    }
-
-    /// Ends the handlers that no instance has had for a long time. The messages of a paused consumer keep waiting.
-    async fn end_unseen(&self, list: &ConsumerList) -> Result<(), Error> {
-        let is_unseen =
-            |handler: &&RegisteredHandler| !handler.is_running && handler.unseen_for >= MAX_UNSEEN;
-        let unseen = list.current().filter(is_unseen);
-        let unseen = unseen.filter(|one| list.pause_of(&one.key.consumer).is_none());
-        let unseen: BTreeSet<_> = unseen.map(|one| one.key.consumer.as_str()).collect();
-        if self.started_at.elapsed() < MIN_UPTIME || unseen.is_empty() {
-            return Ok(());
-        }
-        let mut writing = self.context.service.write_connection().await?;
-        let (connection, store) = (writing.connection(), self.context.store());
-        let ended = store
-            .end_handlers(connection, None, MAX_UNSEEN)
-            .await
-            .map_err(Error::database("ending unused handlers"))?;
-        writing.finish().await?;
-        if ended {
-            warn!(
-                consumers = join(&unseen),
-                "no instance has had handlers of these consumers for 7 days; they get no more messages"
-            );
-            self.context.service.signal(Signal::Consumers);
-        }
-        Ok(())
     }
 }
 
@@ -305,7 +260,7 @@ pub(crate) async fn register_program(
 
 /// Adds the handlers of this program to the list if they are missing, and records at intervals that they exist. The
 /// first program registers the consumer group, too.
-async fn register_handlers(
+pub(super) async fn register_handlers(
     service: &Service,
     group: &str,
     own: &[HandlerKey],

@@ -159,3 +159,15 @@ async fn a_locked_saga_does_not_delay_the_timeouts_of_others() {
     frozen.rollback().await.unwrap();
     fixture.wait_for(ENDED, 2).await;
 }
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_timeout_fires_while_the_count_of_the_sagas_hangs() {
+    let fixture = outbox_tests::postgres().await;
+    let count = outbox_tests::HangingCount::start(&fixture, "RECURSIVE known (name)").await;
+    let service = Service::start(&count.outbox);
+    service.deliver(placed(1)).await;
+    fixture.wait_until_blocked().await;
+    advance(&fixture, HOUR).await;
+    fixture.wait_for(ENDED, 1).await;
+}

@@ -28,6 +28,12 @@ impl Release {
         postgres: include_str!("../released/43c6339b/postgres.sql"),
     };
 
+    /// Version 0.1.12.
+    pub const FORMAT_4: Self = Self {
+        sqlite: include_str!("../released/56cfeb96/sqlite.sql"),
+        postgres: include_str!("../released/56cfeb96/postgres.sql"),
+    };
+
     /// Restores a copy, and does not migrate it.
     pub async fn restore<DB: TestDatabase>(self) -> Fixture<DB> {
         self.restore_as(&Names::default()).await

@@ -12,7 +12,7 @@ use sqlx::{Postgres, Sqlite};
 use crate::command::{command, outbox};
 
 /// Each line has a command, a colon, and the paths in its JSON for the release's SQLite database.
-const FIELDS: [(Release, &str); 2] = [
+const FIELDS: [(Release, &str); 3] = [
     (
         Release::FORMAT_2,
         include_str!("../../../tests/released/280930b/command-fields.txt"),
@@ -20,6 +20,10 @@ const FIELDS: [(Release, &str); 2] = [
     (
         Release::FORMAT_3,
         include_str!("../../../tests/released/43c6339b/command-fields.txt"),
+    ),
+    (
+        Release::FORMAT_4,
+        include_str!("../../../tests/released/56cfeb96/command-fields.txt"),
     ),
 ];
 

@@ -2,12 +2,14 @@
 
 use outbox_test_support::eventually;
 use outbox_tests::{Fixture, Release, TestDatabase};
+use sqlx::MySql;
 use tokio::process::Command;
 
 on_both_databases!(
     the_first_program_drains_its_database,
     the_second_program_drains_its_database,
     the_third_program_drains_its_database,
+    the_fourth_program_drains_its_database,
     only_an_upgraded_database_keeps_everything_by_default,
 );
 
@@ -98,16 +100,40 @@ async fn the_second_program_drains_its_database<DB: TestDatabase>() {
     );
 }
 
-async fn the_third_program_drains_its_database<DB: TestDatabase>() {
-    let fixture = Release::FORMAT_3.restore::<DB>().await;
+/// On SQLite, the key store has its own file.
+async fn restore_keys<DB: TestDatabase>(fixture: &Fixture<DB>, dump: &str) {
     if DB::NAME == "SQLite" {
         let url = format!("{}.keys?mode=rwc", fixture.url);
         let keys = sqlx::SqlitePool::connect(&url).await.unwrap();
-        sqlx::Sqlite::run_sql(&keys, include_str!("../../43c6339b/keys.sqlite.sql")).await;
+        sqlx::Sqlite::run_sql(&keys, dump).await;
         keys.close().await;
     }
+}
+
+async fn the_third_program_drains_its_database<DB: TestDatabase>() {
+    let fixture = Release::FORMAT_3.restore::<DB>().await;
+    restore_keys(&fixture, include_str!("../../43c6339b/keys.sqlite.sql")).await;
     // The program compares what is stored, decrypted and handled with exact lists.
     run(env!("CARGO_BIN_EXE_v3_program"), &["read", &fixture.url]).await;
+}
+
+async fn the_fourth_program_drains_its_database<DB: TestDatabase>() {
+    let fixture = Release::FORMAT_4.restore::<DB>().await;
+    restore_keys(&fixture, include_str!("../../56cfeb96/keys.sqlite.sql")).await;
+    run(env!("CARGO_BIN_EXE_v4_program"), &["read", &fixture.url]).await;
+}
+
+/// MariaDB and MySQL lack each other's collation, so each has its own dump.
+#[tokio::test]
+#[ignore = "needs MySQL"]
+async fn the_fourth_program_drains_its_database_on_mysql() {
+    let (pool, url) = MySql::create().await;
+    let dump = match MySql::number(&pool, "SELECT instr(version(), 'MariaDB')").await {
+        0 => include_str!("../../56cfeb96/mysql.sql"),
+        _ => include_str!("../../56cfeb96/mariadb.sql"),
+    };
+    sqlx::raw_sql(dump).execute(&pool).await.unwrap();
+    run(env!("CARGO_BIN_EXE_v4_program"), &["read", &url]).await;
 }
 
 async fn only_an_upgraded_database_keeps_everything_by_default<DB: TestDatabase>() {

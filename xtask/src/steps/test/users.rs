@@ -25,7 +25,7 @@ const PACKAGES: [&str; 6] = [
 const SOURCE: &str = r#"git = "<URL of this repository>""#;
 
 /// The releases, each with the changes to its examples and listings that `book/src/upgrading.md` requires.
-const RELEASES: [(&str, &[[&str; 3]]); 3] = [
+const RELEASES: [(&str, &[[&str; 3]]); 4] = [
     (
         "35444fc",
         &[[
@@ -36,6 +36,7 @@ const RELEASES: [(&str, &[[&str; 3]]); 3] = [
     ),
     ("280930b", &[]),
     ("43c6339b", &[]),
+    ("56cfeb96", &[]),
 ];
 
 struct User<'a> {

@@ -15,6 +15,8 @@ mod database;
 #[cfg(all(feature = "sqlite", feature = "postgres"))]
 pub mod faults;
 mod foreign_writer;
+#[cfg(feature = "postgres")]
+mod hanging_count;
 mod log;
 mod message;
 mod mock_subscriber;
@@ -32,9 +34,13 @@ mod running_relay;
 #[cfg(feature = "sqlite")]
 mod sqlite;
 
+use outbox_test_generics as _;
+
 pub use cancel::cancel_after;
 pub use database::{Fixture, TestDatabase};
 pub use foreign_writer::insert_events;
+#[cfg(feature = "postgres")]
+pub use hanging_count::HangingCount;
 pub use log::Log;
 pub use message::message;
 pub use mock_subscriber::{DeliveryOutcome, MockSubscriber};

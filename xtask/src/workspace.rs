@@ -49,13 +49,16 @@ impl Workspace {
         self.prepare(cargo())
     }
 
-    /// Sets up a command that builds the workspace.
+    /// Sets up a command that builds the workspace without optimization.
     pub(crate) fn prepare(&self, mut command: Command) -> Command {
         if self.is_linted {
             // `cargo clippy` sets the same two variables.
             command.env("RUSTC_WORKSPACE_WRAPPER", CLIPPY);
             command.env("CLIPPY_ARGS", "-Dwarnings");
         }
+        // librdkafka ignores Cargo's profile, and `make` would optimize it for minutes. With `CFLAGS`, a plain `cargo test`
+        // would compile all other C libraries and their dependents again.
+        command.env("GNUMAKEFLAGS", r"CPPFLAGS=-fPIC\ -I.");
         command.current_dir(&self.root);
         command
     }

@@ -10,7 +10,7 @@ use crate::cli::{BenchOptions, Policy};
 use crate::process;
 use crate::report::Report;
 use crate::servers::Servers;
-use crate::workspace::Workspace;
+use crate::workspace::{Workspace, cargo};
 
 /// The sections that need brokers.
 const ON_BROKERS: [&str; 6] = [
@@ -33,8 +33,8 @@ pub(crate) fn run(workspace: &Workspace, options: &BenchOptions) -> Result<bool>
     let mut report = Report::new(policy.require_all);
     super::test::needs::find_build_libraries(policy, &mut report)?;
     report.step("build the benchmarks", || {
-        let mut cargo = workspace.cargo();
-        outcome_of(cargo.args([
+        let mut cargo = cargo();
+        outcome_of(cargo.current_dir(&workspace.root).args([
             "build",
             "--quiet",
             "--release",
@@ -49,7 +49,7 @@ pub(crate) fn run(workspace: &Workspace, options: &BenchOptions) -> Result<bool>
         let peers = workspace.root.join("benchmarks/peers");
         for folder in [peers.join("obix"), peers] {
             report.step(&format!("build {}", folder.display()), || {
-                let mut cargo = workspace.cargo();
+                let mut cargo = cargo();
                 cargo.args(["build", "--quiet", "--release", "--locked", "--target-dir"]);
                 outcome_of(cargo.arg(&target).current_dir(folder))
             })?;

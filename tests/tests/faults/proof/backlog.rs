@@ -134,7 +134,7 @@ async fn a_backlog_is_drained_in_bounded_memory_on_sqlite() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[cfg_attr(not(target_os = "linux"), ignore = "needs /proc")]
+#[ignore = "needs PostgreSQL"]
 async fn a_backlog_behind_an_open_transaction_is_drained_in_bounded_memory_on_postgres() {
     let rows = format!("generate_series(0, {}) AS n", ROWS - 1);
     drain_behind_an_open_transaction(outbox_tests::postgres().await, &rows).await;

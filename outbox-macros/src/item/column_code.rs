@@ -23,8 +23,9 @@ impl Column {
             return quote!(#field::write(#value, output, #name)?;);
         }
         let function = format_ident!("add_{}", self.method());
-        let is_equal = (self.kind == ColumnKind::Json).then(|| probe(&ty, "is_equal", runtime));
-        quote!(#runtime::#function::<__DB, #ty>(output, #value, #name, #is_equal)?;)
+        let equality =
+            (self.kind == ColumnKind::Json).then(|| probe(&ty, &quote!(equality()), runtime));
+        quote!(#runtime::#function::<__DB, #ty>(output, #value, #name, #equality)?;)
     }
 
     /// The function `write_id` of an aggregate or an entity with this id.
@@ -184,12 +185,11 @@ pub(crate) fn default_fields(skipped: &[(Ident, Type)]) -> TokenStream {
 
 /// A constant expression that is true if the type is an `Option`, also behind an alias.
 pub(crate) fn is_option(ty: &Type, runtime: &RuntimePath) -> TokenStream {
-    probe(ty, "IS_OPTION", runtime)
+    probe(ty, &quote!(IS_OPTION), runtime)
 }
 
 /// An item of the type's `Probe`.
-fn probe(ty: &impl ToTokens, item: &str, runtime: &RuntimePath) -> TokenStream {
-    let item = format_ident!("{item}");
+fn probe(ty: &impl ToTokens, item: &TokenStream, runtime: &RuntimePath) -> TokenStream {
     quote!({
         #[allow(unused_imports)]
         use #runtime::ProbeDefaults as _;

@@ -75,7 +75,7 @@ impl<T: Serialize + DeserializeOwned> JsonValue for T {
     }
 }
 
-/// Adds a value as JSON. `is_equal` returns `false` for a type without `PartialEq`.
+/// Adds a value as JSON. `equality` is the type's `PartialEq`.
 ///
 /// # Errors
 /// The error of serde or sqlx, or [`UnstorableValue`].
@@ -83,15 +83,21 @@ pub fn add_json<DB: Values, T: JsonValue>(
     output: &mut Output<'_, DB>,
     value: &T,
     field: &'static str,
-    is_equal: fn(&T, &T) -> bool,
+    equality: Option<fn(&T, &T) -> bool>,
 ) -> Result<(), BoxDynError> {
     let reread = |json: &RawValue| T::from_json(json).ok()?.to_unchecked_json().ok();
     let stored = output.stored_json();
     match output {
-        Output::Retired { changed, next, .. } => {
+        Output::Retired {
+            changed,
+            is_written,
+            next,
+            ..
+        } => {
             if let (Some(stored), Some(is_changed @ false)) = (stored, changed.get_mut(*next)) {
-                let loaded = stored.stored().and_then(|json| T::from_json(json).ok());
-                *is_changed = !loaded.is_some_and(|loaded| is_equal(&loaded, value))
+                let differs =
+                    equality.and_then(|eq| Some(!eq(&T::from_json(stored.stored()?).ok()?, value)));
+                *is_changed = differs.unwrap_or(*is_written)
                     && stored.without_retired_keys(&reread).is_some();
             }
             *next += 1;

@@ -33,8 +33,8 @@ pub trait ProbeDefaults {
     const ON_POSTGRES: bool = false;
     const ON_MYSQL: bool = false;
 
-    fn is_equal<T>(_: &T, _: &T) -> bool {
-        false
+    fn equality<T>() -> Option<fn(&T, &T) -> bool> {
+        None
     }
 }
 
@@ -46,9 +46,9 @@ impl<T> Probe<Option<T>> {
 }
 
 impl<T: PartialEq> Probe<T> {
-    /// Compares two values.
-    pub fn is_equal(first: &T, second: &T) -> bool {
-        first == second
+    /// The comparison of the type.
+    pub fn equality() -> Option<fn(&T, &T) -> bool> {
+        Some(T::eq)
     }
 }
 

@@ -135,7 +135,7 @@ async fn a_retired_key_is_applied_once<DB: TestDatabase + Stores<Purse>>(fixture
         // The JSON of these fields stays the same. Nothing takes the voucher of the last pocket.
         purse.credited += take(&mut purse.savings.0.voucher);
         purse.credited += take(&mut purse.pockets[0].funds.voucher);
-        purse.pockets.iter_mut().for_each(|one| one.visits += 1);
+        purse.pockets[1].visits += 1;
         save(&fixture, &mut purse).await.unwrap();
     }
     assert_eq!(fixture.number("SELECT credited FROM purse").await, 1000);

@@ -196,8 +196,11 @@ impl<DB: Values> Plan<'_, DB> {
             let owner = self.has_moved(part, from, to);
             let position = old.rows[from].position != new.rows[to].position;
             let (before, after) = (old.fields(from), new.fields(to));
-            let columns = (has_fields && before != after)
-                .then(|| old.changed_columns(from, &*nodes[to], after, count));
+            // The text of a JSON column does not show a change of a retired key.
+            let has_json = old.rows[from].json.is_some() && !self.facts.parts[part].replaces_rows;
+            let columns = (has_fields && (before != after || has_json))
+                .then(|| old.changed_columns(from, &*nodes[to], after, count, before != after))
+                .filter(|columns| columns.contains(&true));
             if owner || position || columns.is_some() {
                 kinds.push((owner, columns.unwrap_or_default()));
                 targets.push(self.target(part, Some(from), Some(to)));

@@ -38,6 +38,8 @@ pub enum Output<'a, DB: Values> {
     Retired {
         /// For each column, whether it has changed.
         changed: &'a mut [bool],
+        /// Whether the row is written anyway. Then a type without `PartialEq` counts as changed.
+        is_written: bool,
         /// The JSON columns of the row.
         json: &'a [StoredJson],
         /// The index of the next column.

@@ -78,7 +78,7 @@ impl<DB: Backend> Save<'_, DB> {
         new.parts[0].rows[0].json = old.and_then(|old| old.parts[0].rows[0].json.clone());
         let (node, fields) = (&*nodes[0][0], new.parts[0].fields(0));
         let columns = match old {
-            Some(old) => old.parts[0].changed_columns(0, node, fields, mapping.others.len()),
+            Some(old) => old.parts[0].changed_columns(0, node, fields, mapping.others.len(), true),
             None => vec![true; mapping.others.len()],
         };
         let step = match self.change {

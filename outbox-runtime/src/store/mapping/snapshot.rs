@@ -211,6 +211,7 @@ impl<DB: Values> Rows<DB> {
         node: &dyn Node<'_, DB>,
         new: Option<&[u8]>,
         count: usize,
+        is_written: bool,
     ) -> Vec<bool> {
         let Some((old, new)) = self.fields(index).zip(new) else {
             return vec![true; count];
@@ -221,6 +222,7 @@ impl<DB: Values> Rows<DB> {
             // It can't fail, because `new` was encoded.
             let _ = node.write_fields(&mut Output::Retired {
                 changed: &mut changed,
+                is_written,
                 json,
                 next: 0,
             });

@@ -123,13 +123,13 @@ impl<'a> Trials<'a> {
     }
 
     fn reads_any(&self, keys: &[Unwritten<'_>]) -> bool {
-        !self.is_same(self.loaded_with(keys, Some(INVALID)))
+        !self.is_same(self.loaded_with(keys, true))
     }
 
     /// Whether the type writes the value under another key, as with an alias. An unchanged element of a list keeps its
     /// stored text, so it needs such a key even if the written one has precedence.
     fn is_written_elsewhere(&self, keys: &[Unwritten<'_>]) -> bool {
-        !self.is_same(self.loaded_with(keys, None))
+        !self.is_same(self.loaded_with(keys, false))
             || keys.iter().any(|one| one.place.is_in_list)
                 && !self.is_same(self.stored_without(keys))
                 && self.is_same(self.stored.to_string())
@@ -142,8 +142,8 @@ impl<'a> Trials<'a> {
             .is_ok_and(|value| value.as_ref() == Some(&self.expected))
     }
 
-    /// Adds each key to the end of its object, and again with the value `second`.
-    fn loaded_with(&self, keys: &[Unwritten<'_>], second: Option<&str>) -> String {
+    /// Adds each key to the end of its object, and with `twice` again with an invalid value.
+    fn loaded_with(&self, keys: &[Unwritten<'_>], twice: bool) -> String {
         let mut keys = Vec::from_iter(keys);
         keys.sort_by_key(|one| addresses(one.object).end);
         let (mut json, mut rest) = (String::new(), self.loaded.get());
@@ -152,7 +152,13 @@ impl<'a> Trials<'a> {
                 rest.split_at(addresses(one.object).end - 1 - rest.as_ptr().addr());
             json.push_str(before);
             rest = after;
-            for value in [one.value.get()].into_iter().chain(second) {
+            // A panic at the invalid value must not end the process.
+            let second = if cfg!(panic = "abort") {
+                one.value.get()
+            } else {
+                INVALID
+            };
+            for value in [one.value.get()].into_iter().chain(twice.then_some(second)) {
                 let comma = if json.ends_with('{') { "" } else { "," };
                 json.push_str(&format!("{comma}{}:{value}", Value::from(&*one.key)));
             }

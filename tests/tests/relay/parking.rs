@@ -296,6 +296,22 @@ async fn a_former_owner_parks_nothing<DB: TestDatabase>(fixture: Fixture<DB>) {
     assert_eq!(fixture.number(moved).await, 0);
 }
 
+#[tokio::test]
+async fn a_failure_to_park_leaves_the_health_with_its_shard() {
+    let fixture = outbox_tests::sqlite().await;
+    let relay = RunningRelay::start(&fixture.outbox, &refusing(1));
+    fixture.run_sql(&insert_events("bad", [1])).await;
+    fixture.wait_for(PARKED, 1).await;
+    // Each query for due messages fails, until a renewal finds that the shard is lost.
+    let hide = "ALTER TABLE outbox_parked_lane RENAME TO hidden";
+    fixture.run_sql(hide).await;
+    let is_reported = || relay.health.get().to_string().contains("can't park");
+    eventually!(is_reported());
+    fixture.take_shards(Duration::from_secs(86_400)).await;
+    eventually!(!is_reported());
+    relay.stop().await;
+}
+
 async fn an_aggregate_continues_without_its_dead_letter_if_the_event_allows_it<DB: TestDatabase>(
     fixture: Fixture<DB>,
 ) {

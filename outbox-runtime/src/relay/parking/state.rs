@@ -78,9 +78,9 @@ impl Parking {
         !self.lanes.is_empty() && self.lanes.contains(key)
     }
 
-    /// Whether there is nothing to do.
+    /// Whether there is nothing to do. After a failure, only the next run clears the health.
     pub(in crate::relay) fn is_idle(&self) -> bool {
-        self.lanes.is_empty() && self.is_stored()
+        self.lanes.is_empty() && self.is_stored() && !self.task.is_failing()
     }
 
     /// Whether all changes are stored.

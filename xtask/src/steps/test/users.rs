@@ -240,6 +240,8 @@ impl User<'_> {
         let (_, settings) = manifest
             .split_once("[workspace.package]")
             .context("no package settings")?;
+        // Only our own crates require each other's exact version.
+        let settings = settings.replace("version = \"=0.1.", "version = \"0.1.");
         let current = format!("path = \"{}/outbox-", self.folder("repository").display());
         let members = "[workspace]\nresolver = \"3\"\nmembers = [\"book/listings\", \"examples/*\"]\n[workspace.package]";
         fs::write(

@@ -1,7 +1,5 @@
 //! Listings of the chapter on `#[idempotent_handler]`.
 
-use std::time::Duration;
-
 use book_listings::postgres;
 use outbox_runtime::Error;
 use outbox_runtime::broker::DatabaseBroker;
@@ -24,7 +22,12 @@ pub struct StockReserved {
     pub quantity: i64,
 }
 
-#[aggregate(table = "stock", events(StockReserved))]
+#[domain_event(version = 1)]
+pub struct StockRefused {
+    pub order_id: String,
+}
+
+#[aggregate(table = "stock", events(StockReserved, StockRefused))]
 pub struct Stock {
     #[aggregate(id)]
     sku: Sku,
@@ -32,35 +35,25 @@ pub struct Stock {
     root: AggregateRoot,
 }
 
-#[derive(Debug, thiserror::Error)]
-#[error("only {available} pieces are there")]
-pub struct TooFew {
-    available: i64,
-}
-
+// ANCHOR: refusal
 impl Stock {
-    pub fn reserve(&mut self, order_id: &str, quantity: i64) -> Result<(), TooFew> {
+    pub fn reserve(&mut self, order_id: &str, quantity: i64) {
+        let order_id = order_id.to_owned();
         if quantity > self.available {
-            return Err(TooFew {
-                available: self.available,
-            });
+            self.raise(StockRefused { order_id });
+        } else {
+            self.available -= quantity;
+            self.raise(StockReserved { order_id, quantity });
         }
-        self.available -= quantity;
-        self.raise(StockReserved {
-            order_id: order_id.to_owned(),
-            quantity,
-        });
-        Ok(())
     }
 }
+// ANCHOR_END: refusal
 
 // ANCHOR: errors
 #[derive(Debug, thiserror::Error)]
 pub enum ReserveError {
     #[error(transparent)]
     Store(#[from] Error),
-    #[error(transparent)]
-    TooFew(#[from] TooFew),
     #[error("{quantity} pieces are more than the limit of {limit}")]
     OverLimit { quantity: i64, limit: i64 },
 }
@@ -68,9 +61,8 @@ pub enum ReserveError {
 impl Classify for ReserveError {
     fn failure_kind(&self) -> FailureKind {
         match self {
+            // Transient if the database is down, for example.
             Self::Store(error) => error.failure_kind(),
-            // A delivery can refill the stock.
-            Self::TooFew(_) => FailureKind::Transient,
             // A retry can't succeed.
             Self::OverLimit { .. } => FailureKind::Permanent,
         }
@@ -89,7 +81,7 @@ pub struct Limits {
 // ANCHOR: handler
 #[idempotent_handler(
     consumer = "inventory.reserve-stock",
-    key = "{event.order_id}:reserve:v1"
+    key = "{event.order_id}:{event.sku}:reserve:v1"
 )]
 async fn reserve_stock(
     event: Envelope<OrderPaid>,
@@ -103,16 +95,16 @@ async fn reserve_stock(
         });
     }
     let reserve = |stock: &mut Stock| stock.reserve(&event.order_id, event.quantity);
-    uow.update(&event.sku, reserve).await??;
-    Ok(()) // the inbox row, the stock and StockReserved commit together
+    uow.update(&event.sku, reserve).await?;
+    Ok(()) // the inbox row, the stock and its event commit together
 }
 // ANCHOR_END: handler
 
 // ANCHOR: generic
-/// A reservation of an order.
+/// An order has one for each product.
 #[aggregate(table = "reservations")]
 pub struct Reservation {
-    #[aggregate(id)]
+    id: String,
     order_id: String,
     quantity: i64,
     root: AggregateRoot,
@@ -125,6 +117,7 @@ async fn book_reservation<DB: Stores<Reservation>>(
     uow: &mut UnitOfWork<'_, DB>,
 ) -> Result<(), Error> {
     let mut reservation = Reservation {
+        id: event.metadata.message_id.to_string(),
         order_id: event.order_id.clone(),
         quantity: event.quantity,
         root: AggregateRoot::new(),
@@ -171,7 +164,7 @@ async fn fill(uow: &mut UnitOfWork<'_, Postgres>, sku: &Sku, pieces: i64) -> Res
 
 const TABLES: &str = "
     CREATE TABLE stock (sku TEXT PRIMARY KEY, available BIGINT NOT NULL, version BIGINT NOT NULL);
-    CREATE TABLE reservations (order_id TEXT PRIMARY KEY, quantity BIGINT NOT NULL, version BIGINT NOT NULL);
+    CREATE TABLE reservations (id TEXT PRIMARY KEY, order_id TEXT NOT NULL, quantity BIGINT NOT NULL, version BIGINT NOT NULL);
 ";
 
 #[tokio::test]
@@ -193,14 +186,6 @@ async fn each_handler_has_its_effect_once() -> Result<(), Box<dyn std::error::Er
         sku: lamp(),
         quantity: 5,
     })?;
-    // Raised twice by mistake: two messages, and one key of the consumer.
-    for _ in 0..2 {
-        uow.raise(OrderPaid {
-            order_id: "order-1".to_owned(),
-            sku: lamp(),
-            quantity: 3,
-        })?;
-    }
     uow.commit().await?;
 
     // ANCHOR: app_state
@@ -209,23 +194,42 @@ async fn each_handler_has_its_effect_once() -> Result<(), Box<dyn std::error::Er
         .state(Limits { per_order: 10 });
     // ANCHOR_END: app_state
     let running = app.start().await?;
-    let all_handled = async {
-        // Two deliveries, one order and its repetition, one reservation.
-        eventually!(
-            running.counts().consumers.handled >= 4 && running.counts().consumers.duplicates >= 1
-        );
-    };
-    tokio::time::timeout(Duration::from_secs(60), all_handled).await?;
+    let counts = || running.counts().consumers;
+    eventually!(counts().handled == 2);
+    sqlx::query("INSERT INTO stock VALUES ('desk', 2, 1)")
+        .execute(&pool)
+        .await?;
+    // A repeated event, a second product of that order, and an order for which there are too few.
+    let mut uow = outbox.begin(MessageContext::new()).await?;
+    for (order, sku, quantity) in [
+        (1, "lamp", 3),
+        (1, "lamp", 3),
+        (1, "desk", 2),
+        (2, "desk", 9),
+    ] {
+        uow.raise(OrderPaid {
+            order_id: format!("order-{order}"),
+            sku: Sku::from(sku.to_owned()),
+            quantity,
+        })?;
+    }
+    uow.commit().await?;
+    eventually!(counts().handled == 7 && counts().duplicates >= 1);
+    let refused =
+        "SELECT payload ->> 'order_id' FROM outbox_message WHERE event_type = 'StockRefused'";
+    let refused: Vec<String> = sqlx::query_scalar(refused).fetch_all(&pool).await?;
+    assert_eq!(refused, ["order-2"]);
     running.shutdown().await?;
 
-    let available: i64 = sqlx::query_scalar("SELECT available FROM stock")
+    let available: i64 = sqlx::query_scalar("SELECT max(available) FROM stock")
         .fetch_one(&pool)
         .await?;
     assert_eq!(available, 12);
-    let booked: Vec<(String, i64)> = sqlx::query_as("SELECT order_id, quantity FROM reservations")
-        .fetch_all(&pool)
-        .await?;
-    assert_eq!(booked, [("order-1".to_owned(), 3)]);
+    let booked: Vec<(String, i64)> =
+        sqlx::query_as("SELECT order_id, quantity FROM reservations ORDER BY 2")
+            .fetch_all(&pool)
+            .await?;
+    assert_eq!(booked, [2, 3].map(|pieces| ("order-1".to_owned(), pieces)));
     Ok(())
 }
 
@@ -236,6 +240,6 @@ fn failures_are_distinguished() {
         limit: 10,
     };
     assert_eq!(over.failure_kind(), FailureKind::Permanent);
-    let few = ReserveError::TooFew(TooFew { available: 1 });
-    assert_eq!(few.failure_kind(), FailureKind::Transient);
+    let outage = ReserveError::Store(sqlx::Error::PoolTimedOut.into());
+    assert_eq!(outage.failure_kind(), FailureKind::Transient);
 }

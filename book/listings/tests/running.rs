@@ -40,11 +40,15 @@ async fn serve(outbox: Outbox<Postgres>, seen: Seen) -> Result<(), AppError> {
     App::new(outbox.clone())
         .broker(DatabaseBroker::new(&outbox))
         .state(seen)
-        .shutdown_deadline(Duration::from_secs(20))
         .run()
         .await
 }
 // ANCHOR_END: service
+
+/// No number of attempts ends it earlier.
+const fn three_days() -> RetryPolicy {
+    RetryPolicy::new().max_age(Duration::from_secs(3 * 24 * 3600))
+}
 
 async fn house() -> Result<Outbox<Postgres>, Error> {
     let pool = postgres("running", "").await;
@@ -93,7 +97,7 @@ async fn a_service_handles_what_was_committed_before_it_started() -> Result<(), 
 async fn options_are_set_on_the_app() -> Result<(), Box<dyn std::error::Error>> {
     let outbox = house().await?;
     // ANCHOR: options
-    let patient = Backoff::new(Duration::from_millis(500), Duration::from_secs(120));
+    let patient = RetryPolicy::new().max_age(Duration::from_secs(3 * 24 * 3600));
     let app = App::new(outbox.clone())
         .broker(DatabaseBroker::new(&outbox))
         .state(Seen::default())
@@ -101,14 +105,12 @@ async fn options_are_set_on_the_app() -> Result<(), Box<dyn std::error::Error>> 
         .consumer_options(
             ConsumerOptions::default()
                 .concurrency(8)
-                .retry(RetryPolicy::new().max_attempts(50).backoff(patient))
-                .retry_of(
-                    "house.count-lamps",
-                    RetryPolicy::new().on_dead(OnDead::Continue),
-                )
+                .retry(patient)
+                .retry_of("house.count-lamps", patient.on_dead(OnDead::Continue))
                 .on_unhandled(OnUnhandled::Park),
         );
     // ANCHOR_END: options
+    assert_eq!(patient, three_days());
     app.start().await?.shutdown().await?;
     Ok(())
 }
@@ -118,15 +120,15 @@ async fn retries_are_a_policy() -> Result<(), Box<dyn std::error::Error>> {
     // ANCHOR: retry
     let backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(300));
     let patient = RetryPolicy::new()
-        .max_attempts(50)
         .max_age(Duration::from_secs(3 * 24 * 3600))
         .backoff(backoff);
-    // Later prices don't wait for one that can't be published.
+    // Later prices don't wait for one that can't be handled.
     let prices = patient.on_dead(OnDead::Continue);
-    let options = RelayOptions::default()
+    let options = ConsumerOptions::default()
         .retry(patient)
-        .retry_event("PriceChanged", prices);
+        .retry_of("catalog.prices", prices);
     // ANCHOR_END: retry
+    assert_eq!(patient, three_days().backoff(backoff));
     options.check()?;
     Ok(())
 }

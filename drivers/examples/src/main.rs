@@ -3,7 +3,7 @@
 use driver_examples::entities::{invoice, order};
 
 // ANCHOR: service
-use outbox_runtime::prelude::*;
+use outbox_runtime::{broker::DatabaseBroker, prelude::*};
 use outbox_sea_orm::Result;
 use sea_orm::{ActiveModelTrait, Database, Set, TransactionTrait, sqlx::Postgres};
 
@@ -22,7 +22,7 @@ async fn issue(event: Envelope<OrderPlaced>, uow: &mut UnitOfWork<'_, Postgres>)
 
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn std::error::Error>> {
-    // Call `tracing_subscriber::fmt::init()` here, or a handler's error prints nothing.
+    // Call `tracing_subscriber::fmt::init()` here to see the app's log.
     let mut options = sea_orm::ConnectOptions::new(std::env::var("DATABASE_URL")?);
     options.sqlx_logging(false); // SeaORM would log each statement of the relay
     let db = Database::connect(options).await?;
@@ -35,7 +35,7 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
     let events = events.raise_for("Order", id, version, OrderPlaced { id });
     outbox_sea_orm::commit(&outbox, transaction, events.build()?).await?;
 
-    let app = App::new(outbox).broker(InProcessBroker::new());
+    let app = App::new(outbox.clone()).broker(DatabaseBroker::new(&outbox));
     Ok(app.run().await?)
 }
 // ANCHOR_END: service

@@ -83,7 +83,7 @@ impl Mailer {
 }
 
 // ANCHOR: decrypt
-#[external_call(name = "members.welcome", on_unknown = repeat)]
+#[external_call(name = "members.welcome", on_unknown = repeat, handler(key = "{event.member_id}"))]
 async fn welcome(
     event: &MemberJoined,
     _: &Call,
@@ -97,11 +97,6 @@ async fn welcome(
     }
 }
 // ANCHOR_END: decrypt
-
-#[idempotent_handler(consumer = "members.welcome", key = "{event.member_id}", after = welcome)]
-async fn welcomed(_: Envelope<MemberJoined>, _: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
-    Ok(())
-}
 
 // ANCHOR: erase
 /// The member raises it, like any other event.

@@ -93,23 +93,6 @@ async fn list_name(
 }
 // ANCHOR_END: start
 
-// ANCHOR: batch
-#[idempotent_handler(consumer = "account-sums", key = "{message_id}")]
-async fn add_deposits(
-    events: &[Envelope<Deposited>],
-    uow: &mut UnitOfWork<'_, Postgres>,
-) -> Result<(), BoxError> {
-    let mut sql =
-        sqlx::QueryBuilder::new("INSERT INTO account_list_v2 AS list (account_id, cents) ");
-    sql.push_values(events, |mut row, event| {
-        row.push_bind(event.account_id).push_bind(event.cents);
-    });
-    sql.push(" ON CONFLICT (account_id) DO UPDATE SET cents = list.cents + excluded.cents");
-    sql.build().execute(uow.connection().await?).await?;
-    Ok(())
-}
-// ANCHOR_END: batch
-
 // ANCHOR: arrays
 #[idempotent_handler(consumer = "balances", key = "{message_id}")]
 async fn add_to_balances(
@@ -266,7 +249,7 @@ async fn the_same_consumer_rebuilds_nothing_and_the_report_says_so() -> TestResu
 #[ignore = "needs PostgreSQL"]
 async fn a_batch_handler_adds_each_deposit_once() -> TestResult {
     let outbox = outbox().await?;
-    let app = start(&outbox, "account-sums").await?;
+    let app = start(&outbox, "balances").await?;
     for account_id in [1, 2, 3, 1, 2, 1] {
         change(&outbox, account_id, "ada").await?;
     }

@@ -20,15 +20,16 @@ use crate::{BoxError, TestResult, outbox};
 
 pub const TABLES: &str = "CREATE TABLE endpoints (
     id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, url TEXT NOT NULL, secret BYTEA NOT NULL,
-    is_active BOOLEAN NOT NULL DEFAULT true,
+    customer_id BIGINT NOT NULL DEFAULT 1, is_active BOOLEAN NOT NULL DEFAULT true,
     sequence BIGINT NOT NULL DEFAULT 0, paused_until BIGINT NOT NULL DEFAULT 0)";
 
+// ANCHOR: fan_out
 #[domain_event(version = 1)]
 pub struct InvoicePaid {
     pub invoice_id: i64,
+    pub customer_id: i64,
 }
 
-// ANCHOR: fan_out
 #[domain_event(version = 1)]
 pub struct WebhookDue {
     id: String, // the same in each attempt
@@ -47,7 +48,8 @@ async fn fan_out(
         "timestamp": event.metadata.occurred_at.format(&Rfc3339)?,
         "data": { "id": event.invoice_id },
     });
-    let active = sqlx::query_scalar("SELECT id FROM endpoints WHERE is_active ORDER BY id");
+    let sql = "SELECT id FROM endpoints WHERE customer_id = $1 AND is_active ORDER BY id";
+    let active = sqlx::query_scalar(sql).bind(event.customer_id);
     for endpoint_id in active.fetch_all(uow.connection().await?).await? {
         let webhook = WebhookDue {
             id: event.metadata.message_id.to_string(),
@@ -208,6 +210,13 @@ async fn start_receiver(requests: Requests) -> TestResult<String> {
     Ok(url)
 }
 
+fn paid(customer_id: i64, invoice_id: i64) -> Envelope<InvoicePaid> {
+    envelope(InvoicePaid {
+        invoice_id,
+        customer_id,
+    })
+}
+
 async fn start(paths: &[&str]) -> TestResult<(TestApp<Postgres>, PgPool, Requests)> {
     let (outbox, requests) = (outbox().await?, Requests::default());
     let (pool, receiver) = (outbox.pool(), start_receiver(requests.clone()).await?);
@@ -230,7 +239,7 @@ async fn start(paths: &[&str]) -> TestResult<(TestApp<Postgres>, PgPool, Request
 async fn a_hanging_endpoint_gets_one_request_and_blocks_no_other() -> TestResult {
     let (app, pool, requests) = start(&["/hanging", "/healthy"]).await?;
     for invoice_id in 0..20 {
-        app.deliver(&envelope(InvoicePaid { invoice_id })).await?;
+        app.deliver(&paid(1, invoice_id)).await?;
     }
     let retries = || sqlx::query_scalar::<_, i64>("SELECT count(*) FROM outbox_scheduled");
     let count = |path| {
@@ -258,7 +267,7 @@ async fn each_endpoint_gets_signed_requests_until_it_answers() -> TestResult {
         paths.map(|path| requests.iter().filter(|(to, ..)| to == path).count())
     };
 
-    let paid = envelope(InvoicePaid { invoice_id: 7 });
+    let paid = paid(1, 7);
     app.deliver(&paid).await?;
     app.deliver(&paid).await?;
     app.handle_all().await?;
@@ -281,5 +290,25 @@ async fn each_endpoint_gets_signed_requests_until_it_answers() -> TestResult {
         let body: serde_json::Value = serde_json::from_str(body)?;
         assert_eq!(body["data"]["id"], 7);
     }
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_customer_gets_only_their_own_invoices() -> TestResult {
+    let (app, pool, requests) = start(&["/healthy", "/flaky"]).await?;
+    sqlx::query("UPDATE endpoints SET customer_id = id")
+        .execute(&pool)
+        .await?;
+    for (customer, invoice) in [(1, 7), (2, 8)] {
+        app.deliver(&paid(customer, invoice)).await?;
+        app.handle_all().await?;
+    }
+    let mut sent = Vec::new();
+    for (path, _, body) in requests.lock().unwrap().iter() {
+        let body: serde_json::Value = serde_json::from_str(body)?;
+        sent.push(format!("{path} {}", body["data"]["id"]));
+    }
+    assert_eq!(sent, ["/healthy 7", "/flaky 8"]);
     Ok(())
 }

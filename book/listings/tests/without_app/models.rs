@@ -62,7 +62,8 @@ async fn a_fleet_is_created_found_and_guarded_by_a_trigger()
     sqlx::raw_sql(include_str!("../../sql/fleet_version.sql"))
         .execute(&pool)
         .await?;
-    let rows = "INSERT INTO fleet VALUES (1, 1); INSERT INTO fleet_driver VALUES (1, 7), (1, 8)";
+    let rows = "INSERT INTO fleet SELECT generate_series(1, 51), 1;
+                INSERT INTO fleet_driver SELECT id, generate_series(7, 8) FROM fleet";
     sqlx::raw_sql(rows).execute(&pool).await?;
     let driver = DriverId::from(7);
 
@@ -70,18 +71,23 @@ async fn a_fleet_is_created_found_and_guarded_by_a_trigger()
     let sql = "SELECT id FROM fleet
                WHERE id IN (SELECT fleet_id FROM fleet_driver WHERE driver_id = $1)
                ORDER BY id LIMIT 50
-               FOR UPDATE SKIP LOCKED";
-    let mut uow = outbox.begin(MessageContext::new()).await?;
-    let mut fleets: Vec<Fleet> = uow.find_all(sqlx::query(sql).bind(&driver)).await?;
-    for fleet in &mut fleets {
-        fleet.drivers.remove(&driver);
-        uow.save(fleet).await?;
+               FOR UPDATE";
+    loop {
+        let mut uow = outbox.begin(MessageContext::new()).await?;
+        let fleets: Vec<Fleet> = uow.find_all(sqlx::query(sql).bind(&driver)).await?;
+        if fleets.is_empty() {
+            break;
+        }
+        for mut fleet in fleets {
+            fleet.drivers.remove(&driver);
+            uow.save(&mut fleet).await?;
+        }
+        uow.commit().await?;
     }
-    uow.commit().await?;
     // ANCHOR_END: query
 
-    let stored = "SELECT version, driver_id FROM fleet, fleet_driver";
+    let stored = "SELECT version, driver_id FROM fleet JOIN fleet_driver ON id = fleet_id";
     let stored: Vec<(i64, i64)> = sqlx::query_as(stored).fetch_all(&pool).await?;
-    assert_eq!((stored, fleets[0].root.version()), (vec![(5, 8)], 5));
+    assert_eq!(stored, [(5, 8); 51]);
     Ok(())
 }

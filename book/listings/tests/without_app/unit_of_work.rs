@@ -258,35 +258,29 @@ async fn an_unsaved_event_is_never_lost() -> Result<(), Box<dyn std::error::Erro
     Ok(())
 }
 
+// ANCHOR: reminder
 #[domain_event(version = 1, key = "{account_id}")]
 pub struct ReminderDue {
     pub account_id: AccountId,
 }
+// ANCHOR_END: reminder
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn an_event_is_scheduled_and_cancelled() -> Result<(), Error> {
     let outbox = bank().await?;
-    // ANCHOR: schedule
-    let mut uow = outbox.begin(MessageContext::new()).await?;
-    let account_id = AccountId::from(1);
-    uow.raise_after(
-        ReminderDue { account_id },
-        Duration::from_secs(3 * 24 * 3600),
-    )?;
-    uow.commit().await?;
-    // ANCHOR_END: schedule
     let rows = "SELECT count(*) FROM outbox_scheduled";
-    assert_eq!(count(outbox.pool(), rows).await, 1);
-    // ANCHOR: reschedule
-    let mut uow = outbox.begin(MessageContext::new()).await?;
-    let account_id = AccountId::from(1);
-    let week = Duration::from_secs(7 * 24 * 3600);
-    uow.reschedule_after(ReminderDue { account_id }, week)
-        .await?;
-    uow.commit().await?;
-    // ANCHOR_END: reschedule
-    assert_eq!(count(outbox.pool(), rows).await, 1);
+    for _ in 0..2 {
+        // ANCHOR: schedule
+        let mut uow = outbox.begin(MessageContext::new()).await?;
+        let account_id = AccountId::from(1);
+        let delay = Duration::from_secs(3 * 24 * 3600);
+        uow.reschedule_after(ReminderDue { account_id }, delay)
+            .await?;
+        uow.commit().await?;
+        // ANCHOR_END: schedule
+        assert_eq!(count(outbox.pool(), rows).await, 1);
+    }
     // ANCHOR: cancel
     let mut uow = outbox.begin(MessageContext::new()).await?;
     let account_id = AccountId::from(1);

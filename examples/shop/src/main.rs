@@ -11,13 +11,13 @@ use tokio::net::TcpListener;
 
 #[tokio::main]
 async fn main() -> anyhow::Result<()> {
-    tracing_subscriber::fmt().init();
+    tracing_subscriber::fmt::init();
     let pool = PgPool::connect(&var("DATABASE_URL").context("set DATABASE_URL")?).await?;
     sqlx::migrate!().run(&pool).await?;
     let outbox = Outbox::new("shop", pool);
     outbox.migrate().await?;
 
-    let url = var("BROKER_URL").unwrap_or("database://".into());
+    let url = var("BROKER_URL").context("set BROKER_URL, for example to database://")?;
     let app = shop::app(&outbox)?.broker(broker::open(&url, BrokerOptions::new())?);
 
     if let Ok(address) = var("PROBES") {

@@ -22,7 +22,7 @@ async fn pack(event: Envelope<OrderPaid>, uow: &mut UnitOfWork<'_, Postgres>) ->
 
 #[tokio::main]
 async fn main() -> anyhow::Result<()> {
-    tracing_subscriber::fmt().init();
+    tracing_subscriber::fmt::init();
     let pool = PgPool::connect(&var("DATABASE_URL").context("set DATABASE_URL")?).await?;
     sqlx::migrate!("migrations/shipping").run(&pool).await?;
     let outbox = Outbox::new("shipping", pool);

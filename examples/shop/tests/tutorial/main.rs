@@ -25,7 +25,7 @@ async fn the_finished_program_has_the_output_of_each_page_up_to_nats() {
         }
     }
 
-    terminal.start("BROKER_URL=nats://localhost:4222 shop");
+    terminal.start("RUST_LOG=outbox_runtime=debug BROKER_URL=nats://localhost:4222 shop");
     let post = |key: &str, cents: u32| {
         let body = format!(r#"{{"email":"a@example.com","cents":{cents}}}"#);
         terminal.run(&format!("curl -s -w ' %{{http_code}}' localhost:3000/orders -H 'Idempotency-Key: {key}' -H 'X-Request-Id: r1' --json '{body}'")).1
@@ -35,7 +35,10 @@ async fn the_finished_program_has_the_output_of_each_page_up_to_nats() {
     assert!(post("k1", 2).ends_with(" 422"));
     let events = r#"psql $DATABASE_URL -Atc "SELECT count(*) FROM outbox_message WHERE causation_id = 'r1'""#;
     assert_eq!(terminal.run(events).1, "1");
+    eventually!(terminal.run("grep -q DEBUG log1").0);
     terminal.stop().await;
+    let (is_ok, text) = terminal.run("env -u BROKER_URL timeout 60 shop");
+    assert!(!is_ok && text.contains("set BROKER_URL"), "{text}");
     let leased = "psql $DATABASE_URL -Atc 'SELECT count(owner) FROM outbox_shard'";
     assert_eq!(terminal.run(leased).1, "0");
 

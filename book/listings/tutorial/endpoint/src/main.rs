@@ -9,7 +9,7 @@ use tokio::net::TcpListener;
 
 #[tokio::main]
 async fn main() -> anyhow::Result<()> {
-    tracing_subscriber::fmt().init();
+    tracing_subscriber::fmt::init();
     let pool = PgPool::connect(&var("DATABASE_URL").context("set DATABASE_URL")?).await?;
     sqlx::migrate!().run(&pool).await?;
     let outbox = Outbox::new("shop", pool);

@@ -15,7 +15,7 @@ pub enum Role {
     Relay,
     /// The consumers. They own partitions.
     Consumer,
-    /// The deletion of finished rows. Only the oldest instance does it.
+    /// The deletion of finished rows. Of two concurrent passes, that of the older instance continues.
     Retention,
 }
 
@@ -79,7 +79,8 @@ pub struct Renewal {
     pub partitions: Vec<u16>,
     /// The number of the current list of consumers.
     pub consumer_list: i64,
-    /// Whether the lease of another owner had expired, and was deleted.
+    /// Whether the lease of another owner had expired, and was deleted. That of retention does not count, because
+    /// releases up to 0.1.13 let it expire between two passes.
     pub has_expired: bool,
 }
 

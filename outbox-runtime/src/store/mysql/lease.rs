@@ -5,7 +5,7 @@ use uuid::Uuid;
 
 use crate::store::lease::partition_numbers;
 use crate::store::{
-    HealthReport, LeaseStore, RelayReport, Renewal, SqlResult, TypedStore, UsedList,
+    HealthReport, LeaseStore, RelayReport, Renewal, Role, SqlResult, TypedStore, UsedList,
 };
 
 impl LeaseStore for MySql {
@@ -33,14 +33,14 @@ impl LeaseStore for MySql {
         if renew.count_changes(connection).await? == 0 {
             return Ok(None);
         }
-        let expired: Vec<Uuid> = sql
+        let expired: Vec<(Uuid, String)> = sql
             .lease_expired
             .query()
             .bind(owner)
             .all(connection)
             .await?;
-        let has_expired = !expired.is_empty();
-        for other in expired {
+        let has_expired = expired.iter().any(|one| one.1 != Role::Retention.as_str());
+        for (other, _) in expired {
             store.end_lease(connection, other).await?;
         }
         let others = sql.lease_others.query().bind(owner).one(connection).await?;

@@ -5,7 +5,7 @@ use uuid::Uuid;
 
 use crate::store::lease::partition_numbers;
 use crate::store::{
-    HealthReport, LeaseStore, RelayReport, Renewal, SqlResult, TypedStore, UsedList,
+    HealthReport, LeaseStore, RelayReport, Renewal, Role, SqlResult, TypedStore, UsedList,
 };
 
 impl LeaseStore for Sqlite {
@@ -20,7 +20,8 @@ impl LeaseStore for Sqlite {
     ) -> SqlResult<Option<Renewal>> {
         let sql = &store.own;
         let remove = sql.lease_remove_ended.query().bind(owner);
-        let has_expired = remove.count_changes(connection).await? > 0;
+        let roles: Vec<String> = remove.all(connection).await?;
+        let has_expired = roles.iter().any(|role| role != Role::Retention.as_str());
         let renew = sql
             .lease_renew
             .query()

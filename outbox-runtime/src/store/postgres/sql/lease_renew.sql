@@ -2,8 +2,8 @@
 -- NULL, $5 number of the list of consumers that it uses, $6 ids of its handlers, $7 its process, $8 its health.
 -- Renews the lease and deletes the expired leases of others. Those of consumers are left to consumers for a day, so
 -- that these notice the crash. Returns the other leases of the same role, the shards and partitions of the owner, the
--- number of the current list of consumers, and whether a lease had expired. Returns no row if the owner's lease was
--- deleted.
+-- number of the current list of consumers, and whether the lease of a relay or of consumers had expired. Returns no
+-- row if the owner's lease was deleted.
 WITH renewed AS (
     UPDATE outbox_lease AS lease
     SET
@@ -37,7 +37,7 @@ removed AS (
     DELETE FROM outbox_lease AS lease
     USING ended
     WHERE lease.owner = ended.owner AND (SELECT count(*) FROM locked) >= 0
-    RETURNING lease.owner
+    RETURNING lease.role
 )
 SELECT
     others.instances,
@@ -50,7 +50,7 @@ SELECT
     owned.positions,
     ARRAY(SELECT own.partition FROM inbox_partition AS own WHERE own.owner = $1 ORDER BY own.partition),
     (SELECT service.consumer_list FROM inbox_group AS service),
-    EXISTS (SELECT FROM removed)
+    EXISTS (SELECT FROM removed WHERE removed.role <> 'retention')
 FROM renewed
 CROSS JOIN LATERAL (
     SELECT

@@ -1,5 +1,5 @@
 -- ?1 owner. If it has a lease, deletes the expired leases of others. Those of consumers are left to consumers for a
--- day, so that these notice the crash.
+-- day, so that these notice the crash. Returns their roles.
 DELETE FROM outbox_lease AS other
 WHERE other.owner <> ?1
     AND other.ends_at < CAST(unixepoch('subsec') * 1000 AS INTEGER) - (
@@ -7,3 +7,4 @@ WHERE other.owner <> ?1
         FROM outbox_lease AS own
         WHERE own.owner = ?1
     )
+RETURNING role

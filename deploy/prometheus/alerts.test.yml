@@ -226,6 +226,45 @@ tests:
         eval_time: 2m
         exp_samples: []
 
+  - name: the finding changed_broker lasts, and ends
+    interval: 1m
+    input_series:
+      - series: 'outbox_status_findings{service="shop", instance="a", code="changed_broker"}'
+        values: 1x1 0
+      - series: 'outbox_status_findings{service="shop", instance="b", code="changed_broker"}'
+        values: 1x1 0
+      - series: 'outbox_status_findings{service="brief", instance="a", code="changed_broker"}'
+        values: 1 0+0x2
+      - series: 'outbox_status_findings{service="other", instance="a", code="dead_letters"}'
+        values: 1x2
+    promql_expr_test:
+      - expr: sum without (alertname, alertstate, severity, finding) (ALERTS{alertname="OutboxChangedBroker", alertstate="firing"})
+        eval_time: 1m
+        exp_samples:
+          - { labels: '{service="shop"}', value: 1 }
+      - expr: sum without (alertname, alertstate, severity, finding) (ALERTS{alertname="OutboxChangedBroker", alertstate="firing"})
+        eval_time: 2m
+        exp_samples: []
+
+  - name: the stopped reader of another service pages nobody here
+    interval: 1m
+    input_series:
+      - series: 'outbox_relay_oldest_pending_age_seconds{service="read", instance="a"}'
+        values: 400+60x5
+      - series: 'outbox_status_findings{service="read", instance="a", code="late_reader"}'
+        values: 1x5
+      - series: 'outbox_relay_oldest_pending_age_seconds{service="stuck", instance="a"}'
+        values: 400+60x5
+      - series: 'outbox_status_findings{service="stuck", instance="a", code="late_reader"}'
+        values: 1x5
+      - series: 'outbox_status_findings{service="stuck", instance="a", code="old_backlog"}'
+        values: 1x5
+    promql_expr_test:
+      - expr: sum without (alertname, alertstate, severity, finding) (ALERTS{alertname="OutboxOldBacklog", alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - { labels: '{service="stuck"}', value: 1 }
+
   - name: the finding lost_commits lasts, and ends
     interval: 1m
     input_series:

@@ -106,14 +106,18 @@ groups:
           runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#backlog-grows'
 
       # Objective: the delay of events. Without a broker, a late consumer holds back the relay, so both have about the
-      # same delay. The last term leaves that to OutboxConsumerLate.
+      # same delay. The term with `abs` leaves that to OutboxConsumerLate. The last one leaves the reader of another
+      # service to OutboxReaderLate.
       - alert: OutboxOldBacklog
         expr: |
           max by (service) (outbox_relay_oldest_pending_age_seconds) > 300
-            unless on (service) max_over_time(ALERTS{alertstate="firing", alertname=~"Outbox(DatabaseFailed|BrokerFailed|NoRelay|RelayStopped|ReusedIds)"}[10m])
+            unless on (service) max_over_time(ALERTS{alertstate="firing", alertname=~"Outbox(DatabaseFailed|BrokerFailed|NoRelay|RelayStopped|ReusedIds|ChangedBroker)"}[10m])
             unless on (service) abs(
               max by (service) (outbox_relay_oldest_pending_age_seconds) - (max by (service) (outbox_inbox_delay_seconds) > 300)
             ) < 120
+            unless on (service) (
+              outbox_status_findings{code="late_reader"} > 0 unless on (service) outbox_status_findings{code="old_backlog"} > 0
+            )
         for: 2m
         labels:
           severity: critical
@@ -195,6 +199,17 @@ groups:
           description: 'Run `outbox status --service {{ $labels.service }}`.'
           runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#replaced-slot'
 
+      - alert: OutboxChangedBroker
+        expr: max by (service) (outbox_status_findings{code="changed_broker"}) > 0
+        for: 1m
+        labels:
+          severity: critical
+          finding: changed_broker
+        annotations:
+          summary: '{{ $labels.service }}: no relay has the broker of the service'
+          description: 'Run `outbox status --service {{ $labels.service }}`.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#changed-broker'
+
       - alert: OutboxLostCommits
         expr: max by (service) (outbox_status_findings{code="lost_commits"}) > 0
         for: 1m
@@ -237,7 +252,7 @@ groups:
       - alert: OutboxConsumerLate
         expr: |
           max by (service) (outbox_inbox_delay_seconds) > 300
-            unless on (service) max_over_time(ALERTS{alertstate="firing", alertname=~"Outbox(DatabaseFailed|BrokerFailed|NoRelay|RelayStopped|ReusedIds)"}[10m])
+            unless on (service) max_over_time(ALERTS{alertstate="firing", alertname=~"Outbox(DatabaseFailed|BrokerFailed|NoRelay|RelayStopped|ReusedIds|ChangedBroker)"}[10m])
         for: 3m
         labels:
           severity: critical

@@ -211,6 +211,14 @@ async fn finished_rows_are_removed() -> Result<(), Box<dyn std::error::Error>> {
         .outbox(Keep::for_age(7 * day).at_least(10_000))
         .journal(Keep::for_age(7 * day));
     // ANCHOR_END: retention
+    // ANCHOR: long_keys
+    let retention = retention.inbox_of(["ledger", "tax"], Keep::for_age(7 * 366 * day));
+    // ANCHOR_END: long_keys
+    assert!(
+        retention
+            .to_string()
+            .ends_with("ledger and tax for 2562 days")
+    );
     let removed = Cleaner::new(outbox, retention)?.clean_once().await?;
     assert_eq!(removed, Removed::default());
     Ok(())

@@ -135,6 +135,12 @@ impl Report for DatabaseCheck {
         text.fields([
             ("server", or_dash(self.server.as_ref())),
             ("clock offset", or_dash(self.clock_offset.map(duration))),
+            ("broker", or_dash(self.broker)),
+            (
+                "retention",
+                (self.retention.clone())
+                    .unwrap_or_else(|| "none stored; the default is 30 days".to_owned()),
+            ),
         ]);
         let row = |table: &TableSize| {
             [

@@ -28,7 +28,7 @@ pub(crate) enum Command {
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// The kind from `outbox status`: reused_ids, replaced_slot, lost_commits or replay
+    /// The kind from `outbox status`: reused_ids, replaced_slot, lost_commits, replay or changed_broker
     kind: IncidentKind,
     #[command(flatten)]
     change: ChangeArgs,
@@ -108,6 +108,9 @@ impl Report for Outcome {
             }
             (IncidentKind::Replay, _) => {
                 "Messages that were handled before have a second effect, including their external calls."
+            }
+            (IncidentKind::ChangedBroker, _) => {
+                "Messages that are unread at the broker stay without an effect. Events wait for forgotten readers again."
             }
             (_, false) => {
                 "Events that were skipped count as published, and retention removes them."

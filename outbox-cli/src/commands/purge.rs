@@ -11,7 +11,9 @@ use crate::output::{Report, Severity, Text, count, duration, progress};
 use crate::session::Session;
 
 #[derive(clap::Args)]
-#[command(after_help = "Unpublished events, dead letters and running sagas always stay.")]
+#[command(
+    after_help = "Unpublished events, dead letters, running sagas and the keys of `inbox_of` always stay."
+)]
 pub(crate) struct Args {
     /// Only rows of at least this age, such as 30d
     #[arg(long, value_name = "AGE", value_parser = crate::args::parse_min_age)]
@@ -55,6 +57,9 @@ enum Table {
 struct Purged<'a> {
     #[serde(skip)]
     args: &'a Args,
+    /// The retention of the service, if it keeps some of these rows.
+    #[serde(skip)]
+    longer: Option<&'a Retention>,
     dry_run: bool,
     rows: Removed,
 }
@@ -62,8 +67,12 @@ struct Purged<'a> {
 impl Args {
     pub(super) async fn run(self, session: &Session) -> Result<Severity> {
         let outbox = session.one().await?;
+        // Only the warning needs it, and the role can be limited to the tables that it purges.
+        let stored = outbox.stored_retention().await.ok().flatten();
+        let longer = stored.filter(|one| one.keeps_longer_than(&self.retention()));
         let purged = |dry_run, rows| Purged {
             args: &self,
+            longer: longer.as_ref(),
             dry_run,
             rows,
         };
@@ -127,7 +136,8 @@ impl Table {
             }
             Self::Journal => return None,
             Self::Inbox => {
-                "Duplicates of messages older than that are no longer recognised, and are handled a second time."
+                "Duplicates of messages older than that are no longer recognised, and are handled a second time. The keys \
+                 of `inbox_of` stay, although the estimate counts them."
             }
             Self::Requests => {
                 "A request older than that is executed a second time if a client repeats it."
@@ -156,6 +166,12 @@ impl Report for Purged<'_> {
         if self.dry_run {
             for warning in tables.iter().filter_map(|table| table.warning()) {
                 text.verdict(Severity::Warning, warning);
+            }
+            if let Some(longer) = self.longer {
+                text.verdict(
+                    Severity::Warning,
+                    format!("The service's retention is longer. It keeps {longer}."),
+                );
             }
         } else if !archive {
             text.line("The files do not shrink. New rows reuse the space; on PostgreSQL after the next VACUUM.");

@@ -236,6 +236,9 @@ fn advice(trace: &Trace, problem: &TraceProblem) -> Vec<String> {
             );
             vec![format!("See who paused it, and why: {resume}")]
         }
+        ProblemKind::LateReaders { .. } => vec![format!(
+            "See whether they run: outbox consumers list {service}"
+        )],
         ProblemKind::NotPublished => vec![format!(
             "Check the relay and the broker: outbox status {service}"
         )],

@@ -63,7 +63,8 @@ async fn a_backlog_is_late_until_it_is_handled() {
         let (fixture, gate) = (outbox_tests::postgres().await, Gate::default());
         if !has_table {
             fixture
-                .run_sql("DROP TABLE inbox_delay; DELETE FROM outbox_migration WHERE version >= 17")
+                .run_sql("DROP TABLE inbox_delay;
+         DROP TABLE outbox_retention; DROP TABLE outbox_broker; DROP TABLE inbox_source; DELETE FROM outbox_migration WHERE version >= 17")
                 .await;
         }
         send(&fixture, "p-1", "wait:").await;

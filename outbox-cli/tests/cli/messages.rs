@@ -209,12 +209,14 @@ async fn a_purge_keeps_inbox_keys_unless_they_are_named<DB: TestDatabase>(fixtur
         ],
         [2, 1]
     );
+    let declare = "INSERT INTO outbox_retention SELECT 'inbox', '', 86400000, 0, false, processed_at FROM inbox_message";
+    fixture.run_sql(declare).await;
     outbox(
         url,
         &format!("{purge} --tables inbox,discarded {CONFIRMED}"),
     )
     .await
-    .check(0, &["no longer recognised"]);
+    .check(0, &["no longer recognised", "retention is longer"]);
     assert_eq!(
         [rows("inbox_message").await, rows("outbox_parked").await],
         [0, 1]

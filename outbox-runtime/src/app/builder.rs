@@ -1,5 +1,6 @@
 #[cfg(feature = "recurring")]
 mod recurring;
+mod retention;
 mod start;
 
 use std::collections::BTreeSet;
@@ -27,9 +28,6 @@ use crate::store::Backend;
 use crate::unit_of_work::Outbox;
 
 const DEFAULT_SHUTDOWN_DEADLINE: Duration = Duration::from_secs(30);
-const DEFAULT_RETENTION_AGE: Duration = Duration::from_secs(30 * 24 * 3_600);
-/// Each run executes some statements, even if there is nothing to remove.
-const DEFAULT_RETENTION_INTERVAL: Duration = Duration::from_secs(3_600);
 
 /// Runs the relay, the consumers and the retention of a service.
 ///
@@ -74,8 +72,8 @@ struct Setup {
     with_consumers: bool,
     relay_options: RelayOptions,
     consumer_options: ConsumerOptions,
+    /// `None` follows the service.
     retention: Option<Retention>,
-    has_default_retention: bool,
     states: States,
     selection: Selection,
     has_default_selection: bool,
@@ -94,6 +92,7 @@ impl<DB: Backend> App<DB> {
     pub fn new(outbox: Outbox<DB>) -> Self {
         let health = HealthHandle::new();
         health.make_unready(APP, "the app has not started yet");
+        outbox.inner.unannounced.turn_off();
         let setup = Setup {
             service: outbox.inner.service.clone(),
             typed: Arc::new(outbox.clone()),
@@ -105,10 +104,7 @@ impl<DB: Backend> App<DB> {
             with_consumers: true,
             relay_options: RelayOptions::default(),
             consumer_options: ConsumerOptions::default(),
-            retention: Some(
-                Retention::for_age(DEFAULT_RETENTION_AGE).interval(DEFAULT_RETENTION_INTERVAL),
-            ),
-            has_default_retention: true,
+            retention: None,
             states: States::default(),
             selection: Box::new(|_| true),
             has_default_selection: true,
@@ -194,19 +190,18 @@ impl<DB: Backend> App<DB> {
     /// Sets which finished rows to delete or archive. Default: published events, journal entries, inbox keys and
     /// keys of requests after 30 days, or none in a database that was upgraded from version 0.1.0.
     ///
-    /// One instance of the service at a time does the work, even one without a relay or consumers. So use the same
-    /// retention in all processes of a service. To keep all rows, call [`keep_everything`](Self::keep_everything).
+    /// It is stored for the whole service, and apps without this call follow it. If apps differ, the longest ages apply,
+    /// until no instance has declared them for 7 days. To keep all rows, call [`keep_everything`](Self::keep_everything).
     #[must_use]
     pub fn retention(mut self, retention: Retention) -> Self {
-        (self.setup.retention, self.setup.has_default_retention) = (Some(retention), false);
+        self.setup.retention = Some(retention);
         self
     }
 
-    /// Turns retention off. The outbox and inbox tables then grow until you delete rows yourself.
+    /// Turns retention off for the whole service. Its tables then grow until you delete rows yourself.
     #[must_use]
-    pub fn keep_everything(mut self) -> Self {
-        self.setup.retention = None;
-        self
+    pub fn keep_everything(self) -> Self {
+        self.retention(Retention::new().interval(retention::DEFAULT_INTERVAL))
     }
 
     /// Sets the state that handlers with an argument `State<T>` receive.

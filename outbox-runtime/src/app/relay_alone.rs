@@ -32,6 +32,7 @@ impl Service {
             consumer: None,
             starting: None,
             cleaner: None,
+            retention: None,
             #[cfg(feature = "recurring")]
             recurring: crate::recurring::RecurringTask::new(
                 self.clone(),

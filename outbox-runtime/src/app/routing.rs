@@ -7,6 +7,7 @@ use tokio::time::sleep;
 use tracing::{debug, warn};
 
 use crate::broker::Routing;
+use crate::coordination::incidents::IncidentKind;
 use crate::error::error_text;
 use crate::health::HealthHandle;
 use crate::service::Service;
@@ -64,6 +65,14 @@ impl Service {
                 reason,
                 "can't store the routing; `outbox relay` may need `--namespace`, `--topic` and `--partitions`"
             );
+        }
+    }
+
+    /// Releases up to 0.1.13 leave their routing when they return to the database, so it proves no mistake.
+    pub(super) async fn warn_about_former_routing(&self) {
+        if let Ok(Some(routing)) = self.read_routing().await {
+            let remedy = IncidentKind::ChangedBroker.remedy(self.name());
+            warn!(%routing, "this process has `DatabaseBroker`, but the service has used another broker; {remedy}");
         }
     }
 

@@ -18,7 +18,7 @@ use crate::health::{HealthHandle, Milestone};
 use crate::inbox::{ConsumerCounts, ConsumerPart, SUBSCRIPTION};
 use crate::policy::backoff::Backoff;
 use crate::relay::{RelayCounts, RelayPart};
-use crate::retention::CleanerPart;
+use crate::retention::{CleanerPart, Declaration};
 use crate::service::Service;
 use crate::task::{Runner, supervise};
 
@@ -82,6 +82,7 @@ pub(super) struct AppParts {
     /// Dropped when the consumers have subscribed.
     pub(super) starting: Option<StartingApp>,
     pub(super) cleaner: Option<CleanerPart>,
+    pub(super) retention: Option<Declaration>,
     #[cfg(feature = "recurring")]
     pub(super) recurring: crate::recurring::RecurringTask,
     pub(super) brokers: Vec<CheckedBroker>,
@@ -142,6 +143,9 @@ impl RunningApp {
                 stop.run_until_cancelled(subscribed).await;
                 drop(starting);
             });
+        }
+        if let Some(retention) = app.retention {
+            runner.start(retention);
         }
         if let Some(cleaner) = app.cleaner {
             let stop = runner.stop.clone();

@@ -57,7 +57,8 @@ pub enum Audience {
     History(String),
     /// All that don't read the history of the delivery's partition.
     Group {
-        /// For each consumer that had not caught up everywhere when the subscription began, whether it had here.
+        /// For each consumer that had not caught up everywhere when the subscription began, whether it had here. Also
+        /// `false` for one that has started after this event.
         has_joined: BTreeMap<String, bool>,
     },
 }

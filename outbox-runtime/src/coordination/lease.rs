@@ -151,7 +151,9 @@ impl Lease {
             .await
             .map_err(Error::database("ending a lease"))?;
         writing.finish().await?;
-        self.service.signal_now(Signal::Released).await;
+        if self.role != Role::Retention {
+            self.service.signal_now(Signal::Released).await;
+        }
         Ok(())
     }
 }

@@ -12,9 +12,11 @@ use tokio::sync::Notify;
 use tokio::time::sleep;
 
 use super::feed::{Feed, OpenFeed, Phase, Wanted};
+use super::return_gate::{CLOSED, ReturnGate};
 use super::source::Source;
 use crate::broker::group::Audience;
 use crate::broker::{BrokerError, Deliveries, Delivery, Gap, Subscription};
+use crate::error::error_text;
 use crate::store::{PARTITIONS, ReaderName};
 
 /// Maximum number of unacknowledged messages of a history in a partition. New events wait behind these at most.
@@ -61,11 +63,13 @@ struct Opener {
     partition: i16,
     prefetch: usize,
     ready: Arc<Notify>,
+    gate: Arc<ReturnGate>,
 }
 
 impl PartitionDeliveries {
     pub(super) async fn open(
         sources: &[Arc<Source>],
+        gate: &Arc<ReturnGate>,
         request: Request,
         prefetch: usize,
     ) -> Result<Self, BrokerError> {
@@ -85,17 +89,18 @@ impl PartitionDeliveries {
                 partition: partition.cast_signed(),
                 prefetch,
                 ready: Arc::default(),
+                gate: Arc::clone(gate),
             }),
             live: Vec::new(),
             histories: Vec::new(),
             opening: FuturesUnordered::new(),
             refusals: BTreeMap::new(),
         };
-        let streams = deliveries.opener.open(own).await;
-        deliveries.add((
-            Arc::clone(own),
-            Ok(streams.map_err(|reason| invalid(&reason))?),
-        ));
+        match deliveries.opener.open(own).await {
+            Err(reason) if gate.has_opened() => return Err(invalid(&reason)),
+            // While the gate is closed, the app must become ready, so that its requests can commit.
+            streams => deliveries.add((Arc::clone(own), streams)),
+        }
         for source in others {
             deliveries.open_after(Duration::ZERO, Arc::clone(source));
         }
@@ -192,6 +197,10 @@ fn pop(streams: &mut [Stream]) -> Option<Delivery> {
 impl Opener {
     /// Claims the partition for the group first, because only an instance that has it can end a history.
     async fn open(&self, source: &Arc<Source>) -> Result<Vec<Stream>, String> {
+        let is_open = self.gate.try_open(&self.request.subscription.group).await;
+        if !is_open.map_err(|error| error_text::of_error(&error))? {
+            return Err(CLOSED.to_owned());
+        }
         let stream = |feed, audience| Stream {
             feed,
             audience: Arc::new(audience),

@@ -8,6 +8,7 @@ use sha2::{Digest, Sha256};
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
+use super::earlier_events::EarlierEvents;
 use crate::broker::group::Audience;
 use crate::broker::{Acknowledge, BrokerError, Delivery, POSITION_HEADER, StreamOffset};
 use crate::domain::{Message, MessageId, Metadata, Shard};
@@ -59,6 +60,7 @@ pub(super) struct State {
     pub(super) problem: Option<String>,
     /// Whether events were missing at the claim.
     pub(super) has_gap: bool,
+    pub(super) earlier: Option<Arc<EarlierEvents>>,
     pub(super) epoch: i64,
     /// All events up to it are acknowledged.
     pub(super) position: i64,
@@ -159,11 +161,14 @@ impl Feed {
         }
         let event = state.queue.pop_front()?;
         state.unacknowledged += 1;
+        let earlier = state.earlier.as_ref();
+        let fewer =
+            earlier.and_then(|one| one.audience(event.id, &event.message.metadata, audience));
         let answer = Answer {
             feed: Arc::clone(self),
             row: Some((event.shard, event.id)),
             bytes: event.message.bytes(),
-            audience: Arc::clone(audience),
+            audience: fewer.map_or_else(|| Arc::clone(audience), Arc::new),
         };
         let mut delivery = Delivery::new(*event.message, answer);
         delivery.decode_error = event.decode_error;

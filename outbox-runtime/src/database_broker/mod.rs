@@ -3,6 +3,8 @@
 //! | file | job |
 //! |---|---|
 //! | `source.rs` | one outbox: its checks, and the claim of partitions |
+//! | `earlier_events.rs` | which events of an added outbox a new handler skips |
+//! | `return_gate.rs` | whether a service that has moved to another broker may read |
 //! | `reader.rs` | the task that reads an outbox for a group, with `log_reader/` |
 //! | `partition.rs`, `positions.rs` | the progress of its partitions, and the statement that stores it |
 //! | `feed.rs` | passes the events of a partition from a reader to a subscription, and the acknowledgements back |
@@ -12,10 +14,12 @@
 //! `docs/decisions/database-broker.md` has the reasons.
 
 mod deliveries;
+mod earlier_events;
 mod feed;
 mod partition;
 mod positions;
 mod reader;
+mod return_gate;
 mod source;
 
 use std::collections::BTreeSet;
@@ -28,6 +32,7 @@ use tokio_util::task::TaskTracker;
 
 use self::deliveries::PartitionDeliveries;
 pub(crate) use self::deliveries::{Histories, Request};
+use self::return_gate::ReturnGate;
 pub(crate) use self::source::Source;
 use crate::broker::group::GroupStorage;
 use crate::broker::{BrokerError, Deliveries, PublishError, Publisher, Subscriber, Subscription};
@@ -67,6 +72,7 @@ pub struct DatabaseBroker {
     /// Maximum number of unacknowledged messages of a partition.
     prefetch: usize,
     readers: TaskTracker,
+    gate: Arc<ReturnGate>,
 }
 
 impl DatabaseBroker {
@@ -77,7 +83,8 @@ impl DatabaseBroker {
 
     /// Also delivers the events of another service. `outbox` has its schema, prefix or pool; that service migrates it.
     ///
-    /// Events of different outboxes have no order.
+    /// Events of different outboxes have no order. If you add it to an existing service, new handlers without `start`
+    /// skip the events from before their first start.
     pub fn reading<DB: Backend>(self, outbox: &Outbox<DB>) -> Self {
         self.with(outbox.inner.service.clone())
     }
@@ -130,12 +137,14 @@ impl DatabaseBroker {
             named,
             prefetch,
             readers: TaskTracker::new(),
+            gate: Arc::default(),
         }
     }
 
     fn with(mut self, service: Service) -> Self {
         if !self.locations().contains(&service.location()) {
-            let source = Source::new(service, self.readers.clone());
+            let inbox = self.sources.first().map(|own| own.service.clone());
+            let source = Source::new(service, inbox, self.readers.clone());
             self.sources.push(Arc::new(source));
         }
         self
@@ -148,8 +157,14 @@ impl DatabaseBroker {
         };
         let given = broker.sources.iter().map(|one| one.service.clone());
         let named = broker.named.iter().map(|names| own.beside(names));
-        let bound = Self::for_names(Vec::new(), broker.prefetch).with(own.clone());
+        let mut bound = Self::for_names(Vec::new(), broker.prefetch).with(own.clone());
+        bound.gate = Arc::new(broker.gate.copy());
         Arc::new(given.chain(named).fold(bound, Self::with))
+    }
+
+    /// For an app whose relay has this broker too. Other consumers can read an outbox beside its broker on purpose.
+    pub(crate) fn await_return_of(&self, own: &Service) {
+        self.gate.guard(own);
     }
 
     pub(crate) fn sources(&self) -> &[Arc<Source>] {
@@ -166,6 +181,9 @@ impl DatabaseBroker {
 
     /// Checks the outboxes, and adds the group to them. The database of another service may be down.
     pub(crate) async fn register(&self, group: &str) -> Result<(), Error> {
+        if !self.gate.try_open(group).await? {
+            return Ok(());
+        }
         for (index, source) in self.sources.iter().enumerate() {
             match source.register(group).await {
                 Err(error) if index > 0 && error.is_transient() => {}
@@ -177,7 +195,7 @@ impl DatabaseBroker {
 
     /// Subscribes to one partition.
     pub(crate) async fn open(&self, request: Request) -> Result<Box<dyn Deliveries>, BrokerError> {
-        let opened = PartitionDeliveries::open(&self.sources, request, self.prefetch);
+        let opened = PartitionDeliveries::open(&self.sources, &self.gate, request, self.prefetch);
         Ok(Box::new(opened.await?))
     }
 

@@ -11,8 +11,14 @@ use crate::log_reader::{Context, PeriodicTask, result_of_task};
 use crate::service::{Service, fault_point};
 use crate::store::{Anchor, Error, Progress, ReaderName};
 
-/// The pause between two statements. After a crash, the events since the last one are redelivered.
+/// The shortest pause between two statements. After a crash, the events since the last one are redelivered.
 const PAUSE: Duration = Duration::from_millis(100);
+/// The pause while the positions have moved by fewer than `MANY_IDS`. Each statement writes up to 16 rows, which cost
+/// more than a few events.
+const QUIET_PAUSE: Duration = Duration::from_secs(2);
+const MANY_IDS: i64 = 100;
+/// How long the shortest pause applies after a signal. A task that still waits repeats its signal sooner.
+const HURRY_FOR: Duration = Duration::from_secs(1);
 
 const STORING: &str = "storing the positions of a consumer group";
 
@@ -26,6 +32,8 @@ pub(super) struct Positions {
     /// The request of the running statement.
     request: Vec<Progress>,
     stored_at: Instant,
+    /// Until when another task waits for the stored positions.
+    awaited_until: Instant,
 }
 
 impl Positions {
@@ -37,6 +45,7 @@ impl Positions {
             statement: JoinSet::new(),
             request: Vec::new(),
             stored_at: Instant::now(),
+            awaited_until: Instant::now(),
         }
     }
 
@@ -44,12 +53,21 @@ impl Positions {
         !self.statement.is_empty()
     }
 
-    /// When the next statement is due. Without changes, it only shows that the reader runs.
-    pub(super) fn due(&self, has_changes: bool) -> Instant {
-        match has_changes || !self.left.is_empty() {
-            true => self.task.due(),
-            false => self.task.due().max(self.stored_at + ACTIVE_FOR / 3),
-        }
+    /// Uses the shortest pause for a while.
+    pub(super) fn hurry(&mut self) {
+        self.awaited_until = Instant::now() + HURRY_FOR;
+    }
+
+    /// When the next statement is due, if the positions have moved by up to `ids`. Without changes, it only shows that the
+    /// reader runs.
+    pub(super) fn due(&self, ids: i64) -> Instant {
+        let pause = match ids {
+            _ if !self.left.is_empty() => Duration::ZERO,
+            ..=0 => ACTIVE_FOR / 3,
+            1..MANY_IDS if self.awaited_until <= self.stored_at => QUIET_PAUSE,
+            _ => Duration::ZERO,
+        };
+        self.task.due().max(self.stored_at + pause)
     }
 
     /// Starts to store the progress of the open partitions, and of those that were left.
@@ -121,5 +139,23 @@ pub(super) async fn join_group(
     match joined.await.map_err(Error::database(STORING))? {
         true => transaction.commit().await,
         false => transaction.rollback().await,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn a_few_events_are_stored_every_two_seconds_unless_a_timeout_waits() {
+        let (mut positions, start) = (Positions::new(), Instant::now());
+        let seconds = |positions: &Positions| {
+            [0, 1, 99, 100].map(|ids| (positions.due(ids) - start).as_secs())
+        };
+        assert_eq!(seconds(&positions), [10, 2, 2, 0]);
+        positions.hurry();
+        assert_eq!(seconds(&positions), [10, 0, 0, 0]);
+        positions.stored_at += HURRY_FOR;
+        assert_eq!(seconds(&positions), [11, 3, 3, 1]);
     }
 }

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use tokio::sync::Notify;
+use tokio::sync::{Notify, watch};
 use tokio::time::{Instant, sleep, sleep_until};
 use tracing::debug;
 
@@ -19,7 +19,7 @@ use super::source::{Source, TIMEOUT};
 use crate::error::error_text;
 use crate::log_reader::{Context, Limits, LogReader, Memory, Shards};
 use crate::policy::backoff::Backoff;
-use crate::store::{Error, Progress, ReaderName, ShardSet, partition_of, shards_of};
+use crate::store::{Error, Progress, ReaderName, ShardSet, Signal, partition_of, shards_of};
 
 const LIMITS: Limits = Limits {
     held: Memory {
@@ -51,6 +51,8 @@ pub(super) struct Reader {
     /// The feeds whose partitions are being claimed.
     claiming: Vec<Arc<Feed>>,
     positions: Positions,
+    /// Signals that another task waits for the stored positions.
+    awaited: watch::Receiver<u64>,
     /// What the feeds report.
     problem: Option<String>,
     is_retired: bool,
@@ -61,6 +63,7 @@ impl Reader {
         let context = Context::new(source.service.clone(), LIMITS, None);
         Self {
             log: LogReader::new(&context, "can't read new events"),
+            awaited: context.service.signals.subscribe(Signal::Positions),
             source,
             name,
             wake,
@@ -132,6 +135,7 @@ impl Reader {
             () = self.log.changed() => return,
             Some(stored) = self.positions.finish(&self.context) => stored,
             () = woken => return,
+            Ok(()) = self.awaited.changed() => return self.positions.hurry(),
             () = sleep_until(next.unwrap_or_else(|| Instant::now() + TIMEOUT)) => return,
         };
         self.adopt(stored);
@@ -255,6 +259,7 @@ impl Reader {
                 }
             }
             feed.state().problem.clone_from(&self.problem);
+            feed.state().earlier.clone_from(&claim.earlier);
             self.partitions
                 .insert(number, Partition::open(feed, row, &mut self.shards));
             (new, after) = (new.with(shards_of(number)), after.min(row.position));
@@ -265,9 +270,9 @@ impl Reader {
     }
 
     fn positions_due(&self) -> Option<Instant> {
-        let mut all = self.partitions.values().map(|one| one.progress);
-        let has_changes = all.any(|one| one.position > one.stored);
-        (!self.positions.is_storing()).then(|| self.positions.due(has_changes))
+        let all = self.partitions.values().map(|one| one.progress);
+        let ids = all.map(|one| one.position - one.stored).max();
+        (!self.positions.is_storing()).then(|| self.positions.due(ids.unwrap_or_default()))
     }
 
     fn store(&mut self) {

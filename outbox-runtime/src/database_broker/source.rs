@@ -7,6 +7,7 @@ use std::time::Duration;
 use tokio::sync::Notify;
 use tokio_util::task::TaskTracker;
 
+use super::earlier_events::EarlierEvents;
 use super::feed::Feed;
 use super::reader::Reader;
 use crate::broker::Subscription;
@@ -14,7 +15,7 @@ use crate::coordination::incidents::LogCheck;
 use crate::coordination::incidents::log_check::{Verdict, verdict};
 use crate::lock::lock;
 use crate::service::Service;
-use crate::store::{Anchor, Error, PartitionRow, ReaderName, SUBSCRIPTIONS_MIGRATION};
+use crate::store::{Anchor, Error, PartitionRow, ReaderName, SUBSCRIPTIONS_MIGRATION, Signal};
 use crate::unit_of_work::retry;
 
 /// How long a reader counts as running after it has stored its positions.
@@ -28,6 +29,8 @@ const SUBSCRIBING: &str = "subscribing to the outbox";
 
 pub(crate) struct Source {
     pub(crate) service: Service,
+    /// The service that reads it, if that is another one.
+    inbox: Option<Service>,
     /// The running readers.
     readers: Mutex<HashMap<ReaderName, Mailbox>>,
     tasks: TaskTracker,
@@ -44,12 +47,14 @@ pub(super) struct Claim {
     pub(super) partitions: Vec<PartitionRow>,
     /// When the server started.
     pub(super) server: String,
+    pub(super) earlier: Option<Arc<EarlierEvents>>,
 }
 
 impl Source {
-    pub(super) fn new(service: Service, tasks: TaskTracker) -> Self {
+    pub(super) fn new(service: Service, inbox: Option<Service>, tasks: TaskTracker) -> Self {
         Self {
             service,
+            inbox,
             readers: Mutex::default(),
             tasks,
         }
@@ -123,6 +128,10 @@ impl Source {
                 return Err(Error::NoSchemas);
             }
             store.require_migration(SUBSCRIPTIONS_MIGRATION).await?;
+            let earlier = match self.inbox.as_ref().filter(|_| name.consumer.is_empty()) {
+                Some(inbox) => EarlierEvents::find(inbox, &self.service, &name.group).await?,
+                None => None,
+            };
             let mut transaction = self.service.begin_with_lock_timeout().await?;
             let connection = transaction.connection();
             let server = store.server_state(connection).await.map_err(failed())?;
@@ -143,6 +152,7 @@ impl Source {
             Ok(Claim {
                 partitions: rows,
                 server: server.started_at,
+                earlier,
             })
         };
         self.in_time(claim).await
@@ -218,7 +228,12 @@ impl Source {
                 .await
                 .map_err(Error::database("counting unread events"))
         };
-        self.in_time(count).await
+        let unread = self.in_time(count).await?;
+        if unread > Some(0) && partition.is_some() {
+            // They may be handled. Timeouts of sagas wait until the stored position shows that.
+            self.service.signals.send(Signal::Positions);
+        }
+        Ok(unread)
     }
 
     /// Whether retention has left all events.

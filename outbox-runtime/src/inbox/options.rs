@@ -61,7 +61,7 @@ pub struct ConsumerOptions {
     pub(super) poll_interval: Duration,
     pub(super) max_timeout_delay: Duration,
     /// Whether the broker confirms an event only after it is handled or parked, so that it has no backlog.
-    pub(super) has_test_broker: bool,
+    pub(crate) has_test_broker: bool,
     pub(super) lease: Duration,
     pub(super) timers: Timers,
     pub(super) broker_timeout: Duration,

@@ -45,6 +45,7 @@ pub(crate) struct ConsumerPart {
 impl ConsumerPart {
     /// Creates a consumer for all handlers in the program, with the default options.
     pub(crate) fn new(typed: Arc<dyn TypedOutbox>, subscriber: Arc<dyn Subscriber>) -> Self {
+        typed.shared().unannounced.turn_off();
         Self {
             counters: Counters::new(typed.shared().metrics().clone()),
             subscriber: DatabaseBroker::bind(subscriber, typed.shared()),

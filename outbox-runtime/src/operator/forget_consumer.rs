@@ -17,7 +17,8 @@ impl<DB: Backend> Outbox<DB> {
     /// events that wait for it are then published to the other groups.
     ///
     /// It can also be a [reader](crate::inspect::ReaderStatus) of this outbox that does not run. Retention then no longer
-    /// waits for it. If a forgotten group returns, it can miss events, and its health reports that.
+    /// waits for it. If a forgotten group returns, it can miss events, and its health reports that. A reader that the
+    /// service [needs](crate::inspect::Status::needs_reader) stays.
     ///
     /// A [pause](Self::pause_consumer) stays: the messages become dead letters when the consumer is resumed.
     ///
@@ -34,7 +35,14 @@ impl<DB: Backend> Outbox<DB> {
 }
 
 impl Service {
+    async fn needs_reader(&self, name: &str) -> Result<bool, Error> {
+        let status = Box::pin(self.status()).await?;
+        let mut readers = status.readers.iter();
+        Ok(readers.any(|one| one.name() == name && status.needs_reader(one)))
+    }
+
     pub(crate) async fn forget_consumer(&self, consumer: &str, note: Note) -> Result<bool, Error> {
+        let is_needed = self.needs_reader(consumer).await?;
         let mut writing = self.begin_write().await?;
         let (connection, store) = (writing.connection(), &*self.store);
         let list = store.consumer_list(connection).await;
@@ -46,7 +54,9 @@ impl Service {
             .map_err(Error::database("ending a consumer"))?;
         // If both have the name, each needs a call.
         let ending = || Error::database("ending a consumer group");
-        let was_reader = store.forget_reader(connection, stored, !ended).await;
+        let was_reader = store
+            .forget_reader(connection, stored, !ended && !is_needed)
+            .await;
         let was_reader = was_reader.map_err(ending())?;
         let ended = ended
             || store

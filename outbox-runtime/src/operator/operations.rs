@@ -266,6 +266,9 @@ pub trait Operations: HasService + Debug + Send + Sync {
         progress: &mut (dyn FnMut(u64) + Send),
     ) -> Result<Removed, PurgeError>;
 
+    /// The longest retention that the apps of the service have declared. `None` if all have the default.
+    async fn stored_retention(&self) -> Result<Option<Retention>, Error>;
+
     /// Like [`check_migrations`](Self::check_migrations), but also accepts the tables of older releases on which
     /// operators can work. Only incidents and the relay need all migrations.
     async fn check_tables(&self) -> Result<(), Error>;

@@ -13,8 +13,8 @@ use crate::service::Service;
 #[cfg(feature = "contracts")]
 use crate::store::payloads::StoredPayload;
 use crate::store::{
-    CallRow, Claim, ConsumerList, Error, FlowEvent, LogContent, LogRequest, Probe, Receipt,
-    ShardSet, Subscription,
+    BrokerKind, CallRow, Claim, ConsumerList, Error, FlowEvent, LogContent, LogRequest, Probe,
+    Receipt, ShardSet, Subscription,
 };
 
 const READING_INBOX: &str = "reading the consumer's inbox";
@@ -101,6 +101,19 @@ impl Service {
         Ok(shards
             .map(|(shard, position, _)| (shard, position))
             .collect())
+    }
+
+    /// The groups that the relay follows, each with a partition and its position there.
+    pub(super) async fn reader_positions(&self) -> Result<Vec<(String, i16, i64)>> {
+        let mut positions = Vec::new();
+        if self.stored_broker().await? == Some(BrokerKind::Database) {
+            let readers = read!(self, readers())?;
+            for (name, ..) in readers.iter().filter(|one| one.0.consumer.is_empty()) {
+                let all = read!(self, lowest_positions(Some(&name.group)))?.into_iter();
+                positions.extend(all.filter_map(|one| Some((name.group.clone(), one.0, one.1?))));
+            }
+        }
+        Ok(positions)
     }
 
     pub(super) async fn subscriptions(&self) -> Result<Vec<Subscription>> {

@@ -3,7 +3,7 @@ use tokio::time::sleep;
 use super::context::Context;
 use crate::error::error_text;
 use crate::lock::lock;
-use crate::store::{Backlog, Error};
+use crate::store::{Backlog, Error, ReaderName, from_millis};
 
 /// The health key of the backlog.
 const BACKLOG: &str = "the relay's backlog";
@@ -46,11 +46,33 @@ async fn measure(context: &Context) -> Result<(), Error> {
     };
     let backlog = context.in_time("querying the backlog", query).await?;
     match ceiling.exceeded(&backlog) {
-        Some(exceeded) => report(context, &backlog, &exceeded),
-        None => context.health.recover(BACKLOG),
+        Some(exceeded) if is_own(context).await? => report(context, &backlog, &exceeded),
+        _ => context.health.recover(BACKLOG),
     }
     context.counters.backlog(backlog);
     Ok(())
+}
+
+/// Whether a backlog above the ceiling is a problem of this service, and not only of other readers of its outbox.
+async fn is_own(context: &Context) -> Result<bool, Error> {
+    const READING: &str = "querying the readers of the outbox";
+    if !context.follows_readers() {
+        return Ok(true);
+    }
+    let (service, ceiling) = (&context.service, context.options.backlog_ceiling);
+    let query = async {
+        let mut connection = service.connection().await?;
+        let list = service.store.consumer_list(&mut *connection).await;
+        let group = list.map_err(Error::database(READING))?.group;
+        let own = group.map(|group| ReaderName::new(&group, ""));
+        let readers = service.store.readers(&mut *connection).await;
+        let readers = readers.map_err(Error::database(READING))?;
+        let own = readers.iter().find(|one| Some(&one.0) == own.as_ref());
+        Ok(own.map_or(readers.is_empty(), |&(_, _, behind, age)| {
+            behind > i64::from(ceiling.rows) || age.map(from_millis) > Some(ceiling.age)
+        }))
+    };
+    context.in_time(READING, query).await
 }
 
 fn report(context: &Context, backlog: &Backlog, exceeded: &str) {

@@ -61,7 +61,7 @@ impl Engine {
             .as_ref()
             .map_or(publisher, Subscribers::publisher);
         Self {
-            leases: Leases::new(service, lease, subscribers),
+            leases: Leases::new(&context, lease, subscribers),
             shards: Shards::default(),
             source,
             log: LogReader::new(&context, "the relay can't read the outbox"),

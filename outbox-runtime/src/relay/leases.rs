@@ -7,10 +7,10 @@ use tokio::time::Instant;
 use super::context::Context;
 use super::shard_limit::{Acceptance, ShardLimit};
 use super::subscribers::{Plan, Subscribers, UPDATING};
+use crate::coordination::broker::{BrokerRecord, COMPARING};
 use crate::coordination::lease::{Lease, fair_share};
 use crate::domain::{SHARDS, Shard};
 use crate::log_reader::{PeriodicTask, Shards};
-use crate::service::Service;
 use crate::store::{Error, Renewal, ShardLease, ShardSet, Signal, UsedList};
 use crate::telemetry::metrics::{LEASE_CHANGES, LEASED_SHARDS};
 
@@ -34,6 +34,7 @@ pub(super) struct Leases {
     released: watch::Receiver<u64>,
     /// `None` unless the broker is in this process.
     subscribers: Option<Subscribers>,
+    broker: Option<BrokerRecord>,
     pub(super) plan: Plan,
 }
 
@@ -52,7 +53,7 @@ pub(super) struct LeaseChanges {
 }
 
 impl Leases {
-    pub(super) fn new(service: &Service, lease: Lease, subscribers: Option<Subscribers>) -> Self {
+    pub(super) fn new(context: &Context, lease: Lease, subscribers: Option<Subscribers>) -> Self {
         let now = Instant::now();
         Self {
             lease,
@@ -60,7 +61,8 @@ impl Leases {
             until: watch::Sender::new(now),
             renewal: PeriodicTask::new("the relay can't renew its lease", now),
             poll: PeriodicTask::new("the relay can't look for free shards", now),
-            released: service.signals.subscribe(Signal::Released),
+            broker: context.broker.map(BrokerRecord::new),
+            released: context.service.signals.subscribe(Signal::Released),
             subscribers,
             plan: Plan::default(),
         }
@@ -155,18 +157,23 @@ impl Leases {
         Ok(changes)
     }
 
-    /// Follows the groups of an in-process broker. Returns whether this relay has other groups or another role.
+    /// Follows the service's broker, and the groups of an in-process one. Returns whether this relay has other groups or
+    /// another role.
     async fn update_plan(&mut self, context: &Context) -> Result<bool, Error> {
-        let Some(subscribers) = &mut self.subscribers else {
-            return Ok(false);
-        };
-        let update = Box::pin(subscribers.update(context));
-        let plan = self.lease.in_time(UPDATING, update).await?;
+        let mut plan = Plan::default();
+        if let Some(broker) = &mut self.broker {
+            let allows = Box::pin(broker.allows_relay(&context.service, &context.health));
+            plan.stands_by = !self.lease.in_time(COMPARING, allows).await?;
+        }
+        if let Some(subscribers) = self.subscribers.as_mut().filter(|_| !plan.stands_by) {
+            let update = Box::pin(subscribers.update(context));
+            plan = self.lease.in_time(UPDATING, update).await?;
+        }
         let is_new = plan.serves != self.plan.serves || plan.stands_by != self.plan.stands_by;
         if plan.stands_by {
             self.lease.report.max_shards = Some(0);
         }
-        self.lease.used_list = Some(UsedList {
+        self.lease.used_list = self.subscribers.as_ref().map(|_| UsedList {
             number: 0,
             handlers: plan.serves.clone(),
         });

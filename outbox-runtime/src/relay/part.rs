@@ -18,7 +18,7 @@ use crate::coordination::lease::Lease;
 use crate::health::HealthHandle;
 use crate::log_reader;
 use crate::service::Service;
-use crate::store::Role;
+use crate::store::{BrokerKind, Role};
 
 /// A [`Relay`](super::Relay) without the type of its database.
 pub(crate) struct RelayPart {
@@ -31,6 +31,8 @@ pub(crate) struct RelayPart {
     source: Source,
     /// `false` if the consumers of the service are known to read another kind of broker.
     pub(crate) serves_own_inbox: bool,
+    /// What it stores as the broker of the service.
+    pub(crate) broker: Option<BrokerKind>,
 }
 
 impl RelayPart {
@@ -39,6 +41,12 @@ impl RelayPart {
         if let Some(broker) = publisher.__in_process_destination() {
             broker.add_source(service.location());
         }
+        let broker = match (publisher.__in_process_destination(), publisher.routing()) {
+            _ if publisher.__is_database() => BrokerKind::Database,
+            (Some(_), _) => BrokerKind::InProcess,
+            (None, Some(_)) => BrokerKind::Adapter,
+            (None, None) => BrokerKind::Custom,
+        };
         let (source, publisher) = match publisher.__is_database() {
             true => {
                 let groups = Subscriptions::new();
@@ -55,6 +63,7 @@ impl RelayPart {
             health: HealthHandle::new(),
             source,
             serves_own_inbox: true,
+            broker: Some(broker),
         }
     }
 
@@ -62,6 +71,7 @@ impl RelayPart {
     pub(crate) fn published_by_debezium(service: Service, slot: String) -> Self {
         Self {
             source: Source::Debezium(ReplicationSlot::new(slot)),
+            broker: Some(BrokerKind::Debezium),
             ..Self::new(service, Arc::new(PublishedByDebezium))
         }
     }
@@ -94,6 +104,7 @@ impl RelayPart {
         }
         let context = Arc::new(Context {
             instance: lease.owner(),
+            broker: self.broker,
             log: log_reader::Context::new(self.service.clone(), limits, Some(health.clone())),
             options: self.options.clone(),
             health,

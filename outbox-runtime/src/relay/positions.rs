@@ -21,6 +21,10 @@ const MAX_PAUSE: Duration = Duration::from_millis(200);
 /// the same rows again.
 const ADVANCE_ALL: Duration = Duration::from_secs(5);
 
+/// A relay that only follows readers moves all positions at once, after this many of its longest poll intervals. No event
+/// waits for them, and a crash repeats none.
+const FOLLOWING_POLLS: u32 = 5;
+
 const STORING: &str = "storing the relay's positions";
 
 /// Stores how far each shard is published. The statement runs in a task.
@@ -82,8 +86,9 @@ impl Positions {
         cursors: &Cursors,
         source: &Source,
     ) {
-        let for_all = self.next_for_all <= Instant::now();
-        let has_changes = for_all || shards.have_changes();
+        let is_time_for_all = self.next_for_all <= Instant::now();
+        let has_changes = is_time_for_all || shards.have_changes();
+        let for_all = is_time_for_all || context.follows_readers();
         if has_changes && !self.start(context, shards, cursors, source, for_all) {
             self.succeeded(context, for_all, PAUSE);
         }
@@ -155,7 +160,11 @@ impl Positions {
         let stored = result.inspect_err(|_| shards.add_changes(request.journal))?;
         shards.stored(&request.positions);
         let pause = stored.duration.saturating_mul(PAUSE_FACTOR);
-        self.succeeded(context, request.for_all, pause.clamp(PAUSE, MAX_PAUSE));
+        let mut pause = pause.clamp(PAUSE, MAX_PAUSE);
+        if context.follows_readers() && !request.positions.is_empty() {
+            pause = (context.limits.poll_max * FOLLOWING_POLLS).clamp(pause, ADVANCE_ALL);
+        }
+        self.succeeded(context, request.for_all, pause);
         let refused = request.positions.iter().filter(|lease| {
             // Shards that were lost since the start are not counted again.
             !stored.moved.contains(lease.shard) && shards.epoch(lease.shard) == Some(lease.epoch)

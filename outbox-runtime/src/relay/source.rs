@@ -37,9 +37,9 @@ impl Source {
         match self {
             Self::Table => None,
             Self::Debezium(slot) => Some(slot.task.due()),
-            Self::Subscriptions(groups) => {
-                (groups.is_behind(read(shards, cursors))).then(|| groups.task.due())
-            }
+            Self::Subscriptions(groups) => (shards.len() > 0
+                && groups.is_behind(read(shards, cursors)))
+            .then(|| groups.task.due()),
         }
     }
 

@@ -13,6 +13,9 @@ use crate::unit_of_work::Outbox;
 ///
 /// An `App` runs a cleaner. Create your own if you use a `Relay` or a `Consumer` without an `App`.
 ///
+/// It applies its own ages, and warns if the service's apps have declared longer ones. Only the keys of their
+/// [`inbox_of`](Retention::inbox_of) always stay.
+///
 /// ```no_run
 /// # use outbox_runtime::prelude::*;
 /// # use outbox_runtime::Error;
@@ -52,7 +55,7 @@ impl<DB: Backend> Cleaner<DB> {
     }
 
     /// Deletes finished rows at regular intervals, until `shutdown` resolves. If several instances
-    /// run, only the oldest one deletes. If the database fails, the health is degraded and the pass
+    /// run, one at a time deletes. If the database fails, the health is degraded and the pass
     /// is retried.
     ///
     /// # Cancel safety

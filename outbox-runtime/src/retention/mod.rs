@@ -9,13 +9,18 @@
 //! deleted is handled again. So keep inbox keys longer than your broker keeps messages, and events as long as their
 //! business keys must be unique.
 //
+// `declared.rs` stores the retention of a service, `ages.rs` compares it with that of a process, and `passes.rs` applies it.
 // `operator/purge.rs` has the methods of `Cleaner` for operators.
 
+mod ages;
 mod cleaner;
+mod declared;
 mod options;
 mod passes;
 
+pub(crate) use ages::Ages;
 pub use cleaner::Cleaner;
+pub(crate) use declared::Declaration;
 pub use options::{Keep, Removed, Retention};
 pub(crate) use passes::CleanerPart;
 

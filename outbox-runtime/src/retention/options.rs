@@ -1,3 +1,4 @@
+use std::collections::BTreeSet;
 use std::fmt;
 use std::ops::RangeInclusive;
 use std::time::Duration;
@@ -41,6 +42,14 @@ impl Keep {
         self.floor = rows;
         self
     }
+
+    /// Keeps the rows that one of the two keeps.
+    pub(super) fn or(self, other: Self) -> Self {
+        Self {
+            age: self.age.max(other.age),
+            floor: self.floor.max(other.floor),
+        }
+    }
 }
 
 /// Which finished rows to delete or archive. Default: none.
@@ -64,6 +73,8 @@ pub struct Retention {
     pub(super) outbox: Option<Keep>,
     pub(super) journal: Option<Keep>,
     pub(super) inbox: Option<Keep>,
+    /// The consumers whose keys have a longer lifetime.
+    pub(super) inbox_of: Option<(BTreeSet<String>, Keep)>,
     pub(super) requests: Option<Keep>,
     pub(super) dead_letters: Option<Keep>,
     pub(super) archive: bool,
@@ -127,6 +138,31 @@ impl Retention {
         self
     }
 
+    /// Keeps the inbox keys of these consumers longer than those of [`inbox`](Self::inbox). Default: none.
+    ///
+    /// There is one such lifetime. After several calls, all their consumers have the longest one. An app does not start
+    /// if a name is unknown, or is that of a saga or of a consumer with an external call.
+    ///
+    /// ```
+    /// # use std::time::Duration;
+    /// # use outbox_runtime::retention::{Keep, Retention};
+    /// let day = Duration::from_secs(24 * 3600);
+    /// let retention = Retention::for_age(7 * day).inbox_of(["ledger", "tax"], Keep::for_age(7 * 366 * day));
+    /// assert!(retention.check().is_ok());
+    /// ```
+    pub fn inbox_of(
+        mut self,
+        consumers: impl IntoIterator<Item = impl Into<String>>,
+        keep: Keep,
+    ) -> Self {
+        for consumer in consumers {
+            let (all, longest) = self.inbox_of.get_or_insert((BTreeSet::new(), keep));
+            all.insert(consumer.into());
+            *longest = longest.or(keep);
+        }
+        self
+    }
+
     /// Deletes the keys and answers of [`begin_once`](crate::Outbox::begin_once), by the time at which the request
     /// began. They have no archive. A request is executed again if its key was deleted. Default: keep all.
     pub fn requests(mut self, keep: Keep) -> Self {
@@ -177,9 +213,27 @@ impl Retention {
     /// Checks the options.
     ///
     /// # Errors
-    /// [`OptionsError`] if [`chunk`](Self::chunk) is out of range.
+    /// [`OptionsError`] if [`chunk`](Self::chunk) is out of range, or if [`inbox_of`](Self::inbox_of) is shorter than
+    /// [`inbox`](Self::inbox).
     pub fn check(&self) -> Result<(), OptionsError> {
-        OptionsError::from_checks("retention", [check_range("chunk", self.pass.chunk, CHUNK)])
+        let long = self.inbox_of.as_ref().map(|long| long.1);
+        let too_short = long.filter(|long| self.inbox.is_none_or(|all| long.age < all.age));
+        let too_short = too_short.map(|long| {
+            format!("`inbox_of` must be at least as long as `inbox`, got {long}; raise its age, and limit the other keys with `inbox`")
+        });
+        let chunk = check_range("chunk", self.pass.chunk, CHUNK);
+        OptionsError::from_checks("retention", [chunk, too_short])
+    }
+
+    /// The consumers of [`inbox_of`](Self::inbox_of).
+    pub(crate) fn long_consumers(&self) -> impl Iterator<Item = &String> {
+        self.inbox_of.iter().flat_map(|long| &long.0)
+    }
+
+    /// The lifetime of their keys, if it differs from that of the others.
+    pub(super) fn long_lifetime(&self) -> Option<Keep> {
+        let long = self.inbox_of.as_ref()?.1.or(self.inbox?);
+        Some(long).filter(|&long| Some(long) != self.inbox)
     }
 
     pub(crate) fn tables(&self) -> impl Iterator<Item = (RetentionTable, Keep)> {
@@ -213,7 +267,12 @@ impl fmt::Display for Retention {
             Some(keep) => format!("{rows} for {keep}"),
             None => format!("{rows} forever"),
         });
-        f.write_str(&texts.join(", "))
+        f.write_str(&texts.join(", "))?;
+        if let Some(keep) = self.long_lifetime() {
+            let names = Vec::from_iter(self.long_consumers().map(String::as_str));
+            write!(f, ", inbox keys of {} for {keep}", names.join(" and "))?;
+        }
+        Ok(())
     }
 }
 

@@ -1,3 +1,4 @@
+use std::sync::Mutex;
 use std::time::Duration;
 
 use async_trait::async_trait;
@@ -5,16 +6,18 @@ use futures_util::future::BoxFuture;
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
-use super::options::{CHUNK, Removed, Retention};
+use super::ages::Ages;
+use super::options::{CHUNK, Keep, Removed, Retention};
 use crate::coordination::lease::Lease;
 use crate::health::HealthHandle;
+use crate::lock::lock;
 use crate::policy::backoff::Backoff;
 use crate::service::Service;
 use crate::store::{Error, RemovalRequest, RemovalResult, RetentionTable, Role};
 use crate::task::{Runner, Task};
 use crate::telemetry::metrics::REMOVED;
 
-/// Duration of the lease. Each step renews it. After a crash, other instances wait until it
+/// Duration of the lease. Each step renews it, and it ends with the pass. After a crash, other instances wait until it
 /// expires.
 const LEASE: Duration = Duration::from_secs(60);
 /// Maximum time between the start and the first pass. Until then, the broker redelivers messages that were not
@@ -33,7 +36,10 @@ pub(crate) struct CleanerPart {
     pub(crate) service: Service,
     pub(crate) retention: Retention,
     pub(crate) health: HealthHandle,
+    pub(crate) ages: Ages,
     lease: Lease,
+    /// The retention and the warning that were logged last.
+    logged: Mutex<(String, Option<String>)>,
 }
 
 impl CleanerPart {
@@ -43,6 +49,8 @@ impl CleanerPart {
             service,
             retention,
             health: HealthHandle::new(),
+            ages: Ages::Own,
+            logged: Mutex::default(),
         }
     }
 
@@ -65,6 +73,72 @@ impl CleanerPart {
         })
     }
 
+    /// Reads which retention applies, and logs a change.
+    pub(crate) async fn current(&self) -> Result<Retention, Error> {
+        // The role of a cleaner, or of an app that removes nothing, can be limited to other tables.
+        let needs_stored = self.ages != Ages::Own && self.retention.tables().next().is_some();
+        let stored = match self.service.declared_retentions().await {
+            Err(error) if !needs_stored && error.lacks_privilege() => Vec::new(),
+            stored => stored?,
+        };
+        let (retention, warning) = self.ages.decide(&self.retention, &stored);
+        let text = match retention.tables().next() {
+            Some(_) => format!("retention: keeping {retention}"),
+            None => "retention is off: keeping all rows".to_owned(),
+        };
+        let mut logged = lock(&self.logged);
+        if logged.0 != text && self.ages != Ages::Own {
+            tracing::info!("{text}");
+        }
+        if let Some(new) = warning.as_ref().filter(|_| warning != logged.1) {
+            tracing::warn!("{new}");
+        }
+        *logged = (text, warning);
+        Ok(retention)
+    }
+
+    /// The first step on each table. With two lifetimes of keys, the inbox is passed twice.
+    async fn first_steps(&self) -> Result<Vec<RemovalRequest>, Error> {
+        let (retention, mut steps) = (self.current().await?, Vec::new());
+        for (table, keep) in retention.tables() {
+            let step = |keep: Keep, spared| RemovalRequest {
+                table,
+                age: keep.age,
+                floor: i64::from(keep.floor),
+                chunk: i64::from(self.retention.pass.chunk),
+                after: 0,
+                archive: retention.archive,
+                spared,
+            };
+            if let (RetentionTable::Inbox, Some(long)) = (table, retention.long_lifetime()) {
+                steps.push(step(keep, self.spared_consumers(&retention).await?));
+                steps.push(step(long, Vec::new()));
+            } else if self.has_table(table).await? {
+                steps.push(step(keep, Vec::new()));
+            }
+        }
+        Ok(steps)
+    }
+
+    /// The stored names of the consumers with the longer lifetime.
+    async fn spared_consumers(&self, retention: &Retention) -> Result<Vec<String>, Error> {
+        let failed = || Error::database("finding the consumers of `inbox_of`");
+        let mut connection = self.service.connection().await?;
+        let list = self.service.store.consumer_list(&mut *connection).await;
+        let list = list.map_err(failed())?;
+        // An app has checked its names at startup.
+        if self.ages == Ages::Own && list.group.is_some() {
+            let mut own = self.retention.long_consumers();
+            if let Some(name) = own.find(|name| !list.knows(list.names.stored(name))) {
+                let text =
+                    format!("unknown consumer {name:?}; use a name from `outbox consumers list`");
+                return Err(failed()(sqlx::Error::InvalidArgument(text)));
+            }
+        }
+        let names = retention.long_consumers();
+        Ok(names.map(|one| list.names.stored(one).to_owned()).collect())
+    }
+
     /// Deletes all finished rows. Returns `None` if an older instance is responsible.
     pub(crate) async fn clean(
         &self,
@@ -72,19 +146,8 @@ impl CleanerPart {
         progress: &mut (dyn FnMut(u64) + Send),
     ) -> Result<Option<Removed>, Error> {
         let (mut removed, mut refusal, pass) = (Removed::default(), None, self.retention.pass);
-        for (table, keep) in self.retention.tables() {
-            if !self.has_table(table).await? {
-                continue;
-            }
-            let mut request = RemovalRequest {
-                table,
-                age: keep.age,
-                floor: i64::from(keep.floor),
-                chunk: i64::from(self.retention.pass.chunk),
-                after: 0,
-                archive: self.retention.archive,
-            };
-            let mut next_check = Instant::now();
+        for mut request in self.first_steps().await? {
+            let (table, mut next_check) = (request.table, Instant::now());
             for step in 1_u32.. {
                 if leased && self.lease.renew(&self.health).await?.1.older > 0 {
                     return Ok(None);
@@ -100,7 +163,7 @@ impl CleanerPart {
                     next_check = Instant::now() + CHECK_INTERVAL;
                 }
                 let start = Instant::now();
-                let result = self.remove_finished(&request).await?;
+                let result = self.remove_finished(&mut request).await?;
                 removed.add(table, result.removed);
                 progress(result.removed);
                 let metrics = self.service.metrics();
@@ -141,9 +204,17 @@ impl CleanerPart {
             .map_err(Error::database("looking for the table of requests"))
     }
 
-    async fn remove_finished(&self, request: &RemovalRequest) -> Result<RemovalResult, Error> {
+    async fn remove_finished(&self, request: &mut RemovalRequest) -> Result<RemovalResult, Error> {
         let _task = self.health.track_task("a step of retention");
         let mut writing = self.service.write_connection().await?;
+        if !request.spared.is_empty() {
+            let after = self
+                .service
+                .store
+                .skip_spared_keys(writing.connection(), request)
+                .await;
+            request.after = after.map_err(Error::database("skipping the keys of `inbox_of`"))?;
+        }
         let result = self
             .service
             .store
@@ -167,6 +238,7 @@ impl Task for &CleanerPart {
 
     async fn tick(&mut self) -> Result<Duration, Error> {
         let removed = self.clean(true, &mut |_| ()).await?;
+        self.drain().await;
         if let Some(removed) = removed.filter(|removed| *removed != Removed::default()) {
             tracing::debug!(?removed, "deleted or archived finished rows");
         }

@@ -10,6 +10,7 @@ mod pool_state;
 mod signals;
 mod test_time;
 mod transaction;
+mod unannounced;
 mod write_connection;
 
 use std::fmt;
@@ -24,6 +25,7 @@ use self::notifier::Notifier;
 use self::pool_state::PoolState;
 use self::test_time::TestTime;
 pub(crate) use self::transaction::{AfterCommit, WriteTransaction};
+use self::unannounced::Unannounced;
 use crate::clock::Clock;
 use crate::domain::{PropagatedHeaders, Tenants};
 use crate::store::{Capabilities, Driver, Names, Signals};
@@ -44,6 +46,7 @@ pub(crate) struct Shared {
     pub(crate) test_time: TestTime,
     metrics: Metrics,
     pub(crate) signals: Signals,
+    pub(crate) unannounced: Unannounced,
     /// Held by the task that receives the signals of other processes.
     listening: Mutex<()>,
     /// Set when a lease of another owner has expired. The consumer resets it, and watches for crashes.
@@ -76,6 +79,7 @@ impl Service {
             clock,
             test_time: TestTime::default(),
             signals: Signals::default(),
+            unannounced: Unannounced::default(),
             listening: Mutex::default(),
             saw_crash: AtomicBool::new(false),
             notifier: (notifies && database.has_notifications).then(Notifier::default),

@@ -47,6 +47,8 @@ pub struct RegisteredHandler {
     pub is_running: bool,
     /// The time since an instance last had it. It is up to an hour too long.
     pub unseen_for: Duration,
+    /// When a program first registered or announced it.
+    pub registered_at: OffsetDateTime,
 }
 
 /// The consumers of all programs of the service.
@@ -202,7 +204,6 @@ struct ListRow {
     list: ConsumerList,
     /// `None` in an empty list.
     handler: Option<RegisteredHandler>,
-    registered_at: Option<OffsetDateTime>,
 }
 
 impl FromRow for ListRow {
@@ -211,6 +212,7 @@ impl FromRow for ListRow {
         let (id, consumer, event_type): (Option<_>, Option<_>, Option<_>) = row.read()?;
         let (oldest, newest): (Option<_>, Option<_>) = row.read()?;
         let (is_ended, is_running, unseen, has_leases) = row.read()?;
+        let registered_at = row.read_if_valid().unwrap_or(OffsetDateTime::UNIX_EPOCH);
         let version = |number: i64| u32::try_from(number).unwrap_or(u32::MAX);
         let handler = || {
             Some(RegisteredHandler {
@@ -223,6 +225,7 @@ impl FromRow for ListRow {
                 is_ended,
                 is_running,
                 unseen_for: from_millis(unseen),
+                registered_at,
             })
         };
         Ok(Self {
@@ -234,7 +237,6 @@ impl FromRow for ListRow {
                 ..ConsumerList::default()
             },
             handler: handler(),
-            registered_at: row.read_if_valid(),
         })
     }
 }
@@ -245,8 +247,7 @@ fn into_list(rows: Vec<ListRow>) -> ConsumerList {
     let mut names = Vec::new();
     for row in rows {
         let Some(handler) = row.handler else { continue };
-        let since = row.registered_at.unwrap_or(OffsetDateTime::UNIX_EPOCH);
-        match PauseRow::of(&handler, since) {
+        match PauseRow::of(&handler, handler.registered_at) {
             Some(pause) => list.pauses.push(pause),
             None if handler.key.event_type == HISTORY_ROW => {
                 list.histories.push(handler.key.consumer)

@@ -23,6 +23,9 @@ pub(crate) const RECURRING_MIGRATION: i64 = 16;
 /// The migration with which operators see the delays of consumers at the broker.
 pub(crate) const DELAYS_MIGRATION: i64 = 17;
 
+/// The migration with which the processes of a service share their settings.
+pub(crate) const SETTINGS_MIGRATION: i64 = 18;
+
 /// A migration of the outbox tables.
 ///
 /// Apply migrations with `Outbox::migrate`, or add their SQL to your own migrations. Each one records itself in
@@ -211,7 +214,8 @@ impl<DB: MigrationStore> TypedStore<DB> {
             | SEQUENCES_MIGRATION
             | SUBSCRIPTIONS_MIGRATION
             | RECURRING_MIGRATION
-            | DELAYS_MIGRATION => false,
+            | DELAYS_MIGRATION
+            | SETTINGS_MIGRATION => false,
             _ => true,
         };
         let mut versions = DB::MIGRATIONS.iter().map(|one| one.0);

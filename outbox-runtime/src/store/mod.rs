@@ -73,6 +73,7 @@ mod schedule;
 #[cfg(feature = "sequences")]
 mod sequences;
 mod session;
+mod settings;
 mod signal;
 mod statement;
 mod status;
@@ -186,6 +187,7 @@ pub use schedule::{MovedEvents, ScheduleStore};
 #[cfg(feature = "sequences")]
 pub(crate) use sequences::{NumberedMessage, StreamKey, StreamRequest, StreamRow};
 pub use session::{PooledSession, Session};
+pub(crate) use settings::{BrokerKind, RetentionRow};
 pub use signal::{ListeningGuard, Signal, Signals};
 pub(crate) use status::{FindingRow, InstanceRow, RateRow, created_objects};
 pub use stored_message::{LogContent, Unreadable};

@@ -1,5 +1,5 @@
 /// The tables and other objects of an outbox. SQL files contain these names without schema and prefix.
-const OBJECTS: [&str; 44] = [
+const OBJECTS: [&str; 47] = [
     "outbox_migration",
     "outbox_lease",
     "outbox_lease_ended",
@@ -7,6 +7,9 @@ const OBJECTS: [&str; 44] = [
     "outbox_scheduled",
     "outbox_recurring",
     "inbox_delay",
+    "inbox_source",
+    "outbox_broker",
+    "outbox_retention",
     "outbox_shard",
     "outbox_slot",
     "outbox_counter",

@@ -42,7 +42,7 @@ impl RetentionTable {
 }
 
 /// Selects the finished rows that one step of retention deletes or archives.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone)]
 pub struct RemovalRequest {
     /// The table.
     pub table: RetentionTable,
@@ -56,6 +56,8 @@ pub struct RemovalRequest {
     pub after: i64,
     /// Whether to move the rows to the archive.
     pub archive: bool,
+    /// The stored names of the consumers whose inbox keys stay.
+    pub spared: Vec<String>,
 }
 
 /// The result of one step of retention.
@@ -105,6 +107,18 @@ impl Store {
             .bind(ceiling)
             .bind(last_id);
         query.one(connection).await
+    }
+
+    /// Returns the [`after`](RemovalRequest::after) of a step that spares consumers. From the oldest key on, each step
+    /// would read years of their keys.
+    pub(crate) async fn skip_spared_keys(
+        &self,
+        connection: &mut dyn Session,
+        request: &RemovalRequest,
+    ) -> SqlResult<i64> {
+        let query = self.sql.retention_skip.query().bind(request.age);
+        let after = query.bind(request.spared.as_slice()).optional(connection);
+        Ok(after.await?.unwrap_or_default())
     }
 
     /// The highest id of a table that no reader of the outbox needs.

@@ -16,16 +16,19 @@ pub enum Signal {
     Released,
     /// The list of consumers has changed, or an instance uses a newer one.
     Consumers,
+    /// A timeout of a saga is about to wait for the stored positions of the readers.
+    Positions,
 }
 
 impl Signal {
     /// All signals.
-    pub const ALL: [Self; 5] = [
+    pub const ALL: [Self; 6] = [
         Self::Events,
         Self::Scheduled,
         Self::Parked,
         Self::Released,
         Self::Consumers,
+        Self::Positions,
     ];
 
     /// The name in notifications to other processes.
@@ -36,6 +39,7 @@ impl Signal {
             Self::Parked => "parked",
             Self::Released => "released",
             Self::Consumers => "consumers",
+            Self::Positions => "positions",
         }
     }
 }
@@ -48,6 +52,7 @@ pub struct Signals {
     parked: watch::Sender<u64>,
     released: watch::Sender<u64>,
     consumers: watch::Sender<u64>,
+    positions: watch::Sender<u64>,
     listeners: AtomicUsize,
     /// Asks for a ping on the connection that receives the notifications.
     pub(crate) ping_listener: Notify,
@@ -61,6 +66,7 @@ impl Signals {
             Signal::Parked => &self.parked,
             Signal::Released => &self.released,
             Signal::Consumers => &self.consumers,
+            Signal::Positions => &self.positions,
         }
     }
 

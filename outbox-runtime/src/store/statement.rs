@@ -60,7 +60,9 @@ statements! {
     recurring_payloads testing_advance_parked testing_end_declarations
     delay_absent delay_current delay_expire delay_history delay_parked delay_store
     activity_handled call_messages event_content flow_parked parked_calls parked_cause_times service_name
-    activity_journal activity_probes event_ids event_index event_rows
+    retention_declare retention_declared retention_expire retention_skip broker_forget broker_read broker_relays
+    broker_store routing_forget source_add source_read subscription_consumers event_last_id check_standbys
+    subscription_resume activity_journal activity_probes event_ids event_index event_rows
     #[cfg(feature = "metrics")] parked_oldest_dead
     #[cfg(feature = "sequences")] sequence_advance
     #[cfg(feature = "sequences")] sequence_early

@@ -37,6 +37,14 @@ impl Store {
         self.sql.service_name.query().one(connection).await
     }
 
+    /// The standbys that hold an old snapshot.
+    pub(crate) async fn check_standbys(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<Vec<FindingRow>> {
+        self.sql.check_standbys.query().all(connection).await
+    }
+
     /// The leases of relays and consumers.
     pub(crate) async fn list_instances(
         &self,

@@ -131,6 +131,20 @@ impl Store {
             .await
     }
 
+    /// The consumers of a group that read or have read the history, and an empty name for the group.
+    pub(crate) async fn readers_of_group(
+        &self,
+        connection: &mut dyn Session,
+        group: &str,
+    ) -> SqlResult<Vec<String>> {
+        let query = self.sql.subscription_consumers.query();
+        query.bind(group).all(connection).await
+    }
+
+    pub(crate) async fn last_event_id(&self, connection: &mut dyn Session) -> SqlResult<i64> {
+        self.sql.event_last_id.query().one(connection).await
+    }
+
     pub(crate) async fn lock_partitions(
         &self,
         connection: &mut dyn Session,

@@ -113,6 +113,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             spans::failed(&span, outcome);
         }
         outbox.inner.record_commit(outcome, start.elapsed());
+        if result.is_ok() && !is_joined {
+            outbox.inner.unannounced.finish().await;
+        }
         result
     }
 

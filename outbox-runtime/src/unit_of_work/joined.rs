@@ -87,6 +87,7 @@ impl<DB: Backend> Outbox<DB> {
         self.inner.joined.committed(&joined);
         super::forgotten::transaction_committed();
         self.wake();
+        self.inner.unannounced.finish().await;
         Ok(())
     }
 }

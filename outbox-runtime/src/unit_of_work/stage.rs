@@ -53,6 +53,8 @@ pub(crate) struct Stage<DB: Backend> {
     forwarded: Option<usize>,
     /// Whether an event was staged or scheduled. It may be written or rolled back.
     had_events: bool,
+    /// The service, if this process has not announced its handlers.
+    unannounced: Option<Service>,
 }
 
 impl<DB: Backend> Stage<DB> {
@@ -81,6 +83,7 @@ impl<DB: Backend> Stage<DB> {
             early_events: 0,
             forwarded: None,
             had_events: false,
+            unannounced: service.unannounced.is_on().then(|| service.clone()),
         }
     }
 
@@ -405,6 +408,9 @@ impl<DB: Backend> Stage<DB> {
             correlation_id: self.correlation_id.clone(),
             aggregate,
         };
+        if let Some(service) = &self.unannounced {
+            service.check_announced(&row.event_type);
+        }
         if self.batch.shared.correlation_id.is_empty() {
             // Default: the id of the first message.
             self.batch.shared.correlation_id = message_id.to_string();

@@ -97,6 +97,8 @@ async fn an_app_runs_without_the_functions_for_the_position_of_the_log() {
     .await;
     running.shutdown().await.unwrap();
 
+    // The service leaves Debezium.
+    fixture.run_sql("DELETE FROM outbox_broker").await;
     let app = app(&outbox)
         .broker(InProcessBroker::new())
         .relay_options(quick());

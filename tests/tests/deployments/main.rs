@@ -10,7 +10,9 @@
 
 mod announcements;
 mod database;
+mod days;
 mod in_process;
 mod life;
 mod program;
+mod settings;
 mod site;

@@ -43,7 +43,7 @@ const LAYERS: &[(&str, &str)] = &[
     ("coordination", "lock store health service"),
     (
         "retention",
-        "domain error telemetry clock policy store health service task unit_of_work coordination",
+        "domain error telemetry clock lock policy store health service task unit_of_work coordination",
     ),
     (
         "saga",

@@ -81,6 +81,11 @@ impl Args {
             });
         }
         if let Some(reader) = reader.filter(|one| !one.is_running) {
+            ensure!(
+                !status.needs_reader(reader),
+                "`{name}` is the group of this service, whose consumers would miss events; start a worker, or forget \
+                 each of its consumers first, {list}"
+            );
             return Ok(Target::Reader { reader });
         }
         if let Some(subscriber) = group.filter(|one| one.state.can_be_ended()) {

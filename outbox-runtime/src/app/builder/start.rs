@@ -17,9 +17,9 @@ use crate::error::error_text::NO_PREPARED_STATEMENTS;
 use crate::error::problem::Problem;
 use crate::inbox::{Announcement, ConsumerPart, Handlers, register_program};
 use crate::relay::RelayPart;
-use crate::retention::{CleanerPart, Retention};
+use crate::retention::Retention;
 use crate::saga::startup::warn_about_sagas;
-use crate::store::Error;
+use crate::store::{BrokerKind, Error};
 use crate::telemetry::metrics;
 use crate::unit_of_work::retry;
 
@@ -60,10 +60,10 @@ impl Setup {
             .publisher
             .as_ref()
             .is_some_and(Publisher::__is_database);
-        if is_on_database && self.with_relay && self.debezium_slot.is_none() {
-            let with_own = !self.reads_other_broker();
-            let adopted = retry(|| self.service.adopt_groups(with_own)).await;
-            adopted.map_err(AppError::of_registration)?;
+        if is_on_database && self.debezium_slot.is_none() {
+            self.start_on_database()
+                .await
+                .map_err(AppError::of_registration)?;
         }
         if let (Some(_), Ok(handlers), Some(broker)) = (group, &mut handlers, &self.subscriber) {
             handlers.warn_about_keys();
@@ -94,15 +94,9 @@ impl Setup {
                 .await
                 .map_err(AppError::Database)?;
         }
-        // The programs of format 1 rely on inbox keys that are never deleted.
         let was_format_1 = self.service.store.complete_upgrade().await;
-        if was_format_1.map_err(AppError::Database)? && self.has_default_retention {
-            self.retention = None;
-        }
-        match &self.retention {
-            Some(retention) => tracing::info!("retention: keeping {retention}"),
-            None => tracing::info!("retention is off: keeping all rows"),
-        }
+        let was_format_1 = was_format_1.map_err(AppError::Database)?;
+        let (cleaner, retention) = self.start_retention(was_format_1).await;
         #[cfg(feature = "recurring")]
         let recurring = self.declare_schedules().await?;
         let publisher = self
@@ -127,6 +121,7 @@ impl Setup {
             runs_consumers: group.is_some(),
         });
         let (service, serves_own_inbox) = (self.service.clone(), !self.reads_other_broker());
+        let has_test_broker = self.consumer_options.has_test_broker;
         let consumer = self.subscriber.filter(|_| self.with_consumers).map(|from| {
             let mut consumer = ConsumerPart::new(self.typed, from);
             let options = self
@@ -137,11 +132,6 @@ impl Setup {
             consumer.is_part_of_app = true;
             consumer
         });
-        let cleaner = self.retention.map(|retention| {
-            let mut cleaner = CleanerPart::new(service.clone(), retention);
-            cleaner.health = self.health.clone();
-            cleaner
-        });
         let mut relay = match (self.debezium_slot, self.publisher) {
             _ if !self.with_relay => None,
             (Some(slot), _) => Some(RelayPart::published_by_debezium(service.clone(), slot)),
@@ -151,13 +141,15 @@ impl Setup {
             relay.options = self.relay_options.shutdown_deadline(self.deadline);
             relay.options.check().map_err(AppError::of_problem)?;
             (relay.health, relay.serves_own_inbox) = (self.health.clone(), serves_own_inbox);
+            relay.broker.take_if(|_| has_test_broker);
         }
         Ok(RunningApp::start(AppParts {
             service,
             relay,
             consumer,
             starting: self.starting,
-            cleaner,
+            cleaner: Some(cleaner),
+            retention,
             #[cfg(feature = "recurring")]
             recurring,
             brokers,
@@ -168,6 +160,24 @@ impl Setup {
             deadline: self.deadline,
             span: tracing::Span::none(),
         }))
+    }
+
+    /// Adds the groups to the outbox, unless the service has another broker. Then the relay and the consumers wait.
+    async fn start_on_database(&self) -> Result<(), Error> {
+        let stored = self.service.stored_broker().await?;
+        if self.with_relay && stored.is_some_and(BrokerKind::is_external) {
+            let storage = self.subscriber.as_ref().map(Subscriber::__group_storage);
+            if let Some(broker) = storage.and_then(|one| one.database()) {
+                broker.await_return_of(&self.service);
+            }
+            return Ok(());
+        }
+        self.service.warn_about_former_routing().await;
+        if self.with_relay {
+            let with_own = !self.reads_other_broker();
+            retry(|| self.service.adopt_groups(with_own)).await?;
+        }
+        Ok(())
     }
 
     async fn announce(&self) {
@@ -259,6 +269,9 @@ impl Setup {
         }
         if let Some(tenants) = self.service.tenants.filter(|_| problems.is_empty()) {
             problems = tenant_check::check_stored_rows(&self.service, tenants).await?;
+        }
+        if problems.is_empty() {
+            problems = self.check_long_keys().await?;
         }
         problems.extend(tables.await?);
         Ok(problems)

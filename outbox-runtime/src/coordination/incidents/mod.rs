@@ -37,14 +37,18 @@ pub enum IncidentKind {
     /// The broker delivers acknowledged messages again, and retention may have removed their inbox keys. They are dead
     /// letters, and later messages of their aggregates wait behind them.
     Replay,
+    /// The service has moved to a broker, but its relays run with `DatabaseBroker` or `InProcessBroker`. They count
+    /// nothing as published. Commits and scheduled events continue.
+    ChangedBroker,
 }
 
 impl IncidentKind {
-    pub(crate) const ALL: [Self; 4] = [
+    pub(crate) const ALL: [Self; 5] = [
         Self::ReusedIds,
         Self::ReplacedSlot,
         Self::LostCommits,
         Self::Replay,
+        Self::ChangedBroker,
     ];
 
     /// The name in tables and commands, such as `reused_ids`.
@@ -54,6 +58,7 @@ impl IncidentKind {
             Self::ReplacedSlot => "replaced_slot",
             Self::LostCommits => "lost_commits",
             Self::Replay => "replay",
+            Self::ChangedBroker => "changed_broker",
         }
     }
 
@@ -75,6 +80,10 @@ impl IncidentKind {
             Self::LostCommits => format!(
                 "run `outbox reconcile --since 1d`, or since the backup, and the `outbox republish` commands that it \
                  prints; then confirm with {accept}"
+            ),
+            Self::ChangedBroker => format!(
+                "give each process the service's broker; to leave that broker, let the consumers read all its messages, \
+                 stop its instances, and confirm with {accept}"
             ),
             Self::Replay => format!(
                 "skip all of them with {}, or handle them with {}",

@@ -113,6 +113,7 @@ mod tests {
             is_ended,
             is_running: false,
             unseen_for: Duration::ZERO,
+            registered_at: time::OffsetDateTime::UNIX_EPOCH,
         }
     }
 

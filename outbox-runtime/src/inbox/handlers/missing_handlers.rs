@@ -124,6 +124,7 @@ mod tests {
             is_ended: false,
             is_running: runs,
             unseen_for: Duration::ZERO,
+            registered_at: time::OffsetDateTime::UNIX_EPOCH,
         }
     }
 

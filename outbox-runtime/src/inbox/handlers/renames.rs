@@ -70,6 +70,7 @@ mod tests {
             is_ended: false,
             is_running: false,
             unseen_for: Duration::ZERO,
+            registered_at: time::OffsetDateTime::UNIX_EPOCH,
         };
         let mut list = ConsumerList {
             handlers: consumers.iter().map(handler).collect(),

@@ -29,6 +29,8 @@ const MAX_CHECKED: i64 = 10_000;
 const MAX_DUE: i64 = 100;
 /// Minimum time between two requests that the other instances report their lag.
 const REQUEST_INTERVAL: Duration = Duration::from_millis(500);
+/// How long before a deadline the readers are asked to store their positions.
+const LEAD: Duration = Duration::from_millis(200);
 const QUERYING: &str = "querying the backlog before the timeouts of sagas";
 
 /// The backlog for which the timeouts of this instance wait.
@@ -46,6 +48,7 @@ pub(crate) struct SagaBacklog {
     /// The end of each lease, and when it was first seen.
     renewals: HashMap<Uuid, (i64, Instant)>,
     requested_at: Option<Instant>,
+    positions_requested_at: Option<Instant>,
 }
 
 #[derive(Default)]
@@ -82,12 +85,32 @@ impl SagaBacklog {
             waits: HashMap::new(),
             renewals: HashMap::new(),
             requested_at: None,
+            positions_requested_at: None,
         }
     }
 
     /// Starts the time limit again, because an outage of the database leaves a backlog.
     pub(super) fn restart(&mut self) {
         self.running_since = Instant::now();
+    }
+
+    /// Makes the readers of the outbox store their positions without delay, if a timeout is due soon. Returns the time
+    /// until the next call.
+    pub(super) fn prepare(&mut self, service: &Service, due_in: Duration) -> Duration {
+        if self.reader.is_none() {
+            return due_in;
+        }
+        if due_in > LEAD {
+            return due_in - LEAD;
+        }
+        if self
+            .positions_requested_at
+            .is_none_or(|at| at.elapsed() >= REQUEST_INTERVAL)
+        {
+            service.signal(Signal::Positions);
+            self.positions_requested_at = Some(Instant::now());
+        }
+        due_in
     }
 
     /// Ends the wait of a saga that has no due timeouts.

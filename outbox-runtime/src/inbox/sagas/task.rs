@@ -62,9 +62,10 @@ impl Task for SagaTask {
                 continue;
             }
             let wait = self.next_timeout(saga).await?.unwrap_or(i64::MAX);
+            let next = self.backlog.prepare(&context.service, from_millis(wait));
             if wait > 0 {
                 self.backlog.end_wait(saga);
-                delay = delay.min(from_millis(wait));
+                delay = delay.min(next);
                 continue;
             }
             delay = delay.min(BUSY_DELAY);

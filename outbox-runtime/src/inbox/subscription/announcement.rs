@@ -6,11 +6,12 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use tracing::{info, warn};
+use tracing::{Level, info, warn};
 
 use super::registration::{join, wait_for_instances};
 use crate::error::error_text;
 use crate::handler::HandlerRegistration;
+use crate::health::HealthHandle;
 use crate::inbox::handlers::{check_renamed, resolve_names};
 use crate::service::Service;
 use crate::store::{Backend, ConsumerList, Error, HandlerKey, Signal};
@@ -28,7 +29,8 @@ impl<DB: Backend> Outbox<DB> {
     /// Makes the service's workers keep the events for the handlers of this program, before a worker has them.
     ///
     /// Call it at startup in a process that commits events without an [`App`](crate::App), which does it itself.
-    /// Otherwise, a worker of the previous release acknowledges the events for a new handler, and they are lost.
+    /// Otherwise, a worker of the previous release acknowledges the events for a new handler, and they are lost. The
+    /// process logs a warning if it raises such an event.
     ///
     /// `wanted` selects consumers by name. The call returns when all running workers know the handlers. It has no
     /// effect before the service's first worker has started. A handler that no worker runs ends after 7 days.
@@ -48,6 +50,7 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// A cancelled call has announced all handlers or none, and can be repeated.
     pub async fn announce_handlers(&self, wanted: impl Fn(&str) -> bool) -> Result<(), Error> {
+        self.inner.unannounced.turn_off();
         let handlers = Announcement::new(|one| one.entry::<DB>().is_some() && wanted(one.consumer));
         let announce = async {
             handlers
@@ -55,6 +58,41 @@ impl<DB: Backend> Outbox<DB> {
                 .await
         };
         self.inner.in_time(TIMEOUT, ANNOUNCING, announce).await
+    }
+}
+
+impl Service {
+    /// Warns if this program has a handler for the event type that the service's workers don't know.
+    pub(crate) fn check_announced(&self, event_type: &str) {
+        if !self.unannounced.is_new(event_type) {
+            return;
+        }
+        let own = Announcement::new(|one| one.event_type == event_type);
+        if own.is_empty() {
+            return;
+        }
+        // Another handler of the consumer can have its `start` or its former name.
+        let handlers =
+            Announcement::new(|one| own.0.iter().any(|own| own.consumer == one.consumer));
+        let (service, event_type) = (self.clone(), event_type.to_owned());
+        self.unannounced.start(async move {
+            // The role of a writer may lack the privilege.
+            let list = service.in_time(TIMEOUT, ANNOUNCING, read_list(&service)).await;
+            let Some(list) = list.ok().filter(|list| list.group.is_some()) else {
+                return;
+            };
+            let mut new = handlers.new_keys(&list).unwrap_or_default();
+            new.retain(|key| key.event_type == event_type);
+            if !new.is_empty() {
+                let (name, consumers) = (service.name(), names(&new));
+                let text = format!(
+                    "the workers of `{name}` don't know these consumers of {event_type}: {consumers}; they can skip the \
+                     events of this process; call `Outbox::announce_handlers` with the service's consumers before the \
+                     first commit, and republish the missed events"
+                );
+                HealthHandle::new().log(Level::WARN, ANNOUNCING, text);
+            }
+        });
     }
 }
 

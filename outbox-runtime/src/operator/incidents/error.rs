@@ -8,7 +8,9 @@ use crate::store::Error;
 #[non_exhaustive]
 pub enum IncidentError {
     /// The text is not the name of a kind.
-    #[error("unknown kind of incident; use reused_ids, replaced_slot, lost_commits or replay")]
+    #[error(
+        "unknown kind of incident; use reused_ids, replaced_slot, lost_commits, replay or changed_broker"
+    )]
     UnknownKind,
     /// No incident of this kind is open.
     #[error("no incident `{0}` is open; `outbox status` lists the open ones")]

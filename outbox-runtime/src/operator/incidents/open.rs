@@ -6,7 +6,7 @@ use time::OffsetDateTime;
 use crate::coordination::incidents::{IncidentKind, log_check, replay};
 use crate::operator::inspect::text::option;
 use crate::service::Service;
-use crate::store::{Session, from_millis};
+use crate::store::{BrokerKind, Session, from_millis};
 
 /// An open incident. [`Incidents`](super::Incidents) has an example.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -14,7 +14,8 @@ use crate::store::{Session, from_millis};
 pub struct Incident {
     /// The kind.
     pub kind: IncidentKind,
-    /// When it was detected, by the database's clock. `None` if no instance has run since it happened.
+    /// When it was detected, by the database's clock. `None` if no instance has run since it happened, and for a
+    /// changed broker.
     #[serde(with = "time::serde::rfc3339::option")]
     pub detected_at: Option<OffsetDateTime>,
     /// What has happened, as a sentence.
@@ -22,6 +23,16 @@ pub struct Incident {
 }
 
 impl Incident {
+    pub(super) fn changed_broker() -> Self {
+        Self {
+            kind: IncidentKind::ChangedBroker,
+            detected_at: None,
+            detail:
+                "the service has moved to a broker, but no running relay uses that broker, so nothing is published"
+                    .to_owned(),
+        }
+    }
+
     /// What an operator of this service must do.
     pub(crate) fn remedy(&self, service: &str) -> String {
         match log_check::Verdict::Replaced.detail() == Some(&self.detail) {
@@ -65,6 +76,13 @@ impl Service {
         }
         let replays = self.held_replays(connection, 1).await?;
         open.extend(replays.map(|held| held.incident));
+        // While one relay has the broker, it takes all shards, and no event waits.
+        if let (1.., 0) = self.store.count_relays(connection).await? {
+            let stored = self.store.stored_broker(connection).await?;
+            if stored.is_some_and(BrokerKind::is_external) {
+                open.push(Incident::changed_broker());
+            }
+        }
         Ok(open)
     }
 

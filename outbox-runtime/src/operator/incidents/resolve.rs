@@ -9,7 +9,7 @@ use crate::operator::inspect::text::option;
 use crate::operator::mode::Mode;
 use crate::operator::note::Note;
 use crate::service::Service;
-use crate::store::{Backend, Error, NoteRow, Session, Signal};
+use crate::store::{Backend, BrokerKind, Error, NoteRow, Session, Signal};
 use crate::unit_of_work::Outbox;
 
 const RESOLVING: &str = "resolving an incident";
@@ -131,7 +131,7 @@ impl Service {
         let failed = |source| Error::database(RESOLVING)(source);
         let mut transaction = self.begin_with_lock_timeout().await?;
         let (connection, store) = (transaction.connection(), &*self.store);
-        if kind != IncidentKind::Replay {
+        if !matches!(kind, IncidentKind::Replay | IncidentKind::ChangedBroker) {
             store.lock_log(connection).await.map_err(failed)?;
         }
         let plan = self.plan_resolution(connection, kind, resolution).await?;
@@ -140,6 +140,7 @@ impl Service {
             (IncidentKind::ReusedIds, true) => store.rewind(connection, plan.last_id).await,
             (IncidentKind::ReusedIds, false) => store.rewind(connection, plan.after).await,
             (IncidentKind::ReplacedSlot, false) => store.backfill(connection, plan.after).await,
+            (IncidentKind::ChangedBroker, _) => store.forget_broker(connection).await,
             _ => Ok(()),
         }
         .map_err(failed)?;
@@ -183,9 +184,17 @@ impl Service {
     ) -> Result<Plan, IncidentError> {
         let (failed, store) = (|source| Error::database(RESOLVING)(source), &*self.store);
         let is_decision = matches!(resolution, Resolution::Handle | Resolution::Drop);
-        if is_decision != (kind == IncidentKind::Replay) {
+        let fits = match kind {
+            IncidentKind::Replay => is_decision,
+            IncidentKind::ChangedBroker => resolution == Resolution::Accept,
+            _ => !is_decision,
+        };
+        if !fits {
             let remedy = kind.remedy_with(&option("--service", self.name()));
             return Err(IncidentError::WrongResolution { kind, remedy });
+        }
+        if kind == IncidentKind::ChangedBroker {
+            return self.plan_return(connection).await;
         }
         if is_decision {
             let held = self.held_replays(connection, i64::MAX).await;
@@ -207,7 +216,7 @@ impl Service {
         let row = self.read_incident(connection, kind).await?;
         let after = match (kind, resolution) {
             (IncidentKind::LostCommits, Resolution::Accept) => i64::MAX,
-            (IncidentKind::LostCommits | IncidentKind::Replay, _) => {
+            (IncidentKind::LostCommits | IncidentKind::Replay | IncidentKind::ChangedBroker, _) => {
                 return Err(IncidentError::NoBackfill);
             }
             (_, Resolution::BackfillAfter(id)) => id.max(0),
@@ -233,6 +242,40 @@ impl Service {
         })
     }
 
+    /// A return from a broker can also be confirmed before the new instances start, or after an older release has made it.
+    async fn plan_return(&self, connection: &mut dyn Session) -> Result<Plan, IncidentError> {
+        let (failed, store) = (|source| Error::database(RESOLVING)(source), &*self.store);
+        let stored = store.stored_broker(connection).await.map_err(failed)?;
+        if stored.is_some_and(BrokerKind::is_external) {
+            if store.count_relays(connection).await.map_err(failed)?.1 > 0 {
+                return Err(IncidentError::NotRepaired {
+                    problem: "a relay still publishes events".to_owned(),
+                    remedy: "stop the instances that have the broker".to_owned(),
+                });
+            }
+            // They are below the positions, so no reader would get them.
+            let parked = store.parked_summary(connection, 1).await.map_err(failed)?;
+            if parked.iter().any(|one| one.consumer.is_none()) {
+                return Err(IncidentError::NotRepaired {
+                    problem: "the relay has parked events".to_owned(),
+                    remedy: "publish them with the former broker, or discard them".to_owned(),
+                });
+            }
+        } else if store.routing(connection).await.map_err(failed)?.is_none() {
+            return Err(IncidentError::NotOpen(IncidentKind::ChangedBroker));
+        }
+        Ok(Plan {
+            report: Resolved {
+                incident: Incident::changed_broker(),
+                events: 0,
+                old_up_to: None,
+            },
+            after: 0,
+            last_id: 0,
+            replays: Vec::new(),
+        })
+    }
+
     /// Fails while the same would happen again.
     async fn require_repair(
         &self,
@@ -241,7 +284,7 @@ impl Service {
         last_seen: &str,
     ) -> Result<(), IncidentError> {
         let found = match kind {
-            IncidentKind::LostCommits | IncidentKind::Replay => None,
+            IncidentKind::LostCommits | IncidentKind::Replay | IncidentKind::ChangedBroker => None,
             IncidentKind::ReusedIds => {
                 let settings = self.store.unsafe_settings(connection).await;
                 let mut settings = settings.map_err(Error::database(RESOLVING))?.into_iter();

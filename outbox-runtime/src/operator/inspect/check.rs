@@ -6,7 +6,7 @@ use super::Finding;
 use super::text::option;
 use crate::domain::SHARDS;
 use crate::service::Service;
-use crate::store::{Backend, Error, FindingRow, from_millis};
+use crate::store::{Backend, BrokerKind, Error, FindingRow, from_millis};
 use crate::unit_of_work::Outbox;
 
 /// A larger difference between the clocks is a finding.
@@ -21,6 +21,12 @@ pub struct DatabaseCheck {
     pub server: Option<String>,
     /// The minimum difference between the clocks of the database and of this machine.
     pub clock_offset: Option<Duration>,
+    /// How long rows are kept, as a sentence. `None` if no app has declared a retention.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub retention: Option<String>,
+    /// How the relays deliver: `database`, `in_process`, `adapter`, `debezium` or `custom`. `None` if none has stored it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub broker: Option<&'static str>,
     /// The tables, largest first. Empty on SQLite.
     pub tables: Vec<TableSize>,
     /// The problems, critical ones first.
@@ -87,15 +93,24 @@ impl Service {
         {
             match self.check_schema(&missing).await? {
                 Some(finding) => check.findings.push(finding),
-                None => {
-                    let settings = self.unsafe_settings().await?;
-                    check.findings.extend(settings.into_iter().map(finding));
-                    self.try_to_store_reused_ids().await;
-                }
+                None => self.check_contents(&mut check).await?,
             }
         }
         check.findings.sort_by_key(|one| !one.is_critical);
         Ok(check)
+    }
+
+    /// Checks what needs the tables.
+    async fn check_contents(&self, check: &mut DatabaseCheck) -> Result<(), Error> {
+        let mut findings = self.unsafe_settings().await?;
+        self.try_to_store_reused_ids().await;
+        check.retention = self.stored_retention().await?.map(|one| one.to_string());
+        check.broker = self.stored_broker().await?.map(BrokerKind::as_str);
+        let mut connection = self.connection().await?;
+        let standbys = self.store.check_standbys(&mut *connection).await;
+        findings.extend(standbys.map_err(Error::database(CHECKING))?);
+        check.findings.extend(findings.into_iter().map(finding));
+        Ok(())
     }
 
     async fn check_clock(&self, check: &mut DatabaseCheck) -> Result<(), Error> {

@@ -2,6 +2,7 @@ use std::time::Duration;
 
 use serde::Serialize;
 
+use super::{HandlerState, Status};
 use crate::store::{ReaderRow, from_millis};
 
 /// A consumer group that reads the outbox with a [`DatabaseBroker`](crate::broker::DatabaseBroker), in the
@@ -41,5 +42,23 @@ impl ReaderStatus {
     pub fn delay(&self) -> Duration {
         let is_expected = self.is_running && self.history_of.is_some();
         self.oldest_age.filter(|_| !is_expected).unwrap_or_default()
+    }
+}
+
+impl Status {
+    /// Whether the service's own consumers get their events from this reader when they start again. It can't be forgotten
+    /// then.
+    pub fn needs_reader(&self, reader: &ReaderStatus) -> bool {
+        self.follows_readers && self.is_own(reader) && self.lacks_worker()
+    }
+
+    pub(super) fn is_own(&self, reader: &ReaderStatus) -> bool {
+        reader.history_of.is_none() && self.group.as_ref() == Some(&reader.group)
+    }
+
+    /// Whether the service has consumers, and no instance runs any.
+    pub(super) fn lacks_worker(&self) -> bool {
+        let mut handlers = self.consumers.iter().flat_map(|one| &one.handlers);
+        !self.has_running_consumers() && handlers.any(|one| one.state != HandlerState::Ended)
     }
 }

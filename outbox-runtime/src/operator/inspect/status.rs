@@ -13,7 +13,7 @@ use crate::operator::incidents::Incident;
 use crate::saga::counts::SagaCount;
 use crate::saga::messages::TIMEOUT_EVENT;
 use crate::service::Service;
-use crate::store::{Backend, Error, InstanceRow, Session, from_millis};
+use crate::store::{Backend, BrokerKind, Error, InstanceRow, Session, from_millis};
 use crate::unit_of_work::Outbox;
 
 /// Maximum number of outbox rows to read.
@@ -27,6 +27,9 @@ const FAILING: u32 = 3;
 pub struct Status {
     #[serde(skip)]
     pub(super) service: String,
+    /// Whether the relay only follows the readers, so that no event waits for it.
+    #[serde(skip)]
+    pub(super) follows_readers: bool,
     /// When it was read, by the database's clock.
     #[serde(with = "time::serde::rfc3339")]
     pub read_at: OffsetDateTime,
@@ -182,6 +185,8 @@ impl Service {
         let list = store.consumer_list(connection).await?;
         let readers = store.readers(connection).await?;
         let readers = Vec::from_iter(readers.into_iter().map(ReaderStatus::new));
+        let follows_readers = !readers.is_empty()
+            && store.stored_broker(connection).await? == Some(BrokerKind::Database);
         let mut subscribers = SubscriberStatus::read(store, connection).await?;
         // They have moved from the in-process broker.
         subscribers.retain(|one| !readers.iter().any(|reader| reader.group == one.group));
@@ -203,6 +208,7 @@ impl Service {
         };
         let mut status = Status {
             service: self.name().to_owned(),
+            follows_readers,
             read_at,
             relay: RelayStatus {
                 pending: backlog.pending,

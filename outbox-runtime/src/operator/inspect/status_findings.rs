@@ -9,7 +9,7 @@ use crate::store::Role;
 
 impl Status {
     /// The problems, critical ones first. A backlog is critical without a relay, or if it is older than `max_age`. So
-    /// is a consumer with a longer [delay](ConsumerStatus::delay).
+    /// is a consumer with a longer [delay](ConsumerStatus::delay). A late reader of another service is only a warning.
     pub fn findings(&self, max_age: Duration) -> Vec<Finding> {
         let incidents = self.incidents.iter().map(|one| {
             Finding::critical(one.kind.as_str(), &one.detail, one.remedy(&self.service))
@@ -83,6 +83,9 @@ impl Status {
                 remedy,
             ));
         }
+        if self.follows_readers && !self.late_readers(max_age).any(|one| self.is_own(one)) {
+            return None;
+        }
         (self.relay.oldest_age? > max_age).then(|| {
             let remedy = match self.late_readers(max_age).next() {
                 Some(_) => "consumers list",
@@ -127,6 +130,10 @@ impl Status {
             true => (
                 "is slow",
                 format!("run `outbox status` for the service {}", reader.group),
+            ),
+            false if self.is_own(reader) && self.lacks_worker() => (
+                "does not run",
+                "start a worker of this service; its events wait".to_owned(),
             ),
             false => {
                 let forget = command(

@@ -246,6 +246,10 @@ impl<DB: Backend> Operations for Outbox<DB> {
         Ok(cleaner.part.change(mode, progress).await?)
     }
 
+    async fn stored_retention(&self) -> Result<Option<Retention>, Error> {
+        self.inner.stored_retention().await
+    }
+
     async fn check_tables(&self) -> Result<(), Error> {
         match Outbox::check_migrations(self).await {
             Err(Error::NotMigrated { found, .. }) if supports_operators(found) => Ok(()),

@@ -26,6 +26,7 @@ impl MigrationStore for MySql {
             include_str!("migrations/0016_recurring.sql"),
         ),
         (17, "delays", include_str!("migrations/0017_delays.sql")),
+        (18, "settings", include_str!("migrations/0018_settings.sql")),
     ];
 
     /// That format never existed here.

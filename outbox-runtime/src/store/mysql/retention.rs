@@ -20,6 +20,7 @@ impl RetentionStore for MySql {
             .bind(request.chunk)
             .bind(request.archive)
             .bind(last_id)
+            .bind(request.spared.as_slice())
             .send(connection)
             .await?;
         let removed = response.rows_affected;

@@ -40,6 +40,7 @@ impl MigrationStore for Postgres {
             include_str!("migrations/0016_recurring.sql"),
         ),
         (17, "delays", include_str!("migrations/0017_delays.sql")),
+        (18, "settings", include_str!("migrations/0018_settings.sql")),
     ];
 
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade.sql");

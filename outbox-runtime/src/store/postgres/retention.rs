@@ -17,7 +17,8 @@ impl RetentionStore for Postgres {
             .bind(request.floor)
             .bind(request.chunk)
             .bind(request.archive)
-            .bind(last_id);
+            .bind(last_id)
+            .bind(request.spared.as_slice());
         let (up_to, seen, removed): (Option<i64>, i64, i64) = query.one(connection).await?;
         Ok(RemovalResult {
             up_to: up_to.unwrap_or(request.after),

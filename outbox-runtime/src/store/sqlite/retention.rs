@@ -42,7 +42,8 @@ impl RetentionStore for Sqlite {
             .bind(request.after)
             .bind(up_to)
             .bind(request.chunk)
-            .bind(request.archive);
+            .bind(request.archive)
+            .bind(request.spared.as_slice());
         let removed: i64 = delete.one(connection).await?;
         Ok(RemovalResult {
             up_to,

@@ -95,7 +95,8 @@ async fn the_second_program_drains_its_database<DB: TestDatabase>() {
             "14 from 1",
             "15 from 1",
             "16 from 1",
-            "17 from 1"
+            "17 from 1",
+            "18 from 1"
         ]
     );
 }

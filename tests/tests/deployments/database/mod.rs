@@ -2,6 +2,7 @@
 
 mod history;
 mod moves;
+mod paging;
 mod readers;
 mod reading;
 mod startup;

@@ -47,6 +47,7 @@ async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64) {
     );
     for release in 0..3 {
         life.deploy(release).await;
+        life.run_without_broker().await;
         for _ in 0..4 {
             life.step().await;
         }

@@ -5,9 +5,10 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use fastrand::Rng;
-use outbox_runtime::app::RunningApp;
+use outbox_runtime::app::{App, RunningApp};
 use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_runtime::operations::Mode;
+use outbox_runtime::retention::{Keep, Retention};
 use outbox_test_support::eventually;
 use uuid::Uuid;
 
@@ -143,6 +144,8 @@ impl<DB: SiteDb> Life<DB> {
         }
         self.stop_oldest(self.instances.len()).await;
         assert_eq!(self.site.behind().await, BTreeSet::new());
+        let removals = "SELECT count(*) FROM inbox_retention";
+        assert_eq!(self.site.fixture.number(removals).await, 0);
         self.site.fixture.pool.close().await;
     }
 
@@ -164,7 +167,7 @@ impl<DB: SiteDb> Life<DB> {
         };
         let apps = match role {
             Role::Web => [
-                start(process.web(SHOP)).await,
+                start(self.web_with_other_retention(&process).await).await,
                 start(process.web(BILLING)).await,
             ],
             Role::Worker => process.workers().await,
@@ -182,6 +185,34 @@ impl<DB: SiteDb> Life<DB> {
             apps,
             leases,
         });
+    }
+
+    /// The workers say nothing about retention, and each web process would remove all keys at once. A process that has
+    /// run only once keeps them.
+    async fn web_with_other_retention(&self, process: &Process<DB>) -> App<DB> {
+        if self.release == 0 {
+            let keeper = process.web(SHOP).without_relay().keep_everything();
+            start(keeper).await.shutdown().await.unwrap();
+        }
+        let retention = Retention::new().inbox(Keep::for_age(Duration::ZERO));
+        process
+            .web(SHOP)
+            .retention(retention.interval(Duration::from_millis(500)))
+    }
+
+    /// Runs a web process that lacks the URL of the service's broker, if there is one.
+    pub async fn run_without_broker(&mut self) {
+        if (self.brokers)().is_none_or(|broker| broker.routing().is_none()) {
+            return;
+        }
+        println!("a web process without the broker runs");
+        let process = self.site.on_database(self.release);
+        let web = start(process.web(SHOP)).await;
+        self.site.fixture.wait_for_renewals(2).await;
+        self.site.commit(&process, self.release, 0..20).await;
+        assert!(web.health().get().to_string().contains("changed_broker"));
+        web.shutdown().await.unwrap();
+        process.outboxes[SHOP].pool().close().await;
     }
 
     /// Runs a process without an app.

@@ -1,7 +1,8 @@
-//! An address that leads to a standby for a while.
+//! An address that leads to a standby for a while, and a standby that holds a snapshot.
 
 use outbox_runtime::Outbox;
 use outbox_servers::{Kind, Server};
+use outbox_test_support::eventually;
 use outbox_tests::{RecordingPublisher, RunningRelay, insert_events, postgres_on};
 use sqlx::{AssertSqlSafe, Executor, PgPool};
 
@@ -41,4 +42,37 @@ async fn a_standby_closes_no_gap() {
     publisher.wait_for(7).await;
     relay.stop().await;
     assert_eq!(publisher.sequences()["slow"], [1]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL"]
+async fn the_check_finds_an_old_snapshot_of_a_standby() {
+    let start = tokio::task::spawn_blocking(|| Server::start(Kind::Postgres));
+    let primary = start.await.unwrap().unwrap();
+    let fixture = postgres_on(primary.url()).await;
+    for setting in [
+        "hot_standby_feedback = on",
+        "wal_receiver_status_interval = 1",
+    ] {
+        fixture
+            .run_sql(&format!("ALTER SYSTEM SET {setting}"))
+            .await;
+    }
+    let standby = tokio::task::block_in_place(|| primary.start_standby()).unwrap();
+    let options = (*fixture.pool.connect_options()).clone();
+    let pool = PgPool::connect_lazy_with(options.port(standby.port()));
+    let report = pool.begin_with("BEGIN ISOLATION LEVEL REPEATABLE READ");
+    let mut report = report.await.unwrap();
+    report.execute("SELECT 1").await.unwrap();
+    let entry =
+        "INSERT INTO outbox_journal (instance, from_position, to_position, messages, published_at)
+                 VALUES (gen_random_uuid(), 0, 1, 1, now() - interval '2 minutes')";
+    fixture.run_sql(entry).await;
+    let is_found = async || {
+        let findings = fixture.outbox.check_database().await.unwrap().findings;
+        findings.iter().any(|one| one.code == "standby_snapshot")
+    };
+    eventually!(is_found().await);
+    report.rollback().await.unwrap();
+    eventually!(!is_found().await);
 }

@@ -74,6 +74,12 @@ pub enum ProblemKind {
         /// The correlation id of that process.
         correlation_id: String,
     },
+    /// The event is in the outbox, and readers with `DatabaseBroker` have not passed it after the grace period.
+    #[non_exhaustive]
+    LateReaders {
+        /// Their consumer groups.
+        groups: Vec<String>,
+    },
 }
 
 impl Trace {
@@ -228,6 +234,14 @@ fn relay_problem(step: &TraceStep, service: &str) -> Option<(String, ProblemKind
     match (&step.parked, step.state) {
         (Some(message), _) => parked_problem(&subject, message),
         (None, Some(PublishState::Parked)) => Some(unlisted_problem(&subject)),
+        _ if step.is_late && !step.unread_by.is_empty() => {
+            let (groups, names) = (step.unread_by.clone(), step.unread_by.join(", "));
+            let summary = format!(
+                "{} of {service} waits for the reader(s) {names}.",
+                step.input
+            );
+            Some((summary, ProblemKind::LateReaders { groups }))
+        }
         _ => step.is_late.then(|| {
             let summary = format!("{} of {service} is not published.", step.input);
             (summary, ProblemKind::NotPublished)

@@ -83,6 +83,9 @@ pub struct TraceStep {
     pub due_at: Option<OffsetDateTime>,
     /// Whether it still waits for a relay after the [grace period](Services::grace).
     pub is_late: bool,
+    /// The readers of the outbox that have not passed a pending event.
+    #[serde(skip)]
+    pub(super) unread_by: Vec<String>,
     /// The relay's parked message.
     pub parked: Option<ParkedMessage>,
     /// The consumers for which an operator has republished it.
@@ -251,6 +254,7 @@ impl TraceStep {
             state: None,
             due_at: None,
             is_late: false,
+            unread_by: Vec::new(),
             parked: None,
             republished_for: BTreeSet::new(),
             deliveries: Vec::new(),

@@ -15,7 +15,7 @@ use crate::domain::MessageId;
 use crate::operator::dead_letters::ParkedFilter;
 use crate::operator::sagas::SagaInput;
 use crate::saga::messages::TIMEOUT_EVENT;
-use crate::store::{FlowEvent, ParkedMessage, ParkedState, SagaRow};
+use crate::store::{FlowEvent, ParkedMessage, ParkedState, SagaRow, partition_of};
 
 // The limits for each service. `flow_correlated.sql` returns one more event.
 pub(super) const MAX_EVENTS: usize = 500;
@@ -83,6 +83,7 @@ impl<'a> Tracer<'a> {
 
     async fn add_events(&mut self, database: &'a Database) -> Result<(), ServiceError> {
         let positions = database.read(|reader| reader.published_positions()).await?;
+        let readers = database.read(|reader| reader.reader_positions()).await?;
         let mut events = match self.branch {
             Some(branch) => branch
                 .events
@@ -130,7 +131,13 @@ impl<'a> Tracer<'a> {
             (step.state, step.due_at) = (Some(state), event.due_at);
             step.is_late =
                 is_late && matches!(state, PublishState::Scheduled | PublishState::Pending);
-            if state == PublishState::Published {
+            if state == PublishState::Pending {
+                let own = readers
+                    .iter()
+                    .filter(|one| one.1 == partition_of(event.shard));
+                let behind = own.filter(|one| one.2 < event.position);
+                step.unread_by = behind.map(|one| one.0.clone()).collect();
+            } else if state == PublishState::Published {
                 self.published.push((database, event));
             }
         }

@@ -1,7 +1,9 @@
 -- The arguments are those of retention_outbox.sql. Counts the deleted rows. The keys of parked messages stay, so that a
--- retry has no second effect.
+-- retry has no second effect. So do those of the consumers ?7, and those before the Unix millisecond ?2 unless it is 0.
 SELECT own.consumer, own.idempotency_key FROM inbox_message AS own
 WHERE own.processed_at < utc_timestamp(6) - INTERVAL ?1 * 1000 MICROSECOND
+    AND (?2 = 0 OR own.processed_at >= TIMESTAMP '1970-01-01 00:00:00' + INTERVAL ?2 * 1000 MICROSECOND)
+    AND NOT json_contains(?7, json_quote(own.consumer))
     AND (?3 = 0 OR own.processed_at < (SELECT min(processed_at)
         FROM (SELECT processed_at FROM inbox_message ORDER BY processed_at DESC LIMIT ?3) AS newest))
     AND NOT EXISTS (

@@ -9,8 +9,8 @@ WITH service AS (
         WHERE own.consumer_group = $6
     RETURNING own.consumer_group
 )
-INSERT INTO inbox_consumer (consumer, event_type, oldest_version, newest_version)
-SELECT handler.consumer, handler.event_type, handler.oldest_version, handler.newest_version
+INSERT INTO inbox_consumer (consumer, event_type, oldest_version, newest_version, registered_at)
+SELECT handler.consumer, handler.event_type, handler.oldest_version, handler.newest_version, statement_timestamp()
 FROM service
 CROSS JOIN unnest($1::text[], $2::text[], $3::bigint[], $4::bigint[])
     AS handler (consumer, event_type, oldest_version, newest_version)

@@ -2,7 +2,7 @@
 -- number of rows to delete, $5 whether to archive them. Returns $2 for the next step, and twice the number of deleted
 -- rows. Without $2, each step would pass all index entries that were deleted since the last vacuum. The bounds are
 -- subqueries, because the planner would do the same to estimate them. With a known limit, it could read and sort
--- the whole range.
+-- the whole range. The keys of the consumers $7 stay.
 WITH old AS MATERIALIZED (
     SELECT message.ctid AS place, message.tableoid AS source, message.processed_at
     FROM inbox_message AS message
@@ -16,6 +16,7 @@ WITH old AS MATERIALIZED (
                 ELSE '-infinity'
             END
         )
+        AND message.consumer <> ALL ($7::text[])
         AND ($3 = 0 OR message.processed_at < (
             SELECT newest.processed_at
             FROM inbox_message AS newest
@@ -60,3 +61,5 @@ SELECT
     coalesce((SELECT floor(extract(epoch FROM greatest(max(processed_at), 'epoch')) * 1000)::bigint FROM old), $2),
     (SELECT count(*) FROM removed),
     (SELECT count(*) FROM removed)
+-- PostgreSQL needs the type of the unused argument.
+FROM (SELECT $6::bigint) AS unused

@@ -1,0 +1,2 @@
+-- The next relay stores its own broker.
+DELETE FROM outbox_broker

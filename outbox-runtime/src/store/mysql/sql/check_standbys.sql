@@ -1,0 +1,2 @@
+-- No standby can hold back this database, so there are no findings.
+SELECT false, '', '', '' LIMIT 0

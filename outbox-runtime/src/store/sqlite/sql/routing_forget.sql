@@ -1,0 +1,2 @@
+-- The service has left its broker.
+DELETE FROM outbox_routing

@@ -12,6 +12,8 @@ use crate::service::{KeyId, KeyState, Subject};
 pub(crate) enum Lookup {
     Id(KeyId),
     Subject(Subject),
+    /// Like `Subject`, after a check that no tenant has the id.
+    WithoutTenant(Subject),
 }
 
 pub(crate) struct Cache {

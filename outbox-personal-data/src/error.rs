@@ -162,6 +162,26 @@ pub enum PersonalDataError {
     /// The operating system has no random numbers. Transient.
     #[error("can't get random numbers from the operating system")]
     Random(#[source] BoxError),
+    /// The call names no tenant, but the subject needs one. Transient, so that an updated instance can retry it.
+    #[error(
+        "the subject `{subject}` needs a tenant; pass one to `SubjectKeys::for_tenant`, or use \
+         `SubjectKeys::unique_across_tenants` with an id that no tenant has"
+    )]
+    #[non_exhaustive]
+    MissingTenant {
+        /// The subject.
+        subject: Subject,
+    },
+    /// The id also has a key without a tenant, which several tenants may have used. Nothing was erased. Permanent.
+    #[error(
+        "`{subject}` was not erased, because its id has an old key that other tenants may share; encrypt their values \
+         again, then name the key's only tenant with `SubjectKeys::existing_tenants`"
+    )]
+    #[non_exhaustive]
+    SharedKey {
+        /// The subject, with its tenant.
+        subject: Subject,
+    },
 }
 
 impl PersonalDataError {
@@ -183,6 +203,7 @@ impl Classify for PersonalDataError {
         match self {
             Self::Erased { .. }
             | Self::NothingErased { .. }
+            | Self::SharedKey { .. }
             | Self::InvalidSubject { .. }
             | Self::OtherSubject { .. }
             | Self::Encode { .. }
@@ -190,6 +211,7 @@ impl Classify for PersonalDataError {
             | Self::Decode { .. }
             | Self::DamagedValue { .. } => FailureKind::Permanent,
             Self::MissingKey { .. }
+            | Self::MissingTenant { .. }
             | Self::DamagedKey { .. }
             | Self::UnknownMasterKey { .. }
             | Self::NotMigrated

@@ -56,7 +56,7 @@ impl SubjectKey {
     ) -> Result<Personal<T>, PersonalDataError> {
         match &value.content {
             Content::Encrypted(_) => Ok(value.clone()),
-            Content::Legacy { subject, json } if subject == self.subject.as_str() => {
+            Content::Legacy { subject, json } if subject == self.subject.id() => {
                 self.encrypt_json(json.as_ref())
             }
             Content::Legacy { .. } => Err(PersonalDataError::OtherSubject {

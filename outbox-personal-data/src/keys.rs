@@ -12,6 +12,7 @@ use crate::cache::{Cache, Lookup};
 use crate::format::Ciphertext;
 use crate::key::{NonceSource, RANDOM_NONCES};
 use crate::personal::Content;
+use crate::scope::{OldSubject, Scope, Selection};
 use crate::service::{KeyService, KeyState, Subject};
 use crate::{Decrypted, Erasure, Personal, PersonalDataError, SubjectKey};
 
@@ -23,11 +24,25 @@ const MAX_LIFETIME: Duration = Duration::from_secs(60);
 ///
 /// A subject is the opaque id of a person, such as `customer-17`. It has 1 to 200 bytes, and no `@`, whitespace or
 /// control characters.
+///
+/// A service with tenants calls [`for_tenant`](Self::for_tenant) or [`unique_across_tenants`](Self::unique_across_tenants).
+/// Otherwise, equal ids of two tenants share a key, and the first use logs a warning.
 #[derive(Clone)]
 pub struct SubjectKeys {
     service: Arc<dyn KeyService>,
     cache: Arc<Cache>,
     pub(crate) nonces: NonceSource,
+    pub(crate) scope: Scope,
+    /// Test keys decrypt the values of subjects that they have not seen, so they can erase these too.
+    pub(crate) has_every_key: bool,
+}
+
+/// What the key service has for a subject.
+#[derive(PartialEq, Eq)]
+enum Stored {
+    Key,
+    Erasure,
+    Nothing,
 }
 
 impl SubjectKeys {
@@ -37,6 +52,8 @@ impl SubjectKeys {
             service: Arc::new(service),
             cache: Arc::new(Cache::new(DEFAULT_CAPACITY, MAX_LIFETIME)),
             nonces: RANDOM_NONCES,
+            scope: Scope::new(),
+            has_every_key: false,
         }
     }
 
@@ -60,19 +77,65 @@ impl SubjectKeys {
         })
     }
 
+    /// Returns the keys of one tenant, so that its erasures don't affect equal ids of other tenants. They share this cache.
+    ///
+    /// `tenant` is a `&str`, or the result of `uow.tenant()`. An encrypted value names its key, so it decrypts with any
+    /// tenant or none. If the store has keys without a tenant, also call [`existing_tenants`](Self::existing_tenants).
+    ///
+    /// If `tenant` is `None`, each use of a subject fails with [`MissingTenant`](PersonalDataError::MissingTenant). Once a
+    /// tenant has used an id, calls without `for_tenant` get that error too, if they create its key, erase it or check
+    /// its erasure.
+    #[must_use]
+    pub fn for_tenant<'a>(&self, tenant: impl Into<Option<&'a str>>) -> Self {
+        let mut keys = self.clone();
+        keys.scope.selection = Selection::Tenant(tenant.into().map(str::to_owned));
+        keys
+    }
+
+    /// Returns keys whose subjects have no tenant, and that log no warning about it. They share this cache.
+    ///
+    /// Use it if no two tenants have the same id, as with UUIDs, and for people who belong to no tenant.
+    #[must_use]
+    pub fn unique_across_tenants(&self) -> Self {
+        let mut keys = self.clone();
+        keys.scope.selection = Selection::UniqueAcrossTenants;
+        keys
+    }
+
+    /// Names the tenants whose values were encrypted without [`for_tenant`](Self::for_tenant). Default: any tenant.
+    ///
+    /// The list decides what a tenant's erasure does if the id has such an old key:
+    ///
+    /// | the tenant is | the erasure |
+    /// |---|---|
+    /// | the only one in the list | destroys the old key too |
+    /// | not in the list | keeps the old key |
+    /// | one of several | fails with [`SharedKey`](PersonalDataError::SharedKey) |
+    ///
+    /// **The list must be complete.** The old values of a missing tenant survive its own erasure, and another tenant's
+    /// erasure can destroy them. So the returned keys require `for_tenant` or
+    /// [`unique_across_tenants`](Self::unique_across_tenants).
+    #[must_use]
+    pub fn existing_tenants<T: Into<String>>(&self, tenants: impl IntoIterator<Item = T>) -> Self {
+        let mut keys = self.clone();
+        keys.scope.existing_tenants = Some(Arc::new(tenants.into_iter().map(Into::into).collect()));
+        keys
+    }
+
     /// Returns the key of a subject. If it has none, a key is created and committed first.
     ///
     /// # Errors
-    /// [`Erased`](PersonalDataError::Erased), [`InvalidSubject`](PersonalDataError::InvalidSubject), and the errors of
-    /// the key store.
+    /// [`Erased`](PersonalDataError::Erased), [`InvalidSubject`](PersonalDataError::InvalidSubject),
+    /// [`MissingTenant`](PersonalDataError::MissingTenant), and the errors of the key store.
     ///
     /// # Cancel safety
     /// The key may have been created. The next call returns it.
     pub async fn of(&self, subject: impl Display) -> Result<SubjectKey, PersonalDataError> {
-        let subject = Subject::new(subject)?;
+        let (subject, old) = self.scope.resolve(subject)?;
         let lookup = Lookup::Subject(subject.clone());
-        let mut state = self.find(lookup.clone()).await?;
+        let mut state = self.find_with_old(lookup.clone(), old).await?;
         if matches!(state, KeyState::Missing) {
+            self.check_tenant(&subject).await?;
             let request = self.cache.start_request();
             state = self.service.create(&subject).await?;
             self.cache.insert(request, lookup, &state);
@@ -96,7 +159,7 @@ impl SubjectKeys {
     /// # Errors
     /// [`MissingKey`](PersonalDataError::MissingKey) if the key store does not know the key,
     /// [`DamagedValue`](PersonalDataError::DamagedValue), [`Decode`](PersonalDataError::Decode), and the errors of the
-    /// key store.
+    /// key store. A legacy value has those of [`is_erased`](Self::is_erased).
     ///
     /// # Cancel safety
     /// It changes nothing.
@@ -139,7 +202,8 @@ impl SubjectKeys {
     /// erasure commits in the key store, whatever happens to the caller's transaction.
     ///
     /// # Errors
-    /// [`InvalidSubject`](PersonalDataError::InvalidSubject), and the errors of the key store.
+    /// [`InvalidSubject`](PersonalDataError::InvalidSubject), [`MissingTenant`](PersonalDataError::MissingTenant),
+    /// [`SharedKey`](PersonalDataError::SharedKey), and the errors of the key store.
     ///
     /// # Cancel safety
     /// The subject may be erased. Call it again.
@@ -148,14 +212,9 @@ impl SubjectKeys {
         subject: impl Display,
         note: Note,
     ) -> Result<Erasure, PersonalDataError> {
-        let subject = Subject::new(subject)?;
-        let result = self.service.erase(&subject, &note).await;
-        // Also after an error, because the erasure may have been committed.
-        self.cache.clear();
-        if matches!(result, Ok(Erasure::NoKey)) {
-            tracing::warn!(%subject, "an erasure destroyed no key; if the subject has values, check its id and the key store's URL");
-        }
-        result
+        let (subject, old) = self.scope.resolve(subject)?;
+        self.check_tenant(&subject).await?;
+        self.erase_with_old(subject, old, &note).await
     }
 
     /// Like [`erase`](Self::erase), but fails if the key store has neither a key nor an erasure of the subject.
@@ -171,28 +230,105 @@ impl SubjectKeys {
         subject: impl Display,
         note: Note,
     ) -> Result<Erasure, PersonalDataError> {
-        let subject = Subject::new(subject)?;
-        match self.service.find_by_subject(&subject).await {
-            Ok(KeyState::Missing) => Err(PersonalDataError::NothingErased { subject }),
-            // A key that can't be unwrapped can still be destroyed.
-            Ok(_)
-            | Err(
-                PersonalDataError::DamagedKey { .. } | PersonalDataError::UnknownMasterKey { .. },
-            ) => self.erase(subject, note).await,
-            Err(error) => Err(error),
+        let (subject, old) = self.scope.resolve(subject)?;
+        self.check_tenant(&subject).await?;
+        let mut exists = self.has_every_key || self.stored(&subject).await? != Stored::Nothing;
+        if let (false, Some(old)) = (exists, &old) {
+            exists = self.stored(&old.subject).await? != Stored::Nothing;
         }
+        if !exists {
+            return Err(PersonalDataError::NothingErased { subject });
+        }
+        self.erase_with_old(subject, old, &note).await
     }
 
     /// Whether the key store has recorded the erasure of a subject. The answer can be from the cache.
     ///
     /// # Errors
-    /// [`InvalidSubject`](PersonalDataError::InvalidSubject), and the errors of the key store.
+    /// [`InvalidSubject`](PersonalDataError::InvalidSubject), [`MissingTenant`](PersonalDataError::MissingTenant), and
+    /// the errors of the key store.
     ///
     /// # Cancel safety
     /// It changes nothing.
     pub async fn is_erased(&self, subject: impl Display) -> Result<bool, PersonalDataError> {
-        let lookup = Lookup::Subject(Subject::new(subject)?);
-        Ok(matches!(self.find(lookup).await?, KeyState::Erased))
+        let (subject, old) = self.scope.resolve(subject)?;
+        let lookup = match subject.has_tenant() {
+            true => Lookup::Subject(subject),
+            false => Lookup::WithoutTenant(subject),
+        };
+        let state = self.find_with_old(lookup, old).await?;
+        Ok(matches!(state, KeyState::Erased))
+    }
+
+    /// Refuses a subject without a tenant if a tenant has its id, because the call would miss that key or erasure.
+    async fn check_tenant(&self, subject: &Subject) -> Result<(), PersonalDataError> {
+        if !subject.has_tenant() && self.service.is_used_by_tenant(subject).await? {
+            let subject = subject.clone();
+            return Err(PersonalDataError::MissingTenant { subject });
+        }
+        Ok(())
+    }
+
+    async fn erase_with_old(
+        &self,
+        subject: Subject,
+        old: Option<OldSubject>,
+        note: &Note,
+    ) -> Result<Erasure, PersonalDataError> {
+        let of_old = match old {
+            None => Erasure::NoKey,
+            Some(old) if old.is_shared => match self.stored(&old.subject).await? {
+                Stored::Key => return Err(PersonalDataError::SharedKey { subject }),
+                Stored::Erasure => Erasure::AlreadyErased,
+                Stored::Nothing => Erasure::NoKey,
+            },
+            Some(old) => self.destroy(&old.subject, note).await?,
+        };
+        let erasure = match (self.destroy(&subject, note).await?, of_old) {
+            (Erasure::NoKey, _) | (_, Erasure::KeyDestroyed) => of_old,
+            (own, _) => own,
+        };
+        if erasure == Erasure::NoKey {
+            tracing::warn!(%subject, "an erasure destroyed no key; if the subject has values, check its id and the key store's URL");
+        }
+        Ok(erasure)
+    }
+
+    async fn destroy(&self, subject: &Subject, note: &Note) -> Result<Erasure, PersonalDataError> {
+        let result = self.service.erase(subject, note).await;
+        // Also after an error, because the erasure may have been committed.
+        self.cache.clear();
+        result
+    }
+
+    /// Reads without the cache, because an erasure depends on the answer.
+    async fn stored(&self, subject: &Subject) -> Result<Stored, PersonalDataError> {
+        match self.service.find_by_subject(subject).await {
+            Ok(KeyState::Missing) => Ok(Stored::Nothing),
+            Ok(KeyState::Erased) => Ok(Stored::Erasure),
+            // A key that can't be unwrapped can still be destroyed.
+            Ok(KeyState::Active(_))
+            | Err(
+                PersonalDataError::DamagedKey { .. } | PersonalDataError::UnknownMasterKey { .. },
+            ) => Ok(Stored::Key),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Like `find`, but a person who was erased without a tenant stays erased.
+    async fn find_with_old(
+        &self,
+        lookup: Lookup,
+        old: Option<OldSubject>,
+    ) -> Result<KeyState, PersonalDataError> {
+        let state = self.find(lookup).await?;
+        let (KeyState::Missing, Some(old)) = (&state, old) else {
+            return Ok(state);
+        };
+        Ok(match self.stored(&old.subject).await? {
+            Stored::Erasure => KeyState::Erased,
+            Stored::Key | Stored::Nothing => state,
+        })
     }
 
     async fn find(&self, lookup: Lookup) -> Result<KeyState, PersonalDataError> {
@@ -203,6 +339,10 @@ impl SubjectKeys {
         let state = match &lookup {
             Lookup::Id(id) => self.service.find_by_id(*id).await?,
             Lookup::Subject(subject) => self.service.find_by_subject(subject).await?,
+            Lookup::WithoutTenant(subject) => {
+                self.check_tenant(subject).await?;
+                self.service.find_by_subject(subject).await?
+            }
         };
         self.cache.insert(request, lookup, &state);
         Ok(state)

@@ -6,6 +6,7 @@
 //! |---|---|
 //! | put a value into an event, a saga or an aggregate | [`Personal`] |
 //! | encrypt, decrypt and erase | [`SubjectKeys`] |
+//! | keep the subjects of tenants apart | [`SubjectKeys::for_tenant`] |
 //! | store the keys, and rotate master keys | `KeyStore` and `MasterKeys`, with the feature `sqlite`, `postgres` or `mysql` |
 //! | keep the keys in a service of your own | [`service`] |
 //! | test a service | `test_keys!`, with the feature `testing` |
@@ -22,6 +23,7 @@ mod format;
 mod key;
 mod keys;
 mod personal;
+mod scope;
 pub mod service;
 #[cfg(any(feature = "sqlite", feature = "postgres", feature = "mysql"))]
 mod store;

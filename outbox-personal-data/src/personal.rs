@@ -48,6 +48,8 @@ impl<T> Personal<T> {
     ///
     /// It decrypts to `value`, or to `None` if `subject` is erased. It can't be serialized or stored until
     /// [`SubjectKey::encrypt_legacy`](crate::SubjectKey::encrypt_legacy) has encrypted it.
+    ///
+    /// Its tenant is that of the [keys](crate::SubjectKeys::for_tenant) that decrypt or encrypt it.
     pub fn legacy(subject: impl Display, value: T) -> Self
     where
         T: Serialize,

@@ -22,6 +22,14 @@ pub trait KeyService: Send + Sync + 'static {
     /// Finds the key of a subject.
     async fn find_by_subject(&self, subject: &Subject) -> Result<KeyState, PersonalDataError>;
 
+    /// Whether a stored subject, erased or not, begins with this subject and `@`. Default: `false`.
+    ///
+    /// Implement it if you have tenants. Otherwise, an erasure that forgets
+    /// [`for_tenant`](crate::SubjectKeys::for_tenant) can succeed while the values stay readable.
+    async fn is_used_by_tenant(&self, _subject: &Subject) -> Result<bool, PersonalDataError> {
+        Ok(false)
+    }
+
     /// Stores a key for the subject, unless it has one or is erased. Returns what is stored afterwards.
     ///
     /// The key must be durable before this returns, and concurrent calls must return the same key.

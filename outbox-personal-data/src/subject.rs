@@ -2,13 +2,25 @@
 
 use std::fmt::{self, Display};
 
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use sha2::{Digest, Sha256};
+
 use crate::PersonalDataError;
 
 const MAX_BYTES: usize = 200;
+const MAX_TENANT_BYTES: usize = 255;
+/// MySQL's column has 255 characters, and a restored key needs 33 of them.
+const MAX_STORED_BYTES: usize = 222;
+/// What the longest id leaves after `@#`: 120 bits.
+const HASH_CHARACTERS: usize = MAX_STORED_BYTES - MAX_BYTES - 2;
 
 /// The id of the person whose values share a key, such as `customer-17`.
 ///
 /// It has 1 to 200 bytes, and no `@`, whitespace or control characters. It stays readable after the erasure.
+///
+/// [`for_tenant`](crate::SubjectKeys::for_tenant) appends `@` and the tenant or its hash, as in `customer-17@blue`. The
+/// result has at most 222 bytes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Subject(String);
 
@@ -33,7 +45,44 @@ impl Subject {
         Err(PersonalDataError::InvalidSubject { problem })
     }
 
-    /// The id as text.
+    /// Reads the column `subject`, where a further key has a space and its id at the end.
+    #[cfg(any(feature = "sqlite", feature = "postgres", feature = "mysql"))]
+    pub(crate) fn from_column(text: &str) -> Result<Self, PersonalDataError> {
+        let subject = Self(text.split(' ').next().unwrap_or_default().to_owned());
+        Self::new(subject.id())?;
+        Ok(subject)
+    }
+
+    /// Stored keys depend on this format.
+    pub(crate) fn with_tenant(&self, tenant: &str) -> Result<Self, PersonalDataError> {
+        if !(1..=MAX_TENANT_BYTES).contains(&tenant.len())
+            || tenant.trim() != tenant
+            || tenant.contains(char::is_control)
+        {
+            return Err(PersonalDataError::InvalidSubject {
+                problem: "needs a tenant of 1 to 255 bytes, without control characters or surrounding spaces",
+            });
+        }
+        let readable = format!("{self}@{tenant}");
+        let is_simple = |one: char| one.is_ascii_alphanumeric() || "-_.".contains(one);
+        if readable.len() <= MAX_STORED_BYTES && tenant.chars().all(is_simple) {
+            return Ok(Self(readable));
+        }
+        let mut hash = URL_SAFE_NO_PAD.encode(Sha256::digest(tenant));
+        hash.truncate(HASH_CHARACTERS);
+        Ok(Self(format!("{self}@#{hash}")))
+    }
+
+    pub(crate) fn has_tenant(&self) -> bool {
+        self.0.contains('@')
+    }
+
+    /// The id without the tenant.
+    pub(crate) fn id(&self) -> &str {
+        self.0.split('@').next().unwrap_or_default()
+    }
+
+    /// The id as text, with its tenant if it has one.
     pub fn as_str(&self) -> &str {
         &self.0
     }

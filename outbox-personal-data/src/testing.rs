@@ -2,13 +2,14 @@
 
 use std::collections::HashSet;
 use std::fmt::Display;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use async_trait::async_trait;
 use outbox_runtime::dead_letters::Note;
 use sha2::{Digest, Sha256};
 
 use crate::key::NonceSource;
+use crate::scope::Selection;
 use crate::service::{DataKey, KeyId, KeyService, KeyState, Subject};
 use crate::{Erasure, PersonalDataError, SubjectKey, SubjectKeys};
 
@@ -34,20 +35,32 @@ macro_rules! test_keys {
 /// The same subject and value always give the same ciphertext, also in another process. So tests can compare events.
 /// A real key store does not know these keys, and fails to decrypt their values.
 #[derive(Debug, Clone)]
-pub struct TestKeys(SubjectKeys);
+pub struct TestKeys {
+    keys: SubjectKeys,
+    service: DerivedKeys,
+}
 
 impl TestKeys {
     /// Not public API. Use `test_keys!`.
     #[doc(hidden)]
     pub fn __insecure_new() -> Self {
-        let mut keys = SubjectKeys::new(DerivedKeys::default());
+        let service = DerivedKeys::default();
+        let mut keys = SubjectKeys::new(service.clone());
         keys.nonces = REPEATABLE_NONCES;
-        Self(keys)
+        keys.has_every_key = true;
+        Self { keys, service }
+    }
+
+    /// The test keys of one tenant, like [`SubjectKeys::for_tenant`].
+    #[must_use]
+    pub fn for_tenant(&self, tenant: &str) -> Self {
+        let (keys, service) = (self.keys.for_tenant(tenant), self.service.clone());
+        Self { keys, service }
     }
 
     /// The keys for `App::state`, and for decrypting and erasing.
     pub fn subject_keys(&self) -> SubjectKeys {
-        self.0.clone()
+        self.keys.clone()
     }
 
     /// The key of a subject, without `async` and even after its erasure. Use it to write inputs and expected events.
@@ -55,7 +68,11 @@ impl TestKeys {
     /// # Errors
     /// [`PersonalDataError::InvalidSubject`] if the id is invalid.
     pub fn of(&self, subject: impl Display) -> Result<SubjectKey, PersonalDataError> {
-        let subject = Subject::new(subject)?;
+        let mut subject = Subject::new(subject)?;
+        if let Selection::Tenant(Some(tenant)) = &self.keys.scope.selection {
+            subject = subject.with_tenant(tenant)?;
+        }
+        self.service.used().insert(subject.clone());
         Ok(SubjectKey {
             key: key_with(id_of(&subject)),
             subject,
@@ -80,13 +97,19 @@ fn derive<const N: usize>(purpose: &[u8], input: &[u8]) -> [u8; N] {
     std::array::from_fn(|_| hash.next().unwrap_or_default())
 }
 
-/// Has a key for every id and subject, so that it also decrypts the values in a test's files.
-#[derive(Default)]
+/// Has a key for every id, so that it also decrypts the values in a test's files.
+#[derive(Debug, Clone, Default)]
 struct DerivedKeys {
-    erased: Mutex<HashSet<KeyId>>,
+    erased: Arc<Mutex<HashSet<KeyId>>>,
+    /// The subjects that would have a row in a key store.
+    used: Arc<Mutex<HashSet<Subject>>>,
 }
 
 impl DerivedKeys {
+    fn used(&self) -> MutexGuard<'_, HashSet<Subject>> {
+        self.used.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
     fn erased(&self) -> MutexGuard<'_, HashSet<KeyId>> {
         self.erased.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -102,14 +125,24 @@ impl KeyService for DerivedKeys {
     }
 
     async fn find_by_subject(&self, subject: &Subject) -> Result<KeyState, PersonalDataError> {
+        if !self.used().contains(subject) {
+            return Ok(KeyState::Missing);
+        }
         self.find_by_id(id_of(subject)).await
     }
 
+    async fn is_used_by_tenant(&self, subject: &Subject) -> Result<bool, PersonalDataError> {
+        let has_id = |used: &Subject| used.has_tenant() && used.id() == subject.id();
+        Ok(self.used().iter().any(has_id))
+    }
+
     async fn create(&self, subject: &Subject) -> Result<KeyState, PersonalDataError> {
+        self.used().insert(subject.clone());
         self.find_by_subject(subject).await
     }
 
     async fn erase(&self, subject: &Subject, _: &Note) -> Result<Erasure, PersonalDataError> {
+        self.used().insert(subject.clone());
         Ok(match self.erased().insert(id_of(subject)) {
             true => Erasure::KeyDestroyed,
             false => Erasure::AlreadyErased,

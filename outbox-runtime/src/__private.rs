@@ -93,6 +93,11 @@ pub use crate::__with_mysql as with_mysql;
 pub use crate::store::Stores;
 pub use outbox_macros::{__id_without_duplicates, add_external_call_to_this_function};
 
+/// Whether an outbox of this process has tenants. `outbox-personal-data` calls it, because its keys know no outbox.
+pub fn has_tenants() -> bool {
+    crate::domain::Tenants::is_any_declared()
+}
+
 /// Compares two strings at compile time.
 pub const fn str_eq(a: &str, b: &str) -> bool {
     let (a, b) = (a.as_bytes(), b.as_bytes());

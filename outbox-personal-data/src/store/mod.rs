@@ -158,6 +158,13 @@ impl KeyService for KeyStore {
         self.state_of(row)
     }
 
+    async fn is_used_by_tenant(&self, subject: &Subject) -> Result<bool, PersonalDataError> {
+        let mut connection = self.acquire("reading a key").await?;
+        let is_used = connection.is_used_by_tenant(subject).await?;
+        connection.release();
+        Ok(is_used)
+    }
+
     async fn create(&self, subject: &Subject) -> Result<KeyState, PersonalDataError> {
         let mut connection = self.acquire("creating a key").await?;
         // The lock keeps the master key current until the commit, so a rotation can't miss this key.

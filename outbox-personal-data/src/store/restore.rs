@@ -47,7 +47,7 @@ impl KeyStore {
 
     /// Returns whether it has added a key.
     async fn restore_key(&self, copy: &Self, row: KeyRow) -> Result<bool, PersonalDataError> {
-        let subject = Subject::new(row.subject.split(' ').next().unwrap_or_default());
+        let subject = Subject::from_column(&row.subject);
         let (Ok(id), Ok(subject)) = (row.key_id.parse::<KeyId>(), subject) else {
             return Err(PersonalDataError::DamagedKey { key_id: row.key_id });
         };

@@ -258,6 +258,14 @@ impl Connection {
         Ok(rows.contains(&true))
     }
 
+    pub(super) async fn is_used_by_tenant(&mut self, subject: &Subject) -> Result<bool> {
+        let sql = shared!(self, "tenant_exists.sql");
+        // `A` is the character after `@`.
+        let (after, before) = (format!("{subject}@"), format!("{subject}A"));
+        let rows: Vec<bool> = fetch!(self, query_scalar(sql).bind(after).bind(before));
+        Ok(rows.contains(&true))
+    }
+
     pub(super) async fn insert_erased(&mut self, id: KeyId, subject: &Subject) -> Result<()> {
         let sql = shared!(self, "key_insert_erased.sql");
         execute!(self, query(sql).bind(id.to_string()).bind(subject.as_str()));

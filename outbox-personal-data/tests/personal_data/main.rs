@@ -21,6 +21,7 @@ mod restores;
 mod rotation;
 mod shop;
 mod store;
+mod tenants;
 mod test_kit;
 mod vectors;
 

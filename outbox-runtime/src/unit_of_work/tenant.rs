@@ -87,12 +87,19 @@ impl<DB: Backend> Outbox<DB> {
     }
 }
 
+static DECLARED: Mutex<Vec<&'static Tenants>> = Mutex::new(Vec::new());
+
+impl Tenants {
+    pub(crate) fn is_any_declared() -> bool {
+        !lock(&DECLARED).is_empty()
+    }
+}
+
 /// Checks a declaration. Like the mappings of aggregates, each different one lives as long as the process.
 pub(super) fn declare<DB: Backend>(
     tenants: Tenants,
     has_schema: bool,
 ) -> Result<&'static Tenants, Error> {
-    static DECLARED: Mutex<Vec<&'static Tenants>> = Mutex::new(Vec::new());
     let invalid = |reason| Error::InvalidTenants { reason };
     tenants.check().map_err(invalid)?;
     match tenants.setting_for(None) {

@@ -414,7 +414,7 @@ groups:
           finding: overdue_schedules
         annotations:
           summary: '{{ $labels.service }}: a recurring event is not raised'
-          description: 'Run `outbox schedules list --service {{ $labels.service }}`.'
+          description: 'Run `outbox status --service {{ $labels.service }}`.'
           runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#overdue-schedule'
 
       - alert: OutboxOverdueSagas

@@ -130,14 +130,16 @@ impl Report for OfService<'_, Causes> {
                 count(cause.dead),
                 count(cause.retrying),
                 consumer(cause.consumer.as_deref()),
+                shorten(&Vec::from_iter(cause.tenants.clone()).join(", "), 120),
                 or_dash(cause.first_at.map(time)),
                 or_dash(cause.last_at.map(time)),
                 shorten(&cause.example, MAX_ERROR),
             ]
         };
-        text.table(
+        text.table_with_optional(
+            "tenants",
             [
-                "cause", "dead", "retrying", "consumer", "first", "last", "example",
+                "cause", "dead", "retrying", "consumer", "tenants", "first", "last", "example",
             ],
             result.causes.iter().map(row),
         );
@@ -172,17 +174,20 @@ impl Report for OfService<'_, Page> {
                 message.id.to_string(),
                 message.state.as_str().to_owned(),
                 consumer(message.consumer.as_deref()),
+                shorten(message.tenant.as_deref().unwrap_or_default(), 100),
                 shorten(&message.event_type, 60),
                 shorten(&or_dash(message.aggregate_id.as_ref()), 100),
                 shorten(&or_dash(message.correlation_id.as_ref()), 100),
                 shorten(&or_dash(message.last_cause.as_ref()), MAX_ERROR),
             ]
         };
-        text.table(
+        text.table_with_optional(
+            "tenant",
             [
                 "id",
                 "state",
                 "consumer",
+                "tenant",
                 "event",
                 "aggregate",
                 "correlation id",

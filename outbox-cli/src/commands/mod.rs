@@ -45,7 +45,7 @@ pub(crate) enum Command {
     /// List sagas, show their history, and end them or fire a timeout
     #[command(subcommand)]
     Sagas(sagas::Command),
-    /// List recurring events with their last and next tick, and raise one now
+    /// List the schedules of recurring events, raise a tick now, or end them
     #[command(subcommand)]
     Schedules(schedules::Command),
     /// List external calls with an unknown result, and settle them

@@ -9,12 +9,17 @@ use crate::database::Database;
 use crate::output::{Report, Severity, Text, or_dash, time};
 use crate::session::Session;
 
+/// Maximum number of ended schedules in a text.
+const MAX_SHOWN: usize = 20;
+
 #[derive(clap::Subcommand)]
 pub(crate) enum Command {
     /// List schedules with their last and next tick
     List(ListArgs),
     /// Raise a tick now, in addition to the planned ones
     Raise(RaiseArgs),
+    /// Delete a schedule, or all schedules of a tenant
+    End(EndArgs),
 }
 
 #[derive(clap::Args)]
@@ -35,6 +40,18 @@ pub(crate) struct RaiseArgs {
     change: ChangeArgs,
 }
 
+#[derive(clap::Args)]
+pub(crate) struct EndArgs {
+    /// The name from `outbox schedules list`
+    #[arg(required_unless_present = "tenant", conflicts_with = "tenant")]
+    name: Option<String>,
+    /// All schedules of this tenant; case-sensitive
+    #[arg(long, value_name = "NAME")]
+    tenant: Option<String>,
+    #[command(flatten)]
+    change: ChangeArgs,
+}
+
 #[derive(Serialize)]
 struct List {
     #[serde(skip)]
@@ -51,11 +68,18 @@ struct Raised {
     schedule: Schedule,
 }
 
+#[derive(Serialize)]
+struct Ended {
+    dry_run: bool,
+    names: Vec<String>,
+}
+
 impl Command {
     pub(super) async fn run(self, session: &Session) -> Result<Severity> {
         match self {
             Self::List(args) => session.print(&session.each(|database| args.list(database)).await?),
             Self::Raise(args) => args.raise(session).await,
+            Self::End(args) => args.end(session).await,
         }
     }
 }
@@ -87,6 +111,22 @@ impl RaiseArgs {
             Ok(Raised { dry_run, schedule })
         };
         session.change(&self.change, raise).await
+    }
+}
+
+impl EndArgs {
+    async fn end(&self, session: &Session) -> Result<Severity> {
+        let outbox = &session.one().await?;
+        let name = self.name.as_deref().unwrap_or_default();
+        let end = |mode: Mode| async move {
+            let dry_run = mode == Mode::DryRun;
+            let names = match &self.tenant {
+                Some(tenant) => outbox.end_tenant_schedules(tenant, mode).await?,
+                None => vec![outbox.end_schedule(name, mode).await?.name],
+            };
+            Ok(Ended { dry_run, names })
+        };
+        session.change(&self.change, end).await
     }
 }
 
@@ -142,5 +182,23 @@ impl Report for Raised {
             or_dash(schedule.last_at.map(time)),
             time(schedule.next_at)
         ));
+    }
+}
+
+impl Report for Ended {
+    fn write(&self, text: &mut Text) {
+        let count = self.names.len();
+        text.line(match self.dry_run {
+            true => {
+                format!("Dry run: {count} schedule(s) would end. Due ticks would not be raised.")
+            }
+            false => format!("Done: {count} schedule(s) ended."),
+        });
+        for name in self.names.iter().take(MAX_SHOWN) {
+            text.line(format!("  {name}"));
+        }
+        if count > MAX_SHOWN {
+            text.line(format!("  and {} more", count - MAX_SHOWN));
+        }
     }
 }

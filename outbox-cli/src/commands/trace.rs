@@ -116,6 +116,9 @@ fn write_origin(text: &mut Text, trace: &Trace) {
             return;
         }
     };
+    if trace.found_by != Some(FoundBy::MessageId) {
+        text.line(trace.title());
+    }
     text.line(format!("Found by {kind} id. Correlation id: {id}"));
     if trace.branch_of.is_some() {
         let whole = command("trace", &[&trace.correlation_id], "");
@@ -156,7 +159,7 @@ fn write_step(text: &mut Text, trace: &Trace, step: &TraceStep, date: &mut Optio
         let (recipient, state) = (delivery.recipient(), delivery.describe(step));
         detail(format!("-> {recipient}: {state}"));
         for call in &delivery.calls {
-            let (id, name, state) = (call.id, &call.name, call.state);
+            let (id, name, state) = (call.id, &call.name, call.shown_state());
             detail(format!("   external call {id} {name}: {state}"));
         }
     }

@@ -86,6 +86,26 @@ impl Text {
         }
     }
 
+    /// Like [`table`](Self::table), but leaves out the column `optional` if no row has a value in it.
+    pub(crate) fn table_with_optional<const N: usize>(
+        &mut self,
+        optional: &str,
+        header: [&str; N],
+        rows: impl IntoIterator<Item = [String; N]>,
+    ) {
+        self.table(header, rows);
+        if let Some(Block::Table(header, rows)) = self.0.last_mut()
+            && let Some(column) = header.iter().position(|name| name == optional)
+            && rows
+                .iter()
+                .all(|row| row.get(column).is_some_and(String::is_empty))
+        {
+            for row in rows.iter_mut().chain([header]) {
+                row.remove(column);
+            }
+        }
+    }
+
     pub(crate) fn print(&self) -> Result<()> {
         super::print(&self.render(&Term::stdout()))
     }

@@ -99,6 +99,39 @@ async fn a_backlog_is_late_until_it_is_handled() {
     }
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL"]
+async fn the_consumer_behind_which_others_wait_is_named() {
+    let (fixture, gate) = (outbox_tests::postgres().await, Gate::default());
+    for plan in ["", "wait:"] {
+        send(&fixture, "p-1", plan).await;
+    }
+    age(&fixture, "outbox_message.occurred_at").await;
+    let broker = outbox_runtime::broker::DatabaseBroker::new(&fixture.outbox);
+    let app = app(&fixture, "label mail", &gate).broker(broker);
+    let app = app.start().await.unwrap();
+    fixture
+        .wait_for("SELECT count(*) FROM inbox_message", 1)
+        .await;
+    // Rates cover the last minute.
+    fixture
+        .run_sql("UPDATE inbox_message SET processed_at = now() + interval '1 hour'")
+        .await;
+    let parts = [
+        "late, and other consumers can wait behind its backlog",
+        "late, behind the backlog of parcel.mail",
+        "recurring.md#many-items",
+    ];
+    eventually!(late(&fixture).await == [0, 1]);
+    outbox(&fixture.url, "status").await.check(2, &parts[..1]);
+    // The sample after a message of the other consumer has arrived.
+    let sample = "INSERT INTO inbox_delay SELECT minute, 'parcel.label', instance, sampled_at, at_broker, longest FROM inbox_delay";
+    fixture.run_sql(sample).await;
+    outbox(&fixture.url, "status").await.check(2, &parts);
+    gate.send_replace(true);
+    app.shutdown().await.unwrap();
+}
+
 async fn retries_count_but_dead_letters_and_pauses_do_not<DB: TestDatabase>(fixture: Fixture<DB>) {
     let (app, url) = (start(&fixture, "mail").await, &fixture.url);
     for (parcel, plan) in [

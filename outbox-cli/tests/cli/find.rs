@@ -10,6 +10,7 @@ use outbox_tests::{Fixture, TestDatabase, on_both_databases};
 use serde_json::json;
 
 use crate::command::{assert_fields, command, outbox};
+use crate::parcels;
 use crate::rows::{ago, numbers, park, uuid};
 
 on_both_databases!(
@@ -279,4 +280,17 @@ async fn activity_shows_an_outage_of_the_relay<DB: TestDatabase>(fixture: Fixtur
         let refused = fixture.outbox.activity(window, points).await;
         assert!(matches!(refused, Err(Error::OutOfRange { .. })));
     }
+}
+
+#[tokio::test]
+async fn a_trace_names_its_aggregate_and_a_rejected_call_has_no_effect() {
+    let fixture = outbox_tests::sqlite().await;
+    let app = parcels::start(&fixture, "pay").await;
+    parcels::send(&fixture, "p-1", "rejected").await;
+    fixture.wait_for(parcels::DEAD, 1).await;
+    app.shutdown().await.unwrap();
+    let traced = outbox(&fixture.url, "trace p-1").await;
+    let text = &traced.check(1, &["no effect", "status 422"]).stdout;
+    assert!(text.starts_with("Parcel p-1\n"), "{text}");
+    assert!(!text.contains("not_sent"), "{text}");
 }

@@ -36,6 +36,7 @@ mod schedules;
 mod sequences;
 mod setup;
 mod status;
+mod tenants;
 mod terminal;
 mod urls;
 mod verdicts;

@@ -53,6 +53,7 @@ async fn label<DB: Backend>(
 async fn postage(event: &ParcelSent, _: &Call) -> Result<u8, CallError> {
     match event.plan.as_str() {
         "unknown" => Err(CallError::unknown("connection reset")),
+        "rejected" => Err(CallError::permanent("status 422")),
         _ => Ok(1),
     }
 }

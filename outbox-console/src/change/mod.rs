@@ -23,7 +23,7 @@ use self::consumers::PauseConsumer;
 use self::messages::ChangeMessages;
 use self::progress::Progress;
 use self::sagas::ChangeSaga;
-use self::schedules::RaiseTick;
+use self::schedules::{EndSchedule, RaiseTick};
 use crate::failure::{Failure, Result};
 use crate::html::layout::View;
 use crate::html::parts::{self, card};
@@ -99,6 +99,10 @@ pub(crate) async fn respond(
         }
         "raise" => {
             step.run(RaiseTick(params.require("schedule")?.to_owned()))
+                .await
+        }
+        "end" => {
+            step.run(EndSchedule(params.require("schedule")?.to_owned()))
                 .await
         }
         "happened" => step.run(SettleCall::happened(params, form)?).await,

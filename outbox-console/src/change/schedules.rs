@@ -46,3 +46,33 @@ impl Change for RaiseTick {
         ))
     }
 }
+
+/// Ends the schedule with this name.
+pub(super) struct EndSchedule(pub(super) String);
+
+impl Change for EndSchedule {
+    fn verb(&self) -> &'static str {
+        "End the schedule"
+    }
+
+    fn is_final(&self) -> bool {
+        true
+    }
+
+    fn page(&self, service: &str) -> Link {
+        Page::Schedules.of(service)
+    }
+
+    async fn plan(&self, outbox: &Outbox, here: Link) -> Result<Plan> {
+        let schedule = outbox.end_schedule(&self.0, Mode::DryRun).await?;
+        let description = html! {
+            p { strong { (schedule.name) } " would raise no more " (schedule.event_type) ", not even for ticks that are due." }
+        };
+        Ok(Plan::new(description, Some(here)))
+    }
+
+    async fn apply(&self, outbox: &Outbox, note: Note, _: &Progress) -> Result<Markup> {
+        let schedule = outbox.end_schedule(&self.0, Mode::Apply(note)).await?;
+        Ok(html! { p { strong { (schedule.name) } " has ended." } })
+    }
+}

@@ -175,7 +175,7 @@ fn delivery_node(
                     (delivery.describe(step))
                 }
             }
-            @for call in &delivery.calls { small { "call " (call.name) ": " (call.state) } }
+            @for call in &delivery.calls { small { "call " (call.name) ": " (call.shown_state()) } }
         }
     }
 }

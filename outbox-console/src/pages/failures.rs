@@ -3,13 +3,16 @@ use outbox_runtime::dead_letters::{Cause, Causes};
 use outbox_runtime::inspect::text::option;
 
 use super::ROWS;
-use super::messages::of_consumer;
+use super::messages::{of_consumer, tenant};
 use crate::failure::Result;
 use crate::html::layout::View;
 use crate::html::parts::{self, action, table};
 use crate::html::values::{consumer, count, message_link, or_dash, short, time};
 use crate::link::{Link, Page};
 use crate::request::Request;
+
+/// Maximum number of tenants in the row of a cause.
+const MAX_TENANTS: usize = 3;
 
 pub(crate) async fn show(request: &Request) -> Result<View> {
     let causes = request.each(|outbox| async move { Ok(outbox.message_causes(ROWS).await?) });
@@ -58,7 +61,11 @@ fn row(request: &Request, service: &str, cause: &Cause) -> [Markup; 6] {
     };
     [
         html! { a.error href=(message_link(service, cause.example_id)) { (short(&cause.example)) } },
-        html! { (short(consumer(cause.consumer.as_deref()))) },
+        html! {
+            (short(consumer(cause.consumer.as_deref())))
+            @for name in cause.tenants.iter().take(MAX_TENANTS) { small { "tenant " (tenant(service, name)) } }
+            @if cause.tenants.len() > MAX_TENANTS { small { "and more tenants" } }
+        },
         list("dead", cause.dead),
         list("retrying", cause.retrying),
         html! { small { (or_dash(cause.first_at.map(time))) } small { (or_dash(cause.last_at.map(time))) } },

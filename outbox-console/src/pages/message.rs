@@ -1,7 +1,7 @@
 use maud::{Markup, html};
 use outbox_runtime::dead_letters::{NextStep, ParkedDetails, ParkedMessage, ParkedState, Refusal};
 
-use super::messages::of_consumer;
+use super::messages::{of_consumer, tenant};
 use crate::failure::{Failure, Result};
 use crate::html::layout::View;
 use crate::html::parts::{self, Tone, action, card, table};
@@ -77,7 +77,10 @@ fn fields(service: &str, details: &ParkedDetails) -> Markup {
         ("State", parked_state(message.state)),
         (
             "Consumer",
-            html! { (short(consumer(message.consumer.as_deref()))) },
+            html! {
+                (short(consumer(message.consumer.as_deref())))
+                @if let Some(name) = &message.tenant { ", for the tenant " (tenant(service, name)) }
+            },
         ),
         (
             "Business process",

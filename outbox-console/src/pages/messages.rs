@@ -25,8 +25,9 @@ const STATES: [(&str, &[ParkedState]); 5] = [
     ),
     ("discarded", &[ParkedState::Discarded]),
 ];
-const INPUTS: [(&str, &str); 5] = [
+const INPUTS: [(&str, &str); 6] = [
     ("consumer", "Consumer"),
+    ("tenant", "Tenant"),
     ("event_type", "Event type"),
     ("aggregate_id", "Aggregate id"),
     ("error", "Error contains"),
@@ -39,6 +40,12 @@ const NO_HANDLER: &str = "(no handler)";
 /// Selects the messages of a consumer, or of the relay.
 pub(super) fn of_consumer(link: Link, name: Option<&str>) -> Link {
     link.with("consumer", consumer(name))
+}
+
+/// A tenant, as a link to its parked messages.
+pub(super) fn tenant(service: &str, name: &str) -> Markup {
+    let link = Page::Messages.of(service).with("state", "parked");
+    html! { a href=(link.with("tenant", name)) { (short(name)) } }
 }
 
 /// Whether a parameter belongs to the [`filter`].
@@ -56,6 +63,9 @@ pub(crate) fn filter(params: &Params) -> Result<ParkedFilter> {
         Some(NO_HANDLER) => filter.consumer(""),
         Some(name) => filter.consumer(name),
     };
+    if let Some(name) = params.typed("tenant") {
+        filter = filter.tenant(name);
+    }
     if let Some(name) = params.typed("event_type") {
         filter = filter.event_type(name);
     }
@@ -132,6 +142,7 @@ pub(super) fn list<'a>(
                 @if may_tick { input type="checkbox" name="id" value=(message.id) aria-label={ "Tick message " (message.id) }; }
                 a href=(message_link(service, message.id)) { (short(&message.event_type)) }
                 small { "message " (message.id) }
+                @if let Some(name) = &message.tenant { small { "tenant " (tenant(service, name)) } }
             },
             html! {
                 (parked_state(message.state))

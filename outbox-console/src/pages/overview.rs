@@ -102,6 +102,7 @@ fn page_of(service: &str, code: &str) -> Option<(&'static str, Link)> {
             at(Page::Messages).with("state", "parked"),
         ),
         "unknown_calls" => ("See the calls", at(Page::Calls)),
+        "overdue_schedules" => ("See the schedules", at(Page::Schedules)),
         "overdue_sagas" => ("See the sagas", at(Page::Sagas).with("status", "overdue")),
         "late_consumer" | "late_reader" | "missing_consumer" | "consumer_paused" => {
             ("See the consumers", at(Page::Consumers))

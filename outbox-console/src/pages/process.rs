@@ -44,7 +44,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
         @if problems.is_empty() { (verdict(&trace)) }
         @for limit in &trace.search_limits { (parts::search_limit(request, limit)) }
         @if let Some(first) = trace.steps.iter().map(|step| step.at).min() {
-            section.card { p.muted { (found_by(&trace)) "It began at " (time(first)) "." } (flow(&trace, &problems)) }
+            section.card { p.muted { (found_by(&trace)) "It began at " (time(first)) ". Correlation id: " (process(&trace.correlation_id)) } (flow(&trace, &problems)) }
         }
         @if !trace.sagas.is_empty() { (card("Sagas", sagas::summaries(sagas))) }
         @if !trace.other_processes.is_empty() {
@@ -54,7 +54,7 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
     Ok(View {
         refresh: refreshes.then(|| (REFRESH_SECONDS, request.link())),
         tools: parts::refresh_switch(request, refreshes),
-        ..View::new(short(trace.correlation_id.trim()), body)
+        ..View::new(short(&trace.title()), body)
     })
 }
 

@@ -35,7 +35,7 @@ fn row(request: &Request, service: &str, schedule: &Schedule) -> [Markup; 6] {
         ScheduleState::Stopped => Tone::Plain,
         _ => Tone::Bad,
     };
-    let raise = parts::change(service, "raise").with("schedule", &schedule.name);
+    let change = |name| parts::change(service, name).with("schedule", &schedule.name);
     [
         html! { strong { (short(&schedule.name)) } small { (schedule.event_type) } },
         html! { code { (schedule.expression) } small { (schedule.time_zone) } },
@@ -45,6 +45,11 @@ fn row(request: &Request, service: &str, schedule: &Schedule) -> [Markup; 6] {
         },
         or_dash(schedule.last_at.map(time)),
         time(schedule.next_at),
-        html! { @if schedule.state == ScheduleState::Active { (action(request, "Raise now", &raise)) } },
+        html! {
+            div.actions {
+                @if schedule.state == ScheduleState::Active { (action(request, "Raise now", &change("raise"))) }
+                @if !schedule.is_declared { (action(request, "End", &change("end"))) }
+            }
+        },
     ]
 }

@@ -42,7 +42,7 @@ async fn each_role_is_enforced_on_each_route() {
     );
     assert_eq!(
         changes.join(" "),
-        "compensate complete did_not_happen discard fire happened pause raise requeue resume"
+        "compensate complete did_not_happen discard end fire happened pause raise requeue resume"
     );
     assert_eq!(scene.notes().await, notes);
 }

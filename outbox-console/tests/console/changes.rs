@@ -96,6 +96,43 @@ async fn sagas_calls_and_consumers_change_with_a_note<DB: TestDatabase>(fixture:
 }
 
 #[tokio::test]
+async fn a_schedule_is_ended_with_a_note() {
+    let scene = Scene::start(outbox_tests::sqlite().await, "trip.tickets").await;
+    scene.schedule().await;
+    let site = &scene.site;
+    let link = site.get("schedules").await.link("action=end");
+    site.post_as("viewer", &link, &[("reason", "none")])
+        .await
+        .check(403, &[]);
+    site.confirm(&link).await.check(200, &["has ended"]);
+    site.get("schedules")
+        .await
+        .check(200, &["No recurring events"]);
+    assert_eq!(scene.notes().await, 1);
+}
+
+#[tokio::test]
+async fn tenants_are_shown_without_payloads_and_select_messages() {
+    let scene = Scene::start(outbox_tests::sqlite().await, "trip.tickets").await;
+    for trip in ["emu", "wombat"] {
+        scene.book(trip).await;
+    }
+    let tenants = r#"INSERT INTO outbox_incident (kind, last_seen) VALUES ('tenants', '{"header": "club"}');
+        UPDATE outbox_parked_message SET headers = json_object('club', '<' || correlation_id, 'other', 'private')"#;
+    scene.fixture.run_sql(tenants).await;
+    let site = &scene.site;
+    for link in ["failures", "messages", "message?id=2"] {
+        let page = site.get_as("support", link).await;
+        assert!(!page.check(200, &["&lt;wombat"]).html.contains("private"));
+    }
+    let list = site.get("failures").await.link("tenant=%3Cwombat");
+    site.confirm(&site.get(&list).await.link("action=discard"))
+        .await;
+    let dead = "SELECT correlation_id FROM outbox_parked WHERE state = 'dead'";
+    assert_eq!(scene.fixture.texts(dead).await, ["emu"]);
+}
+
+#[tokio::test]
 async fn a_tick_is_raised_with_a_note() {
     let scene = Scene::start(outbox_tests::sqlite().await, "trip.tickets").await;
     scene.schedule().await;

@@ -163,3 +163,13 @@ async fn a_late_consumer_is_shown_under_the_stored_name_and_without_secrets() {
         );
     }
 }
+
+#[tokio::test]
+async fn the_search_for_an_aggregate_has_its_title() {
+    let scene = Scene::start(outbox_tests::sqlite().await, "trip.tickets").await;
+    scene.book("request-1").await;
+    let aggregate = "UPDATE outbox_message SET aggregate_type = 'Trip', aggregate_id = 't-7'";
+    scene.fixture.run_sql(aggregate).await;
+    let page = scene.site.get("process?id=t-7").await;
+    page.check(200, &["<title>Trip t-7", "Correlation id: ", "request-1"]);
+}

@@ -22,3 +22,4 @@ pub(crate) mod sagas;
 pub mod schedules;
 #[cfg(feature = "sequences")]
 pub mod sequences;
+mod tenants;

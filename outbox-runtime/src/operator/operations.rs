@@ -229,6 +229,16 @@ pub trait Operations: HasService + Debug + Send + Sync {
     /// See [`Outbox::raise_schedule`].
     async fn raise_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError>;
 
+    /// See [`Outbox::end_schedule`].
+    async fn end_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError>;
+
+    /// See [`Outbox::end_tenant_schedules`].
+    async fn end_tenant_schedules(
+        &self,
+        tenant: &str,
+        mode: Mode,
+    ) -> Result<Vec<String>, ScheduleError>;
+
     /// See [`Incidents::resolve`](crate::incidents::Incidents::resolve).
     async fn resolve_incident(
         &self,

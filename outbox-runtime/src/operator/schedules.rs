@@ -1,9 +1,13 @@
-//! Lists the schedules of recurring events, and raises a tick out of turn. Start with [`Outbox::list_schedules`].
+//! Lists the schedules of recurring events, raises a tick out of turn, and ends schedules. Start with
+//! [`Outbox::list_schedules`].
+
+mod end;
 
 use serde::Serialize;
 use time::OffsetDateTime;
 
 use super::mode::Mode;
+use super::tenants::NO_TENANTS;
 use crate::service::Service;
 use crate::store::{Advance, Backend, Error, OVERDUE_AFTER, RecurringRow, Signal, time_of_millis};
 use crate::unit_of_work::Outbox;
@@ -26,6 +30,8 @@ pub struct Schedule {
     pub event_type: String,
     /// Whether it ticks.
     pub state: ScheduleState,
+    /// Whether a running instance declares it. It can't be ended then.
+    pub is_declared: bool,
     /// The planned time of its last tick.
     #[serde(with = "time::serde::rfc3339::option")]
     pub last_at: Option<OffsetDateTime>,
@@ -63,7 +69,7 @@ impl ScheduleState {
     }
 }
 
-/// Why a tick was not raised.
+/// Why a tick was not raised, or a schedule was not ended.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum ScheduleError {
@@ -87,6 +93,19 @@ pub enum ScheduleError {
     /// The database failed.
     #[error(transparent)]
     Store(#[from] Error),
+    /// A running instance declares the schedule, and would store it again.
+    #[error(
+        "can't end the schedule {name:?}, because an instance declares it; remove its `App::recurring`, and try again \
+         30 seconds after the last such instance has stopped"
+    )]
+    #[non_exhaustive]
+    StillDeclared {
+        /// The schedule's name.
+        name: String,
+    },
+    /// No app of the service has declared [tenants](crate::Tenants).
+    #[error("{NO_TENANTS}")]
+    NoTenants,
 }
 
 impl<DB: Backend> Outbox<DB> {
@@ -154,15 +173,16 @@ impl Service {
             .collect())
     }
 
-    async fn raise_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError> {
-        let not_found = || ScheduleError::NotFound {
-            name: name.to_owned(),
-        };
-        let failed = |error| Error::database("raising a tick")(error);
-        let listed = self.list_schedules(name, 1).await?.pop();
-        let listed = listed
+    async fn find_schedule(&self, name: &str) -> Result<Schedule, ScheduleError> {
+        let first = self.list_schedules(name, 1).await?.pop();
+        first
             .filter(|schedule| schedule.name == name)
-            .ok_or_else(not_found)?;
+            .ok_or_else(|| not_found(name))
+    }
+
+    async fn raise_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError> {
+        let failed = |error| Error::database("raising a tick")(error);
+        let listed = self.find_schedule(name).await?;
         let Mode::Apply(note) = mode else {
             let now = self
                 .store
@@ -177,7 +197,7 @@ impl Service {
             .lock_recurring(connection, name)
             .await
             .map_err(failed)?;
-        let row = row.ok_or_else(not_found)?;
+        let row = row.ok_or_else(|| not_found(name))?;
         let now = self.store.current_time(connection).await.map_err(failed)?;
         let schedule = self.with_extra_tick(self.schedule(row.clone(), now), now)?;
         let mut advance = Advance::of(&row);
@@ -239,9 +259,16 @@ impl Service {
             time_zone: row.time_zone,
             event_type: row.event_type,
             state,
+            is_declared: row.declared_until.is_some_and(|end| end > now),
             last_at: row.last_at,
             next_at: row.next_at,
             problem: row.problem,
         }
+    }
+}
+
+fn not_found(name: &str) -> ScheduleError {
+    ScheduleError::NotFound {
+        name: name.to_owned(),
     }
 }

@@ -187,7 +187,7 @@ impl Store {
         Ok(names.into_iter().map(|name| (name.0, name.1)).collect())
     }
 
-    /// Returns parked and discarded messages, ordered by id.
+    /// Returns parked and discarded messages, ordered by id, without their tenants.
     pub(crate) async fn list_parked(
         &self,
         connection: &mut dyn Session,
@@ -310,6 +310,7 @@ impl FromRow for ParkedMessage {
             aggregate_id: row.read_lossy()?,
             sequence: row.read()?,
             correlation_id: row.read_lossy()?,
+            tenant: None,
             producer: row.read_lossy()?,
             occurred_at: read_exact_time(row)?,
             payload_bytes: row.read::<i64>()?.unsigned_abs(),

@@ -8,6 +8,9 @@ use super::{CauseId, Dialect, Error, Names, SqlResult, TransactionStore, TypedSt
 /// The migration that converts tables of format 1, which has used the numbers 1 to 7. It changes no other tables.
 const UPGRADE: i64 = 8;
 
+/// The migration that adds `outbox_incident`. Operators work without it.
+pub(super) const HISTORY_MIGRATION: i64 = 9;
+
 /// The migration that only `begin_once` needs.
 pub(crate) const REQUESTS_MIGRATION: i64 = 13;
 

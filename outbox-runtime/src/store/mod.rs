@@ -81,6 +81,7 @@ pub(crate) mod storable;
 mod stored_message;
 mod subscribers;
 mod subscriptions;
+mod tenants;
 #[cfg(feature = "testing")]
 mod testing;
 mod transaction;

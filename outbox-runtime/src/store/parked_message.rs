@@ -139,6 +139,9 @@ pub struct ParkedMessage {
     pub sequence: Option<i64>,
     /// The correlation id of the business process.
     pub correlation_id: Option<String>,
+    /// Its [tenant](crate::Tenants). `None` if it has none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tenant: Option<String>,
     /// The service that raised the event.
     pub producer: Option<String>,
     /// When the event occurred. `None` if the stored time is invalid.

@@ -161,17 +161,18 @@ impl Store {
             .await
     }
 
-    /// Counts up to `most` schedules that are overdue or invalid. Returns 0 without the table.
-    pub(crate) async fn count_overdue_recurring(
+    /// Returns up to `most` schedules that are overdue or invalid. Only the stopped ones have their name. Works without the
+    /// table.
+    pub(crate) async fn overdue_recurring(
         &self,
         connection: &mut dyn Session,
         most: i64,
-    ) -> SqlResult<i64> {
+    ) -> SqlResult<Vec<Option<String>>> {
         if !self.has_recurring(connection).await? {
-            return Ok(0);
+            return Ok(Vec::new());
         }
         let query = self.sql.recurring_overdue.query().bind(OVERDUE_AFTER);
-        query.bind(most).one(connection).await
+        query.bind(most).all(connection).await
     }
 
     /// Adds or replaces a schedule, unless a declaration has its lease. `times` are the next tick, and the time up to
@@ -235,7 +236,8 @@ impl Store {
         query.bind(lease).all(connection).await
     }
 
-    /// Removes the marks of invalid schedules, and the declared ones whose lease has ended `kept` ago.
+    /// Removes the marks of invalid schedules, and the declared ones whose lease has ended `kept` ago and whose event has
+    /// no listed handler.
     pub(crate) async fn maintain_recurring(
         &self,
         connection: &mut dyn Session,

@@ -63,6 +63,7 @@ statements! {
     retention_declare retention_declared retention_expire retention_skip broker_forget broker_read broker_relays
     broker_store routing_forget source_add source_read subscription_consumers event_last_id check_standbys
     subscription_resume activity_journal activity_probes event_ids event_index event_rows
+    parked_cause_ids parked_headers recurring_headers
     #[cfg(feature = "metrics")] parked_oldest_dead
     #[cfg(feature = "sequences")] sequence_advance
     #[cfg(feature = "sequences")] sequence_early

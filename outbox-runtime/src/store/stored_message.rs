@@ -186,7 +186,7 @@ impl StoredMessage {
 }
 
 /// Reads headers from JSON. Values that are not strings keep their JSON text.
-fn read_headers(json: &str) -> Result<BTreeMap<String, String>, String> {
+pub(super) fn read_headers(json: &str) -> Result<BTreeMap<String, String>, String> {
     let headers: Option<BTreeMap<String, Value>> =
         serde_json::from_str(json).map_err(|_| "`headers` is not a JSON object".to_owned())?;
     let as_text = |(name, value)| match value {

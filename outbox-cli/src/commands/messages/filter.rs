@@ -19,6 +19,9 @@ pub(crate) struct FilterArgs {
     /// Only this consumer; @relay for events that could not be published
     #[arg(long, value_name = "NAME")]
     consumer: Option<String>,
+    /// Only this tenant; case-sensitive
+    #[arg(long, value_name = "NAME")]
+    tenant: Option<String>,
     /// Only this event type
     #[arg(long, value_name = "TYPE")]
     event_type: Option<String>,
@@ -61,6 +64,7 @@ impl FilterArgs {
         let filter = with(filter, self.cause, ParkedFilter::cause_id);
         let filter = with(filter, self.error_contains.clone(), ParkedFilter::cause);
         let filter = with(filter, self.consumer.clone(), ParkedFilter::consumer);
+        let filter = with(filter, self.tenant.clone(), ParkedFilter::tenant);
         let filter = with(filter, self.event_type.clone(), ParkedFilter::event_type);
         let filter = with(
             filter,

@@ -118,6 +118,7 @@ impl Shown<'_> {
             ("cause", or_dash(message.cause_id)),
             ("waiting behind it", count(message.behind)),
         ];
+        fields.extend(message.tenant.clone().map(|tenant| ("tenant", tenant)));
         fields.extend(payload_fields(
             content.headers.as_deref(),
             &content.payload,

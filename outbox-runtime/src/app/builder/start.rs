@@ -89,6 +89,7 @@ impl Setup {
             .await
             .map_err(AppError::Database)?;
         if let Some(tenants) = self.service.tenants {
+            self.service.store_tenants(tenants).await;
             let own = handlers.as_ref().ok().filter(|_| self.with_consumers);
             tenant_check::warn_about_tenants(&self.service, tenants, own)
                 .await

@@ -1,5 +1,5 @@
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 use time::OffsetDateTime;
@@ -38,6 +38,9 @@ pub struct Cause {
     /// When one of them last failed.
     #[serde(with = "time::serde::rfc3339::option")]
     pub last_at: Option<OffsetDateTime>,
+    /// The [tenants](crate::Tenants) of the 100 oldest and the 100 newest messages.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub tenants: BTreeSet<String>,
     /// One of the messages.
     pub example_id: ParkedId,
     /// Its last error.
@@ -80,6 +83,8 @@ impl Service {
     pub(crate) async fn message_causes(&self, limit: u32) -> Result<Causes, DeadLetterError> {
         check_range("limit", limit, MAX_COUNT)?;
         let (mut connection, store) = (self.connection().await?, &*self.store);
+        let tenants = self.known_tenants(&mut *connection).await;
+        let tenants = tenants.map_err(Error::database(READING))?;
         let mut causes = BTreeMap::new();
         let mut after = (i64::MIN, String::new(), String::new());
         let has_more = loop {
@@ -105,6 +110,7 @@ impl Service {
                 retrying: 0,
                 first_at: None,
                 last_at: None,
+                tenants: BTreeSet::new(),
                 example_id: ParkedId::new(example_id),
                 example: example.unwrap_or_default(),
                 call,
@@ -113,6 +119,11 @@ impl Service {
             let (first_at, last_at) = times.map_err(Error::database(READING))?;
             cause.first_at = cause.first_at.into_iter().chain(first_at).min();
             cause.last_at = cause.last_at.max(last_at);
+            if let Some(tenants) = &tenants {
+                let found = store.cause_tenants(&mut *connection, tenants, &after).await;
+                let found = found.map_err(Error::database(READING))?;
+                cause.tenants.extend(found.into_values());
+            }
             match waits_for.as_str() {
                 "retry" => cause.retrying = count.unsigned_abs(),
                 _ => cause.dead = (cause.dead + count.unsigned_abs()).min(MAX_COUNT.into()),

@@ -1,4 +1,5 @@
 use crate::operator::note::NoteError;
+use crate::operator::tenants::NO_TENANTS;
 use crate::store::Error;
 
 pub(super) const READING: &str = "reading parked messages";
@@ -44,6 +45,9 @@ pub enum DeadLetterError {
     /// The database failed. Earlier chunks stay committed.
     #[error(transparent)]
     Store(#[from] Error),
+    /// The filter has a tenant, but no app of the service has declared [tenants](crate::Tenants).
+    #[error("{NO_TENANTS}")]
+    NoTenants,
 }
 
 pub(super) fn check_range(

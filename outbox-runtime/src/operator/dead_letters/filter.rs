@@ -28,6 +28,7 @@ const MAX_AGE: Duration = Duration::from_secs(1_000 * 366 * 24 * 3_600);
 #[must_use]
 pub struct ParkedFilter {
     pub(crate) criteria: Criteria,
+    pub(super) tenant: Option<String>,
     pub(super) is_bounded: bool,
 }
 
@@ -45,6 +46,7 @@ impl ParkedFilter {
                 states: vec![ParkedState::Dead],
                 ..Criteria::default()
             },
+            tenant: None,
             is_bounded: false,
         }
     }
@@ -91,6 +93,13 @@ impl ParkedFilter {
     /// Events that the relay could not publish.
     pub fn relay(self) -> Self {
         self.consumer(RELAY)
+    }
+
+    /// Messages of this [tenant](super::ParkedMessage::tenant). In a service without tenants, the filter fails with
+    /// [`DeadLetterError::NoTenants`].
+    pub fn tenant(mut self, tenant: impl Into<String>) -> Self {
+        self.tenant = Some(tenant.into());
+        self
     }
 
     /// Messages with this correlation id.
@@ -154,6 +163,7 @@ impl ParkedFilter {
             ("consumer", &criteria.consumer),
             ("correlation_id", &criteria.correlation_id),
             ("cause", &criteria.cause),
+            ("tenant", &self.tenant),
         ];
         for (parameter, text) in texts {
             if text.as_ref().is_some_and(|text| text.contains('\0')) {

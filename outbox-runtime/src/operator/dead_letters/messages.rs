@@ -1,6 +1,6 @@
 use serde::Serialize;
 
-use super::error::{DeadLetterError, check_range};
+use super::error::{DeadLetterError, READING, check_range};
 use super::filter::ParkedFilter;
 use super::run::{Run, Selection};
 use super::search::Search;
@@ -131,7 +131,7 @@ impl<DB: Backend> DeadLetters<DB> {
     /// # Cancel safety
     /// Cancel safe: it only reads.
     pub async fn count(&self, filter: &ParkedFilter) -> Result<u64, DeadLetterError> {
-        let mut search = Search::new(&self.outbox.inner, filter, i64::MIN)?;
+        let mut search = Search::new(&self.outbox.inner, filter, i64::MIN).await?;
         Ok(search.count(i64::MAX).await?)
     }
 
@@ -214,11 +214,17 @@ impl Service {
         check_range("limit", limit, MAX_PAGE)?;
         let after = after.map_or(i64::MIN, ParkedId::number);
         // One more message shows whether there is a next page.
-        let mut search = Search::new(self, filter, after)?.bounded(filter.is_bounded);
+        let mut search = Search::new(self, filter, after)
+            .await?
+            .bounded(filter.is_bounded);
         let mut messages = search.list(limit + 1).await?;
         let wanted = usize::try_from(limit).unwrap_or(usize::MAX);
         let has_more = messages.len() > wanted;
         messages.truncate(wanted);
+        let added = self
+            .add_tenants(&mut *self.connection().await?, &mut messages)
+            .await;
+        added.map_err(Error::database(READING))?;
         let next = match has_more {
             true => messages.last().map(|message| message.id),
             false => search.stopped_at().map(ParkedId::new),
@@ -245,7 +251,9 @@ impl Service {
             ids: &[number],
             criteria: &any.criteria,
         };
-        let Some(mut message) = store.list_parked(connection, &request).await?.pop() else {
+        let mut found = store.list_parked(connection, &request).await?;
+        self.add_tenants(connection, &mut found).await?;
+        let Some(mut message) = found.pop() else {
             return Ok(None);
         };
         // The message may have been published or handled in the meantime.

@@ -93,7 +93,9 @@ impl Service {
                 .map_err(Error::database(READING))?;
             selection.filter.criteria.as_of = Some(now);
             let filter = &selection.filter;
-            let mut search = Search::new(self, filter, i64::MIN)?.bounded(filter.is_bounded);
+            let mut search = Search::new(self, filter, i64::MIN)
+                .await?
+                .bounded(filter.is_bounded);
             let messages = search.errors(MAX_COUNT).await?;
             let count = messages.len() as u64;
             let has_stopped = search.stopped_at().is_some();

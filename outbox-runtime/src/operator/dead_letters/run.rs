@@ -222,7 +222,9 @@ impl RunState {
         }
         let filter = &self.selection.filter;
         let is_bounded = filter.is_bounded && self.mode == Mode::DryRun;
-        let mut search = Search::new(&self.service, filter, self.position)?.bounded(is_bounded);
+        let mut search = Search::new(&self.service, filter, self.position)
+            .await?
+            .bounded(is_bounded);
         if is_bounded && self.totals.done + self.totals.refused >= MAX_BOUNDED {
             let has_more = !search.list(1).await?.is_empty();
             return Ok((Vec::new(), has_more || search.stopped_at().is_some()));

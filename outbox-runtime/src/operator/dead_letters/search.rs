@@ -5,6 +5,7 @@ use futures_util::future::BoxFuture;
 
 use super::error::{DeadLetterError, READING};
 use super::filter::ParkedFilter;
+use crate::domain::Tenants;
 use crate::service::Service;
 use crate::store::{ConsumerNames, Criteria, Error, ParkedMessage, ParkedRequest, Session, Store};
 
@@ -30,6 +31,8 @@ type Query<T> = for<'a> fn(
 pub(super) struct Search<'a> {
     service: &'a Service,
     criteria: Criteria,
+    /// The tenant of the filter, and how to find it in a message.
+    tenant: Option<(&'a str, Tenants)>,
     /// The position of the last candidate. `None` at the end.
     after: Option<i64>,
     /// The number of candidates in the next step. A short page starts with few.
@@ -41,15 +44,24 @@ pub(super) struct Search<'a> {
 }
 
 impl<'a> Search<'a> {
-    pub(super) fn new(
+    pub(super) async fn new(
         service: &'a Service,
         filter: &'a ParkedFilter,
         after: i64,
     ) -> Result<Self, DeadLetterError> {
         filter.check()?;
+        let mut tenant = None;
+        if let Some(wanted) = filter.tenant.as_deref() {
+            let tenants = service
+                .known_tenants(&mut *service.connection().await?)
+                .await;
+            let tenants = tenants.map_err(Error::database(READING))?;
+            tenant = Some((wanted, tenants.ok_or(DeadLetterError::NoTenants)?));
+        }
         Ok(Self {
             service,
             criteria: filter.criteria.clone(),
+            tenant,
             after: Some(after),
             step: MAX_STEP,
             steps_left: None,
@@ -181,8 +193,12 @@ impl<'a> Search<'a> {
             false => self.steps_left.map(|steps| steps.saturating_sub(1)),
         };
         let ids = best.into_iter().filter_map(|(_, id)| id);
-        let ids = ids.filter(|&id| id > after && id <= furthest);
-        Ok(Some(ids.collect()))
+        let mut ids = Vec::from_iter(ids.filter(|&id| id > after && id <= furthest));
+        if let Some((wanted, tenants)) = &self.tenant {
+            let found = store.parked_tenants(connection, tenants, &ids).await?;
+            ids.retain(|id| found.get(id).is_some_and(|tenant| tenant == wanted));
+        }
+        Ok(Some(ids))
     }
 }
 

@@ -26,6 +26,9 @@ pub struct ConsumerStatus {
     /// It leaves out dead letters and what waits behind them, pauses, and early messages of sagas and streams. If the
     /// consumer can't receive its messages, it is the time without progress.
     pub delay: Duration,
+    /// The same without its parked messages.
+    #[serde(skip)]
+    pub(super) delay_at_broker: Duration,
     /// Set if no instance reads for the group.
     #[serde(skip)]
     pub(super) absence: Option<Absence>,
@@ -127,6 +130,7 @@ pub(super) fn consumers(
             paused,
             per_second: rate_of(Some(name), rates),
             delay: Duration::ZERO,
+            delay_at_broker: Duration::ZERO,
             absence: None,
             parked,
             handlers: own.map(|handler| describe(handler, list)).collect(),

@@ -76,6 +76,7 @@ impl Status {
             }
             let name = list.names.stored(&consumer.name);
             let mut delay = at_broker.get(name).copied().unwrap_or_default();
+            consumer.delay_at_broker = delay;
             if consumer.parked.total > 0 {
                 delay = delay.max(store.parked_delay(connection, list, name).await?);
             }

@@ -1,4 +1,4 @@
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use serde::Serialize;
@@ -53,8 +53,12 @@ pub struct Status {
     pub calls: CallCounts,
     /// The running sagas, by name.
     pub sagas: Vec<SagaCount>,
-    /// The [schedules](crate::schedules) that are overdue or invalid.
+    /// The [schedules](crate::schedules) that are overdue or invalid. A stopped one counts while a handler for its event
+    /// is listed.
     pub overdue_schedules: u64,
+    /// The names of the stopped ones among them.
+    #[serde(skip)]
+    pub(super) stopped_schedules: BTreeSet<String>,
     /// The open incidents.
     pub incidents: Vec<Incident>,
 }
@@ -198,7 +202,7 @@ impl Service {
         let parked = store.parked_summary(connection, FAILING).await?;
         let calls = self.read_calls(connection, 0, most).await?;
         let sagas = store.count_sagas(connection, most).await?;
-        let overdue_schedules = store.count_overdue_recurring(connection, most).await?;
+        let overdue_schedules = store.overdue_recurring(connection, most).await?;
         let calls =
             |counts: fn(&&UnsettledCall) -> bool| calls.iter().filter(counts).count() as u64;
         let shard = |(shard, position, owner)| ShardStatus {
@@ -232,7 +236,8 @@ impl Service {
                 retried: calls(|call| call.is_retried),
             },
             sagas: sagas.into_iter().map(SagaCount::new).collect(),
-            overdue_schedules: overdue_schedules.unsigned_abs(),
+            overdue_schedules: overdue_schedules.len() as u64,
+            stopped_schedules: overdue_schedules.into_iter().flatten().collect(),
             incidents: Vec::new(),
         };
         status.read_delays(store, connection, &list).await?;

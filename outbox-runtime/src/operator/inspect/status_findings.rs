@@ -7,6 +7,9 @@ use super::text::{command, duration, option};
 use super::{ConsumerStatus, Finding, HandlerState, ParkedCounts, ReaderStatus, Status};
 use crate::store::Role;
 
+/// Maximum number of stopped schedules that get their own finding.
+const MAX_NAMED: usize = 10;
+
 impl Status {
     /// The problems, critical ones first. A backlog is critical without a relay, or if it is older than `max_age`. So
     /// is a consumer with a longer [delay](ConsumerStatus::delay). A late reader of another service is only a warning.
@@ -17,7 +20,7 @@ impl Status {
         let mut findings = Vec::from_iter(incidents);
         findings.extend(self.backlog_finding(max_age));
         let late = self.consumers.iter().filter(|one| one.delay > max_age);
-        findings.extend(late.map(|one| self.delay_finding(one)));
+        findings.extend(late.map(|one| self.delay_finding(one, max_age)));
         findings.extend(
             self.late_readers(max_age)
                 .map(|one| self.reader_finding(one, max_age)),
@@ -47,18 +50,27 @@ impl Status {
             let remedy = self.command("sagas list --overdue");
             findings.push(Finding::warning("overdue_sagas", problem, remedy));
         }
-        if self.overdue_schedules > 0 {
-            let problem = format!(
-                "{} schedule(s) are overdue or invalid",
-                count(self.overdue_schedules)
-            );
-            findings.push(Finding::warning(
-                "overdue_schedules",
-                problem,
-                self.command("schedules list"),
-            ));
-        }
+        findings.extend(self.schedule_findings());
         findings.sort_by_key(|finding| !finding.is_critical);
+        findings
+    }
+
+    fn schedule_findings(&self) -> Vec<Finding> {
+        let finding = |problem, remedy| Finding::warning("overdue_schedules", problem, remedy);
+        let options = format!("--reason TEXT {}", option("--service", &self.service));
+        let stopped = self.stopped_schedules.iter().take(MAX_NAMED).map(|name| {
+            let end = command("schedules end", &[name], &options);
+            finding(
+                format!("the schedule {name} is overdue, and no running instance declares it"),
+                format!("start the program that declares it, or run `{end}` if it was removed"),
+            )
+        });
+        let mut findings = Vec::from_iter(stopped);
+        if self.overdue_schedules > findings.len() as u64 {
+            let schedules = count(self.overdue_schedules);
+            let problem = format!("{schedules} schedule(s) are overdue or invalid");
+            findings.push(finding(problem, self.command("schedules list")));
+        }
         findings
     }
 
@@ -99,9 +111,9 @@ impl Status {
         })
     }
 
-    fn delay_finding(&self, consumer: &ConsumerStatus) -> Finding {
+    fn delay_finding(&self, consumer: &ConsumerStatus, max_age: Duration) -> Finding {
         let is_degraded = self.instances.iter().any(|one| !one.health.is_empty());
-        let remedy = if consumer.state() == Some(HandlerState::Missing) {
+        let mut remedy = if consumer.state() == Some(HandlerState::Missing) {
             format!(
                 "start the program that has its handlers; see `{}`",
                 self.command("consumers list")
@@ -114,7 +126,41 @@ impl Status {
             "if the delay does not fall, start more instances or speed up the handlers".to_owned()
         };
         let (name, delay) = (&consumer.name, duration(consumer.delay));
-        Finding::critical("late_consumer", format!("{name} is {delay} late"), remedy)
+        let mut problem = format!("{name} is {delay} late");
+        if let Some(cause) = self.shared_backlog(consumer, max_age) {
+            problem = format!("{problem}, {cause}");
+            remedy = "if a job has raised these events, see `recurring.md#many-items` in the book; otherwise, start more \
+                      instances or speed up the handlers"
+                .to_owned();
+        }
+        Finding::critical("late_consumer", problem, remedy)
+    }
+
+    /// Says whose messages fill the group's queue, if the consumer is late at the broker and shares the queue.
+    ///
+    /// The broker delivers the oldest messages first, so the handled ones are a sample of the backlog. Consumers of the
+    /// same event have similar rates, and are named together.
+    fn shared_backlog(&self, consumer: &ConsumerStatus, max_age: Duration) -> Option<String> {
+        let is_late = |one: &ConsumerStatus| one.delay_at_broker > max_age;
+        let is_active = |one: &ConsumerStatus| {
+            one.paused.is_none() && one.state() == Some(HandlerState::Running)
+        };
+        let active = self.consumers.iter().filter(|one| is_active(one));
+        let rates = active
+            .clone()
+            .filter(|one| is_late(one))
+            .map(|one| one.per_second);
+        let highest = rates.fold(0.0, f64::max);
+        let is_busy = |one: &ConsumerStatus| is_late(one) && one.per_second > highest / 2.0;
+        let (busy, others): (Vec<_>, Vec<_>) = active.partition(|one| is_busy(one));
+        if !is_late(consumer) || !is_active(consumer) || busy.is_empty() || others.is_empty() {
+            return None;
+        }
+        if is_busy(consumer) {
+            return Some("and other consumers can wait behind its backlog".to_owned());
+        }
+        let names = Vec::from_iter(busy.iter().map(|one| one.name.as_str()));
+        Some(format!("behind the backlog of {}", names.join(", ")))
     }
 
     fn late_readers(&self, max_age: Duration) -> impl Iterator<Item = &ReaderStatus> {

@@ -204,6 +204,18 @@ impl<DB: Backend> Operations for Outbox<DB> {
         Outbox::raise_schedule(self, name, mode).await
     }
 
+    async fn end_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError> {
+        Outbox::end_schedule(self, name, mode).await
+    }
+
+    async fn end_tenant_schedules(
+        &self,
+        tenant: &str,
+        mode: Mode,
+    ) -> Result<Vec<String>, ScheduleError> {
+        Outbox::end_tenant_schedules(self, tenant, mode).await
+    }
+
     async fn resolve_incident(
         &self,
         kind: IncidentKind,

@@ -9,7 +9,7 @@ use uuid::Uuid;
 use super::database::{Database, ServiceError};
 use crate::domain::{MessageId, Shard};
 use crate::handler::HandlerRegistration;
-use crate::store::{Claim, FlowEvent, ParkedMessage, Receipt, Subscription};
+use crate::store::{CallState, Claim, FlowEvent, ParkedMessage, Receipt, Subscription};
 
 /// Whether an event has left the outbox.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -89,6 +89,16 @@ pub struct TracedCall {
     pub name: String,
     /// `not_sent`, `running`, `unknown`, `answered` or `settled`.
     pub state: &'static str,
+}
+
+impl TracedCall {
+    /// The state in texts for people. `not_sent` is "no effect", because it includes a call that the provider rejected.
+    pub fn shown_state(&self) -> &'static str {
+        match self.state == CallState::NotSent.as_str() {
+            true => "no effect",
+            false => self.state,
+        }
+    }
 }
 
 impl PublishState {

@@ -42,6 +42,9 @@ pub struct Trace {
     pub is_truncated: bool,
     /// The services that were left out.
     pub unreachable: Vec<UnreachableService>,
+    /// The spelling of the requested id that matched.
+    #[serde(skip)]
+    pub(super) matched_id: String,
     /// What is stuck in the other processes.
     #[serde(skip)]
     pub(super) other_problems: Vec<TraceProblem>,
@@ -203,6 +206,23 @@ impl Services {
 }
 
 impl Trace {
+    /// What was requested, for people: an aggregate such as `Order 17`, a saga, or else the correlation id.
+    pub fn title(&self) -> String {
+        let id = &self.matched_id;
+        let mut own = self
+            .steps
+            .iter()
+            .filter(|step| step.aggregate_id.as_ref() == Some(id));
+        match (
+            self.found_by,
+            own.find_map(|step| step.aggregate_type.as_deref()),
+        ) {
+            (Some(FoundBy::AggregateId), kind) => format!("{} {id}", kind.unwrap_or("Aggregate")),
+            (Some(FoundBy::SagaId), _) => format!("Saga {id}"),
+            _ => self.correlation_id.trim().to_owned(),
+        }
+    }
+
     /// The [name for people](crate::operations::Operations::shown_name) of one of its services.
     pub fn shown_name<'a>(&'a self, service: &'a str) -> &'a str {
         self.shown_names

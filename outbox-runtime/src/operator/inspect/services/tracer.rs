@@ -72,6 +72,7 @@ impl<'a> Tracer<'a> {
         Ok(Trace {
             correlation_id: self.correlation_id.to_owned(),
             found_by: self.process.found_by,
+            matched_id: self.process.matched_id.clone(),
             branch_of: self.branch.map(|branch| branch.aggregate_id.to_owned()),
             search_limits: self.process.limits.clone(),
             steps: into_tree(self.steps),

@@ -1,11 +1,11 @@
--- ?1 the delay from which a tick is overdue, ?2 maximum count. Counts the overdue and the invalid schedules, without
--- declarations that no instance has.
-SELECT count(*)
-FROM (
-    SELECT 1 FROM outbox_recurring
-    WHERE problem IS NULL AND next_at < CAST(unixepoch('subsec') * 1000 AS INTEGER) - ?1
-        AND (declared_until IS NULL OR declared_until > CAST(unixepoch('subsec') * 1000 AS INTEGER))
-    UNION ALL
-    SELECT 1 FROM outbox_recurring WHERE problem IS NOT NULL
-    LIMIT ?2
-) AS late
+-- ?1 the delay from which a tick is overdue, ?2 maximum number of rows. Returns a row for each overdue or invalid
+-- schedule: its name if no instance declares it any more, or else NULL. Such a one needs a listed handler.
+SELECT CASE WHEN declared_until <= CAST(unixepoch('subsec') * 1000 AS INTEGER) THEN name END
+FROM outbox_recurring
+WHERE problem IS NULL AND next_at < CAST(unixepoch('subsec') * 1000 AS INTEGER) - ?1
+    AND (declared_until IS NULL OR declared_until > CAST(unixepoch('subsec') * 1000 AS INTEGER) OR event_type IN (
+        SELECT event_type FROM inbox_consumer WHERE ended_at IS NULL OR consumer LIKE '@group:%'
+    ))
+UNION ALL
+SELECT NULL FROM outbox_recurring WHERE problem IS NOT NULL
+LIMIT ?2

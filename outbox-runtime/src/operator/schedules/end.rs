@@ -1,0 +1,143 @@
+//! Ends one schedule, or those of a tenant.
+
+use super::{Schedule, ScheduleError, not_found};
+use crate::domain::Tenants;
+use crate::operator::mode::Mode;
+use crate::service::Service;
+use crate::store::{Backend, Error, NoteRow};
+use crate::unit_of_work::{Outbox, retry};
+
+/// The number of schedules in one query, and in one transaction.
+const CHUNK: usize = 200;
+
+impl<DB: Backend> Outbox<DB> {
+    /// Deletes a schedule, and returns it. Its due ticks are not raised; those that were raised are still handled.
+    ///
+    /// # Errors
+    /// [`ScheduleError`] if the schedule does not exist, a running instance declares it, or the database fails.
+    ///
+    /// # Cancel safety
+    /// A cancelled call has its whole effect or none.
+    pub async fn end_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError> {
+        self.inner.end_schedule(name, mode).await
+    }
+
+    /// Like [`end_schedule`](Self::end_schedule), for all schedules of `raise_every` whose headers name this
+    /// [tenant](crate::Tenants). Returns their names.
+    ///
+    /// # Errors
+    /// [`ScheduleError`] if the service has no tenants, or the database fails.
+    ///
+    /// # Cancel safety
+    /// Each transaction ends up to 200 schedules. After an error or a cancellation, another call ends the rest.
+    pub async fn end_tenant_schedules(
+        &self,
+        tenant: &str,
+        mode: Mode,
+    ) -> Result<Vec<String>, ScheduleError> {
+        self.inner.end_tenant_schedules(tenant, mode).await
+    }
+}
+
+impl Service {
+    async fn end_schedule(&self, name: &str, mode: Mode) -> Result<Schedule, ScheduleError> {
+        let listed = unless_declared(self.find_schedule(name).await?)?;
+        let Mode::Apply(note) = mode else {
+            return Ok(listed);
+        };
+        let mut transaction = self.begin_write().await?;
+        let (connection, store) = (transaction.connection(), &*self.store);
+        let row = store.lock_recurring(connection, name).await;
+        let row = row.map_err(failed)?.ok_or_else(|| not_found(name))?;
+        let now = store.current_time(connection).await.map_err(failed)?;
+        let schedule = unless_declared(self.schedule(row, now))?;
+        store
+            .remove_recurring(connection, name)
+            .await
+            .map_err(failed)?;
+        let note = note.row(self.clock.new_id());
+        store
+            .add_note(connection, "end_schedule", name, note)
+            .await
+            .map_err(failed)?;
+        transaction.commit().await?;
+        Ok(schedule)
+    }
+
+    async fn end_tenant_schedules(
+        &self,
+        tenant: &str,
+        mode: Mode,
+    ) -> Result<Vec<String>, ScheduleError> {
+        let (mut connection, store) = (self.connection().await?, &*self.store);
+        let tenants = self.known_tenants(&mut *connection).await.map_err(failed)?;
+        let tenants = tenants.ok_or(ScheduleError::NoTenants)?;
+        let has_table = store
+            .has_recurring(&mut *connection)
+            .await
+            .map_err(failed)?;
+        let (mut names, mut next) = (Vec::new(), has_table.then(String::new));
+        while let Some(from) = next {
+            let rows = store.recurring_tenants(&mut *connection, &tenants, &from, CHUNK + 1);
+            let rows = rows.await.map_err(failed)?;
+            next = rows.get(CHUNK).map(|(name, _)| name.clone());
+            let rows = rows.into_iter().take(CHUNK);
+            names.extend(rows.filter_map(|(name, own)| (own? == tenant).then_some(name)));
+        }
+        drop(connection);
+        let Mode::Apply(note) = mode else {
+            return Ok(names);
+        };
+        let (mut ended, note) = (Vec::new(), note.row(self.clock.new_id()));
+        for chunk in names.chunks(CHUNK) {
+            ended.extend(retry(|| self.end_chunk(chunk, &tenants, tenant, note)).await?);
+        }
+        Ok(ended)
+    }
+
+    async fn end_chunk(
+        &self,
+        names: &[String],
+        tenants: &Tenants,
+        tenant: &str,
+        note: NoteRow<'_>,
+    ) -> Result<Vec<String>, Error> {
+        let mut transaction = self.begin_write().await?;
+        let (connection, store) = (transaction.connection(), &*self.store);
+        let mut ended = Vec::new();
+        for name in names {
+            // If tenants share their keys, another one can have replaced the schedule.
+            store
+                .lock_recurring(connection, name)
+                .await
+                .map_err(failed)?;
+            let locked = store.recurring_tenants(connection, tenants, name, 1).await;
+            if locked.map_err(failed)? == [(name.clone(), Some(tenant.to_owned()))] {
+                store
+                    .remove_recurring(connection, name)
+                    .await
+                    .map_err(failed)?;
+                ended.push(name.clone());
+            }
+        }
+        store
+            .add_note(connection, "end_tenant_schedules", tenant, note)
+            .await
+            .map_err(failed)?;
+        transaction.commit().await?;
+        Ok(ended)
+    }
+}
+
+fn unless_declared(schedule: Schedule) -> Result<Schedule, ScheduleError> {
+    match schedule.is_declared {
+        true => Err(ScheduleError::StillDeclared {
+            name: schedule.name,
+        }),
+        false => Ok(schedule),
+    }
+}
+
+fn failed(error: sqlx::Error) -> Error {
+    Error::database("ending a schedule")(error)
+}

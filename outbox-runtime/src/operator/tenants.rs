@@ -1,0 +1,66 @@
+//! Lets tools that have only the database know the tenants of a service.
+
+use tracing::warn;
+
+use crate::domain::Tenants;
+use crate::error::error_text;
+use crate::service::Service;
+use crate::store::{Error, ParkedMessage, Session, SqlResult};
+use crate::unit_of_work::retry;
+
+/// The text of the errors for a tenant in a service that has none.
+pub(super) const NO_TENANTS: &str = "can't select a tenant, because the tenant header of this service is unknown; select \
+                                     a service that has tenants, or start its app, which stores the header's name";
+
+impl Service {
+    /// A failure is only logged, because the app does not need the row.
+    pub(crate) async fn store_tenants(&self, tenants: &Tenants) {
+        let store = || async {
+            let mut writing = self.write_connection().await?;
+            let stored = self
+                .store
+                .store_tenants(writing.connection(), tenants)
+                .await;
+            stored.map_err(Error::database("storing the tenant header"))?;
+            writing.finish().await
+        };
+        if let Err(error) = retry(store).await {
+            let reason = error_text::of_error(&error);
+            warn!(
+                reason,
+                "can't store the tenant header, so the `outbox` command may show no tenants"
+            );
+        }
+    }
+
+    /// The declaration of this program, or else the stored one.
+    pub(super) async fn known_tenants(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<Option<Tenants>> {
+        match self.tenants {
+            Some(tenants) => Ok(Some(tenants.clone())),
+            None => self.store.stored_tenants(connection).await,
+        }
+    }
+
+    pub(super) async fn add_tenants(
+        &self,
+        connection: &mut dyn Session,
+        messages: &mut [ParkedMessage],
+    ) -> SqlResult<()> {
+        if !messages.is_empty()
+            && let Some(tenants) = self.known_tenants(connection).await?
+        {
+            let ids = Vec::from_iter(messages.iter().map(|message| message.id.number()));
+            let mut found = self
+                .store
+                .parked_tenants(connection, &tenants, &ids)
+                .await?;
+            for message in messages {
+                message.tenant = found.remove(&message.id.number());
+            }
+        }
+        Ok(())
+    }
+}

@@ -19,3 +19,11 @@ CREATE TABLE invoices (
 );
 ALTER TABLE invoices ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY;
 CREATE POLICY own_rows ON invoices USING (tenant = current_setting('app.tenant'));
+
+CREATE TABLE closings (
+    tenant text   NOT NULL DEFAULT current_setting('app.tenant') REFERENCES tenants,
+    day    date   NOT NULL,
+    cents  bigint NOT NULL
+);
+ALTER TABLE closings ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY;
+CREATE POLICY own_rows ON closings USING (tenant = current_setting('app.tenant'));

@@ -7,7 +7,7 @@ pub struct DayEnded {}
 #[idempotent_handler(consumer = "billing.book", key = "{message_id}")]
 async fn book(tick: Envelope<DayEnded>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     sqlx::query("UPDATE invoices SET booked_on = $1 WHERE booked_on IS NULL")
-        .bind(tick.metadata.occurred_at.date())
+        .bind(tick.metadata.local_time()?.date())
         .execute(uow.connection().await?)
         .await?;
     Ok(())

@@ -10,6 +10,10 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::recurring::Cron;
 use sqlx::{PgPool, Postgres};
 
+#[cfg(test)]
+#[path = "year.rs"]
+mod slow;
+
 type BoxError = Box<dyn std::error::Error + Send + Sync>;
 
 #[value_object(id)]
@@ -85,7 +89,7 @@ async fn end_day(
     let query = sqlx::query_scalar("SELECT name FROM tenants");
     let tenants: Vec<String> = query.fetch_all(uow.connection().await?).await?;
     for tenant in tenants {
-        let day = tick.metadata.occurred_at.date().to_string();
+        let day = tick.metadata.local_time()?.date().to_string();
         uow.raise_for_tenant(&tenant, ClosingDue { day })?;
     }
     Ok(())
@@ -94,11 +98,16 @@ async fn end_day(
 
 #[idempotent_handler(consumer = "days.close", key = "{event.day}")]
 async fn close_day(
-    _: Envelope<ClosingDue>,
+    event: Envelope<ClosingDue>,
     uow: &mut UnitOfWork<'_, Postgres>,
 ) -> Result<(), BoxError> {
     let query = sqlx::query_as("SELECT count(*), coalesce(sum(cents), 0)::bigint FROM invoices");
     let (invoices, cents): (i64, i64) = query.fetch_one(uow.connection().await?).await?;
+    sqlx::query("INSERT INTO closings (day, cents) VALUES ($1::date, $2)")
+        .bind(&event.day)
+        .bind(cents)
+        .execute(uow.connection().await?)
+        .await?;
     println!(
         "{}: {invoices} invoices, {cents} cents",
         uow.tenant().unwrap_or_default()

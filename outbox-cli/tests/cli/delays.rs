@@ -64,7 +64,7 @@ async fn a_backlog_is_late_until_it_is_handled() {
         if !has_table {
             fixture
                 .run_sql("DROP TABLE inbox_delay;
-         DROP TABLE outbox_retention; DROP TABLE outbox_broker; DROP TABLE inbox_source; DELETE FROM outbox_migration WHERE version >= 17")
+         DROP TABLE outbox_retention; DROP TABLE outbox_broker; DROP TABLE inbox_source; DROP TABLE outbox_tenancy; DELETE FROM outbox_migration WHERE version >= 17")
                 .await;
         }
         send(&fixture, "p-1", "wait:").await;

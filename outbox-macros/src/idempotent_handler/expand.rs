@@ -343,13 +343,15 @@ fn key_template(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
         return quote!(::core::option::Option::None);
     }
     let (text, without_values) = (handler.literal.value(), handler.template.without_values());
+    let is_shared = handler.is_key_shared;
     let can_collide =
-        !(handler.is_key_shared || key_has(handler, "event_type") || key_has(handler, "sequence"));
+        !(is_shared || key_has(handler, "event_type") || key_has(handler, "sequence"));
     quote! {
         ::core::option::Option::Some(#runtime::KeyTemplate {
             text: #text,
             without_values: #without_values,
             can_collide: #can_collide,
+            is_shared: #is_shared,
         })
     }
 }

@@ -5,6 +5,7 @@ use super::context::{ContextError, MessageContext, check_header};
 use super::envelope::Metadata;
 use super::forward::SOURCE_TIME_HEADER;
 use super::republished::REPUBLISH_HEADERS;
+use super::tick::{SCHEDULE_HEADER, TICK_DAY_HEADER};
 
 /// The header with the id of a replay and the publish time in Unix milliseconds. `replay_held.sql` counts it.
 pub(crate) const REPLAY_HEADER: &str = "outboxreplay";
@@ -13,6 +14,7 @@ pub(crate) const REPLAY_HEADER: &str = "outboxreplay";
 pub(crate) fn is_reserved_header(name: &str) -> bool {
     REPUBLISH_HEADERS.contains(&name)
         || [CHAIN_HEADER, REPLAY_HEADER, SOURCE_TIME_HEADER].contains(&name)
+        || [SCHEDULE_HEADER, TICK_DAY_HEADER].contains(&name)
 }
 
 /// The names of the headers that the events of a handler inherit from its message.

@@ -45,6 +45,6 @@ pub(crate) use shard::part_of;
 pub use shard::{SHARDS, Shard, shard_of};
 pub(crate) use tenants::{Isolation, KeyScope};
 pub use tenants::{KeyedEvent, Tenants};
-pub(crate) use tick::{SCHEDULE_TYPE, tick_id};
+pub(crate) use tick::{SCHEDULE_HEADER, SCHEDULE_TYPE, TICK_DAY_HEADER, tick_id};
 pub(crate) use trace::TraceContext;
 pub(crate) use unadded::{FirstEvent, Stamp, Unadded};

@@ -9,8 +9,24 @@ use super::envelope::{MessageId, Metadata};
 /// The aggregate type of a tick. Its aggregate id is the schedule's name, and its sequence the planned Unix second.
 /// `recurring_raise.sql` has it too.
 pub(crate) const SCHEDULE_TYPE: &str = "outbox.schedule";
+/// The header of a tick with the time zone of its schedule, a space, and the expression. `recurring_raise.sql` sets it.
+pub(crate) const SCHEDULE_HEADER: &str = "outboxschedule";
+/// The header of all events that follow from a tick, with the tick's local day.
+pub(crate) const TICK_DAY_HEADER: &str = "outboxtickday";
 
 impl Metadata {
+    /// The name of the schedule, if the event is a tick.
+    pub(crate) fn schedule(&self) -> Option<&str> {
+        let schedule = self.aggregate.as_ref()?;
+        (schedule.aggregate_type == SCHEDULE_TYPE).then_some(&schedule.aggregate_id)
+    }
+
+    /// Whether the event follows from a tick, and the ticks of other days can lead to the same key.
+    pub(crate) fn lacks_tick_day(&self, key: &str) -> bool {
+        let day = self.headers.get(TICK_DAY_HEADER);
+        day.is_some_and(|day| !key.contains(day))
+    }
+
     /// When the event was planned, if it is a tick.
     pub(crate) fn planned_at(&self) -> Option<OffsetDateTime> {
         let schedule = self.aggregate.as_ref()?;

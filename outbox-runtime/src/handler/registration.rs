@@ -75,6 +75,8 @@ pub struct KeyTemplate {
     /// Whether events of other types can have the same key by mistake. They can't if the key contains the event's type
     /// or sequence, and it is no mistake with `shared_key`.
     pub can_collide: bool,
+    /// Whether the attribute has `shared_key`.
+    pub is_shared: bool,
 }
 
 impl HandlerRegistration {

@@ -86,12 +86,15 @@ impl<'a> KeyedMessage<'a> {
         (has_values && !scope.is_empty()).then(|| registration.plain_key_of(self.message).ok())?
     }
 
-    /// Reports a duplicate whose key belongs to an event of another type. The report stays until the process ends.
+    /// Reports a duplicate whose key belongs to an event of another type, until the process ends, or of another tick.
     pub(super) async fn report_collision(
         self,
         context: &Context,
         transaction: &mut WriteTransaction,
     ) -> Result<(), Error> {
+        if self.lacks_tick_day() {
+            Box::pin(self.report_repeated_key(context, transaction.connection())).await?;
+        }
         let (registration, consumer) = (self.handler.registration, self.handler.name);
         let can_collide = registration.template.is_some_and(|key| key.can_collide);
         if !can_collide

@@ -55,6 +55,7 @@ mod sagas;
 #[cfg(feature = "sequences")]
 mod sequence;
 mod subscription;
+mod ticks;
 mod typed;
 
 pub use crate::handler::States;

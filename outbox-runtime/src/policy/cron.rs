@@ -5,7 +5,7 @@ use std::fmt;
 use croner::parser::{CronParser, FixedTimeRule};
 use jiff::tz::{TimeZone, TimeZoneDatabase};
 use jiff::{Timestamp, ZonedDateTime};
-use time::OffsetDateTime;
+use time::{OffsetDateTime, UtcOffset};
 
 const MAX_BYTES: usize = 200;
 /// Missed ticks are counted up to this number.
@@ -144,6 +144,29 @@ impl Cron {
     /// The first tick after a time, in UTC. Returns `None` after the year 4999.
     pub fn next_after(&self, time: OffsetDateTime) -> Option<OffsetDateTime> {
         OffsetDateTime::from_unix_timestamp(self.after(time.unix_timestamp())?).ok()
+    }
+
+    /// The time of a tick in the schedule's zone.
+    ///
+    /// In Greenland, the hour that daylight saving time skips ends at midnight. A tick from that hour keeps the former
+    /// offset, so that it stays on its day.
+    pub(crate) fn local_time(&self, tick: OffsetDateTime) -> Option<OffsetDateTime> {
+        let with_offset_at = |second| {
+            let offset = self.zone.to_offset(Timestamp::from_second(second).ok()?);
+            tick.checked_to_offset(UtcOffset::from_whole_seconds(offset.seconds()).ok()?)
+        };
+        let second = tick.unix_timestamp();
+        let (local, former) = (with_offset_at(second)?, with_offset_at(second - 1)?);
+        let is_in_expression = || {
+            let without_gaps = Self {
+                zone: TimeZone::UTC,
+                ..self.clone()
+            };
+            let shown = local.replace_offset(UtcOffset::UTC).unix_timestamp();
+            without_gaps.at_or_before(shown) == Some(shown)
+        };
+        let is_moved = former.date() < local.date() && !is_in_expression();
+        Some(if is_moved { former } else { local })
     }
 
     fn after(&self, second: i64) -> Option<i64> {

@@ -7,6 +7,7 @@
 // same transaction. `declared.rs` keeps the schedules of the program in the table. `policy/cron.rs` has the calendar.
 
 mod declared;
+mod local_time;
 mod task;
 mod ticks;
 

@@ -51,8 +51,25 @@ pub(crate) fn on_event<S: On<E>, E: DomainEvent>(
             method(&mut state, event, &mut context, states)?;
             return finish(&state, context, Next::Complete);
         }
-        _ if S::REGISTRATION.ignores_after_end => {
+        (_, Some(Method::Start(_)), _) if event.metadata.schedule().is_some() => (
+            Refusal::TooLate,
+            format!(
+                "has ended, so this tick of {name} can't start it; add `restartable = true` and requeue the message, or \
+                 end the schedule"
+            ),
+        ),
+        (_, method, _) if S::REGISTRATION.ignores_after_end => {
             resume::<S>(row.clone())?;
+            if matches!(method, Some(Method::Start(_))) && event.metadata.lacks_tick_day(&row.id) {
+                tracing::warn!(
+                    parent: log_parent(),
+                    saga = row.saga,
+                    id = row.id,
+                    event_type = name,
+                    "an event of a recurring job can't start its saga again; put the day into the saga's id, or add \
+                     `restartable = true`"
+                );
+            }
             tracing::info!(
                 parent: log_parent(),
                 saga = row.saga,

@@ -13,10 +13,12 @@ mod transaction;
 mod unannounced;
 mod write_connection;
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::Deref;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
+use std::time::Instant;
 
 use tokio::sync::{Mutex, Semaphore};
 
@@ -42,6 +44,8 @@ pub(crate) struct Shared {
     pub(crate) pool_state: Arc<PoolState>,
     pub(crate) propagated: PropagatedHeaders,
     pub(crate) tenants: Option<&'static Tenants>,
+    /// When the work without a tenant of each consumer, and of requests, is checked again.
+    pub(crate) policy_checks: std::sync::Mutex<BTreeMap<Option<&'static str>, Instant>>,
     pub(crate) clock: Clock,
     pub(crate) test_time: TestTime,
     metrics: Metrics,
@@ -77,6 +81,7 @@ impl Service {
             propagated,
             tenants,
             clock,
+            policy_checks: std::sync::Mutex::default(),
             test_time: TestTime::default(),
             signals: Signals::default(),
             unannounced: Unannounced::default(),

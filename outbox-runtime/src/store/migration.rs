@@ -8,9 +8,6 @@ use super::{CauseId, Dialect, Error, Names, SqlResult, TransactionStore, TypedSt
 /// The migration that converts tables of format 1, which has used the numbers 1 to 7. It changes no other tables.
 const UPGRADE: i64 = 8;
 
-/// The migration that adds `outbox_incident`. Operators work without it.
-pub(super) const HISTORY_MIGRATION: i64 = 9;
-
 /// The migration that only `begin_once` needs.
 pub(crate) const REQUESTS_MIGRATION: i64 = 13;
 
@@ -28,6 +25,9 @@ pub(crate) const DELAYS_MIGRATION: i64 = 17;
 
 /// The migration with which the processes of a service share their settings.
 pub(crate) const SETTINGS_MIGRATION: i64 = 18;
+
+/// The migration with which operators see tenants.
+pub(crate) const TENANCY_MIGRATION: i64 = 19;
 
 /// A migration of the outbox tables.
 ///
@@ -218,7 +218,8 @@ impl<DB: MigrationStore> TypedStore<DB> {
             | SUBSCRIPTIONS_MIGRATION
             | RECURRING_MIGRATION
             | DELAYS_MIGRATION
-            | SETTINGS_MIGRATION => false,
+            | SETTINGS_MIGRATION
+            | TENANCY_MIGRATION => false,
             _ => true,
         };
         let mut versions = DB::MIGRATIONS.iter().map(|one| one.0);

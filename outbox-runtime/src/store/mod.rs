@@ -84,6 +84,7 @@ mod subscriptions;
 mod tenants;
 #[cfg(feature = "testing")]
 mod testing;
+mod ticks;
 mod transaction;
 mod typed_id;
 mod value;

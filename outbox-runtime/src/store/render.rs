@@ -1,5 +1,5 @@
 /// The tables and other objects of an outbox. SQL files contain these names without schema and prefix.
-const OBJECTS: [&str; 47] = [
+const OBJECTS: [&str; 48] = [
     "outbox_migration",
     "outbox_lease",
     "outbox_lease_ended",
@@ -9,6 +9,7 @@ const OBJECTS: [&str; 47] = [
     "inbox_delay",
     "inbox_source",
     "outbox_broker",
+    "outbox_tenancy",
     "outbox_retention",
     "outbox_shard",
     "outbox_slot",

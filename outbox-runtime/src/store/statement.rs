@@ -57,12 +57,12 @@ statements! {
     payload_page migration_newest flow_branch waiting_samples tenant_rows tenant_schedules tenant_plain_keys
     recurring_advance recurring_due recurring_expire recurring_list recurring_lock recurring_next recurring_overdue
     recurring_put recurring_raise recurring_remove recurring_renew recurring_samples recurring_unmark
-    recurring_payloads testing_advance_parked testing_end_declarations
+    recurring_calendar recurring_foreign recurring_payloads testing_advance_parked testing_end_declarations
     delay_absent delay_current delay_expire delay_history delay_parked delay_store
     activity_handled call_messages event_content flow_parked parked_calls parked_cause_times service_name
     retention_declare retention_declared retention_expire retention_skip broker_forget broker_read broker_relays
     broker_store routing_forget source_add source_read subscription_consumers event_last_id check_standbys
-    subscription_resume activity_journal activity_probes event_ids event_index event_rows
+    tenancy_read tenancy_store subscription_resume activity_journal activity_probes event_ids event_index event_rows
     parked_cause_ids parked_headers recurring_headers
     #[cfg(feature = "metrics")] parked_oldest_dead
     #[cfg(feature = "sequences")] sequence_advance

@@ -2,23 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use serde::{Deserialize, Serialize};
-
-use super::migration::HISTORY_MIGRATION;
+use super::migration::TENANCY_MIGRATION;
 use super::row::{FromRow, RowReader};
 use super::stored_message::read_headers;
 use super::{Cause, Session, SqlResult, Store, classify};
 use crate::domain::{SCHEDULE_TYPE, Tenants};
-
-/// The `kind` of the row in `outbox_incident` that has the [`StoredTenants`].
-const TENANTS_ROW: &str = "tenants";
-
-/// What a tool needs of the declaration.
-#[derive(Serialize, Deserialize)]
-struct StoredTenants {
-    header: String,
-    default: Option<String>,
-}
 
 /// A row of `parked_headers.sql`.
 struct ParkedHeaders {
@@ -34,16 +22,15 @@ impl Store {
         &self,
         connection: &mut dyn Session,
     ) -> SqlResult<Option<Tenants>> {
-        let rows = match self.newest_migration(connection).await {
-            Ok(HISTORY_MIGRATION..) => self.read_incidents(connection).await,
-            other => other.map(|_| Vec::new()),
+        let row: SqlResult<Option<(String, _)>> = match self.newest_migration(connection).await {
+            Ok(TENANCY_MIGRATION..) => self.sql.tenancy_read.query().optional(connection).await,
+            other => other.map(|_| None),
         };
-        let row = match rows {
+        let row = match row {
             Err(error) if classify(&error).cause == Cause::NoPrivilege => None,
-            rows => rows?.into_iter().find(|row| row.kind == TENANTS_ROW),
+            row => row?,
         };
-        let stored = row.and_then(|row| serde_json::from_str(&row.last_seen).ok());
-        Ok(stored.map(|StoredTenants { header, default }| Tenants {
+        Ok(row.map(|(header, default)| Tenants {
             default,
             ..Tenants::header(header)
         }))
@@ -54,10 +41,11 @@ impl Store {
         connection: &mut dyn Session,
         tenants: &Tenants,
     ) -> SqlResult<()> {
-        let (header, default) = (tenants.header.clone(), tenants.default.clone());
-        let json = serde_json::to_string(&StoredTenants { header, default });
-        let json = json.map_err(|error| sqlx::Error::Encode(error.into()))?;
-        self.store_last_seen(connection, TENANTS_ROW, &json).await
+        if self.newest_migration(connection).await? < TENANCY_MIGRATION {
+            return Ok(());
+        }
+        let query = self.sql.tenancy_store.query().bind(&tenants.header);
+        query.bind(&tenants.default).run(connection).await
     }
 
     /// The tenants of those parked messages that have one.

@@ -84,6 +84,14 @@ pub trait TransactionStore: Database {
         async { Ok(Vec::new()) }
     }
 
+    /// The names of some tables that the transaction has used without `setting`, and that show it no row of a tenant.
+    fn hidden_tables(
+        _connection: &mut Self::Connection,
+        _setting: &str,
+    ) -> impl Future<Output = Result<Vec<String>, sqlx::Error>> + Send {
+        async { Ok(Vec::new()) }
+    }
+
     /// Fails if the transaction has ended, or if an earlier statement aborted it. Later writes would not be part of it,
     /// and a COMMIT would silently roll back.
     fn check_transaction(

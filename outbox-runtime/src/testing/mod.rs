@@ -26,6 +26,8 @@ mod progress;
 mod saga;
 #[cfg(feature = "sqlite")]
 mod sqlite;
+#[cfg(feature = "recurring")]
+mod ticks;
 mod time;
 
 pub use app::TestApp;

@@ -162,15 +162,23 @@ async fn next_timeout<DB: Backend>(outbox: &Outbox<DB>, saga: &str) -> Result<Op
     Ok(next.first().map(|&(_, wait)| wait))
 }
 
+async fn next_timeouts<DB: Backend>(
+    outbox: &Outbox<DB>,
+    sagas: &[&str],
+) -> Result<Vec<i64>, Error> {
+    let mut waits = Vec::new();
+    for saga in sagas {
+        waits.extend(next_timeout(outbox, saga).await?);
+    }
+    Ok(waits)
+}
+
 /// The milliseconds until the next timeout of these sagas, or the next tick.
 async fn next_timer<DB: Backend>(
     outbox: &Outbox<DB>,
     sagas: &[&str],
 ) -> Result<Option<i64>, Error> {
-    let mut waits = Vec::new();
-    for saga in sagas {
-        waits.extend(next_timeout(outbox, saga).await?);
-    }
+    let mut waits = next_timeouts(outbox, sagas).await?;
     if cfg!(feature = "recurring") {
         let service = &outbox.inner;
         let state = service
@@ -189,19 +197,19 @@ async fn next_timer<DB: Backend>(
     Ok(waits.into_iter().min())
 }
 
-/// The milliseconds until the next scheduled event, tick or timeout of these sagas.
+/// The milliseconds until the next scheduled event or timeout of these sagas.
 pub(super) async fn next_due<DB: Backend>(
     outbox: &Outbox<DB>,
     sagas: &[&str],
 ) -> Result<Option<i64>, Error> {
-    let timer = next_timer(outbox, sagas).await?;
+    let timeouts = next_timeouts(outbox, sagas).await?;
     let scheduled = outbox
         .inner
         .store
         .next_due(&mut *outbox.inner.connection().await?)
         .await;
     let scheduled = scheduled.map_err(Error::database("querying scheduled events"))?;
-    Ok(timer.into_iter().chain(scheduled).min())
+    Ok(timeouts.into_iter().chain(scheduled).min())
 }
 
 async fn query_events<DB: Backend>(

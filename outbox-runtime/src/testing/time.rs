@@ -65,6 +65,9 @@ impl<DB: Backend> TestApp<DB> {
     /// schedules the next one is repeated. Call [`handle_all`](Self::handle_all) for what is due at the end, and to see
     /// failures. It does not wait for the retries of a message that has failed.
     ///
+    /// A schedule with more than 1,500 ticks in `time`, or 9,999 with a clock, gets about 100 steps. Its ticks between them
+    /// count as missed, so by default only the newest one is raised.
+    ///
     /// It moves the times in the outbox tables back. Your own tables stay unchanged, and so does the time that the program
     /// sees, unless the app has [a clock](Self::start_at). With a clock, all committed events are handled before the time
     /// passes. Without one, only those for sagas with timeouts are.
@@ -96,7 +99,7 @@ impl<DB: Backend> TestApp<DB> {
     ///
     /// # Errors
     /// [`TestError`] if the database fails. With a clock, also if a step takes more than a minute, or after 10,000 steps.
-    /// Without one, the rest of the time then passes in one step.
+    /// Without one, the rest of the time then passes in one step, with a warning.
     pub async fn advance(&self, time: Duration) -> Result<(), TestError> {
         let has_clock = self
             .outbox
@@ -104,7 +107,7 @@ impl<DB: Backend> TestApp<DB> {
             .test_time
             .has_clock
             .load(Ordering::Relaxed);
-        let (mut left, mut deadline) = (delay_millis(time), Instant::now() + TIME_LIMIT);
+        let (mut left, deadline) = (delay_millis(time), Instant::now() + TIME_LIMIT);
         match has_clock {
             true => self.settle(deadline).await?,
             false => self
@@ -112,35 +115,43 @@ impl<DB: Backend> TestApp<DB> {
                 .await
                 .map_err(TestError::of)?,
         }
+        #[cfg(feature = "recurring")]
+        let mut ticks = super::ticks::TickStops::new(left, has_clock);
         for _ in 0..MAX_STEPS {
             let sagas = self.running_sagas().await.map_err(TestError::of)?;
             let next = next_due(&self.outbox, &sagas)
                 .await
                 .map_err(TestError::of)?;
-            let step = next.map(|wait| wait.max(0)).filter(|&wait| wait < left);
-            let Some(step) = step.filter(|_| has_clock || Instant::now() < deadline) else {
+            #[cfg(feature = "recurring")]
+            let next = {
+                let tick = ticks
+                    .next(&self.outbox.inner)
+                    .await
+                    .map_err(TestError::of)?;
+                next.into_iter().chain(tick).min()
+            };
+            let Some(step) = next.map(|wait| wait.max(0)).filter(|&wait| wait < left) else {
                 return self.pass_time(left, has_clock).await.map_err(TestError::of);
             };
             self.pass_time(step, has_clock)
                 .await
                 .map_err(TestError::of)?;
             left -= step;
-            if has_clock {
-                deadline = Instant::now() + TIME_LIMIT;
-            }
-            match self.settle(deadline).await {
-                Err(error) if !has_clock => {
-                    tracing::warn!("the rest of the time passes in one step: {error}")
-                }
-                result => result?,
+            if let Err(error) = self.settle(Instant::now() + TIME_LIMIT).await {
+                return self.give_up(error, left, has_clock).await;
             }
         }
-        if !has_clock {
-            return self.pass_time(left, false).await.map_err(TestError::of);
+        let reason =
+            format!("more than {MAX_STEPS} moments are due within {time:?}; advance by less");
+        self.give_up(TestError::new(reason), left, has_clock).await
+    }
+
+    async fn give_up(&self, error: TestError, left: i64, has_clock: bool) -> Result<(), TestError> {
+        if has_clock {
+            return Err(error);
         }
-        Err(TestError::new(format!(
-            "more than {MAX_STEPS} moments are due within {time:?}; advance by less"
-        )))
+        tracing::warn!("the rest of the time passes in one step: {error}");
+        self.pass_time(left, false).await.map_err(TestError::of)
     }
 
     /// Waits until nothing can run before more time passes.

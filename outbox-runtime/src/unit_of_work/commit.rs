@@ -176,6 +176,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
                 self.write_batch(batch).await?;
             }
         }
+        if let Some(setting) = self.missing_setting() {
+            Box::pin(self.warn_about_hidden_rows(setting)).await?;
+        }
         Ok(WrittenChanges {
             events,
             has_scheduled: self.has_scheduled,

@@ -3,7 +3,7 @@ use std::sync::Mutex;
 
 use sqlx::Database;
 
-use crate::domain::CHAIN_HEADER;
+use crate::domain::{CHAIN_HEADER, TICK_DAY_HEADER};
 use crate::lock::lock;
 use crate::store::{Error, EventRow, WriteBatch};
 use crate::telemetry::spans::log_parent;
@@ -91,12 +91,12 @@ impl LimitCheck {
     }
 
     pub(super) fn check<DB: Database>(&self, batch: &WriteBatch<DB>) -> Result<(), Error> {
-        // The header that the runtime adds must not fail a commit.
+        // The headers that the runtime adds must not fail a commit.
         let headers = batch
             .shared
             .headers
             .iter()
-            .filter(|(name, _)| *name != CHAIN_HEADER);
+            .filter(|(name, _)| *name != CHAIN_HEADER && *name != TICK_DAY_HEADER);
         let header_bytes = headers.map(|(name, value)| name.len() + value.len()).sum();
         let scheduled = batch.scheduled.iter().map(|row| &row.event);
         let mut events = batch.events.iter().chain(scheduled);

@@ -20,6 +20,7 @@ mod forgotten;
 mod forward;
 mod group;
 mod headers;
+mod hidden_rows;
 mod joined;
 mod joined_units;
 mod limits;

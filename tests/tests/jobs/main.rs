@@ -9,6 +9,7 @@
 )]
 
 mod clock;
+mod days;
 mod expiry;
 mod processes;
 mod recurring;

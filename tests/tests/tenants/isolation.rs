@@ -4,7 +4,7 @@ use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::TestApp;
 use outbox_tests::bank::Account;
-use outbox_tests::{Fixture, RoundTrips, postgres};
+use outbox_tests::{Fixture, Log, RoundTrips, postgres};
 use sqlx::postgres::{PgConnectOptions, PgPoolOptions};
 use sqlx::{PgPool, Postgres};
 
@@ -238,4 +238,46 @@ async fn only_a_setting_costs_statements() {
         }
         assert_eq!(trips.take(), expected);
     }
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn work_without_a_tenant_is_reported_if_a_policy_hides_all_rows() {
+    let fixture = postgres().await;
+    let pool = with_policies(&fixture).await;
+    let is_reported = async |sql: &'static str| {
+        let (log, _guard) = Log::record();
+        let outbox = Outbox::builder("test", pool.clone()).tenants(tenants().setting("app.tenant"));
+        let context = MessageContext::new().without_tenant();
+        let mut uow = outbox.build().unwrap().begin(context).await.unwrap();
+        // A connection that has had a tenant has an empty setting.
+        for sql in ["SET LOCAL app.tenant = ''", sql] {
+            sqlx::raw_sql(sql)
+                .execute(uow.connection().await.unwrap())
+                .await
+                .unwrap();
+        }
+        uow.commit().await.unwrap();
+        log.text().contains("hides the rows of all tenants")
+    };
+    let update = "UPDATE totals SET units = units + 1";
+    assert!(!is_reported(update).await);
+    fixture
+        .run_sql("INSERT INTO totals VALUES (10, 'blue')")
+        .await;
+    assert!(is_reported(update).await);
+    assert!(is_reported("INSERT INTO totals VALUES (0)").await);
+    assert!(is_reported("SELECT FROM totals").await);
+    assert!(!is_reported("SELECT 1").await);
+    assert!(!is_reported("SET LOCAL app.tenant = 'green'; SELECT FROM totals").await);
+    fixture
+        .run_sql("ALTER POLICY own ON totals USING (current_setting('app.tenant') IN (tenant, ''))")
+        .await;
+    assert!(!is_reported(update).await);
+    assert_eq!(
+        fixture
+            .texts("SELECT units::text FROM totals ORDER BY 1")
+            .await,
+        ["1", "11"]
+    );
 }

@@ -110,7 +110,9 @@ async fn stored_rows_without_a_tenant_get_a_warning<DB: TestDatabase>(fixture: F
     ];
     assert_each_once(&lines, &parts);
     let with_default = outbox(&fixture, declared.default_tenant("blue"));
-    assert_eq!(warnings(job(app(&with_default))).await, [""; 0]);
+    assert_eq!(warnings(app(&with_default)).await, [""; 0]);
+    let lines = warnings(job(app(&with_default))).await;
+    assert_each_once(&lines, &["would run only for the default tenant"]);
 }
 
 async fn a_switch_that_would_lose_running_sagas_is_refused<DB: TestDatabase>(fixture: Fixture<DB>) {

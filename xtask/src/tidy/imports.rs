@@ -36,7 +36,7 @@ const LAYERS: &[(&str, &str)] = &[
     ),
     (
         "recurring",
-        "error telemetry policy store health service task",
+        "domain error telemetry policy store health service task",
     ),
     ("handler", "domain error store unit_of_work"),
     ("axum", "domain error store health unit_of_work"),

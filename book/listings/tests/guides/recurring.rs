@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use outbox_runtime::prelude::*;
 use outbox_runtime::recurring::{Cron, Missed};
-use outbox_runtime::testing::TestApp;
+use outbox_runtime::testing::{TestApp, envelope};
 use sqlx::Postgres;
 use time::{Date, Month};
 
@@ -22,27 +22,40 @@ fn app(outbox: Outbox<Postgres>) -> Result<App<Postgres>, BoxError> {
 }
 // ANCHOR_END: declare
 
+// ANCHOR: job
 #[domain_event(version = 1)]
 pub struct RenewalDue {
     pub subscription: i64,
+    pub day: String,
 }
 
-// ANCHOR: job
 #[idempotent_handler(consumer = "renewals.start", key = "{message_id}")]
-async fn renew(
+async fn start_renewals(
     tick: Envelope<DayEnded>,
     uow: &mut UnitOfWork<'_, Postgres>,
 ) -> Result<(), BoxError> {
-    let day = tick.metadata.occurred_at.date();
+    let day = tick.metadata.local_time()?.date();
     let query = sqlx::query_scalar("SELECT id FROM subscriptions WHERE renews_on = $1").bind(day);
     let due: Vec<i64> = query.fetch_all(uow.connection().await?).await?;
-    for subscription in due {
+    for (number, subscription) in (0..).zip(due) {
+        let (day, delay) = (day.to_string(), number * Duration::from_millis(50));
         uow.set_correlation_id(format!("renewal-{day}-{subscription}"))?;
-        uow.raise(RenewalDue { subscription })?;
+        uow.raise_after(RenewalDue { subscription, day }, delay)?;
     }
     Ok(())
 }
 // ANCHOR_END: job
+
+// ANCHOR: item
+#[idempotent_handler(consumer = "renewals.renew", key = "{event.subscription}:{event.day}")]
+async fn renew(event: Envelope<RenewalDue>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
+    sqlx::query("UPDATE subscriptions SET renews_on = renews_on + 7 WHERE id = $1")
+        .bind(event.subscription)
+        .execute(uow.connection().await?)
+        .await?;
+    Ok(())
+}
+// ANCHOR_END: item
 
 // ANCHOR: report
 #[domain_event(version = 1, key = "{customer}")]
@@ -62,10 +75,10 @@ async fn subscribe(
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
-async fn a_week_has_one_renewal_and_one_report() -> TestResult {
+async fn each_week_renews_each_subscription_once() -> TestResult {
     let outbox = outbox().await?;
     let table = "CREATE TABLE subscriptions (id BIGINT, renews_on DATE);
-        INSERT INTO subscriptions VALUES (7, '2027-03-28')";
+        INSERT INTO subscriptions VALUES (7, '2027-03-28'), (8, '2027-03-28')";
     sqlx::raw_sql(table).execute(outbox.pool()).await?;
     let app = app(outbox.clone())?.select_consumers(|name| name.starts_with("renewals."));
     // ANCHOR: clock
@@ -77,13 +90,20 @@ async fn a_week_has_one_renewal_and_one_report() -> TestResult {
     assert_eq!(app.outbox().now().month(), Month::April);
     // ANCHOR_END: clock
     let renewals = app.published::<RenewalDue>()?;
-    assert_eq!(renewals.len(), 1);
-    assert_eq!(renewals[0].metadata.correlation_id, "renewal-2027-03-28-7");
+    assert_eq!(renewals.len(), 2);
+    for renewal in renewals {
+        let id = format!("renewal-2027-03-28-{}", renewal.subscription);
+        assert_eq!(renewal.metadata.correlation_id, id);
+        app.deliver(&envelope(renewal.event)).await?;
+    }
 
     let mut uow = outbox.begin(MessageContext::new()).await?;
     subscribe(&mut uow, 1, "Asia/Tokyo").await?;
     uow.commit().await?;
     app.advance(7 * DAY).await?;
     assert_eq!(app.published::<ReportDue>()?.len(), 1);
+    let next = sqlx::query_scalar("SELECT renews_on::text FROM subscriptions");
+    let next: Vec<String> = next.fetch_all(outbox.pool()).await?;
+    assert_eq!(next, ["2027-04-11"; 2]);
     Ok(())
 }

@@ -16,8 +16,8 @@ use crate::unit_of_work::retry;
 impl<DB: Backend> App<DB> {
     /// Raises `event` at each tick of `cron`, once for all instances. It needs the cargo feature `recurring`.
     ///
-    /// `name` identifies the schedule across releases: 1 to 100 of the characters a-z, A-Z, 0-9, `.`, `_` and `-`. The
-    /// `occurred_at` of a tick is its planned time. A start raises no tick of its own.
+    /// `name` identifies the schedule across releases: 1 to 100 of the characters a-z, A-Z, 0-9, `.`, `_` and `-`.
+    /// [`local_time`](crate::Metadata::local_time) returns the planned time of a tick. A start raises no tick of its own.
     ///
     /// A changed expression or event applies 30 s after the last instance with the former one has stopped. Without the
     /// call, the ticks end. [`start`](Self::start) reports an invalid name or event.
@@ -94,15 +94,19 @@ impl Setup {
     /// Stores the declared schedules, and returns the task that raises their ticks.
     pub(super) async fn declare_schedules(&mut self) -> Result<RecurringTask, AppError> {
         let declared = Vec::from_iter(std::mem::take(&mut self.declared).into_iter().flatten());
-        let tenants = self.service.tenants;
-        if tenants.is_some_and(|tenants| tenants.resolve(&Default::default(), true).is_err()) {
+        if let Some(tenants) = self.service.tenants {
+            let result = match &tenants.default {
+                Some(tenant) => format!("run only for the default tenant {tenant:?}"),
+                None => "refuse them".to_owned(),
+            };
             let types =
                 BTreeSet::from_iter(declared.iter().map(|one| one.event.event_type.as_str()));
             let handlers =
                 HandlerRegistration::all().filter(|handler| types.contains(handler.event_type));
             for handler in handlers.filter(|handler| handler.needs_tenant) {
                 let text = format!(
-                    "the ticks of a declared schedule have no tenant, so `{}` would refuse them; add `without_tenant` to it",
+                    "the ticks of a declared schedule have no tenant, so `{}` would {result}; add `without_tenant` to it, \
+                     and call `raise_for_tenant` for each tenant",
                     handler.function
                 );
                 tracing::warn!("{}", Problem::at(handler.file, handler.line, text));

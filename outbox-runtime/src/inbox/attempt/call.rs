@@ -1,3 +1,4 @@
+use std::borrow::Cow;
 use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,7 +10,7 @@ use super::claim::{Item, Row};
 use super::loops::Loops;
 use super::republished::check_republished;
 use super::running_handlers::RunningHandlers;
-use crate::domain::{CHAIN_HEADER, MessageContext, MessageId};
+use crate::domain::{CHAIN_HEADER, Message, MessageContext, MessageId, TICK_DAY_HEADER};
 use crate::error::error_text;
 use crate::fault::{self, Point};
 use crate::handler::HandlerError;
@@ -18,6 +19,7 @@ use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
 #[cfg(feature = "sequences")]
 use crate::inbox::sequence;
+use crate::inbox::ticks::tick_day;
 use crate::inbox::typed::{Arguments, Function, TypedWork};
 use crate::service::{WriteTransaction, fault_point};
 use crate::store::{ClaimResult, Error};
@@ -71,15 +73,16 @@ impl HandlerCaller {
         written: &mut WrittenChanges,
     ) -> Result<Called, Failure> {
         let (context, item) = (&*self.context, first.item);
-        let (metadata, mut messages) = (&item.message.metadata, vec![item.message]);
+        let (metadata, mut completed) = (&item.message.metadata, Vec::new());
         fault_point(Point::BeforeHandle, Error::database("handling a message")).await?;
-        check_republished(context, &mut transaction, first.keyed()).await?;
-        for row in more {
+        for row in [first].iter().chain(more) {
             check_republished(context, &mut transaction, row.keyed()).await?;
-            messages.push(row.item.message);
+            let tick = row.keyed().complete_tick(context, &mut transaction).await?;
+            completed.push(tick.map_or(Cow::Borrowed(row.item.message), Cow::Owned));
         }
-        let cause = match more {
-            [] => self.cause(item),
+        let mut messages: Vec<&Message> = completed.iter().map(Cow::as_ref).collect();
+        let cause = match *messages {
+            [message] => self.cause(item, message),
             // The headers of one message must not apply to the others. Only the tenant is the same.
             _ => with_tenant(item, MessageContext::new()),
         };
@@ -113,7 +116,7 @@ impl HandlerCaller {
                 Vec::from_iter(rows.zip(messages).zip(spans).map(|((row, message), span)| {
                     GroupCall {
                         message,
-                        cause: self.cause(row.item),
+                        cause: self.cause(row.item, message),
                         span,
                     }
                 }));
@@ -162,11 +165,14 @@ impl HandlerCaller {
     }
 
     /// The context of the events that a message causes. Those of all attempts have the same trace.
-    fn cause(&self, item: &Item<'_>) -> MessageContext {
-        let metadata = &item.message.metadata;
+    fn cause(&self, item: &Item<'_>, message: &Message) -> MessageContext {
+        let metadata = &message.metadata;
         let mut cause = self.context.service.propagated.context_of(metadata);
         if let Some(chain) = self.loops.extend(item.handler.name, metadata) {
             cause.headers.insert(CHAIN_HEADER.to_owned(), chain);
+        }
+        if let Some(day) = tick_day(metadata) {
+            cause.headers.insert(TICK_DAY_HEADER.to_owned(), day);
         }
         with_tenant(item, cause)
     }

@@ -203,7 +203,7 @@ impl Attempts {
     }
 
     /// Returns `Committed` if the handler must be called. A message with a new key is still a duplicate if it was handled
-    /// under a former key, or if an operator has dropped its replay.
+    /// under a former key, if an operator has dropped its replay, or if it is another service's tick.
     async fn verify(
         &self,
         transaction: &mut WriteTransaction,
@@ -222,7 +222,8 @@ impl Attempts {
         }
         let is_duplicate = row.result == ClaimResult::Duplicate
             || handled.contains(&keyed.message.metadata.message_id.as_uuid())
-            || self.replays.unclaim_if_dropped(transaction, keyed).await?;
+            || self.replays.unclaim_if_dropped(transaction, keyed).await?
+            || keyed.is_foreign_tick(&self.context, transaction).await?;
         Ok(match is_duplicate {
             true => Effect::Duplicate,
             false => Effect::Committed,

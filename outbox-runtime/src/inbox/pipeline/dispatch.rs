@@ -14,9 +14,10 @@ use crate::inbox::admission::{Ticket, Work, crashed};
 use crate::inbox::attempt::Attempts;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
+use crate::inbox::keys::KeyedMessage;
 use crate::inbox::limits::Permit;
 use crate::inbox::parking::{AfterFailure, AttemptHistory};
-use crate::store::{MessageToPark, ParkResult, own_lane};
+use crate::store::{Error, MessageToPark, ParkResult, own_lane};
 
 pub(super) struct Dispatch<'a> {
     pub(super) attempts: &'a Attempts,
@@ -203,6 +204,8 @@ impl<'a> Dispatch<'a> {
             Ok(ParkResult::AlreadyHandled) if history.is_in_doubt => counters.handled(),
             Ok(ParkResult::AlreadyHandled | ParkResult::AlreadyParked) => {
                 counters.duplicate(to_park.consumer);
+                // A failed check must not keep a duplicate from being acknowledged.
+                let _ = Box::pin(self.report_repeated_key(to_park)).await;
             }
             Err(error) => {
                 let error = error_text::of_error(&error);
@@ -210,5 +213,18 @@ impl<'a> Dispatch<'a> {
             }
         }
         Outcome::Finished
+    }
+
+    /// A duplicate for an external call or a paused consumer never reaches an attempt, which would report it.
+    async fn report_repeated_key(&self, to_park: MessageToPark<'_>) -> Result<(), Error> {
+        let (context, message) = (&*self.attempts.context, to_park.message);
+        let handler = context.handlers.find(to_park.consumer, &message.metadata);
+        let keyed = handler.zip(to_park.idempotency_key);
+        let keyed = keyed.map(|(handler, key)| KeyedMessage::new(handler, message, key));
+        let Some(keyed) = keyed.filter(|keyed| keyed.lacks_tick_day()) else {
+            return Ok(());
+        };
+        let mut connection = context.service.connection().await?;
+        keyed.report_repeated_key(context, &mut *connection).await
     }
 }

@@ -5,6 +5,7 @@ use futures_util::FutureExt;
 use tokio::time::{Instant, timeout};
 use tracing::{Instrument, Level, debug, warn};
 
+use crate::domain::Message;
 use crate::error::error_text;
 use crate::fault;
 use crate::handler::{
@@ -27,6 +28,8 @@ pub(super) struct PendingCall<'a> {
     pub(super) handler: Handler,
     pub(super) taken: &'a TakenMessage,
     pub(super) idempotency_key: String,
+    /// Replaces the message of a tick that lacks its schedule.
+    pub(super) tick: Option<Box<Message>>,
 }
 
 /// A call that this instance has claimed.
@@ -94,7 +97,8 @@ impl PendingCall<'_> {
 
     /// Runs the user's function: the call, or the one that asks for its result.
     async fn run_function(&self, context: &Context, claimed: &ClaimedCall) -> RequestResult {
-        let (limit, message) = (self.call.timeout, &self.taken.message);
+        let limit = self.call.timeout;
+        let message = self.tick.as_deref().unwrap_or(&self.taken.message);
         if claimed.claimed_at.elapsed() >= limit {
             // The request could outlast the lease.
             let reason = format!("{CLAIMING} took longer than its `timeout` of {limit:?}");

@@ -68,11 +68,14 @@ impl ExternalCalls {
                 .await?
                 .is_empty()
             || self.attempts.replays.is_dropped(transaction, keyed).await?
+            || keyed.is_foreign_tick(context, transaction).await?
         {
             return Ok(None);
         }
         check_republished(context, transaction, keyed).await?;
+        let tick = keyed.complete_tick(context, transaction).await?;
         Ok(Some(PendingCall {
+            tick: tick.map(Box::new),
             call,
             handler,
             taken,

@@ -60,6 +60,10 @@ impl TransactionStore for Postgres {
         query.fetch_all(connection).await
     }
 
+    async fn hidden_tables(connection: &mut PgConnection, setting: &str) -> SqlResult<Vec<String>> {
+        super::policies::hidden_tables(connection, setting).await
+    }
+
     async fn server_state(connection: &mut PgConnection) -> SqlResult<ServerState> {
         let query = sqlx::query_as(include_str!("sql/server_state.sql"));
         let (started_at, is_read_only) = query.fetch_one(connection).await?;

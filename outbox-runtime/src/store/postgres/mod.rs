@@ -13,6 +13,7 @@ mod lease;
 mod listener;
 mod migrations;
 mod parking;
+mod policies;
 mod relay;
 mod retention;
 mod schedule;

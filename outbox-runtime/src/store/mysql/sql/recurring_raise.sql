@@ -11,7 +11,9 @@ SELECT
     'outbox.schedule', schedule.name, tick.second,
     insert(insert(insert(insert(tick.message_id, 21, 0, '-'), 17, 0, '-'), 13, 0, '-'), 9, 0, '-'),
     schedule.producer,
-    TIMESTAMP '1970-01-01 00:00:00' + INTERVAL tick.occurred_at * 1000 MICROSECOND, schedule.headers, schedule.payload
+    TIMESTAMP '1970-01-01 00:00:00' + INTERVAL tick.occurred_at * 1000 MICROSECOND,
+    json_set(coalesce(schedule.headers, '{}'), '$.outboxschedule', concat(schedule.time_zone, ' ', schedule.expression)),
+    schedule.payload
 FROM rows_of(?1) AS tick
 CROSS JOIN outbox_recurring AS schedule ON schedule.name = tick.name
 ORDER BY tick.second, schedule.name

@@ -6,7 +6,9 @@ INSERT INTO outbox_message (
 SELECT
     tick.value ->> 'shard', unhex(tick.value ->> 'message_id', '-'), schedule.event_type, schedule.schema_version,
     'outbox.schedule', schedule.name, tick.value ->> 'second', tick.value ->> 'message_id', schedule.producer,
-    tick.value ->> 'occurred_at', schedule.headers, schedule.payload
+    tick.value ->> 'occurred_at',
+    json_set(coalesce(schedule.headers, '{}'), '$.outboxschedule', schedule.time_zone || ' ' || schedule.expression),
+    schedule.payload
 FROM json_each(?1) AS tick
 CROSS JOIN outbox_recurring AS schedule ON schedule.name = tick.value ->> 'name'
 ORDER BY tick.value ->> 'second', schedule.name

@@ -1,0 +1,1 @@
+SELECT header, default_tenant FROM outbox_tenancy

@@ -1,0 +1,44 @@
+//! What the schedules of a service say about a tick that it has received.
+
+use super::{Session, SqlResult, Store};
+use crate::domain::Metadata;
+
+impl Store {
+    /// Whether this service has a running schedule for the event of a tick, but another service has raised the tick. A
+    /// schedule keeps its producer when its service is renamed.
+    pub(crate) async fn is_foreign_tick(
+        &self,
+        connection: &mut dyn Session,
+        schedule: &str,
+        tick: &Metadata,
+    ) -> SqlResult<bool> {
+        if !self.has_recurring(connection).await? {
+            return Ok(false);
+        }
+        // A service can have many schedules of `raise_every`, whose names begin with the event type and a slash.
+        let (from, until) = match schedule.contains('/') {
+            true => (
+                format!("{}/", tick.event_type),
+                format!("{}0", tick.event_type),
+            ),
+            false => (String::new(), "~".to_owned()),
+        };
+        let query = self.sql.recurring_foreign.query();
+        let query = query.bind(&tick.event_type).bind(&tick.producer);
+        query.bind(&from).bind(&until).one(connection).await
+    }
+
+    /// The time zone and the expression of the schedule that has raised a tick, if this service has it.
+    pub(crate) async fn calendar_of_tick(
+        &self,
+        connection: &mut dyn Session,
+        schedule: &str,
+        tick: &Metadata,
+    ) -> SqlResult<Option<(String, String)>> {
+        if !self.has_recurring(connection).await? {
+            return Ok(None);
+        }
+        let query = self.sql.recurring_calendar.query().bind(schedule);
+        query.bind(&tick.producer).optional(connection).await
+    }
+}

@@ -66,8 +66,7 @@ fn expand(
 /// | `serde = custom` | You implement `Serialize` and `Deserialize` yourself. | derived |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
-/// The attribute derives serde's `Serialize` and `Deserialize`, unless you derive them. `#[serde(...)]`
-/// works as usual.
+/// The attribute derives serde's `Serialize` and `Deserialize`, unless you derive them. `#[serde(...)]` works as usual.
 ///
 /// # Older versions
 /// To change the fields, keep the old type, write a new type with the next version, and implement
@@ -152,6 +151,7 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `archive = "deleted_at"` | `remove` sets this column to the current time, instead of deleting the row. Loads skip such rows. | rows are deleted |
 /// | `rename_all = "camelCase"` | Renames the columns, with the rules of serde. | none |
 /// | `persistence = custom` | You implement `CustomPersistence`. | generated |
+/// | `stored_copy` | Generates the method `stored_copy`, which clones the fields without the pending events, for a fake repository. | off |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
 /// On a field, `#[aggregate(...)]` with:

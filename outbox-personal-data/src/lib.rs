@@ -7,7 +7,7 @@
 //! | put a value into an event, a saga or an aggregate | [`Personal`] |
 //! | encrypt, decrypt and erase | [`SubjectKeys`] |
 //! | keep the subjects of tenants apart | [`SubjectKeys::for_tenant`] |
-//! | store the keys, and rotate master keys | `KeyStore` and `MasterKeys`, with the feature `sqlite`, `postgres` or `mysql` |
+//! | store the keys, and rotate master keys | `KeyStore` and `MasterKeys`, with the feature `sqlx-sqlite`, `sqlx-postgres` or `sqlx-mysql` |
 //! | keep the keys in a service of your own | [`service`] |
 //! | test a service | `test_keys!`, with the feature `testing` |
 //
@@ -25,7 +25,11 @@ mod keys;
 mod personal;
 mod scope;
 pub mod service;
-#[cfg(any(feature = "sqlite", feature = "postgres", feature = "mysql"))]
+#[cfg(any(
+    feature = "sqlx-sqlite",
+    feature = "sqlx-postgres",
+    feature = "sqlx-mysql"
+))]
 mod store;
 mod subject;
 #[cfg(feature = "testing")]
@@ -38,7 +42,11 @@ pub use key::SubjectKey;
 pub use keys::SubjectKeys;
 pub use personal::Personal;
 pub use service::Erasure;
-#[cfg(any(feature = "sqlite", feature = "postgres", feature = "mysql"))]
+#[cfg(any(
+    feature = "sqlx-sqlite",
+    feature = "sqlx-postgres",
+    feature = "sqlx-mysql"
+))]
 pub use store::{KeyStore, MasterKeyError, MasterKeyUsage, MasterKeys};
 #[cfg(feature = "testing")]
 pub use testing::TestKeys;

@@ -147,7 +147,7 @@ where
     }
 }
 
-#[cfg(feature = "postgres")]
+#[cfg(feature = "sqlx-postgres")]
 impl<T> sqlx::postgres::PgHasArrayType for Personal<T> {
     fn array_type_info() -> sqlx::postgres::PgTypeInfo {
         <String as sqlx::postgres::PgHasArrayType>::array_type_info()

@@ -46,7 +46,11 @@ impl Subject {
     }
 
     /// Reads the column `subject`, where a further key has a space and its id at the end.
-    #[cfg(any(feature = "sqlite", feature = "postgres", feature = "mysql"))]
+    #[cfg(any(
+        feature = "sqlx-sqlite",
+        feature = "sqlx-postgres",
+        feature = "sqlx-mysql"
+    ))]
     pub(crate) fn from_column(text: &str) -> Result<Self, PersonalDataError> {
         let subject = Self(text.split(' ').next().unwrap_or_default().to_owned());
         Self::new(subject.id())?;

@@ -13,7 +13,7 @@ use uuid::{NoContext, Timestamp, Uuid};
 /// the backlog at the broker with the operating system's clock.
 ///
 /// ```
-/// # #[cfg(feature = "sqlite")] {
+/// # #[cfg(feature = "sqlx-sqlite")] {
 /// # async fn example(pool: sqlx::SqlitePool) -> Result<(), outbox_runtime::Error> {
 /// use std::time::{Duration, SystemTime};
 /// use outbox_runtime::{Clock, Outbox};

@@ -1,6 +1,6 @@
 // The example in this file needs SQLite.
 #![cfg_attr(
-    any(not(doctest), feature = "sqlite"),
+    any(not(doctest), feature = "sqlx-sqlite"),
     doc = include_str!("../README.md")
 )]
 //!
@@ -38,7 +38,11 @@
 // Without a database feature, much code is unused. The crate must still build, so that a library of
 // domain types can depend on it and leave the choice of the database to the program.
 #![cfg_attr(
-    not(any(feature = "sqlite", feature = "postgres", feature = "mysql")),
+    not(any(
+        feature = "sqlx-sqlite",
+        feature = "sqlx-postgres",
+        feature = "sqlx-mysql"
+    )),
     allow(dead_code, unused_imports)
 )]
 

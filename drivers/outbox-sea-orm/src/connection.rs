@@ -92,9 +92,9 @@ macro_rules! connection_trait {
     };
 }
 
-#[cfg(feature = "postgres")]
+#[cfg(feature = "sqlx-postgres")]
 connection_trait!(Postgres);
-#[cfg(feature = "sqlite")]
+#[cfg(feature = "sqlx-sqlite")]
 connection_trait!(Sqlite);
-#[cfg(feature = "mysql")]
+#[cfg(feature = "sqlx-mysql")]
 connection_trait!(MySql);

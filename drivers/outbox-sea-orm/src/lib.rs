@@ -1,12 +1,12 @@
-//! SeaORM 2 with outbox-runtime. Enable the feature `postgres`, `mysql` or `sqlite`.
+//! SeaORM 2 with outbox-runtime. Enable the feature `sqlx-postgres`, `sqlx-mysql` or `sqlx-sqlite`.
 //!
 //! - [`commit`] stores events in a transaction of SeaORM.
 //! - [`connection`] lets a handler use entities in the inbox's transaction.
 //!
 //! The book's chapter "SeaORM, Diesel and tokio-postgres" has a complete service.
 
-#[cfg(not(any(feature = "postgres", feature = "mysql", feature = "sqlite")))]
-compile_error!("enable the feature `postgres`, `mysql` or `sqlite` of outbox-sea-orm");
+#[cfg(not(any(feature = "sqlx-postgres", feature = "sqlx-mysql", feature = "sqlx-sqlite")))]
+compile_error!("enable the feature `sqlx-postgres`, `sqlx-mysql` or `sqlx-sqlite` of outbox-sea-orm");
 
 mod commit;
 mod connection;

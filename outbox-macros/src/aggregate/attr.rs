@@ -19,6 +19,7 @@ const SYNTAX: Syntax = Syntax {
         "archive = \"deleted_at\"",
         "rename_all = \"camelCase\"",
         "persistence = custom",
+        "stored_copy",
         "crate = \"::outbox_runtime\"",
     ],
     misplaced: &[
@@ -117,6 +118,7 @@ pub(super) struct AggregateAttribute {
     pub(super) unique: Vec<Vec<Vec<Ident>>>,
     pub(super) rename_all: String,
     pub(super) custom: bool,
+    pub(super) has_stored_copy: bool,
     pub(super) runtime: RuntimePath,
 }
 
@@ -157,6 +159,7 @@ impl AggregateAttribute {
                 .unwrap_or_default(),
             rename_all: read_rule(&arguments, diagnostics),
             custom,
+            has_stored_copy: arguments.flag("stored_copy", diagnostics).is_some(),
             runtime: RuntimePath::resolve(string("crate").as_ref(), diagnostics),
         }
     }

@@ -19,10 +19,10 @@ const SERDE: [&str; 2] = ["Serialize", "Deserialize"];
 const UNSUPPORTED: [(&[&str], &str); 3] = [
     (
         &["Clone", "Copy"],
-        "remove `Clone`, because each copy would store its events, and load the aggregate again",
+        "remove `Clone`, because each copy would store its events, and load the aggregate again, or add `stored_copy` for a fake",
     ),
     (
-        &["PartialEq", "Eq", "Hash", "PartialOrd", "Ord"],
+        &["Hash", "PartialOrd", "Ord"],
         "compare or hash its id instead",
     ),
     (
@@ -91,7 +91,7 @@ fn name(path: &Path) -> String {
 fn is_from_std(derive: &Path) -> bool {
     let name = name(derive);
     let is_unsupported = remedy(derive).is_some() && !SERDE.contains(&&*name);
-    is_unsupported || name == "Debug" || name == "Default"
+    is_unsupported || ["Debug", "Default", "PartialEq", "Eq"].contains(&&*name)
 }
 
 fn remedy(derive: &Path) -> Option<&'static str> {
@@ -147,11 +147,6 @@ fn stub(derive: &str, ident: &syn::Ident) -> TokenStream {
     let body = quote!({ ::core::unreachable!() });
     let (path, items) = match derive {
         "Clone" => (quote!(clone::Clone), quote!(fn clone(&self) -> Self #body)),
-        "PartialEq" => (
-            quote!(cmp::PartialEq),
-            quote!(fn eq(&self, _: &Self) -> ::core::primitive::bool #body),
-        ),
-        "Eq" => (quote!(cmp::Eq), TokenStream::new()),
         "Hash" => (
             quote!(hash::Hash),
             quote!(fn hash<H: ::core::hash::Hasher>(&self, _: &mut H) #body),

@@ -31,6 +31,7 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
     let functions = mapping.map(|mapping| functions(aggregate, mapping, runtime));
     let persist = persist(aggregate, runtime);
     let registration = mapping.map(|_| registration(aggregate, runtime));
+    let stored_copy = stored_copy(aggregate, runtime);
     let code = quote! {
         #[automatically_derived]
         impl #runtime::Aggregate for #ident {
@@ -52,6 +53,7 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
 
         impl #ident {
             #functions
+            #stored_copy
         }
 
         #(#raises)*
@@ -73,6 +75,21 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
 
         const _: () = { #code };
     }
+}
+
+fn stored_copy(aggregate: &Aggregate, runtime: &RuntimePath) -> Option<TokenStream> {
+    let (root, original) = (&aggregate.root, quote!(self));
+    let fields = aggregate.copied.as_ref()?.iter().map(|field| {
+        quote_spanned!(error_span(field.span())=> #field: ::core::clone::Clone::clone(&#original.#field))
+    });
+    Some(quote! {
+        /// A copy without the pending events, as if it was saved and loaded. It is for a fake repository, and a unit of
+        /// work refuses it.
+        #[allow(dead_code, unreachable_pub)]
+        pub fn stored_copy(&self) -> Self {
+            Self { #(#fields,)* #root: #runtime::AggregateRoot::__stored_copy(&self.#root) }
+        }
+    })
 }
 
 /// Registers the table, so that `App` can compare it with the database at startup.

@@ -13,6 +13,8 @@ pub(super) struct Aggregate {
     pub(super) events: Vec<Type>,
     pub(super) id: Column,
     pub(super) root: Ident,
+    /// With `stored_copy`, all fields except the root.
+    pub(super) copied: Option<Vec<Ident>>,
     /// `None` if the user's `CustomPersistence` stores it.
     pub(super) mapping: Option<Mapping>,
 }

@@ -48,7 +48,12 @@ pub(super) fn validate(
         };
         mapping(item, attribute, &fields, &special, diagnostics)
     });
+    let copied = fields
+        .iter()
+        .map(|field| field.ident)
+        .filter(|&field| field != root.ident);
     Some(Aggregate {
+        copied: attribute.has_stored_copy.then(|| copied.cloned().collect()),
         ident: item.ident.clone(),
         type_name: attribute
             .type_name

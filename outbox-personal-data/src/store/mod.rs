@@ -43,7 +43,7 @@ impl KeyStore {
     ///
     /// `url` begins with `postgres://` or `sqlite:`. On SQLite, the store needs a file of its own.
     ///
-    /// The feature `mysql` adds `mysql://` and `mariadb://`. The server needs
+    /// The feature `sqlx-mysql` adds `mysql://` and `mariadb://`. The server needs
     /// `innodb_flush_log_at_trx_commit = 1`; otherwise, a crash can lose keys and erasures.
     ///
     /// # Errors

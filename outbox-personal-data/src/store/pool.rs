@@ -4,7 +4,7 @@ use std::any::Any;
 use std::time::Duration;
 
 use sqlx::pool::{PoolConnection, PoolOptions};
-#[cfg(feature = "sqlite")]
+#[cfg(feature = "sqlx-sqlite")]
 use sqlx::sqlite::{SqliteConnectOptions, SqliteSynchronous};
 use tokio::time::{Instant, timeout};
 
@@ -14,21 +14,21 @@ const MAX_CONNECTIONS: u32 = 8;
 
 #[derive(Clone)]
 pub(super) enum Pool {
-    #[cfg(feature = "sqlite")]
+    #[cfg(feature = "sqlx-sqlite")]
     Sqlite(sqlx::SqlitePool),
     /// With the pool of the user, whose options it follows.
-    #[cfg(feature = "postgres")]
+    #[cfg(feature = "sqlx-postgres")]
     Postgres(sqlx::PgPool, Option<sqlx::PgPool>),
-    #[cfg(feature = "mysql")]
+    #[cfg(feature = "sqlx-mysql")]
     MySql(sqlx::MySqlPool, Option<sqlx::MySqlPool>),
 }
 
 pub(super) enum Driver {
-    #[cfg(feature = "sqlite")]
+    #[cfg(feature = "sqlx-sqlite")]
     Sqlite(PoolConnection<sqlx::Sqlite>),
-    #[cfg(feature = "postgres")]
+    #[cfg(feature = "sqlx-postgres")]
     Postgres(PoolConnection<sqlx::Postgres>),
-    #[cfg(feature = "mysql")]
+    #[cfg(feature = "sqlx-mysql")]
     MySql(PoolConnection<sqlx::MySql>),
 }
 
@@ -36,11 +36,11 @@ pub(super) enum Driver {
 macro_rules! with_driver {
     ($driver:expr, |$connection:ident| $body:expr) => {
         match $driver {
-            #[cfg(feature = "sqlite")]
+            #[cfg(feature = "sqlx-sqlite")]
             $crate::store::pool::Driver::Sqlite($connection) => $body,
-            #[cfg(feature = "postgres")]
+            #[cfg(feature = "sqlx-postgres")]
             $crate::store::pool::Driver::Postgres($connection) => $body,
-            #[cfg(feature = "mysql")]
+            #[cfg(feature = "sqlx-mysql")]
             $crate::store::pool::Driver::MySql($connection) => $body,
         }
     };
@@ -49,7 +49,7 @@ pub(super) use with_driver;
 
 impl Pool {
     /// Does not connect yet. Errors leave out the URL and sqlx's reason, which can contain the password.
-    #[cfg_attr(not(feature = "sqlite"), allow(unused_variables))]
+    #[cfg_attr(not(feature = "sqlx-sqlite"), allow(unused_variables))]
     pub(super) fn new(url: &str, creates_file: bool) -> Result<Self, PersonalDataError> {
         let url = url.trim();
         let invalid = |_| {
@@ -58,7 +58,7 @@ impl Pool {
             )
         };
         match url.split(':').next() {
-            #[cfg(feature = "sqlite")]
+            #[cfg(feature = "sqlx-sqlite")]
             Some("sqlite") => {
                 let options: SqliteConnectOptions = url.parse().map_err(invalid)?;
                 Ok(Self::sqlite(
@@ -66,7 +66,7 @@ impl Pool {
                     options.create_if_missing(creates_file),
                 ))
             }
-            #[cfg(feature = "postgres")]
+            #[cfg(feature = "sqlx-postgres")]
             Some("postgres" | "postgresql") => {
                 let options = url.parse().map_err(invalid)?;
                 Ok(Self::Postgres(
@@ -74,7 +74,7 @@ impl Pool {
                     None,
                 ))
             }
-            #[cfg(feature = "mysql")]
+            #[cfg(feature = "sqlx-mysql")]
             Some("mysql" | "mariadb") => Ok(Self::mysql(url.parse().map_err(invalid)?, None)),
             _ => Err(PersonalDataError::configuration(
                 "the URL of the key store must begin with `mysql://`, `postgres://` or `sqlite:`, and `outbox-personal-data` needs \
@@ -85,30 +85,30 @@ impl Pool {
 
     /// A pool with the options and hooks of another one.
     pub(super) fn like(pool: &(dyn Any + Sync + Send)) -> Result<Self, PersonalDataError> {
-        #[cfg(feature = "sqlite")]
+        #[cfg(feature = "sqlx-sqlite")]
         if let Some(pool) = pool.downcast_ref::<sqlx::SqlitePool>() {
             return Ok(Self::sqlite(
                 pool.options().clone(),
                 (*pool.connect_options()).clone(),
             ));
         }
-        #[cfg(feature = "postgres")]
+        #[cfg(feature = "sqlx-postgres")]
         if let Some(pool) = pool.downcast_ref::<sqlx::PgPool>() {
             let own = limited(pool.options().clone())
                 .connect_lazy_with((*pool.connect_options()).clone());
             return Ok(Self::Postgres(own, Some(pool.clone())));
         }
-        #[cfg(feature = "mysql")]
+        #[cfg(feature = "sqlx-mysql")]
         if let Some(pool) = pool.downcast_ref::<sqlx::MySqlPool>() {
             return Ok(Self::mysql((*pool.connect_options()).clone(), Some(pool)));
         }
         Err(PersonalDataError::configuration(
-            "the key store can't use the database of this pool; enable the feature `mysql`, `postgres` or `sqlite` of \
+            "the key store can't use the database of this pool; enable the feature `sqlx-mysql`, `sqlx-postgres` or `sqlx-sqlite` of \
              `outbox-personal-data`",
         ))
     }
 
-    #[cfg(feature = "sqlite")]
+    #[cfg(feature = "sqlx-sqlite")]
     fn sqlite(pool: PoolOptions<sqlx::Sqlite>, options: SqliteConnectOptions) -> Self {
         let options = options
             // A key must survive a power loss, because values are committed elsewhere.
@@ -118,7 +118,7 @@ impl Pool {
         Self::Sqlite(limited(pool).connect_lazy_with(options))
     }
 
-    #[cfg(feature = "mysql")]
+    #[cfg(feature = "sqlx-mysql")]
     fn mysql(options: sqlx::mysql::MySqlConnectOptions, of_user: Option<&sqlx::MySqlPool>) -> Self {
         let pool = of_user.map_or_else(PoolOptions::new, |pool| pool.options().clone());
         Self::MySql(limited(pool).connect_lazy_with(options), of_user.cloned())
@@ -137,16 +137,16 @@ impl Pool {
             limit,
         };
         let driver = match self {
-            #[cfg(feature = "sqlite")]
+            #[cfg(feature = "sqlx-sqlite")]
             Self::Sqlite(pool) => Driver::Sqlite(operation.run(pool.acquire()).await?),
-            #[cfg(feature = "postgres")]
+            #[cfg(feature = "sqlx-postgres")]
             Self::Postgres(pool, of_user) => {
                 if let Some(of_user) = of_user {
                     pool.set_connect_options((*of_user.connect_options()).clone());
                 }
                 Driver::Postgres(operation.run(pool.acquire()).await?)
             }
-            #[cfg(feature = "mysql")]
+            #[cfg(feature = "sqlx-mysql")]
             Self::MySql(pool, of_user) => {
                 if let Some(of_user) = of_user {
                     pool.set_connect_options((*of_user.connect_options()).clone());
@@ -159,7 +159,7 @@ impl Pool {
             operation,
             is_reusable: false,
         };
-        #[cfg(feature = "mysql")]
+        #[cfg(feature = "sqlx-mysql")]
         let connection = connection.with_mysql_settings().await?;
         Ok(connection)
     }
@@ -201,7 +201,7 @@ impl Operation {
 }
 
 fn is_not_permitted(error: &sqlx::Error) -> bool {
-    #[cfg(feature = "mysql")]
+    #[cfg(feature = "sqlx-mysql")]
     if let sqlx::Error::Database(error) = error
         && let Some(error) = error.try_downcast_ref::<sqlx::mysql::MySqlDatabaseError>()
     {

@@ -13,11 +13,11 @@ type Result<T> = std::result::Result<T, PersonalDataError>;
 macro_rules! dialect {
     ($connection:expr, $file:literal) => {
         match $connection.driver {
-            #[cfg(feature = "sqlite")]
+            #[cfg(feature = "sqlx-sqlite")]
             Driver::Sqlite(_) => include_str!(concat!("sqlite/", $file)),
-            #[cfg(feature = "postgres")]
+            #[cfg(feature = "sqlx-postgres")]
             Driver::Postgres(_) => include_str!(concat!("postgres/", $file)),
-            #[cfg(feature = "mysql")]
+            #[cfg(feature = "sqlx-mysql")]
             Driver::MySql(_) => include_str!(concat!("mysql/", $file)),
         }
     };
@@ -27,11 +27,11 @@ macro_rules! dialect {
 macro_rules! shared {
     ($connection:expr, $file:literal) => {
         match $connection.driver {
-            #[cfg(feature = "sqlite")]
+            #[cfg(feature = "sqlx-sqlite")]
             Driver::Sqlite(_) => include_str!(concat!("sql/", $file)),
-            #[cfg(feature = "postgres")]
+            #[cfg(feature = "sqlx-postgres")]
             Driver::Postgres(_) => include_str!(concat!("sql/", $file)),
-            #[cfg(feature = "mysql")]
+            #[cfg(feature = "sqlx-mysql")]
             Driver::MySql(_) => include_str!(concat!("mysql/", $file)),
         }
     };
@@ -101,13 +101,13 @@ impl From<KeyColumns> for KeyRow {
 }
 
 impl Connection {
-    #[cfg(feature = "mysql")]
+    #[cfg(feature = "sqlx-mysql")]
     const fn is_mysql(&self) -> bool {
         matches!(self.driver, Driver::MySql(_))
     }
 
     /// Runs before each operation, because a hook of the pool would replace that of the user.
-    #[cfg(feature = "mysql")]
+    #[cfg(feature = "sqlx-mysql")]
     pub(super) async fn with_mysql_settings(mut self) -> Result<Self> {
         if self.is_mysql() {
             execute!(self, raw_sql(include_str!("mysql/session.sql")));
@@ -117,29 +117,29 @@ impl Connection {
 
     pub(super) async fn begin(&mut self, lock: Lock) -> Result<()> {
         let sql = match (&self.driver, lock) {
-            #[cfg(feature = "sqlite")]
+            #[cfg(feature = "sqlx-sqlite")]
             (Driver::Sqlite(_), _) => include_str!("sqlite/begin.sql"),
-            #[cfg(feature = "postgres")]
+            #[cfg(feature = "sqlx-postgres")]
             (Driver::Postgres(_), Lock::Shared | Lock::Erasure) => concat!(
                 include_str!("postgres/begin.sql"),
                 include_str!("postgres/lock_shared.sql")
             ),
-            #[cfg(feature = "postgres")]
+            #[cfg(feature = "sqlx-postgres")]
             (Driver::Postgres(_), Lock::Exclusive | Lock::Migration) => concat!(
                 include_str!("postgres/begin.sql"),
                 include_str!("postgres/lock_exclusive.sql")
             ),
-            #[cfg(feature = "mysql")]
+            #[cfg(feature = "sqlx-mysql")]
             (Driver::MySql(_), Lock::Shared) => concat!(
                 include_str!("mysql/begin.sql"),
                 include_str!("mysql/lock_shared.sql")
             ),
-            #[cfg(feature = "mysql")]
+            #[cfg(feature = "sqlx-mysql")]
             (Driver::MySql(_), Lock::Exclusive | Lock::Erasure) => concat!(
                 include_str!("mysql/begin.sql"),
                 include_str!("mysql/lock_exclusive.sql")
             ),
-            #[cfg(feature = "mysql")]
+            #[cfg(feature = "sqlx-mysql")]
             (Driver::MySql(_), Lock::Migration) => include_str!("mysql/begin.sql"),
         };
         execute!(self, raw_sql(sql));
@@ -148,7 +148,7 @@ impl Connection {
 
     pub(super) async fn commit(mut self) -> Result<()> {
         let sql = "COMMIT";
-        #[cfg(feature = "mysql")]
+        #[cfg(feature = "sqlx-mysql")]
         let sql = match self.is_mysql() {
             true => include_str!("mysql/commit.sql"),
             false => sql,
@@ -309,7 +309,7 @@ impl Connection {
     ) -> Result<Option<String>> {
         let sql = dialect!(self, "erase.sql");
         // MySQL has no `RETURNING`.
-        #[cfg(feature = "mysql")]
+        #[cfg(feature = "sqlx-mysql")]
         if self.is_mysql() {
             let id = match self.key_by_subject(subject).await? {
                 Some(row) if row.is_erased => return Ok(None),

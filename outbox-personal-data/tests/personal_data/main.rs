@@ -14,7 +14,7 @@ mod handlers;
 mod interop;
 mod marker;
 mod master_keys;
-#[cfg(feature = "mysql")]
+#[cfg(feature = "sqlx-mysql")]
 mod mysql;
 mod pools;
 mod restores;
@@ -54,7 +54,7 @@ macro_rules! on_both_key_stores {
             })+
         }
 
-        #[cfg(feature = "mysql")]
+        #[cfg(feature = "sqlx-mysql")]
         mod on_mysql {
             $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
             #[ignore = "needs MySQL"]

@@ -171,7 +171,7 @@ async fn a_reader_decrypts_and_changes_nothing<DB: TestDatabase>(database: KeyDa
     let value = encrypt(&owner, "c-1", "ada").await;
     let urls = match DB::NAME {
         "SQLite" => vec![format!("{}?mode=ro", database.url)],
-        #[cfg(feature = "mysql")]
+        #[cfg(feature = "sqlx-mysql")]
         "MySQL" => vec![crate::mysql::reader_url(&database.url).await],
         _ => {
             let options: PgConnectOptions = database.url.parse().unwrap();

@@ -22,14 +22,14 @@ macro_rules! __handler_entries {
     };
 }
 
-#[cfg(feature = "sqlite")]
+#[cfg(feature = "sqlx-sqlite")]
 pub use sqlx::Sqlite as MaybeSqlite;
 
-/// The placeholder without the feature `sqlite`.
-#[cfg(not(feature = "sqlite"))]
+/// The placeholder without the feature `sqlx-sqlite`.
+#[cfg(not(feature = "sqlx-sqlite"))]
 pub struct MaybeSqlite;
 
-#[cfg(feature = "sqlite")]
+#[cfg(feature = "sqlx-sqlite")]
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __with_sqlite {
@@ -38,7 +38,7 @@ macro_rules! __with_sqlite {
     };
 }
 
-#[cfg(not(feature = "sqlite"))]
+#[cfg(not(feature = "sqlx-sqlite"))]
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __with_sqlite {
@@ -47,14 +47,14 @@ macro_rules! __with_sqlite {
     };
 }
 
-#[cfg(feature = "postgres")]
+#[cfg(feature = "sqlx-postgres")]
 pub use sqlx::Postgres as MaybePostgres;
 
-/// The placeholder without the feature `postgres`.
-#[cfg(not(feature = "postgres"))]
+/// The placeholder without the feature `sqlx-postgres`.
+#[cfg(not(feature = "sqlx-postgres"))]
 pub struct MaybePostgres;
 
-#[cfg(feature = "postgres")]
+#[cfg(feature = "sqlx-postgres")]
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __with_postgres {
@@ -63,7 +63,7 @@ macro_rules! __with_postgres {
     };
 }
 
-#[cfg(not(feature = "postgres"))]
+#[cfg(not(feature = "sqlx-postgres"))]
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __with_postgres {
@@ -72,14 +72,14 @@ macro_rules! __with_postgres {
     };
 }
 
-#[cfg(feature = "mysql")]
+#[cfg(feature = "sqlx-mysql")]
 pub use sqlx::MySql as MaybeMySql;
 
-/// The placeholder without the feature `mysql`.
-#[cfg(not(feature = "mysql"))]
+/// The placeholder without the feature `sqlx-mysql`.
+#[cfg(not(feature = "sqlx-mysql"))]
 pub struct MaybeMySql;
 
-#[cfg(feature = "mysql")]
+#[cfg(feature = "sqlx-mysql")]
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __with_mysql {
@@ -88,7 +88,7 @@ macro_rules! __with_mysql {
     };
 }
 
-#[cfg(not(feature = "mysql"))]
+#[cfg(not(feature = "sqlx-mysql"))]
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __with_mysql {

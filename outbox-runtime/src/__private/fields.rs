@@ -1,6 +1,9 @@
 //! Reports a field that can't be stored once, on the field. `docs/decisions/field-checks.md` has the reasons.
 
-#[cfg(any(all(feature = "sqlite", feature = "postgres"), feature = "mysql"))]
+#[cfg(any(
+    all(feature = "sqlx-sqlite", feature = "sqlx-postgres"),
+    feature = "sqlx-mysql"
+))]
 mod some_databases;
 
 use std::marker::PhantomData;
@@ -26,9 +29,9 @@ pub trait ProbeDefaults {
     const IS_CHILD: bool = false;
     /// Without a database, each type passes.
     const ON_SQLITE: bool = !cfg!(any(
-        feature = "sqlite",
-        feature = "postgres",
-        feature = "mysql"
+        feature = "sqlx-sqlite",
+        feature = "sqlx-postgres",
+        feature = "sqlx-mysql"
     ));
     const ON_POSTGRES: bool = false;
     const ON_MYSQL: bool = false;
@@ -67,19 +70,19 @@ impl<T: Child> Probe<T> {
     pub const IS_CHILD: bool = true;
 }
 
-#[cfg(feature = "sqlite")]
+#[cfg(feature = "sqlx-sqlite")]
 impl<T: ColumnValue<sqlx::Sqlite>> Probe<T> {
     /// SQLite stores the type in a column.
     pub const ON_SQLITE: bool = true;
 }
 
-#[cfg(feature = "postgres")]
+#[cfg(feature = "sqlx-postgres")]
 impl<T: ColumnValue<sqlx::Postgres>> Probe<T> {
     /// PostgreSQL stores the type in a column.
     pub const ON_POSTGRES: bool = true;
 }
 
-#[cfg(feature = "mysql")]
+#[cfg(feature = "sqlx-mysql")]
 impl<T: ColumnValue<sqlx::MySql>> Probe<T> {
     /// MySQL stores the type in a column.
     pub const ON_MYSQL: bool = true;
@@ -121,7 +124,7 @@ const ONLY_POSTGRES: u8 = 255;
 /// A field that only MySQL can't store gets no stand-in. With one, a generic handler would be built for MySQL too, so
 /// enabling the feature would fail the build.
 pub const fn stored_on(sqlite: bool, postgres: bool, mysql: bool) -> u8 {
-    let has_both = cfg!(all(feature = "sqlite", feature = "postgres"));
+    let has_both = cfg!(all(feature = "sqlx-sqlite", feature = "sqlx-postgres"));
     match (has_both, sqlite, postgres, mysql) {
         (true, true, false, false) => ONLY_SQLITE,
         (true, true, false, true) => NOT_ON_POSTGRES,

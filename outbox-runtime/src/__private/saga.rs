@@ -34,15 +34,15 @@ pub const fn saga_timeouts<S: Saga>(
         states: S::REGISTRATION.states,
         entries: const {
             &[
-                #[cfg(feature = "sqlite")]
+                #[cfg(feature = "sqlx-sqlite")]
                 &HandlerEntry::<sqlx::Sqlite> {
                     call: handle_timeout::<S, _>,
                 },
-                #[cfg(feature = "postgres")]
+                #[cfg(feature = "sqlx-postgres")]
                 &HandlerEntry::<sqlx::Postgres> {
                     call: handle_timeout::<S, _>,
                 },
-                #[cfg(feature = "mysql")]
+                #[cfg(feature = "sqlx-mysql")]
                 &HandlerEntry::<sqlx::MySql> {
                     call: handle_timeout::<S, _>,
                 },
@@ -70,15 +70,15 @@ pub const fn saga_handler<S: On<E>, E: DomainEvent>(
         entries: const {
             &[
                 &SagaKey(event_key::<S, E>),
-                #[cfg(feature = "sqlite")]
+                #[cfg(feature = "sqlx-sqlite")]
                 &HandlerEntry::<sqlx::Sqlite> {
                     call: handle_event::<S, E, _>,
                 },
-                #[cfg(feature = "postgres")]
+                #[cfg(feature = "sqlx-postgres")]
                 &HandlerEntry::<sqlx::Postgres> {
                     call: handle_event::<S, E, _>,
                 },
-                #[cfg(feature = "mysql")]
+                #[cfg(feature = "sqlx-mysql")]
                 &HandlerEntry::<sqlx::MySql> {
                     call: handle_event::<S, E, _>,
                 },

@@ -42,7 +42,7 @@ const DEFAULT_SHUTDOWN_DEADLINE: Duration = Duration::from_secs(30);
 /// #[derive(Clone)]
 /// struct Limits { per_order: u32 }
 ///
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// # async fn example() -> Result<(), Box<dyn std::error::Error>> {
 /// let outbox = Outbox::new("shop", sqlx::SqlitePool::connect("sqlite:shop.db").await?);
 /// outbox.migrate().await?;
@@ -262,7 +262,7 @@ impl<DB: Backend> App<DB> {
     #[cfg(feature = "testing")]
     pub(crate) fn for_tests(mut self, broker: impl Broker + 'static) -> (Vec<&'static str>, Self) {
         (self.setup.with_relay, self.setup.debezium_slot) = (true, None);
-        #[cfg(feature = "postgres-wal")]
+        #[cfg(feature = "sqlx-postgres-wal")]
         self.setup.relay_options.wal.take();
         self.setup.consumer_options = self.setup.consumer_options.for_tests();
         let timeouts = HandlerRegistration::all()

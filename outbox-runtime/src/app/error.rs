@@ -14,7 +14,7 @@ use crate::store::Error;
 /// # use outbox_runtime::prelude::*;
 /// use outbox_runtime::AppError;
 ///
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// # async fn example(app: App<sqlx::Sqlite>) {
 /// if let Err(AppError::Startup(problems)) = app.run().await {
 ///     for problem in problems {

@@ -142,7 +142,7 @@ impl Task for RoutingCheck {
     }
 }
 
-#[cfg(all(test, feature = "sqlite", feature = "testing"))]
+#[cfg(all(test, feature = "sqlx-sqlite", feature = "testing"))]
 mod tests {
     use super::*;
 

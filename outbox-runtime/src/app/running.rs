@@ -34,7 +34,7 @@ const WATCH_INTERVAL: Duration = Duration::from_secs(2);
 ///
 /// ```
 /// # use outbox_runtime::prelude::*;
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// # async fn example(app: App<sqlx::Sqlite>) -> Result<(), Box<dyn std::error::Error>> {
 /// let running = app.start().await?;
 /// // for example, send requests to the service
@@ -180,7 +180,7 @@ impl RunningApp {
     ///
     /// ```no_run
     /// # use outbox_runtime::prelude::*;
-    /// # #[cfg(feature = "sqlite")]
+    /// # #[cfg(feature = "sqlx-sqlite")]
     /// # async fn example(app: App<sqlx::Sqlite>) -> Result<(), Box<dyn std::error::Error>> {
     /// let running = app.start().await?;
     /// running.started().await;

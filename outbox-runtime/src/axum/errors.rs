@@ -2,18 +2,9 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 
 use crate::error::error_text;
-use crate::store::{Error, OnceError};
+use crate::store::Error;
 
-/// The HTTP status for an error.
-///
-/// | status | error |
-/// |---|---|
-/// | 404 | the aggregate does not exist |
-/// | 409 | an id or a unique value is taken, a version conflict, or the same request is still running |
-/// | 413 | an event is too large |
-/// | 422 | an invalid context, idempotency key or scheduled time, or a key that was used with another body |
-/// | 503 | another [transient](Error::is_transient) error |
-/// | 500 | all others |
+/// The HTTP status for an error. [`Error::http_status`] has the list.
 ///
 /// ```
 /// use outbox_runtime::Error;
@@ -21,45 +12,13 @@ use crate::store::{Error, OnceError};
 /// assert_eq!(outbox_runtime::axum::status_code(&Error::ReadOnly), 503);
 /// ```
 pub fn status_code(error: &Error) -> StatusCode {
-    for_client(error).0
-}
-
-fn for_client(error: &Error) -> (StatusCode, &'static str) {
-    const EXISTS: (StatusCode, &str) = (StatusCode::CONFLICT, "it already exists");
-    match error {
-        Error::NotFound { .. } => (StatusCode::NOT_FOUND, "not found"),
-        Error::AlreadyExists { .. }
-        | Error::KeyConflict { .. }
-        | Error::DuplicateEvent { .. }
-        | Error::NotInserted { .. } => EXISTS,
-        Error::Database {
-            source: sqlx::Error::Database(source),
-            ..
-        } if source.is_unique_violation() => EXISTS,
-        Error::VersionConflict { .. } => (
-            StatusCode::CONFLICT,
-            "another request has changed it; try again",
-        ),
-        Error::Once(OnceError::InProgress { .. }) => (StatusCode::CONFLICT, "try again later"),
-        Error::Once(OnceError::KeyReused { .. }) => (
-            StatusCode::UNPROCESSABLE_ENTITY,
-            "the Idempotency-Key was used with another body",
-        ),
-        Error::Context(_)
-        | Error::TooFarAhead { .. }
-        | Error::Once(OnceError::InvalidLength { .. }) => {
-            (StatusCode::UNPROCESSABLE_ENTITY, "invalid value")
-        }
-        Error::EventTooLarge { .. } => (StatusCode::PAYLOAD_TOO_LARGE, "too large"),
-        _ if error.is_transient() => (StatusCode::SERVICE_UNAVAILABLE, "try again later"),
-        _ => (StatusCode::INTERNAL_SERVER_ERROR, "internal error"),
-    }
+    StatusCode::from_u16(error.http_status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
 }
 
 /// The body is a short text without ids or values. The error itself is for operators, and is logged if the status is 5xx.
 impl IntoResponse for Error {
     fn into_response(self) -> Response {
-        let (status, text) = for_client(&self);
+        let (status, text) = (status_code(&self), self.for_client().1);
         if status.is_server_error() {
             tracing::error!(reason = error_text::of_error(&self), "a request failed");
         }

@@ -140,9 +140,26 @@ impl AggregateRoot {
         written.map_or(self.version, |version| version.load(Ordering::Relaxed))
     }
 
+    /// Whether the aggregate was neither loaded nor saved, so that a repository must `add` it. The version does not show
+    /// that, because a table's versions can begin at 0.
+    pub const fn is_new(&self) -> bool {
+        self.version == 0 && self.stored_id.is_none()
+    }
+
+    /// The root for `#[aggregate(stored_copy)]`. Not public API.
+    #[doc(hidden)]
+    pub fn __stored_copy(&self) -> Self {
+        let events = i64::try_from(self.pending.len()).unwrap_or(i64::MAX);
+        Self {
+            // A unit of work refuses the copy, whose changes would be stored without their events.
+            depends_on: Some(CommitFlag::default()),
+            ..Self::at_version(self.version().saturating_add(events).max(1))
+        }
+    }
+
     /// Adds a raised event.
     pub fn record<E: DomainEvent>(&mut self, event: E) {
-        if self.version == 0 && self.stored_id.is_none() {
+        if self.is_new() {
             self.unadded.raised(E::NAME);
         }
         self.pending.push(Box::new(event));
@@ -231,6 +248,15 @@ impl AggregateRoot {
         events
     }
 }
+
+/// All roots are equal. So `#[derive(PartialEq)]` compares the state of two aggregates, without versions and events.
+impl PartialEq for AggregateRoot {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Eq for AggregateRoot {}
 
 impl fmt::Debug for AggregateRoot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

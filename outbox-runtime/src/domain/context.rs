@@ -115,13 +115,6 @@ pub enum ContextError {
         "the tenant was changed after the database was used; call `set_header` first, or use `raise_for_tenant`"
     )]
     TenantTooLate,
-    /// `Metadata::local_time` was called for a message that has none.
-    #[error("the message has no local time, because {reason}")]
-    #[non_exhaustive]
-    NoLocalTime {
-        /// The cause and its remedy.
-        reason: &'static str,
-    },
 }
 
 impl MessageContext {

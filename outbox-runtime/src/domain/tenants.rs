@@ -20,7 +20,7 @@ const MAX_SCHEMA_BYTES: usize = 63;
 /// # use outbox_runtime::prelude::*;
 /// use outbox_runtime::Tenants;
 ///
-/// # #[cfg(feature = "postgres")]
+/// # #[cfg(feature = "sqlx-postgres")]
 /// # async fn example(pool: sqlx::PgPool) -> Result<()> {
 /// let tenants = Tenants::header("tenant").setting("app.tenant").separate_keys();
 /// let outbox = Outbox::builder("shop", pool).tenants(tenants).build()?;

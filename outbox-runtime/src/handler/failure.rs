@@ -65,6 +65,8 @@ impl Classify for Error {
             | Self::Mapping { .. }
             | Self::NotInserted { .. }
             | Self::CommitOutcomeUnknown { .. }
+            | Self::DroppedUnitOfWork { .. }
+            | Self::InvalidArgument(_)
             | Self::SavepointClosed => FailureKind::Permanent,
             _ => FailureKind::Transient,
         }

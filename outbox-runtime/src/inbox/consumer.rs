@@ -37,7 +37,7 @@ use crate::unit_of_work::Outbox;
 /// ```no_run
 /// # use outbox_runtime::prelude::*;
 /// # use outbox_runtime::{broker::InProcessBroker, inbox::Consumer};
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// # async fn example(outbox: Outbox<sqlx::Sqlite>, broker: InProcessBroker) -> Result<(), Box<dyn std::error::Error>> {
 /// let consumer = Consumer::new(outbox, broker);
 /// consumer.run_until(outbox_runtime::app::shutdown_signal()).await?;

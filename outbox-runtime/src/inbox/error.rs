@@ -9,7 +9,7 @@ use crate::error::problem::{self, Problem};
 /// use outbox_runtime::app::shutdown_signal;
 /// use outbox_runtime::inbox::{Consumer, ConsumerError};
 ///
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// # async fn example(consumer: Consumer<sqlx::Sqlite>) {
 /// match consumer.run_until(shutdown_signal()).await {
 ///     Err(ConsumerError::Startup(problems)) => eprintln!("{problems:?}"),

@@ -1,8 +1,11 @@
 //! The time of a tick in the zone of its schedule.
 
+use std::any::type_name;
+use std::str::FromStr;
+
 use time::OffsetDateTime;
 
-use crate::domain::{ContextError, Metadata, SCHEDULE_HEADER};
+use crate::domain::{Metadata, SCHEDULE_HEADER};
 use crate::policy::cron::Cron;
 use crate::store::Error;
 
@@ -28,18 +31,42 @@ impl Metadata {
     /// ```
     ///
     /// # Errors
-    /// [`Error::Context`] if the message is not a tick, or its time zone is unknown.
+    /// [`Error::InvalidArgument`] if the message is not a tick, or its time zone is unknown.
     pub fn local_time(&self) -> Result<OffsetDateTime, Error> {
-        let missing = |reason| ContextError::NoLocalTime { reason };
-        let planned_at = self.planned_at().ok_or(missing(NO_TICK))?;
+        let missing = |reason| {
+            Error::InvalidArgument(format!("the message has no local time, because {reason}"))
+        };
+        let planned_at = self.planned_at().ok_or_else(|| missing(NO_TICK))?;
         let schedule = self
             .headers
             .get(SCHEDULE_HEADER)
-            .ok_or(missing(NO_SCHEDULE))?;
+            .ok_or_else(|| missing(NO_SCHEDULE))?;
         let local = schedule.split_once(' ').and_then(|(zone, expression)| {
             Cron::new(expression, zone).ok()?.local_time(planned_at)
         });
-        Ok(local.ok_or(missing(UNKNOWN_ZONE))?)
+        local.ok_or_else(|| missing(UNKNOWN_ZONE))
+    }
+
+    /// [`local_time`](Self::local_time) as a type of another library: chrono's `NaiveDate`, `NaiveDateTime` or
+    /// `DateTime<FixedOffset>`, or a civil date or time of jiff.
+    ///
+    /// # Errors
+    /// Those of `local_time`, and [`Error::InvalidArgument`] if `T` parses no form of ISO 8601.
+    pub fn local_time_as<T: FromStr>(&self) -> Result<T, Error> {
+        let local = self.local_time()?;
+        let (date, (hour, minute, second)) = (local.date().to_string(), local.to_hms());
+        let civil = format!("{date}T{hour:02}:{minute:02}:{second:02}");
+        let (hours, minutes, _) = local.offset().as_hms();
+        let with_offset = format!("{civil}{hours:+03}:{:02}", minutes.abs());
+        let parsed = [with_offset, civil, date]
+            .into_iter()
+            .find_map(|text| text.parse().ok());
+        parsed.ok_or_else(|| {
+            Error::InvalidArgument(format!(
+                "the time of a tick can't be parsed as {}; use a date, or a date with a time",
+                type_name::<T>()
+            ))
+        })
     }
 }
 

@@ -91,7 +91,7 @@ mod shard_limit;
 mod source;
 mod subscribers;
 mod subscriptions;
-#[cfg(feature = "postgres-wal")]
+#[cfg(feature = "sqlx-postgres-wal")]
 mod wal;
 
 use std::fmt;
@@ -106,7 +106,7 @@ use crate::task::run_until;
 use crate::unit_of_work::Outbox;
 
 pub use crate::policy::circuit_breaker::Circuit;
-#[cfg(feature = "postgres-wal")]
+#[cfg(feature = "sqlx-postgres-wal")]
 pub use crate::store::WalOptions;
 pub use crate::store::{Backlog, OldestPending};
 pub use counters::RelayCounts;
@@ -125,7 +125,7 @@ pub use crate::deprecated::RelayOptionsError;
 /// # use outbox_runtime::prelude::*;
 /// # use outbox_runtime::broker::Publisher;
 /// # use outbox_runtime::relay::Relay;
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// # async fn example(
 /// #     outbox: Outbox<sqlx::Sqlite>,
 /// #     publisher: impl Publisher + 'static,

@@ -12,7 +12,7 @@ use crate::fault::Timers;
 use crate::log_reader::{Limits, Memory};
 use crate::policy::backoff::Backoff;
 use crate::policy::retry::RetryPolicy;
-#[cfg(feature = "postgres-wal")]
+#[cfg(feature = "sqlx-postgres-wal")]
 use crate::store::WalOptions;
 
 /// Options of a [`Relay`](super::Relay). The defaults suit a service with one to ten instances.
@@ -50,7 +50,7 @@ pub struct RelayOptions {
     pub(super) backlog_interval: Duration,
     retry: RetryPolicy,
     retry_by_event: HashMap<String, RetryPolicy>,
-    #[cfg(feature = "postgres-wal")]
+    #[cfg(feature = "sqlx-postgres-wal")]
     pub(crate) wal: Option<WalOptions>,
 }
 
@@ -82,7 +82,7 @@ impl Default for RelayOptions {
             backlog_interval: Duration::from_secs(10),
             retry: RetryPolicy::default(),
             retry_by_event: HashMap::new(),
-            #[cfg(feature = "postgres-wal")]
+            #[cfg(feature = "sqlx-postgres-wal")]
             wal: None,
         }
     }
@@ -165,7 +165,7 @@ impl RelayOptions {
     /// Events of triggers and of writers that send no notification are then published within milliseconds. It needs
     /// `wal_level = logical`, a role with `REPLICATION`, and a publication. While something is missing, the health names
     /// the remedy, and the relay polls. Its replication slot is temporary, so a stopped relay retains no log.
-    #[cfg(feature = "postgres-wal")]
+    #[cfg(feature = "sqlx-postgres-wal")]
     pub fn wake_from_wal(mut self, options: WalOptions) -> Self {
         self.wal = Some(options);
         self
@@ -271,9 +271,9 @@ impl RelayOptions {
                 self.backlog_interval,
                 MIN_BACKLOG_INTERVAL,
             ),
-            #[cfg(feature = "postgres-wal")]
+            #[cfg(feature = "sqlx-postgres-wal")]
             self.wal.as_ref().and_then(WalOptions::check_publication),
-            #[cfg(feature = "postgres-wal")]
+            #[cfg(feature = "sqlx-postgres-wal")]
             self.wal.as_ref().and_then(WalOptions::check_url),
         ];
         OptionsError::from_checks("relay", checks)

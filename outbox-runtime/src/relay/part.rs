@@ -111,7 +111,7 @@ impl RelayPart {
             counters: self.counters.clone(),
             first_gap: Mutex::default(),
         });
-        #[cfg(feature = "postgres-wal")]
+        #[cfg(feature = "sqlx-postgres-wal")]
         let _follower = super::wal::start(&context);
         let broker = self.publisher.__in_process_destination();
         let subscribers = broker.map(|one| Subscribers::new(&context, one, self.serves_own_inbox));

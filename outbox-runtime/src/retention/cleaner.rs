@@ -21,7 +21,7 @@ use crate::unit_of_work::Outbox;
 /// # use outbox_runtime::Error;
 /// use outbox_runtime::retention::{Cleaner, Retention};
 ///
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// # async fn example(outbox: Outbox<sqlx::Sqlite>, retention: Retention) -> Result<(), Box<dyn std::error::Error>> {
 /// let removed = Cleaner::new(outbox, retention)?.clean_once().await?;
 /// println!("deleted {} events", removed.outbox);

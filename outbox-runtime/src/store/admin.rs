@@ -16,7 +16,7 @@ pub struct StoredTable {
     pub(crate) lacks_sequence: bool,
     /// `FOR UPDATE` fails on some views, and without the right to update.
     #[cfg_attr(
-        not(feature = "postgres"),
+        not(feature = "sqlx-postgres"),
         allow(dead_code, reason = "only it locks rows")
     )]
     pub(crate) is_lockable: bool,
@@ -93,10 +93,10 @@ pub struct StoredColumn {
     /// Empty unless its type is an enum.
     pub(crate) labels: Vec<String>,
     /// Whether an insert of 0 stores a generated number.
-    #[cfg_attr(not(feature = "mysql"), allow(dead_code))]
+    #[cfg_attr(not(feature = "sqlx-mysql"), allow(dead_code))]
     pub(crate) replaces_zero: bool,
     /// Whether different texts can be equal in it.
-    #[cfg_attr(not(feature = "mysql"), allow(dead_code))]
+    #[cfg_attr(not(feature = "sqlx-mysql"), allow(dead_code))]
     pub(crate) has_collation: bool,
 }
 

@@ -12,8 +12,8 @@ use super::{
     WriteStore,
 };
 
-/// A supported database: `sqlx::Sqlite` with the cargo feature `sqlite`, `sqlx::Postgres` with `postgres`,
-/// `sqlx::MySql` with `mysql`.
+/// A supported database: `sqlx::Sqlite` with the cargo feature `sqlx-sqlite`, `sqlx::Postgres` with `sqlx-postgres`,
+/// `sqlx::MySql` with `sqlx-mysql`.
 ///
 /// The trait is sealed: its supertraits are private, one for each part of the runtime.
 ///
@@ -26,7 +26,7 @@ use super::{
 /// ```
 #[diagnostic::on_unimplemented(
     message = "`{Self}` is not a supported database",
-    note = "enable the cargo feature `sqlite`, `postgres` or `mysql` of outbox-runtime and use `sqlx::Sqlite`, `sqlx::Postgres` or `sqlx::MySql`"
+    note = "enable the cargo feature `sqlx-sqlite`, `sqlx-postgres` or `sqlx-mysql` of outbox-runtime and use `sqlx::Sqlite`, `sqlx::Postgres` or `sqlx::MySql`"
 )]
 pub trait Backend:
     Values

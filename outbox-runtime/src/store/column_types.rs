@@ -45,7 +45,7 @@ impl<DB: Database> ColumnType<DB> {
     }
 
     /// Replaces the test of the types from which the values can be loaded.
-    #[cfg(any(feature = "postgres", feature = "mysql"))]
+    #[cfg(any(feature = "sqlx-postgres", feature = "sqlx-mysql"))]
     pub(crate) fn accepting(self, can_decode: fn(&DB::TypeInfo) -> bool) -> Self {
         Self { can_decode, ..self }
     }

@@ -132,7 +132,10 @@ pub struct Request<'a> {
 
 impl Request<'_> {
     /// The query for a database whose placeholders have numbers.
-    #[cfg_attr(not(any(feature = "sqlite", feature = "postgres")), allow(dead_code))]
+    #[cfg_attr(
+        not(any(feature = "sqlx-sqlite", feature = "sqlx-postgres")),
+        allow(dead_code)
+    )]
     pub(super) fn numbered<DB>(self, sql: &Arc<str>) -> SqlResult<Query<'static, DB, DB::Arguments>>
     where
         DB: Dialect + HasStatementCache,

@@ -45,7 +45,7 @@ pub trait Driver: Steps + Deref<Target = Store> + Send + Sync {
     fn created_objects(&self) -> Vec<String>;
     /// The driver for other tables in the same pool.
     fn with_names(&self, names: &Names) -> Arc<dyn Driver>;
-    #[cfg(feature = "postgres-wal")]
+    #[cfg(feature = "sqlx-postgres-wal")]
     fn wal(&self) -> Option<Box<dyn super::WalStore>>;
 
     fn max_connections(&self) -> u32;
@@ -104,7 +104,7 @@ impl<DB: Backend<Connection: Sync>> Driver for TypedDriver<DB> {
         DB::erase_driver(Arc::new(Self { pool, store }))
     }
 
-    #[cfg(feature = "postgres-wal")]
+    #[cfg(feature = "sqlx-postgres-wal")]
     fn wal(&self) -> Option<Box<dyn super::WalStore>> {
         DB::wal(&self.pool)
     }

@@ -4,28 +4,21 @@ use crate::store::storable::UnstorableValue;
 
 mod causes;
 mod codes;
+mod conflict;
+mod http;
 mod once;
 mod text;
 
-#[cfg(any(feature = "sqlite", feature = "mysql"))]
+#[cfg(any(feature = "sqlx-sqlite", feature = "sqlx-mysql"))]
 pub(super) use causes::{LOG_CHANGED, violated_constraint};
 pub(super) use codes::Classifier;
 pub use codes::ErrorClass;
 pub(crate) use codes::TRANSACTION_OVER;
-#[cfg(any(feature = "postgres", feature = "mysql"))]
+#[cfg(any(feature = "sqlx-postgres", feature = "sqlx-mysql"))]
 pub(super) use codes::of_sqlstate;
 pub(crate) use codes::{Cause, classify};
+pub use conflict::ConflictMark;
 pub use once::OnceError;
-
-/// The source of every [`Error::VersionConflict`] and [`Error::KeyConflict`].
-///
-/// An error type with `#[error(transparent)]` removes the wrapped error from the chain of sources, but
-/// not the sources of that error. So [`is_version_conflict`](crate::is_version_conflict) looks for this
-/// mark.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, thiserror::Error)]
-#[error("another transaction has written first")]
-#[non_exhaustive]
-pub struct ConflictMark;
 
 /// An error of a unit of work or of the database.
 ///
@@ -298,6 +291,18 @@ pub enum Error {
     /// The connection to join has no open transaction.
     #[error("the connection has no open transaction; begin one with `pool.begin()` and join it")]
     NotInTransaction,
+    /// A joined unit of work was dropped with changes, so its transaction was rolled back.
+    #[error(
+        "nothing is stored: a joined unit of work with {change} was dropped; call its `commit` or `rollback`"
+    )]
+    #[non_exhaustive]
+    DroppedUnitOfWork {
+        /// The type of its first aggregate or event.
+        change: &'static str,
+    },
+    /// A method can't work with this value. The text has the cause and its remedy.
+    #[error("{0}")]
+    InvalidArgument(String),
     /// The scheduled time is too far in the future.
     #[error("an event can be scheduled at most {years} years ahead; choose an earlier time")]
     TooFarAhead {

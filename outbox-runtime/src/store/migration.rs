@@ -36,7 +36,7 @@ pub(crate) const TENANCY_MIGRATION: i64 = 19;
 ///
 /// ```
 /// # use outbox_runtime::prelude::*;
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// fn print_sql(outbox: &Outbox<sqlx::Sqlite>) {
 ///     for migration in outbox.migrations() {
 ///         println!("-- {} {}", migration.version, migration.name);

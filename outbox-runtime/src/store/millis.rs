@@ -38,5 +38,6 @@ pub(crate) fn in_utc(time: OffsetDateTime) -> OffsetDateTime {
     } else {
         PrimitiveDateTime::MIN.assume_utc()
     };
-    time.checked_to_offset(UtcOffset::UTC).unwrap_or(nearest)
+    time.checked_to_offset(UtcOffset::UTC)
+        .map_or(nearest, |time| time.min(last))
 }

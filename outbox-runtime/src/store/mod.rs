@@ -89,16 +89,16 @@ mod transaction;
 mod typed_id;
 mod value;
 mod waiting;
-#[cfg(feature = "postgres-wal")]
+#[cfg(feature = "sqlx-postgres-wal")]
 mod wal;
 mod write;
 mod writers;
 
-#[cfg(feature = "mysql")]
+#[cfg(feature = "sqlx-mysql")]
 pub(crate) mod mysql;
-#[cfg(feature = "postgres")]
+#[cfg(feature = "sqlx-postgres")]
 pub(crate) mod postgres;
-#[cfg(feature = "sqlite")]
+#[cfg(feature = "sqlx-sqlite")]
 pub(crate) mod sqlite;
 
 pub(crate) use activity::{JournalInterval, Probe};
@@ -163,12 +163,12 @@ pub(crate) use parking::requests::{RELAY, own_lane};
 pub use pauses::PauseRow;
 pub(crate) use pauses::{FOLLOWS_PAUSES, PauseInstance};
 pub use persist::{Change, CustomPersistence, Persist, RowLock, Stores};
-#[cfg(feature = "postgres-wal")]
+#[cfg(feature = "sqlx-postgres-wal")]
 pub use postgres::wal::{WalError, WalMessage, WalOptions, WalStream};
 pub(crate) use recurring::{Advance, OVERDUE_AFTER, RecurringRow};
 #[cfg(feature = "recurring")]
 pub(crate) use recurring::{RecurringEvent, RecurringState};
-#[cfg(any(feature = "sqlite", feature = "postgres"))]
+#[cfg(any(feature = "sqlx-sqlite", feature = "sqlx-postgres"))]
 pub(crate) use relay::RowCollector;
 pub use relay::{
     Backlog, JournalEntry, LogRead, LogRequest, LogRow, OldestPending, PassedIds, RelayStore,
@@ -203,7 +203,7 @@ pub use testing::PendingEvent;
 pub use transaction::{Begin, ServerState, TransactionStore};
 pub use value::Value;
 pub(crate) use waiting::{HeaderRows, SAGA_PLACE, Sample};
-#[cfg(feature = "postgres-wal")]
+#[cfg(feature = "sqlx-postgres-wal")]
 pub use wal::{SlotState, WalSetup, WalStore};
 pub use write::{Due, EventRow, ScheduledRow, SharedColumns, WriteBatch, WriteStore};
 pub(crate) use write::{REPEATED_KEY, key_taken};
@@ -219,10 +219,10 @@ pub type SqlResult<T> = Result<T, sqlx::Error>;
 
 /// Classifies the errors of each enabled database.
 const CLASSIFIERS: &[error::Classifier] = &[
-    #[cfg(feature = "mysql")]
+    #[cfg(feature = "sqlx-mysql")]
     sqlx::MySql::classify_error,
-    #[cfg(feature = "postgres")]
+    #[cfg(feature = "sqlx-postgres")]
     sqlx::Postgres::classify_error,
-    #[cfg(feature = "sqlite")]
+    #[cfg(feature = "sqlx-sqlite")]
     sqlx::Sqlite::classify_error,
 ];

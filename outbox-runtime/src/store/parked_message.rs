@@ -201,7 +201,7 @@ pub(crate) fn is_cause_of_invalid(consumer: Option<&str>, cause: &str) -> bool {
 /// # use outbox_runtime::prelude::*;
 /// use outbox_runtime::dead_letters::{DeadLetterError, ParkedId};
 ///
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// async fn show(outbox: &Outbox<sqlx::Sqlite>, id: ParkedId) -> Result<(), DeadLetterError> {
 ///     if let Some(details) = outbox.dead_letters().show(id).await? {
 ///         println!("{} {}", details.message.event_type, details.content.payload);

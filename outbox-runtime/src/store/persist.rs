@@ -135,7 +135,7 @@ pub trait Persist<DB: Backend>: Aggregate {
 /// check it as described below. Otherwise, concurrent units of work overwrite each other's changes.
 ///
 /// ```
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// # mod example {
 /// use outbox_runtime::prelude::*;
 /// use outbox_runtime::{CustomPersistence, RowLock};

@@ -43,7 +43,10 @@ impl Statement {
     }
 
     /// The statement for sqlx. The code of a database uses sqlx directly where each message counts.
-    #[cfg_attr(not(any(feature = "sqlite", feature = "postgres")), allow(dead_code))]
+    #[cfg_attr(
+        not(any(feature = "sqlx-sqlite", feature = "sqlx-postgres")),
+        allow(dead_code)
+    )]
     pub(super) fn sql(&self) -> AssertSqlSafe<Arc<str>> {
         AssertSqlSafe(Arc::clone(&self.text))
     }

@@ -152,7 +152,10 @@ pub struct PassedIds {
 
 impl PassedIds {
     /// Limits the result to ids up to a row.
-    #[cfg_attr(not(any(feature = "sqlite", feature = "postgres")), allow(dead_code))]
+    #[cfg_attr(
+        not(any(feature = "sqlx-sqlite", feature = "sqlx-postgres")),
+        allow(dead_code)
+    )]
     pub(crate) fn up_to(mut self, last: &LogRow) -> Self {
         (self.last, self.message_id) = (last.id, last.message_id);
         self.missing.retain(|&(first, _)| first < last.id);
@@ -187,11 +190,17 @@ impl LogRequest<'_> {
 }
 
 /// Maximum initial capacity for the rows of a read.
-#[cfg_attr(not(any(feature = "sqlite", feature = "postgres")), allow(dead_code))]
+#[cfg_attr(
+    not(any(feature = "sqlx-sqlite", feature = "sqlx-postgres")),
+    allow(dead_code)
+)]
 const MAX_CAPACITY: usize = 1_024;
 
 /// Collects the rows of a read that is not [`measured`](LogRequest::measured).
-#[cfg_attr(not(any(feature = "sqlite", feature = "postgres")), allow(dead_code))]
+#[cfg_attr(
+    not(any(feature = "sqlx-sqlite", feature = "sqlx-postgres")),
+    allow(dead_code)
+)]
 pub(crate) struct RowCollector<'r> {
     request: &'r LogRequest<'r>,
     bytes: usize,
@@ -200,7 +209,10 @@ pub(crate) struct RowCollector<'r> {
     no_room_for: Option<usize>,
 }
 
-#[cfg_attr(not(any(feature = "sqlite", feature = "postgres")), allow(dead_code))]
+#[cfg_attr(
+    not(any(feature = "sqlx-sqlite", feature = "sqlx-postgres")),
+    allow(dead_code)
+)]
 impl<'r> RowCollector<'r> {
     pub(crate) fn new(request: &'r LogRequest<'r>) -> Self {
         Self {
@@ -449,7 +461,7 @@ pub trait RelayStore: Dialect {
     ) -> impl Future<Output = sqlx::Error> + Send;
 
     /// The operations for following the write-ahead log, if the database has them.
-    #[cfg(feature = "postgres-wal")]
+    #[cfg(feature = "sqlx-postgres-wal")]
     fn wal(_pool: &Pool<Self>) -> Option<Box<dyn super::WalStore>> {
         None
     }

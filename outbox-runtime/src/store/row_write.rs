@@ -15,7 +15,7 @@ pub struct RowWrite {
     pub(crate) facts: Option<Arc<Facts>>,
     /// The number of rows that it writes, if that is known.
     #[cfg_attr(
-        not(feature = "sqlite"),
+        not(feature = "sqlx-sqlite"),
         allow(dead_code, reason = "the SQL checks it")
     )]
     pub(crate) count: usize,
@@ -162,7 +162,7 @@ impl RowWrite {
 }
 
 /// The order in which all commits lock rows.
-#[cfg(any(feature = "postgres", feature = "mysql"))]
+#[cfg(any(feature = "sqlx-postgres", feature = "sqlx-mysql"))]
 pub(super) fn lock_key(row: &RowWrite) -> (Option<&str>, &str, &str) {
     let table = &row.table.root;
     (table.schema.as_deref(), &table.name, &row.aggregate_id)
@@ -170,7 +170,7 @@ pub(super) fn lock_key(row: &RowWrite) -> (Option<&str>, &str, &str) {
 
 /// The indexes of the existing aggregates in the order of their locks. Empty if the writes have this order, and insert
 /// only after that.
-#[cfg(any(feature = "postgres", feature = "mysql"))]
+#[cfg(any(feature = "sqlx-postgres", feature = "sqlx-mysql"))]
 pub(super) fn lock_order(rows: &[RowWrite]) -> Vec<usize> {
     let roots = rows.iter().filter(|row| row.step.is_of_root());
     if roots.is_sorted_by_key(|row| row.step.checks_version().then(|| lock_key(row)).ok_or(())) {

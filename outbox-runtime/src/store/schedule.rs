@@ -60,10 +60,10 @@ impl Store {
 }
 
 /// Maximum number of attempts to cancel an event that other transactions keep replacing.
-#[cfg(any(feature = "postgres", feature = "mysql"))]
+#[cfg(any(feature = "sqlx-postgres", feature = "sqlx-mysql"))]
 pub(super) const MAX_CANCELLATIONS: usize = 100;
 
-#[cfg(any(feature = "postgres", feature = "mysql"))]
+#[cfg(any(feature = "sqlx-postgres", feature = "sqlx-mysql"))]
 pub(super) fn always_rescheduled() -> sqlx::Error {
     let text = "other transactions keep rescheduling the event; retry the unit of work";
     sqlx::Error::Io(std::io::Error::other(text))

@@ -43,7 +43,7 @@ impl LogContent {
     }
 
     /// Sets the reason of a row that has a size instead of its payload.
-    #[cfg(any(feature = "postgres", feature = "mysql"))]
+    #[cfg(any(feature = "sqlx-postgres", feature = "sqlx-mysql"))]
     pub(crate) fn with_size(mut self, too_large: Option<i64>) -> Self {
         if let (Self::Unreadable(row), Some(bytes)) = (&mut self, too_large) {
             row.too_large = usize::try_from(bytes).ok();

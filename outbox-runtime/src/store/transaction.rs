@@ -141,6 +141,23 @@ pub trait TransactionStore: Database {
         connection: &mut Self::Connection,
     ) -> impl Future<Output = Result<Vec<i64>, sqlx::Error>> + Send;
 
+    /// A number that no other open connection to the database has.
+    fn session_number(
+        connection: &mut Self::Connection,
+    ) -> impl Future<Output = Result<i64, sqlx::Error>> + Send;
+
+    /// Marks the open transaction until its end, or a rollback to an earlier savepoint. Returns the session's number.
+    fn add_mark(
+        connection: &mut Self::Connection,
+        number: i64,
+    ) -> impl Future<Output = Result<i64, sqlx::Error>> + Send;
+
+    /// Whether the transaction has a mark. A mark that is a savepoint is released.
+    fn take_mark(
+        connection: &mut Self::Connection,
+        number: i64,
+    ) -> impl Future<Output = Result<bool, sqlx::Error>> + Send;
+
     /// Runs SQL without arguments, such as `SAVEPOINT`.
     fn run(
         connection: &mut Self::Connection,

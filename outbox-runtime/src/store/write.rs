@@ -187,6 +187,10 @@ pub trait WriteStore: Dialect {
     /// The SQL files that together insert the events of one JSON argument.
     fn insert_json_events(store: &TypedStore<Self>) -> Vec<&str>;
 
+    /// The same for an array of the events and the scheduled events. Without [`ONE_STATEMENT`](Self::ONE_STATEMENT), it
+    /// inserts only the scheduled ones.
+    fn insert_json_scheduled(store: &TypedStore<Self>) -> Vec<&str>;
+
     /// Takes `count` ids for a table, each in a row. They are `NULL` if its sequence is missing.
     ///
     /// With a single writer, the caller must begin a transaction.
@@ -200,7 +204,7 @@ pub trait WriteStore: Dialect {
 }
 
 /// Marks the error that a statement raises on purpose if an update or a delete matches several rows.
-#[cfg(any(feature = "sqlite", feature = "postgres"))]
+#[cfg(any(feature = "sqlx-sqlite", feature = "sqlx-postgres"))]
 pub(super) const SEVERAL_ROWS: &str = "outbox-several-rows:";
 
 impl EventRow {

@@ -14,7 +14,7 @@
 //! - [`TestApp::advance`] lets time pass for scheduled and recurring events, timeouts of sagas and retries.
 //!   [`TestApp::start_at`] adds a clock.
 //! - [`crashes`] simulates a crash at each step of a handler and of its external call.
-//! - `sqlite_pool` creates a database in a temporary file. It needs the feature `sqlite`. For PostgreSQL, use the pool of
+//! - `sqlite_pool` creates a database in a temporary file. It needs the feature `sqlx-sqlite`. For PostgreSQL, use the pool of
 //!   `#[sqlx::test]`.
 
 mod app;
@@ -24,7 +24,7 @@ mod error;
 mod events;
 mod progress;
 mod saga;
-#[cfg(feature = "sqlite")]
+#[cfg(feature = "sqlx-sqlite")]
 mod sqlite;
 #[cfg(feature = "recurring")]
 mod ticks;
@@ -35,5 +35,5 @@ pub use crash::{Crash, crash_point, crashes};
 pub use error::TestError;
 pub use events::{RaisedEvent, envelope, event, given, raised};
 pub use saga::{Arrival, SagaTest, arrives, passes};
-#[cfg(feature = "sqlite")]
+#[cfg(feature = "sqlx-sqlite")]
 pub use sqlite::sqlite_pool;

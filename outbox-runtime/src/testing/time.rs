@@ -1,7 +1,7 @@
 //! Lets time pass in a [`TestApp`]. `service/test_time.rs` explains how.
 
 use std::sync::atomic::Ordering;
-use std::time::Duration;
+use std::time::{Duration, SystemTime};
 
 use time::OffsetDateTime;
 use tokio::time::{Instant, sleep};
@@ -11,6 +11,7 @@ use super::error::TestError;
 use super::progress::{Progress, has_saga_backlog, next_due};
 use crate::app::App;
 use crate::store::{Backend, Error, Signal, delay_millis, from_millis};
+use crate::unit_of_work::from_system_time;
 
 /// Maximum number of due moments in one call.
 const MAX_STEPS: u32 = 10_000;
@@ -57,6 +58,17 @@ impl<DB: Backend> TestApp<DB> {
             .test_time
             .add(i64::try_from(millis).unwrap_or_default());
         Self::start(app).await
+    }
+
+    /// Like [`start_at`](Self::start_at), with a time of chrono, jiff or the standard library.
+    ///
+    /// # Errors
+    /// The problems that [`App::start`] finds.
+    pub async fn start_at_time(
+        app: App<DB>,
+        now: impl TryInto<SystemTime>,
+    ) -> Result<Self, TestError> {
+        Self::start_at(app, from_system_time(now).map_err(TestError::of)?).await
     }
 
     /// Lets time pass for scheduled and recurring events, sagas, retries and external calls.

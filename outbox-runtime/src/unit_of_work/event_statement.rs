@@ -1,9 +1,12 @@
 //! Events as one SQL statement, for the transactions of other database libraries.
 
 use std::fmt;
+use std::time::{Duration, SystemTime};
 
 use super::outbox::Outbox;
+use super::schedule::{due_after, due_at};
 use super::stage::Stage;
+use super::system_time::from_system_time;
 use crate::domain::{DomainEvent, MessageContext};
 use crate::store::{Backend, Error};
 use crate::telemetry::trace_context;
@@ -16,7 +19,7 @@ use crate::telemetry::trace_context;
 /// ```
 /// # use outbox_runtime::prelude::*;
 /// # #[domain_event(version = 1)] pub struct OrderPaid { pub order_id: i64 }
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// # async fn example(outbox: Outbox<sqlx::Sqlite>) -> Result<(), Box<dyn std::error::Error>> {
 /// let mut transaction = outbox.pool().begin().await?;
 /// let pay = "UPDATE orders SET paid = 1, version = version + 1 WHERE id = 7 RETURNING version";
@@ -43,7 +46,8 @@ pub struct EventStatement {
 }
 
 impl EventStatement {
-    /// The SQL. It is the same for all statements of an outbox, so it can be prepared once.
+    /// The SQL. It is the same for all statements of an outbox, so it can be prepared once. Statements with
+    /// scheduled events have a second one.
     pub fn sql(&self) -> &str {
         &self.sql
     }
@@ -104,12 +108,24 @@ impl<DB: Backend> EventStatementBuilder<'_, DB> {
         self.add(|stage| stage.event(&event, None))
     }
 
+    /// Schedules an event without an aggregate. The delay begins when the statement runs.
+    pub fn raise_after<E: DomainEvent>(self, event: E, wait: Duration) -> Self {
+        self.add(|stage| stage.schedule(&event, due_after(wait)?))
+    }
+
+    /// Schedules an event without an aggregate, for a time of chrono, jiff or the crate `time`.
+    pub fn raise_at<E: DomainEvent>(self, event: E, at: impl TryInto<SystemTime>) -> Self {
+        let due = from_system_time(at).map(|at| due_at(&self.outbox.inner, at));
+        self.add(|stage| stage.schedule(&event, due?))
+    }
+
     /// Creates the statement. Without events, it inserts nothing.
     ///
     /// # Errors
     /// [`Error::Context`] if the context is invalid, [`Error::InvalidSequence`] if the sequences of an aggregate do not
     /// increase, [`Error::Encode`] or [`Error::Key`] if an event can't be serialized, [`Error::Unstorable`] if it could
-    /// not be read back, [`Error::EventTooLarge`].
+    /// not be read back, [`Error::EventTooLarge`], [`Error::TooFarAhead`]. On SQLite and MySQL, [`Error::InvalidArgument`]
+    /// if only some of the events are scheduled.
     pub fn build(self) -> Result<EventStatement, Error> {
         let mut stage = self.stage?;
         if let Some(trace) = trace_context::current_for(&self.context) {
@@ -118,9 +134,9 @@ impl<DB: Backend> EventStatementBuilder<'_, DB> {
         let batch = stage.take();
         self.outbox.inner.limits.check(&batch)?;
         Ok(EventStatement {
-            sql: self.outbox.inner.typed.store.insert_json_events(),
+            sql: self.outbox.inner.typed.store.insert_json_events(&batch)?,
             parameter: batch.events_as_json()?,
-            events: batch.events.len(),
+            events: batch.events.len() + batch.scheduled.len(),
         })
     }
 

@@ -8,12 +8,14 @@ use super::work::UnitOfWork;
 use crate::domain::{CommitFlag, MessageContext};
 use crate::store::{Backend, Error};
 
+const AFTER_FAILURE: &str = "committing a transaction in which a statement has failed";
+
 /// The next number. It must be unique only in this process, because a transaction belongs to one process.
 static NEXT: AtomicI64 = AtomicI64::new(1);
 
 impl<DB: Backend> Outbox<DB> {
     /// Begins a unit of work in your own transaction. Its commit writes the aggregates and events, but
-    /// your transaction stays open.
+    /// your transaction stays open. For a single event, [`raise_in`](Self::raise_in) is shorter.
     ///
     /// Commit the transaction with [`Outbox::commit`] and not with sqlx. On PostgreSQL, sqlx's `commit`
     /// returns `Ok` even if an earlier statement has failed and nothing is stored. On SQLite, begin the
@@ -22,7 +24,7 @@ impl<DB: Backend> Outbox<DB> {
     /// ```
     /// # use outbox_runtime::prelude::*;
     /// # #[domain_event(version = 1)] pub struct OrderPaid { pub order_id: i64 }
-    /// # #[cfg(feature = "sqlite")]
+    /// # #[cfg(feature = "sqlx-sqlite")]
     /// # async fn example(outbox: Outbox<sqlx::Sqlite>) -> Result<(), Box<dyn std::error::Error>> {
     /// let mut transaction = outbox.pool().begin_with("BEGIN IMMEDIATE").await?;
     /// sqlx::query("UPDATE orders SET paid = 1 WHERE id = 7").execute(&mut *transaction).await?;
@@ -50,6 +52,22 @@ impl<DB: Backend> Outbox<DB> {
         connection: &'a mut DB::Connection,
         context: MessageContext,
     ) -> Result<UnitOfWork<'a, DB>, Error> {
+        let mut unit = self.join_unmarked(connection, context)?;
+        let number = NEXT.fetch_add(1, Ordering::Relaxed);
+        // If the transaction has failed, the next step reports that.
+        if let Link::Joined(connection) = &mut unit.session.link
+            && let Ok(session) = DB::add_mark(connection, number).await
+        {
+            unit.step.tracker.mark = Some(self.inner.dropped.mark(session, number));
+        }
+        Ok(unit)
+    }
+
+    pub(super) fn join_unmarked<'a>(
+        &self,
+        connection: &'a mut DB::Connection,
+        context: MessageContext,
+    ) -> Result<UnitOfWork<'a, DB>, Error> {
         let context = self.complete(context)?;
         if !sqlx::Connection::is_in_transaction(connection) {
             return Err(Error::NotInTransaction);
@@ -69,16 +87,21 @@ impl<DB: Backend> Outbox<DB> {
     ///
     /// # Errors
     /// [`Error::Database`] if nothing was committed, [`Error::CommitOutcomeUnknown`] if the connection was
-    /// lost during the commit.
+    /// lost during the commit. [`Error::DroppedUnitOfWork`] if a unit of work has joined this transaction, and was dropped
+    /// with changes that it had not written.
     ///
     /// # Cancel safety
     /// After a cancelled call, the transaction is either committed completely or not at all.
     pub async fn commit(&self, mut transaction: Transaction<'static, DB>) -> Result<(), Error> {
+        let dropped = self.inner.dropped.find::<DB>(&mut transaction).await;
+        if let Some(change) = dropped.map_err(Error::database(AFTER_FAILURE))? {
+            return Err(Error::DroppedUnitOfWork { change });
+        }
         let joined = match self.inner.joined.is_empty() {
             true => Vec::new(),
-            false => DB::joined(&mut transaction).await.map_err(Error::database(
-                "committing a transaction in which a statement has failed",
-            ))?,
+            false => DB::joined(&mut transaction)
+                .await
+                .map_err(Error::database(AFTER_FAILURE))?,
         };
         DB::commit_checked(&mut transaction)
             .await
@@ -86,6 +109,7 @@ impl<DB: Backend> Outbox<DB> {
         drop(transaction);
         self.inner.joined.committed(&joined);
         super::forgotten::transaction_committed();
+        super::forgotten::note_own_commit();
         self.wake();
         self.inner.unannounced.finish().await;
         Ok(())
@@ -115,14 +139,22 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
 
     /// Records this unit of work in the joined transaction, so that [`Outbox::commit`] can set its `flags`.
     pub(super) async fn record_joined(&mut self, flags: Vec<CommitFlag>) -> Result<(), Error> {
+        let failed = |error| Error::database("recording a joined unit of work")(error);
+        let connection = self.session.writer(&self.outbox).await?;
+        let mut recorded = self.step.tracker.mark.as_ref().map(|mark| mark.number);
+        // Savepoints slow a transaction down. A mark in a setting is already the record.
+        if let Some(number) = recorded.take_if(|_| !DB::CAPABILITIES.has_settings) {
+            DB::take_mark(connection, number).await.map_err(failed)?;
+        }
         if flags.is_empty() {
             return Ok(());
         }
-        let number = NEXT.fetch_add(1, Ordering::Relaxed);
-        let connection = self.session.writer(&self.outbox).await?;
-        DB::record_joined(connection, number)
-            .await
-            .map_err(Error::database("recording a joined unit of work"))?;
+        let number = recorded.unwrap_or_else(|| NEXT.fetch_add(1, Ordering::Relaxed));
+        if recorded.is_none() {
+            DB::record_joined(connection, number)
+                .await
+                .map_err(failed)?;
+        }
         self.outbox.inner.joined.add(number, flags);
         Ok(())
     }

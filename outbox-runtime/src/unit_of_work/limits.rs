@@ -24,7 +24,7 @@ const USUAL_HEADER_BYTES: usize = 64 << 10;
 /// # use outbox_runtime::prelude::*;
 /// use outbox_runtime::EventLimits;
 ///
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// # fn example(pool: sqlx::SqlitePool) -> Result<()> {
 /// let limits = EventLimits::new().payload_bytes(512 * 1024);
 /// let outbox = Outbox::builder("orders", pool).event_limits(limits).build()?;

@@ -23,7 +23,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ///     root: AggregateRoot,
     /// }
     ///
-    /// # #[cfg(feature = "sqlite")]
+    /// # #[cfg(feature = "sqlx-sqlite")]
     /// async fn place(uow: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
     ///     let id = uow.next_id::<Order>().await?;
     ///     uow.add(&mut Order { id, root: AggregateRoot::new() }).await

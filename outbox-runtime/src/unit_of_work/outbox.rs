@@ -5,6 +5,7 @@ use std::sync::Arc;
 use sqlx::Pool;
 use time::OffsetDateTime;
 
+use super::forgotten::DroppedUnits;
 use super::joined_units::JoinedUnits;
 use super::limits::{EventLimits, LimitCheck};
 use crate::clock::Clock;
@@ -20,7 +21,7 @@ use crate::store::{self, Backend, Error, Migration, Names, Signal, TypedDriver};
 /// ```
 /// # use outbox_runtime::prelude::*;
 /// # async fn example() -> Result<(), Box<dyn std::error::Error>> {
-/// # #[cfg(feature = "sqlite")] {
+/// # #[cfg(feature = "sqlx-sqlite")] {
 /// let pool = sqlx::SqlitePool::connect("sqlite::memory:").await?;
 /// let outbox = Outbox::new("order-service", pool);
 /// outbox.migrate().await?;
@@ -41,6 +42,7 @@ pub(crate) struct Inner<DB: Backend> {
     pub(super) limits: LimitCheck,
     pub(super) saga_table: &'static store::TableMapping,
     pub(super) joined: JoinedUnits,
+    pub(super) dropped: DroppedUnits,
 }
 
 impl<DB: Backend> Deref for Inner<DB> {
@@ -55,7 +57,7 @@ impl<DB: Backend> Deref for Inner<DB> {
 ///
 /// ```
 /// # use outbox_runtime::prelude::*;
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// # fn example(pool: sqlx::SqlitePool) -> Result<()> {
 /// let outbox = Outbox::builder("billing", pool).prefix("billing_").build()?;
 /// # Ok(())
@@ -245,7 +247,7 @@ impl<DB: Backend> OutboxBuilder<DB> {
     ///
     /// ```
     /// # use outbox_runtime::prelude::*;
-    /// # #[cfg(feature = "sqlite")]
+    /// # #[cfg(feature = "sqlx-sqlite")]
     /// # fn example(pool: sqlx::SqlitePool) -> Result<()> {
     /// let outbox = Outbox::builder("billing", pool).propagate_headers(["user"]).build()?;
     /// # Ok(())
@@ -312,6 +314,7 @@ impl<DB: Backend> OutboxBuilder<DB> {
                 limits: LimitCheck::new(self.limits),
                 saga_table: store::saga_table(&names),
                 joined: JoinedUnits::default(),
+                dropped: DroppedUnits::default(),
             }),
         }
     }

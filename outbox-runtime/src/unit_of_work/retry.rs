@@ -32,7 +32,7 @@ impl<DB: Backend> Outbox<DB> {
     ///
     /// ```
     /// # use outbox_runtime::prelude::*;
-    /// # #[cfg(feature = "sqlite")]
+    /// # #[cfg(feature = "sqlx-sqlite")]
     /// # async fn example(outbox: Outbox<sqlx::Sqlite>) -> Result<()> {
     /// outbox.retry(|| async {
     ///     let unit_of_work = outbox.begin(MessageContext::new()).await?;

@@ -8,7 +8,7 @@ use crate::store::{Backend, Error};
 ///
 /// ```
 /// # use outbox_runtime::prelude::*;
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// async fn import(uow: &mut UnitOfWork<'_, sqlx::Sqlite>, lines: &[i64]) -> Result<()> {
 ///     for &number in lines {
 ///         let savepoint = uow.savepoint().await?;

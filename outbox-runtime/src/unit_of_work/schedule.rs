@@ -4,6 +4,7 @@ use time::OffsetDateTime;
 
 use super::work::UnitOfWork;
 use crate::domain::{DomainEvent, KeyLookup};
+use crate::service::Service;
 use crate::store::{Backend, Due, Error, REPEATED_KEY, in_utc};
 
 /// Maximum number of years until a scheduled event is due.
@@ -24,7 +25,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// #[domain_event(version = 1, key = "{order_id}")]
     /// pub struct ReminderDue { pub order_id: i64 }
     ///
-    /// # #[cfg(feature = "sqlite")]
+    /// # #[cfg(feature = "sqlx-sqlite")]
     /// async fn remind(outbox: &Outbox<sqlx::Sqlite>, at: OffsetDateTime) -> Result<()> {
     ///     let mut uow = outbox.begin(MessageContext::new()).await?;
     ///     uow.raise_at(ReminderDue { order_id: 7 }, at)?;
@@ -36,9 +37,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// The errors of [`raise`](Self::raise). If the business key is already stored or scheduled, a later
     /// operation or the commit returns [`Error::DuplicateEvent`], unless this unit of work has cancelled the key.
     pub fn raise_at<E: DomainEvent>(&mut self, event: E, at: OffsetDateTime) -> Result<(), Error> {
-        let at = self.outbox.inner.test_time.to_stored(in_utc(at));
-        // Not all databases support times before 1970.
-        self.schedule(&event, Due::At(at.max(OffsetDateTime::UNIX_EPOCH)))
+        self.schedule(&event, due_at(&self.outbox.inner, at))
     }
 
     /// Schedules an event without an aggregate. The delay begins when the commit writes the event. See
@@ -78,7 +77,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// #[domain_event(version = 1, key = "{cart_id}")]
     /// pub struct CartAbandoned { pub cart_id: i64 }
     ///
-    /// # #[cfg(feature = "sqlite")]
+    /// # #[cfg(feature = "sqlx-sqlite")]
     /// async fn changed(uow: &mut UnitOfWork<'_, sqlx::Sqlite>, cart_id: i64) -> Result<bool> {
     ///     uow.reschedule_after(CartAbandoned { cart_id }, Duration::from_secs(3600)).await
     /// }
@@ -112,7 +111,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// # use outbox_runtime::prelude::*;
     /// # #[domain_event(version = 1, key = "{order_id}")]
     /// # pub struct ReminderDue { pub order_id: i64 }
-    /// # #[cfg(feature = "sqlite")]
+    /// # #[cfg(feature = "sqlx-sqlite")]
     /// async fn paid(outbox: &Outbox<sqlx::Sqlite>) -> Result<bool> {
     ///     let mut uow = outbox.begin(MessageContext::new()).await?;
     ///     let is_cancelled = uow.cancel_scheduled_event(&ReminderDue { order_id: 7 }).await?;
@@ -208,7 +207,13 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     }
 }
 
-fn due_after(wait: Duration) -> Result<Due, Error> {
+pub(super) fn due_at(service: &Service, at: OffsetDateTime) -> Due {
+    let at = service.test_time.to_stored(in_utc(at));
+    // Not all databases support times before 1970.
+    Due::At(at.max(OffsetDateTime::UNIX_EPOCH))
+}
+
+pub(super) fn due_after(wait: Duration) -> Result<Due, Error> {
     match wait.as_secs() > MAX_SECONDS {
         true => Err(Error::TooFarAhead { years: MAX_YEARS }),
         false => Ok(Due::After(wait)),

@@ -39,7 +39,7 @@ use crate::telemetry::trace_context;
 ///     }
 /// }
 ///
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// async fn pay(outbox: &Outbox<sqlx::Sqlite>, id: OrderId) -> Result<()> {
 ///     let mut uow = outbox.begin(MessageContext::new().correlation_id("order-7")).await?;
 ///     let mut order = uow.get::<Order>(&id).await?;
@@ -204,7 +204,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     ///
     /// ```
     /// # use outbox_runtime::prelude::*;
-    /// # #[cfg(feature = "sqlite")]
+    /// # #[cfg(feature = "sqlx-sqlite")]
     /// # async fn example(uow: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<(), Box<dyn std::error::Error>> {
     /// sqlx::query("UPDATE counters SET orders = orders + 1")
     ///     .execute(&mut *uow.connection().await?)

@@ -11,6 +11,7 @@
 mod clock;
 mod days;
 mod expiry;
+mod layers;
 mod processes;
 mod recurring;
 mod waiting;

@@ -20,6 +20,15 @@ pub(crate) fn run(workspace: &Workspace) -> Result<bool> {
     report.step("formatting", || {
         outcome_of(workspace.cargo().args(["fmt", "--all", "--check"]))
     })?;
+    report.step("formatting of the layered example", || {
+        let folder = workspace.root.join("examples/layered");
+        outcome_of(
+            workspace
+                .cargo()
+                .current_dir(folder)
+                .args(["fmt", "--check"]),
+        )
+    })?;
     report.step("spelling", || {
         let mut typos = command(TYPOS.locate(workspace, policy)?);
         outcome_of(typos.current_dir(&workspace.root))

@@ -71,13 +71,13 @@ macro_rules! only_on {
     };
 }
 
-#[cfg(feature = "sqlite")]
+#[cfg(feature = "sqlx-sqlite")]
 only_on!(ONLY_SQLITE: sqlx::Sqlite);
-#[cfg(feature = "postgres")]
+#[cfg(feature = "sqlx-postgres")]
 only_on!(ONLY_POSTGRES: sqlx::Postgres);
-#[cfg(feature = "mysql")]
+#[cfg(feature = "sqlx-mysql")]
 only_on!(ONLY_MYSQL: sqlx::MySql);
-#[cfg(all(feature = "sqlite", feature = "mysql"))]
+#[cfg(all(feature = "sqlx-sqlite", feature = "sqlx-mysql"))]
 only_on!(NOT_ON_POSTGRES: sqlx::Sqlite, sqlx::MySql);
-#[cfg(all(feature = "postgres", feature = "mysql"))]
+#[cfg(all(feature = "sqlx-postgres", feature = "sqlx-mysql"))]
 only_on!(NOT_ON_SQLITE: sqlx::Postgres, sqlx::MySql);

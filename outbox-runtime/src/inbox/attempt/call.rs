@@ -23,7 +23,7 @@ use crate::inbox::ticks::tick_day;
 use crate::inbox::typed::{Arguments, Function, TypedWork};
 use crate::service::{WriteTransaction, fault_point};
 use crate::store::{ClaimResult, Error};
-use crate::unit_of_work::{CommitProgress, GroupCall, Notes, WrittenChanges, scoped};
+use crate::unit_of_work::{CommitProgress, GroupCall, Notes, WrittenChanges, in_handler, scoped};
 
 /// Timeout for ending the server process of a cancelled handler.
 const END_TIMEOUT: Duration = Duration::from_secs(10);
@@ -122,7 +122,7 @@ impl HandlerCaller {
                 }));
             let function = Function(item.handler.registration, &context.states);
             return Ok(Called {
-                have_left: work.call_group(function, calls).await?,
+                have_left: in_handler(item.handler.name, work.call_group(function, calls)).await?,
                 work,
                 notes: Notes::default(),
                 effect: Effect::Committed,
@@ -134,7 +134,7 @@ impl HandlerCaller {
             parked: item.parked,
             states: &context.states,
         });
-        let result = run(metadata.message_id, handler).await;
+        let result = run(metadata.message_id, in_handler(item.handler.name, handler)).await;
         let notes = match result {
             // If the own connection still works, the error comes from a dependency, such as another database.
             Err(mut failure) if failure.is_of_handler && failure.is_of_database => {

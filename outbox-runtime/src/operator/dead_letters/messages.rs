@@ -26,7 +26,7 @@ pub const MAX_COUNT: u32 = 10_000;
 /// # use outbox_runtime::prelude::*;
 /// use outbox_runtime::dead_letters::{DeadLetterError, ParkedFilter, Note};
 ///
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// async fn retry_payments(outbox: &Outbox<sqlx::Sqlite>) -> Result<(), DeadLetterError> {
 ///     let dead_letters = outbox.dead_letters();
 ///     let payments = ParkedFilter::new().consumer("payments.charge");
@@ -38,7 +38,7 @@ pub const MAX_COUNT: u32 = 10_000;
 ///     println!("{totals}");
 ///     Ok(())
 /// }
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// # #[tokio::main(flavor = "current_thread")]
 /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
 /// #     let options = sqlx::sqlite::SqlitePoolOptions::new().max_connections(1);
@@ -47,7 +47,7 @@ pub const MAX_COUNT: u32 = 10_000;
 /// #     retry_payments(&outbox).await?;
 /// #     Ok(())
 /// # }
-/// # #[cfg(not(feature = "sqlite"))]
+/// # #[cfg(not(feature = "sqlx-sqlite"))]
 /// # fn main() {}
 /// ```
 #[derive(Debug)]
@@ -61,7 +61,7 @@ pub struct DeadLetters<DB: Backend> {
 /// # use outbox_runtime::prelude::*;
 /// use outbox_runtime::dead_letters::{DeadLetterError, ParkedFilter};
 ///
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// async fn print_all(outbox: &Outbox<sqlx::Sqlite>) -> Result<(), DeadLetterError> {
 ///     let (dead_letters, filter) = (outbox.dead_letters(), ParkedFilter::new());
 ///     let mut after = None;

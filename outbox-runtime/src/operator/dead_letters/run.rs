@@ -72,7 +72,7 @@ impl From<ParkedFilter> for Selection {
 /// # use outbox_runtime::prelude::*;
 /// use outbox_runtime::dead_letters::{DeadLetterError, OperatorAction, ParkedFilter};
 ///
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// async fn plan(outbox: &Outbox<sqlx::Sqlite>) -> Result<(), DeadLetterError> {
 ///     let dead_letters = outbox.dead_letters();
 ///     let all_dead = ParkedFilter::new();

@@ -28,7 +28,7 @@ pub(super) const READING: &str = "reading events to republish";
 /// use outbox_runtime::dead_letters::Note;
 /// use time::OffsetDateTime;
 ///
-/// # #[cfg(feature = "sqlite")]
+/// # #[cfg(feature = "sqlx-sqlite")]
 /// async fn repeat_lost_payments(
 ///     outbox: &Outbox<sqlx::Sqlite>,
 ///     outage: std::ops::Range<OffsetDateTime>,

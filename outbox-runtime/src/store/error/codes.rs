@@ -20,7 +20,7 @@ pub struct ErrorClass {
 /// The causes that the runtime treats in their own way.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[cfg_attr(
-    not(all(feature = "postgres", feature = "sqlite")),
+    not(all(feature = "sqlx-postgres", feature = "sqlx-sqlite")),
     allow(dead_code, reason = "a database has only some")
 )]
 pub(crate) enum Cause {

@@ -25,7 +25,7 @@ pub(crate) struct Facts {
     pub(crate) parts: Vec<TableFacts>,
     /// Unique in the process.
     #[cfg_attr(
-        not(feature = "postgres"),
+        not(feature = "sqlx-postgres"),
         allow(dead_code, reason = "the key of cached SQL")
     )]
     pub(in crate::store) number: u64,

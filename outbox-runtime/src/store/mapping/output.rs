@@ -287,11 +287,11 @@ mod tests {
 
     #[test]
     fn the_bytes_distinguish_all_values_on_each_database() {
-        #[cfg(feature = "sqlite")]
+        #[cfg(feature = "sqlx-sqlite")]
         only_equal_values_have_equal_bytes::<sqlx::Sqlite>();
-        #[cfg(feature = "postgres")]
+        #[cfg(feature = "sqlx-postgres")]
         only_equal_values_have_equal_bytes::<sqlx::Postgres>();
-        #[cfg(feature = "mysql")]
+        #[cfg(feature = "sqlx-mysql")]
         only_equal_values_have_equal_bytes::<sqlx::MySql>();
     }
 }

@@ -138,6 +138,29 @@ impl TransactionStore for MySql {
         Ok(())
     }
 
+    async fn session_number(connection: &mut MySqlConnection) -> SqlResult<i64> {
+        sqlx::query_scalar("SELECT CAST(connection_id() AS SIGNED)")
+            .fetch_one(connection)
+            .await
+    }
+
+    async fn add_mark(connection: &mut MySqlConnection, number: i64) -> SqlResult<i64> {
+        Self::run(connection, format!("SAVEPOINT outbox_unit_{number}")).await?;
+        Self::session_number(connection).await
+    }
+
+    async fn take_mark(connection: &mut MySqlConnection, number: i64) -> SqlResult<bool> {
+        match Self::run(
+            connection,
+            format!("RELEASE SAVEPOINT outbox_unit_{number}"),
+        )
+        .await
+        {
+            Err(sqlx::Error::Database(_)) => Ok(false),
+            released => released.map(|()| true),
+        }
+    }
+
     async fn joined(connection: &mut MySqlConnection) -> SqlResult<Vec<i64>> {
         create_joined_table(connection).await?;
         sqlx::query_scalar("SELECT unit_of_work FROM outbox_joined")

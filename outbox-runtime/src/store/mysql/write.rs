@@ -51,6 +51,10 @@ impl WriteStore for MySql {
         events::write_events(connection, store, batch).await
     }
 
+    fn insert_json_scheduled(store: &TypedStore<Self>) -> Vec<&str> {
+        vec![store.own.insert_json_scheduled.as_str()]
+    }
+
     fn insert_json_events(store: &TypedStore<Self>) -> Vec<&str> {
         vec![store.own.insert_json_events.as_str()]
     }

@@ -56,7 +56,10 @@ impl<'a> ParkedColumns<'a> {
 }
 
 /// For databases that insert the lane and the message separately.
-#[cfg_attr(not(any(feature = "sqlite", feature = "mysql")), allow(dead_code))]
+#[cfg_attr(
+    not(any(feature = "sqlx-sqlite", feature = "sqlx-mysql")),
+    allow(dead_code)
+)]
 impl ParkedColumns<'_> {
     /// Binds the values of `park_lane.sql`.
     pub(in crate::store) fn bind_lane<'q>(

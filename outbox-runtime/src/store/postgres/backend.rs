@@ -109,11 +109,22 @@ impl TransactionStore for Postgres {
 
     /// Stores it in a setting that ends with the transaction, and that a rollback to a savepoint resets.
     async fn record_joined(connection: &mut PgConnection, unit_of_work: i64) -> SqlResult<()> {
-        sqlx::query(include_str!("sql/record_joined.sql"))
-            .bind(unit_of_work)
-            .execute(connection)
+        Self::add_mark(connection, unit_of_work).await.map(drop)
+    }
+
+    async fn session_number(connection: &mut PgConnection) -> SqlResult<i64> {
+        sqlx::query_scalar("SELECT pg_backend_pid()::bigint")
+            .fetch_one(connection)
             .await
-            .map(drop)
+    }
+
+    async fn add_mark(connection: &mut PgConnection, number: i64) -> SqlResult<i64> {
+        let query = sqlx::query_scalar(include_str!("sql/record_joined.sql"));
+        query.bind(number).fetch_one(connection).await
+    }
+
+    async fn take_mark(connection: &mut PgConnection, number: i64) -> SqlResult<bool> {
+        Ok(Self::joined(connection).await?.contains(&number))
     }
 
     async fn joined(connection: &mut PgConnection) -> SqlResult<Vec<i64>> {

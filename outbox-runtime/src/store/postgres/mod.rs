@@ -19,6 +19,6 @@ mod retention;
 mod schedule;
 mod syntax;
 mod transactions;
-#[cfg(feature = "postgres-wal")]
+#[cfg(feature = "sqlx-postgres-wal")]
 pub(super) mod wal;
 mod write;

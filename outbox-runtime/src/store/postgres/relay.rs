@@ -137,7 +137,7 @@ impl RelayStore for Postgres {
         error
     }
 
-    #[cfg(feature = "postgres-wal")]
+    #[cfg(feature = "sqlx-postgres-wal")]
     fn wal(pool: &sqlx::PgPool) -> Option<Box<dyn crate::store::WalStore>> {
         Some(Box::new(super::wal::PostgresWal(pool.clone())))
     }

@@ -74,6 +74,16 @@ impl WriteStore for Postgres {
         super::combined_write::run(connection, write).await
     }
 
+    fn insert_json_scheduled(store: &TypedStore<Self>) -> Vec<&str> {
+        vec![
+            include_str!("sql/json_scheduled.sql"),
+            store.own.sql.insert_scheduled.as_str(),
+            "FROM given AS e WHERE e.part = 2 ORDER BY e.place)",
+            store.own.sql.insert_keyed_events.as_str(),
+            "FROM given AS e WHERE e.part = 1 ORDER BY e.place",
+        ]
+    }
+
     fn insert_json_events(store: &TypedStore<Self>) -> Vec<&str> {
         let insert = store.own.sql.insert_keyed_events.as_str();
         vec![insert, include_str!("sql/json_events.sql")]

@@ -108,6 +108,30 @@ impl TransactionStore for Sqlite {
             .map(drop)
     }
 
+    async fn session_number(connection: &mut SqliteConnection) -> SqlResult<i64> {
+        let address = connection.lock_handle().await?.as_raw_handle().addr();
+        Ok((address.get() as u64).cast_signed())
+    }
+
+    async fn add_mark(connection: &mut SqliteConnection, number: i64) -> SqlResult<i64> {
+        // After the end of the transaction, a savepoint would begin another one.
+        Self::check_transaction(connection).await?;
+        Self::run(connection, format!("SAVEPOINT outbox_unit_{number}")).await?;
+        Self::session_number(connection).await
+    }
+
+    async fn take_mark(connection: &mut SqliteConnection, number: i64) -> SqlResult<bool> {
+        match Self::run(
+            connection,
+            format!("RELEASE SAVEPOINT outbox_unit_{number}"),
+        )
+        .await
+        {
+            Err(sqlx::Error::Database(_)) => Ok(false),
+            released => released.map(|()| true),
+        }
+    }
+
     async fn joined(connection: &mut SqliteConnection) -> SqlResult<Vec<i64>> {
         connection.execute(JOINED_TABLE).await?;
         sqlx::query_scalar("SELECT unit_of_work FROM temp.outbox_joined")

@@ -84,6 +84,10 @@ impl WriteStore for Sqlite {
         Ok(())
     }
 
+    fn insert_json_scheduled(store: &TypedStore<Self>) -> Vec<&str> {
+        vec![store.own.insert_json_scheduled.as_str()]
+    }
+
     fn insert_json_events(store: &TypedStore<Self>) -> Vec<&str> {
         vec![store.own.insert_json_events.as_str()]
     }

@@ -5,17 +5,20 @@
 //! - `scope.rs`: the call of a handler and an attempt of `Outbox::retry` have a result. A drop is a mistake if it is
 //!   `Ok`. The scope also recognises a lost race of "find or create".
 //! - `tasks.rs`: elsewhere, the last commit of the same task is the evidence.
-//! - `tracker.rs`: the part of a unit of work that informs both.
+//! - `dropped.rs`: the commit of a joined transaction is refused.
+//! - `tracker.rs`: the part of a unit of work that informs them.
 //! - `report.rs`: the log lines.
 
+mod dropped;
 mod report;
 mod scope;
 mod tasks;
 mod tracker;
 
+pub(super) use dropped::DroppedUnits;
 pub(super) use report::Forgotten;
-pub(super) use scope::note_error;
-pub(crate) use scope::{Notes, scoped};
+pub(crate) use scope::{Notes, in_handler, scoped};
+pub(super) use scope::{note_error, note_own_commit};
 pub(super) use tasks::transaction_committed;
 pub(super) use tracker::Tracker;
 

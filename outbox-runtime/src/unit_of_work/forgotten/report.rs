@@ -24,6 +24,12 @@ pub(crate) enum Forgotten {
          `rollback` if this is intended"
     )]
     Commit(&'static str),
+    /// Has the consumer.
+    #[error(
+        "consumer `{0}` has committed a second transaction inside of its handler, so each retry repeats that effect; let \
+         your repositories use the handler's unit of work"
+    )]
+    HandlersTransaction(&'static str),
     /// Has the operation.
     #[error(
         "the request `{0}` commits an `Err` as its answer, and its changes too; call `reject` instead of `commit` to \

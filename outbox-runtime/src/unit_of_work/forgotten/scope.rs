@@ -15,6 +15,21 @@ use crate::store::Error;
 tokio::task_local! {
     /// Only one task uses it. With a `RefCell`, the future of `Outbox::retry` could not be `Sync`.
     static NOTES: Mutex<Notes>;
+    /// The consumer whose handler runs. A scope of `Outbox::retry` within the handler keeps it.
+    static CONSUMER: &'static str;
+}
+
+/// Runs the handler of a consumer.
+pub(crate) fn in_handler<F: Future>(
+    consumer: &'static str,
+    code: F,
+) -> TaskLocalFuture<&'static str, F> {
+    CONSUMER.scope(consumer, code)
+}
+
+/// Reports a commit by the user's code, if a handler runs.
+pub(crate) fn note_own_commit() {
+    let _ = CONSUMER.try_with(|consumer| Forgotten::HandlersTransaction(consumer).warn());
 }
 
 /// What has happened in a scope.

@@ -1,3 +1,4 @@
+use super::dropped::JoinMark;
 use super::report::Forgotten;
 use super::scope;
 use super::tasks::{End, Task};
@@ -11,6 +12,7 @@ pub(crate) struct Tracker {
     /// The task that began the unit of work; `None` after its end.
     task: Option<Task>,
     is_joined: bool,
+    pub(crate) mark: Option<JoinMark>,
     /// The type of the first aggregate or event that a drop would lose.
     change: Option<&'static str>,
     /// Whether the unit of work has had a change, or the user's SQL may have made one.
@@ -61,6 +63,9 @@ impl Tracker {
         if let Some(task) = self.task.take() {
             scope::note_commit();
             let has_written = self.has_written;
+            if has_written && !self.is_joined {
+                scope::note_own_commit();
+            }
             task.end_unit(End::Committed { has_written });
         }
     }
@@ -88,6 +93,9 @@ impl Tracker {
         let Some(task) = self.task.take() else {
             return;
         };
+        if let Some((mark, change)) = self.mark.take().zip(self.change) {
+            mark.dropped_with(change);
+        }
         let mut end = End::RolledBack;
         if let Some(forgotten) = self.change.map(Forgotten::Commit) {
             if !scope::unit_dropped(forgotten) && !self.has_missed {

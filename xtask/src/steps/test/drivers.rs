@@ -1,4 +1,4 @@
-//! Checks the workspace `drivers/`: outbox-sea-orm, and the examples for other database libraries.
+//! Checks the workspaces for other libraries: outbox-sea-orm with its examples, and the layered example.
 
 use anyhow::Result;
 use outbox_servers::{Kind, Setup};
@@ -10,27 +10,35 @@ use crate::steps::outcome_of;
 use crate::workspace::Workspace;
 
 pub(super) fn steps(workspace: &Workspace, policy: Policy, report: &mut Report) -> Result<()> {
-    // Clippy runs during the build. `cargo clippy` would check all dependencies a second time.
-    let drivers = Workspace {
-        root: workspace.root.join("drivers"),
-        is_linted: true,
-        ..workspace.clone()
-    };
-    report.step("drivers: formatting", || {
-        outcome_of(drivers.cargo().args(["fmt", "--check"]))
-    })?;
     let kinds = [Kind::Postgres, Kind::MySql];
     let servers = Servers::start(&kinds, Setup::default(), workspace, policy, report)?;
-    if servers.running.len() < kinds.len() {
-        return Ok(());
+    for folder in ["examples/layered", "drivers"] {
+        // Clippy runs during the build. `cargo clippy` would check all dependencies a second time.
+        let own = Workspace {
+            root: workspace.root.join(folder),
+            is_linted: true,
+            ..workspace.clone()
+        };
+        report.step(&format!("{folder}: formatting"), || {
+            outcome_of(own.cargo().args(["fmt", "--check"]))
+        })?;
+        if servers.running.len() < kinds.len() {
+            continue;
+        }
+        report.step(&format!("{folder}: clippy and tests"), || {
+            let mut cargo = own.cargo();
+            servers.set_environment(&mut cargo);
+            // For `#[sqlx::test]`.
+            let url = cargo
+                .get_envs()
+                .find(|(name, _)| *name == "OUTBOX_TEST_POSTGRES_URL");
+            let url = url.and_then(|(_, url)| url).map(ToOwned::to_owned);
+            cargo.env("DATABASE_URL", url.unwrap_or_default());
+            // The same folder and flags as in `users.rs`, so that they share the builds of dependencies.
+            cargo.env("CARGO_TARGET_DIR", workspace.target.join("users"));
+            cargo.env("CFLAGS", "-O0").env("SQLX_OFFLINE", "true");
+            outcome_of(cargo.args(["test", "--workspace", "--locked"]))
+        })?;
     }
-    report.step("drivers: clippy and tests", || {
-        let mut cargo = drivers.cargo();
-        servers.set_environment(&mut cargo);
-        // The same folder and flags as in `users.rs`, so that they share the builds of dependencies.
-        cargo.env("CARGO_TARGET_DIR", workspace.target.join("users"));
-        cargo.env("CFLAGS", "-O0");
-        outcome_of(cargo.args(["test", "--workspace", "--locked"]))
-    })?;
     Ok(())
 }

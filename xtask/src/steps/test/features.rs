@@ -10,7 +10,8 @@ use crate::steps::{DENY_WARNINGS, outcome_of};
 use crate::workspace::{Workspace, command};
 
 /// Features of `outbox-runtime` without public items, so their documentation has no other links.
-const WITHOUT_DOCS: &str = "default,sqlite,postgres,mysql,kafka-tls,opentelemetry,reqwest,schemars";
+const WITHOUT_DOCS: &str = "default,sqlite,postgres,postgres-wal,mysql,sqlx-sqlite,sqlx-postgres,sqlx-mysql,\
+                            kafka-tls,opentelemetry,reqwest,schemars";
 
 pub(super) fn steps(workspace: &Workspace, policy: Policy, report: &mut Report) -> Result<()> {
     report.step("documentation", || {
@@ -24,6 +25,8 @@ pub(super) fn steps(workspace: &Workspace, policy: Policy, report: &mut Report) 
             let mut hack = command(CARGO_HACK.locate(workspace, policy)?);
             hack.args(["hack", "clippy", "--workspace", "--ignore-private"]);
             hack.args(["--exclude", "outbox-cli"]);
+            // These only add features of sqlx to those with `sqlx-`.
+            hack.args(["--exclude-features", "sqlite,postgres,postgres-wal,mysql"]);
             hack.args(["--each-feature", "--exclude-all-features"])
                 .args(DENY_WARNINGS);
             outcome_of(hack.current_dir(&workspace.root))

@@ -3,7 +3,7 @@
 
 mod children;
 mod create;
-#[cfg(feature = "mysql")]
+#[cfg(feature = "sqlx-mysql")]
 mod plain;
 mod select;
 mod syntax;

@@ -58,7 +58,7 @@ impl RowWrite {
     }
 
     /// The same insert or update for each row of the table `v`, whose columns after the first one are the arguments.
-    #[cfg(feature = "postgres")]
+    #[cfg(feature = "sqlx-postgres")]
     pub(in crate::store) fn combined_sql<DB: Values>(&self, list: &str) -> String {
         let (root, version) = (&self.table.root, self.table.version.as_str());
         let is_insert = self.step == WriteStep::Insert;

@@ -1,0 +1,39 @@
+use std::env::var;
+
+use actix_web::HttpServer;
+use actix_web::web::Data;
+use anyhow::{Context, bail};
+use layered::jobs::{Mailer, move_jobs};
+use outbox_runtime::broker::DatabaseBroker;
+use outbox_runtime::prelude::*;
+use sqlx::PgPool;
+
+#[tokio::main]
+async fn main() -> anyhow::Result<()> {
+    tracing_subscriber::fmt::init();
+    let pool = PgPool::connect(&var("DATABASE_URL").context("set DATABASE_URL")?).await?;
+    sqlx::migrate!().run(&pool).await?;
+    // ANCHOR: outbox
+    let outbox = Outbox::new("club", pool.clone());
+    outbox.migrate().await?;
+    // ANCHOR_END: outbox
+    match std::env::args().nth(1).as_deref() {
+        None => {}
+        Some("move-jobs") => return move_jobs(&outbox).await,
+        Some(other) => bail!("unknown command {other:?}; pass `move-jobs` or nothing"),
+    }
+    let data = Data::new(outbox.clone());
+    let web = move || {
+        actix_web::App::new()
+            .app_data(data.clone())
+            .configure(layered::web::routes)
+    };
+    let server = HttpServer::new(web).bind(var("WEB").unwrap_or("127.0.0.1:3000".into()))?;
+    // ANCHOR: run
+    let server = tokio::spawn(server.run());
+    let app = App::new(outbox.clone()).broker(DatabaseBroker::new(&outbox));
+    app.state(Mailer).run().await?; // until Ctrl-C or SIGTERM
+    server.await??;
+    // ANCHOR_END: run
+    Ok(())
+}

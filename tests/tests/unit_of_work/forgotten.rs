@@ -51,7 +51,7 @@ with_own_events!(
     an_aggregate_that_outlives_a_commit_is_reported_once(Lost1, Lost2),
     an_aggregate_that_is_dropped_before_a_commit_is_reported(Lost3, Lost4),
     an_attempt_that_succeeds_without_add_or_commit_is_reported(Lost5, Lost6),
-    a_dropped_unit_of_work_is_a_warning_if_its_transaction_commits(Lost7, Lost8),
+    a_dropped_unit_of_work_fails_the_commit_of_its_transaction(Lost7, Lost8),
     deliberate_drops_are_not_reported(Lost9, Lost10),
 );
 
@@ -142,7 +142,7 @@ async fn an_attempt_that_succeeds_without_add_or_commit_is_reported<DB: BankDb, 
     assert_eq!(levels(&log, NO_COMMIT), ["WARN"]);
 }
 
-async fn a_dropped_unit_of_work_is_a_warning_if_its_transaction_commits<DB: BankDb, E>(
+async fn a_dropped_unit_of_work_fails_the_commit_of_its_transaction<DB: BankDb, E>(
     fixture: Fixture<DB>,
 ) where
     E: DomainEvent + Default,
@@ -158,8 +158,18 @@ async fn a_dropped_unit_of_work_is_a_warning_if_its_transaction_commits<DB: Bank
         joined.await.unwrap().raise(E::default()).unwrap();
     }
     assert_eq!(levels(&log, NO_COMMIT), ["INFO"]);
-    outbox.commit(transaction).await.unwrap();
-    assert_eq!(levels(&log, NO_COMMIT), ["INFO", "WARN"]);
+    let refused = outbox.commit(transaction).await;
+    assert!(matches!(refused, Err(Error::DroppedUnitOfWork { .. })));
+
+    // Where the mark is a savepoint, the commit of a nested transaction releases it.
+    let mut transaction = fixture.pool.begin().await.unwrap();
+    let mut nested = sqlx::Connection::begin(&mut *transaction).await.unwrap();
+    let joined = outbox.join(&mut nested, MessageContext::new());
+    joined.await.unwrap().raise(E::default()).unwrap();
+    nested.commit().await.unwrap();
+    let is_refused = outbox.commit(transaction).await.is_err();
+    assert_eq!(is_refused, DB::NAME == "PostgreSQL");
+    assert_eq!(levels(&log, NO_COMMIT) == ["INFO", "WARN"], !is_refused);
     assert_eq!(fixture.events().await, 0);
 }
 

@@ -27,19 +27,29 @@ impl KeyedMessage<'_> {
         };
         let found = context
             .store()
-            .is_foreign_tick(transaction.connection(), schedule, tick);
-        let is_foreign = Box::pin(found).await.map_err(Error::database(CHECKING))?;
-        if is_foreign {
-            let text = format!(
-                "consumer `{}` has skipped a tick of the service {}, because this service has its own schedule for {}; \
-                 give the events of the two schedules different names",
-                self.handler.name,
-                error_text::cause(&tick.producer, None),
-                tick.event_type
-            );
-            self.warn(context, "foreign ticks", text);
-        }
-        Ok(is_foreign)
+            .rival_schedule(transaction.connection(), schedule, tick);
+        let Some(is_running) = Box::pin(found).await.map_err(Error::database(CHECKING))? else {
+            return Ok(false);
+        };
+        // A stopped schedule may have moved to the other service.
+        let (action, remedy) = match is_running {
+            true => (
+                "skips",
+                "runs; give the events of the two schedules different names",
+            ),
+            false => (
+                "handles",
+                "has stopped; if that returns, the job runs twice, so rename one event, or run `outbox schedules end`",
+            ),
+        };
+        let text = format!(
+            "consumer `{}` {action} a tick of the service {}, because its own schedule for {} {remedy}",
+            self.handler.name,
+            error_text::cause(&tick.producer, None),
+            tick.event_type
+        );
+        self.warn(context, "foreign ticks", text);
+        Ok(is_running)
     }
 
     /// Prepares the call of a job. Returns the tick with the header of its schedule, if its producer has left that out.

@@ -66,6 +66,7 @@ pub(crate) trait TypedWork: Send {
         function: Function<'a>,
         calls: Vec<GroupCall<'a>>,
     ) -> Step<'a, Vec<bool>, Failure>;
+    fn connection_address(&mut self) -> Option<usize>;
     fn has_parked(&self) -> bool;
     fn has_events(&self) -> bool;
     fn roll_back(self: Box<Self>) -> Step<'static, ()>;
@@ -134,6 +135,10 @@ impl<DB: Backend> TypedWork for UnitOfWork<'static, DB> {
         calls: Vec<GroupCall<'a>>,
     ) -> Step<'a, Vec<bool>, Failure> {
         Box::pin(async move { self.host(calls, &function).await })
+    }
+
+    fn connection_address(&mut self) -> Option<usize> {
+        Self::connection_address(self)
     }
 
     fn has_parked(&self) -> bool {

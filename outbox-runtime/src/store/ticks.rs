@@ -4,16 +4,16 @@ use super::{Session, SqlResult, Store};
 use crate::domain::Metadata;
 
 impl Store {
-    /// Whether this service has a running schedule for the event of a tick, but another service has raised the tick. A
+    /// If another service has raised a tick, and this one has a schedule for its event, returns whether that runs. A
     /// schedule keeps its producer when its service is renamed.
-    pub(crate) async fn is_foreign_tick(
+    pub(crate) async fn rival_schedule(
         &self,
         connection: &mut dyn Session,
         schedule: &str,
         tick: &Metadata,
-    ) -> SqlResult<bool> {
+    ) -> SqlResult<Option<bool>> {
         if !self.has_recurring(connection).await? {
-            return Ok(false);
+            return Ok(None);
         }
         // A service can have many schedules of `raise_every`, whose names begin with the event type and a slash.
         let (from, until) = match schedule.contains('/') {
@@ -25,7 +25,7 @@ impl Store {
         };
         let query = self.sql.recurring_foreign.query();
         let query = query.bind(&tick.event_type).bind(&tick.producer);
-        query.bind(&from).bind(&until).one(connection).await
+        query.bind(&from).bind(&until).optional(connection).await
     }
 
     /// The time zone and the expression of the schedule that has raised a tick, if this service has it.

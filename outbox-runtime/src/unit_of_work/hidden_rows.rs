@@ -23,7 +23,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         let is_own = match &self.session.link {
             // Otherwise, it can have the locks of a tenant's message in the same batch.
             Link::Transaction(transaction) => !transaction.has_setting,
-            Link::Joined(_) => true,
+            // Without a mark, it only writes one event.
+            Link::Joined(_) => self.step.tracker.mark.is_some(),
             Link::Idle | Link::Reading(_) | Link::Group(_) => false,
         };
         (is_own && self.session.is_used && self.tenant().is_none()).then_some(setting)

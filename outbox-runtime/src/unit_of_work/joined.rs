@@ -2,6 +2,7 @@ use std::sync::atomic::{AtomicI64, Ordering};
 
 use sqlx::Transaction;
 
+use super::forgotten::{JoinMark, dropped_change, note_joined_write};
 use super::outbox::Outbox;
 use super::session::Link;
 use super::work::UnitOfWork;
@@ -58,7 +59,7 @@ impl<DB: Backend> Outbox<DB> {
         if let Link::Joined(connection) = &mut unit.session.link
             && let Ok(session) = DB::add_mark(connection, number).await
         {
-            unit.step.tracker.mark = Some(self.inner.dropped.mark(session, number));
+            unit.step.tracker.mark = Some(JoinMark { session, number });
         }
         Ok(unit)
     }
@@ -93,7 +94,7 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// After a cancelled call, the transaction is either committed completely or not at all.
     pub async fn commit(&self, mut transaction: Transaction<'static, DB>) -> Result<(), Error> {
-        let dropped = self.inner.dropped.find::<DB>(&mut transaction).await;
+        let dropped = dropped_change::<DB>(&mut transaction).await;
         if let Some(change) = dropped.map_err(Error::database(AFTER_FAILURE))? {
             return Err(Error::DroppedUnitOfWork { change });
         }
@@ -117,6 +118,14 @@ impl<DB: Backend> Outbox<DB> {
 }
 
 impl<DB: Backend> UnitOfWork<'_, DB> {
+    /// Identifies the connection of its own transaction, which is boxed and so does not move.
+    pub(crate) fn connection_address(&mut self) -> Option<usize> {
+        let Link::Transaction(transaction) = &mut self.session.link else {
+            return None;
+        };
+        Some(std::ptr::from_mut(transaction.connection().typed::<DB>().ok()?).addr())
+    }
+
     /// The flag of the latest changes in the joined transaction; `None` without changes.
     pub(super) async fn joined_flag(&mut self) -> Result<Option<CommitFlag>, Error> {
         match self.flags.last() {
@@ -141,6 +150,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     pub(super) async fn record_joined(&mut self, flags: Vec<CommitFlag>) -> Result<(), Error> {
         let failed = |error| Error::database("recording a joined unit of work")(error);
         let connection = self.session.writer(&self.outbox).await?;
+        if self.step.tracker.has_written() {
+            note_joined_write(std::ptr::from_mut(connection).addr());
+        }
         let mut recorded = self.step.tracker.mark.as_ref().map(|mark| mark.number);
         // Savepoints slow a transaction down. A mark in a setting is already the record.
         if let Some(number) = recorded.take_if(|_| !DB::CAPABILITIES.has_settings) {

@@ -1,9 +1,11 @@
 //! One event in the user's transaction, with one call.
 
 use std::fmt::Display;
+use std::mem;
 use std::time::{Duration, SystemTime};
 
 use super::outbox::Outbox;
+use super::session::{Link, Session};
 use super::work::UnitOfWork;
 use crate::domain::{DomainEvent, MessageContext};
 use crate::store::{Backend, Error};
@@ -106,6 +108,8 @@ impl<DB: Backend> Outbox<DB> {
         raise: impl FnOnce(&mut UnitOfWork<'_, DB>) -> Result<(), Error>,
     ) -> Result<(), Error> {
         let mut unit = self.join_unmarked(transaction, context)?;
+        // An event needs no setting, and the user's later statements must keep their own tenant.
+        unit.session = Session::new(mem::replace(&mut unit.session.link, Link::Idle));
         raise(&mut unit)?;
         unit.commit().await
     }

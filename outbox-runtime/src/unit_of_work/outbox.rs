@@ -5,7 +5,6 @@ use std::sync::Arc;
 use sqlx::Pool;
 use time::OffsetDateTime;
 
-use super::forgotten::DroppedUnits;
 use super::joined_units::JoinedUnits;
 use super::limits::{EventLimits, LimitCheck};
 use crate::clock::Clock;
@@ -42,7 +41,6 @@ pub(crate) struct Inner<DB: Backend> {
     pub(super) limits: LimitCheck,
     pub(super) saga_table: &'static store::TableMapping,
     pub(super) joined: JoinedUnits,
-    pub(super) dropped: DroppedUnits,
 }
 
 impl<DB: Backend> Deref for Inner<DB> {
@@ -314,7 +312,6 @@ impl<DB: Backend> OutboxBuilder<DB> {
                 limits: LimitCheck::new(self.limits),
                 saga_table: store::saga_table(&names),
                 joined: JoinedUnits::default(),
-                dropped: DroppedUnits::default(),
             }),
         }
     }

@@ -77,7 +77,7 @@ async fn stamp(outbox: &Outbox<Postgres>) -> Result<()> {
     outbox
         .raise_in(&mut tx, MessageContext::new(), Stamped {})
         .await?;
-    outbox.commit(tx).await
+    Ok(tx.commit().await?)
 }
 
 #[idempotent_handler(consumer = "stamp.transaction", key = "{message_id}")]
@@ -113,7 +113,7 @@ async fn a_second_commit_in_a_handler_is_reported_with_its_consumer() {
     assert_eq!(app.published::<Stamped>().unwrap().len(), 3);
     let warnings = |name| {
         log.text()
-            .matches(&format!("`stamp.{name}` has committed a second"))
+            .matches(&format!("`stamp.{name}` writes in a second"))
             .count()
     };
     assert_eq!(["unit", "transaction", "shared"].map(warnings), [1, 1, 0]);

@@ -268,8 +268,13 @@ async fn work_without_a_tenant_is_reported_if_a_policy_hides_all_rows() {
     assert!(is_reported(update).await);
     assert!(is_reported("INSERT INTO totals VALUES (0)").await);
     assert!(is_reported("SELECT FROM totals").await);
+    fixture
+        .run_sql("CREATE POLICY all_read ON totals FOR SELECT USING (true)")
+        .await;
+    assert!(!is_reported("SELECT FROM totals").await);
+    assert!(is_reported("UPDATE totals SET units = units").await);
     assert!(!is_reported("SELECT 1").await);
-    assert!(!is_reported("SET LOCAL app.tenant = 'green'; SELECT FROM totals").await);
+    assert!(!is_reported("SET LOCAL app.tenant = 'green'; DELETE FROM totals").await);
     fixture
         .run_sql("ALTER POLICY own ON totals USING (current_setting('app.tenant') IN (tenant, ''))")
         .await;
@@ -280,4 +285,21 @@ async fn work_without_a_tenant_is_reported_if_a_policy_hides_all_rows() {
             .await,
         ["1", "11"]
     );
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn an_event_in_the_users_transaction_leaves_its_tenant_alone() {
+    let fixture = postgres().await;
+    let outbox = outbox(&fixture, tenants().setting("app.tenant"));
+    let mut tx = fixture
+        .pool
+        .begin_with("BEGIN; SET LOCAL app.tenant = 'blue'")
+        .await
+        .unwrap();
+    for context in [of("green"), MessageContext::new().without_tenant()] {
+        outbox.raise_in(&mut tx, context, Audited {}).await.unwrap();
+        let tenant = sqlx::query_scalar::<_, String>("SELECT current_setting('app.tenant')");
+        assert_eq!(tenant.fetch_one(&mut *tx).await.unwrap(), "blue");
+    }
 }

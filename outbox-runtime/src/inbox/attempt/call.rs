@@ -110,6 +110,7 @@ impl HandlerCaller {
             messages = shown.iter().collect();
         }
         let mut work = context.typed.begin_work(transaction, cause);
+        let running = (item.handler.name, work.connection_address());
         if !spans.is_empty() {
             let rows = [first].into_iter().chain(more.iter().copied());
             let calls =
@@ -122,7 +123,7 @@ impl HandlerCaller {
                 }));
             let function = Function(item.handler.registration, &context.states);
             return Ok(Called {
-                have_left: in_handler(item.handler.name, work.call_group(function, calls)).await?,
+                have_left: in_handler(running, work.call_group(function, calls)).await?,
                 work,
                 notes: Notes::default(),
                 effect: Effect::Committed,
@@ -134,7 +135,7 @@ impl HandlerCaller {
             parked: item.parked,
             states: &context.states,
         });
-        let result = run(metadata.message_id, in_handler(item.handler.name, handler)).await;
+        let result = run(metadata.message_id, in_handler(running, handler)).await;
         let notes = match result {
             // If the own connection still works, the error comes from a dependency, such as another database.
             Err(mut failure) if failure.is_of_handler && failure.is_of_database => {

@@ -4,7 +4,7 @@
 //! its transaction, and with a rollback to an earlier savepoint, so it never refuses the commit of other work.
 
 use std::collections::VecDeque;
-use std::sync::{Arc, Mutex};
+use std::sync::Mutex;
 
 use crate::lock::lock;
 use crate::store::{Backend, SqlResult};
@@ -12,66 +12,44 @@ use crate::store::{Backend, SqlResult};
 /// After an early return, an entry stays until the next commit on its connection.
 const MAX_ENTRIES: usize = 1_000;
 
-#[derive(Debug, Clone, Default)]
-pub(crate) struct DroppedUnits(Arc<Mutex<VecDeque<Entry>>>);
-
-#[derive(Debug, Clone, Copy)]
-struct Entry {
-    session: i64,
-    number: i64,
-    change: &'static str,
-}
+/// Each mark with the type of its change. Another `Outbox` on the same pool can commit the transaction.
+static DROPPED: Mutex<VecDeque<(JoinMark, &str)>> = Mutex::new(VecDeque::new());
 
 /// The mark of one unit of work in its transaction.
 #[derive(Debug)]
 pub(crate) struct JoinMark {
-    dropped: DroppedUnits,
-    session: i64,
+    pub(crate) session: i64,
     pub(crate) number: i64,
-}
-
-impl DroppedUnits {
-    pub(crate) fn mark(&self, session: i64, number: i64) -> JoinMark {
-        JoinMark {
-            dropped: self.clone(),
-            session,
-            number,
-        }
-    }
-
-    /// Returns the type of a change that the commit of this transaction would lose.
-    pub(crate) async fn find<DB: Backend>(
-        &self,
-        transaction: &mut DB::Connection,
-    ) -> SqlResult<Option<&'static str>> {
-        if lock(&self.0).is_empty() {
-            return Ok(None);
-        }
-        let session = DB::session_number(transaction).await?;
-        while let Some(entry) = self.take(session) {
-            if DB::take_mark(transaction, entry.number).await? {
-                return Ok(Some(entry.change));
-            }
-        }
-        Ok(None)
-    }
-
-    fn take(&self, session: i64) -> Option<Entry> {
-        let mut entries = lock(&self.0);
-        let place = entries.iter().position(|entry| entry.session == session)?;
-        entries.remove(place)
-    }
 }
 
 impl JoinMark {
     pub(super) fn dropped_with(self, change: &'static str) {
-        let (session, number) = (self.session, self.number);
-        let mut entries = lock(&self.dropped.0);
+        let mut entries = lock(&DROPPED);
         entries.truncate(MAX_ENTRIES - 1);
-        entries.push_front(Entry {
-            session,
-            number,
-            change,
-        });
+        entries.push_front((self, change));
     }
+}
+
+/// Returns the type of a change that the commit of this transaction would lose.
+pub(crate) async fn dropped_change<DB: Backend>(
+    transaction: &mut DB::Connection,
+) -> SqlResult<Option<&'static str>> {
+    if lock(&DROPPED).is_empty() {
+        return Ok(None);
+    }
+    let session = DB::session_number(transaction).await?;
+    while let Some((mark, change)) = take(session) {
+        if DB::take_mark(transaction, mark.number).await? {
+            return Ok(Some(change));
+        }
+    }
+    Ok(None)
+}
+
+fn take(session: i64) -> Option<(JoinMark, &'static str)> {
+    let mut entries = lock(&DROPPED);
+    let place = entries
+        .iter()
+        .position(|(mark, _)| mark.session == session)?;
+    entries.remove(place)
 }

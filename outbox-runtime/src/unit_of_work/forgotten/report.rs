@@ -26,7 +26,7 @@ pub(crate) enum Forgotten {
     Commit(&'static str),
     /// Has the consumer.
     #[error(
-        "consumer `{0}` has committed a second transaction inside of its handler, so each retry repeats that effect; let \
+        "consumer `{0}` writes in a second transaction inside of its handler, so each retry repeats that effect; let \
          your repositories use the handler's unit of work"
     )]
     HandlersTransaction(&'static str),

@@ -15,21 +15,31 @@ use crate::store::Error;
 tokio::task_local! {
     /// Only one task uses it. With a `RefCell`, the future of `Outbox::retry` could not be `Sync`.
     static NOTES: Mutex<Notes>;
-    /// The consumer whose handler runs. A scope of `Outbox::retry` within the handler keeps it.
-    static CONSUMER: &'static str;
+    /// A scope of `Outbox::retry` within a handler keeps it.
+    static HANDLER: RunningHandler;
 }
+
+/// The consumer's name, and the address of the handler's connection.
+type RunningHandler = (&'static str, Option<usize>);
 
 /// Runs the handler of a consumer.
 pub(crate) fn in_handler<F: Future>(
-    consumer: &'static str,
+    handler: RunningHandler,
     code: F,
-) -> TaskLocalFuture<&'static str, F> {
-    CONSUMER.scope(consumer, code)
+) -> TaskLocalFuture<RunningHandler, F> {
+    HANDLER.scope(handler, code)
 }
 
 /// Reports a commit by the user's code, if a handler runs.
 pub(crate) fn note_own_commit() {
-    let _ = CONSUMER.try_with(|consumer| Forgotten::HandlersTransaction(consumer).warn());
+    let _ = HANDLER.try_with(|(consumer, _)| Forgotten::HandlersTransaction(consumer).warn());
+}
+
+/// Reports a write into another transaction than that of the running handler. sqlx can commit it unnoticed.
+pub(crate) fn note_joined_write(connection: usize) {
+    if HANDLER.try_with(|(_, own)| *own != Some(connection)) == Ok(true) {
+        note_own_commit();
+    }
 }
 
 /// What has happened in a scope.

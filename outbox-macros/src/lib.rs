@@ -174,6 +174,7 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// |---|---|---|
 /// | `parent = "order_id"` | The column of the foreign key, or an array of columns for a composite id. | the type's name in snake case and `_id` |
 /// | `references = "number"` | The columns of the aggregate's table to which `parent` refers. | the id |
+/// | `discriminator(owner_type = "Order")` | The values that mark the rows of this field in a shared table. | none |
 /// | `position = "line"` | The column for the index in the `Vec`. It starts at 0, or with `first_position = 1` at 1. | none |
 /// | `order_by = "created_at"` | The column by which loaded children are sorted. | an entity's id |
 /// | `column = "tag"` | The column, if the children are plain values. | none |
@@ -242,13 +243,12 @@ pub fn entity(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// }
 /// ```
 ///
-/// Its fields support `column`, `json`, `embed` and `prefix`, like those of an [`aggregate`](macro@aggregate).
+/// Its fields support `column`, `json`, `embed` and `prefix`, like those of an [`aggregate`](macro@aggregate). The struct
+/// supports `rename_all` and `crate`. `id` makes it a composite id, whose `Display` is the percent-encoded fields with `/`
+/// between them. With `children`, a newtype around a list can be the type of a field with `children`.
 ///
-/// On the struct, `#[value_object(id)]` makes it a composite id. That implements `Display`: the percent-encoded fields
-/// with `/` between them. It also supports `rename_all` and `crate`.
-///
-/// A newtype or an enum without data is one column, and needs no `embed`. An enum with data has a column for its label,
-/// and one for each field name of its variants. `rename_all` on the enum and `rename = "..."` on a variant set the labels.
+/// A newtype or an enum without data is one column, and needs no `embed`. An enum with data also has one for each field name.
+/// `rename_all` on the enum and `rename = "..."` on a variant set the labels. `stored_as = i32` stores the discriminant instead.
 #[proc_macro_attribute]
 pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
     expand("value_object", arguments, item, value_object::value_object)

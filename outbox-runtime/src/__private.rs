@@ -63,15 +63,15 @@ pub use self::call::{AnswerCodec, CallFor, Returns, StorableAnswer};
 pub use self::column_types::{NotStorable, Storable, TypesOn};
 pub use self::columns::{
     AsColumn, ColumnValue, Columns, JsonValue, add_embedded, add_json, add_value, check_column,
-    has_child_rows, key_values, unknown_label,
+    has_child_rows, key_values, unknown_discriminant, unknown_label,
 };
 pub use self::databases::{MaybeMySql, MaybePostgres, MaybeSqlite};
 pub use self::decode::{RaisedBy, UpcastFrom, open, open_all, upcast};
 pub use self::failure::{HandlerFailure, KindKnown, KindOf, KindUnknown, failed};
 #[allow(deprecated)]
 pub use self::fields::{
-    Checked, ColumnField, Field, Probe, ProbeDefaults, SQLX_RENAME, STORABLE, is_children, is_json,
-    problem, refuse, stored_on,
+    Checked, ColumnField, DISCRIMINANTS, Field, Probe, ProbeDefaults, SERDE_RENAME, SQLX_RENAME,
+    STORABLE, is_children, is_json, problem, refuse, stored_on,
 };
 pub use self::key::{
     KeyField, KeyPart, KeyValue, MaybePart, PresentKeyValue, PresentPart, key_with_values,

@@ -73,6 +73,7 @@ pub(super) const FIELD_SYNTAX: Syntax = Syntax {
         "children = \"order_lines\"",
         "parent = \"order_id\"",
         "references = \"id\"",
+        "discriminator(owner_type = \"Order\")",
         "position = \"position\"",
         "first_position = 1",
         "order_by = \"created_at\"",

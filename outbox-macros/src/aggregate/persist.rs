@@ -156,8 +156,9 @@ fn mapped(
 
         fn __read_id(
             __row: &<__DB as #runtime::sqlx::Database>::Row,
+            __first: ::core::primitive::usize,
         ) -> ::core::result::Result<Self::Id, #runtime::sqlx::Error> {
-            let columns = &mut #runtime::Columns::<__DB>::starting_at(__row, 0);
+            let columns = &mut #runtime::Columns::<__DB>::starting_at(__row, __first);
             let __id = #read_id;
             ::core::result::Result::Ok(__id)
         }

@@ -51,6 +51,7 @@ pub(super) const FIELD_SYNTAX: Syntax = Syntax {
         "children = \"line_discounts\"",
         "parent = \"line_id\"",
         "references = \"id\"",
+        "discriminator(owner_type = \"Order\")",
         "position = \"position\"",
         "first_position = 1",
         "order_by = \"created_at\"",

@@ -5,13 +5,15 @@ use syn::{Ident, LitInt, LitStr, Type};
 use crate::attribute::Arguments;
 use crate::diagnostics::Diagnostics;
 
+use super::discriminator::Discriminator;
 use super::{
     AnnotatedField, Column, ColumnKind, check_identifier, check_qualified, name_and_argument,
     reject_keys, snake_case, unraw,
 };
 
 /// The keys that need `children`.
-pub(crate) const CHILD_KEYS: [&str; 5] = [
+pub(crate) const CHILD_KEYS: [&str; 6] = [
+    "discriminator",
     "parent",
     "references",
     "position",
@@ -29,6 +31,7 @@ pub(crate) struct ChildField {
     pub(super) parent: Vec<LitStr>,
     pub(super) has_default_parent: bool,
     pub(super) references: Vec<LitStr>,
+    pub(super) discriminators: Vec<Discriminator>,
     /// The column, and the first position.
     pub(super) position: Option<(LitStr, i64)>,
     pub(super) order_by: Option<LitStr>,
@@ -111,6 +114,7 @@ impl ChildField {
             has_default_parent: arguments.is_missing("parent"),
             archive: column("archive"),
             references,
+            discriminators: Discriminator::read_all(arguments, diagnostics)?,
             position: position.map(|column| (column, first_position(arguments, diagnostics))),
             order_by: column("order_by"),
         })
@@ -124,11 +128,15 @@ impl ChildField {
         };
         for (index, field) in fields.iter().enumerate() {
             let mut earlier = fields.iter().take(index);
-            if let Some(other) = earlier.find(|other| rows(other) == rows(field)) {
+            let is_excluded =
+                |other: &Discriminator| field.discriminators.iter().any(|own| own.excludes(other));
+            if let Some(other) = earlier.find(|other| {
+                rows(other) == rows(field) && !other.discriminators.iter().any(is_excluded)
+            }) {
                 diagnostics.error(
                     &field.field,
                     format!(
-                        "the fields `{}` and `{}` have the same rows of the table `{}`; use one field, whose children have a field for their kind",
+                        "the fields `{}` and `{}` have the same rows of the table `{}`; use one field, whose children have a field for their kind, or give each its own `discriminator(kind = \"...\")`",
                         other.field, field.field, field.table
                     ),
                 );

@@ -111,10 +111,15 @@ impl ChildField {
             .position
             .iter()
             .map(|(column, first)| quote!(#column, #first));
+        let discriminators = self.discriminators.iter().map(|one| {
+            let (column, value, is_integer) = (&one.column, &one.value, one.is_integer);
+            quote!(#column, #value, #is_integer)
+        });
         let (order_by, archive) = (self.order_by.iter(), self.archive.iter());
         quote! {
             #runtime::ChildTable::#new
                 .parent(&[#(#parent),*], &[#(#references),*])
+                #(.discriminator(#discriminators))*
                 #(.position(#position))*
                 #(.order_by(#order_by))*
                 #(.archive(#archive))*

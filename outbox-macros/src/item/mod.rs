@@ -6,6 +6,7 @@ mod children_code;
 mod column;
 mod column_code;
 mod derives;
+mod discriminator;
 mod field;
 mod field_check;
 mod foreign_attributes;

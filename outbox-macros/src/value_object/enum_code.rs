@@ -15,6 +15,7 @@ pub(super) fn body(
     ident: &Ident,
     variants: &[Variant],
     columns: &[Column],
+    integer: Option<&Ident>,
     runtime: &RuntimePath,
 ) -> Body {
     let names: Vec<_> = variants.iter().map(|variant| &variant.ident).collect();
@@ -23,7 +24,16 @@ pub(super) fn body(
     } else {
         format_ident!("__{ident}Label")
     };
-    let mut items = one_column::labels(&label, variants, runtime);
+    let (stored, mut items) = match integer {
+        Some(ty) => (
+            quote!(::core::primitive::#ty),
+            one_column::integers(ident, variants, ty, runtime),
+        ),
+        None => (
+            quote!(#runtime::String),
+            one_column::labels(&label, variants, runtime),
+        ),
+    };
     if !columns.is_empty() {
         items.extend(
             quote!(#[allow(clippy::all, non_camel_case_types)] enum #label { #(#names),* }),
@@ -69,7 +79,7 @@ pub(super) fn body(
     let type_name = snake_case(&unraw(ident));
     Body {
         items,
-        bounds: quote!(#runtime::String: #runtime::ColumnValue<__DB>,),
+        bounds: quote!(#stored: #runtime::ColumnValue<__DB>,),
         has_required: quote!(true),
         add_names: quote!(names.add_own(role, #type_name); #(#add_names)*),
         write: quote!(match self { #writes }),

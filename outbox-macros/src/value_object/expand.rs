@@ -28,6 +28,7 @@ pub(super) fn expand(value_object: &ValueObject, runtime: &RuntimePath) -> Token
         ident,
         kind,
         columns,
+        integer,
     } = value_object;
     let (body, fields): (_, Vec<_>) = match kind {
         Kind::Enum(variants) => {
@@ -36,7 +37,7 @@ pub(super) fn expand(value_object: &ValueObject, runtime: &RuntimePath) -> Token
                 .flat_map(|variant| &variant.fields)
                 .map(|(_, column)| column);
             (
-                enum_code::body(ident, variants, columns, runtime),
+                enum_code::body(ident, variants, columns, integer.as_ref(), runtime),
                 fields.collect(),
             )
         }
@@ -120,6 +121,7 @@ fn struct_body(value_object: &ValueObject, runtime: &RuntimePath) -> Body {
         ident,
         kind,
         columns,
+        ..
     } = value_object;
     let required = columns.iter().map(|column| is_required(column, runtime));
     let reads = columns.iter().map(|column| column.read_from_row(runtime));

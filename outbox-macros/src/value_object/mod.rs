@@ -7,6 +7,8 @@ mod model;
 mod one_column;
 mod validate;
 mod variants;
+mod warnings;
+mod wrapper;
 
 use proc_macro2::TokenStream;
 use quote::ToTokens;
@@ -25,6 +27,9 @@ pub(crate) fn value_object(arguments: TokenStream, tokens: TokenStream) -> Token
     };
     let diagnostics = Diagnostics::new();
     let attribute = ValueObjectAttribute::read(arguments, &diagnostics);
+    if attribute.wraps_children {
+        return wrapper::expand(&item, &attribute.runtime, diagnostics);
+    }
     let model = validate_own(&mut item, "value_object", &diagnostics, |item| {
         validate::validate(item, &attribute, &diagnostics)
     });
@@ -36,6 +41,7 @@ pub(crate) fn value_object(arguments: TokenStream, tokens: TokenStream) -> Token
         |value_object| {
             let mut code = expand::expand(value_object, &attribute.runtime);
             code.extend(warn_of_renames(&item, "value_object", &attribute.runtime));
+            code.extend(warnings::of_enum(&item, &attribute));
             code
         },
         || {

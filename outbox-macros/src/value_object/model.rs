@@ -10,6 +10,8 @@ use super::variants::Variant;
 pub(super) struct ValueObject {
     pub(super) ident: Ident,
     pub(super) kind: Kind,
+    /// The type in which an enum stores its discriminant instead of a label.
+    pub(super) integer: Option<Ident>,
     /// For an enum, the first field for each column.
     pub(super) columns: Vec<Column>,
 }

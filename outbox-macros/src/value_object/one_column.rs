@@ -1,10 +1,10 @@
 //! sqlx's traits for a value object that is one column: a newtype, or an enum without data.
 
 use proc_macro2::TokenStream;
-use quote::quote;
+use quote::{quote, quote_spanned};
 use syn::{Ident, Type};
 
-use crate::item::unraw;
+use crate::item::{error_span, unraw};
 use crate::output::register;
 use crate::runtime_path::RuntimePath;
 
@@ -53,6 +53,41 @@ pub(super) fn labels(ident: &Ident, variants: &[Variant], runtime: &RuntimePath)
     );
     let registration = quote!(#runtime::EnumLabels { rust_type: ::core::any::type_name::<#ident>, labels: &[#(#labels),*] });
     code.extend(register(runtime, registration));
+    code
+}
+
+/// `ident` is an enum with these unit variants, and `ty` an integer type.
+pub(super) fn integers(
+    ident: &Ident,
+    variants: &[Variant],
+    ty: &Ident,
+    runtime: &RuntimePath,
+) -> TokenStream {
+    let names = Vec::from_iter(variants.iter().map(|variant| &variant.ident));
+    let (stored, wide) = (
+        quote!(::core::primitive::#ty),
+        quote!(::core::primitive::i128),
+    );
+    let encoded = quote!(&match self { #(Self::#names => Self::#names as #stored,)* });
+    let decoded = quote! {
+        match __stored {
+            #(__number if __number == Self::#names as #stored => ::core::result::Result::Ok(Self::#names),)*
+            _ => ::core::result::Result::Err(#runtime::unknown_discriminant(&[#(Self::#names as #wide),*])),
+        }
+    };
+    let mut code = implement(
+        ident,
+        &stored,
+        &TokenStream::new(),
+        &encoded,
+        &decoded,
+        runtime,
+    );
+    let checks = names.iter().map(|name| {
+        let message = format!("the discriminant of `{name}` does not fit in `{ty}`; write a larger type in `stored_as`");
+        quote_spanned!(error_span(name.span())=> ::core::assert!(#ident::#name as #stored as #wide == #ident::#name as #wide, #message);)
+    });
+    code.extend(quote!(const _: () = { #(#checks)* };));
     code
 }
 

@@ -64,7 +64,17 @@ pub(super) fn validate(
             "`#[value_object]` already stores this type in a column; remove one of them",
         );
     }
+    match (item, &attribute.stored_as) {
+        (Item::Enum(item), _) if attribute.integer().is_some() => {
+            variants::check_integers(item, diagnostics)
+        }
+        (Item::Struct(_), Some(ty)) => {
+            diagnostics.error(ty, "`stored_as` works only on an enum; remove it")
+        }
+        _ => {}
+    }
     Some(ValueObject {
+        integer: attribute.integer().cloned(),
         ident: ident.clone(),
         kind,
         columns,

@@ -87,6 +87,25 @@ pub(super) fn read(
     (variants, columns)
 }
 
+/// Checks an enum that is stored as its discriminant.
+pub(super) fn check_integers(item: &ItemEnum, diagnostics: &Diagnostics) {
+    let mut attributes = item.variants.iter().flat_map(|variant| &variant.attrs);
+    if let Some(variant) = item
+        .variants
+        .iter()
+        .find(|variant| !matches!(variant.fields, syn::Fields::Unit))
+    {
+        diagnostics.error(&variant.fields, "an enum with data can't be stored as an integer; remove `stored_as`, or move the data out of the enum");
+    } else if let Some(rename) = attributes.find(|one| one.path().is_ident("value_object"))
+        && diagnostics.is_empty()
+    {
+        diagnostics.error(
+            rename,
+            "`rename` has no effect on an enum that is stored as an integer; remove it",
+        );
+    }
+}
+
 fn read_fields(variant: &syn::Variant, diagnostics: &Diagnostics) -> Vec<(Member, Column)> {
     if matches!(&variant.fields, syn::Fields::Unnamed(fields) if fields.unnamed.len() > 1) {
         diagnostics.error(

@@ -33,6 +33,13 @@ impl KeyStore {
             let required = settings.compatible_from;
             return Err(PersonalDataError::MigrationTooNew { required });
         }
+        #[cfg(feature = "sqlx-mysql")]
+        if connection.can_lose_commits().await? {
+            tracing::warn!(
+                "a crash of the key store's server can lose keys, whose values are then unreadable; set \
+                 innodb_flush_log_at_trx_commit = 1 and sync_binlog = 1"
+            );
+        }
         let in_use = connection.masters_in_use().await?;
         connection.release();
         for master_id in in_use.iter().chain([&settings.master_id]) {

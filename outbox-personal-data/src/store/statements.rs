@@ -115,6 +115,15 @@ impl Connection {
         Ok(self)
     }
 
+    #[cfg(feature = "sqlx-mysql")]
+    pub(super) async fn can_lose_commits(&mut self) -> Result<bool> {
+        if !self.is_mysql() {
+            return Ok(false);
+        }
+        let rows: Vec<(bool,)> = fetch!(self, query_as(include_str!("mysql/durability.sql")));
+        Ok(rows.contains(&(true,)))
+    }
+
     pub(super) async fn begin(&mut self, lock: Lock) -> Result<()> {
         let sql = match (&self.driver, lock) {
             #[cfg(feature = "sqlx-sqlite")]

@@ -78,3 +78,15 @@ async fn a_pool_without_autocommit_sees_an_erasure() {
     owner.erase("c-1", note()).await.unwrap();
     assert_eq!(read(&reader, &value).await, None);
 }
+
+#[tokio::test]
+#[ignore = "needs MySQL"]
+async fn a_server_that_can_lose_keys_is_reported() {
+    let database = KeyDatabase::<MySql>::new().await;
+    let pool = MySqlPoolOptions::new().connect_lazy(&database.url).unwrap();
+    let setting = sqlx::query_scalar("SELECT @@innodb_flush_log_at_trx_commit <> 1");
+    let is_unsafe: bool = setting.fetch_one(&pool).await.unwrap();
+    let (log, _guard) = outbox_tests::Log::record();
+    database.store(&[OLD]).await;
+    assert_eq!(log.text().contains("can lose keys"), is_unsafe);
+}

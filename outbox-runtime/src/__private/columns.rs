@@ -56,6 +56,11 @@ pub trait JsonValue: Sized {
     /// # Errors
     /// The field and the kind of the problem, without the value.
     fn from_json(json: &RawValue) -> Result<Self, InvalidValue>;
+
+    /// Reads a value through serde's buffer, and writes it again.
+    fn reread_buffered(_json: &RawValue) -> Option<String> {
+        None
+    }
 }
 
 #[diagnostic::do_not_recommend]
@@ -72,6 +77,16 @@ impl<T: Serialize + DeserializeOwned> JsonValue for T {
 
     fn from_json(json: &RawValue) -> Result<Self, InvalidValue> {
         InvalidValue::read_json(json.get())
+    }
+
+    fn reread_buffered(json: &RawValue) -> Option<String> {
+        #[derive(serde::Deserialize)]
+        #[serde(untagged)]
+        enum Buffered<V> {
+            Value(V),
+        }
+        let Buffered::<T>::Value(value) = serde_json::from_str(json.get()).ok()?;
+        serde_json::to_string(&value).ok()
     }
 }
 
@@ -107,7 +122,8 @@ pub fn add_json<DB: Values, T: JsonValue>(
             // Also checks a column that counts as unchanged, because NaN and `None` have the same JSON.
             let json = value.to_json(field)?;
             if let Some(arguments) = output.next_argument(&|| DB::json_type().written)? {
-                let merged = stored.and_then(|stored| stored.merge(&json, &reread));
+                let merged =
+                    stored.and_then(|stored| stored.merge(&json, &reread, &T::reread_buffered));
                 DB::add_json(arguments, merged.unwrap_or(json))?;
             }
         }
@@ -186,6 +202,11 @@ fn times_in(value: &dyn Any) -> &[OffsetDateTime] {
 /// The error for a text that is not one of the labels of an enum.
 pub fn unknown_label(labels: &[&str]) -> BoxDynError {
     InvalidValue::unknown_label(labels).into()
+}
+
+/// The error for an integer that is not one of the discriminants of an enum.
+pub fn unknown_discriminant(discriminants: &[i128]) -> BoxDynError {
+    InvalidValue::unknown_discriminant(discriminants).into()
 }
 
 /// Stores a child that is a plain value.

@@ -274,7 +274,7 @@ macro_rules! remedy {
     (COLLECTION, $attribute:tt) => { concat!("no column has this type; write `#[", $attribute, "(json)]` on it") };
     (LIST, "value_object") => { remedy!(COLLECTION, "value_object") };
     (LIST, $attribute:tt) => { concat!("no column has a list of this type; write `#[", $attribute, "(json)]` on it, or `#[", $attribute, "(children = \"table\", column = \"name\")]`") };
-    (CHILDREN, "value_object") => { "a value object can't have children; write `#[value_object(json)]` on it" };
+    (CHILDREN, "value_object") => { "a value object can't have children; write `#[value_object(json)]` on it, or `#[value_object(children)]` on a struct that only wraps the list" };
     (CHILDREN, $attribute:tt) => { concat!("children have their own table; write `#[", $attribute, "(children = \"table\")]` on a `Vec` or an `Option` of them") };
     (VALUE_OBJECT, $attribute:tt) => { concat!("a value object has its own columns; write `#[", $attribute, "(embed)]` on it") };
     (AGGREGATE, $attribute:tt) => { "an aggregate is stored separately; store its id instead" };
@@ -303,3 +303,11 @@ problems! {
 /// Its use is the warning about `#[sqlx(rename)]` on a stored field.
 #[deprecated = "`#[sqlx(rename)]` does not rename the column of this field; write `column = \"...\"` in its `#[aggregate]`, `#[entity]` or `#[value_object]`"]
 pub const SQLX_RENAME: () = ();
+
+/// Its use is the warning about an enum whose labels differ from serde's names.
+#[deprecated = "serde's names do not apply to the column, which stores the names of the variants; write `#[value_object(rename_all = \"PascalCase\")]` to keep these, or repeat serde's `rename_all` or `rename` in `#[value_object]` and update the stored rows"]
+pub const SERDE_RENAME: () = ();
+
+/// Its use is the warning about an enum with integer discriminants that is stored as text.
+#[deprecated = "this enum is stored as text, not as its integers; write `#[value_object(stored_as = String)]` to keep that, or `stored_as = i32` for an integer column"]
+pub const DISCRIMINANTS: () = ();

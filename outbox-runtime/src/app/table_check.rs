@@ -91,8 +91,8 @@ impl<DB: Backend> Check<'_, DB> {
         // There are no types if this database can't store the aggregate. Code that tries it does not compile.
         let mut statements = create_statements(mapping, &types).into_iter();
         let mut types = types.all().iter();
-        for (part, facts) in facts.parts.iter().enumerate() {
-            let (table, stored) = (mapping.table(part), &facts.stored);
+        for (part, own) in facts.parts.iter().enumerate() {
+            let (table, stored) = (mapping.table(part), &own.stored);
             let child = part
                 .checked_sub(1)
                 .and_then(|index| mapping.children.get(index));
@@ -128,16 +128,23 @@ impl<DB: Backend> Check<'_, DB> {
             if !is_complete || fields.is_empty() {
                 continue;
             }
+            if let Some(child) = child
+                && let Some(problem) =
+                    DB::join_problem(connection, mapping.table(child.owner), child).await?
+            {
+                self.refuse(problem);
+            }
             self.check_columns(table, stored, &fields);
             self.check_labels(table, stored, &fields);
             self.check_unwritten(table, stored, &inserted);
             self.check_archive(table, stored, archive);
             match (child, &stored.indexes) {
-                (Some(child), _) => self.check_child(child, facts),
+                (Some(child), _) => self.check_child(child, own, facts.parts.get(child.owner)),
                 (None, Some(indexes)) => self.check_keys(stored, indexes),
-                (None, None) => {}
+                (None, None) => self.check_view(stored),
             }
         }
+        self.check_forward_references(facts);
         Ok(())
     }
 
@@ -154,7 +161,7 @@ impl<DB: Backend> Check<'_, DB> {
             return true;
         }
         let (subject, columns) = (self.subject(table), list(&wanted));
-        let create = match sql {
+        let create = match sql.filter(|sql| !sql.is_empty()) {
             Some(sql) => format!("create it:\n{}", sql.trim_end()),
             None => format!("create it with the columns {columns}"),
         };

@@ -57,6 +57,13 @@ impl InvalidValue {
         Self::expecting("unknown label", &format!("one of {labels:?}").as_str())
     }
 
+    pub(crate) fn unknown_discriminant(discriminants: &[i128]) -> Self {
+        Self::expecting(
+            "unknown discriminant",
+            &format!("one of {discriminants:?}").as_str(),
+        )
+    }
+
     /// Says where the value is stored.
     pub(crate) fn set_place(&mut self, place: String) {
         self.details.extend([" (", &place, ")"]);

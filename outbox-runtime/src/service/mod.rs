@@ -30,7 +30,7 @@ pub(crate) use self::transaction::{AfterCommit, WriteTransaction};
 use self::unannounced::Unannounced;
 use crate::clock::Clock;
 use crate::domain::{PropagatedHeaders, Tenants};
-use crate::store::{Capabilities, Driver, Names, Signals};
+use crate::store::{Capabilities, Driver, IdQueries, Names, Signals};
 use crate::telemetry::metrics::Metrics;
 
 /// The tables, connections and signals of a service. Clones share them.
@@ -46,6 +46,7 @@ pub(crate) struct Shared {
     pub(crate) tenants: Option<&'static Tenants>,
     /// When the work without a tenant of each consumer, and of requests, is checked again.
     pub(crate) policy_checks: std::sync::Mutex<BTreeMap<Option<&'static str>, Instant>>,
+    pub(crate) id_queries: IdQueries,
     pub(crate) clock: Clock,
     pub(crate) test_time: TestTime,
     metrics: Metrics,
@@ -82,6 +83,7 @@ impl Service {
             tenants,
             clock,
             policy_checks: std::sync::Mutex::default(),
+            id_queries: IdQueries::default(),
             test_time: TestTime::default(),
             signals: Signals::default(),
             unannounced: Unannounced::default(),

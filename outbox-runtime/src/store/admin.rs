@@ -3,7 +3,10 @@ use std::future::Future;
 use sqlx::{Database, Pool};
 
 use super::row::{FromRow, RowReader};
-use super::{ColumnMismatch, ColumnType, Error, Session, SqlResult, Store, Table};
+use super::{
+    Cause, ChildTable, ColumnMismatch, ColumnType, Error, Session, SqlResult, Store, Table,
+    classify,
+};
 
 /// A table of the user, as the database describes it.
 #[derive(Debug, Default)]
@@ -28,12 +31,18 @@ pub struct StoredTable {
     pub(crate) dependants: Vec<String>,
     /// The source code of each trigger.
     pub(crate) triggers: Vec<String>,
+    /// Whether it can have further triggers, which the user may not see.
+    pub(crate) may_hide_triggers: bool,
     /// Whether the role has the right to update, and a policy for it if it needs one.
     pub(crate) is_updatable: bool,
     /// The SQL of its `CHECK` constraints.
     pub(crate) checks: Vec<String>,
     /// Its storage engine, if that does not commit together with the outbox.
     pub(crate) unsafe_engine: Option<String>,
+    /// Whether it is a view or a foreign table on which the insert of an aggregate fails.
+    pub(crate) refuses_add: bool,
+    /// The columns of its foreign keys, sorted by key.
+    pub(crate) foreign_keys: Vec<ForeignKeyColumn>,
 }
 
 /// A row of `table_kind.sql`. Other queries have the columns and the indexes.
@@ -49,7 +58,31 @@ impl FromRow for StoredTable {
             triggers: read_list(row)?,
             is_updatable: row.read()?,
             checks: read_list(row)?,
+            refuses_add: row.read()?,
             ..Self::default()
+        })
+    }
+}
+
+/// A row of `table_foreign_keys.sql`.
+#[derive(Debug)]
+pub(crate) struct ForeignKeyColumn {
+    pub(crate) key: String,
+    pub(crate) name: String,
+    pub(crate) referenced_table: String,
+    pub(crate) referenced_column: String,
+    /// Whether the key is checked only at the commit.
+    pub(crate) is_deferred: bool,
+}
+
+impl FromRow for ForeignKeyColumn {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            key: row.read()?,
+            name: row.read()?,
+            referenced_table: row.read()?,
+            referenced_column: row.read()?,
+            is_deferred: row.read()?,
         })
     }
 }
@@ -59,6 +92,12 @@ fn read_list(row: &mut RowReader<'_>) -> SqlResult<Vec<String>> {
     let json: Option<String> = row.read()?;
     serde_json::from_str(json.as_deref().unwrap_or("[]"))
         .map_err(|error| sqlx::Error::Decode(error.into()))
+}
+
+/// Whether the database has refused a statement, and would do so again.
+pub(super) fn is_refusal(error: &sqlx::Error) -> bool {
+    let class = classify(error);
+    error.as_database_error().is_some() && (!class.is_transient || class.cause == Cause::ReadOnly)
 }
 
 /// Whether SQL contains a name or a keyword, in any case.
@@ -130,6 +169,8 @@ pub struct StoredIndex {
     pub(crate) columns: Vec<String>,
     /// SQL that contains its expressions.
     pub(crate) definition: Option<String>,
+    /// The SQL that selects the rows of a partial index.
+    pub(crate) condition: Option<String>,
 }
 
 impl FromRow for StoredIndex {
@@ -141,6 +182,7 @@ impl FromRow for StoredIndex {
             is_deferrable: row.read()?,
             columns: read_list(row)?,
             definition: row.read()?,
+            condition: row.read()?,
         })
     }
 }
@@ -212,6 +254,36 @@ pub trait AdminStore: Database {
         stored: &StoredTable,
         columns: &[(&str, &ColumnType<Self>)],
     ) -> impl Future<Output = SqlResult<Vec<ColumnMismatch>>> + Send;
+
+    /// Why the database can't compare the foreign key of children with the key of their owner.
+    fn join_problem(
+        _connection: &mut Self::Connection,
+        _owner: &Table,
+        _child: &ChildTable,
+    ) -> impl Future<Output = SqlResult<Option<String>>> + Send {
+        async { Ok(None) }
+    }
+
+    /// A query in the form that keeps its order as a subquery. `None` if it is known to lock or change its rows.
+    fn as_subquery(
+        _connection: &mut Self::Connection,
+        query: &str,
+    ) -> impl Future<Output = SqlResult<Option<String>>> + Send {
+        std::future::ready(Ok(Some(query.to_owned())))
+    }
+
+    /// The columns of a query; empty if it is refused. `None` if the caller must run it with its arguments instead.
+    fn prepared_columns(
+        _connection: &mut Self::Connection,
+        _query: &str,
+    ) -> impl Future<Output = SqlResult<Option<Vec<String>>>> + Send {
+        async { Ok(None) }
+    }
+
+    /// Whether a statement had no effect, because a function in its subquery changes a table that it reads.
+    fn is_write_in_subquery(_error: &sqlx::Error) -> bool {
+        false
+    }
 
     /// Whether two column names are equal for the database.
     fn is_same_column(a: &str, b: &str) -> bool {

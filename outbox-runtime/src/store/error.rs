@@ -60,9 +60,9 @@ pub enum Error {
         mark: ConflictMark,
     },
     /// [`find_by`](crate::UnitOfWork::find_by) found nothing, and then another unit of work stored an aggregate with
-    /// that key.
+    /// that key. On MySQL, also if another program has inserted an id from [`next_id`](crate::UnitOfWork::next_id).
     #[error(
-        "key conflict: another {aggregate_type} has the same {columns}, although `find_by` found none; retry, for \
+        "key conflict: another {aggregate_type} has the same {columns}, although `find_by` or `next_id` found none; retry, for \
          example with `Outbox::retry`. If this persists, an archived or hidden row has these values"
     )]
     KeyConflict {

@@ -74,8 +74,9 @@ impl Applied {
     /// Fails if the tables exist without their rows. The first migration would then create them again.
     pub(crate) fn for_migrating(self) -> Result<Self, Error> {
         const EMPTY: &str = "the outbox tables exist, but `outbox_migration` is empty, as after a schema-only dump or a \
-            TRUNCATE; copy the rows of `outbox_migration` and `outbox_shard` from a newly migrated database of the same \
-            release, or drop the outbox and inbox tables and functions if they hold no data, and migrate again";
+            TRUNCATE; copy the rows of `outbox_migration` and `outbox_shard`, and on MySQL of `outbox_slot`, from a newly \
+            migrated database of the same release, or drop the outbox and inbox tables and functions if they hold no data, \
+            and migrate again";
         match self.has_table && self.newest == 0 {
             true => Err(Error::database("migrating the outbox tables")(
                 sqlx::Error::InvalidArgument(EMPTY.to_owned()),

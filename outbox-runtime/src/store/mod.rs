@@ -133,7 +133,8 @@ pub use mapping::{
     ValueObject, ValueObjectRow, add_nodes, load_mapped, renamed, require_values,
 };
 pub(crate) use mapping::{
-    EntityWrites, Facts, MissedKey, Save, TableFacts, create_statements, table_of,
+    EntityWrites, Facts, IdQueries, IdRows, IdStatement, MissedKey, Save, TableFacts,
+    create_statements, table_of,
 };
 #[cfg(feature = "recurring")]
 pub(crate) use migration::RECURRING_MIGRATION;

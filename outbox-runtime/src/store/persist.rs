@@ -94,9 +94,9 @@ pub trait Persist<DB: Backend>: Aggregate {
         Err(sqlx::Error::RowNotFound)
     }
 
-    /// Reads an id from the first columns of a row.
+    /// Reads an id that begins at the column `first`.
     #[doc(hidden)]
-    fn __read_id(_row: &DB::Row) -> Result<Self::Id, sqlx::Error> {
+    fn __read_id(_row: &DB::Row, _first: usize) -> Result<Self::Id, sqlx::Error> {
         let text = "an aggregate with `persistence = custom` needs `query_scalar` for its ids";
         Err(sqlx::Error::InvalidArgument(text.to_owned()))
     }
@@ -280,7 +280,7 @@ pub trait Stores<A: Aggregate>: Backend {
     fn __node(aggregate: &A) -> Box<dyn Node<'_, Self> + '_>;
 
     #[doc(hidden)]
-    fn __read_id(row: &Self::Row) -> Result<A::Id, sqlx::Error>;
+    fn __read_id(row: &Self::Row, first: usize) -> Result<A::Id, sqlx::Error>;
 
     #[doc(hidden)]
     fn __column_types(types: &mut ColumnTypes<Self>);
@@ -330,8 +330,8 @@ impl<DB: Backend, A: Persist<DB>> Stores<A> for DB {
         Box::new(RootNode(aggregate))
     }
 
-    fn __read_id(row: &DB::Row) -> Result<A::Id, sqlx::Error> {
-        A::__read_id(row)
+    fn __read_id(row: &DB::Row, first: usize) -> Result<A::Id, sqlx::Error> {
+        A::__read_id(row, first)
     }
 
     fn __column_types(types: &mut ColumnTypes<DB>) {

@@ -70,7 +70,7 @@ pub(crate) struct ChildWrite {
 /// What happens to some children.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) enum ChildAction {
-    /// Deletes or archives what they own in a part below.
+    /// Deletes or archives what they own in a part below. With their own part, it deletes those that still exist.
     Clear { below: usize, archives: bool },
     /// Deletes or archives them.
     Remove,

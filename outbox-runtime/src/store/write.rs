@@ -133,6 +133,10 @@ pub struct WriteBatch<DB: Database> {
     is_statement_ended: bool,
     /// The keys for which the unit of work has found no aggregate.
     pub(crate) missed_keys: Vec<MissedKey>,
+    /// The tables for which the unit of work has taken ids.
+    pub generated: Vec<&'static Table>,
+    /// Whether the transaction belongs to the user.
+    pub is_joined: bool,
     /// The events, in the order in which they were raised.
     pub events: Vec<EventRow>,
     /// The scheduled events.
@@ -151,6 +155,8 @@ impl<DB: Database> Default for WriteBatch<DB> {
             version_checks: Vec::new(),
             is_statement_ended: false,
             missed_keys: Vec::new(),
+            generated: Vec::new(),
+            is_joined: false,
             events: Vec::new(),
             scheduled: Vec::new(),
             answer: None,

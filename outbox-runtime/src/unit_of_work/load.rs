@@ -1,26 +1,15 @@
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 
 use super::session::Link;
 use super::work::UnitOfWork;
 use crate::domain::Aggregate;
 use crate::service::dead_connection;
 use crate::store::{
-    Backend, Error, IdQuery, MappingProblem, MissedKey, RowLock, Stores, UniqueKey, has_word,
+    Backend, Cause, Error, MappingProblem, MissedKey, RowLock, Stores, UniqueKey, classify,
 };
 
 /// Maximum number of ids in a query. Databases limit the number of arguments.
 const IDS_PER_QUERY: usize = 1_000;
-
-/// The words in a query whose locks or changes must last until the commit.
-const NEEDS_TRANSACTION: [&str; 7] = [
-    "update",
-    "share",
-    "insert",
-    "delete",
-    "merge",
-    "pg_advisory_xact_lock",
-    "pg_try_advisory_xact_lock",
-];
 
 enum Wanted<'a, A: Aggregate> {
     Ids(&'a [A::Id]),
@@ -110,7 +99,13 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         let mut found = by_id::<A>(self.load(ids, RowLock::None).await?);
         let mut ordered: Vec<A> = Vec::with_capacity(ids.len());
         for id in ids {
-            let aggregate_id = id.to_string();
+            let mut aggregate_id = id.to_string();
+            if !found.contains_key(&aggregate_id) {
+                aggregate_id = self
+                    .stored_id::<A>(id, RowLock::None)
+                    .await?
+                    .unwrap_or(aggregate_id);
+            }
             let is_same = |earlier: &A| earlier.id().to_string() == aggregate_id;
             match found.remove(&aggregate_id) {
                 Some(aggregate) => ordered.push(aggregate),
@@ -154,6 +149,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             self.flush().await?;
         }
         let mut found = self.read(Wanted::Key(&key), RowLock::None).await?;
+        self.match_children(&mut found).await?;
         let table = <DB as Stores<A>>::table();
         let key = table.and_then(|table| {
             Some(MissedKey {
@@ -176,68 +172,107 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         Ok(found.pop())
     }
 
-    /// Loads the aggregates whose ids a query selects, in its order.
-    ///
-    /// Pass `sqlx::query` or `sqlx::query_scalar`. The first columns are those of the id. Repeated ids are left out, and
-    /// so are removed and archived aggregates. All results are kept in memory, so give the query a `LIMIT`.
-    ///
-    /// The query sees the staged changes. With `FOR UPDATE` or `FOR SHARE`, it begins the transaction, and its locks last
-    /// until the commit.
-    ///
-    /// ```
-    /// # use outbox_runtime::prelude::*;
-    /// # #[aggregate] pub struct Order { id: i64, root: AggregateRoot }
-    /// async fn oldest<DB: Stores<Order>>(uow: &mut UnitOfWork<'_, DB>) -> Result<Vec<Order>> {
-    ///     uow.find_all(sqlx::query("SELECT id FROM orders ORDER BY id LIMIT 50")).await
-    /// }
-    /// ```
-    ///
-    /// # Errors
-    /// [`Error::Database`] if the query or the load fails, and the errors of [`connection`](Self::connection).
-    ///
-    /// # Cancel safety
-    /// See [`UnitOfWork`].
-    pub async fn find_all<A: Aggregate>(
+    pub(super) async fn load<A: Aggregate>(
         &mut self,
-        ids: impl IdQuery<DB, A>,
+        ids: &[A::Id],
+        mut lock: RowLock,
     ) -> Result<Vec<A>, Error>
     where
         DB: Stores<A>,
     {
-        let (mut ids, mut seen) = (self.select_ids(ids).await?, HashSet::new());
-        ids.retain(|id| seen.insert(id.to_string()));
-        let mut found = by_id::<A>(self.load(&ids, RowLock::None).await?);
-        Ok(ids
-            .iter()
-            .filter_map(|id| found.remove(&id.to_string()))
-            .collect())
+        if self.may_keep_snapshot()
+            && ids
+                .iter()
+                .any(|id| self.stage.has_saved(A::TYPE, &id.to_string()))
+        {
+            lock = RowLock::ForUpdate;
+        }
+        let found = self.read_ids::<A>(ids, lock).await?;
+        if lock == RowLock::ForUpdate || !self.may_be_mixed::<A>() {
+            return Ok(found);
+        }
+        Ok(Box::pin(self.read_current(&found)).await?.unwrap_or(found))
     }
 
-    async fn select_ids<A: Aggregate, Q: IdQuery<DB, A>>(
-        &mut self,
-        query: Q,
-    ) -> Result<Vec<A::Id>, Error>
+    /// Whether reads without a lock can return rows that are older than those of reads with a lock.
+    pub(super) const fn may_keep_snapshot(&self) -> bool {
+        DB::KEEPS_SNAPSHOT.is_some() && self.is_joined
+    }
+
+    /// A row that the transaction has updated is current, while its children are those of the snapshot. No version check
+    /// detects that.
+    fn may_be_mixed<A: Aggregate>(&self) -> bool
     where
         DB: Stores<A>,
     {
-        const SELECTING: &str = "selecting the ids of aggregates";
-        let (sql, arguments) = query.split().map_err(Error::database(SELECTING))?;
-        if self.stage.has_rows() || NEEDS_TRANSACTION.iter().any(|word| has_word(&sql, word)) {
-            self.flush().await?;
-        }
-        self.step.begin()?;
-        let connection = self.session.reader(&self.outbox).await?;
-        let select = async {
-            let rows = DB::fetch_all(connection, sql, arguments).await;
-            rows.and_then(|rows| rows.iter().map(Q::read).collect())
-                .map_err(Error::database(SELECTING))
-        };
-        let ids = self.outbox.inner.unless_lost(SELECTING, select).await?;
-        self.step.finish();
-        Ok(ids)
+        self.may_keep_snapshot()
+            && <DB as Stores<A>>::table().is_none_or(|table| !table.children.is_empty())
     }
 
-    pub(super) async fn load<A: Aggregate>(
+    /// Loads aggregates again, with a lock. A lock for a missing id would block the inserts of its neighbours.
+    ///
+    /// Returns `None` if the transaction may not write them, so that it has updated no row.
+    async fn read_current<A: Aggregate>(&mut self, found: &[A]) -> Result<Option<Vec<A>>, Error>
+    where
+        DB: Stores<A>,
+    {
+        let ids = Vec::from_iter(found.iter().map(|one| one.id().clone()));
+        match self.read(Wanted::Ids(&ids), RowLock::ForUpdate).await {
+            Err(Error::Database { source, .. })
+                if matches!(
+                    classify(&source).cause,
+                    Cause::ReadOnly | Cause::NoPrivilege
+                ) =>
+            {
+                self.step.finish();
+                Ok(None)
+            }
+            current => current.map(Some),
+        }
+    }
+
+    /// Gives aggregates the children of their version. It keeps that version, because a newer one may not match the
+    /// condition that has selected them.
+    pub(super) async fn match_children<A: Aggregate>(
+        &mut self,
+        found: &mut [A],
+    ) -> Result<(), Error>
+    where
+        DB: Stores<A>,
+    {
+        if !self.may_be_mixed::<A>() {
+            return Ok(());
+        }
+        let mut current = by_id(
+            Box::pin(self.read_current(found))
+                .await?
+                .unwrap_or_default(),
+        );
+        for one in found {
+            if let Some(current) = current.remove(&one.id().to_string())
+                && current.root().version() == one.root().version()
+            {
+                *one = current;
+            }
+        }
+        Ok(())
+    }
+
+    /// The stored spelling of an id. A collation or a type such as `citext` can make different texts equal.
+    pub(super) async fn stored_id<A: Aggregate>(
+        &mut self,
+        id: &A::Id,
+        lock: RowLock,
+    ) -> Result<Option<String>, Error>
+    where
+        DB: Stores<A>,
+    {
+        let found = Box::pin(self.read::<A>(Wanted::Ids(std::slice::from_ref(id)), lock)).await?;
+        Ok(found.first().map(|one| one.id().to_string()))
+    }
+
+    /// Reads aggregates with their staged changes.
+    pub(super) async fn read_ids<A: Aggregate>(
         &mut self,
         ids: &[A::Id],
         lock: RowLock,
@@ -245,21 +280,18 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     where
         DB: Stores<A>,
     {
-        if ids.iter().any(|id| self.stage.contains::<A>(id)) {
-            self.flush().await?;
+        let mut is_staged = ids.iter().any(|id| self.stage.contains::<A>(id));
+        loop {
+            if is_staged {
+                self.flush().await?;
+            }
+            let found = self.read::<A>(Wanted::Ids(ids), lock).await?;
+            // The stored id can have another spelling.
+            if is_staged || !found.iter().any(|one| self.stage.contains::<A>(one.id())) {
+                return Ok(found);
+            }
+            is_staged = true;
         }
-        // The snapshot can be older than the save, and would then have the saved row with former children.
-        let may_be_mixed = DB::KEEPS_SNAPSHOT.is_some()
-            && self.is_joined
-            && ids
-                .iter()
-                .any(|id| self.stage.has_saved(A::TYPE, &id.to_string()));
-        let lock = if may_be_mixed {
-            RowLock::ForUpdate
-        } else {
-            lock
-        };
-        self.read(Wanted::Ids(ids), lock).await
     }
 
     async fn read<A: Aggregate>(
@@ -341,7 +373,12 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         };
         loaded
             .map_err(Error::database("loading an aggregate"))
-            .inspect_err(|error| self.outbox.notice(error))
+            .inspect_err(|error| {
+                // The user's transaction can be read-only on a healthy server.
+                if !(self.may_keep_snapshot() && error.is_read_only()) {
+                    self.outbox.notice(error);
+                }
+            })
     }
 }
 
@@ -349,7 +386,7 @@ pub(super) fn table_name<DB: Stores<A>, A: Aggregate>() -> &'static str {
     DB::table().map_or(A::TYPE, |table| &table.root.name)
 }
 
-fn by_id<A: Aggregate>(all: Vec<A>) -> HashMap<String, A> {
+pub(super) fn by_id<A: Aggregate>(all: Vec<A>) -> HashMap<String, A> {
     all.into_iter()
         .map(|one| (one.id().to_string(), one))
         .collect()

@@ -16,6 +16,7 @@
 
 mod commit;
 mod event_statement;
+mod find_all;
 mod forgotten;
 mod forward;
 mod group;

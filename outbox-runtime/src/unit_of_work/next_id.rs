@@ -12,7 +12,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// rollback frees the id. So use the id in this unit of work.
     ///
     /// On MySQL it opens the transaction, and no id is returned twice. Ids come from a counter of the outbox, so another
-    /// program that inserts with `AUTO_INCREMENT` can take the same one.
+    /// program that inserts with `AUTO_INCREMENT` can take the same one. The commit then fails with
+    /// [`Error::KeyConflict`], which [`retry`](super::Outbox::retry) and handlers repeat.
     ///
     /// ```
     /// # use outbox_runtime::prelude::*;
@@ -68,6 +69,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             None => self.query_ids(table, DB::id_type(), count).await?,
         };
         self.session.is_used = true;
+        if !self.generated.iter().any(|own| std::ptr::eq(*own, table)) {
+            self.generated.push(table);
+        }
         let read = |row: &DB::Row| match row.is_null(0) {
             Ok(true) => Err(refused(table.no_sequence())),
             _ => DB::read_id(row).map_err(Error::database(TAKING)),

@@ -171,9 +171,13 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     where
         DB: Stores<A>,
     {
+        let lock = match self.may_keep_snapshot() {
+            true => RowLock::ForUpdate,
+            false => RowLock::None,
+        };
         let connection = self.session.writer(&self.outbox).await?;
         let ids = std::slice::from_ref(aggregate.id());
-        let found = <DB as Stores<A>>::load(connection, ids, RowLock::None)
+        let found = <DB as Stores<A>>::load(connection, ids, lock)
             .await
             .map_err(Error::database("loading an aggregate"))?;
         let (aggregate_type, aggregate_id) = (A::TYPE, aggregate.id().to_string());

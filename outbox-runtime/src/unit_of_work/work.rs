@@ -11,7 +11,7 @@ use super::stage::Stage;
 use super::step::Step;
 use crate::domain::{CommitFlag, DomainEvent, HandledMessage, MessageContext};
 use crate::service::{WriteTransaction, dead_connection};
-use crate::store::{self, Backend, Error, WriteBatch};
+use crate::store::{self, Backend, Error, Table, WriteBatch};
 use crate::telemetry::trace_context;
 
 /// A business transaction. It loads aggregates, stages their changes and events, and commits them together.
@@ -65,6 +65,8 @@ pub struct UnitOfWork<'a, DB: Backend> {
     /// the changes since a savepoint can be rolled back separately.
     pub(super) flags: Vec<CommitFlag>,
     pub(super) step: Step,
+    /// The tables for which it has taken ids.
+    pub(super) generated: Vec<&'static Table>,
     /// Whether an event was scheduled.
     pub(super) has_scheduled: bool,
     pub(super) saga: Option<SagaEffects>,
@@ -136,6 +138,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
             savepoints: Vec::new(),
             flags: Vec::new(),
             step: Step::new(tracker),
+            generated: Vec::new(),
             has_scheduled: false,
             saga: None,
             unanswered: None,
@@ -264,7 +267,8 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     }
 
     /// Writes a batch in the transaction.
-    pub(super) async fn write_batch(&mut self, batch: WriteBatch<DB>) -> Result<(), Error> {
+    pub(super) async fn write_batch(&mut self, mut batch: WriteBatch<DB>) -> Result<(), Error> {
+        (batch.is_joined, batch.generated) = (self.is_joined, self.generated.clone());
         self.outbox.inner.limits.check(&batch)?;
         self.check_transaction().await?;
         let lost = self.session.lost(&self.outbox);

@@ -5,6 +5,8 @@
 mod bounds;
 mod columns;
 mod ddl;
+mod defaults;
+mod joined;
 mod migrations;
 mod relay;
 mod settings;
@@ -23,6 +25,8 @@ fn app_with_products<DB: Backend>(outbox: &Outbox<DB>) -> App<DB> {
     App::new(outbox.clone())
         .without_table_check::<bank::Account>()
         .without_table_check::<bounds::Voucher>()
+        .without_table_check::<defaults::Cart>()
+        .without_table_check::<defaults::Member>()
         .broker(InProcessBroker::new())
 }
 

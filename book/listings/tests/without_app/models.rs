@@ -8,6 +8,36 @@ use outbox_runtime::prelude::*;
 
 typed_id! { pub struct DriverId(i64); }
 
+#[value_object]
+pub struct Comment {
+    text: String,
+}
+
+// ANCHOR: integers
+#[value_object(stored_as = i16)]
+pub enum Visibility {
+    Draft = 1,
+    Public = 2,
+}
+// ANCHOR_END: integers
+
+// ANCHOR: newtype
+#[value_object(children)]
+pub struct Comments(Vec<Comment>);
+// ANCHOR_END: newtype
+
+// ANCHOR: shared
+#[aggregate]
+pub struct Post {
+    id: i64,
+    visibility: Visibility,
+    #[aggregate(children = "comment", parent = "owner_id")]
+    #[aggregate(discriminator(owner_type = "Post"))]
+    comments: Comments,
+    root: AggregateRoot,
+}
+// ANCHOR_END: shared
+
 // ANCHOR: enums
 #[value_object]
 pub struct Plate(String);

@@ -3,6 +3,7 @@
 use super::{Check, list};
 use crate::store::{
     AggregateRegistration, Backend, ChildTable, Facts, StoredIndex, StoredTable, TableFacts,
+    has_word,
 };
 
 impl<DB: Backend> Check<'_, DB> {
@@ -69,6 +70,15 @@ impl<DB: Backend> Check<'_, DB> {
                 } else {
                     self.warn(message)
                 }
+            } else if found
+                .clone()
+                .all(|index| self.omits_rows(stored, index, key))
+            {
+                self.warn(format!(
+                    "in {subject}, the unique index on {columns} is partial, so `find_by` can return a row outside of it, \
+                     or fail on several; write `archive` if the other rows are soft-deleted, or replace `unique(..)` by \
+                     `find_all` with the condition of the index"
+                ));
             } else if let Some(archive) = &mapping.archive
                 && found.any(|index| !index.is_partial)
             {
@@ -80,8 +90,75 @@ impl<DB: Backend> Check<'_, DB> {
         }
     }
 
-    pub(super) fn check_child(&mut self, child: &ChildTable, facts: &TableFacts) {
+    /// Whether an index lacks rows that `find_by` finds. That finds neither archived rows nor a `NULL`.
+    fn omits_rows(&self, stored: &StoredTable, index: &StoredIndex, key: &[String]) -> bool {
+        let Some(condition) = &index.condition else {
+            return false;
+        };
+        let condition = condition.replace(['"', '`'], "");
+        let is_implied = |name: &str| {
+            self.mapping
+                .archive
+                .iter()
+                .any(|own| DB::is_same_column(own, name))
+                || key.iter().any(|own| DB::is_same_column(own, name))
+                    && has_word(&condition, &format!("{name} is not null"))
+        };
+        stored
+            .columns
+            .iter()
+            .any(|column| has_word(&condition, &column.name) && !is_implied(&column.name))
+    }
+
+    /// It only warns, because a program that only loads the aggregate works.
+    pub(super) fn check_view(&self, stored: &StoredTable) {
+        if stored.refuses_add {
+            let failing = if DB::CAPABILITIES.counts_changes_in_views {
+                "`add` fails"
+            } else {
+                "`add`, `save` and `remove` fail"
+            };
+            self.warn(format!(
+                "{} is a view or a foreign table on which {failing}; map the table behind it, or write \
+                 `persistence = custom`",
+                self.subject(&self.mapping.root)
+            ));
+        }
+    }
+
+    pub(super) fn check_forward_references(&self, facts: &Facts) {
+        for (table, referenced) in facts.forward_references::<DB>() {
+            self.warn(format!(
+                "{} has a foreign key to its aggregate's children in `{referenced}`, which are inserted later and \
+                 deleted earlier, so `add`, `save` and `remove` can violate it; make the key `DEFERRABLE INITIALLY \
+                 DEFERRED`, or on MySQL drop it",
+                self.subject(table)
+            ));
+        }
+    }
+
+    fn check_discriminators(&mut self, child: &ChildTable, stored: &StoredTable) {
+        for one in &child.discriminators {
+            if let Some(column) = stored.column::<DB>(one.column)
+                && !column.labels.is_empty()
+                && !column.labels.iter().any(|label| label == one.value)
+            {
+                self.refuse(format!(
+                    "in {}, the type of `{}` lacks the label `{}`; write one of {} in `discriminator`",
+                    self.subject(&child.table), one.column, one.value, list(&column.labels),
+                ));
+            }
+        }
+    }
+
+    pub(super) fn check_child(
+        &mut self,
+        child: &ChildTable,
+        facts: &TableFacts,
+        owner: Option<&TableFacts>,
+    ) {
         let (subject, stored) = (self.subject(&child.table), &facts.stored);
+        self.check_discriminators(child, stored);
         if facts.has_order_counter && !facts.is_ordered_by_inserts {
             self.warn(format!(
                 "{subject} has data without a field, so its rows are not replaced, and `order_by` loads new values last; \
@@ -111,12 +188,25 @@ impl<DB: Backend> Check<'_, DB> {
             _ => {}
         }
         let written = &self.mapping.table(child.owner).columns.written;
+        // A key in the other direction keeps them attached too.
+        let refers_to_child = |column: &str| {
+            owner
+                .iter()
+                .flat_map(|owner| &owner.stored.foreign_keys)
+                .any(|key| {
+                    DB::is_same_column(&key.name, column)
+                        && DB::is_same_column(&key.referenced_table, &child.table.name)
+                })
+        };
         for (parent, referenced) in child.parent.iter().zip(&child.references) {
             let is_written = written
                 .iter()
                 .any(|name| DB::is_same_column(name, referenced));
             let column = stored.column::<DB>(parent);
-            if is_written && column.is_some_and(|column| !column.has_foreign_key) {
+            if is_written
+                && !refers_to_child(referenced)
+                && column.is_some_and(|column| !column.has_foreign_key)
+            {
                 self.warn(format!(
                     "{subject} has no foreign key on `{parent}`, so the aggregate loses its children if its field for \
                      `{referenced}` changes; add one that cascades updates"
@@ -152,15 +242,13 @@ impl<DB: Backend> Check<'_, DB> {
     /// Warns about children whose foreign key refers to two tables. That works only if their ids never overlap.
     pub(super) fn check_shared_tables(&self, all: &[&AggregateRegistration], facts: &Facts) {
         for (child, facts) in self.mapping.children.iter().zip(facts.parts.iter().skip(1)) {
-            let (table, owner) = (
-                child.table.to_string(),
-                self.mapping.table(child.owner).to_string(),
-            );
+            let owner = self.mapping.table(child.owner).to_string();
             let other_owner = |aggregate: &&AggregateRegistration| {
                 let mapping = (aggregate.table)();
-                let same = mapping.children.iter().filter(|other| {
-                    other.parent == child.parent && other.table.to_string() == table
-                });
+                let same = mapping
+                    .children
+                    .iter()
+                    .filter(|other| other.overlaps(child));
                 same.map(|other| mapping.table(other.owner).to_string())
                     .find(|other| *other > owner)
             };
@@ -171,7 +259,7 @@ impl<DB: Backend> Check<'_, DB> {
             {
                 self.warn(format!(
                     "in {}, {} refers to both `{owner}` and `{other}`, so rows with equal ids load and delete each other's \
-                     children; give each its own column or table",
+                     children; give each its own column or table, or its own value in `discriminator(..)`",
                     self.subject(&child.table),
                     list(&child.parent),
                 ));

@@ -1,7 +1,9 @@
 //! Turns the difference between two snapshots into writes of children. It has no I/O.
 //!
 //! The tables are written from the top. In each, deletes come before updates and inserts, so that a child can take a
-//! unique value of a removed one.
+//! unique value of a removed one. `changes/by_keys.rs` has the order for children that refer to each other.
+
+mod by_keys;
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
@@ -9,8 +11,8 @@ use super::facts::Facts;
 use super::matching::Matches;
 use super::node::Nodes;
 use super::snapshot::Snapshot;
-use crate::store::Values;
 use crate::store::row_write::ChildAction;
+use crate::store::{Backend, Values};
 
 /// Maximum number of children in one write.
 pub(super) const MAX_CHILDREN: usize = 256;
@@ -38,7 +40,7 @@ pub(super) struct Target {
     pub(super) position: i64,
 }
 
-pub(super) fn steps<DB: Values>(
+pub(super) fn steps<DB: Backend>(
     facts: &Facts,
     old: &Snapshot<DB>,
     new: &Snapshot<DB>,
@@ -52,22 +54,10 @@ pub(super) fn steps<DB: Values>(
         matches,
         steps: Vec::new(),
     };
-    let former_owners = plan.former_owners();
-    let mut postponed = Vec::new();
-    for (part, child) in facts.mapping.child_parts() {
-        // The others are removed with their owners.
-        let has_owner = |row: &usize| matches[child.owner].stays[old.parts[part].rows[*row].owner];
-        let removed = matches[part].removed().filter(has_owner);
-        let (later, now): (Vec<_>, Vec<_>) =
-            removed.partition(|row| former_owners.contains(&(part, *row)));
-        plan.remove(part, now);
-        plan.update(part, &nodes[part], &later);
-        plan.insert(part);
-        postponed.extend((!later.is_empty()).then_some((part, later)));
-    }
-    for (part, rows) in postponed {
-        plan.steps.push(Step::EndStatement);
-        plan.remove(part, rows);
+    if facts.foreign_keys.order.is_empty() {
+        plan.in_order_of_fields(nodes);
+    } else {
+        plan.in_order_of_keys(nodes);
     }
     plan.steps
 }
@@ -81,6 +71,32 @@ struct Plan<'a, DB: Values> {
 }
 
 impl<DB: Values> Plan<'_, DB> {
+    fn in_order_of_fields(&mut self, nodes: &[Nodes<'_, DB>]) {
+        let former_owners = self.former_owners();
+        let mut postponed = Vec::new();
+        for (part, _) in self.facts.mapping.child_parts() {
+            let (later, now): (Vec<_>, Vec<_>) = self
+                .removed(part)
+                .partition(|row| former_owners.contains(&(part, *row)));
+            self.remove(part, now);
+            self.update(part, &nodes[part], &later, &|_| false);
+            self.insert(part, self.matches[part].added());
+            postponed.extend((!later.is_empty()).then_some((part, later)));
+        }
+        for (part, rows) in postponed {
+            self.steps.push(Step::EndStatement);
+            self.remove(part, rows);
+        }
+    }
+
+    /// The removed rows, except those that are removed with their owners.
+    fn removed(&self, part: usize) -> impl Iterator<Item = usize> {
+        let owners = &self.matches[self.facts.mapping.child(part).owner];
+        self.matches[part]
+            .removed()
+            .filter(move |row| owners.stays[self.old.parts[part].rows[*row].owner])
+    }
+
     /// The old rows above an entity that has moved. They can be deleted only after its update.
     fn former_owners(&self) -> HashSet<(usize, usize)> {
         let mut owners = HashSet::new();
@@ -185,8 +201,15 @@ impl<DB: Values> Plan<'_, DB> {
         }
     }
 
-    /// Rows with the same changed columns share a write.
-    fn update(&mut self, part: usize, nodes: &Nodes<'_, DB>, removed_later: &[usize]) {
+    /// Rows with the same changed columns share a write. Returns the writes of the fields of each new row that `waits`.
+    fn update(
+        &mut self,
+        part: usize,
+        nodes: &Nodes<'_, DB>,
+        removed_later: &[usize],
+        waits: &dyn Fn(usize) -> bool,
+    ) -> Vec<Step> {
+        let mut waiting = Vec::new();
         let (old, new) = (&self.old.parts[part], &self.new.parts[part]);
         let count = self.facts.mapping.table(part).columns.written.len();
         // A value in a list keeps its row only if it is equal.
@@ -198,9 +221,22 @@ impl<DB: Values> Plan<'_, DB> {
             let (before, after) = (old.fields(from), new.fields(to));
             // The text of a JSON column does not show a change of a retired key.
             let has_json = old.rows[from].json.is_some() && !self.facts.parts[part].replaces_rows;
-            let columns = (has_fields && (before != after || has_json))
+            let mut columns = (has_fields && (before != after || has_json))
                 .then(|| old.changed_columns(from, &*nodes[to], after, count, before != after))
                 .filter(|columns| columns.contains(&true));
+            if let Some(columns) = columns.take_if(|_| !owner && waits(to)) {
+                let action = ChildAction::Update {
+                    owner,
+                    position: false,
+                };
+                let rows = vec![self.target(part, Some(from), Some(to))];
+                waiting.push(Step::Write {
+                    part,
+                    action,
+                    columns,
+                    rows,
+                });
+            }
             if owner || position || columns.is_some() {
                 kinds.push((owner, columns.unwrap_or_default()));
                 targets.push(self.target(part, Some(from), Some(to)));
@@ -221,6 +257,7 @@ impl<DB: Values> Plan<'_, DB> {
                 _ => self.write(part, action, columns, vec![target]),
             }
         }
+        waiting
     }
 
     /// Moves rows whose position another one takes to unused positions. A unique index would refuse the update otherwise,
@@ -279,12 +316,8 @@ impl<DB: Values> Plan<'_, DB> {
         }
     }
 
-    fn insert(&mut self, part: usize) {
-        let rows = Vec::from_iter(
-            self.matches[part]
-                .added()
-                .map(|new| self.target(part, None, Some(new))),
-        );
+    fn insert(&mut self, part: usize, added: impl Iterator<Item = usize>) {
+        let rows = Vec::from_iter(added.map(|new| self.target(part, None, Some(new))));
         if rows.is_empty() {
             return;
         }

@@ -118,7 +118,8 @@ pub enum Collection {
 #[diagnostic::on_unimplemented(
     message = "`{Self}` can't be stored in a table of children",
     label = "not a list, a set or an `Option`",
-    note = "use `Vec`, `VecDeque`, `BTreeSet`, `HashSet` or `Option`; the elements of a set need `Ord`, or `Eq` and `Hash`"
+    note = "use `Vec`, `VecDeque`, `BTreeSet`, `HashSet` or `Option`; the elements of a set need `Ord`, or `Eq` and `Hash`",
+    note = "write `#[value_object(children)]` on a newtype around one of them"
 )]
 pub trait Children: Sized {
     /// The type of a child.

@@ -11,8 +11,9 @@ pub struct ChildTable {
     pub(crate) collection: Collection,
     /// The part that has the field.
     pub(crate) owner: usize,
-    /// The columns of the foreign key.
+    /// The columns that select the rows of an owner: those of the foreign key, and then the discriminators.
     pub(crate) parent: Vec<String>,
+    pub(crate) discriminators: Vec<Discriminator>,
     /// The columns of the owner's table to which `parent` refers.
     pub(crate) references: Vec<String>,
     /// The column for the index of a child, and the first index.
@@ -21,6 +22,14 @@ pub struct ChildTable {
     /// The column that has the time at which a child was removed.
     pub(crate) archive: Option<&'static str>,
     pub(super) nested: fn() -> Vec<Self>,
+}
+
+/// A column that has the same value in all rows of a field, because other fields share the table.
+#[derive(Debug)]
+pub(crate) struct Discriminator {
+    pub(crate) column: &'static str,
+    pub(crate) value: &'static str,
+    pub(crate) is_integer: bool,
 }
 
 impl ChildTable {
@@ -46,6 +55,7 @@ impl ChildTable {
             collection,
             owner: 0,
             parent: Vec::new(),
+            discriminators: Vec::new(),
             references: Vec::new(),
             position: None,
             order_by: None,
@@ -59,6 +69,23 @@ impl ChildTable {
     pub fn parent(mut self, parent: &[&str], references: &[&str]) -> Self {
         let owned = |names: &[&str]| names.iter().map(|&name| name.to_owned()).collect();
         (self.parent, self.references) = (owned(parent), owned(references));
+        self
+    }
+
+    /// Restricts the field to the rows with this value. Call it after [`parent`](Self::parent).
+    #[must_use]
+    pub fn discriminator(
+        mut self,
+        column: &'static str,
+        value: &'static str,
+        is_integer: bool,
+    ) -> Self {
+        self.parent.push(column.to_owned());
+        self.discriminators.push(Discriminator {
+            column,
+            value,
+            is_integer,
+        });
         self
     }
 
@@ -81,6 +108,23 @@ impl ChildTable {
     pub fn archive(mut self, column: &'static str) -> Self {
         self.archive = Some(column);
         self
+    }
+
+    pub(crate) fn foreign_key(&self) -> &[String] {
+        &self.parent[..self.parent.len() - self.discriminators.len()]
+    }
+
+    /// Whether both fields have the same rows if their owners have equal ids.
+    pub(crate) fn overlaps(&self, other: &Self) -> bool {
+        let differs = |a: &Discriminator| {
+            other
+                .discriminators
+                .iter()
+                .any(|b| a.column == b.column && a.value != b.value)
+        };
+        self.table.is_same(&other.table)
+            && self.foreign_key() == other.foreign_key()
+            && !self.discriminators.iter().any(differs)
     }
 
     pub(crate) fn position_column(&self) -> Option<&'static str> {
@@ -110,13 +154,13 @@ impl ChildTable {
         let leading = &foreign_key[..foreign_key.len().saturating_sub(ids.len())];
         match leading.iter().all(|name| self.parent.contains(name)) {
             true => [leading, ids].concat(),
-            false => [&self.parent[..], ids].concat(),
+            false => [self.foreign_key(), ids].concat(),
         }
     }
 
     pub(super) fn problem(&self) -> Option<MappingProblem> {
         let table = &self.table;
-        if self.parent.len() != self.references.len() {
+        if self.foreign_key().len() != self.references.len() {
             return Some(MappingProblem::UnknownParent {
                 table: table.to_string(),
             });

@@ -8,6 +8,7 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use super::child::Collection;
+use super::foreign_keys::ForeignKeys;
 use super::output::split_columns;
 use super::problem::MappingProblem;
 use super::snapshot::Rows;
@@ -23,6 +24,7 @@ const MAX_AGE: Duration = Duration::from_secs(300);
 pub(crate) struct Facts {
     pub(crate) mapping: &'static TableMapping,
     pub(crate) parts: Vec<TableFacts>,
+    pub(super) foreign_keys: ForeignKeys,
     /// Unique in the process.
     #[cfg_attr(
         not(feature = "sqlx-postgres"),
@@ -93,6 +95,7 @@ impl Facts {
         let mut facts = Self {
             mapping,
             id_key: id_key::<DB>(&mapping.root.columns.ids, &tables[0]),
+            foreign_keys: ForeignKeys::new::<DB>(mapping, &tables),
             parts: tables.into_iter().map(part).collect(),
             number: NEXT.fetch_add(1, Ordering::Relaxed),
             problem: mapping.problem.clone(),
@@ -150,6 +153,7 @@ impl Facts {
                 0 => has_version(trigger) && !is_for_others(trigger),
                 _ => has_version(trigger) || has_own && has_word(trigger, root),
             });
+            facts.changes_version |= facts.stored.may_hide_triggers;
         }
     }
 
@@ -207,7 +211,11 @@ impl Facts {
                 .parent
                 .iter()
                 .map(|name| mapping.origin(below, name));
-            origins.all(|origin| matches!(origin, Origin::Id(of, _) if of == 0 || of == part))
+            origins.all(|origin| match origin {
+                Origin::Id(of, _) => of == 0 || of == part,
+                Origin::Column(..) => false,
+                Origin::Constant(_) => true,
+            })
         };
         facts.can_change_owner = child.owner > 0
             && facts.id_scope.is_some()

@@ -218,7 +218,7 @@ fn read_all<DB: Backend, A: Persist<DB>>(
             own,
         })
         .map_err(|error| {
-            let id = A::__read_id(own.row)
+            let id = A::__read_id(own.row, 0)
                 .map_or_else(|_| "with an invalid id".to_owned(), |id| id.to_string());
             locate(
                 error,

@@ -188,8 +188,9 @@ impl<DB: Values> Matcher<'_, DB> {
         }
     }
 
-    /// The unchanged start of a list keeps its positions, which other programs may have numbered with gaps.
-    fn number(&mut self, mut old: Range<usize>, new: Range<usize>) {
+    /// The unchanged start of a list keeps its positions, which other programs may have numbered with gaps, or left
+    /// `NULL`. Rows with `NULL` are loaded first.
+    fn number(&mut self, old: Range<usize>, new: Range<usize>) {
         let Some((_, mut next)) = self.child.position else {
             return;
         };
@@ -199,15 +200,31 @@ impl<DB: Values> Matcher<'_, DB> {
             .clone()
             .map(Some)
             .eq(new.clone().map(|new| self.matches.old_of[new]));
-        let mut is_start = stored().all(|position| position != NO_POSITION)
-            && (is_same || stored().is_sorted_by(|a, b| a < b));
+        // Any other change of values can insert one again, which needs a position.
+        let only_appends = || {
+            old.len() <= new.len()
+                && old.clone().zip(new.clone()).all(|(old, new)| {
+                    self.matches.old_of[new] == Some(old)
+                        && self.old.fields(old) == self.new.fields(new)
+                })
+        };
+        let is_set = |position: &i64| *position != NO_POSITION;
+        let mut is_start =
+            (self.child.has_ids() || stored().all(|one| is_set(&one)) || only_appends())
+                && (is_same || stored().filter(is_set).is_sorted_by(|a, b| a < b));
+        // A removed row without a position leaves no gap.
+        let mut old =
+            old.filter(|old| self.matches.stays[*old] || is_set(&self.old.rows[*old].position));
         for new in new {
             let same = old
                 .next()
                 .filter(|old| is_start && self.matches.old_of[new] == Some(*old));
             let position = same.map_or(next, |old| self.old.rows[old].position);
             self.new.rows[new].position = position;
-            (is_start, next) = (same.is_some(), position.saturating_add(1));
+            is_start = same.is_some();
+            if is_set(&position) {
+                next = position.saturating_add(1);
+            }
         }
     }
 

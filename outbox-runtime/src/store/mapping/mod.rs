@@ -14,6 +14,7 @@
 //! | `load.rs` | loads aggregates with their children, in one query |
 //! | `snapshot.rs`, `reload.rs` | the rows as they were loaded or saved |
 //! | `facts.rs` | what the catalog says about the tables |
+//! | `foreign_keys.rs` | the order of tables and rows that refer to each other |
 //! | `matching.rs`, `changes.rs` | find the changed rows and columns, without I/O |
 //! | `stored_json.rs` | keeps the keys of a changed JSON column that its type lacks |
 //! | `save.rs`, `moves.rs`, `version.rs` | turn a saved aggregate into the writes of a commit |
@@ -28,6 +29,7 @@ mod changes;
 mod child;
 mod child_table;
 mod facts;
+mod foreign_keys;
 mod generated_id;
 mod id_query;
 mod load;
@@ -52,10 +54,12 @@ use std::ops::Range;
 
 pub use child::{Child, ChildRow, Children, Collection};
 pub use child_table::ChildTable;
+use child_table::Discriminator;
 pub(crate) use facts::{Facts, KnownFacts, TableFacts};
 pub(crate) use generated_id::table_of;
 pub use generated_id::{GeneratedId, Generates, IdSource};
 pub use id_query::IdQuery;
+pub(crate) use id_query::{IdQueries, IdRows, IdStatement};
 pub(crate) use load::load_by_key;
 pub use load::{AggregateRows, load_mapped};
 pub(crate) use moves::EntityWrites;
@@ -107,6 +111,7 @@ pub(crate) enum Origin<'m> {
     Id(usize, usize),
     /// A part, and another one of its columns. A write must select it.
     Column(usize, &'m str),
+    Constant(&'m Discriminator),
 }
 
 impl TableMapping {
@@ -169,7 +174,7 @@ impl TableMapping {
         if table.references.is_empty() {
             table.references = match table.owner {
                 0 => self.root.columns.ids.clone(),
-                owner => self.child(owner).key_for(&table.parent),
+                owner => self.child(owner).key_for(table.foreign_key()),
             };
         }
         self.problem = self.problem.or_else(|| table.problem());
@@ -234,6 +239,15 @@ impl TableMapping {
 
     /// Follows a column through the foreign keys.
     fn origin<'m>(&'m self, part: usize, column: &'m str) -> Origin<'m> {
+        if part > 0
+            && let Some(found) = self
+                .child(part)
+                .discriminators
+                .iter()
+                .find(|one| one.column == column)
+        {
+            return Origin::Constant(found);
+        }
         let index_in = |names: &[String]| names.iter().position(|name| name == column);
         let referenced = (part > 0)
             .then(|| self.child(part))

@@ -39,6 +39,7 @@ pub(crate) struct Save<'a, DB: Backend> {
 struct Sources<'s, 'n, DB: Backend> {
     old: &'s Snapshot<DB>,
     new: &'s Snapshot<DB>,
+    root: &'s dyn Node<'n, DB>,
     nodes: &'s [Nodes<'n, DB>],
 }
 
@@ -149,7 +150,13 @@ impl<DB: Backend> Save<'_, DB> {
                     columns,
                     rows,
                 } => {
-                    self.add_children(&Sources { old, new, nodes }, *part, *action, columns, rows)?;
+                    let sources = Sources {
+                        old,
+                        new,
+                        root: &*nodes[0][0],
+                        nodes,
+                    };
+                    self.add_children(&sources, *part, *action, columns, rows)?;
                 }
                 Step::EndStatement => self.batch.end_statement(),
             }
@@ -164,15 +171,23 @@ impl<DB: Backend> Save<'_, DB> {
         if !mapping.children.is_empty() {
             self.add_root(WriteStep::Lock, node, &[], &[], 0)?;
         }
-        let parts = mapping
-            .fields_of(0)
-            .flat_map(|field| (field..mapping.below(field).end).rev());
+        let mut parts = Vec::from_iter(facts.foreign_keys.order.iter().copied().rev());
+        if parts.is_empty() {
+            parts.extend(
+                mapping
+                    .fields_of(0)
+                    .flat_map(|field| (field..mapping.below(field).end).rev()),
+            );
+        }
         for part in parts {
             if let Some(old) = Snapshot::<DB>::of(root, mapping) {
                 let recorded =
                     self.entities
                         .record(facts, old, part, 0..old.parts[part].rows.len(), false);
                 recorded.map_err(|problem| self.refused(problem))?;
+                if !DB::ONE_STATEMENT {
+                    self.delete_referrers(node, old, part)?;
+                }
             }
             self.add(WriteStep::DeleteChildren { part }, &[], 0, &|arguments| {
                 node.write_id(&mut Output::Arguments(arguments))
@@ -183,6 +198,45 @@ impl<DB: Backend> Save<'_, DB> {
             }
         }
         self.add_root(WriteStep::Delete, node, &[], &[], 0)
+    }
+
+    /// Deletes the rows that refer to others of their table, for a database that checks a key after each row.
+    fn delete_referrers(
+        &mut self,
+        root: &dyn Node<'_, DB>,
+        old: &Snapshot<DB>,
+        part: usize,
+    ) -> Result<(), Error> {
+        let rows = &old.parts[part];
+        let levels = self
+            .facts
+            .foreign_keys
+            .levels(part, rows, (0..rows.rows.len()).collect());
+        let sources = Sources {
+            old,
+            new: old,
+            root,
+            nodes: &[],
+        };
+        let action = ChildAction::Clear {
+            below: part,
+            archives: false,
+        };
+        for level in levels.into_iter().skip(1).rev() {
+            let target = |row: usize| Target {
+                old: Some((row, rows.rows[row].position)),
+                new: None,
+                position: 0,
+            };
+            self.add_children(
+                &sources,
+                part,
+                action,
+                &[],
+                &Vec::from_iter(level.into_iter().map(target)),
+            )?;
+        }
+        Ok(())
     }
 
     fn add_root(
@@ -245,7 +299,7 @@ impl<DB: Backend> Save<'_, DB> {
                 columns,
                 chunk.len(),
                 &|arguments| {
-                    sources.nodes[0][0].write_id(&mut Output::Arguments(arguments))?;
+                    sources.root.write_id(&mut Output::Arguments(arguments))?;
                     DB::add_i64(arguments, i64::try_from(chunk.len())?)?;
                     for (index, row) in chunk.iter().cycle().take(write.rows).enumerate() {
                         sources.bind(

@@ -190,6 +190,16 @@ impl<DB: Values> Rows<DB> {
         is_known.then(|| &self.bytes[middle..end])
     }
 
+    /// Some columns of a row, by their indexes among those of the id and the written ones.
+    pub(super) fn columns(&self, index: usize, columns: &[usize]) -> Vec<&[u8]> {
+        let mut all = split_columns(self.id(index));
+        all.extend(split_columns(self.fields(index).unwrap_or_default()));
+        columns
+            .iter()
+            .filter_map(|column| all.get(*column).copied())
+            .collect()
+    }
+
     /// The stored values of a row without an id, as `Syntax::fingerprint` has computed them.
     pub(super) fn fingerprint(&self, index: usize) -> Option<&[u8]> {
         Some(&self.bytes[self.fingerprints.get(index)?.clone()]).filter(|bytes| !bytes.is_empty())

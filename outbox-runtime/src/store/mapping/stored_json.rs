@@ -1,7 +1,9 @@
 //! Keeps the keys of a JSON column that its Rust type lacks when the field changes. It has no I/O.
 
 mod retired;
+mod variants;
 
+use std::cell::LazyCell;
 use std::collections::{BTreeSet, HashMap, VecDeque};
 use std::fmt;
 
@@ -9,6 +11,8 @@ use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 use serde_json::value::RawValue;
+
+use self::variants::Variants;
 
 /// Maximum number of keys that are tried one by one.
 const MAX_TRIALS: usize = 64;
@@ -47,13 +51,20 @@ impl StoredJson {
 
     /// Returns `new` with the stored keys that its type lacks, or `None` without such keys.
     ///
-    /// A key that the type reads, such as an alias or a retired key, would change the value. It is left out.
-    pub(crate) fn merge(&self, new: &RawValue, reread: Reread<'_>) -> Option<Box<RawValue>> {
+    /// A key that the type reads, such as an alias or a retired key, would change the value. It is left out, and so
+    /// are the keys of an enum's former variant. `reread_buffered` decodes through serde's buffer.
+    pub(crate) fn merge(
+        &self,
+        new: &RawValue,
+        reread: Reread<'_>,
+        reread_buffered: Reread<'_>,
+    ) -> Option<Box<RawValue>> {
         let cleaned = self.without_retired_keys(reread);
         let stored = cleaned.as_deref().or_else(|| self.stored())?;
         let loaded = serde_json::from_slice(&self.loaded).ok()?;
+        let variants = &Variants::new([loaded, new], reread, reread_buffered);
         let keeping = |keeps: &mut dyn FnMut(Kept) -> bool| {
-            let merged = merge([stored, loaded, new], keeps)?;
+            let merged = merge([stored, loaded, new], variants, keeps)?;
             let merged = RawValue::from_string(merged).ok()?;
             (unordered(&reread(&merged)?)? == unordered(new.get())?).then_some(merged)
         };
@@ -73,15 +84,23 @@ impl StoredJson {
 }
 
 /// Merges the stored, the loaded and the new value. Returns `None` if the result is the new one.
-fn merge(values: [&RawValue; 3], keeps: &mut dyn FnMut(Kept) -> bool) -> Option<String> {
+fn merge(
+    values: [&RawValue; 3],
+    variants: &Variants<'_>,
+    keeps: &mut dyn FnMut(Kept) -> bool,
+) -> Option<String> {
     match values.map(|value| value.get().as_bytes().first()) {
-        [Some(b'{'), Some(b'{'), Some(b'{')] => merge_objects(values, keeps),
-        [Some(b'['), Some(b'['), Some(b'[')] => merge_lists(values, keeps),
+        [Some(b'{'), Some(b'{'), Some(b'{')] => merge_objects(values, variants, keeps),
+        [Some(b'['), Some(b'['), Some(b'[')] => merge_lists(values, variants, keeps),
         _ => None,
     }
 }
 
-fn merge_objects(values: [&RawValue; 3], keeps: &mut dyn FnMut(Kept) -> bool) -> Option<String> {
+fn merge_objects(
+    values: [&RawValue; 3],
+    variants: &Variants<'_>,
+    keeps: &mut dyn FnMut(Kept) -> bool,
+) -> Option<String> {
     let [stored, loaded, new] = values.map(Entries::of);
     let (stored, loaded, new) = (stored?, loaded?, new?);
     let (in_stored, in_loaded, in_new) = (stored.by_key(), loaded.by_key(), new.by_key());
@@ -89,13 +108,15 @@ fn merge_objects(values: [&RawValue; 3], keeps: &mut dyn FnMut(Kept) -> bool) ->
     let mut add = |key: &str, value: &str| entries.push(format!("{}:{value}", Value::from(key)));
     for (key, value) in &new.0 {
         let before = in_stored.get(&**key).zip(in_loaded.get(&**key));
-        let merged = before.and_then(|(stored, loaded)| merge([stored, loaded, value], keeps));
+        let merged =
+            before.and_then(|(stored, loaded)| merge([stored, loaded, value], variants, keeps));
         is_merged |= merged.is_some();
         add(key, merged.as_deref().unwrap_or(value.get()));
     }
+    let is_other_variant = LazyCell::new(|| variants.differ([values[1], values[2]]));
     for (key, value) in &stored.0 {
         let is_known = in_loaded.contains_key(&**key) || in_new.contains_key(&**key);
-        if !is_known && keeps(Kept::Key(key.clone())) {
+        if !is_known && !*is_other_variant && keeps(Kept::Key(key.clone())) {
             is_merged = true;
             add(key, value.get());
         }
@@ -104,7 +125,11 @@ fn merge_objects(values: [&RawValue; 3], keeps: &mut dyn FnMut(Kept) -> bool) ->
 }
 
 /// As with children, an object keeps its keys while it is unchanged or has the same `id`. So none pass to another one.
-fn merge_lists(values: [&RawValue; 3], keeps: &mut dyn FnMut(Kept) -> bool) -> Option<String> {
+fn merge_lists(
+    values: [&RawValue; 3],
+    variants: &Variants<'_>,
+    keeps: &mut dyn FnMut(Kept) -> bool,
+) -> Option<String> {
     let [stored, loaded, new] = values.map(|list| serde_json::from_str(list.get()).ok());
     let [stored, loaded, new]: [Vec<&RawValue>; 3] = [stored?, loaded?, new?];
     let mut unchanged = HashMap::<_, VecDeque<_>>::new();
@@ -117,7 +142,7 @@ fn merge_lists(values: [&RawValue; 3], keeps: &mut dyn FnMut(Kept) -> bool) -> O
     let elements = Vec::from_iter(new.into_iter().map(|value| {
         let before = id_of(value).and_then(|id| stored.get(id)?.zip(*loaded.get(id)?));
         let merged = match before {
-            Some((stored, loaded)) => merge([stored, loaded, value], keeps),
+            Some((stored, loaded)) => merge([stored, loaded, value], variants, keeps),
             None => {
                 let stored = unchanged.get_mut(value.get()).and_then(VecDeque::pop_front);
                 stored

@@ -42,6 +42,10 @@ impl Table {
         }
     }
 
+    pub(super) fn is_same(&self, other: &Self) -> bool {
+        (&self.schema, &self.name) == (&other.schema, &other.name)
+    }
+
     /// The problem if the sequence of its ids is missing.
     pub(crate) fn no_sequence(&self) -> MappingProblem {
         MappingProblem::NoSequence {

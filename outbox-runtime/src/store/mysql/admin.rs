@@ -1,13 +1,19 @@
 use sqlx::mysql::{MySql, MySqlConnection};
 use sqlx::{AssertSqlSafe, Column, Connection, Executor, Pool, SqlSafeStr, Statement, TypeInfo};
 
+use super::dialect::error_number;
 use super::placeholders::Bound;
 use super::values::{is_label, is_text};
+use crate::store::admin::is_refusal;
 use crate::store::row::{FromRow, decode};
 use crate::store::{
-    AdminStore, ColumnMismatch, ColumnType, Dialect, Error, SqlResult, StoredColumn, StoredIndex,
-    StoredTable, Table, has_word,
+    AdminStore, ChildTable, ColumnMismatch, ColumnType, Dialect, Error, SqlResult, StoredColumn,
+    StoredIndex, StoredTable, Table, has_word,
 };
+
+const SYNTAX_ERROR: u16 = 1064;
+const MIXED_COLLATIONS: u16 = 1267;
+const TABLE_IN_USE: u16 = 1442;
 
 impl AdminStore for MySql {
     const IGNORES_CASE: bool = true;
@@ -24,6 +30,7 @@ impl AdminStore for MySql {
         let mut stored = StoredTable {
             is_lockable: true,
             is_updatable: true,
+            may_hide_triggers: true,
             ..StoredTable::default()
         };
         for (kind, text) in
@@ -35,7 +42,9 @@ impl AdminStore for MySql {
                     stored.unsafe_engine = Some(text).filter(|engine| engine != "InnoDB");
                 }
                 "options" => stored.is_partitioned = has_word(&text, "partitioned"),
+                "read_only_view" => stored.refuses_add = true,
                 "dependant" => stored.dependants.push(text),
+                "privilege" => stored.may_hide_triggers = false,
                 "trigger" => stored.triggers.push(text),
                 _ => stored.checks.push(text),
             }
@@ -57,6 +66,12 @@ impl AdminStore for MySql {
             }
             stored.columns.push(column);
         }
+        stored.foreign_keys = about(
+            connection,
+            table,
+            include_str!("sql/table_foreign_keys.sql"),
+        )
+        .await?;
         if stored.has_row_id {
             let parts: Vec<IndexPart> =
                 about(connection, table, include_str!("sql/table_indexes.sql")).await?;
@@ -66,6 +81,76 @@ impl AdminStore for MySql {
             stored.indexes = Some(indexes.collect());
         }
         Ok(stored)
+    }
+
+    async fn join_problem(
+        connection: &mut MySqlConnection,
+        owner: &Table,
+        child: &ChildTable,
+    ) -> SqlResult<Option<String>> {
+        for (parent, key) in child.parent.iter().zip(&child.references) {
+            let sql = format!(
+                "SELECT 1 FROM {} AS r JOIN {} AS c ON r.{} = c.{} LIMIT 0",
+                owner.quoted::<Self>(),
+                child.table.quoted::<Self>(),
+                Self::quote_name(key),
+                Self::quote_name(parent),
+            );
+            if refusal(connection.execute(AssertSqlSafe(sql)).await)? == Some(MIXED_COLLATIONS) {
+                return Ok(Some(format!(
+                    "the columns `{owner}.{key}` and `{}.{parent}` have different collations, so each load fails; give them \
+                     the same collation",
+                    child.table
+                )));
+            }
+        }
+        Ok(None)
+    }
+
+    /// A second limit is a syntax error. So is a second locking clause, on MySQL only after `INTO`.
+    /// Without a limit, MariaDB ignores the order.
+    async fn as_subquery(
+        connection: &mut MySqlConnection,
+        query: &str,
+    ) -> SqlResult<Option<String>> {
+        let locking = AssertSqlSafe(format!(
+            "{query}\n/*!80000 INTO @outbox_unused */ FOR UPDATE"
+        ))
+        .into_sql_str();
+        if refusal(connection.prepare(locking).await)? == Some(SYNTAX_ERROR) {
+            return Ok(None);
+        }
+        let limited = format!("{query}\nLIMIT {}", i64::MAX);
+        let refused = refusal(
+            connection
+                .prepare(AssertSqlSafe(limited.clone()).into_sql_str())
+                .await,
+        )?;
+        Ok(Some(refused.map_or(limited, |_| query.to_owned())))
+    }
+
+    /// Even with `LIMIT 0`, the server calls the functions of a subquery with one row.
+    async fn prepared_columns(
+        connection: &mut MySqlConnection,
+        query: &str,
+    ) -> SqlResult<Option<Vec<String>>> {
+        Ok(Some(
+            match connection
+                .prepare(AssertSqlSafe(query).into_sql_str())
+                .await
+            {
+                Err(error) if is_refusal(&error) => Vec::new(),
+                prepared => prepared?
+                    .columns()
+                    .iter()
+                    .map(|column| column.name().to_owned())
+                    .collect(),
+            },
+        ))
+    }
+
+    fn is_write_in_subquery(error: &sqlx::Error) -> bool {
+        error_number(error) == Some(TABLE_IN_USE)
     }
 
     /// Prepares a query for the columns. The server then describes them, and reads no rows.
@@ -115,6 +200,15 @@ impl AdminStore for MySql {
     }
 }
 
+/// The number of the error with which the server has refused a statement.
+fn refusal<T>(result: SqlResult<T>) -> SqlResult<Option<u16>> {
+    match result {
+        Ok(_) => Ok(None),
+        Err(error) if is_refusal(&error) => Ok(error_number(&error)),
+        Err(error) => Err(error),
+    }
+}
+
 /// Runs a query whose arguments are the name and the database of a table.
 async fn about<T: FromRow>(
     connection: &mut MySqlConnection,
@@ -152,7 +246,9 @@ fn index(
             .map(|(_, sql)| sql);
         match expression.as_ref().or(generated) {
             None => index.columns.push(column.clone()),
-            Some(sql) if is_filter(sql) => index.is_partial = true,
+            Some(sql) if is_filter(sql) => {
+                (index.is_partial, index.condition) = (true, Some(sql.clone()))
+            }
             Some(sql) => {
                 index.columns.push(String::new());
                 index

@@ -1,14 +1,13 @@
 //! Ids for `next_id`. They are reserved outside of the caller's transaction, whose lock would stop all other callers.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::ops::Range;
-use std::sync::{Arc, Mutex, OnceLock};
+use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use sqlx::mysql::{MySql, MySqlConnection, MySqlRow, MySqlTypeInfo};
-use sqlx::{AssertSqlSafe, Executor, Pool, Type};
+use sqlx::{AssertSqlSafe, Executor, Type};
 
-use super::connection::Pooled;
 use super::placeholders::Bound;
 use crate::lock::lock;
 use crate::store::row::decode;
@@ -18,12 +17,20 @@ use crate::store::{Dialect, PooledSession, SqlResult, Table, TypedDriver, Value}
 const MAX_AGE: Duration = Duration::from_secs(1);
 /// Maximum number of ids of one call.
 const MAX_IDS: i64 = 500_000;
+/// The ids that are left to another program after a conflict, so that it does not take those of the retry too.
+const SKIPPED_IDS: i64 = 100;
 
 #[derive(Default)]
 pub(super) struct Counters {
-    /// One connection. The callers can have all those of the user's pool.
-    pool: OnceLock<Pool<MySql>>,
+    /// The tables in which another program has taken a reserved id.
+    contended: Mutex<HashSet<String>>,
     blocks: Mutex<HashMap<String, Arc<tokio::sync::Mutex<Block>>>>,
+}
+
+impl Counters {
+    pub(super) fn skip_ahead(&self, table: &Table) {
+        lock(&self.contended).insert(table.to_string());
+    }
 }
 
 /// The reserved ids of a table.
@@ -60,7 +67,10 @@ pub(super) async fn next_ids(
             ..Block::default()
         };
     }
-    if block.free.end - block.free.start < count {
+    if lock(&driver.store.own.counters.contended).remove(&table.to_string()) {
+        block.free = reserve(connection, driver, table, SKIPPED_IDS + count).await?;
+        block.free.start += SKIPPED_IDS;
+    } else if block.free.end - block.free.start < count {
         // A low rate leaves no gaps, and a high one needs few commits.
         block.free = reserve(connection, driver, table, count + block.taken / 8).await?;
     }
@@ -92,23 +102,8 @@ async fn reserve(
     );
     let (highest, database): (i64, Option<String>) =
         decode(&connection.fetch_one(AssertSqlSafe(sql)).await?)?;
-    let (own, options) = (&driver.store.own, || {
-        (*driver.pool.connect_options()).clone()
-    });
-    let pool = own.counters.pool.get_or_init(|| {
-        let pool = driver
-            .pool
-            .options()
-            .clone()
-            .min_connections(0)
-            .max_connections(1);
-        pool.test_before_acquire(true)
-            .idle_timeout(Duration::from_secs(10))
-            .connect_lazy_with(options())
-    });
-    // The user may have changed the password or the server.
-    pool.set_connect_options(options());
-    let mut pooled = Pooled::new(pool.acquire().await?);
+    let own = &driver.store.own;
+    let mut pooled = own.second.acquire().await?;
     pooled
         .connection()?
         .execute("SET /*!80000 information_schema_stats_expiry = 0, */ autocommit = 1")

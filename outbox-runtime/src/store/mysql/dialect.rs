@@ -8,6 +8,8 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::counters::Counters;
+use super::second_connection::SecondConnection;
+use super::truncation::Modes;
 use super::{placeholders, script};
 use crate::store::error::{Cause, of_sqlstate};
 use crate::store::query::Statement;
@@ -26,13 +28,15 @@ statements! {
     parked_attempt parked_behind parked_change parked_due_events parked_due_lanes parked_events parked_failed
     parked_lock parked_lock_lanes parked_own_lane parked_take partition_owned relay_advance relay_events relay_journal
     relay_lock relay_owned relay_read request_answer scheduled_cancel scheduled_move slot_current slot_free slot_lock
-    slot_uncommitted table_next_ids check_privileges inbox_undo parked_restore
+    slot_uncommitted table_next_ids check_privileges inbox_undo parked_restore scheduled_delete slot_count
 }
 
-/// The statements, and the reserved ids.
+/// The statements, and the state that only this database needs.
 pub struct Own {
     sql: OwnStatements,
     pub(super) counters: Counters,
+    pub(super) modes: Modes,
+    pub(super) second: SecondConnection,
 }
 
 impl Deref for Own {
@@ -81,6 +85,12 @@ impl Dialect for MySql {
     #[inline(never)]
     fn erase_driver(driver: Arc<TypedDriver<Self>>) -> Arc<dyn Driver> {
         driver
+            .store
+            .own
+            .second
+            .of_user
+            .get_or_init(|| driver.pool.clone());
+        driver
     }
 
     fn new_store(names: &Names) -> TypedStore<Self> {
@@ -92,6 +102,8 @@ impl Dialect for MySql {
             own: Own {
                 sql: include_own!(names),
                 counters: Counters::default(),
+                modes: Modes::default(),
+                second: SecondConnection::default(),
             },
         }
     }

@@ -5,9 +5,11 @@ use std::collections::BTreeSet;
 use sqlx::error::BoxDynError;
 use sqlx::mysql::{MySql, MySqlConnection};
 
+use super::business_keys::taken;
 use super::dialect::{DUPLICATE_KEY, error_number};
 use super::placeholders::Bound;
 use super::settings::exceeded_limit;
+use super::truncation::Truncation;
 use crate::store::query::Statement;
 use crate::store::write::headers_json;
 use crate::store::{
@@ -23,6 +25,7 @@ pub(super) async fn write_events(
     connection: &mut MySqlConnection,
     store: &TypedStore<MySql>,
     mut batch: WriteBatch<MySql>,
+    truncation: Truncation,
 ) -> Result<(), Error> {
     if let Some(AnswerRow { request, json }) = batch.answer.take() {
         let query = store
@@ -58,7 +61,7 @@ pub(super) async fn write_events(
         if let Some((event, _)) = rows.iter().max_by_key(|row| size(row.0, &batch.shared)) {
             check_size(connection, event, size(event, &batch.shared)).await?;
         }
-        match insert(connection, store, sql, &batch.shared, &rows).await {
+        match insert(connection, store, sql, &batch.shared, &rows, truncation).await {
             Err(error) if error_number(&error) == Some(DUPLICATE_KEY) => {
                 return Err(batch.duplicate_event(key_taken()));
             }
@@ -102,11 +105,25 @@ async fn check_keys(
 ) -> Result<(), Error> {
     batch.check_keys()?;
     let keys = Vec::from_iter(batch.events.iter().filter_map(EventRow::key));
-    let mut is_duplicate = !taken(connection, &store.own.keys_scheduled, &keys)
-        .await?
-        .is_empty();
+    let failed = |source| Error::database("checking business keys")(source);
+    let scheduled = taken(
+        connection,
+        store,
+        &store.own.keys_scheduled,
+        &keys,
+        batch.is_joined,
+    );
+    let mut is_duplicate = !scheduled.await.map_err(failed)?.is_empty();
     let keys = Vec::from_iter(batch.scheduled.iter().filter_map(|row| row.event.key()));
-    let stored = taken(connection, &store.own.keys_stored, &keys).await?;
+    let stored = taken(
+        connection,
+        store,
+        &store.own.keys_stored,
+        &keys,
+        batch.is_joined,
+    );
+    let stored = stored.await.map_err(failed)?.into_iter();
+    let stored = BTreeSet::from_iter(stored.map(|(name, key)| (name.to_owned(), key.to_owned())));
     for row in &mut batch.scheduled {
         if let Some(key) = &mut row.event.business_key
             && stored.contains(&(row.event.event_type.to_string(), key.clone()))
@@ -123,33 +140,13 @@ async fn check_keys(
     }
 }
 
-async fn taken(
-    connection: &mut MySqlConnection,
-    statement: &Statement,
-    keys: &[(&str, &str)],
-) -> Result<BTreeSet<(String, String)>, Error> {
-    let mut taken = BTreeSet::new();
-    for keys in keys.chunks(MAX_EVENTS) {
-        let rows = Value::Rows(vec![
-            ("event_type", Value::texts(keys.iter().map(|key| key.0))),
-            ("business_key", Value::texts(keys.iter().map(|key| key.1))),
-        ]);
-        let found = statement
-            .query()
-            .bind(rows)
-            .all::<(String, String)>(connection)
-            .await;
-        taken.extend(found.map_err(Error::database("checking business keys"))?);
-    }
-    Ok(taken)
-}
-
 async fn insert(
     connection: &mut MySqlConnection,
     store: &TypedStore<MySql>,
     (statement, end): (&Statement, &str),
     shared: &SharedColumns,
     rows: &[(&EventRow, Option<Due>)],
+    truncation: Truncation,
 ) -> SqlResult<()> {
     let mut rows = rows.iter().peekable();
     while rows.peek().is_some() {
@@ -172,6 +169,7 @@ async fn insert(
         bound.sql.push_str(end);
         bound.is_unique = count > 8 && !count.is_power_of_two();
         bound.query().execute(&mut *connection).await?;
+        truncation.check(connection).await?;
     }
     Ok(())
 }

@@ -73,6 +73,16 @@ impl HistoryStore for MySql {
                 format!("ALTER TABLE {table} ENGINE InnoDB;"),
             ));
         }
+        let missing: i64 = store.own.slot_count.query().one(connection).await?;
+        if missing > 0 {
+            let table = store.names.qualified_quoted(Self::QUOTE, "outbox_slot");
+            findings.push((
+                false,
+                "missing_slots".to_owned(),
+                format!("{missing} rows of {table} are missing, so commits with events fail"),
+                format!("insert the numbers from 0 to 255 into {table}"),
+            ));
+        }
         Ok(findings)
     }
 

@@ -5,6 +5,7 @@
 
 mod admin;
 mod arguments;
+mod business_keys;
 mod connection;
 mod counters;
 mod dialect;
@@ -20,8 +21,10 @@ mod relay;
 mod retention;
 mod schedule;
 mod script;
+mod second_connection;
 mod settings;
 mod syntax;
 mod transaction;
+mod truncation;
 mod values;
 mod write;

@@ -74,4 +74,9 @@ impl Syntax for MySql {
     fn delete_from(table: &str, condition: &str) -> String {
         format!("DELETE c FROM {table} AS c WHERE {condition}")
     }
+
+    fn text_literal(text: &str) -> String {
+        let digits = text.bytes().map(|byte| format!("{byte:02x}"));
+        format!("_utf8mb4 X'{}'", String::from_iter(digits))
+    }
 }

@@ -199,18 +199,29 @@ async fn create_joined_table(connection: &mut MySqlConnection) -> SqlResult<()> 
     }
 }
 
+/// Checks the transaction like `check_transaction`, and returns whether it belongs to the user.
+pub(super) async fn check_is_joined(connection: &mut MySqlConnection) -> SqlResult<bool> {
+    let sql = "SAVEPOINT outbox_probe; RELEASE SAVEPOINT outbox_probe; SELECT @outbox_read_committed IS NULL";
+    let rows = explain_savepoint(connection.fetch_all(sql).await)?;
+    decode(rows.first().ok_or(sqlx::Error::RowNotFound)?)
+}
+
 /// Runs statements that release a savepoint. The server skips the rest after an error.
 pub(super) async fn run_checked(
     connection: &mut MySqlConnection,
     sql: &'static str,
 ) -> SqlResult<()> {
-    match connection.execute(sql).await {
+    explain_savepoint(connection.execute(sql).await).map(drop)
+}
+
+fn explain_savepoint<T>(result: SqlResult<T>) -> SqlResult<T> {
+    match result {
         Err(error) if error_number(&error) == Some(NO_SAVEPOINT) => {
             // It is not transient, because a retry would repeat what DDL has committed.
             Err(sqlx::Error::InvalidArgument(format!(
                 "{TRANSACTION_OVER}; look for an ignored deadlock, or for COMMIT, ROLLBACK, TRUNCATE or other DDL in your code"
             )))
         }
-        other => other.map(drop),
+        other => other,
     }
 }

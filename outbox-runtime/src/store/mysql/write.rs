@@ -2,12 +2,13 @@ use sqlx::mysql::{MySql, MySqlConnection, MySqlRow, MySqlTypeInfo};
 
 use super::arguments::Records;
 use super::dialect::{DUPLICATE_KEY, error_number};
+use super::truncation::Truncation;
 use super::{counters, events};
 use crate::store::error::violated_constraint;
 use crate::store::row_write::lock_order;
 use crate::store::{
-    Error, RowWrite, SqlResult, StoredIndex, Table, TypedDriver, TypedStore, WriteBatch, WriteStep,
-    WriteStore,
+    ConflictMark, Error, RowWrite, SqlResult, StoredIndex, Table, TypedDriver, TypedStore,
+    WriteBatch, WriteStep, WriteStore,
 };
 
 const WRITING: &str = "writing a commit's aggregates";
@@ -22,6 +23,8 @@ impl WriteStore for MySql {
     ) -> Result<(), Error> {
         let records: SqlResult<Vec<_>> = batch.arguments.drain(..).map(Records::of).collect();
         let records = records.map_err(Error::database(WRITING))?;
+        let truncation = store.own.modes.read(connection, batch.is_joined).await;
+        let truncation = truncation.map_err(Error::database("reading sql_mode"))?;
         for index in lock_order(&batch.rows) {
             if let Some((row, records)) = batch.rows.get(index).zip(records.get(index)) {
                 let sql = format!(
@@ -36,10 +39,18 @@ impl WriteStore for MySql {
         }
         for (row, records) in batch.rows.iter().zip(&records) {
             let written = match row.step {
-                WriteStep::Insert => insert(connection, store, row, records).await,
+                WriteStep::Insert => insert(connection, store, row, records, truncation).await,
                 WriteStep::Lock => count_rows(connection, records, &row.sql::<Self>("true")).await,
-                _ => change_rows(connection, row, records).await,
+                _ => change_rows(connection, row, records, truncation).await,
             };
+            if let Some(table) = taken_id(row, &written, &batch.generated) {
+                store.own.counters.skip_ahead(table);
+                return Err(Error::KeyConflict {
+                    aggregate_type: row.aggregate_type,
+                    columns: format!("`{table}.{}`", table.columns.ids.concat()),
+                    mark: ConflictMark,
+                });
+            }
             let written = written.map_err(|error| explain(error, row, &batch))?;
             if row.step.needs_all_rows() && written < row.count as u64 {
                 return Err(row.refused());
@@ -48,7 +59,7 @@ impl WriteStore for MySql {
                 return Err(row.not_unique());
             }
         }
-        events::write_events(connection, store, batch).await
+        events::write_events(connection, store, batch, truncation).await
     }
 
     fn insert_json_scheduled(store: &TypedStore<Self>) -> Vec<&str> {
@@ -91,6 +102,7 @@ async fn change_rows(
     connection: &mut MySqlConnection,
     row: &RowWrite,
     records: &Records,
+    truncation: Truncation,
 ) -> SqlResult<u64> {
     let statements = row.plain_sql::<MySql>();
     // Lists of all lengths would displace the other prepared statements.
@@ -100,6 +112,7 @@ async fn change_rows(
         for sql in alternatives {
             let query = records.bind(&sql)?.query().persistent(!is_unique);
             let written = query.execute(&mut *connection).await?.rows_affected();
+            truncation.check(connection).await?;
             all += written;
             if written > 0 {
                 break;
@@ -115,6 +128,7 @@ async fn insert(
     store: &TypedStore<MySql>,
     row: &RowWrite,
     records: &Records,
+    truncation: Truncation,
 ) -> SqlResult<u64> {
     let root = &row.table.root;
     if let Some(stored) = row.stored_table()
@@ -131,7 +145,7 @@ async fn insert(
             return Ok(0);
         }
     }
-    match change_rows(connection, row, records).await {
+    match change_rows(connection, row, records, truncation).await {
         // The error names only one of the violated indexes, and that can belong to the table of a trigger.
         Err(error) if error_number(&error) == Some(DUPLICATE_KEY) => {
             match count_rows(connection, records, &row.taken_id_sql::<MySql>()).await? {
@@ -141,6 +155,37 @@ async fn insert(
         }
         other => other,
     }
+}
+
+/// The table in which `AUTO_INCREMENT` has given an id from `next_id` to another row.
+fn taken_id(
+    row: &RowWrite,
+    written: &SqlResult<u64>,
+    generated: &[&Table],
+) -> Option<&'static Table> {
+    let (part, violated) = match (row.step, written) {
+        (WriteStep::Insert, Ok(0)) => (0, None),
+        (WriteStep::Children(write), Err(error)) if error_number(error) == Some(DUPLICATE_KEY) => (
+            write.part,
+            Some(violated_constraint(error.as_database_error()?)?),
+        ),
+        _ => return None,
+    };
+    let (table, stored) = (
+        row.table.table(part),
+        &row.facts.as_ref()?.parts.get(part)?.stored,
+    );
+    let ids = &table.columns.ids;
+    let is_taken = violated.is_none_or(|name| {
+        stored
+            .keys()
+            .any(|key| key.name == name && key.is_key::<MySql>(ids))
+    });
+    let is_generated = generated
+        .iter()
+        .any(|own| (&own.schema, &own.name) == (&table.schema, &table.name));
+    (is_taken && is_generated && stored.column::<MySql>(ids.first()?)?.replaces_zero)
+        .then_some(table)
 }
 
 fn is_of_id(index: &StoredIndex, row: &RowWrite) -> bool {

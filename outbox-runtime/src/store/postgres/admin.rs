@@ -48,6 +48,12 @@ impl AdminStore for Postgres {
         let mut found = about(connection, table, include_str!("sql/table_kind.sql")).await?;
         let mut stored: StoredTable = found.pop().unwrap_or_default();
         stored.columns = about(connection, table, include_str!("sql/table_columns.sql")).await?;
+        stored.foreign_keys = about(
+            connection,
+            table,
+            include_str!("sql/table_foreign_keys.sql"),
+        )
+        .await?;
         if let Some(indexes) = &mut stored.indexes {
             *indexes = about(connection, table, include_str!("sql/table_indexes.sql")).await?;
         }

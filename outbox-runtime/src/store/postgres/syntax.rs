@@ -37,4 +37,8 @@ impl Syntax for Postgres {
     fn referenced(table: &Table) -> String {
         table.quoted::<Self>()
     }
+
+    fn text_literal(text: &str) -> String {
+        format!("E'{}'", text.replace('\\', r"\\").replace('\'', "''"))
+    }
 }

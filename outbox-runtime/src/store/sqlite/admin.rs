@@ -43,6 +43,13 @@ impl AdminStore for Sqlite {
             include_str!("sql/table_columns.sql"),
         )
         .await?;
+        stored.foreign_keys = about(
+            connection,
+            table,
+            schema,
+            include_str!("sql/table_foreign_keys.sql"),
+        )
+        .await?;
         if let Some(indexes) = &mut stored.indexes {
             *indexes = about(
                 connection,

@@ -39,4 +39,8 @@ impl Syntax for Sqlite {
     fn referenced(table: &Table) -> String {
         Self::quote_name(&table.name)
     }
+
+    fn text_literal(text: &str) -> String {
+        format!("'{}'", text.replace('\'', "''"))
+    }
 }

@@ -3,7 +3,7 @@
 use std::marker::PhantomData;
 
 use super::write::insert_into;
-use super::{fingerprint, is_live, pairs, placeholders, quoted};
+use super::{fingerprint, is_live, is_of_field, literal, pairs, placeholders, quoted};
 use crate::store::mapping::snapshot::NO_POSITION;
 use crate::store::mapping::{ChildTable, Origin};
 use crate::store::row_write::{ChildAction, ChildWrite};
@@ -140,6 +140,9 @@ impl RowWrite {
 
     /// The condition for the rows of `part` below the `rows` of the part `top`, or below the aggregate.
     pub(super) fn is_below<DB: Values>(&self, part: usize, top: usize, rows: &str) -> String {
+        if part == top {
+            return rows.to_owned();
+        }
         let child = self.table.child(part);
         let parent = quoted::<DB>("c.", &child.parent);
         let owners = match child.owner {
@@ -150,14 +153,14 @@ impl RowWrite {
                     " AND ",
                 );
             }
-            owner if owner == top => rows.to_owned(),
             owner => self.is_below::<DB>(owner, top, rows),
         };
         format!(
-            "({}) IN (SELECT {} FROM {} AS c WHERE {owners})",
-            parent.join(", "),
+            "({}) IN (SELECT {} FROM {} AS c WHERE {owners}){}",
+            quoted::<DB>("c.", child.foreign_key()).join(", "),
             quoted::<DB>("c.", &child.references).join(", "),
             self.table.table(child.owner).quoted::<DB>(),
+            is_of_field::<DB>(child),
         )
     }
 
@@ -171,6 +174,7 @@ impl RowWrite {
     pub(super) fn parent<DB: Values>(&self, part: usize, path: &Path) -> Vec<String> {
         let value = |name: &String| match self.table.origin(part, name) {
             Origin::Id(part, index) => path[part][index].clone(),
+            Origin::Constant(value) => literal::<DB>(value),
             Origin::Column(part, name) => {
                 let table = self.table.table(part);
                 let mut row = pairs(
@@ -224,21 +228,22 @@ impl<'w, DB: Values> Arguments<'w, DB> {
     fn key(&mut self) -> Key {
         let (part, child) = (self.write.part, self.child);
         let path = self.path(part);
-        let (columns, values) = (
-            quoted::<DB>("c.", &child.parent),
-            self.row.parent::<DB>(part, &path),
-        );
-        let mut key = match child.owner {
-            0 => Key {
-                constant: pairs(&columns, &values, " AND "),
-                ..Key::default()
-            },
-            _ => Key {
-                constant: "true".to_owned(),
-                columns,
-                values,
-                check: None,
-            },
+        let mut key = Key::default();
+        let mut constants = Vec::new();
+        for (name, value) in child.parent.iter().zip(self.row.parent::<DB>(part, &path)) {
+            let column = format!("c.{}", DB::quote_name(name));
+            // A literal gets the type of its column only in a direct comparison.
+            if child.owner == 0 || matches!(self.row.table.origin(part, name), Origin::Constant(_))
+            {
+                constants.push(format!("{column} = {value}"));
+            } else {
+                key.columns.push(column);
+                key.values.push(value);
+            }
+        }
+        key.constant = match constants.is_empty() {
+            true => "true".to_owned(),
+            false => constants.join(" AND "),
         };
         key.columns
             .extend(quoted::<DB>("c.", &child.table.columns.ids));

@@ -87,6 +87,15 @@ impl<'a> Definition<'a> {
 impl<'a, DB: Values> Tables<'a, DB> {
     fn statements(&self, part: usize) -> String {
         let (mapping, table) = (self.mapping, self.mapping.table(part));
+        if part > 0
+            && !mapping.child(part).discriminators.is_empty()
+            && mapping
+                .tables()
+                .take(part)
+                .any(|other| other.is_same(table))
+        {
+            return String::new();
+        }
         let mut definition = if part == 0 {
             self.root()
         } else {
@@ -178,6 +187,15 @@ impl<'a, DB: Values> Tables<'a, DB> {
         for name in parent {
             let origin = match mapping.origin(part, name) {
                 Origin::Id(part, index) => (part, &*mapping.table(part).columns.ids[index]),
+                Origin::Constant(value) => {
+                    let ty = if value.is_integer {
+                        DB::BIGINT
+                    } else {
+                        "VARCHAR(255)"
+                    };
+                    definition.add(name, format!("{ty} NOT NULL"));
+                    continue;
+                }
                 Origin::Column(part, name) => {
                     can_change = true;
                     (part, name)
@@ -221,6 +239,10 @@ impl<'a, DB: Values> Tables<'a, DB> {
             child.collection == Collection::Optional && definition.primary_key != parent;
         if is_single || !definition.primary_key.starts_with(parent) {
             definition.indexes.push((parent.to_vec(), is_single));
+        }
+        if !child.discriminators.is_empty() {
+            // Other rows can refer to another table.
+            return definition;
         }
         definition.constraints.push(format!(
             "FOREIGN KEY ({}) REFERENCES {} ({}){}",

@@ -1,11 +1,12 @@
 //! The SQL for the tables of aggregates, as far as it is the same on each database. Names are quoted, and all values are
-//! arguments.
+//! arguments, except the constants of discriminators.
 
 mod children;
 mod create;
 #[cfg(feature = "sqlx-mysql")]
 mod plain;
 mod select;
+pub(super) mod subquery;
 mod syntax;
 mod write;
 
@@ -14,7 +15,7 @@ pub(super) use select::{Layout, Selection, lock, select};
 pub(crate) use syntax::Syntax;
 pub(super) use write::version_statements;
 
-use super::{ChildTable, Collection};
+use super::{ChildTable, Collection, Discriminator};
 use crate::store::Dialect;
 
 /// The quoted names, each after `prefix`.
@@ -45,6 +46,25 @@ fn is_live<DB: Dialect>(prefix: &str, archive: Option<&str>) -> String {
     archive
         .map(|name| format!(" AND {prefix}{} IS NULL", DB::quote_name(name)))
         .unwrap_or_default()
+}
+
+fn literal<DB: Syntax>(discriminator: &Discriminator) -> String {
+    match discriminator.is_integer {
+        true => discriminator.value.to_owned(),
+        false => DB::text_literal(discriminator.value),
+    }
+}
+
+/// The end of a condition that leaves out the rows of `c` that belong to other fields.
+fn is_of_field<DB: Syntax>(child: &ChildTable) -> String {
+    let condition = |one: &Discriminator| {
+        format!(
+            " AND c.{} = {}",
+            DB::quote_name(one.column),
+            literal::<DB>(one)
+        )
+    };
+    child.discriminators.iter().map(condition).collect()
 }
 
 /// The fingerprint of a row. In a list, `order_by` tells equal values apart.

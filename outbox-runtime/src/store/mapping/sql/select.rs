@@ -1,6 +1,6 @@
 use std::fmt::Write as _;
 
-use super::{fingerprint, is_live, pairs, placeholders, quoted};
+use super::{fingerprint, is_live, is_of_field, pairs, placeholders, quoted};
 use crate::store::mapping::{ChildTable, TableMapping};
 use crate::store::{RowLock, Values};
 
@@ -188,8 +188,12 @@ fn select_children<DB: Values>(
     let counted = format!("row_number() OVER ({order_by})");
     let rank = position.as_ref().unwrap_or(&counted);
     let referenced =
-        Vec::from_iter((0..child.parent.len()).map(|n| format!("r.outbox_key_{part}_{n}")));
-    let of_owner = pairs(&quoted::<DB>("c.", &child.parent), &referenced, " AND ")
+        Vec::from_iter((0..child.foreign_key().len()).map(|n| format!("r.outbox_key_{part}_{n}")));
+    let of_owner = pairs(
+        &quoted::<DB>("c.", child.foreign_key()),
+        &referenced,
+        " AND ",
+    ) + &is_of_field::<DB>(child)
         + &is_live::<DB>("c.", child.archive);
     let (name, owner) = (
         child.table.quoted::<DB>(),

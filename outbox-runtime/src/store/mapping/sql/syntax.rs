@@ -34,6 +34,9 @@ pub trait Syntax: Dialect {
     /// without equality, and not depend on the settings of the session.
     fn fingerprint(columns: &[String]) -> String;
 
+    /// A text as a literal, whatever the settings of the session.
+    fn text_literal(text: &str) -> String;
+
     /// The name of a type in `CREATE TABLE`.
     fn type_sql(ty: &Self::TypeInfo) -> String;
 

@@ -193,7 +193,7 @@ fn elements(json: &RawValue) -> Option<Vec<&RawValue>> {
 }
 
 /// Each value borrows from the whole text, so its addresses identify it.
-fn addresses(value: &RawValue) -> Range<usize> {
+pub(super) fn addresses(value: &RawValue) -> Range<usize> {
     let start = value.get().as_ptr().addr();
     start..start + value.get().len()
 }

@@ -31,7 +31,10 @@ fn save<T: Serialize + DeserializeOwned>(stored: &str, change: impl FnOnce(&mut 
     };
     change(&mut value);
     let new = serde_json::value::to_raw_value(&value).unwrap();
-    column.merge(&new, &reread).unwrap_or(new).to_string()
+    column
+        .merge(&new, &reread, &reread)
+        .unwrap_or(new)
+        .to_string()
 }
 
 #[test]

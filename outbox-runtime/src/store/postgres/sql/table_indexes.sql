@@ -8,7 +8,7 @@ SELECT relname::text, indisunique, indpred IS NOT NULL OR indrelid <> to_regclas
         WHERE n <= indnkeyatts
         ORDER BY n
     ))::text,
-    pg_get_expr(indexprs, indrelid)
+    pg_get_expr(indexprs, indrelid), pg_get_expr(indpred, indrelid)
 FROM pg_index
 JOIN pg_class ON pg_class.oid = indexrelid
 WHERE indisvalid AND (indrelid = to_regclass($1) OR indrelid IN (SELECT relid FROM pg_partition_tree(to_regclass($1))))

@@ -24,6 +24,12 @@ SELECT relkind IN ('r', 'p') AS has_indexes,
     has_any_column_privilege(c.oid, 'UPDATE')
         AND (NOT relrowsecurity OR EXISTS (SELECT 1 FROM pg_policy WHERE polrelid = c.oid AND polcmd IN ('w', '*')))
         AS is_updatable,
-    (SELECT json_agg(pg_get_constraintdef(oid))::text FROM pg_constraint WHERE conrelid = c.oid AND contype = 'c') AS checks
+    (SELECT json_agg(pg_get_constraintdef(oid))::text FROM pg_constraint WHERE conrelid = c.oid AND contype = 'c') AS checks,
+    -- ON CONFLICT needs a view that PostgreSQL itself inserts into (8), without INSTEAD OF INSERT (68) or a rule.
+    relkind IN ('f', 'm') OR relkind = 'v' AND (
+        pg_relation_is_updatable(c.oid, false) & 8 = 0
+        OR EXISTS (SELECT 1 FROM pg_trigger WHERE tgrelid = c.oid AND tgtype & 68 = 68)
+        OR EXISTS (SELECT 1 FROM pg_rewrite WHERE ev_class = c.oid AND ev_type IN ('2', '3'))
+    ) AS refuses_add
 FROM pg_class AS c
 WHERE c.oid = to_regclass($1)

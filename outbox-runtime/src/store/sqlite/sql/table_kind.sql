@@ -18,6 +18,7 @@ SELECT type = 'table' AS has_indexes,
         SELECT json_array(replace(substr(upper(sql), instr(upper(sql), 'CHECK')), 'BETWEEN', '<'))
         FROM {schema}.sqlite_master
         WHERE type = 'table' AND name = $1 COLLATE NOCASE AND sql LIKE '%CHECK%'
-    ) AS checks
+    ) AS checks,
+    type IN ('view', 'virtual') AS refuses_add
 FROM pragma_table_list($1)
 WHERE schema = $2

@@ -1,0 +1,109 @@
+//! `#[value_object(children)]`: a struct around a list, which a field with `children` stores like the list.
+
+use proc_macro2::TokenStream;
+use quote::{ToTokens, format_ident, quote, quote_spanned};
+use syn::spanned::Spanned;
+use syn::{Ident, Item, ItemEnum, ItemStruct, Member, Type};
+
+use crate::diagnostics::Diagnostics;
+use crate::item::{
+    alias, declare_checked, error_span, head, reject_generics, without_field_attributes,
+};
+use crate::output;
+use crate::runtime_path::RuntimePath;
+
+pub(super) fn expand(item: &Item, runtime: &RuntimePath, diagnostics: Diagnostics) -> TokenStream {
+    let model = validate(item, &diagnostics);
+    let error = diagnostics.first_error();
+    output::assemble(
+        without_field_attributes(item, "value_object").to_token_stream(),
+        model,
+        diagnostics,
+        |(ident, member, ty)| implement(ident, member, ty, runtime),
+        || stub(item, error.as_ref(), runtime),
+    )
+}
+
+fn validate<'a>(
+    item: &'a Item,
+    diagnostics: &Diagnostics,
+) -> Option<(&'a Ident, Member, &'a Type)> {
+    let item = match item {
+        Item::Struct(item) if item.fields.len() == 1 => item,
+        _ => {
+            diagnostics.error(head(item), "`children` needs a struct whose only field is the list, such as `struct Authors(Vec<Author>)`; move other fields to the aggregate");
+            return None;
+        }
+    };
+    reject_generics(&item.generics, "value_object", diagnostics);
+    let (member, field) = item.fields.members().zip(&item.fields).next()?;
+    if let Some(attribute) = field
+        .attrs
+        .iter()
+        .find(|one| one.path().is_ident("value_object"))
+    {
+        diagnostics.error(attribute, "this attribute has no effect with `children`; write its keys on the field that has this type");
+    }
+    Some((&item.ident, member, &field.ty))
+}
+
+fn implement(ident: &Ident, member: &Member, ty: &Type, runtime: &RuntimePath) -> TokenStream {
+    let (name, span) = (format_ident!("list"), error_span(ty.span()));
+    let at_type = runtime.at(span);
+    let check = quote_spanned!(span=> #at_type::is_children::<#ty>());
+    let (declared, list) = (
+        declare_checked(ident, &name, ty, &check, runtime),
+        alias(&name, ty),
+    );
+    let list = quote!(<#list as #runtime::Children>);
+    quote! {
+        const _: () = {
+            #declared
+
+            #[automatically_derived]
+            impl #runtime::Children for #ident {
+                type Child = #list::Child;
+
+                const COLLECTION: #runtime::Collection = #list::COLLECTION;
+
+                fn each_child(&self) -> impl ::core::iter::ExactSizeIterator<Item = &Self::Child> {
+                    #list::each_child(&self.#member)
+                }
+
+                #[allow(clippy::init_numbered_fields)]
+                fn from_children(__children: #runtime::Vec<Self::Child>) -> Self {
+                    Self { #member: #list::from_children(__children) }
+                }
+            }
+        };
+    }
+}
+
+/// The implementation for an item with an error, so that the fields of its type have none.
+fn stub(item: &Item, error: Option<&TokenStream>, runtime: &RuntimePath) -> TokenStream {
+    let (Item::Struct(ItemStruct {
+        ident, generics, ..
+    })
+    | Item::Enum(ItemEnum {
+        ident, generics, ..
+    })) = item
+    else {
+        return TokenStream::new();
+    };
+    let (parameters, arguments, bounds) = generics.split_for_impl();
+    quote! {
+        impl #parameters #runtime::Children for #ident #arguments #bounds {
+            type Child = <() as #runtime::Checked<{ let __error: ::core::primitive::bool = #error; __error }>>::Type;
+
+            const COLLECTION: #runtime::Collection = #runtime::Collection::List;
+
+            fn each_child(&self) -> impl ::core::iter::ExactSizeIterator<Item = &Self::Child> {
+                ::core::iter::empty()
+            }
+
+            fn from_children(_: #runtime::Vec<Self::Child>) -> Self {
+                ::core::unreachable!()
+            }
+        }
+    }
+}

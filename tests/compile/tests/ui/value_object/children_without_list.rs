@@ -1,0 +1,14 @@
+use outbox_runtime::prelude::*;
+
+#[value_object(children)]
+pub struct Tags(String);
+
+#[aggregate]
+pub struct Book {
+    id: i64,
+    #[aggregate(children = "tags", column = "tag")]
+    tags: Tags,
+    root: AggregateRoot,
+}
+
+fn main() {}

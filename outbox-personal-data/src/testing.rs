@@ -35,7 +35,10 @@ macro_rules! test_keys {
 /// The same subject and value always give the same ciphertext, also in another process. So tests can compare events.
 /// A real key store does not know these keys, and fails to decrypt their values.
 #[derive(Debug, Clone)]
-pub struct TestKeys {
+pub struct TestKeys(Parts);
+
+#[derive(Debug, Clone)]
+struct Parts {
     keys: SubjectKeys,
     service: DerivedKeys,
 }
@@ -48,19 +51,19 @@ impl TestKeys {
         let mut keys = SubjectKeys::new(service.clone());
         keys.nonces = REPEATABLE_NONCES;
         keys.has_every_key = true;
-        Self { keys, service }
+        Self(Parts { keys, service })
     }
 
     /// The test keys of one tenant, like [`SubjectKeys::for_tenant`].
     #[must_use]
     pub fn for_tenant(&self, tenant: &str) -> Self {
-        let (keys, service) = (self.keys.for_tenant(tenant), self.service.clone());
-        Self { keys, service }
+        let (keys, service) = (self.0.keys.for_tenant(tenant), self.0.service.clone());
+        Self(Parts { keys, service })
     }
 
     /// The keys for `App::state`, and for decrypting and erasing.
     pub fn subject_keys(&self) -> SubjectKeys {
-        self.keys.clone()
+        self.0.keys.clone()
     }
 
     /// The key of a subject, without `async` and even after its erasure. Use it to write inputs and expected events.
@@ -69,10 +72,10 @@ impl TestKeys {
     /// [`PersonalDataError::InvalidSubject`] if the id is invalid.
     pub fn of(&self, subject: impl Display) -> Result<SubjectKey, PersonalDataError> {
         let mut subject = Subject::new(subject)?;
-        if let Selection::Tenant(Some(tenant)) = &self.keys.scope.selection {
+        if let Selection::Tenant(Some(tenant)) = &self.0.keys.scope.selection {
             subject = subject.with_tenant(tenant)?;
         }
-        self.service.used().insert(subject.clone());
+        self.0.service.used().insert(subject.clone());
         Ok(SubjectKey {
             key: key_with(id_of(&subject)),
             subject,

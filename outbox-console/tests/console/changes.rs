@@ -117,8 +117,8 @@ async fn tenants_are_shown_without_payloads_and_select_messages() {
     for trip in ["emu", "wombat"] {
         scene.book(trip).await;
     }
-    let tenants = r#"INSERT INTO outbox_incident (kind, last_seen) VALUES ('tenants', '{"header": "club"}');
-        UPDATE outbox_parked_message SET headers = json_object('club', '<' || correlation_id, 'other', 'private')"#;
+    let tenants = "INSERT INTO outbox_tenancy VALUES (1, 'club', NULL);
+        UPDATE outbox_parked_message SET headers = json_object('club', '<' || correlation_id, 'other', 'private')";
     scene.fixture.run_sql(tenants).await;
     let site = &scene.site;
     for link in ["failures", "messages", "message?id=2"] {

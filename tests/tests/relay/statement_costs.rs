@@ -14,7 +14,7 @@ const FOLDER: &str = concat!(
     "/../outbox-runtime/src/store/postgres/sql"
 );
 /// Parts of statements that the runtime completes, and a block that has no plan.
-const INCOMPLETE: [&str; 11] = [
+const INCOMPLETE: [&str; 12] = [
     "combined_rows",
     "count_rows",
     "parked_errors",
@@ -24,6 +24,7 @@ const INCOMPLETE: [&str; 11] = [
     "insert_keyed_events",
     "insert_scheduled",
     "json_events",
+    "json_scheduled",
     "request_answer",
     "wal_position",
 ];

@@ -5,8 +5,14 @@
 //!
 //! The book's chapter "SeaORM, Diesel and tokio-postgres" has a complete service.
 
-#[cfg(not(any(feature = "sqlx-postgres", feature = "sqlx-mysql", feature = "sqlx-sqlite")))]
-compile_error!("enable the feature `sqlx-postgres`, `sqlx-mysql` or `sqlx-sqlite` of outbox-sea-orm");
+#[cfg(not(any(
+    feature = "sqlx-postgres",
+    feature = "sqlx-mysql",
+    feature = "sqlx-sqlite"
+)))]
+compile_error!(
+    "enable the feature `sqlx-postgres`, `sqlx-mysql` or `sqlx-sqlite` of outbox-sea-orm"
+);
 
 mod commit;
 mod connection;

@@ -1,4 +1,4 @@
-//! Equal ids of several tenants, and keys from before `for_tenant`.
+//! Equal ids of several tenants, and keys that have no tenant.
 
 use outbox_personal_data::PersonalDataError::{
     Erased, InvalidSubject, MissingTenant, NothingErased, SharedKey,

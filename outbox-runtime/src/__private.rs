@@ -31,7 +31,7 @@ pub use serde;
 pub use serde as on_conflict_remove_your_derive_of;
 pub use sqlx;
 
-pub use crate::app::unused::{DeclaredCall, DeclaredSaga};
+pub use crate::app::checks::unused::{DeclaredCall, DeclaredSaga};
 pub use crate::domain::{
     Aggregate, AggregateRoot, DecodeError, DomainEvent, Envelope, InvalidValue, KeyError,
     KeyWriter, KeyedEvent, Message, Metadata, Raises, shard_of, write_composite_id,

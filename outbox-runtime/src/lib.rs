@@ -117,7 +117,7 @@ pub use outbox_macros::{
     aggregate, domain_event, entity, external_call, idempotent_handler, saga, value_object,
 };
 pub use policy::{backoff, retry};
-pub use store::storable::UnstorableValue;
+pub use store::commit::storable::UnstorableValue;
 pub use store::{
     Backend, CustomPersistence, Error, GeneratedId, Generates, MappingProblem, Migration, Names,
     NamesError, OnceError, Persist, RowLock, Stores, UniqueKey, ValueObject,

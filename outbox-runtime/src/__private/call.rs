@@ -6,7 +6,7 @@ use crate::domain::InvalidValue;
 use crate::handler::{
     Answer, CallError, CallRegistration, HandlerError, Lookup, RequestError, RequestResult,
 };
-use crate::store::storable;
+use crate::store::commit::storable;
 
 /// An external call for the event `E`.
 #[diagnostic::on_unimplemented(

@@ -8,7 +8,7 @@ use sqlx::{Column, Database, Decode, Encode, Row, Type, TypeInfo};
 use time::{OffsetDateTime, UtcOffset};
 
 use crate::domain::InvalidValue;
-use crate::store::storable::{self, UnstorableValue};
+use crate::store::commit::storable::{self, UnstorableValue};
 use crate::store::{
     AggregateRows, Child, Children, ColumnTypes, Element, Node, Output, Row as _, ValueObjectRow,
     Values,

@@ -10,12 +10,12 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
+use super::checks::tables::check_aggregate_tables;
 use super::error::AppError;
 use super::running::{APP, RunningApp};
-#[cfg(feature = "metrics")]
-use super::sampling;
 use super::signal::shutdown_signal;
-use super::table_check::check_aggregate_tables;
+#[cfg(feature = "metrics")]
+use super::tasks::sampling;
 use crate::broker::{Broker, InProcessBroker, Publisher, StartingApp, Subscriber};
 use crate::domain::Aggregate;
 use crate::handler::{HandlerRegistration, States};

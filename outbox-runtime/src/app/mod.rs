@@ -2,22 +2,13 @@
 //!
 //! Start with [`App`].
 
-mod broker_check;
 mod builder;
-mod checks;
-mod database_check;
-mod debezium;
+pub(crate) mod checks;
 mod error;
 mod relay_alone;
-mod routing;
 mod running;
-#[cfg(feature = "metrics")]
-mod sampling;
 mod signal;
-mod stored_values;
-mod table_check;
-mod tenant_check;
-pub(crate) mod unused;
+mod tasks;
 
 pub use builder::App;
 pub use error::AppError;

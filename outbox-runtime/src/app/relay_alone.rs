@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use super::broker_check::CheckedBroker;
 use super::running::{AppParts, RunningApp};
+use super::tasks::broker_check::CheckedBroker;
 #[cfg(feature = "metrics")]
-use super::sampling::{self, Sampler};
+use super::tasks::sampling::{self, Sampler};
 use crate::broker::Publisher;
 use crate::error::options_error::OptionsError;
 use crate::health::HealthHandle;

@@ -7,12 +7,12 @@ use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 use tracing::Span;
 
-use super::broker_check::CheckedBroker;
-use super::database_check::DatabaseCheck;
 use super::error::AppError;
-use super::routing::RoutingCheck;
+use super::tasks::broker_check::CheckedBroker;
+use super::tasks::database_check::DatabaseCheck;
+use super::tasks::routing::RoutingCheck;
 #[cfg(feature = "metrics")]
-use super::sampling::Sampler;
+use super::tasks::sampling::Sampler;
 use crate::broker::{Routing, StartingApp};
 use crate::health::{HealthHandle, Milestone};
 use crate::inbox::{ConsumerCounts, ConsumerPart, SUBSCRIPTION};

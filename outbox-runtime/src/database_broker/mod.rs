@@ -10,7 +10,7 @@
 //! | `feed.rs` | passes the events of a partition from a reader to a subscription, and the acknowledgements back |
 //! | `deliveries.rs` | a subscription: the feeds of one partition in all outboxes |
 //!
-//! The relay publishes nothing, and follows the positions of the groups (`relay/subscriptions.rs`).
+//! The relay publishes nothing, and follows the positions of the groups (`relay/source/database.rs`).
 //! `docs/decisions/database-broker.md` has the reasons.
 
 mod deliveries;

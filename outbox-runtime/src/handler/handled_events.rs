@@ -1,7 +1,7 @@
 //! Lets a unit of work find out whether this program must be able to read an event.
 
 use super::registration::HandlerRegistration;
-use crate::store::storable::IsHandled;
+use crate::store::commit::storable::IsHandled;
 
 fn is_handled(event_type: &str, schema_version: u32) -> bool {
     HandlerRegistration::all()

@@ -29,7 +29,7 @@
 //! The proof needs the primary server, all rows, and ids that only grow. The reader remembers the highest row that it has
 //! read, its *anchor*. Each statement that reads the outbox or stores progress checks the anchor and these conditions in
 //! its own snapshot. If they don't hold, its owner forgets what it has read, checks the stored positions, and continues
-//! from them or stops (`relay/engine/history.rs`).
+//! from them or stops (`relay/engine/restore.rs`).
 //!
 //! # Why the events of an aggregate keep their order
 //!

@@ -18,8 +18,9 @@ use super::note::Note;
 use crate::domain::{InvalidValue, MessageId};
 use crate::handler::HandlerRegistration;
 use crate::service::Service;
+use crate::store::Session;
+use crate::store::commit::storable;
 use crate::store::{Backend, CallRow, CallState, Error, Signal, next_call_key};
-use crate::store::{Session, storable};
 use crate::unit_of_work::Outbox;
 
 const MAX_LIMIT: u32 = 1_000;

@@ -11,7 +11,7 @@ use super::sagas::SagaDetails;
 use crate::domain::{Message, MessageId, Shard};
 use crate::service::Service;
 #[cfg(feature = "contracts")]
-use crate::store::payloads::StoredPayload;
+use crate::store::inspect::payloads::StoredPayload;
 use crate::store::{
     BrokerKind, CallRow, Claim, ConsumerList, Error, FlowEvent, LogContent, LogRequest, Probe,
     Receipt, ShardSet, Subscription,

@@ -1,4 +1,4 @@
-mod history;
+mod restore;
 mod shutdown;
 
 use std::pin::{Pin, pin};
@@ -8,14 +8,14 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep_until, timeout_at};
 
 use super::context::Context;
-use super::history_check::HistoryCheck;
-use super::item::{Attempts, Item, Key};
 use super::leases::{LeaseChanges, Leases};
 use super::parking::Parking;
 use super::positions::{Positions, StoredPositions};
+use super::publishing::item::{Attempts, Item, Key};
 use super::publishing::{PublishCallResult, Publishing};
+use super::restore_check::HistoryCheck;
 use super::source::Source;
-use super::subscribers::Subscribers;
+use super::source::in_process::Subscribers;
 use crate::broker::Publisher;
 use crate::coordination::lease::Lease;
 use crate::health::Milestone;

@@ -6,7 +6,7 @@ use tokio::time::Instant;
 
 use super::context::Context;
 use super::shard_limit::{Acceptance, ShardLimit};
-use super::subscribers::{Plan, Subscribers, UPDATING};
+use super::source::in_process::{Plan, Subscribers, UPDATING};
 use crate::coordination::broker::{BrokerRecord, COMPARING};
 use crate::coordination::lease::{Lease, fair_share};
 use crate::domain::{SHARDS, Shard};

@@ -10,15 +10,15 @@
 //! The loop in `engine.rs` connects the parts. Each part owns its state:
 //!
 //! 1. `log_reader/` reads new rows of the outbox, and has them as unfinished until they are published or parked.
-//! 2. `engine.rs` distributes them to *lanes* (`lanes.rs`, `item.rs`), one queue for each aggregate.
-//! 3. `publishing.rs` calls the publisher with messages of many lanes, and never twice at a time for the same lane.
-//!    `publish_call.rs` is a single call.
+//! 2. `engine.rs` distributes them to *lanes* (`publishing/lanes.rs`), one queue for each aggregate.
+//! 3. `publishing/` calls the publisher with messages of many lanes, and never twice at a time for the same lane.
+//!    `publishing/call.rs` is a single call.
 //! 4. `positions.rs` stores how far each shard is published: up to its first unfinished event.
 //!
 //! `leases.rs` shares the shards among relays, and `parking.rs` stores and retries messages that can't be
-//! published. `source.rs` decides whether the relay publishes the rows that it reads, or Debezium does, or
-//! consumers read them from the outbox (`subscriptions.rs`).
-//! `wal.rs` wakes the reader when the write-ahead log has a commit of another writer. `subscribers.rs` stores who
+//! published. `source/` decides whether the relay publishes the rows that it reads, or Debezium does, or
+//! consumers read them from the outbox (`source/database.rs`).
+//! `wal.rs` wakes the reader when the write-ahead log has a commit of another writer. `source/in_process.rs` stores who
 //! must get the events from an in-process broker.
 //!
 //! `backlog.rs` and `scheduling.rs` run beside the loop, so a slow statement of theirs delays no committed event.
@@ -63,7 +63,7 @@
 //! `parking.rs` has the rules and the proof.
 //!
 //! A message to which no consumer group has subscribed is not a failure, even if the broker does not store it. It counts
-//! as published, and the health names its event type (`missing_subscriptions.rs`).
+//! as published, and the health names its event type (`publishing/missing_subscriptions.rs`).
 //!
 //! While nothing is parked, this costs one statement after each claim of shards. Otherwise, it costs one query a second at
 //! most, and one for each retry.
@@ -72,25 +72,17 @@ mod backlog;
 mod backlog_ceiling;
 mod context;
 mod counters;
-mod debezium;
 mod engine;
-mod history_check;
-mod item;
-mod lanes;
 mod leases;
-mod missing_subscriptions;
 mod options;
 mod parking;
 mod part;
 mod positions;
-mod publish_call;
 mod publishing;
-mod rate;
+mod restore_check;
 mod scheduling;
 mod shard_limit;
 mod source;
-mod subscribers;
-mod subscriptions;
 #[cfg(feature = "sqlx-postgres-wal")]
 mod wal;
 

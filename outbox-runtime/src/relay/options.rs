@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use super::backlog_ceiling::Ceiling;
-use super::rate::Rate;
+use super::publishing::rate::Rate;
 use crate::coordination::lease::LEASE_DURATIONS;
 use crate::error::options_error::{OptionsError, check_min, check_range};
 use crate::fault::Timers;

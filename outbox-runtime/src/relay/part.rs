@@ -6,12 +6,12 @@ use tokio_util::sync::CancellationToken;
 
 use super::context::Context;
 use super::counters::{Counters, RelayCounts};
-use super::debezium::{PublishedByDebezium, ReplicationSlot};
 use super::engine::Engine;
 use super::options::RelayOptions;
 use super::source::Source;
-use super::subscribers::Subscribers;
-use super::subscriptions::Subscriptions;
+use super::source::database::Subscriptions;
+use super::source::debezium::{PublishedByDebezium, ReplicationSlot};
+use super::source::in_process::Subscribers;
 use super::{backlog, scheduling};
 use crate::broker::Publisher;
 use crate::coordination::lease::Lease;

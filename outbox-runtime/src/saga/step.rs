@@ -7,7 +7,7 @@ use super::context::SagaContext;
 use super::definition::{Method, Next, On, Saga, read_state};
 use crate::domain::{DomainEvent, Envelope, MessageId, Metadata};
 use crate::handler::{HandlerError, Refusal, States};
-use crate::store::storable;
+use crate::store::commit::storable;
 use crate::store::{EncodedEvent, SagaProgress, SagaRow, SagaStatus, StoredTimeout, delay_millis};
 use crate::telemetry::spans::log_parent;
 

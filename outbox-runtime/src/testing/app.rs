@@ -13,7 +13,7 @@ use crate::domain::{DecodeError, DomainEvent, Envelope, Message, Metadata};
 use crate::handler::HandlerRegistration;
 use crate::saga::definition::SagaRegistration;
 use crate::service::Service;
-use crate::store::storable::Strict;
+use crate::store::commit::storable::Strict;
 use crate::store::{Backend, Error, Signal};
 use crate::unit_of_work::Outbox;
 

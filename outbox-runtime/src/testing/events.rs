@@ -8,7 +8,7 @@ use crate::clock::Clock;
 use crate::domain::{Aggregate, AnyEvent, DomainEvent, Envelope, MessageId, Metadata};
 use crate::error::error_text;
 use crate::store::EncodedEvent;
-use crate::store::storable::Strict;
+use crate::store::commit::storable::Strict;
 
 /// The content of an event, as consumers receive it: name, version and payload.
 ///

@@ -10,7 +10,7 @@ use crate::domain::{DomainEvent, MessageId};
 use crate::handler::{HandlerError, Refusal, States};
 use crate::saga::definition::{On, Saga};
 use crate::saga::step::{Step, on_event, on_timeout};
-use crate::store::storable::Strict;
+use crate::store::commit::storable::Strict;
 use crate::store::{SagaRow, SagaStatus, delay_millis};
 
 /// Maximum number of arrivals to put in every order. They have 40,320 orders.

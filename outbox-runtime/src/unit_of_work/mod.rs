@@ -3,62 +3,43 @@
 //! A `UnitOfWork` (`work.rs`) has two parts. Its `Stage` has the changes and events that are not written yet. Its
 //! `Session` has the connection: none at first, then one for reading, and later a transaction.
 //!
-//! - `save.rs` stages a changed aggregate with its events.
+//! - `aggregates/save.rs` stages a changed aggregate with its events.
 //! - `flush` in `work.rs` opens the transaction and writes the staged changes, because SQL of the user or a savepoint
 //!   needs them. The events stay staged until the commit, so an open unit of work holds back no position of the relay.
-//!   In a transaction of the user (`joined.rs`), they are written at once, because the user can commit it at any time.
-//! - `commit.rs` writes the rest and commits. If there is no transaction yet, PostgreSQL needs only one statement.
-//! - `event_statement.rs` uses a `Stage` without a session: another database library writes its events.
+//!   In a transaction of the user (`transaction/joined.rs`), they are written at once, because the user can commit it at any time.
+//! - `transaction/commit.rs` writes the rest and commits. If there is no transaction yet, PostgreSQL needs only one statement.
+//! - `events/event_statement.rs` uses a `Stage` without a session: another database library writes its events.
 //! - `tenant.rs` checks the tenant. The `Session` sets it in the transaction, and the `Stage` adds it to keys.
 //! - `group/` lets the units of work of several handlers share their statements.
 //! - `once/` adds the key and the answer of a request to the transaction.
 //! - `forgotten/` reports new aggregates and units of work that are dropped by mistake.
 
-mod commit;
-mod event_statement;
-mod find_all;
+mod aggregates;
+mod events;
 mod forgotten;
-mod forward;
 mod group;
-mod headers;
-mod hidden_rows;
-mod joined;
-mod joined_event;
-mod joined_units;
-mod limits;
-mod load;
-mod next_id;
 mod once;
 mod outbox;
-#[cfg(feature = "recurring")]
-mod recurring;
 mod retry;
 mod saga;
 mod saga_effects;
-mod save;
-mod savepoint;
-mod schedule;
-mod session;
 mod stage;
-mod step;
-mod system_time;
-mod tables;
 mod tenant;
-mod update;
+mod transaction;
 mod work;
 
-pub(crate) use commit::{CommitProgress, WrittenChanges};
-pub use event_statement::{EventStatement, EventStatementBuilder};
+pub use aggregates::update::ChangeResult;
+pub use events::event_statement::{EventStatement, EventStatementBuilder};
+pub use events::limits::EventLimits;
+#[cfg(feature = "testing")]
+pub(crate) use events::system_time::from_system_time;
 pub(crate) use forgotten::{Notes, in_handler, scoped};
 pub(crate) use group::{GroupCall, GroupHandler};
-pub use limits::EventLimits;
 pub use once::{IdempotencyKey, Once, OnceRequest, OnceUnitOfWork};
 pub use outbox::{Outbox, OutboxBuilder};
 pub use retry::is_version_conflict;
 pub(crate) use retry::{is_database_failure, is_serialization_failure, retry};
 pub(crate) use saga_effects::SagaEffects;
-pub use savepoint::Savepoint;
-#[cfg(feature = "testing")]
-pub(crate) use system_time::from_system_time;
-pub use update::ChangeResult;
+pub(crate) use transaction::commit::{CommitProgress, WrittenChanges};
+pub use transaction::savepoint::Savepoint;
 pub use work::UnitOfWork;

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use sqlx::Pool;
 use time::OffsetDateTime;
 
-use super::joined_units::JoinedUnits;
-use super::limits::{EventLimits, LimitCheck};
+use super::events::limits::{EventLimits, LimitCheck};
+use super::transaction::joined_units::JoinedUnits;
 use crate::clock::Clock;
 use crate::domain::{PropagatedHeaders, Tenants};
 use crate::service::Service;

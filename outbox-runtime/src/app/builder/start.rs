@@ -5,13 +5,14 @@ use std::sync::Arc;
 use futures_util::future::BoxFuture;
 
 use super::Setup;
-use crate::app::broker_check::CheckedBroker;
+use crate::app::checks;
+use crate::app::checks::unused::warn_about_unused;
+use crate::app::checks::{debezium, stored_values, tenants};
 use crate::app::error::AppError;
 use crate::app::running::{AppParts, RunningApp};
+use crate::app::tasks::broker_check::CheckedBroker;
 #[cfg(feature = "metrics")]
-use crate::app::sampling::Sampler;
-use crate::app::unused::warn_about_unused;
-use crate::app::{checks, debezium, stored_values, tenant_check};
+use crate::app::tasks::sampling::Sampler;
 use crate::broker::{DatabaseBroker, Publisher, Subscriber};
 use crate::error::error_text::NO_PREPARED_STATEMENTS;
 use crate::error::problem::Problem;
@@ -91,7 +92,7 @@ impl Setup {
         if let Some(tenants) = self.service.tenants {
             self.service.store_tenants(tenants).await;
             let own = handlers.as_ref().ok().filter(|_| self.with_consumers);
-            tenant_check::warn_about_tenants(&self.service, tenants, own)
+            tenants::warn_about_tenants(&self.service, tenants, own)
                 .await
                 .map_err(AppError::Database)?;
         }
@@ -269,7 +270,7 @@ impl Setup {
             }
         }
         if let Some(tenants) = self.service.tenants.filter(|_| problems.is_empty()) {
-            problems = tenant_check::check_stored_rows(&self.service, tenants).await?;
+            problems = tenants::check_stored_rows(&self.service, tenants).await?;
         }
         if problems.is_empty() {
             problems = self.check_long_keys().await?;

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::{LONGEST, RelayOptions};
 use crate::relay::backlog_ceiling::Ceiling;
-use crate::relay::rate::Rate;
+use crate::relay::publishing::rate::Rate;
 
 /// # Backpressure
 ///

@@ -7,8 +7,8 @@ use crate::broker::PublishError;
 use crate::broker::cloud_events::CloudEventError;
 use crate::error::error_text;
 use crate::relay::context::Context;
-use crate::relay::item::{Item, Key};
-use crate::relay::lanes::Lanes;
+use crate::relay::publishing::item::{Item, Key};
+use crate::relay::publishing::lanes::Lanes;
 use crate::store::{FailedRetry, ParkedFailure};
 use crate::telemetry::metrics::PUBLISH_RETRIES;
 

@@ -7,7 +7,7 @@ use tokio::time::Instant;
 
 use crate::log_reader::PeriodicTask;
 use crate::log_reader::SizeLimits;
-use crate::relay::item::Key;
+use crate::relay::publishing::item::Key;
 use crate::store::{EventToPark, FailedRetry, ParkedFailure, Signal, Signals};
 
 /// The first and the largest number of rows that are stored in one transaction.

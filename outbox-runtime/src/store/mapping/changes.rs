@@ -11,7 +11,7 @@ use super::facts::Facts;
 use super::matching::Matches;
 use super::node::Nodes;
 use super::snapshot::Snapshot;
-use crate::store::row_write::ChildAction;
+use crate::store::commit::row_write::ChildAction;
 use crate::store::{Backend, Values};
 
 /// Maximum number of children in one write.

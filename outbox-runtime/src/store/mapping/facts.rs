@@ -14,7 +14,7 @@ use super::problem::MappingProblem;
 use super::snapshot::Rows;
 use super::{Origin, TableMapping};
 use crate::lock::lock;
-use crate::store::admin::has_word;
+use crate::store::upkeep::admin::has_word;
 use crate::store::{Backend, SqlResult, StoredIndex, StoredTable, Values};
 
 /// After this time, the catalog is read again, because a migration may have changed it.

@@ -12,7 +12,7 @@ use super::TableMapping;
 use super::sql::subquery;
 use crate::domain::Aggregate;
 use crate::lock::lock;
-use crate::store::admin::is_refusal;
+use crate::store::upkeep::admin::is_refusal;
 use crate::store::{Backend, SqlResult, Stores};
 
 /// Maximum number of cached plans. A program can put its values into the SQL.

@@ -9,7 +9,8 @@
 //! | file | job |
 //! |---|---|
 //! | `table.rs`, `child_table.rs`, `names.rs` | the names of tables and columns |
-//! | `value_object.rs`, `child.rs`, `node.rs` | the traits that generated code implements |
+//! | `column_types.rs`, `typed_id.rs` | which columns fit a field; newtypes for ids |
+//! | `persist.rs`, `value_object.rs`, `child.rs`, `node.rs` | the traits that generated code implements |
 //! | `output.rs` | receives the values of fields |
 //! | `load.rs` | loads aggregates with their children, in one query |
 //! | `snapshot.rs`, `reload.rs` | the rows as they were loaded or saved |
@@ -28,6 +29,7 @@
 mod changes;
 mod child;
 mod child_table;
+pub(super) mod column_types;
 mod facts;
 mod foreign_keys;
 mod generated_id;
@@ -38,6 +40,7 @@ mod moves;
 mod names;
 mod node;
 mod output;
+pub(super) mod persist;
 mod problem;
 mod registration;
 mod reload;
@@ -46,6 +49,7 @@ mod snapshot;
 mod sql;
 mod stored_json;
 mod table;
+mod typed_id;
 mod unique_key;
 mod value_object;
 mod version;

@@ -16,9 +16,9 @@ use super::snapshot::{NO_POSITION, Snapshot};
 use super::stored_json::StoredJson;
 use super::version::VersionCheck;
 use crate::domain::{Aggregate, AggregateRoot};
-use crate::store::row_write::{ChildAction, ChildWrite, WriteStep};
-use crate::store::storable::UnstorableValue;
-use crate::store::write::{Bind, MAX_ARGUMENTS};
+use crate::store::commit::row_write::{ChildAction, ChildWrite, WriteStep};
+use crate::store::commit::storable::UnstorableValue;
+use crate::store::commit::write::{Bind, MAX_ARGUMENTS};
 use crate::store::{Backend, Change, CombinedWrites, Error, RowWrite, Stores, WriteBatch};
 
 /// One change of an aggregate.

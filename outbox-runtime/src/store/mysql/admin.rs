@@ -4,8 +4,8 @@ use sqlx::{AssertSqlSafe, Column, Connection, Executor, Pool, SqlSafeStr, Statem
 use super::dialect::error_number;
 use super::placeholders::Bound;
 use super::values::{is_label, is_text};
-use crate::store::admin::is_refusal;
-use crate::store::row::{FromRow, decode};
+use crate::store::driver::row::{FromRow, decode};
+use crate::store::upkeep::admin::is_refusal;
 use crate::store::{
     AdminStore, ChildTable, ColumnMismatch, ColumnType, Dialect, Error, SqlResult, StoredColumn,
     StoredIndex, StoredTable, Table, has_word,

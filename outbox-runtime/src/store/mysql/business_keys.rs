@@ -10,8 +10,8 @@ use std::time::Duration;
 use sqlx::mysql::{MySql, MySqlConnection};
 
 use super::placeholders::Bound;
-use crate::store::query::Statement;
-use crate::store::row::decode;
+use crate::store::driver::query::Statement;
+use crate::store::driver::row::decode;
 use crate::store::{PooledSession, SqlResult, TypedStore, Value};
 
 const KEYS_PER_QUERY: usize = 256;

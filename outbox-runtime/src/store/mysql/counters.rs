@@ -10,7 +10,7 @@ use sqlx::{AssertSqlSafe, Executor, Type};
 
 use super::placeholders::Bound;
 use crate::lock::lock;
-use crate::store::row::decode;
+use crate::store::driver::row::decode;
 use crate::store::{Dialect, PooledSession, SqlResult, Table, TypedDriver, Value};
 
 /// Unused ids are dropped after this time, because a failover or a restore can lose their reservation.

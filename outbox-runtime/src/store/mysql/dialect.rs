@@ -11,9 +11,9 @@ use super::counters::Counters;
 use super::second_connection::SecondConnection;
 use super::truncation::Modes;
 use super::{placeholders, script};
+use crate::store::driver::query::Statement;
+use crate::store::driver::statement::{Statements, include_statements, statements};
 use crate::store::error::{Cause, of_sqlstate};
-use crate::store::query::Statement;
-use crate::store::statement::{Statements, include_statements, statements};
 use crate::store::{
     Backend, Capabilities, Dialect, Driver, ErrorClass, Names, Request, Response, Row, SqlResult,
     Store, TypedDriver, TypedStore, Value, Values, millis_of_time,

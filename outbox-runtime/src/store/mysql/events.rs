@@ -10,8 +10,8 @@ use super::dialect::{DUPLICATE_KEY, error_number};
 use super::placeholders::Bound;
 use super::settings::exceeded_limit;
 use super::truncation::Truncation;
-use crate::store::query::Statement;
-use crate::store::write::headers_json;
+use crate::store::commit::write::headers_json;
+use crate::store::driver::query::Statement;
 use crate::store::{
     AnswerRow, Due, Error, EventRow, REPEATED_KEY, SharedColumns, SqlResult, TypedStore, Value,
     WriteBatch, key_taken,

@@ -4,8 +4,8 @@ use sqlx::mysql::{MySql, MySqlConnection};
 
 use super::dialect::{DUPLICATE_KEY, error_number};
 use super::placeholders::Bound;
-use crate::store::inbox::CLAIMING;
-use crate::store::query::Statement;
+use crate::store::driver::query::Statement;
+use crate::store::inbox::claims::CLAIMING;
 use crate::store::{
     Claim, ClaimResult, Error, InboxStore, MessageToPark, ParkingStore, SqlResult, TakenMessage,
     TypedStore, Value,

@@ -3,7 +3,7 @@ use std::time::Duration;
 use sqlx::mysql::{MySql, MySqlConnection};
 use uuid::Uuid;
 
-use crate::store::lease::partition_numbers;
+use crate::store::upkeep::lease::partition_numbers;
 use crate::store::{
     HealthReport, LeaseStore, RelayReport, Renewal, Role, SqlResult, TypedStore, UsedList,
 };

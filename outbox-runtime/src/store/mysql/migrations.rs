@@ -1,7 +1,7 @@
 use sqlx::mysql::{MySql, MySqlConnection};
 use sqlx::{Executor, Pool};
 
-use crate::store::row::decode;
+use crate::store::driver::row::decode;
 use crate::store::{Dialect, Error, MigrationStore, Names, SqlResult, TransactionStore};
 
 const CHECKING: &str = "checking the server and its connections";

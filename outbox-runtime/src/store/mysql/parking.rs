@@ -2,15 +2,15 @@ use sqlx::Executor;
 use sqlx::mysql::{MySql, MySqlConnection};
 use uuid::Uuid;
 
-use super::history::require;
 use super::reading;
 use super::relay::shard_rows;
+use super::restore::require;
 use super::settings::{OTHER_COLUMNS, exceeded_limit};
 use super::transaction::LIMIT_IDLE_TIME;
 use crate::domain::Shard;
+use crate::store::driver::row::decode;
 use crate::store::parking::columns::{ParkedColumns, into_take_result};
 use crate::store::parking::{ATTEMPTS_KEPT, lane_rows};
-use crate::store::row::decode;
 use crate::store::{
     Anchor, DeadLetterStore, DueEvent, DueLane, DueRequest, FailedRetry, LaneRequest,
     MessageToPark, NoteRow, OperatorAction, ParkResult, ParkedFailure, ParkingStore, ShardLease,

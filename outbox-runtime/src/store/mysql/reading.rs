@@ -7,14 +7,14 @@ use serde::de::IgnoredAny;
 use sqlx::Row as _;
 use sqlx::mysql::{MySql, MySqlConnection, MySqlRow};
 
-use super::history::{log_changed, refuse_read_only};
 use super::placeholders::ranges;
+use super::restore::{log_changed, refuse_read_only};
 use crate::error::error_text::Reason;
+use crate::store::driver::query::Statement;
+use crate::store::driver::row::decode;
+use crate::store::driver::value::as_i64;
+use crate::store::log::stored_message::StoredMessage;
 use crate::store::parking::columns::{DueColumns, into_due};
-use crate::store::query::Statement;
-use crate::store::row::decode;
-use crate::store::stored_message::StoredMessage;
-use crate::store::value::as_i64;
 use crate::store::{
     DueEvent, DueRequest, LogContent, LogRead, LogRequest, LogRow, Row, SqlResult, TypedStore,
 };

@@ -5,9 +5,9 @@ use sqlx::mysql::{MySql, MySqlConnection};
 use sqlx::{Executor, Pool};
 use uuid::Uuid;
 
-use super::history::require;
 use super::placeholders::ranges;
 use super::reading;
+use super::restore::require;
 use crate::store::{
     Anchor, Error, JournalEntry, LogRead, LogRequest, Names, RelayStore, Replication, ShardLease,
     ShardSet, Signals, SqlResult, TypedStore, Value, Writer, Writers,

@@ -1,6 +1,6 @@
 use sqlx::mysql::{MySql, MySqlConnection};
 
-use crate::store::row::decode;
+use crate::store::driver::row::decode;
 use crate::store::{RemovalRequest, RemovalResult, RetentionStore, SqlResult, TypedStore};
 
 impl RetentionStore for MySql {

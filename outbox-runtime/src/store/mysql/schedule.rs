@@ -2,7 +2,7 @@ use sqlx::mysql::{MySql, MySqlConnection};
 
 use super::business_keys;
 use super::transaction::check_is_joined;
-use crate::store::schedule::{MAX_CANCELLATIONS, always_rescheduled};
+use crate::store::workflows::schedule::{MAX_CANCELLATIONS, always_rescheduled};
 use crate::store::{MovedEvents, ScheduleStore, SqlResult, TypedStore};
 
 impl ScheduleStore for MySql {

@@ -17,8 +17,8 @@ use sqlx::query::Query;
 use sqlx::{AssertSqlSafe, Executor};
 
 use super::dialect::{DUPLICATE_KEY, LOCK_NOWAIT, LOCK_TIMEOUT, error_number};
-use super::history::refuse_read_only;
 use super::placeholders::{Bound, code_lines};
+use super::restore::refuse_read_only;
 use crate::store::{Request, Response, SqlResult, TransactionStore};
 
 pub(super) async fn run(

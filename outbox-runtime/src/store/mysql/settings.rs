@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use sqlx::Executor;
 use sqlx::mysql::MySqlConnection;
 
-use crate::store::row::decode;
+use crate::store::driver::row::decode;
 use crate::store::{Cause, FindingRow, SqlResult, classify};
 
 /// The name of a variable, whether its value is refused, the consequence and the remedy.

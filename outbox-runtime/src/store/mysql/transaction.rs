@@ -11,8 +11,8 @@ use sqlx::{AssertSqlSafe, ConnectOptions, Connection, Executor, Pool};
 use super::connection::Pooled;
 use super::dialect::{NO_SAVEPOINT, error_number};
 use super::placeholders::Bound;
+use crate::store::driver::row::decode;
 use crate::store::error::TRANSACTION_OVER;
-use crate::store::row::decode;
 use crate::store::{Dialect, Names, PooledSession, ServerState, SqlResult, TransactionStore};
 
 /// Begins a transaction with these settings. REPEATABLE READ would lock gaps, and read old rows after a lock.

@@ -8,7 +8,7 @@ use sqlx::Executor;
 use sqlx::mysql::MySqlConnection;
 
 use crate::store::SqlResult;
-use crate::store::row::decode;
+use crate::store::driver::row::decode;
 
 /// The warnings about a `NULL`, a number or a text that does not fit. They name the column, but not the value.
 const CHANGED_VALUE: [i64; 5] = [1048, 1263, 1264, 1265, 1406];

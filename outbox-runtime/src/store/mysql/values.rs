@@ -8,7 +8,7 @@ use sqlx::types::Json;
 use sqlx::{AssertSqlSafe, Column, Decode, Encode, Row as _, Type, TypeInfo};
 
 use super::arguments::{Records, add_record, type_of};
-use crate::store::backend::split_query;
+use crate::store::driver::backend::split_query;
 use crate::store::{ColumnType, Row, SqlResult, Values};
 
 impl Values for MySql {

@@ -4,8 +4,8 @@ use super::arguments::Records;
 use super::dialect::{DUPLICATE_KEY, error_number};
 use super::truncation::Truncation;
 use super::{counters, events};
+use crate::store::commit::row_write::lock_order;
 use crate::store::error::violated_constraint;
-use crate::store::row_write::lock_order;
 use crate::store::{
     ConflictMark, Error, RowWrite, SqlResult, StoredIndex, Table, TypedDriver, TypedStore,
     WriteBatch, WriteStep, WriteStore,

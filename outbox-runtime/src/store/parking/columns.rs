@@ -7,10 +7,10 @@ use super::requests::{
 };
 use crate::domain::Shard;
 use crate::error::error_text::Reason;
-use crate::store::millis::from_millis;
-use crate::store::query::Query;
-use crate::store::stored_message::{LogContent, StoredMessage};
-use crate::store::write::headers_json;
+use crate::store::commit::write::headers_json;
+use crate::store::driver::millis::from_millis;
+use crate::store::driver::query::Query;
+use crate::store::log::stored_message::{LogContent, StoredMessage};
 
 /// The columns of a parked message that are converted.
 pub(in crate::store) struct ParkedColumns<'a> {

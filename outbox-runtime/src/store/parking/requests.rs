@@ -6,8 +6,8 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::domain::{Message, Shard};
-use crate::store::millis::{MAX_DELAY, from_millis};
-use crate::store::row::{FromRow, RowReader};
+use crate::store::driver::millis::{MAX_DELAY, from_millis};
+use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::{CauseId, LogContent, ShardSet, SqlResult};
 
 /// A failed attempt.

@@ -6,7 +6,7 @@ use sqlx::{
 };
 
 use crate::error::error_text::is_statement_lost;
-use crate::store::row::{FromRow, decode};
+use crate::store::driver::row::{FromRow, decode};
 use crate::store::{
     AdminStore, ColumnMismatch, ColumnType, Dialect, Error, IdSource, SqlResult, StoredTable, Table,
 };

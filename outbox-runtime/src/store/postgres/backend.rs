@@ -16,7 +16,7 @@ use sqlx::{
     Arguments, AssertSqlSafe, Connection, Decode, Encode, Executor, Pool, Row, Type, TypeInfo,
 };
 
-use crate::store::backend::split_query;
+use crate::store::driver::backend::split_query;
 use crate::store::{
     Backend, ColumnType, Names, PooledSession, ServerState, SqlResult, TransactionStore, Values,
 };

@@ -15,7 +15,7 @@ use sqlx::Postgres;
 
 use super::events::InsertShape;
 use crate::lock::lock;
-use crate::store::write::SEVERAL_ROWS;
+use crate::store::commit::write::SEVERAL_ROWS;
 use crate::store::{Change, RowWrite, TypedStore, WriteStep};
 
 /// Marks the error that the statement raises on purpose if a row has another version or already exists.

@@ -8,9 +8,9 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::commit_sql::CommitStatements;
+use crate::store::driver::query::Statement;
+use crate::store::driver::statement::{Statements, include_statements, statements};
 use crate::store::error::{Cause, of_sqlstate};
-use crate::store::query::Statement;
-use crate::store::statement::{Statements, include_statements, statements};
 use crate::store::{
     Capabilities, Dialect, Driver, ErrorClass, Names, Request, Response, Row, SqlResult, Store,
     TypedDriver, TypedStore, Value, in_utc,

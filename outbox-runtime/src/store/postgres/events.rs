@@ -4,7 +4,7 @@ use sqlx::error::BoxDynError;
 use sqlx::postgres::{PgArguments, PgHasArrayType, Postgres};
 use sqlx::{Arguments, Encode, Type};
 
-use crate::store::write::headers_json;
+use crate::store::commit::write::headers_json;
 use crate::store::{Due, EventRow, ScheduledRow, SharedColumns, TypedStore};
 
 /// An `INSERT ... SELECT` without its `FROM`.

@@ -2,7 +2,7 @@ use std::collections::BTreeSet;
 
 use sqlx::Postgres;
 
-use crate::store::inbox::CLAIMING;
+use crate::store::inbox::claims::CLAIMING;
 use crate::store::{Claim, ClaimResult, Error, InboxStore, TypedStore};
 
 /// Maximum number of attempts if the lane of a message is parked and released again between two

@@ -4,7 +4,7 @@ use sqlx::Row;
 use sqlx::postgres::{PgConnection, PgRow, Postgres};
 use uuid::Uuid;
 
-use crate::store::lease::partition_numbers;
+use crate::store::upkeep::lease::partition_numbers;
 use crate::store::{
     HealthReport, LeaseStore, RelayReport, Renewal, ShardLease, SqlResult, TypedStore, UsedList,
 };

@@ -8,7 +8,7 @@ use sqlx::postgres::{PgListener, PgPoolOptions};
 use sqlx::{Acquire, Connection, PgPool};
 use tokio::time::timeout;
 
-use super::history::LOG;
+use super::restore::LOG;
 use crate::store::{Names, Signals, SqlResult};
 
 /// The channel's name contains the OID of `outbox_message`, so that each outbox of a database has its own channel.

@@ -2,12 +2,12 @@ use sqlx::Row;
 use sqlx::postgres::{PgConnection, PgRow, Postgres};
 use uuid::Uuid;
 
-use super::history::require;
 use super::relay::{read_columns, read_message};
+use super::restore::require;
 use crate::domain::Shard;
+use crate::store::driver::row::decode;
 use crate::store::parking::columns::{ParkedColumns, into_due, into_take_result};
 use crate::store::parking::{ATTEMPTS_KEPT, lane_rows};
-use crate::store::row::decode;
 use crate::store::{
     Anchor, DueEvent, DueLane, DueRequest, FailedRetry, LaneRequest, MessageToPark, ParkResult,
     ParkedFailure, ParkingStore, ShardLease, SqlResult, TakeResult, TypedStore, Value,

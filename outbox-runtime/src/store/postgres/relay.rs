@@ -3,12 +3,12 @@ use sqlx::postgres::{PgConnection, PgRow, Postgres};
 use sqlx::{Executor, Pool, Row};
 use uuid::Uuid;
 
-use super::history::{LOG, require, wal_position};
 use super::listener::NOTIFY;
+use super::restore::{LOG, require, wal_position};
 use super::transactions;
 use crate::error::error_text::Reason;
-use crate::store::stored_message::StoredMessage;
-use crate::store::value::as_i64;
+use crate::store::driver::value::as_i64;
+use crate::store::log::stored_message::StoredMessage;
 use crate::store::{
     Anchor, Error, JournalEntry, LogContent, LogRead, LogRequest, LogRow, Names, PassedIds,
     RelayStore, Replication, RowCollector, ShardLease, ShardSet, Signals, SqlResult, TypedStore,

@@ -1,6 +1,6 @@
 use sqlx::postgres::{PgConnection, Postgres};
 
-use crate::store::schedule::{MAX_CANCELLATIONS, always_rescheduled};
+use crate::store::workflows::schedule::{MAX_CANCELLATIONS, always_rescheduled};
 use crate::store::{MovedEvents, ScheduleStore, SqlResult, TypedStore};
 
 impl ScheduleStore for Postgres {

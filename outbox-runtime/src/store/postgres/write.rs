@@ -8,8 +8,8 @@ use sqlx::{Arguments, AssertSqlSafe, TypeInfo};
 use super::admin::with_sequence;
 use super::commit_sql::{CONFLICT, Inserts, lock_statement, statement};
 use super::events::{bind_events, bind_scheduled};
-use crate::store::row_write::{lock_key, lock_order};
-use crate::store::write::SEVERAL_ROWS;
+use crate::store::commit::row_write::{lock_key, lock_order};
+use crate::store::commit::write::SEVERAL_ROWS;
 use crate::store::{
     AnswerRow, Change, CombinedWrite, Error, RowWrite, SqlResult, Table, TypedDriver, TypedStore,
     WriteBatch, WriteStore, key_taken,

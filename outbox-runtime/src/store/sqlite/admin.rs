@@ -1,7 +1,7 @@
 use sqlx::sqlite::{SqliteConnection, SqliteTypeInfo};
 use sqlx::{AssertSqlSafe, Pool, Sqlite, Type, TypeInfo};
 
-use crate::store::row::{FromRow, decode};
+use crate::store::driver::row::{FromRow, decode};
 use crate::store::{
     AdminStore, ColumnMismatch, ColumnType, Dialect, Error, SqlResult, StoredTable, Table,
 };

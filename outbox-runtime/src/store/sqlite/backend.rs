@@ -14,7 +14,7 @@ use sqlx::types::Json;
 use sqlx::{Arguments, AssertSqlSafe, Decode, Encode, Executor, Pool, Row, Type};
 use sqlx_core::transaction::TransactionManager;
 
-use crate::store::backend::split_query;
+use crate::store::driver::backend::split_query;
 use crate::store::error::TRANSACTION_OVER;
 use crate::store::{
     Backend, ColumnType, Names, PooledSession, ServerState, SqlResult, TransactionStore, Values,

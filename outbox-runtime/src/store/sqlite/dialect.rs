@@ -10,10 +10,10 @@ use sqlx::{Arguments, Executor, Row as _, ValueRef};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
+use crate::store::driver::millis::millis_of_time;
+use crate::store::driver::query::Statement;
+use crate::store::driver::statement::{Statements, include_statements, statements};
 use crate::store::error::Cause;
-use crate::store::millis::millis_of_time;
-use crate::store::query::Statement;
-use crate::store::statement::{Statements, include_statements, statements};
 use crate::store::{
     Capabilities, Dialect, Driver, ErrorClass, Names, Request, Response, Row, SqlResult, Store,
     TypedDriver, TypedStore, Value,

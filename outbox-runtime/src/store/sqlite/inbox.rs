@@ -1,6 +1,6 @@
 use sqlx::Sqlite;
 
-use crate::store::inbox::CLAIMING;
+use crate::store::inbox::claims::CLAIMING;
 use crate::store::{Claim, ClaimResult, Error, InboxStore, TypedStore};
 
 impl InboxStore for Sqlite {

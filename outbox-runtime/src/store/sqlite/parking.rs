@@ -2,13 +2,13 @@ use serde_json::json;
 use sqlx::sqlite::{Sqlite, SqliteConnection, SqliteRow};
 use uuid::Uuid;
 
-use super::history::require;
 use super::reading::{read_columns, read_message};
+use super::restore::require;
 use crate::domain::Shard;
+use crate::store::driver::row::decode;
+use crate::store::driver::value::as_i64;
 use crate::store::parking::ATTEMPTS_KEPT;
 use crate::store::parking::columns::{ParkedColumns, TakenColumns, into_due, into_take_result};
-use crate::store::row::decode;
-use crate::store::value::as_i64;
 use crate::store::{
     Anchor, DueEvent, DueLane, DueRequest, FailedRetry, LaneRequest, MessageToPark, ParkResult,
     ParkedFailure, ParkingStore, Row, ShardLease, SqlResult, TakeResult, TypedStore,

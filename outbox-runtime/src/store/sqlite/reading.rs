@@ -6,8 +6,8 @@ use uuid::Uuid;
 
 use super::dialect::as_time;
 use crate::error::error_text::Reason;
-use crate::store::stored_message::StoredMessage;
-use crate::store::value::as_i64;
+use crate::store::driver::value::as_i64;
+use crate::store::log::stored_message::StoredMessage;
 use crate::store::{LogContent, LogRead, LogRequest, LogRow, RowCollector, SqlResult, TypedStore};
 
 /// Maximum size of the rows that are read as one JSON array, in bytes. While it is parsed, it is in memory several

@@ -5,11 +5,11 @@ use sqlx::sqlite::{Sqlite, SqliteConnection};
 use sqlx::types::Json;
 use uuid::Uuid;
 
-use super::history::require;
 use super::reading::{read_measured, read_on};
+use super::restore::require;
 use crate::domain::Shard;
+use crate::store::driver::value::as_i64;
 use crate::store::error::LOG_CHANGED;
-use crate::store::value::as_i64;
 use crate::store::{
     Anchor, Error, JournalEntry, LogRead, LogRequest, Names, RelayStore, Replication, ShardLease,
     ShardSet, Signals, SqlResult, TypedStore, Writers,

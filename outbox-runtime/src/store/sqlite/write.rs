@@ -2,9 +2,9 @@ use sqlx::sqlite::{Sqlite, SqliteArguments, SqliteConnection, SqliteRow, SqliteT
 use sqlx::types::Json;
 use sqlx::{Arguments, AssertSqlSafe};
 
+use crate::store::commit::write::{SEVERAL_ROWS, headers_json};
+use crate::store::driver::query::Statement;
 use crate::store::error::violated_constraint;
-use crate::store::query::Statement;
-use crate::store::write::{SEVERAL_ROWS, headers_json};
 use crate::store::{
     AnswerRow, Dialect, Due, Error, EventRow, REPEATED_KEY, RowWrite, ScheduledRow, SharedColumns,
     SqlResult, StoredIndex, Table, TypedDriver, TypedStore, WriteBatch, WriteStep, WriteStore,

@@ -21,7 +21,7 @@ use tracing::{Instrument, Span};
 use self::member::Group;
 pub(crate) use self::member::Member;
 use super::forgotten::{Notes, scoped};
-use super::session::Link;
+use super::transaction::access::Link;
 use super::work::UnitOfWork;
 use crate::domain::{CommitFlag, Message, MessageContext};
 use crate::fault;

@@ -14,7 +14,7 @@ use crate::domain::Aggregate;
 use crate::lock::lock;
 use crate::store::{Backend, Error, Facts, RowLock, SqlResult, Stores, Table, TableMapping};
 use crate::unit_of_work::Outbox;
-use crate::unit_of_work::load::table_name;
+use crate::unit_of_work::aggregates::load::table_name;
 
 /// Maximum number of ids in a statement. It is a power of two.
 const MAX_IDS: usize = 512;

@@ -9,9 +9,10 @@ use serde::de::DeserializeOwned;
 use super::claim::Claim;
 use super::request::OnceRequest;
 use crate::domain::{InvalidValue, MessageContext};
-use crate::store::{AnswerRow, Backend, Error, OnceError, RequestRow, storable};
+use crate::store::commit::storable;
+use crate::store::{AnswerRow, Backend, Error, OnceError, RequestRow};
 use crate::unit_of_work::forgotten::Forgotten;
-use crate::unit_of_work::session::Link;
+use crate::unit_of_work::transaction::access::Link;
 use crate::unit_of_work::{Outbox, UnitOfWork};
 
 /// Maximum size of an answer as JSON.

@@ -8,9 +8,9 @@ use std::cmp::Reverse;
 use std::collections::HashSet;
 
 use super::{MAX_CHILDREN, Plan, Step};
+use crate::store::commit::row_write::ChildAction;
 use crate::store::mapping::foreign_keys::ForeignKey;
 use crate::store::mapping::node::Nodes;
-use crate::store::row_write::ChildAction;
 use crate::store::{Backend, StoredIndex};
 
 /// The part and the index of some old rows.

@@ -4,9 +4,9 @@ use std::marker::PhantomData;
 
 use super::write::insert_into;
 use super::{fingerprint, is_live, is_of_field, literal, pairs, placeholders, quoted};
+use crate::store::commit::row_write::{ChildAction, ChildWrite};
 use crate::store::mapping::snapshot::NO_POSITION;
 use crate::store::mapping::{ChildTable, Origin};
-use crate::store::row_write::{ChildAction, ChildWrite};
 use crate::store::{RowWrite, Values};
 
 /// For each part, the expressions for the id of a row or of its owner there.

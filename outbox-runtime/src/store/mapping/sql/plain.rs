@@ -6,9 +6,9 @@ use std::marker::PhantomData;
 use super::children::Path;
 use super::write::insert_into;
 use super::{fingerprint, is_live, pairs, placeholders, quoted};
+use crate::store::commit::row_write::{ChildAction, ChildWrite};
 use crate::store::mapping::ChildTable;
 use crate::store::mapping::snapshot::NO_POSITION;
-use crate::store::row_write::{ChildAction, ChildWrite};
 use crate::store::{Backend, RowWrite, StoredTable, WriteStep};
 
 /// One written row.

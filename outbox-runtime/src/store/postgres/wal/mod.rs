@@ -16,7 +16,7 @@ use async_trait::async_trait;
 use sqlx::postgres::types::Oid;
 use sqlx::{PgPool, Postgres};
 
-use super::history::LOG;
+use super::restore::LOG;
 use crate::store::{Names, Session, SlotState, Snapshot, SqlResult, WalSetup, WalStore};
 
 pub use decoder::WalMessage;

@@ -7,7 +7,7 @@ use crate::domain::DecodeError;
 use crate::handler::{EventDecoder, HandlerRegistration};
 use crate::operator::inspect::Finding;
 use crate::saga::messages::TIMEOUT_EVENT;
-use crate::store::payloads::{MAX_PAYLOAD_BYTES, StoredPayload};
+use crate::store::inspect::payloads::{MAX_PAYLOAD_BYTES, StoredPayload};
 use crate::store::{ConsumerList, RegisteredHandler};
 
 /// Longer event types are cut in findings. Another writer can store any text.

@@ -1,0 +1,107 @@
+//! The checks at startup.
+
+pub(super) mod debezium;
+pub(super) mod stored_values;
+pub(super) mod tables;
+pub(super) mod tenants;
+pub(crate) mod unused;
+
+use std::collections::BTreeMap;
+
+use crate::error::problem::Problem;
+use crate::handler::{AggregateRegistration, EventRegistration};
+use crate::inbox::{Handlers, read_consumer_list};
+use crate::service::Service;
+use crate::store::Error;
+
+/// Reports event types with the same name and version, and aggregates with the same type name, because consumers could
+/// not distinguish their messages.
+pub(super) fn check_names() -> Vec<Problem> {
+    let events = EventRegistration::all().map(|event| {
+        let name = format!("event {} v{}", event.name, event.version);
+        let location = (event.file, event.line, event.rust_type);
+        (location, name, "`name` or `version`")
+    });
+    let aggregates = AggregateRegistration::all().map(|aggregate| {
+        let name = format!("aggregate type {}", aggregate.aggregate_type);
+        let location = (aggregate.file, aggregate.line, aggregate.rust_type);
+        (location, name, "`type_name`")
+    });
+    let mut items: Vec<_> = events.chain(aggregates).collect();
+    items.sort();
+    let mut seen = BTreeMap::new();
+    let mut problems = Vec::new();
+    for (location, name, argument) in items {
+        if let Some((first_file, first_line, first)) = seen.insert(name.clone(), location) {
+            let (file, line, rust_type) = location;
+            let message = format!(
+                "duplicate {name}: `{rust_type}` and `{first}` ({first_file}:{first_line}); change the \
+                 {argument} of one of them"
+            );
+            problems.push(Problem::at(file, line, message));
+        }
+    }
+    problems
+}
+
+/// Checks the migrations of the outbox tables. If this program consumes with `handlers`, it also checks that the
+/// tables do not belong to the consumers of another service.
+///
+/// # Errors
+/// If the database can't be read.
+pub(super) async fn check_tables_of_outbox(
+    service: &Service,
+    handlers: Option<&Handlers>,
+) -> Result<Vec<Problem>, Error> {
+    let checked = async {
+        service.store.check_migrations().await?;
+        let Some(handlers) = handlers else {
+            return Ok(());
+        };
+        #[cfg(feature = "sequences")]
+        crate::inbox::check_sequence_table(service, handlers).await?;
+        read_consumer_list(service, &handlers.group).await.map(drop)
+    };
+    match checked.await {
+        Ok(()) => Ok(Vec::new()),
+        Err(error @ Error::Database { .. }) => Err(error),
+        Err(error) => Ok(vec![Problem::new(error.to_string())]),
+    }
+}
+
+/// Reports the settings under which a relay would skip events.
+///
+/// # Errors
+/// If the database can't be read.
+pub(super) async fn check_settings(service: &Service) -> Result<Vec<Problem>, Error> {
+    let settings = service.unsafe_settings().await?.into_iter();
+    let critical = settings.filter(|(is_critical, ..)| *is_critical);
+    let problem = |(_, _, problem, remedy)| Problem::new(format!("{problem}; {remedy}"));
+    Ok(critical.map(problem).collect())
+}
+
+/// Warns about recent and scheduled events whose names no type in the program has. Usually a type
+/// was renamed, and its consumers do not know the new name.
+///
+/// It is a warning and not an error, because the event type may have been removed intentionally.
+///
+/// # Errors
+/// If the database can't be read.
+pub(super) async fn warn_about_unknown_events(service: &Service) -> Result<(), Error> {
+    let written = service
+        .store
+        .recent_event_types(&mut *service.acquire().await?, service.name())
+        .await?;
+    let unknown: Vec<_> = written
+        .into_iter()
+        .filter(|name| EventRegistration::all().all(|event| event.name != name))
+        .collect();
+    if !unknown.is_empty() {
+        tracing::warn!(
+            event_types = unknown.join(", "),
+            "this program has no types for recent or scheduled events of this service; if you renamed a type, \
+             keep the event's name with `#[domain_event(name = \"..\")]`"
+        );
+    }
+    Ok(())
+}

@@ -1,0 +1,61 @@
+use tokio::time::Instant;
+
+use super::context::Context;
+use crate::coordination::incidents::{IncidentKind, LogCheck, RELAY_STOPPED};
+use crate::log_reader::PeriodicTask;
+use crate::store::{Anchor, Error};
+
+/// The health key of unsafe settings.
+const SETTINGS: &str = "the settings of the outbox";
+
+/// Checks the settings and the stored positions (`incidents/log_check.rs`), and reports the problems to the health.
+/// `engine/restore.rs` acts on the result.
+#[derive(Debug)]
+pub(super) struct HistoryCheck {
+    /// Plans the next check.
+    pub(super) task: PeriodicTask,
+    /// Whether the relay waits for running calls and statements, whose ids can belong to other events.
+    pub(super) is_draining: bool,
+}
+
+impl HistoryCheck {
+    pub(super) fn new() -> Self {
+        Self {
+            task: PeriodicTask::new("the relay can't check its positions", Instant::now()),
+            is_draining: false,
+        }
+    }
+
+    /// Checks the outbox, and plans the next check. The caller reports an error.
+    pub(super) async fn check(
+        &mut self,
+        context: &Context,
+        anchor: Anchor,
+    ) -> Result<LogCheck, Error> {
+        let check = context.service.check_log(anchor);
+        let check = context.in_time("checking the outbox", check).await?;
+        let next = Instant::now() + context.options.lease;
+        self.task.succeeded(next, context);
+        self.report(context, &check);
+        Ok(check)
+    }
+
+    fn report(&mut self, context: &Context, check: &LogCheck) {
+        let (service, health) = (&context.service, &context.health);
+        service.report_incident(
+            health,
+            IncidentKind::ReusedIds,
+            check.state.incident.as_deref(),
+        );
+        let settings = check.settings.iter().map(|(stops, _, problem, remedy)| {
+            let effect = if *stops { RELAY_STOPPED } else { "" };
+            format!("{effect}{problem}; {remedy}")
+        });
+        let text = Vec::from_iter(settings).join(" ");
+        if text.is_empty() {
+            health.recover(SETTINGS);
+        } else {
+            health.alarm(SETTINGS, text);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+//! Writes of several units of work that differ only in their values, and so can be one statement.
+//!
+//! Bound arguments can't be moved to another statement. So a save in a group binds them twice: for its own statement, and
+//! here. When the unit of work has ended, it is known which of the two runs.
+
+use std::sync::Arc;
+
+use sqlx::error::BoxDynError;
+use sqlx::{Arguments, Database};
+
+use super::write::{Bind, MAX_ARGUMENTS};
+use crate::store::{Backend, RowWrite, WriteBatch, WriteStep};
+
+/// Maximum number of writes of a unit of work. Each of them needs another combined statement.
+const MAX_WRITES: usize = 8;
+/// Maximum number of rows of a statement. It is a power of two.
+const MAX_ROWS: usize = 256;
+
+pub(crate) struct CombinedWrites<DB: Database>(Vec<CombinedWrite<DB>>);
+
+/// Inserts or updates of the same columns of many aggregates.
+pub struct CombinedWrite<DB: Database> {
+    /// The first one.
+    pub(in crate::store) shape: RowWrite,
+    /// The index of each write in its unit of work.
+    place: usize,
+    /// For each row of arguments: the number of its unit of work, and its aggregate's id. `None` if it is left out.
+    pub(in crate::store) rows: Vec<Option<(usize, String)>>,
+    pub(in crate::store) arguments: DB::Arguments,
+}
+
+impl<DB: Backend> CombinedWrites<DB> {
+    pub(crate) const fn new() -> Self {
+        Self(Vec::new())
+    }
+
+    /// Adds the last write of a batch, if it can be combined.
+    pub(in crate::store) fn add(
+        &mut self,
+        unit: usize,
+        batch: &WriteBatch<DB>,
+        bind: Bind<'_, DB>,
+    ) -> Result<(), BoxDynError> {
+        let Some(row) = batch.rows.last().filter(|_| batch.is_combinable()) else {
+            return Ok(());
+        };
+        let (place, id) = (batch.rows.len() - 1, Some((unit, row.aggregate_id.clone())));
+        if let Some(write) = self.0.iter_mut().rfind(|write| write.takes(place, row)) {
+            write.rows.push(id);
+            return bind(&mut write.arguments);
+        }
+        let mut arguments = DB::Arguments::default();
+        bind(&mut arguments)?;
+        self.0.push(CombinedWrite {
+            shape: row.clone(),
+            place,
+            rows: vec![id],
+            arguments,
+        });
+        Ok(())
+    }
+
+    /// Takes the statements for these units of work, which must be sorted. The writes of each keep their order.
+    pub(crate) fn take(&mut self, units: &[usize]) -> Vec<CombinedWrite<DB>> {
+        let mut writes = std::mem::take(&mut self.0);
+        for row in writes.iter_mut().flat_map(|write| &mut write.rows) {
+            row.take_if(|(unit, _)| units.binary_search(unit).is_err());
+        }
+        writes.retain(|write| write.rows.iter().any(Option::is_some));
+        writes.sort_by_key(|write| write.place);
+        writes
+    }
+}
+
+impl<DB: Database> CombinedWrite<DB> {
+    /// The number of arguments of a row.
+    pub(in crate::store) fn width(&self) -> usize {
+        self.arguments.len() / self.rows.len().max(1)
+    }
+
+    fn takes(&self, place: usize, row: &RowWrite) -> bool {
+        let (shape, rows) = (&self.shape, (self.rows.len() + 1).next_power_of_two());
+        (self.place, shape.step, &shape.columns) == (place, row.step, &row.columns)
+            && shape.facts.as_ref().map(Arc::as_ptr) == row.facts.as_ref().map(Arc::as_ptr)
+            && rows <= MAX_ROWS
+            && rows * self.width() <= MAX_ARGUMENTS
+    }
+}
+
+impl<DB: Backend> WriteBatch<DB> {
+    /// Whether it only inserts and updates the own rows of a few aggregates.
+    pub(crate) fn is_combinable(&self) -> bool {
+        let is_plain = |row: &RowWrite| {
+            row.facts.as_ref().is_some_and(|facts| match row.step {
+                WriteStep::Insert => facts.id_key.is_some(),
+                step => step == WriteStep::Update,
+            })
+        };
+        self.is_one_statement() && self.rows.len() <= MAX_WRITES && self.rows.iter().all(is_plain)
+    }
+}

@@ -1,0 +1,184 @@
+use std::future::Future;
+
+use time::OffsetDateTime;
+use uuid::Uuid;
+
+use crate::domain::Metadata;
+use crate::store::{Dialect, Error, Session, SqlResult, Store, TakenMessage, TypedStore};
+
+/// The inbox row that a handler's transaction writes first.
+#[derive(Debug, Clone, Copy)]
+pub struct Claim<'a> {
+    /// The consumer's name.
+    pub consumer: &'a str,
+    /// The consumer's key for the message.
+    pub idempotency_key: &'a str,
+    /// The lane of the message. If it has parked messages, the claim is refused. `None` for a parked message that is
+    /// retried.
+    pub lane: Option<&'a str>,
+    /// The metadata of the message.
+    pub metadata: &'a Metadata,
+    /// Tells the row of this attempt from that of another one, for [`InboxStore::undo_claim`].
+    pub token: i64,
+}
+
+/// The result of a claim.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ClaimResult {
+    /// The transaction can handle the message.
+    First {
+        /// The server process of the transaction, for [`end_process`](crate::store::TransactionStore::end_process). SQLite has
+        /// none.
+        process: Option<i32>,
+    },
+    /// The message was already handled.
+    Duplicate,
+    /// An earlier message of its lane is parked. No row was written.
+    LaneParked,
+}
+
+/// A change of `inbox_attempt`, which shows after a crash which messages were running.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum AttemptStep {
+    /// Returns 0, or 1 if an earlier attempt has not ended. Returns nothing if that one is less than a second old.
+    Begin,
+    /// Returns the number of attempts that ran alone and have not ended, including this one.
+    BeginAlone,
+    /// Returns nothing.
+    End,
+}
+
+/// Stores the idempotency keys of handled messages.
+pub trait InboxStore: Dialect {
+    /// Inserts the inbox row of a message in the transaction of `connection`.
+    ///
+    /// If another open transaction has inserted the same key, the call waits until that transaction ends. A duplicate
+    /// does not abort the transaction.
+    fn claim(
+        connection: &mut Self::Connection,
+        store: &TypedStore<Self>,
+        claim: Claim<'_>,
+    ) -> impl Future<Output = Result<ClaimResult, Error>> + Send;
+
+    /// Like [`claim`](Self::claim), for several messages. No two of them may have the same consumer and key. PostgreSQL
+    /// needs one statement for a consumer.
+    fn claim_all(
+        connection: &mut Self::Connection,
+        store: &TypedStore<Self>,
+        claims: &[Claim<'_>],
+    ) -> impl Future<Output = Result<Vec<ClaimResult>, Error>> + Send;
+
+    /// Removes the inbox row if an implicit commit has stored this claim, and returns whether it has. A message that was
+    /// taken from a lane returns to its place.
+    fn undo_claim(
+        _connection: &mut Self::Connection,
+        _store: &TypedStore<Self>,
+        _claim: Claim<'_>,
+        _taken: Option<(&str, &TakenMessage)>,
+    ) -> impl Future<Output = SqlResult<bool>> + Send {
+        async { Ok(false) }
+    }
+}
+
+/// The inbox.
+impl Store {
+    /// Returns whether a committed transaction has handled the message, and whether the next
+    /// statement of this transaction will see newer commits. Does not write or wait.
+    pub(crate) async fn is_handled(
+        &self,
+        connection: &mut dyn Session,
+        claim: Claim<'_>,
+    ) -> Result<(bool, bool), Error> {
+        let query = self
+            .sql
+            .inbox_done
+            .query()
+            .bind(claim.consumer)
+            .bind(claim.idempotency_key);
+        query
+            .one(connection)
+            .await
+            .map_err(Error::database(CLAIMING))
+    }
+
+    /// Whether another message was handled under the key of a claim, and this one was not handled.
+    pub(crate) async fn is_key_reused(
+        &self,
+        connection: &mut dyn Session,
+        claim: Claim<'_>,
+    ) -> SqlResult<bool> {
+        let query = self
+            .sql
+            .inbox_key_use
+            .query()
+            .bind(claim.consumer)
+            .bind(claim.idempotency_key)
+            .bind(claim.metadata.message_id.as_uuid());
+        query.one(connection).await
+    }
+
+    /// Returns those of the keys that are in the inbox, each with the id and the event type of its message.
+    pub(crate) async fn key_owners(
+        &self,
+        connection: &mut dyn Session,
+        consumer: &str,
+        keys: &[String],
+    ) -> SqlResult<Vec<(String, Uuid, String)>> {
+        let query = self.sql.inbox_key_owner.query().bind(consumer).bind(keys);
+        query.all(connection).await
+    }
+
+    /// Records a step of an attempt.
+    pub(crate) async fn record_attempt(
+        &self,
+        connection: &mut dyn Session,
+        step: AttemptStep,
+        consumer: &str,
+        message_id: Uuid,
+    ) -> SqlResult<Option<i32>> {
+        let statement = match step {
+            AttemptStep::Begin => &self.sql.attempt_begin,
+            AttemptStep::BeginAlone => &self.sql.attempt_alone,
+            AttemptStep::End => &self.sql.attempt_end,
+        };
+        let query = statement.query().bind(consumer).bind(message_id);
+        let runs: Option<i64> = query.optional(connection).await?;
+        Ok(runs.map(|runs| i32::try_from(runs).unwrap_or(i32::MAX)))
+    }
+
+    /// Returns what the inbox knows about a message without a key: until when retention has removed keys, and whether an
+    /// operator has discarded the message.
+    pub(crate) async fn traces(
+        &self,
+        connection: &mut dyn Session,
+        consumer: &str,
+        message_id: Uuid,
+    ) -> SqlResult<(Option<OffsetDateTime>, bool)> {
+        let query = self
+            .sql
+            .inbox_traces
+            .query()
+            .bind(consumer)
+            .bind(message_id);
+        query.one(connection).await
+    }
+
+    /// Removes an inbox row that this transaction has inserted.
+    pub(crate) async fn unclaim(
+        &self,
+        connection: &mut dyn Session,
+        consumer: &str,
+        idempotency_key: &str,
+    ) -> SqlResult<()> {
+        let query = self
+            .sql
+            .inbox_unclaim
+            .query()
+            .bind(consumer)
+            .bind(idempotency_key);
+        query.run(connection).await
+    }
+}
+
+/// The operation in database errors.
+pub(in crate::store) const CLAIMING: &str = "claiming a message in the inbox";

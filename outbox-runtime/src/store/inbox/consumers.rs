@@ -1,0 +1,266 @@
+use std::cmp::Reverse;
+use std::time::Duration;
+
+use time::OffsetDateTime;
+
+use crate::store::driver::millis::from_millis;
+use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::log::subscribers::GROUP_ROW;
+use crate::store::{ConsumerNames, PauseRow, Session, SqlResult, Store, Value};
+
+/// Interval at which instances record that their handlers exist.
+pub(crate) const SEEN_INTERVAL: Duration = Duration::from_secs(60 * 60);
+/// The time after which a handler that no instance has gets no more messages.
+pub(crate) const MAX_UNSEEN: Duration = Duration::from_secs(7 * 24 * 60 * 60);
+/// An instance ends the handlers of others only after this time, so that after a long downtime all programs can start.
+pub(crate) const MIN_UPTIME: Duration = Duration::from_secs(60 * 60);
+
+/// A row of `inbox_consumer` whose event type starts with this text has a new name of its consumer. It is stored as an
+/// ended handler, which all releases ignore.
+const NAME_ROW: &str = "@name:";
+
+/// A row of `inbox_consumer` with this event type marks a consumer that has not caught up with the history. It is stored
+/// as an ended handler, too.
+const HISTORY_ROW: &str = "@history";
+
+/// Identifies a handler in the list of consumers.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct HandlerKey {
+    /// The consumer's name.
+    pub consumer: String,
+    /// The event type.
+    pub event_type: String,
+    /// The oldest and the newest schema version that it accepts.
+    pub versions: (u32, u32),
+}
+
+/// A handler of any program of the service.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RegisteredHandler {
+    /// The id in `inbox_consumer`.
+    pub id: i64,
+    /// The consumer, event type and versions.
+    pub key: HandlerKey,
+    /// Whether it gets no messages any more.
+    pub is_ended: bool,
+    /// Whether a running instance has it.
+    pub is_running: bool,
+    /// The time since an instance last had it. It is up to an hour too long.
+    pub unseen_for: Duration,
+    /// When a program first registered or announced it.
+    pub registered_at: OffsetDateTime,
+}
+
+/// The consumers of all programs of the service.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct ConsumerList {
+    /// The consumer group that uses these tables. `None` if no program has registered its handlers yet.
+    pub group: Option<String>,
+    /// Grows with each change.
+    pub number: i64,
+    /// The oldest list that a running instance uses.
+    pub oldest_used: Option<i64>,
+    /// Their handlers, also those that were ended.
+    pub handlers: Vec<RegisteredHandler>,
+    /// The names of renamed consumers. The handlers have the stored names.
+    pub names: ConsumerNames,
+    /// Whether an instance has a lease for consumers. It may have crashed.
+    pub has_leases: bool,
+    /// The consumers that an operator has paused.
+    pub pauses: Vec<PauseRow>,
+    /// The consumers that have not caught up with the history.
+    pub histories: Vec<String>,
+}
+
+impl ConsumerList {
+    /// Whether a program of the service handles these events for the consumer. `false` if the handler was ended.
+    pub fn has(&self, consumer: &str, event_type: &str) -> bool {
+        self.current()
+            .any(|handler| handler.key.consumer == consumer && handler.key.event_type == event_type)
+    }
+
+    /// Whether a program has ever registered the consumer with this stored name.
+    pub(crate) fn knows(&self, consumer: &str) -> bool {
+        self.handlers.iter().any(|one| one.key.consumer == consumer)
+    }
+
+    /// The pause of the consumer with this stored name.
+    pub fn pause_of(&self, consumer: &str) -> Option<&PauseRow> {
+        self.pauses.iter().find(|pause| pause.consumer == consumer)
+    }
+
+    /// The handlers that were not ended.
+    pub fn current(&self) -> impl Iterator<Item = &RegisteredHandler> {
+        self.handlers.iter().filter(|handler| !handler.is_ended)
+    }
+}
+
+/// The list of consumers.
+impl Store {
+    /// Reads the list.
+    pub(crate) async fn consumer_list(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<ConsumerList> {
+        let rows = self.sql.consumers_read.query().all(connection).await?;
+        Ok(into_list(rows))
+    }
+
+    /// Adds the handlers of a program to the list, and records that an instance has them. `is_change` must be `true` if
+    /// one of them is new or may have been ended. The first call registers the consumer group. Has no effect if the
+    /// list belongs to another group.
+    pub(crate) async fn register_handlers(
+        &self,
+        connection: &mut dyn Session,
+        group: &str,
+        handlers: &[HandlerKey],
+        is_change: bool,
+    ) -> SqlResult<()> {
+        let all = || handlers.iter();
+        let handlers = Value::Rows(vec![
+            ("consumer", Value::texts(all().map(|one| &*one.consumer))),
+            (
+                "event_type",
+                Value::texts(all().map(|one| &*one.event_type)),
+            ),
+            (
+                "oldest",
+                Value::integers(all().map(|one| i64::from(one.versions.0))),
+            ),
+            (
+                "newest",
+                Value::integers(all().map(|one| i64::from(one.versions.1))),
+            ),
+        ]);
+        let query = self
+            .sql
+            .consumers_register
+            .query()
+            .bind(handlers)
+            .bind(is_change)
+            .bind(group);
+        query.run(connection).await
+    }
+
+    /// Records that the consumer with a stored name is called `name`. Changes the number of the list.
+    pub(crate) async fn record_name(
+        &self,
+        connection: &mut dyn Session,
+        stored: &str,
+        name: &str,
+    ) -> SqlResult<()> {
+        let event_type = format!("{NAME_ROW}{name}");
+        let query = self
+            .sql
+            .consumers_rename
+            .query()
+            .bind(stored)
+            .bind(&event_type);
+        query.run(connection).await
+    }
+
+    /// Marks a consumer without handlers as one that reads the history.
+    pub(crate) async fn begin_history(
+        &self,
+        connection: &mut dyn Session,
+        consumer: &str,
+    ) -> SqlResult<()> {
+        let query = self.sql.history_begin.query().bind(consumer);
+        query.bind(HISTORY_ROW).run(connection).await
+    }
+
+    /// Removes that mark. Returns whether the consumer had it.
+    pub(crate) async fn end_history(
+        &self,
+        connection: &mut dyn Session,
+        consumer: &str,
+    ) -> SqlResult<bool> {
+        self.change_list(connection).await?;
+        let query = self.sql.history_end.query().bind(consumer);
+        Ok(query.bind(HISTORY_ROW).count_changes(connection).await? > 0)
+    }
+
+    /// Ends handlers that no running instance has and that were not seen for this time: those of one consumer, or of all
+    /// that are not paused. Returns whether there were any.
+    pub async fn end_handlers(
+        &self,
+        connection: &mut dyn Session,
+        consumer: Option<&str>,
+        unseen_for: Duration,
+    ) -> SqlResult<bool> {
+        let query = self
+            .sql
+            .consumers_end
+            .query()
+            .bind(consumer)
+            .bind(unseen_for);
+        query.one(connection).await
+    }
+}
+
+/// A row of `consumers_read.sql`.
+struct ListRow {
+    /// The list without its handlers and names. It is equal in all rows.
+    list: ConsumerList,
+    /// `None` in an empty list.
+    handler: Option<RegisteredHandler>,
+}
+
+impl FromRow for ListRow {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let (group, number, oldest_used) = row.read()?;
+        let (id, consumer, event_type): (Option<_>, Option<_>, Option<_>) = row.read()?;
+        let (oldest, newest): (Option<_>, Option<_>) = row.read()?;
+        let (is_ended, is_running, unseen, has_leases) = row.read()?;
+        let registered_at = row.read_if_valid().unwrap_or(OffsetDateTime::UNIX_EPOCH);
+        let version = |number: i64| u32::try_from(number).unwrap_or(u32::MAX);
+        let handler = || {
+            Some(RegisteredHandler {
+                id: id?,
+                key: HandlerKey {
+                    consumer: consumer?,
+                    event_type: event_type?,
+                    versions: (version(oldest?), version(newest?)),
+                },
+                is_ended,
+                is_running,
+                unseen_for: from_millis(unseen),
+                registered_at,
+            })
+        };
+        Ok(Self {
+            list: ConsumerList {
+                group: Some(group),
+                number,
+                oldest_used,
+                has_leases,
+                ..ConsumerList::default()
+            },
+            handler: handler(),
+        })
+    }
+}
+
+fn into_list(rows: Vec<ListRow>) -> ConsumerList {
+    let mut list = rows.first().map(|row| row.list.clone()).unwrap_or_default();
+    let is_name = |row: &RegisteredHandler| row.key.event_type.starts_with(NAME_ROW);
+    let mut names = Vec::new();
+    for row in rows {
+        let Some(handler) = row.handler else { continue };
+        match PauseRow::of(&handler, handler.registered_at) {
+            Some(pause) => list.pauses.push(pause),
+            None if handler.key.event_type == HISTORY_ROW => {
+                list.histories.push(handler.key.consumer)
+            }
+            None if is_name(&handler) => names.push(handler),
+            None if handler.key.consumer.starts_with(GROUP_ROW) => {}
+            None => list.handlers.push(handler),
+        }
+    }
+    names.sort_by_key(|row| Reverse(row.unseen_for));
+    for RegisteredHandler { key, .. } in &names {
+        let name = key.event_type.strip_prefix(NAME_ROW).unwrap_or_default();
+        list.names.rename(&key.consumer, name);
+    }
+    list
+}

@@ -1,0 +1,96 @@
+//! How long messages wait for their consumers. See `docs/decisions/consumer-delay.md`.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use uuid::Uuid;
+
+use crate::store::driver::millis::{delay_millis, from_millis};
+use crate::store::upkeep::migration::DELAYS_MIGRATION;
+use crate::store::{ConsumerList, Session, SqlResult, Store, Value, own_lane};
+
+/// Delays. Consumers have their stored names.
+impl Store {
+    /// Stores the samples of an instance: a consumer, its delay at the broker, and that of its parked messages.
+    pub(crate) async fn store_delays(
+        &self,
+        connection: &mut dyn Session,
+        instance: Uuid,
+        samples: &BTreeMap<String, (Duration, Duration)>,
+    ) -> SqlResult<()> {
+        let rows = Value::Rows(vec![
+            ("consumer", Value::texts(samples.keys().map(String::as_str))),
+            (
+                "at_broker",
+                Value::integers(samples.values().map(|one| delay_millis(one.0))),
+            ),
+            (
+                "longest",
+                Value::integers(samples.values().map(|one| delay_millis(one.0.max(one.1)))),
+            ),
+        ]);
+        let query = self.sql.delay_store.query().bind(instance).bind(rows);
+        query.run(connection).await?;
+        self.sql.delay_expire.query().run(connection).await
+    }
+
+    /// The current delays at the broker. Empty without the table.
+    pub(crate) async fn broker_delays(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<BTreeMap<String, Duration>> {
+        if self.newest_migration(connection).await? < DELAYS_MIGRATION {
+            return Ok(BTreeMap::new());
+        }
+        let rows: Vec<(String, i64)> = self.sql.delay_current.query().all(connection).await?;
+        Ok(rows
+            .into_iter()
+            .map(|(name, millis)| (name, from_millis(millis)))
+            .collect())
+    }
+
+    /// The minutes since 1970 from `first` on, each with a consumer and its longest delay in milliseconds.
+    pub(crate) async fn past_delays(
+        &self,
+        connection: &mut dyn Session,
+        first: i64,
+    ) -> SqlResult<Vec<(i64, String, i64)>> {
+        if self.newest_migration(connection).await? < DELAYS_MIGRATION {
+            return Ok(Vec::new());
+        }
+        self.sql
+            .delay_history
+            .query()
+            .bind(first)
+            .all(connection)
+            .await
+    }
+
+    /// How long the oldest parked message of a consumer has waited, without intended waits and those for an operator.
+    pub(crate) async fn parked_delay(
+        &self,
+        connection: &mut dyn Session,
+        list: &ConsumerList,
+        consumer: &str,
+    ) -> SqlResult<Duration> {
+        if list.pause_of(consumer).is_some() {
+            return Ok(Duration::ZERO);
+        }
+        let (name, lane_prefix) = (list.names.shown(consumer), own_lane(""));
+        let query = self.sql.delay_parked.query().bind(consumer).bind(name);
+        let millis: Option<i64> = query.bind(&lane_prefix).one(connection).await?;
+        Ok(from_millis(millis.unwrap_or_default()))
+    }
+
+    /// The row of `delay_absent.sql`.
+    pub(crate) async fn absence(
+        &self,
+        connection: &mut dyn Session,
+        consumer: &str,
+        event_types: &[&str],
+        up_to: i64,
+    ) -> SqlResult<(Option<i64>, Option<i64>, Option<i64>)> {
+        let query = self.sql.delay_absent.query().bind(consumer);
+        query.bind(event_types).bind(up_to).one(connection).await
+    }
+}

@@ -1,0 +1,10 @@
+//! The keys that consumers have handled (`claims.rs`), and the other stored state of consumers.
+
+pub(super) mod claims;
+pub(super) mod consumer_names;
+pub(super) mod consumers;
+mod delays;
+pub(super) mod pauses;
+mod replays;
+#[cfg(feature = "sequences")]
+pub(super) mod sequences;

@@ -1,0 +1,101 @@
+//! Consumers that an operator has paused. `docs/decisions/paused-consumers.md` explains how they are stored.
+
+use time::OffsetDateTime;
+
+use crate::store::{NoteRow, RegisteredHandler, Session, SqlResult, Store, own_lane};
+
+/// A row of `inbox_consumer` whose event type starts with this text pauses its consumer. The operator, a tab and the
+/// reason follow. It is stored as an ended handler, which older releases ignore. `consumers_end.sql` has this text too.
+const PAUSE_ROW: &str = "@pause:";
+
+/// Among the handlers in a lease, it marks a release that follows pauses. No row has this id.
+pub(crate) const FOLLOWS_PAUSES: i64 = 0;
+
+/// The pause of a consumer.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PauseRow {
+    /// The id in `inbox_consumer`. An instance adds it to the handlers in its lease when its consumer has stopped.
+    pub id: i64,
+    /// The stored name of the consumer.
+    pub consumer: String,
+    /// When it began.
+    pub since: OffsetDateTime,
+    /// The operator's name.
+    pub operator: String,
+    /// The reason.
+    pub reason: String,
+}
+
+/// An instance with a consumer: its process, whether its release follows pauses, and whether it has confirmed one.
+pub(crate) type PauseInstance = (String, bool, bool);
+
+impl PauseRow {
+    /// Returns `None` if the row is not a pause.
+    pub(in crate::store) fn of(row: &RegisteredHandler, since: OffsetDateTime) -> Option<Self> {
+        let note = row.key.event_type.strip_prefix(PAUSE_ROW);
+        let note = note.filter(|_| row.is_ended)?;
+        let (operator, reason) = note.split_once('\t').unwrap_or((note, ""));
+        Some(Self {
+            id: row.id,
+            consumer: row.key.consumer.clone(),
+            since,
+            operator: operator.to_owned(),
+            reason: reason.to_owned(),
+        })
+    }
+}
+
+/// Pauses. A transaction that adds or ends one begins with [`change_list`](Self::change_list).
+impl Store {
+    /// Locks the list of consumers, and gives it the next number, so that all instances read it again.
+    pub(crate) async fn change_list(&self, connection: &mut dyn Session) -> SqlResult<()> {
+        self.sql.consumers_change.query().run(connection).await
+    }
+
+    /// Pauses a consumer that has no pause.
+    pub(crate) async fn add_pause(
+        &self,
+        connection: &mut dyn Session,
+        consumer: &str,
+        note: NoteRow<'_>,
+    ) -> SqlResult<()> {
+        let event_type = format!("{PAUSE_ROW}{}\t{}", note.operator, note.reason);
+        let query = self.sql.pause_add.query().bind(consumer).bind(&event_type);
+        query.run(connection).await
+    }
+
+    /// Removes a pause, and extends the time limits of the consumer's failed messages by its duration.
+    pub(crate) async fn end_pause(
+        &self,
+        connection: &mut dyn Session,
+        pause: &PauseRow,
+    ) -> SqlResult<()> {
+        let lane_prefix = own_lane("");
+        let query = self
+            .sql
+            .pause_end
+            .query()
+            .bind(pause.id)
+            .bind(&pause.consumer)
+            .bind(pause.since)
+            .bind(&lane_prefix);
+        query.run(connection).await
+    }
+
+    /// The running instances that have a consumer. `pause` is the id of its pause.
+    pub(crate) async fn instances_of(
+        &self,
+        connection: &mut dyn Session,
+        consumer: &str,
+        pause: Option<i64>,
+    ) -> SqlResult<Vec<PauseInstance>> {
+        let query = self
+            .sql
+            .pause_instances
+            .query()
+            .bind(consumer)
+            .bind(FOLLOWS_PAUSES)
+            .bind(pause);
+        query.all(connection).await
+    }
+}

@@ -1,0 +1,221 @@
+use std::time::Duration;
+
+use time::OffsetDateTime;
+use uuid::Uuid;
+
+use crate::domain::{MessageId, Shard, shard_of};
+use crate::store::driver::millis::{from_millis, time_of_millis};
+use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::{CallRow, Session, SqlResult, Store};
+
+/// A row of `outbox_message` or `outbox_scheduled`, without the payload.
+#[derive(Debug, Clone)]
+pub struct FlowEvent {
+    pub(crate) position: i64,
+    pub(crate) shard: Shard,
+    pub(crate) message_id: MessageId,
+    pub(crate) event_type: String,
+    pub(crate) aggregate_type: Option<String>,
+    pub(crate) aggregate_id: Option<String>,
+    pub(crate) correlation_id: Option<String>,
+    pub(crate) causation_id: Option<String>,
+    pub(crate) occurred_at: OffsetDateTime,
+    /// Only a scheduled event has it.
+    pub(crate) due_at: Option<OffsetDateTime>,
+    /// The time since it occurred or was due.
+    pub(crate) age: Duration,
+    pub(crate) republished_for: Option<String>,
+    /// `None` unless the relay has parked it.
+    pub(crate) is_discarded: Option<bool>,
+}
+
+/// An inbox row or a parked message of a consumer.
+#[derive(Debug)]
+pub struct Receipt {
+    pub(crate) message_id: MessageId,
+    pub(crate) consumer: String,
+    pub(crate) event_type: String,
+    pub(crate) key: Option<String>,
+    pub(crate) at: OffsetDateTime,
+    /// `None` for an inbox row.
+    pub(crate) is_discarded: Option<bool>,
+}
+
+/// An event type that a consumer handles.
+#[derive(Debug)]
+pub struct Subscription {
+    pub(crate) consumer: String,
+    pub(crate) event_type: String,
+    pub(crate) registered_at: OffsetDateTime,
+    pub(crate) group: Option<String>,
+    pub(crate) keys_removed_until: Option<OffsetDateTime>,
+}
+
+/// Follows events from the outbox to the inbox. It only reads.
+impl Store {
+    /// Returns up to 501 events and 501 scheduled events with this correlation id.
+    pub(crate) async fn correlated_events(
+        &self,
+        connection: &mut dyn Session,
+        correlation_id: &str,
+    ) -> SqlResult<Vec<FlowEvent>> {
+        let query = self.sql.flow_correlated.query().bind(correlation_id);
+        query.all(connection).await
+    }
+
+    /// Like [`correlated_events`](Self::correlated_events), for the events with this aggregate id, with one of these
+    /// causes, or with one of these ids.
+    pub(crate) async fn branch_events(
+        &self,
+        connection: &mut dyn Session,
+        correlation_id: &str,
+        aggregate_id: Option<&str>,
+        causes: &[MessageId],
+        ids: &[MessageId],
+    ) -> SqlResult<Vec<FlowEvent>> {
+        let causes = Vec::from_iter(causes.iter().map(MessageId::to_string));
+        let ids = Vec::from_iter(ids.iter().map(MessageId::as_uuid));
+        let query = self
+            .sql
+            .flow_branch
+            .query()
+            .bind(correlation_id)
+            .bind(aggregate_id);
+        query.bind(&*causes).bind(&*ids).all(connection).await
+    }
+
+    /// Returns the lowest and the highest id of the events of a time range, or 0.
+    pub(crate) async fn ids_in_range(
+        &self,
+        connection: &mut dyn Session,
+        since: OffsetDateTime,
+        before: Option<OffsetDateTime>,
+    ) -> SqlResult<(i64, i64)> {
+        let query = self.sql.flow_range.query().bind(since).bind(before);
+        // A generic plan could read the whole table.
+        query.uncached().one(connection).await
+    }
+
+    /// Returns the first 1,000 events of a time range, with positions above the first and up to the second one.
+    pub(crate) async fn events_in_range(
+        &self,
+        connection: &mut dyn Session,
+        positions: (i64, i64),
+        since: OffsetDateTime,
+        before: Option<OffsetDateTime>,
+    ) -> SqlResult<Vec<FlowEvent>> {
+        let (after, up_to) = positions;
+        let query = self
+            .sql
+            .flow_events
+            .query()
+            .bind(after)
+            .bind(up_to)
+            .bind(since)
+            .bind(before);
+        query.all(connection).await
+    }
+
+    /// Returns what the consumers have stored about these messages.
+    pub(crate) async fn receipts(
+        &self,
+        connection: &mut dyn Session,
+        ids: &[Uuid],
+    ) -> SqlResult<Vec<Receipt>> {
+        let query = self.sql.flow_receipts.query().bind(ids);
+        query.all(connection).await
+    }
+
+    /// Returns those of the correlation ids that have a parked or a discarded message.
+    pub(crate) async fn processes_with_parked(
+        &self,
+        connection: &mut dyn Session,
+        ids: &[String],
+    ) -> SqlResult<Vec<String>> {
+        self.sql.flow_parked.query().bind(ids).all(connection).await
+    }
+
+    /// Returns the schema version, the headers and the payload of an event.
+    pub(crate) async fn event_content(
+        &self,
+        connection: &mut dyn Session,
+        event: &FlowEvent,
+    ) -> SqlResult<Option<(i64, Option<String>, String)>> {
+        let query = self.sql.event_content.query().bind(event.due_at.is_some());
+        query.bind(event.position).optional(connection).await
+    }
+
+    /// Returns the consumers with their event types, without ended ones.
+    pub(crate) async fn subscriptions(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<Vec<Subscription>> {
+        self.sql.flow_subscriptions.query().all(connection).await
+    }
+
+    /// Returns the external calls of these messages.
+    pub(crate) async fn calls_of_messages(
+        &self,
+        connection: &mut dyn Session,
+        ids: &[Uuid],
+    ) -> SqlResult<Vec<CallRow>> {
+        let query = self.sql.flow_calls.query().bind(ids);
+        query.all(connection).await
+    }
+}
+
+/// A row of `flow_events.sql`.
+impl FromRow for FlowEvent {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let (position, shard) = (row.read()?, row.read_if_valid());
+        let message_id = MessageId::from_uuid(row.read_if_valid().unwrap_or_default());
+        let event_type = row.read_lossy()?.unwrap_or_default();
+        let (aggregate_type, aggregate_id) = (row.read_lossy()?, row.read_lossy()?);
+        let aggregate = aggregate_type.as_deref().zip(aggregate_id.as_deref());
+        let (correlation_id, causation_id) = (row.read_lossy()?, row.read_lossy()?);
+        let (at, now, due_at): (i64, i64, Option<i64>) = row.read()?;
+        let shard = shard.unwrap_or_else(|| shard_of(aggregate, message_id));
+        Ok(Self {
+            position,
+            shard,
+            message_id,
+            event_type,
+            aggregate_type,
+            aggregate_id,
+            correlation_id,
+            causation_id,
+            occurred_at: time_of_millis(at),
+            due_at: due_at.map(time_of_millis),
+            age: from_millis(now.saturating_sub(due_at.unwrap_or(at)).max(0)),
+            republished_for: row.read_lossy()?,
+            is_discarded: row.read()?,
+        })
+    }
+}
+
+/// A row of `flow_receipts.sql`.
+impl FromRow for Receipt {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            message_id: MessageId::from_uuid(row.read()?),
+            consumer: row.read()?,
+            event_type: row.read()?,
+            key: row.read()?,
+            at: time_of_millis(row.read()?),
+            is_discarded: row.read()?,
+        })
+    }
+}
+
+/// A row of `flow_subscriptions.sql`.
+impl FromRow for Subscription {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            consumer: row.read()?,
+            event_type: row.read()?,
+            registered_at: time_of_millis(row.read()?),
+            group: row.read()?,
+            keys_removed_until: row.read::<Option<_>>()?.map(time_of_millis),
+        })
+    }
+}

@@ -1,0 +1,118 @@
+use uuid::Uuid;
+
+use crate::store::upkeep::migration::creating_sql;
+use crate::store::{MigrationStore, Names, Session, SqlResult, Store};
+
+/// A lease: owner, role, process, health, milliseconds until it ends, and the number of its partitions.
+pub(crate) type InstanceRow = (Uuid, String, String, String, i64, i64);
+/// A shard, its position and its owner.
+pub(crate) type ShardRow = (i16, i64, Option<Uuid>);
+/// A consumer or `None` for the relay, a number of messages, and the milliseconds in which they were finished.
+pub(crate) type RateRow = (Option<String>, i64, i64);
+/// A finding: whether it is critical, its code, the problem and the remedy.
+pub(crate) type FindingRow = (bool, String, String, String);
+/// A table, view or index: its name, and for a table its estimated rows and bytes if they are known.
+pub(crate) type ObjectRow = (String, Option<i64>, Option<i64>);
+
+/// The state of a service and of its database, for operators. No method writes or locks rows.
+impl Store {
+    /// The database's version, and its time in milliseconds since 1970.
+    pub(crate) async fn server_info(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<(String, i64)> {
+        self.sql.server_info.query().one(connection).await
+    }
+
+    /// The number of the newest applied migration.
+    pub(crate) async fn newest_migration(&self, connection: &mut dyn Session) -> SqlResult<i64> {
+        self.sql.migration_newest.query().one(connection).await
+    }
+
+    /// The name under which the service has used its tables.
+    pub(crate) async fn stored_service_name(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<Option<String>> {
+        self.sql.service_name.query().one(connection).await
+    }
+
+    /// The standbys that hold an old snapshot.
+    pub(crate) async fn check_standbys(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<Vec<FindingRow>> {
+        self.sql.check_standbys.query().all(connection).await
+    }
+
+    /// The leases of relays and consumers.
+    pub(crate) async fn list_instances(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<Vec<InstanceRow>> {
+        self.sql.status_instances.query().all(connection).await
+    }
+
+    /// All shards.
+    pub(crate) async fn list_shards(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<Vec<ShardRow>> {
+        self.sql.status_shards.query().all(connection).await
+    }
+
+    /// The messages that were recently published and handled.
+    pub(crate) async fn rates(&self, connection: &mut dyn Session) -> SqlResult<Vec<RateRow>> {
+        self.sql.status_rates.query().all(connection).await
+    }
+
+    /// Checks the server's settings, and the privileges on those `objects` that exist.
+    pub(crate) async fn check_server(
+        &self,
+        connection: &mut dyn Session,
+        objects: &[String],
+    ) -> SqlResult<Vec<FindingRow>> {
+        let query = self
+            .sql
+            .check_server
+            .query()
+            .bind(objects)
+            .bind(self.names.schema());
+        query.all(connection).await
+    }
+
+    /// Returns those `objects` that exist.
+    pub(crate) async fn find_objects(
+        &self,
+        connection: &mut dyn Session,
+        objects: &[String],
+    ) -> SqlResult<Vec<ObjectRow>> {
+        let query = self
+            .sql
+            .check_objects
+            .query()
+            .bind(objects)
+            .bind(self.names.schema());
+        query.all(connection).await
+    }
+}
+
+/// The names of the tables, views and indexes that the migrations create, with the prefix.
+pub(crate) fn created_objects<DB: MigrationStore>(names: &Names) -> Vec<String> {
+    let name = |line: &str| {
+        let is_inline_index =
+            line.starts_with("    INDEX ") || line.starts_with("    UNIQUE INDEX ");
+        if !(line.starts_with("CREATE ") || is_inline_index) || line.starts_with("CREATE TEMP ") {
+            return None;
+        }
+        let mut words = line.split(' ');
+        words.find(|word| ["TABLE", "VIEW", "INDEX"].contains(word))?;
+        let name = words.find(|word| !["IF", "NOT", "EXISTS"].contains(word))?;
+        Some(format!("{}{name}", names.prefix()))
+    };
+    let lines = creating_sql::<DB>().flat_map(str::lines);
+    let mut objects: Vec<_> = lines.filter_map(name).collect();
+    objects.sort_unstable();
+    objects.dedup();
+    objects
+}

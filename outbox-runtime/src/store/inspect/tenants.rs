@@ -1,0 +1,118 @@
+//! The tenants of stored rows, for operators. Other writers can store invalid headers, so SQL does not parse them.
+
+use std::collections::BTreeMap;
+
+use crate::domain::{SCHEDULE_TYPE, Tenants};
+use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::log::stored_message::read_headers;
+use crate::store::upkeep::migration::TENANCY_MIGRATION;
+use crate::store::{Cause, Session, SqlResult, Store, classify};
+
+/// A row of `parked_headers.sql`.
+struct ParkedHeaders {
+    id: i64,
+    consumer: String,
+    aggregate_type: Option<String>,
+    headers: Option<String>,
+}
+
+impl Store {
+    /// The header and the default tenant. `None` if no app has stored them, or if the role can't read them.
+    pub(crate) async fn stored_tenants(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<Option<Tenants>> {
+        let row: SqlResult<Option<(String, _)>> = match self.newest_migration(connection).await {
+            Ok(TENANCY_MIGRATION..) => self.sql.tenancy_read.query().optional(connection).await,
+            other => other.map(|_| None),
+        };
+        let row = match row {
+            Err(error) if classify(&error).cause == Cause::NoPrivilege => None,
+            row => row?,
+        };
+        Ok(row.map(|(header, default)| Tenants {
+            default,
+            ..Tenants::header(header)
+        }))
+    }
+
+    pub(crate) async fn store_tenants(
+        &self,
+        connection: &mut dyn Session,
+        tenants: &Tenants,
+    ) -> SqlResult<()> {
+        if self.newest_migration(connection).await? < TENANCY_MIGRATION {
+            return Ok(());
+        }
+        let query = self.sql.tenancy_store.query().bind(&tenants.header);
+        query.bind(&tenants.default).run(connection).await
+    }
+
+    /// The tenants of those parked messages that have one.
+    pub(crate) async fn parked_tenants(
+        &self,
+        connection: &mut dyn Session,
+        tenants: &Tenants,
+        ids: &[i64],
+    ) -> SqlResult<BTreeMap<i64, String>> {
+        let query = self.sql.parked_headers.query().bind(ids);
+        let rows: Vec<ParkedHeaders> = query.all(connection).await?;
+        Ok(rows
+            .iter()
+            .filter_map(|row| Some((row.id, row.tenant(tenants)?)))
+            .collect())
+    }
+
+    /// The tenants of the oldest and the newest messages in a group of failed lanes.
+    pub(crate) async fn cause_tenants(
+        &self,
+        connection: &mut dyn Session,
+        tenants: &Tenants,
+        (cause, consumer, waits_for): &(i64, String, String),
+    ) -> SqlResult<BTreeMap<i64, String>> {
+        let query = self.sql.parked_cause_ids.query().bind(*cause);
+        let ids: Vec<Option<i64>> = query.bind(consumer).bind(waits_for).all(connection).await?;
+        let ids = Vec::from_iter(ids.into_iter().flatten());
+        self.parked_tenants(connection, tenants, &ids).await
+    }
+
+    /// Lists the schedules that are not declared from a name on, each with the tenant in its headers.
+    pub(crate) async fn recurring_tenants(
+        &self,
+        connection: &mut dyn Session,
+        tenants: &Tenants,
+        from: &str,
+        most: usize,
+    ) -> SqlResult<Vec<(String, Option<String>)>> {
+        let query = self.sql.recurring_headers.query().bind(from).bind(most);
+        let rows: Vec<(String, Option<String>)> = query.all(connection).await?;
+        let tenant = |json: String| Some(tenants.named_in(&read_headers(&json).ok()?)?.to_owned());
+        Ok(rows
+            .into_iter()
+            .map(|(name, headers)| (name, headers.and_then(tenant)))
+            .collect())
+    }
+}
+
+impl ParkedHeaders {
+    fn tenant(&self, tenants: &Tenants) -> Option<String> {
+        let headers = self.headers.as_deref().map(read_headers).transpose();
+        let headers = headers.ok()?.unwrap_or_default();
+        // A tick can be the job of all tenants, and a message without a consumer may have lost its headers.
+        let has_default =
+            !self.consumer.is_empty() && self.aggregate_type.as_deref() != Some(SCHEDULE_TYPE);
+        let default = tenants.default.as_deref().filter(|_| has_default);
+        tenants.named_in(&headers).or(default).map(str::to_owned)
+    }
+}
+
+impl FromRow for ParkedHeaders {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            id: row.read()?,
+            consumer: row.read()?,
+            aggregate_type: row.read_lossy()?,
+            headers: row.read_lossy()?,
+        })
+    }
+}

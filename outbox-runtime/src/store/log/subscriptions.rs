@@ -1,0 +1,343 @@
+//! The positions of the consumer groups that read this outbox. `docs/decisions/database-broker.md` explains them.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use crate::domain::{SHARDS, Shard};
+use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::{Anchor, Session, ShardSet, ShardState, SqlResult, Store, Value};
+
+/// The number of partitions. `subscription_*.sql` have their number of shards too.
+pub(crate) const PARTITIONS: u16 = 16;
+const SHARDS_EACH: i16 = SHARDS as i16 / PARTITIONS as i16;
+
+pub(crate) const fn partition_of(shard: Shard) -> i16 {
+    shard / SHARDS_EACH
+}
+
+pub(crate) fn shards_of(partition: i16) -> ShardSet {
+    (partition * SHARDS_EACH..(partition + 1) * SHARDS_EACH).collect()
+}
+
+/// A consumer group, or one of its consumers that reads the history.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub struct ReaderName {
+    pub(crate) group: String,
+    /// Empty for the group.
+    pub(crate) consumer: String,
+}
+
+impl ReaderName {
+    pub(crate) fn new(group: &str, consumer: &str) -> Self {
+        Self {
+            group: group.to_owned(),
+            consumer: consumer.to_owned(),
+        }
+    }
+}
+
+impl FromRow for ReaderName {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let (group, consumer) = row.read()?;
+        Ok(Self { group, consumer })
+    }
+}
+
+/// A row of `subscription_lock.sql`.
+#[derive(Debug, Clone)]
+pub(crate) struct PartitionRow {
+    pub(crate) partition: i16,
+    pub(crate) epoch: i64,
+    pub(crate) position: i64,
+    pub(crate) has_joined: bool,
+    pub(crate) is_forgotten: bool,
+    /// Identifies the database of the group.
+    pub(crate) inbox: Option<i64>,
+    pub(crate) relay_position: i64,
+    /// Whether events above the position are missing.
+    pub(crate) has_gap: bool,
+}
+
+impl FromRow for PartitionRow {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let (partition, epoch, position) = row.read()?;
+        let (state, inbox, relay_position, has_gap): (String, _, _, _) = row.read()?;
+        Ok(Self {
+            partition,
+            epoch,
+            position,
+            has_joined: state == "joined",
+            is_forgotten: state == "forgotten",
+            inbox,
+            relay_position,
+            has_gap,
+        })
+    }
+}
+
+/// How far an instance has got in a partition.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Progress {
+    pub(crate) partition: i16,
+    pub(crate) epoch: i64,
+    /// The position in the database. If that has a lower one, it has lost a commit.
+    pub(crate) stored: i64,
+    pub(crate) position: i64,
+    /// How long the reader counts as running.
+    pub(crate) active_for: Duration,
+}
+
+/// A row of `subscription_list.sql`: whether it runs, the ids above its position, and their age in milliseconds.
+pub(crate) type ReaderRow = (ReaderName, bool, i64, Option<i64>);
+
+/// Most of these need the migration of the subscriptions.
+impl Store {
+    /// Whether the outbox can have subscriptions.
+    pub(crate) async fn has_subscriptions(&self, connection: &mut dyn Session) -> SqlResult<bool> {
+        let table = Value::Table(&self.names, "outbox_start");
+        self.sql
+            .subscription_exists
+            .query()
+            .bind(table)
+            .one(connection)
+            .await
+    }
+
+    /// Stores where new groups start, unless that is known. Returns `false` if parked events of the relay prevent it.
+    pub(crate) async fn store_start(&self, connection: &mut dyn Session) -> SqlResult<bool> {
+        self.sql.subscription_start.query().one(connection).await
+    }
+
+    /// Records the first event, for [`has_whole_history`](Self::has_whole_history).
+    pub(crate) async fn store_first_id(&self, connection: &mut dyn Session) -> SqlResult<()> {
+        self.sql.subscription_first.query().run(connection).await
+    }
+
+    pub(crate) async fn has_whole_history(&self, connection: &mut dyn Session) -> SqlResult<bool> {
+        self.sql.subscription_complete.query().one(connection).await
+    }
+
+    /// Adds a reader, unless it is known.
+    pub(crate) async fn add_reader(
+        &self,
+        connection: &mut dyn Session,
+        name: &ReaderName,
+    ) -> SqlResult<()> {
+        let query = self.sql.subscription_add.query();
+        query
+            .bind(&name.group)
+            .bind(&name.consumer)
+            .run(connection)
+            .await
+    }
+
+    /// The consumers of a group that read or have read the history, and an empty name for the group.
+    pub(crate) async fn readers_of_group(
+        &self,
+        connection: &mut dyn Session,
+        group: &str,
+    ) -> SqlResult<Vec<String>> {
+        let query = self.sql.subscription_consumers.query();
+        query.bind(group).all(connection).await
+    }
+
+    pub(crate) async fn last_event_id(&self, connection: &mut dyn Session) -> SqlResult<i64> {
+        self.sql.event_last_id.query().one(connection).await
+    }
+
+    pub(crate) async fn lock_partitions(
+        &self,
+        connection: &mut dyn Session,
+        name: &ReaderName,
+        partitions: &[i16],
+    ) -> SqlResult<Vec<PartitionRow>> {
+        let partitions = Value::integers(partitions.iter().copied().map(i64::from));
+        let query = self
+            .sql
+            .subscription_lock
+            .query()
+            .bind(&name.group)
+            .bind(&name.consumer);
+        query.bind(partitions).all(connection).await
+    }
+
+    /// Gives locked partitions their next epoch, and the positions of these rows.
+    pub(crate) async fn claim_subscription(
+        &self,
+        connection: &mut dyn Session,
+        name: &ReaderName,
+        inbox: Option<i64>,
+        active_for: Duration,
+        rows: &[PartitionRow],
+    ) -> SqlResult<()> {
+        let column = |of: fn(&PartitionRow) -> i64| Value::integers(rows.iter().map(of));
+        let rows = Value::Rows(vec![
+            ("partition", column(|row| row.partition.into())),
+            ("position", column(|row| row.position)),
+        ]);
+        let query = self
+            .sql
+            .subscription_claim
+            .query()
+            .bind(&name.group)
+            .bind(&name.consumer);
+        query
+            .bind(inbox)
+            .bind(active_for)
+            .bind(rows)
+            .run(connection)
+            .await
+    }
+
+    /// Stores positions, and returns the partitions that the instance still has. `server` is the
+    /// [`started_at`](crate::store::ServerState::started_at) of their claim.
+    pub(crate) async fn store_progress(
+        &self,
+        connection: &mut dyn Session,
+        name: &ReaderName,
+        anchor: Anchor,
+        server: &str,
+        all: &[Progress],
+    ) -> SqlResult<Vec<i16>> {
+        let column = |of: fn(&Progress) -> i64| Value::integers(all.iter().map(of));
+        let rows = Value::Rows(vec![
+            ("partition", column(|one| one.partition.into())),
+            ("epoch", column(|one| one.epoch)),
+            ("stored", column(|one| one.stored)),
+            ("position", column(|one| one.position)),
+            (
+                "active_for",
+                Value::durations(all.iter().map(|one| one.active_for)),
+            ),
+        ]);
+        let query = self
+            .sql
+            .subscription_advance
+            .query()
+            .bind(&name.group)
+            .bind(&name.consumer);
+        let query = query.bind(Value::Table(&self.names, "outbox_message"));
+        let query = query
+            .bind(anchor.up_to)
+            .bind(anchor.id)
+            .bind(anchor.message_id);
+        query.bind(server).bind(rows).all(connection).await
+    }
+
+    /// Ends the history of a consumer in a partition. If it returns `false`, the transaction must be rolled back.
+    pub(crate) async fn join_group(
+        &self,
+        connection: &mut dyn Session,
+        name: &ReaderName,
+        group_epoch: i64,
+        history: Progress,
+    ) -> SqlResult<bool> {
+        let query = self
+            .sql
+            .subscription_join
+            .query()
+            .bind(&name.group)
+            .bind(&name.consumer);
+        let query = query.bind(i64::from(history.partition)).bind(group_epoch);
+        let query = query.bind(history.epoch).bind(history.position);
+        Ok(query.count_changes(connection).await? == 2)
+    }
+
+    /// Whether the history of a consumer has ended in all partitions.
+    pub(crate) async fn has_joined(
+        &self,
+        connection: &mut dyn Session,
+        name: &ReaderName,
+    ) -> SqlResult<bool> {
+        let query = self
+            .sql
+            .subscription_joined
+            .query()
+            .bind(&name.group)
+            .bind(&name.consumer);
+        Ok(query.one::<i64>(connection).await? == i64::from(PARTITIONS))
+    }
+
+    /// Returns each partition with the lowest position of the groups, and of all readers. `group` selects one.
+    pub(crate) async fn lowest_positions(
+        &self,
+        connection: &mut dyn Session,
+        group: Option<&str>,
+    ) -> SqlResult<Vec<(i16, Option<i64>, i64)>> {
+        self.sql
+            .subscription_lowest
+            .query()
+            .bind(group)
+            .all(connection)
+            .await
+    }
+
+    /// Counts the events above the positions of a group among `most` rows. If there are more rows, it is at least 1.
+    /// `None` for an unknown group.
+    pub(crate) async fn count_unread(
+        &self,
+        connection: &mut dyn Session,
+        group: &str,
+        partition: Option<u16>,
+        event_types: &BTreeSet<String>,
+        most: i64,
+    ) -> SqlResult<Option<u64>> {
+        let query = self
+            .sql
+            .subscription_unread
+            .query()
+            .bind(group)
+            .bind(partition.map(i64::from));
+        let query = query
+            .bind(Value::texts(event_types.iter().map(String::as_str)))
+            .bind(most);
+        let (position, unread, checked): (Option<i64>, i64, i64) = query.one(connection).await?;
+        Ok(position.map(|_| unread.max((checked >= most).into()).unsigned_abs()))
+    }
+
+    /// Ends a consumer that reads the history, or a group, unless it runs. Returns whether there was one.
+    pub(crate) async fn forget_reader(
+        &self,
+        connection: &mut dyn Session,
+        name: &str,
+        can_be_group: bool,
+    ) -> SqlResult<bool> {
+        let query = self
+            .sql
+            .subscription_forget
+            .query()
+            .bind(name)
+            .bind(can_be_group);
+        Ok(self.has_subscriptions(connection).await? && query.count_changes(connection).await? > 0)
+    }
+}
+
+/// These also work without the migration.
+impl Store {
+    pub(crate) async fn readers(&self, connection: &mut dyn Session) -> SqlResult<Vec<ReaderRow>> {
+        match self.has_subscriptions(connection).await? {
+            true => self.sql.subscription_list.query().all(connection).await,
+            false => Ok(Vec::new()),
+        }
+    }
+
+    /// The id up to which no reader needs the events.
+    pub(crate) async fn read_by_all(&self, connection: &mut dyn Session) -> SqlResult<i64> {
+        if !self.has_subscriptions(connection).await? {
+            return Ok(i64::MAX);
+        }
+        let lowest = self.lowest_positions(connection, None).await?;
+        Ok(lowest.iter().map(|one| one.2).min().unwrap_or(i64::MAX))
+    }
+
+    /// The positions with their anchors. Each has its partition instead of a shard.
+    pub(super) async fn subscription_states(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<Vec<(ReaderName, ShardState)>> {
+        match self.has_subscriptions(connection).await? {
+            true => self.sql.subscription_state.query().all(connection).await,
+            false => Ok(Vec::new()),
+        }
+    }
+}

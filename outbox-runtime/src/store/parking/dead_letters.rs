@@ -1,0 +1,424 @@
+use std::future::Future;
+
+use serde::de::DeserializeOwned;
+use time::OffsetDateTime;
+use uuid::Uuid;
+
+use super::message::{
+    FailedAttempt, OpenCall, OperatorAction, OperatorNote, ParkedContent, ParkedId, ParkedMessage,
+};
+use crate::domain::MessageId;
+use crate::store::driver::query::{Query, Statement};
+use crate::store::driver::row::{Column, FromRow, Row, RowReader};
+use crate::store::{
+    CauseId, Criteria, Dialect, NoteRow, ParkedLookup, RELAY, Session, SqlResult, Store,
+    TypedStore, Value,
+};
+
+/// Selects parked messages to read.
+#[derive(Debug, Clone)]
+pub struct ParkedRequest<'a> {
+    /// Maximum number of messages.
+    pub limit: i64,
+    /// Only these ids.
+    pub ids: &'a [i64],
+    /// The criteria of the filter.
+    pub criteria: &'a Criteria,
+}
+
+/// Changes parked messages for operators.
+///
+/// Call `lock_parked`, [`Store::list_parked`] and `change_parked` in one transaction.
+pub trait DeadLetterStore: Dialect {
+    /// Returns the first `most` messages behind each message, as pairs of ids.
+    fn parked_behind(
+        connection: &mut Self::Connection,
+        store: &TypedStore<Self>,
+        ids: &[i64],
+        most: i64,
+    ) -> impl Future<Output = SqlResult<Vec<(i64, i64)>>> + Send;
+
+    /// Locks the lanes of these messages until the transaction ends, so that relays and consumers can't change them.
+    /// Returns the ids of the messages whose lanes could be locked.
+    fn lock_parked(
+        connection: &mut Self::Connection,
+        store: &TypedStore<Self>,
+        ids: &[i64],
+    ) -> impl Future<Output = SqlResult<Vec<i64>>> + Send;
+
+    /// Requeues or discards messages and writes the notes. Returns the number of changed messages.
+    fn change_parked(
+        connection: &mut Self::Connection,
+        store: &TypedStore<Self>,
+        action: OperatorAction,
+        ids: &[i64],
+        note: NoteRow<'_>,
+    ) -> impl Future<Output = SqlResult<u64>> + Send;
+}
+
+/// Parked messages for operators.
+impl Store {
+    /// Reads the database's clock.
+    pub(crate) async fn current_time(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<OffsetDateTime> {
+        self.sql.now.query().one(connection).await
+    }
+
+    /// Returns ascending positions above `after`, each with the id of its message. A lane can be empty. A lookup without
+    /// an index ends at `scan_up_to`.
+    pub(crate) async fn parked_candidates(
+        &self,
+        connection: &mut dyn Session,
+        lookup: ParkedLookup<'_>,
+        after: i64,
+        scan_up_to: i64,
+        limit: i64,
+    ) -> SqlResult<Vec<(i64, Option<i64>)>> {
+        let criteria = lookup.criteria;
+        let query = self
+            .sql
+            .parked_candidates
+            .query()
+            .bind(lookup.name)
+            .bind(after)
+            .bind(limit)
+            .bind(lookup.text)
+            .bind(criteria.message_id.as_ref().map(MessageId::as_uuid))
+            .bind(criteria.cause_id.map(CauseId::number))
+            .bind(criteria.older_than)
+            .bind(criteria.newer_than)
+            .bind(criteria.is_discarded())
+            .bind(scan_up_to);
+        query.all(connection).await
+    }
+
+    /// Returns the id of the message that is `rows` messages after `after`; `None` if there are fewer.
+    pub(crate) async fn parked_window(
+        &self,
+        connection: &mut dyn Session,
+        after: i64,
+        rows: i64,
+    ) -> SqlResult<Option<i64>> {
+        let lookup = ParkedLookup {
+            name: "window",
+            text: None,
+            criteria: &Criteria::default(),
+        };
+        let found = self.parked_candidates(connection, lookup, after, i64::MAX, rows);
+        Ok(found.await?.first().map(|&(id, _)| id))
+    }
+
+    /// Returns the next group of failed lanes. `after` has the first three columns of the previous one.
+    pub(crate) async fn next_cause(
+        &self,
+        connection: &mut dyn Session,
+        after: &(i64, String, String),
+        ceiling: u32,
+    ) -> SqlResult<Option<CauseColumns>> {
+        let (cause, consumer, waits_for) = after;
+        let query = self
+            .sql
+            .parked_next_cause
+            .query()
+            .bind(*cause)
+            .bind(consumer)
+            .bind(waits_for)
+            .bind(ceiling);
+        query.optional(connection).await
+    }
+
+    /// Returns the first and the last failure of a group of failed lanes.
+    pub(crate) async fn cause_times(
+        &self,
+        connection: &mut dyn Session,
+        (cause, consumer, waits_for): &(i64, String, String),
+    ) -> SqlResult<(Option<OffsetDateTime>, Option<OffsetDateTime>)> {
+        let query = self.sql.parked_cause_times.query().bind(*cause);
+        query.bind(consumer).bind(waits_for).one(connection).await
+    }
+
+    /// Returns the last note of each run, newest first.
+    pub(crate) async fn audit_runs(
+        &self,
+        connection: &mut dyn Session,
+        since: OffsetDateTime,
+        operator: Option<&str>,
+        limit: u32,
+    ) -> SqlResult<Vec<RunColumns>> {
+        let query = self
+            .sql
+            .audit_runs
+            .query()
+            .bind(since)
+            .bind(operator)
+            .bind(limit);
+        query.all(connection).await
+    }
+
+    /// Counts the first notes of a run by consumer and event type.
+    pub(crate) async fn audit_subjects(
+        &self,
+        connection: &mut dyn Session,
+        run: Uuid,
+        ceiling: u32,
+    ) -> SqlResult<Vec<(String, String, i64)>> {
+        let query = self.sql.audit_subjects.query().bind(run).bind(ceiling);
+        let subjects: Vec<Subject> = query.all(connection).await?;
+        Ok(subjects.into_iter().map(|subject| subject.0).collect())
+    }
+
+    /// Returns id, name and idempotency key of the calls that a run has settled.
+    pub(crate) async fn audit_calls(
+        &self,
+        connection: &mut dyn Session,
+        run: Uuid,
+    ) -> SqlResult<Vec<(i64, String, String)>> {
+        self.sql.audit_calls.query().bind(run).all(connection).await
+    }
+
+    /// Returns the kind and the text of the names in recent rows.
+    pub(crate) async fn recent_names(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<Vec<(String, String)>> {
+        let names: Vec<RecentName> = self.sql.recent_names.query().all(connection).await?;
+        Ok(names.into_iter().map(|name| (name.0, name.1)).collect())
+    }
+
+    /// Returns parked and discarded messages, ordered by id, without their tenants.
+    pub(crate) async fn list_parked(
+        &self,
+        connection: &mut dyn Session,
+        request: &ParkedRequest<'_>,
+    ) -> SqlResult<Vec<ParkedMessage>> {
+        request.query(&self.sql.parked_list).all(connection).await
+    }
+
+    /// The id of each listed message, whether it is discarded, and its last error.
+    pub(crate) async fn parked_errors(
+        &self,
+        connection: &mut dyn Session,
+        request: &ParkedRequest<'_>,
+    ) -> SqlResult<Vec<(i64, bool, Option<String>)>> {
+        let errors = self.sql.parked_errors.around(&self.sql.parked_list);
+        request.query(&errors).all(connection).await
+    }
+
+    /// Counts parked and discarded messages.
+    pub(crate) async fn count_parked(
+        &self,
+        connection: &mut dyn Session,
+        request: &ParkedRequest<'_>,
+    ) -> SqlResult<i64> {
+        let count = self.sql.count_rows.around(&self.sql.parked_list);
+        request.query(&count).one(connection).await
+    }
+
+    /// The id of the relay's message for an event of the outbox.
+    pub(crate) async fn parked_event(
+        &self,
+        connection: &mut dyn Session,
+        log_id: i64,
+    ) -> SqlResult<Option<i64>> {
+        let query = self.sql.parked_of_event.query().bind(log_id);
+        query.optional(connection).await
+    }
+
+    /// Returns the columns that [`list_parked`](Self::list_parked) leaves out.
+    pub(crate) async fn parked_content(
+        &self,
+        connection: &mut dyn Session,
+        id: ParkedId,
+    ) -> SqlResult<Option<ParkedContent>> {
+        let query = self.sql.parked_content.query().bind(id.number());
+        query.optional(connection).await
+    }
+
+    /// Returns the stored failed attempts, oldest first.
+    pub(crate) async fn parked_attempts(
+        &self,
+        connection: &mut dyn Session,
+        id: ParkedId,
+    ) -> SqlResult<Vec<FailedAttempt>> {
+        let query = self.sql.parked_attempts.query().bind(id.number());
+        query.all(connection).await
+    }
+
+    /// Returns the newest notes about a message, newest first.
+    pub(crate) async fn parked_notes(
+        &self,
+        connection: &mut dyn Session,
+        message: &ParkedMessage,
+        most: i64,
+    ) -> SqlResult<Vec<OperatorNote>> {
+        let query = self
+            .sql
+            .parked_notes
+            .query()
+            .bind(message.message_id.as_uuid())
+            .bind(message.consumer.as_deref().unwrap_or(RELAY))
+            .bind(most);
+        query.all(connection).await
+    }
+}
+
+impl ParkedRequest<'_> {
+    /// Binds the arguments of `parked_list.sql`.
+    fn query<'a>(&'a self, statement: &'a Statement) -> Query<'a> {
+        let criteria = self.criteria;
+        statement
+            .query()
+            .bind(self.ids)
+            .bind(criteria.as_of)
+            .bind(self.limit)
+            .bind(Value::texts(
+                criteria.states.iter().map(|state| state.as_str()),
+            ))
+            .bind(criteria.cause_id.map(CauseId::number))
+            .bind(&criteria.event_type)
+            .bind(&criteria.aggregate_type)
+            .bind(&criteria.aggregate_id)
+            .bind(&criteria.consumer)
+            .bind(&criteria.correlation_id)
+            .bind(criteria.message_id.as_ref().map(MessageId::as_uuid))
+            .bind(criteria.older_than)
+            .bind(criteria.newer_than)
+            .bind(&criteria.cause)
+            .bind(criteria.is_of_relay)
+    }
+}
+
+/// A row of `parked_list.sql`.
+impl FromRow for ParkedMessage {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            id: ParkedId::new(row.read()?),
+            consumer: row.read()?,
+            state: read_name(row)?,
+            attempts: u32::try_from(row.read::<i64>()?).unwrap_or_default(),
+            parked_at: row.read()?,
+            failing_since: row.read()?,
+            next_attempt_at: row.read()?,
+            discarded_at: row.read()?,
+            last_cause: row.read()?,
+            message_id: MessageId::from_uuid(row.read_if_valid().unwrap_or_default()),
+            event_type: row.read_lossy()?.unwrap_or_default(),
+            schema_version: row.read()?,
+            aggregate_type: row.read_lossy()?,
+            aggregate_id: row.read_lossy()?,
+            sequence: row.read()?,
+            correlation_id: row.read_lossy()?,
+            tenant: None,
+            producer: row.read_lossy()?,
+            occurred_at: read_exact_time(row)?,
+            payload_bytes: row.read::<i64>()?.unsigned_abs(),
+            waits_behind: row.read::<Option<_>>()?.map(ParkedId::new),
+            behind: row.read::<i64>()?.unsigned_abs(),
+            is_settled: row.read()?,
+            waits_for_program: row.read()?,
+            cause_id: row.read::<Option<_>>()?.map(CauseId),
+            call: row.read()?,
+        })
+    }
+}
+
+impl Column for OpenCall {
+    fn get(row: &dyn Row, column: usize) -> SqlResult<Self> {
+        Ok(match row.integer(column)? {
+            id @ ..0 => Self::Settled(id.saturating_neg()),
+            id => Self::Unknown(id),
+        })
+    }
+}
+
+/// Reads a time that may be invalid, and the fraction of its second in nanoseconds.
+fn read_exact_time(row: &mut RowReader<'_>) -> SqlResult<Option<OffsetDateTime>> {
+    let time: Option<OffsetDateTime> = row.read_if_valid();
+    let nanos: Option<i64> = row.read()?;
+    let exact = || time?.replace_nanosecond(nanos?.try_into().ok()?).ok();
+    Ok(exact().or(time))
+}
+
+/// Reads a state or an action by its name.
+fn read_name<T: DeserializeOwned>(row: &mut RowReader<'_>) -> SqlResult<T> {
+    let name: String = row.read()?;
+    serde_json::from_value(name.into()).map_err(|error| sqlx::Error::Decode(error.into()))
+}
+
+/// A row of `parked_content.sql`.
+impl FromRow for ParkedContent {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            causation_id: row.read_lossy()?,
+            traceparent: row.read_lossy()?,
+            tracestate: row.read_lossy()?,
+            headers: row.read_lossy()?,
+            business_key: row.read_lossy()?,
+            idempotency_key: row.read_lossy()?,
+            payload: row.read_lossy()?.unwrap_or_default(),
+        })
+    }
+}
+
+/// The columns of `parked_next_cause.sql`.
+type CauseColumns = (i64, String, String, i64, i64, Example);
+
+/// The error and the call of a cause's example.
+type Example = (Option<String>, Option<OpenCall>);
+
+/// The columns of `audit_runs.sql`.
+type RunColumns = (Uuid, OffsetDateTime, String, String, String, Option<String>);
+
+/// A row of `audit_subjects.sql`: consumer, event type and number of notes.
+struct Subject((String, String, i64));
+
+impl FromRow for Subject {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let (consumer, event_type) = (row.read()?, row.read_lossy()?);
+        Ok(Self((
+            consumer,
+            event_type.unwrap_or_default(),
+            row.read()?,
+        )))
+    }
+}
+
+/// A row of `recent_names.sql`.
+struct RecentName(String, String);
+
+impl FromRow for RecentName {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self(row.read()?, row.read_lossy()?.unwrap_or_default()))
+    }
+}
+
+/// A row of `parked_attempts.sql`.
+impl FromRow for FailedAttempt {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            attempt: u32::try_from(row.read::<i64>()?).unwrap_or_default(),
+            failed_at: row.read()?,
+            cause: row.read()?,
+        })
+    }
+}
+
+/// A row of `parked_notes.sql`.
+impl FromRow for OperatorNote {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let (run, action, parked_id) = (row.read()?, read_name(row)?, ParkedId::new(row.read()?));
+        #[allow(deprecated)]
+        Ok(Self {
+            run,
+            action,
+            parked_id,
+            act: action,
+            letter: parked_id,
+            operator: row.read()?,
+            reason: row.read()?,
+            noted_at: row.read()?,
+        })
+    }
+}

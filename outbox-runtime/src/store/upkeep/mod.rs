@@ -1,0 +1,9 @@
+//! Migrations, leases, retention and the settings of a service.
+
+pub(super) mod admin;
+pub(super) mod lease;
+pub(super) mod migration;
+pub(super) mod retention;
+pub(super) mod settings;
+#[cfg(feature = "testing")]
+pub(super) mod testing;

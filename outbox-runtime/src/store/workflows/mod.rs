@@ -1,0 +1,10 @@
+//! Work that outlasts a transaction: external calls, sagas, scheduled and recurring events, and idempotent requests.
+
+pub(super) mod calls;
+pub(super) mod recurring;
+pub(super) mod requests;
+pub(super) mod saga_backlog;
+pub(super) mod saga_row;
+pub(super) mod sagas;
+pub(super) mod schedule;
+mod ticks;

@@ -1,0 +1,60 @@
+//! The keys and answers of `begin_once`. The answer is written with the batch of the commit.
+
+use uuid::Uuid;
+
+use crate::store::{Session, SqlResult, Store, Value};
+
+/// The table. Its migration is optional, so it can be missing.
+const REQUEST_TABLE: &str = "outbox_request";
+
+/// What identifies a request in the database.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct RequestRow {
+    /// The hash of the operation, the caller and the key.
+    pub(crate) id: Uuid,
+    /// The hash of these and the body.
+    pub(crate) fingerprint: Uuid,
+    pub(crate) operation: &'static str,
+}
+
+/// The answer to a claimed request.
+pub(crate) struct AnswerRow {
+    pub(crate) request: RequestRow,
+    pub(crate) json: String,
+}
+
+/// Requests.
+impl Store {
+    /// Inserts a request without an answer. Returns `false` if it exists or is being inserted; the caller must then roll
+    /// back.
+    pub(crate) async fn claim_request(
+        &self,
+        connection: &mut dyn Session,
+        request: RequestRow,
+    ) -> SqlResult<bool> {
+        let query = self
+            .sql
+            .request_claim
+            .query()
+            .bind(request.id)
+            .bind(request.fingerprint)
+            .bind(request.operation);
+        query.has_rows(connection).await
+    }
+
+    /// The fingerprint and the answer of a request.
+    pub(crate) async fn read_request(
+        &self,
+        connection: &mut dyn Session,
+        id: Uuid,
+    ) -> SqlResult<Option<(Uuid, String)>> {
+        let query = self.sql.request_read.query().bind(id);
+        query.optional(connection).await
+    }
+
+    pub(crate) async fn has_request_table(&self, connection: &mut dyn Session) -> SqlResult<bool> {
+        let table = Value::Table(&self.names, REQUEST_TABLE);
+        let query = self.sql.migration_columns.query().bind(table);
+        query.has_rows(connection).await
+    }
+}

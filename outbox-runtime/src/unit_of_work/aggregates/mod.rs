@@ -1,0 +1,9 @@
+//! Loading and saving aggregates.
+
+mod find_all;
+mod hidden_rows;
+pub(super) mod load;
+mod next_id;
+mod save;
+mod tables;
+pub(super) mod update;

@@ -1,0 +1,257 @@
+use crate::domain::{Aggregate, CommitFlag};
+use crate::store::{Backend, Change, ConflictMark, Error, RowLock, Stores};
+use crate::telemetry::spans::log_parent;
+use crate::unit_of_work::work::UnitOfWork;
+
+/// Saving aggregates.
+impl<DB: Backend> UnitOfWork<'_, DB> {
+    /// Stages a new aggregate and the events that it raised.
+    ///
+    /// # Errors
+    /// [`Error::AlreadyExists`] if the aggregate was loaded or saved before, and the errors of
+    /// [`save`](Self::save). If another aggregate has the same id, the commit returns
+    /// [`Error::AlreadyExists`].
+    ///
+    /// # Cancel safety
+    /// See [`UnitOfWork`].
+    pub async fn add<A: Aggregate>(&mut self, aggregate: &mut A) -> Result<(), Error>
+    where
+        DB: Stores<A>,
+    {
+        self.require_current(aggregate).await?;
+        if aggregate.root().version() != 0 || Self::is_loaded(aggregate) {
+            return Err(Error::AlreadyExists {
+                aggregate_type: A::TYPE,
+                aggregate_id: aggregate.id().to_string(),
+            });
+        }
+        Self::warn_about_placeholder_id(aggregate);
+        self.write(aggregate, Change::Insert).await
+    }
+
+    /// Stages the changed columns and children of an aggregate, and the events that it raised.
+    ///
+    /// You can change the aggregate and save it again in the same unit of work. If the unit of work is not
+    /// committed, load the aggregate again: otherwise, the next save returns [`Error::NotCommitted`].
+    ///
+    /// # Errors
+    /// [`Error::NotStored`] for a new aggregate, [`Error::NotCommitted`] for an aggregate from a transaction
+    /// that was not committed, [`Error::IdChanged`] if its id has changed, [`Error::Encode`], [`Error::Key`] or
+    /// [`Error::Column`] if a value can't be written, [`Error::Unstorable`] if it could not be read back,
+    /// [`Error::Mapping`] if two children have the same id, or if an entity from another aggregate would lose data.
+    ///
+    /// A later operation or the commit returns [`Error::VersionConflict`] if another unit of work has changed the
+    /// aggregate, [`Error::LoadedTwice`] if this one has saved another copy of it, and [`Error::SeveralRows`] if its id
+    /// is not unique in its table.
+    ///
+    /// # Cancel safety
+    /// See [`UnitOfWork`].
+    pub async fn save<A: Aggregate>(&mut self, aggregate: &mut A) -> Result<(), Error>
+    where
+        DB: Stores<A>,
+    {
+        self.require_stored(aggregate).await?;
+        self.write(aggregate, Change::Update).await
+    }
+
+    /// Stages the deletion of an aggregate with its children, and the events that it raised.
+    ///
+    /// With `#[aggregate(archive = "..")]`, it saves the aggregate and marks it as removed.
+    ///
+    /// # Errors
+    /// The errors of [`save`](Self::save).
+    ///
+    /// # Cancel safety
+    /// See [`UnitOfWork`].
+    pub async fn remove<A: Aggregate>(&mut self, aggregate: &mut A) -> Result<(), Error>
+    where
+        DB: Stores<A>,
+    {
+        self.require_stored(aggregate).await?;
+        self.write(aggregate, Change::Delete).await
+    }
+
+    async fn write<A: Aggregate>(&mut self, aggregate: &mut A, change: Change) -> Result<(), Error>
+    where
+        DB: Stores<A>,
+    {
+        let aggregate_id = aggregate.id().to_string();
+        let stored_id = aggregate.root().stored_id();
+        if let Some(stored_id) = stored_id.filter(|id| *id != aggregate_id) {
+            return Err(Error::IdChanged {
+                aggregate_type: A::TYPE,
+                stored_id: stored_id.to_owned(),
+                aggregate_id,
+            });
+        }
+        let table = <DB as Stores<A>>::table();
+        let mapped = table.is_some();
+        if !mapped || self.stage.is_full() || self.stage.contains::<A>(&aggregate_id) {
+            // A statement can write each row only once, and `CustomPersistence` must see earlier changes.
+            self.flush().await?;
+        }
+        let facts = match table.map(|table| self.outbox.inner.store.facts.get(table).ok_or(table)) {
+            Some(Err(table)) => Some(Box::pin(self.read_facts(table)).await?),
+            known => known.and_then(Result::ok),
+        };
+        if let Some(facts) = facts
+            .as_ref()
+            .filter(|facts| facts.lacks_fingerprints::<DB, A>(aggregate))
+        {
+            let ids = std::slice::from_ref(aggregate.id());
+            if let Some(loaded) = Box::pin(self.load::<A>(ids, RowLock::None)).await?.first() {
+                facts.add_fingerprints::<DB>(aggregate.root_mut(), loaded.root());
+            }
+        }
+        self.step.begin()?;
+        if let Some((member, table)) = self.session.member().zip(table) {
+            member.reserve(table, aggregate_id.clone()).await;
+        }
+        self.step.tracker.changed(A::TYPE);
+        let flag = self.flag();
+        aggregate.root_mut().depend_on(flag);
+        let expected_version = aggregate.root().version();
+        for (sequence, event) in aggregate.root_mut().stage() {
+            let owner = (A::TYPE, aggregate_id.clone(), sequence);
+            self.stage.event(event.as_ref(), Some(owner))?;
+        }
+        self.stage.watch(aggregate, true);
+        match facts {
+            Some(facts) => self.stage.row(
+                self.session.member(),
+                &facts,
+                aggregate,
+                change,
+                expected_version,
+            )?,
+            None => {
+                let written = self.write_now(aggregate, change, expected_version).await;
+                written.inspect_err(crate::unit_of_work::forgotten::note_error)?;
+            }
+        }
+        self.step.finish();
+        if self.is_joined && !mapped {
+            self.flush().await?;
+        }
+        Ok(())
+    }
+
+    async fn write_now<A: Aggregate>(
+        &mut self,
+        aggregate: &A,
+        change: Change,
+        expected_version: i64,
+    ) -> Result<(), Error>
+    where
+        DB: Stores<A>,
+    {
+        self.check_transaction().await?;
+        self.needs_check = true;
+        let connection = self.session.writer(&self.outbox).await?;
+        let written = <DB as Stores<A>>::write_now(aggregate, change, expected_version, connection)
+            .await
+            .map_err(Error::database("writing an aggregate"))
+            .map_err(|error| self.explain(error))?;
+        if written {
+            return Ok(());
+        }
+        Err(match change {
+            Change::Insert => self.not_inserted(aggregate).await?,
+            Change::Update | Change::Delete => self.explain(Error::VersionConflict {
+                aggregate_type: A::TYPE,
+                aggregate_id: aggregate.id().to_string(),
+                expected_version,
+                mark: ConflictMark,
+            }),
+        })
+    }
+
+    /// Finds out why `CustomPersistence::insert` inserted nothing.
+    async fn not_inserted<A: Aggregate>(&mut self, aggregate: &A) -> Result<Error, Error>
+    where
+        DB: Stores<A>,
+    {
+        let lock = match self.may_keep_snapshot() {
+            true => RowLock::ForUpdate,
+            false => RowLock::None,
+        };
+        let connection = self.session.writer(&self.outbox).await?;
+        let ids = std::slice::from_ref(aggregate.id());
+        let found = <DB as Stores<A>>::load(connection, ids, lock)
+            .await
+            .map_err(Error::database("loading an aggregate"))?;
+        let (aggregate_type, aggregate_id) = (A::TYPE, aggregate.id().to_string());
+        Ok(match found.is_empty() {
+            true => Error::NotInserted {
+                aggregate_type,
+                aggregate_id,
+            },
+            false => Error::AlreadyExists {
+                aggregate_type,
+                aggregate_id,
+            },
+        })
+    }
+
+    /// Other frameworks replace an id of 0 when they insert. It is not refused, because a sequence can start at 0.
+    fn warn_about_placeholder_id<A: Aggregate>(aggregate: &A)
+    where
+        DB: Stores<A>,
+    {
+        let table = <DB as Stores<A>>::table();
+        if table.is_some_and(|table| table.root.id_source.is_some())
+            && aggregate.id().to_string() == "0"
+        {
+            tracing::warn!(
+                parent: log_parent(),
+                "a new {} has the id 0, which the database does not replace; take its id from `next_id`",
+                A::TYPE
+            );
+        }
+    }
+
+    /// Whether the aggregate comes from its table. Other frameworks begin with version 0, like a new aggregate.
+    fn is_loaded<A: Aggregate>(aggregate: &A) -> bool
+    where
+        DB: Stores<A>,
+    {
+        aggregate.root().stored_id().is_some() && <DB as Stores<A>>::table().is_some()
+    }
+
+    async fn require_stored<A: Aggregate>(&mut self, aggregate: &A) -> Result<(), Error>
+    where
+        DB: Stores<A>,
+    {
+        self.require_current(aggregate).await?;
+        if aggregate.root().version() > 0 || Self::is_loaded(aggregate) {
+            return Ok(());
+        }
+        Err(Error::NotStored {
+            aggregate_type: A::TYPE,
+            aggregate_id: aggregate.id().to_string(),
+        })
+    }
+
+    /// Rejects an aggregate from a transaction that was not committed. Another unit of work may have stored
+    /// the same version with other changes.
+    async fn require_current<A: Aggregate>(&mut self, aggregate: &A) -> Result<(), Error> {
+        if aggregate.root().is_current(&self.flags) {
+            return Ok(());
+        }
+        if self.is_joined && aggregate.root().is_current(&self.joined_before().await?) {
+            return Ok(());
+        }
+        Err(Error::NotCommitted {
+            aggregate_type: A::TYPE,
+            aggregate_id: aggregate.id().to_string(),
+        })
+    }
+
+    /// The flag for the current changes.
+    pub(in crate::unit_of_work) fn flag(&mut self) -> CommitFlag {
+        if self.flags.is_empty() {
+            self.flags.push(CommitFlag::default());
+        }
+        self.flags.last().cloned().unwrap_or_default()
+    }
+}

@@ -1,0 +1,72 @@
+//! The definitions of the tables of aggregates.
+
+use std::sync::Arc;
+
+use crate::domain::Aggregate;
+use crate::store::{Backend, ColumnTypes, Error, Facts, Stores, TableMapping, create_statements};
+use crate::unit_of_work::outbox::Outbox;
+use crate::unit_of_work::transaction::access::{Link, Session};
+use crate::unit_of_work::work::UnitOfWork;
+
+const READING: &str = "reading the tables of an aggregate";
+
+impl<DB: Backend> Outbox<DB> {
+    /// The `CREATE` statements for the tables of an aggregate, with their keys and indexes.
+    ///
+    /// Copy them into a migration, or run them in a test. The runtime never changes your tables. The text is empty with
+    /// `persistence = custom`.
+    ///
+    /// ```
+    /// # use outbox_runtime::prelude::*;
+    /// # #[aggregate] pub struct Order { id: i64, root: AggregateRoot }
+    /// fn print_tables<DB: Stores<Order>>(outbox: &Outbox<DB>) {
+    ///     println!("{}", outbox.table_sql::<Order>());
+    /// }
+    /// ```
+    pub fn table_sql<A: Aggregate>(&self) -> String
+    where
+        DB: Stores<A>,
+    {
+        let mut types = ColumnTypes::default();
+        DB::__column_types(&mut types);
+        let statements = <DB as Stores<A>>::table().map(|table| create_statements(table, &types));
+        statements.unwrap_or_default().join("\n")
+    }
+}
+
+impl<DB: Backend> UnitOfWork<'_, DB> {
+    /// Reads the catalog. It keeps no connection that the unit of work did not have.
+    pub(super) async fn read_facts(
+        &mut self,
+        table: &'static TableMapping,
+    ) -> Result<Arc<Facts>, Error> {
+        self.step.begin()?;
+        if let Some(member) = self.session.member() {
+            let facts = member.facts(table).await;
+            self.step.finish();
+            return Ok(facts);
+        }
+        let (outbox, is_joined) = (&self.outbox, self.is_joined);
+        let mut temporary = Session::new(Link::Idle);
+        let session = match self.session.link {
+            Link::Idle if !self.session.in_transaction() => &mut temporary,
+            _ => &mut self.session,
+        };
+        let connection = session.reader(outbox).await?;
+        let read = async {
+            if is_joined {
+                DB::take_write_lock(connection, outbox.names()).await?;
+            }
+            outbox.inner.store.facts.read::<DB>(connection, table).await
+        };
+        let facts = outbox
+            .inner
+            .unless_lost(READING, async {
+                read.await.map_err(Error::database(READING))
+            })
+            .await;
+        let facts = facts.map_err(|error| self.explain(error))?;
+        self.step.finish();
+        Ok(facts)
+    }
+}

@@ -1,0 +1,135 @@
+use crate::domain::Tenants;
+use crate::service::{Connection, WriteTransaction};
+use crate::store::{Backend, Begin, Error};
+use crate::unit_of_work::group::Member;
+use crate::unit_of_work::outbox::Outbox;
+
+/// The access of a unit of work to the database.
+pub(crate) struct Session<'a, DB: Backend> {
+    pub(in crate::unit_of_work) link: Link<'a, DB>,
+    /// The name and the value of the tenant's setting, until the transaction has it.
+    setting: Option<(&'static str, Option<String>)>,
+    /// Whether the unit of work has asked for the connection.
+    pub(in crate::unit_of_work) is_used: bool,
+    /// The kind of transaction that it begins.
+    pub(in crate::unit_of_work) begin: Begin,
+}
+
+/// The connection of a session.
+pub(crate) enum Link<'a, DB: Backend> {
+    /// No connection.
+    Idle,
+    /// A connection for reading, without a transaction.
+    Reading(Connection),
+    /// The unit of work's own transaction.
+    Transaction(WriteTransaction),
+    /// The user's transaction, which the unit of work has joined.
+    Joined(&'a mut DB::Connection),
+    /// The transaction of a group, whose connection only the host can use.
+    Group(Member<DB>),
+}
+
+impl<'a, DB: Backend> Session<'a, DB> {
+    pub(in crate::unit_of_work) const fn new(link: Link<'a, DB>) -> Self {
+        Self {
+            link,
+            setting: None,
+            is_used: false,
+            begin: Begin::Work,
+        }
+    }
+
+    /// Sets the tenant before the first statement. Without one, it removes that of an earlier unit of work in the
+    /// transaction.
+    pub(in crate::unit_of_work) fn use_tenant(
+        &mut self,
+        tenants: &'static Tenants,
+        tenant: Option<&str>,
+    ) {
+        let has_other = match &self.link {
+            Link::Transaction(transaction) => transaction.has_setting,
+            Link::Joined(_) | Link::Group(_) => true,
+            Link::Idle | Link::Reading(_) => false,
+        };
+        self.setting = tenants
+            .setting_for(tenant)
+            .filter(|_| tenant.is_some() || has_other);
+    }
+
+    /// Its group, unless it needs the setting of another tenant.
+    pub(in crate::unit_of_work) const fn member(&self) -> Option<&Member<DB>> {
+        match (&self.link, &self.setting) {
+            (Link::Group(member), None) => Some(member),
+            _ => None,
+        }
+    }
+
+    /// A connection for reading.
+    pub(crate) async fn reader(
+        &mut self,
+        outbox: &Outbox<DB>,
+    ) -> Result<&mut DB::Connection, Error> {
+        if self.setting.is_some() || self.member().is_some() {
+            return Box::pin(self.writer(outbox)).await;
+        }
+        if let Link::Idle = self.link {
+            self.link = Link::Reading(outbox.inner.acquire().await?);
+        }
+        self.connection()
+    }
+
+    /// The connection of the transaction. It begins the transaction if necessary.
+    pub(crate) async fn writer(
+        &mut self,
+        outbox: &Outbox<DB>,
+    ) -> Result<&mut DB::Connection, Error> {
+        if let Link::Group(member) = &self.link {
+            return member.leave().await;
+        }
+        if let Link::Idle | Link::Reading(_) = self.link {
+            // Return the connection before the transaction acquires one, so that a pool with one
+            // connection is enough.
+            self.link = Link::Idle;
+            self.link = Link::Transaction(outbox.inner.begin_with(self.begin).await?);
+        }
+        if let Some((name, value)) = self.setting.clone() {
+            if let Link::Transaction(transaction) = &mut self.link {
+                transaction.has_setting = true;
+            }
+            let set = DB::set_local(self.connection()?, name, value.as_deref());
+            Box::pin(set)
+                .await
+                .map_err(Error::database("setting the tenant"))?;
+            self.setting = None;
+        }
+        self.connection()
+    }
+
+    /// Waits until the connection that the session has or acquires next is found dead.
+    pub(in crate::unit_of_work) fn lost<'o>(
+        &self,
+        outbox: &'o Outbox<DB>,
+    ) -> impl Future<Output = ()> + use<'o, DB> {
+        let pool = &outbox.inner.pool_state;
+        pool.lost(match &self.link {
+            Link::Reading(connection) => connection.generation,
+            Link::Transaction(transaction) => transaction.generation(),
+            Link::Idle | Link::Joined(_) | Link::Group(_) => pool.generation(),
+        })
+    }
+
+    /// Whether its statements run in a transaction. A setting needs one.
+    pub(crate) fn in_transaction(&self) -> bool {
+        self.setting.is_some() || !matches!(self.link, Link::Idle | Link::Reading(_))
+    }
+
+    fn connection(&mut self) -> Result<&mut DB::Connection, Error> {
+        self.is_used = true;
+        match &mut self.link {
+            Link::Idle | Link::Group(_) => Err(Error::MustRollBack),
+            Link::Reading(connection) => Ok(connection.typed::<DB>()?),
+            Link::Transaction(transaction) => Ok(transaction.connection().typed::<DB>()?),
+            Link::Joined(connection) => Ok(connection),
+        }
+    }
+}

@@ -51,7 +51,7 @@ impl Circuit {
 
 /// The kind of a call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Permit {
+pub(crate) enum CallKind {
     Ordinary,
     /// The only call of an open circuit. It has no message that waits for a retry, so it may succeed although the others
     /// failed.
@@ -103,14 +103,14 @@ impl CircuitBreaker {
     }
 
     /// The kind of the next call, if it may start. `running_calls` is the number of running calls.
-    pub(crate) fn permit(&self, now: Instant, running_calls: usize) -> Option<Permit> {
+    pub(crate) fn allowed_call(&self, now: Instant, running_calls: usize) -> Option<CallKind> {
         match self.circuit {
-            Circuit::Closed => Some(Permit::Ordinary),
+            Circuit::Closed => Some(CallKind::Ordinary),
             // Only one at a time, so that a broker that starts gets a single call.
             Circuit::Open { next_probe, .. } if running_calls == 0 => {
                 match next_probe <= now.into_std() {
-                    true => Some(Permit::Probe),
-                    false => Some(Permit::NewMessages),
+                    true => Some(CallKind::Probe),
+                    false => Some(CallKind::NewMessages),
                 }
             }
             Circuit::Open { .. } | Circuit::HalfOpen { .. } => None,
@@ -118,8 +118,8 @@ impl CircuitBreaker {
     }
 
     /// A call starts.
-    pub(crate) fn began(&mut self, permit: Permit) {
-        if let (Permit::Probe, Circuit::Open { since, .. }) = (permit, self.circuit) {
+    pub(crate) fn began(&mut self, kind: CallKind) {
+        if let (CallKind::Probe, Circuit::Open { since, .. }) = (kind, self.circuit) {
             self.circuit = Circuit::HalfOpen { since };
         }
     }
@@ -127,7 +127,7 @@ impl CircuitBreaker {
     /// A call finished.
     pub(crate) fn ended(
         &mut self,
-        permit: Permit,
+        kind: CallKind,
         outcome: Outcome,
         now: Instant,
     ) -> Option<Change> {
@@ -151,7 +151,7 @@ impl CircuitBreaker {
                 };
                 Some(Change::Opened)
             }
-            (Circuit::HalfOpen { since }, Outcome::Failed { .. }) if permit == Permit::Probe => {
+            (Circuit::HalfOpen { since }, Outcome::Failed { .. }) if kind == CallKind::Probe => {
                 self.failures = self.failures.saturating_add(1);
                 self.circuit = Circuit::Open {
                     since,
@@ -160,7 +160,7 @@ impl CircuitBreaker {
                 Some(Change::StaysOpen)
             }
             // The probe was inconclusive, so the next call is a probe again.
-            (Circuit::HalfOpen { since }, Outcome::Unclear) if permit == Permit::Probe => {
+            (Circuit::HalfOpen { since }, Outcome::Unclear) if kind == CallKind::Probe => {
                 self.circuit = Circuit::Open {
                     since,
                     next_probe: now,

@@ -13,7 +13,7 @@ use super::parking::Parking;
 use super::positions::{Positions, StoredPositions};
 use super::publishing::item::{Attempts, Item, Key};
 use super::publishing::{PublishCallResult, Publishing};
-use super::restore_check::HistoryCheck;
+use super::restore_check::RestoreCheck;
 use super::source::Source;
 use super::source::in_process::Subscribers;
 use crate::broker::Publisher;
@@ -45,7 +45,7 @@ pub(super) struct Engine {
     publishing: Publishing,
     parking: Parking,
     positions: Positions,
-    history: HistoryCheck,
+    restore: RestoreCheck,
 }
 
 impl Engine {
@@ -68,7 +68,7 @@ impl Engine {
             publishing: Publishing::new(publisher, &context),
             parking: Parking::new(&service.signals),
             positions: Positions::new(),
-            history: HistoryCheck::new(),
+            restore: RestoreCheck::new(),
             context,
         }
     }
@@ -116,9 +116,9 @@ impl Engine {
     /// # Cancel safety
     /// The state in memory changes only after a statement has finished, so the next call continues.
     async fn work(&mut self) {
-        self.follow_history();
+        self.follow_restore();
         self.update_lease().await;
-        self.check_history().await;
+        self.check_restore().await;
         self.source
             .update(&self.context, &mut self.shards, &self.log.cursors)
             .await;
@@ -146,13 +146,13 @@ impl Engine {
         );
         self.store_positions().await;
         *lock(&self.context.first_gap) = self.log.cursors.first_gap();
-        self.follow_history();
+        self.follow_restore();
     }
 
     /// Waits until there may be work.
     async fn wait(&mut self) {
         let mut next = self.leases.due(&self.context, &self.shards);
-        next = next.min(self.history.task.due());
+        next = next.min(self.restore.task.due());
         if let Some(due) = self.source.due(&self.shards, &self.log.cursors) {
             next = next.min(due);
         }

@@ -11,14 +11,14 @@ const SETTINGS: &str = "the settings of the outbox";
 /// Checks the settings and the stored positions (`incidents/log_check.rs`), and reports the problems to the health.
 /// `engine/restore.rs` acts on the result.
 #[derive(Debug)]
-pub(super) struct HistoryCheck {
+pub(super) struct RestoreCheck {
     /// Plans the next check.
     pub(super) task: PeriodicTask,
     /// Whether the relay waits for running calls and statements, whose ids can belong to other events.
     pub(super) is_draining: bool,
 }
 
-impl HistoryCheck {
+impl RestoreCheck {
     pub(super) fn new() -> Self {
         Self {
             task: PeriodicTask::new("the relay can't check its positions", Instant::now()),

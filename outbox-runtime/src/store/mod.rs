@@ -12,7 +12,7 @@
 //! | trait | for |
 //! |---|---|
 //! | `TransactionStore`, `WriteStore` | transactions and commits |
-//! | `RelayStore`, `HistoryStore`, `ScheduleStore` | reading and protecting the log, and moving due events to it |
+//! | `RelayStore`, `RestoreStore`, `ScheduleStore` | reading and protecting the log, and moving due events to it |
 //! | `InboxStore` | claiming messages |
 //! | `ParkingStore`, `DeadLetterStore` | changing parked messages |
 //! | `LeaseStore`, `RetentionStore` | renewing leases, and removing finished rows |
@@ -82,7 +82,7 @@ pub use log::relay::{
     Replication, ShardLease, ShardSet,
 };
 pub use log::restore::{
-    Anchor, HistoryStore, IncidentRow, LogState, RecentCommit, ShardState, StoredAnchor,
+    Anchor, IncidentRow, LogState, RecentCommit, RestoreStore, ShardState, StoredAnchor,
 };
 pub use log::stored_message::{LogContent, Unreadable};
 pub(crate) use log::subscribers::{RelayRow, SubscriberRow};

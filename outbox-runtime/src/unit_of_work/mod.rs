@@ -1,15 +1,15 @@
 //! The unit of work: it stages changes and events, and commits them together.
 //!
 //! A `UnitOfWork` (`work.rs`) has two parts. Its `Stage` has the changes and events that are not written yet. Its
-//! `Session` has the connection: none at first, then one for reading, and later a transaction.
+//! `Access` has the connection: none at first, then one for reading, and later a transaction.
 //!
 //! - `aggregates/save.rs` stages a changed aggregate with its events.
 //! - `flush` in `work.rs` opens the transaction and writes the staged changes, because SQL of the user or a savepoint
 //!   needs them. The events stay staged until the commit, so an open unit of work holds back no position of the relay.
 //!   In a transaction of the user (`transaction/joined.rs`), they are written at once, because the user can commit it at any time.
 //! - `transaction/commit.rs` writes the rest and commits. If there is no transaction yet, PostgreSQL needs only one statement.
-//! - `events/event_statement.rs` uses a `Stage` without a session: another database library writes its events.
-//! - `tenant.rs` checks the tenant. The `Session` sets it in the transaction, and the `Stage` adds it to keys.
+//! - `events/event_statement.rs` uses a `Stage` without an `Access`: another database library writes its events.
+//! - `tenant.rs` checks the tenant. The `Access` sets it in the transaction, and the `Stage` adds it to keys.
 //! - `group/` lets the units of work of several handlers share their statements.
 //! - `once/` adds the key and the answer of a request to the transaction.
 //! - `forgotten/` reports new aggregates and units of work that are dropped by mistake.

@@ -7,7 +7,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// The connection of the transaction for the runtime's own statements, which need no check afterwards.
     pub(crate) async fn store(&mut self) -> Result<(&mut dyn Session, &dyn Driver), Error> {
         self.step.begin()?;
-        let connection = self.session.writer(&self.outbox).await?;
+        let connection = self.access.writer(&self.outbox).await?;
         self.step.finish();
         Ok((connection, &*self.outbox.inner.store))
     }

@@ -67,11 +67,11 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             return Ok(());
         };
         tenants.check_tenant(value)?;
-        if self.session.is_used || self.stage.has_rows() {
+        if self.access.is_used || self.stage.has_rows() {
             return Err(ContextError::TenantTooLate);
         }
         self.stage.scope = tenants.scope(Some(value));
-        self.session.use_tenant(tenants, Some(value));
+        self.access.use_tenant(tenants, Some(value));
         Ok(())
     }
 }

@@ -7,7 +7,7 @@ use super::forgotten::Tracker;
 use super::outbox::Outbox;
 use super::saga_effects::SagaEffects;
 use super::stage::Stage;
-use super::transaction::access::{Link, Session};
+use super::transaction::access::{Access, Link};
 use super::transaction::step::Step;
 use crate::domain::{CommitFlag, DomainEvent, HandledMessage, MessageContext};
 use crate::service::{WriteTransaction, dead_connection};
@@ -55,7 +55,7 @@ use crate::telemetry::trace_context;
 /// aggregate and check its version.
 pub struct UnitOfWork<'a, DB: Backend> {
     pub(super) outbox: Outbox<DB>,
-    pub(super) session: Session<'a, DB>,
+    pub(super) access: Access<'a, DB>,
     pub(super) stage: Stage<DB>,
     pub(super) context: MessageContext,
     /// `None` outside of a handler.
@@ -122,17 +122,17 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
             Link::Transaction(_) | Link::Group(_) => Tracker::default(),
             _ => Tracker::begin(is_joined),
         };
-        let mut session = Session::new(link);
+        let mut access = Access::new(link);
         // The host of a group has set the tenant.
-        if let (Some(tenants), None) = (outbox.inner.tenants, session.member()) {
-            session.use_tenant(tenants, tenants.named_in(&context.headers));
+        if let (Some(tenants), None) = (outbox.inner.tenants, access.member()) {
+            access.use_tenant(tenants, tenants.named_in(&context.headers));
         }
         Self {
             stage: Stage::new(&outbox.inner, &context),
             is_joined,
             needs_check: is_joined,
             outbox,
-            session,
+            access,
             context,
             handled: None,
             savepoints: Vec::new(),
@@ -225,7 +225,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     pub async fn connection(&mut self) -> Result<&mut DB::Connection, Error> {
         self.flush().await?;
         self.needs_check = true;
-        self.session.writer(&self.outbox).await
+        self.access.writer(&self.outbox).await
     }
 
     /// Rolls everything back. Dropping the unit of work has the same effect, but in the background.
@@ -237,7 +237,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     /// After a cancelled call, everything is still rolled back.
     pub async fn rollback(mut self) -> Result<(), Error> {
         self.step.tracker.rolled_back();
-        match self.session.link {
+        match self.access.link {
             Link::Transaction(transaction) => transaction.rollback().await,
             _ => Ok(()),
         }
@@ -258,7 +258,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
             self.stage.take_rows()
         };
         if batch.is_empty() {
-            self.session.writer(&self.outbox).await?;
+            self.access.writer(&self.outbox).await?;
         } else {
             self.write_batch(batch).await?;
         }
@@ -271,8 +271,8 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
         (batch.is_joined, batch.generated) = (self.is_joined, self.generated.clone());
         self.outbox.inner.limits.check(&batch)?;
         self.check_transaction().await?;
-        let lost = self.session.lost(&self.outbox);
-        let connection = self.session.writer(&self.outbox).await?;
+        let lost = self.access.lost(&self.outbox);
+        let connection = self.access.writer(&self.outbox).await?;
         // If a later statement is refused, the owner of the transaction could still commit the earlier ones.
         let needs_savepoint = self.is_joined && !batch.is_one_statement();
         let write = async {
@@ -325,7 +325,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
     pub(super) async fn check_transaction(&mut self) -> Result<(), Error> {
         // After an implicit end, an own transaction is followed by another one, whose commit fails.
         if self.needs_check && (self.is_joined || !DB::CAPABILITIES.commits_implicitly) {
-            DB::check_transaction(self.session.writer(&self.outbox).await?)
+            DB::check_transaction(self.access.writer(&self.outbox).await?)
                 .await
                 .map_err(Error::database(
                     "continuing a transaction that has ended or in which a statement has failed",
@@ -360,7 +360,7 @@ impl<DB: Backend> fmt::Debug for UnitOfWork<'_, DB> {
         f.debug_struct("UnitOfWork")
             .field("service", &self.outbox.service())
             .field("context", &self.context)
-            .field("in_transaction", &self.session.in_transaction())
+            .field("in_transaction", &self.access.in_transaction())
             .field("events", &self.stage.events())
             .finish_non_exhaustive()
     }

@@ -16,7 +16,7 @@ use tokio::time::Instant;
 use crate::handler::FailureKind;
 use crate::inbox::failure::Failure;
 use crate::policy::backoff::Backoff;
-use crate::policy::circuit_breaker::{Circuit, CircuitBreaker, Outcome, Permit};
+use crate::policy::circuit_breaker::{CallKind, Circuit, CircuitBreaker, Outcome};
 
 /// The number of failed aggregates that opens a circuit.
 const THRESHOLD: usize = 5;
@@ -127,7 +127,7 @@ impl Circuits {
         breaker.failed_lanes.clear();
         let change = breaker
             .state
-            .ended(Permit::Ordinary, Outcome::Accepted, now);
+            .ended(CallKind::Ordinary, Outcome::Accepted, now);
         if change.is_some() {
             (self.prefers_untried, breaker.recovers_until) = (true, now + RECOVERY);
         }
@@ -165,7 +165,7 @@ impl Circuits {
             && breaker.failed_lanes.len() >= threshold
             && breaker
                 .state
-                .ended(Permit::Ordinary, outcome, now)
+                .ended(CallKind::Ordinary, outcome, now)
                 .is_some();
         if opens {
             (breaker.probes, breaker.latest_probe) = (0, now + self.probe_interval);
@@ -182,7 +182,7 @@ impl Circuits {
                 false => Outcome::Unclear,
             };
             if breaker.state.circuit() != Circuit::Closed {
-                breaker.state.ended(Permit::Probe, outcome, now);
+                breaker.state.ended(CallKind::Probe, outcome, now);
             }
         }
     }
@@ -237,7 +237,7 @@ impl Circuits {
                 _ => untried.get(bisect(breaker.probes / 2 + 1, untried.len())),
             };
             if let Some(&(index, _)) = preferred.or(failed.first()) {
-                breaker.state.began(Permit::Probe);
+                breaker.state.began(CallKind::Probe);
                 breaker.probes = breaker.probes.wrapping_add(1);
                 (breaker.latest_probe, breaker.has_failed) = (now + self.probe_interval, false);
                 probes.push((call, due.remove(index).1));

@@ -1,6 +1,6 @@
 //! Decides what follows a failed attempt. It has no I/O.
 //!
-//! A delivered message is repeated or parked ([`AttemptHistory`]). A parked one is retried, waits for another release,
+//! A delivered message is repeated or parked ([`EarlierAttempts`]). A parked one is retried, waits for another release,
 //! or is a dead letter ([`Verdict`]).
 
 use std::time::Duration;
@@ -15,7 +15,7 @@ use crate::store::{ParkedFailure, TakenMessage, own_lane};
 
 /// The failed attempts of one consumer with a delivered message.
 #[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct AttemptHistory {
+pub(crate) struct EarlierAttempts {
     /// Whether one of them may have been successful.
     pub(crate) is_in_doubt: bool,
     /// The number of version conflicts.
@@ -30,7 +30,7 @@ pub(crate) enum AfterFailure {
     Park,
 }
 
-impl AttemptHistory {
+impl EarlierAttempts {
     /// The history after a batch that was rolled back, or whose commit is in doubt.
     pub(crate) const fn after_batch(failure: &Failure) -> Self {
         Self {
@@ -152,12 +152,12 @@ mod tests {
             is_in_doubt: true,
             ..transient()
         };
-        let mut history = AttemptHistory::default();
+        let mut earlier = EarlierAttempts::default();
         let repeat = AfterFailure::Repeat(Duration::ZERO);
-        assert_eq!(history.after_failure(&in_doubt), repeat);
-        assert_eq!(history.after_failure(&in_doubt), AfterFailure::Park);
-        let mut history = AttemptHistory::after_batch(&in_doubt);
-        assert_eq!(history.after_failure(&in_doubt), AfterFailure::Park);
+        assert_eq!(earlier.after_failure(&in_doubt), repeat);
+        assert_eq!(earlier.after_failure(&in_doubt), AfterFailure::Park);
+        let mut earlier = EarlierAttempts::after_batch(&in_doubt);
+        assert_eq!(earlier.after_failure(&in_doubt), AfterFailure::Park);
     }
 
     #[test]
@@ -166,10 +166,10 @@ mod tests {
             is_version_conflict: true,
             ..transient()
         };
-        let mut history = AttemptHistory::default();
+        let mut earlier = EarlierAttempts::default();
         let repeat = AfterFailure::Repeat(Duration::ZERO);
-        assert_eq!(history.after_failure(&conflict), repeat);
-        assert_eq!(history.after_failure(&transient()), AfterFailure::Park);
+        assert_eq!(earlier.after_failure(&conflict), repeat);
+        assert_eq!(earlier.after_failure(&transient()), AfterFailure::Park);
     }
 
     #[test]

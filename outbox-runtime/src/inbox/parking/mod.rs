@@ -4,7 +4,7 @@ mod decision;
 
 use std::sync::Arc;
 
-pub(crate) use self::decision::{AfterFailure, AttemptHistory, dead};
+pub(crate) use self::decision::{AfterFailure, EarlierAttempts, dead};
 use tracing::Level;
 
 use self::decision::{Verdict, needs_own_lane, next_lane, verdict};

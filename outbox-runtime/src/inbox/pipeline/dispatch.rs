@@ -16,7 +16,7 @@ use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::KeyedMessage;
 use crate::inbox::limits::Permit;
-use crate::inbox::parking::{AfterFailure, AttemptHistory};
+use crate::inbox::parking::{AfterFailure, EarlierAttempts};
 use crate::store::{Error, MessageToPark, ParkResult, own_lane};
 
 pub(super) struct Dispatch<'a> {
@@ -27,7 +27,7 @@ pub(super) struct Dispatch<'a> {
 /// A recipient that has neither handled nor parked the message.
 pub(super) struct Pending {
     recipient: Recipient,
-    history: AttemptHistory,
+    earlier: EarlierAttempts,
     not_before: Option<Instant>,
 }
 
@@ -43,11 +43,11 @@ enum Outcome {
 impl Pending {
     pub(super) fn all(
         recipients: impl Iterator<Item = Recipient>,
-        history: AttemptHistory,
+        earlier: EarlierAttempts,
     ) -> VecDeque<Self> {
         let pending = |recipient| Self {
             recipient,
-            history,
+            earlier,
             not_before: None,
         };
         recipients.map(pending).collect()
@@ -120,17 +120,17 @@ impl<'a> Dispatch<'a> {
     }
 
     async fn handle_or_park(&self, ticket: &mut Ticket<'a>, pending: &mut Pending) -> Outcome {
-        let (attempts, message, history) =
-            (self.attempts, &self.received.message, &mut pending.history);
+        let (attempts, message, earlier) =
+            (self.attempts, &self.received.message, &mut pending.earlier);
         let handler = match &pending.recipient {
             Recipient::Own(handler) => *handler,
             Recipient::OfOtherProgram(consumer) => {
                 let to_park = MessageToPark::for_other_program(consumer, message);
-                return self.park(to_park, AttemptHistory::default()).await;
+                return self.park(to_park, EarlierAttempts::default()).await;
             }
             Recipient::Missing(failure) => {
                 let to_park = MessageToPark::failed("", None, message, failure);
-                return self.park(to_park, AttemptHistory::default()).await;
+                return self.park(to_park, EarlierAttempts::default()).await;
             }
         };
         let (consumer, id) = (handler.registration.consumer, message.metadata.message_id);
@@ -152,17 +152,17 @@ impl<'a> Dispatch<'a> {
                 .apply_retry_policy(consumer, &crashed(), None)
                 .await;
             let to_park = MessageToPark::failed(consumer, None, message, &parked);
-            return self.park(to_park, AttemptHistory::default()).await;
+            return self.park(to_park, EarlierAttempts::default()).await;
         }
         if !ticket.may_run() {
             let key = handler.key(message).ok();
             let to_park = MessageToPark::untried(consumer, key.as_deref(), message);
-            return self.park(to_park, *history).await;
+            return self.park(to_park, *earlier).await;
         }
-        let mut items = [self.received.item(handler, None, history.is_in_doubt)];
+        let mut items = [self.received.item(handler, None, earlier.is_in_doubt)];
         match attempts.run(ticket, &mut items, None).await {
             Ok(()) => Outcome::Finished,
-            Err(failure) => self.after_failure(failure, handler, message, history).await,
+            Err(failure) => self.after_failure(failure, handler, message, earlier).await,
         }
     }
 
@@ -171,11 +171,11 @@ impl<'a> Dispatch<'a> {
         failure: Failure,
         handler: Handler,
         message: &Message,
-        history: &mut AttemptHistory,
+        earlier: &mut EarlierAttempts,
     ) -> Outcome {
         let (consumer, parking) = (handler.registration.consumer, &self.attempts.parking);
         self.attempts.context.counters.failed_attempt();
-        if let AfterFailure::Repeat(delay) = history.after_failure(&failure) {
+        if let AfterFailure::Repeat(delay) = earlier.after_failure(&failure) {
             self.attempts.context.counters.retried(consumer);
             return Outcome::RepeatAfter(delay);
         }
@@ -188,7 +188,7 @@ impl<'a> Dispatch<'a> {
             lane: lane.as_deref(),
             ..MessageToPark::failed(consumer, key.as_deref(), message, &parked)
         };
-        match self.park(to_park, *history).await {
+        match self.park(to_park, *earlier).await {
             Outcome::NotParked(reason) => {
                 Outcome::NotParked(format!("{}; {reason}", failure.reason))
             }
@@ -197,11 +197,11 @@ impl<'a> Dispatch<'a> {
     }
 
     /// Parks a message. If it turns out to be handled, `history` shows whether an attempt in doubt has done that.
-    async fn park(&self, to_park: MessageToPark<'_>, history: AttemptHistory) -> Outcome {
+    async fn park(&self, to_park: MessageToPark<'_>, earlier: EarlierAttempts) -> Outcome {
         let counters = &self.attempts.context.counters;
         match Box::pin(self.attempts.parking.park(to_park)).await {
             Ok(ParkResult::First | ParkResult::Behind) => {}
-            Ok(ParkResult::AlreadyHandled) if history.is_in_doubt => counters.handled(),
+            Ok(ParkResult::AlreadyHandled) if earlier.is_in_doubt => counters.handled(),
             Ok(ParkResult::AlreadyHandled | ParkResult::AlreadyParked) => {
                 counters.duplicate(to_park.consumer);
                 // A failed check must not keep a duplicate from being acknowledged.

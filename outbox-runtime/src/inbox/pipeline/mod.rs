@@ -32,7 +32,7 @@ use super::attempt::Attempts;
 use super::context::Context;
 use super::handlers::Handler;
 use super::limits::{Permit, PrefetchSlot};
-use super::parking::AttemptHistory;
+use super::parking::EarlierAttempts;
 use crate::broker::Delivery;
 use crate::cooperative::Cooperative;
 use crate::error::error_text;
@@ -106,7 +106,7 @@ impl Pipeline {
     fn start(self: &Arc<Self>, lane: OpenLane) {
         let handler = self.batch_handler(&lane.current);
         let Some(queue) = handler.and_then(|one| self.queues.get(one.registration.consumer)) else {
-            return self.start_alone([lane], None, AttemptHistory::default());
+            return self.start_alone([lane], None, EarlierAttempts::default());
         };
         let follower = lane
             .current
@@ -142,7 +142,7 @@ impl Pipeline {
         self: Arc<Self>,
         lane: OpenLane,
         permit: Option<Permit>,
-        history: AttemptHistory,
+        earlier: EarlierAttempts,
     ) {
         let (context, attempts, received) = (&self.context, &*self.attempts, &lane.current);
         let permit = match permit {
@@ -150,7 +150,7 @@ impl Pipeline {
             None => context.connections.acquire(&context.stop).await,
         };
         let Some(permit) = permit else { return };
-        let pending = Pending::all(self.recipients.find(received), history);
+        let pending = Pending::all(self.recipients.find(received), earlier);
         // The future is large. Only lanes with a permit need the memory.
         let handled = Box::pin(Dispatch { attempts, received }.run(pending, permit));
         if handled.await.is_some() {
@@ -200,7 +200,7 @@ impl Pipeline {
             match ticket.may_run() {
                 // The future is large.
                 true => Box::pin(self.process_batch(consumer, lanes, ticket)).await,
-                false => self.start_alone(lanes, ticket.finish().await, AttemptHistory::default()),
+                false => self.start_alone(lanes, ticket.finish().await, EarlierAttempts::default()),
             }
         }
         // Dropped before the queue is cleared. Otherwise, a later message would start no worker and stay in the queue.
@@ -246,12 +246,12 @@ impl Pipeline {
             match result {
                 Ok(()) => self.finish_batch(lanes.collect()),
                 Err(failure) => {
-                    self.start_alone(lanes, None, AttemptHistory::after_batch(&failure))
+                    self.start_alone(lanes, None, EarlierAttempts::after_batch(&failure))
                 }
             }
             None
         };
-        self.start_alone(alone, permit, AttemptHistory::default());
+        self.start_alone(alone, permit, EarlierAttempts::default());
         for lane in later {
             self.start(lane);
         }
@@ -262,11 +262,11 @@ impl Pipeline {
         self: &Arc<Self>,
         lanes: impl IntoIterator<Item = OpenLane>,
         mut permit: Option<Permit>,
-        history: AttemptHistory,
+        earlier: EarlierAttempts,
     ) {
         for lane in lanes {
             self.tasks
-                .spawn(Arc::clone(self).process(lane, permit.take(), history));
+                .spawn(Arc::clone(self).process(lane, permit.take(), earlier));
         }
     }
 

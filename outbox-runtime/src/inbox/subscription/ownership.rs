@@ -47,7 +47,7 @@ pub(super) enum OwnershipError {
 
 /// The permission to subscribe.
 #[derive(Clone, Copy)]
-pub(super) struct Admission {
+pub(super) struct GroupAccess {
     pub(super) label: InboxLabel,
     /// Whether a later inbox still has active readers.
     pub(super) is_shared: bool,
@@ -64,7 +64,7 @@ struct State {
     /// Set when it is stored.
     label: Option<InboxLabel>,
     /// The last decision, and when it began.
-    decision: Option<(Instant, Result<Admission, OwnershipError>)>,
+    decision: Option<(Instant, Result<GroupAccess, OwnershipError>)>,
     refusal: Refusal,
     has_warned: bool,
 }
@@ -99,7 +99,7 @@ impl GroupOwnership {
         &self,
         broker: &dyn GroupInspector,
         subscription: &Subscription,
-    ) -> Result<Admission, OwnershipError> {
+    ) -> Result<GroupAccess, OwnershipError> {
         let asked_at = Instant::now();
         // Lets the readers that start together ask before the decision begins.
         tokio::task::yield_now().await;
@@ -150,7 +150,7 @@ impl GroupOwnership {
         state: &mut State,
         broker: &dyn GroupInspector,
         subscription: &Subscription,
-    ) -> Result<Admission, OwnershipError> {
+    ) -> Result<GroupAccess, OwnershipError> {
         let (service, group) = (&self.context.service, &subscription.group);
         let failed = |error| OwnershipError::Database(Arc::new(error));
         let row = format!("{ROW}{}", broker.address());
@@ -192,7 +192,7 @@ impl GroupOwnership {
         let is_shared = readers
             .iter()
             .any(|it| matches!(it, GroupReader::Active(_)));
-        Ok(Admission { label, is_shared })
+        Ok(GroupAccess { label, is_shared })
     }
 
     /// Also returns whether the inbox has never read at this broker.

@@ -1,7 +1,7 @@
 use std::time::Duration;
 
+use super::CallKind::{NewMessages, Ordinary, Probe};
 use super::Outcome::{Accepted, Answered, Unclear};
-use super::Permit::{NewMessages, Ordinary, Probe};
 use super::*;
 
 const FAILED: Outcome = Outcome::Failed { alone: false };
@@ -42,9 +42,9 @@ fn only_consecutive_failures_open_the_circuit() {
     breaker.ended(Ordinary, FAILED, now);
     breaker.ended(Ordinary, Unclear, now);
     assert_eq!(breaker.circuit(), Circuit::Closed);
-    assert_eq!(breaker.permit(now, 7), Some(Ordinary));
+    assert_eq!(breaker.allowed_call(now, 7), Some(Ordinary));
     assert_eq!(breaker.ended(Ordinary, FAILED, now), Some(Change::Opened));
-    assert_eq!(breaker.permit(now, 7), None);
+    assert_eq!(breaker.allowed_call(now, 7), None);
 }
 
 #[test]
@@ -54,10 +54,14 @@ fn a_probe_runs_alone_when_it_is_due() {
     let due = probe_at(&breaker);
     assert!(now <= due && due <= now + Duration::from_secs(1));
     if let Some(before) = due.checked_sub(Duration::from_nanos(1)) {
-        assert_eq!(breaker.permit(before, 0), Some(NewMessages));
+        assert_eq!(breaker.allowed_call(before, 0), Some(NewMessages));
     }
-    assert_eq!(breaker.permit(due, 1), None, "an earlier call is running");
-    assert_eq!(breaker.permit(due, 0), Some(Probe));
+    assert_eq!(
+        breaker.allowed_call(due, 1),
+        None,
+        "an earlier call is running"
+    );
+    assert_eq!(breaker.allowed_call(due, 0), Some(Probe));
     breaker.began(Probe);
     assert_eq!(
         breaker.circuit(),
@@ -66,10 +70,10 @@ fn a_probe_runs_alone_when_it_is_due() {
         }
     );
     assert_eq!(breaker.next_probe(), None);
-    assert_eq!(breaker.permit(due + LONGEST, 0), None);
+    assert_eq!(breaker.allowed_call(due + LONGEST, 0), None);
     assert_eq!(breaker.ended(Probe, Accepted, due), Some(Change::Closed));
     assert_eq!(breaker.circuit(), Circuit::Closed);
-    assert_eq!(breaker.permit(due, 7), Some(Ordinary));
+    assert_eq!(breaker.allowed_call(due, 7), Some(Ordinary));
 }
 
 #[test]
@@ -107,7 +111,7 @@ fn an_inconclusive_probe_is_repeated_immediately() {
     let due = probe_at(&breaker);
     breaker.began(Probe);
     assert_eq!(breaker.ended(Probe, Unclear, due), Some(Change::StaysOpen));
-    assert_eq!(breaker.permit(due, 0), Some(Probe));
+    assert_eq!(breaker.allowed_call(due, 0), Some(Probe));
 }
 
 #[test]
@@ -121,7 +125,7 @@ fn an_answer_closes_the_circuit_even_if_no_message_was_accepted() {
         breaker.ended(Ordinary, FAILED, due);
         assert_eq!(breaker.ended(Ordinary, Answered, due), None);
     }
-    assert_eq!(breaker.permit(due, 7), Some(Ordinary));
+    assert_eq!(breaker.allowed_call(due, 7), Some(Ordinary));
 }
 
 #[test]
@@ -139,7 +143,7 @@ fn new_messages_can_only_close_the_circuit() {
         breaker.ended(NewMessages, Accepted, now),
         Some(Change::Closed)
     );
-    assert_eq!(breaker.permit(now, 7), Some(Ordinary));
+    assert_eq!(breaker.allowed_call(now, 7), Some(Ordinary));
 }
 
 #[test]
@@ -153,7 +157,7 @@ fn calls_that_began_earlier_can_only_close_the_circuit() {
     }
     assert_eq!(probe_at(&breaker), due);
     assert_eq!(breaker.ended(Ordinary, Accepted, due), Some(Change::Closed));
-    assert_eq!(breaker.permit(due, 7), Some(Ordinary));
+    assert_eq!(breaker.allowed_call(due, 7), Some(Ordinary));
 }
 
 #[test]
@@ -163,7 +167,7 @@ fn one_aggregate_can_keep_the_circuit_open_but_not_open_it() {
     for _ in 0..10 {
         assert_eq!(breaker.ended(Ordinary, ALONE, now), None);
     }
-    assert_eq!(breaker.permit(now, 0), Some(Ordinary));
+    assert_eq!(breaker.allowed_call(now, 0), Some(Ordinary));
     assert_eq!(breaker.ended(Ordinary, FAILED, now), Some(Change::Opened));
     let due = probe_at(&breaker);
     breaker.began(Probe);

@@ -19,7 +19,7 @@ const PAUSE: Duration = Duration::from_millis(50);
 
 impl Engine {
     /// Forgets everything if the outbox has changed, and starts again when nothing runs any more.
-    pub(super) fn follow_history(&mut self) {
+    pub(super) fn follow_restore(&mut self) {
         if self.context.is_log_changed.swap(false, Ordering::Relaxed) {
             tracing::info!(
                 "retention or a restore has changed the outbox; the relay starts again from the stored positions"
@@ -28,33 +28,33 @@ impl Engine {
             self.log.forget();
             self.shards.take_changes();
             self.source.forget();
-            self.history.is_draining = true;
+            self.restore.is_draining = true;
         }
-        if self.history.is_draining
+        if self.restore.is_draining
             && self.publishing.calls.is_empty()
             && !self.positions.is_storing()
         {
-            self.history.is_draining = false;
+            self.restore.is_draining = false;
             self.leases.renewal.run_by(Instant::now() + PAUSE);
         }
     }
 
     /// Checks the settings and the positions if that is due.
-    pub(super) async fn check_history(&mut self) {
-        if self.history.task.is_due()
+    pub(super) async fn check_restore(&mut self) {
+        if self.restore.task.is_due()
             && let Err(error) = self.check_log().await
         {
-            self.history.task.failed(&error, &self.context);
+            self.restore.task.failed(&error, &self.context);
         }
     }
 
     /// Whether the relay can start to read at the positions of these shards. Raises the anchor to them.
     pub(super) async fn may_start(&mut self, new: &[ShardLease]) -> Result<bool, Error> {
-        if self.history.is_draining {
+        if self.restore.is_draining {
             return Ok(false);
         }
         let check = self.check_log().await?;
-        if !check.allows_relaying() || self.history.is_draining {
+        if !check.allows_relaying() || self.restore.is_draining {
             return Ok(false);
         }
         let anchor_of = |lease: &ShardLease| {
@@ -67,7 +67,7 @@ impl Engine {
         };
         let Some(anchors) = new.iter().map(anchor_of).collect::<Option<Vec<_>>>() else {
             // The positions have changed since the claim.
-            self.history.is_draining = true;
+            self.restore.is_draining = true;
             return Ok(false);
         };
         for anchor in anchors {
@@ -78,12 +78,12 @@ impl Engine {
 
     async fn check_log(&mut self) -> Result<LogCheck, Error> {
         let anchor = self.log.cursors.anchor();
-        let check = self.history.check(&self.context, anchor).await?;
+        let check = self.restore.check(&self.context, anchor).await?;
         if !check.state.has_anchor || (!check.allows_relaying() && self.shards.len() > 0) {
             self.context.is_log_changed.store(true, Ordering::Relaxed);
-            self.follow_history();
+            self.follow_restore();
             // Until the next call, which also plans the renewal.
-            self.history.is_draining = true;
+            self.restore.is_draining = true;
         }
         Ok(check)
     }

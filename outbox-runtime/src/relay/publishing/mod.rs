@@ -27,7 +27,7 @@ use super::shard_limit::Acceptance;
 use crate::broker::{PublishError, Publisher};
 use crate::error::error_text;
 use crate::log_reader::Shards;
-use crate::policy::circuit_breaker::{Change, Circuit, CircuitBreaker, Outcome, Permit};
+use crate::policy::circuit_breaker::{CallKind, Change, Circuit, CircuitBreaker, Outcome};
 use crate::telemetry::metrics::{PUBLISH_FAILURES, PUBLISH_RETRIES};
 
 /// The health key of messages that the broker does not accept.
@@ -54,7 +54,7 @@ pub(super) struct Publishing {
 #[derive(Debug, Clone, Copy)]
 pub(super) struct PublishCall {
     began: Instant,
-    permit: Permit,
+    kind: CallKind,
     bytes: usize,
 }
 
@@ -103,10 +103,10 @@ impl Publishing {
             if now >= *lease_until.borrow() {
                 return;
             }
-            let Some(permit) = self.permit(&context.options, now) else {
+            let Some(kind) = self.allowed_call(&context.options, now) else {
                 return;
             };
-            let batch = self.next_batch(&context.options, permit, now, shards, parking);
+            let batch = self.next_batch(&context.options, kind, now, shards, parking);
             if batch.is_empty() {
                 return;
             }
@@ -123,11 +123,11 @@ impl Publishing {
             if let Some(rate) = &mut self.rate {
                 rate.spend(messages, now);
             }
-            self.breaker.began(permit);
+            self.breaker.began(kind);
             context.counters.circuit(self.breaker.circuit());
             let call = PublishCall {
                 began: now,
-                permit,
+                kind,
                 bytes,
             };
             let limit = time_limit(now + context.options.publish_timeout, lease_until.clone());
@@ -143,7 +143,7 @@ impl Publishing {
     pub(super) fn next_call(&self, options: &RelayOptions) -> Option<Instant> {
         let now = Instant::now();
         let next_probe = self.breaker.next_probe().filter(|&probe| probe > now);
-        if self.permit(options, now).is_none() {
+        if self.allowed_call(options, now).is_none() {
             return next_probe;
         }
         match &self.rate {
@@ -154,18 +154,18 @@ impl Publishing {
     }
 
     /// Whether another call may start.
-    fn permit(&self, options: &RelayOptions, now: Instant) -> Option<Permit> {
+    fn allowed_call(&self, options: &RelayOptions, now: Instant) -> Option<CallKind> {
         let calls = self.calls.len();
         if calls >= options.max_in_flight {
             return None;
         }
-        self.breaker.permit(now, calls)
+        self.breaker.allowed_call(now, calls)
     }
 
     fn next_batch(
         &mut self,
         options: &RelayOptions,
-        permit: Permit,
+        kind: CallKind,
         now: Instant,
         shards: &Shards,
         parking: &Parking,
@@ -182,26 +182,26 @@ impl Publishing {
                 true => usize::MAX,
                 false => room,
             },
-            calls: match permit {
-                Permit::Ordinary => options.max_in_flight - self.calls.len(),
-                Permit::NewMessages | Permit::Probe => 1,
+            calls: match kind {
+                CallKind::Ordinary => options.max_in_flight - self.calls.len(),
+                CallKind::NewMessages | CallKind::Probe => 1,
             },
         };
         let draining = shards.draining();
         let is_kept = |key: &Key| !draining.contains(key.shard);
-        if permit == Permit::Ordinary {
+        if kind == CallKind::Ordinary {
             self.lanes.wake_due(now);
             return self.lanes.take(quota, is_kept);
         }
         // A parked message may fail although the broker works, so it is not a good probe.
         let is_unparked = |key: &Key| is_kept(key) && !parking.holds(key);
-        if permit == Permit::Probe {
+        if kind == CallKind::Probe {
             // Only enough for this call, because new messages would wait behind the others.
             let most = options.batch_size;
             self.lanes.wake_early(most, |key, _| is_unparked(key));
         }
         let batch = self.lanes.take(quota, is_unparked);
-        if permit == Permit::NewMessages || !batch.is_empty() {
+        if kind == CallKind::NewMessages || !batch.is_empty() {
             return batch;
         }
         self.lanes.wake_due(now);
@@ -225,9 +225,9 @@ impl Publishing {
             }
         };
         self.in_flight_bytes = self.in_flight_bytes.saturating_sub(call.bytes);
-        let outcome = self.outcome(call.permit, &published, parking);
+        let outcome = self.outcome(call.kind, &published, parking);
         let now = Instant::now();
-        self.update_breaker(context, call.permit, outcome, now);
+        self.update_breaker(context, call.kind, outcome, now);
         if outcome == Outcome::Accepted {
             self.outage.last_accepted = self.outage.last_accepted.max(Some(call.began));
             if let Some(since) = self.outage.since.take() {
@@ -328,7 +328,7 @@ impl Publishing {
     }
 
     /// Decides what the result of a call shows about the broker.
-    fn outcome(&self, permit: Permit, published: &[PublishResult], parking: &Parking) -> Outcome {
+    fn outcome(&self, kind: CallKind, published: &[PublishResult], parking: &Parking) -> Outcome {
         if published.iter().any(|one| !one.accepted.is_empty()) {
             return Outcome::Accepted;
         }
@@ -341,7 +341,7 @@ impl Publishing {
         let counts = |one: &&PublishResult| {
             let is_at_fault =
                 parking.holds(&one.key) || self.others_succeed(parking, &one.key, false);
-            permit == Permit::Probe || !is_at_fault
+            kind == CallKind::Probe || !is_at_fault
         };
         let failed =
             |one: &PublishResult| one.error.as_ref().is_some_and(PublishError::is_transient);
@@ -360,11 +360,11 @@ impl Publishing {
     fn update_breaker(
         &mut self,
         context: &Context,
-        permit: Permit,
+        kind: CallKind,
         outcome: Outcome,
         now: Instant,
     ) {
-        match self.breaker.ended(permit, outcome, now) {
+        match self.breaker.ended(kind, outcome, now) {
             Some(Change::Opened) => {
                 context.counters.circuit_opened();
                 self.report_open(context, now);

@@ -7,8 +7,8 @@ use sqlx::{Decode, Encode, Execute, Type};
 
 use crate::store::mapping::Syntax;
 use crate::store::{
-    AdminStore, ColumnType, DeadLetterStore, HistoryStore, InboxStore, LeaseStore, MigrationStore,
-    ParkingStore, RelayStore, RetentionStore, ScheduleStore, SqlResult, TransactionStore,
+    AdminStore, ColumnType, DeadLetterStore, InboxStore, LeaseStore, MigrationStore, ParkingStore,
+    RelayStore, RestoreStore, RetentionStore, ScheduleStore, SqlResult, TransactionStore,
     WriteStore,
 };
 
@@ -40,7 +40,7 @@ pub trait Backend:
     + ScheduleStore
     + RetentionStore
     + DeadLetterStore
-    + HistoryStore
+    + RestoreStore
     + AdminStore
 {
 }

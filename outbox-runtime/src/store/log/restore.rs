@@ -166,7 +166,7 @@ pub struct RecentCommit {
 }
 
 /// Protects the log against settings, failovers and restores.
-pub trait HistoryStore: Dialect {
+pub trait RestoreStore: Dialect {
     /// Distinguishes the databases of a process. It has no secret.
     fn address(pool: &sqlx::Pool<Self>) -> String;
 

@@ -4,7 +4,7 @@ use sqlx::{Executor, Pool};
 use super::settings;
 use crate::store::error::LOG_CHANGED;
 use crate::store::{
-    Anchor, Cause, Dialect, FindingRow, HistoryStore, SqlResult, TransactionStore, TypedStore,
+    Anchor, Cause, Dialect, FindingRow, RestoreStore, SqlResult, TransactionStore, TypedStore,
     classify, created_objects,
 };
 
@@ -46,7 +46,7 @@ pub(super) async fn require(
     matches.then_some(()).ok_or_else(log_changed)
 }
 
-impl HistoryStore for MySql {
+impl RestoreStore for MySql {
     fn address(pool: &Pool<Self>) -> String {
         let options = pool.connect_options();
         let server = (options.get_host(), options.get_socket(), options.get_port());

@@ -2,7 +2,7 @@ use sqlx::postgres::{PgArguments, PgConnection, Postgres};
 use sqlx::query::Query;
 use sqlx::{Executor, FromRow};
 
-use crate::store::{Anchor, FindingRow, HistoryStore, SqlResult, TypedStore, Value};
+use crate::store::{Anchor, FindingRow, RestoreStore, SqlResult, TypedStore, Value};
 
 pub(super) const LOG: &str = "outbox_message";
 
@@ -32,7 +32,7 @@ pub(super) async fn wal_position(
     FromRow::from_row(rows.first().ok_or(sqlx::Error::RowNotFound)?)
 }
 
-impl HistoryStore for Postgres {
+impl RestoreStore for Postgres {
     fn address(pool: &sqlx::Pool<Self>) -> String {
         let options = pool.connect_options();
         let server = (options.get_host(), options.get_socket(), options.get_port());

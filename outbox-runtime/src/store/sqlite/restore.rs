@@ -1,7 +1,7 @@
 use sqlx::sqlite::{Sqlite, SqliteConnection};
 
 use crate::store::error::LOG_CHANGED;
-use crate::store::{Anchor, FindingRow, HistoryStore, SqlResult, TypedStore};
+use crate::store::{Anchor, FindingRow, RestoreStore, SqlResult, TypedStore};
 
 /// Fails unless the outbox matches the anchor. Call it after a read, or in the transaction of a write.
 pub(super) async fn require(
@@ -24,7 +24,7 @@ pub(super) async fn require(
     }
 }
 
-impl HistoryStore for Sqlite {
+impl RestoreStore for Sqlite {
     fn address(pool: &sqlx::Pool<Self>) -> String {
         pool.connect_options().get_filename().display().to_string()
     }

@@ -148,8 +148,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     }
 
     async fn select_ids(&mut self, statement: &mut IdStatement<DB>) -> Result<IdRows<DB>, Error> {
-        let (service, in_transaction) = (&self.outbox.inner, self.session.in_transaction());
-        let connection = self.session.reader(&self.outbox).await?;
+        let (service, in_transaction) = (&self.outbox.inner, self.access.in_transaction());
+        let connection = self.access.reader(&self.outbox).await?;
         let select = statement.run(connection, &service.id_queries, in_transaction);
         service.unless_lost(SELECTING, with_context(select)).await
     }
@@ -165,8 +165,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     {
         self.step.begin()?;
         let connection = match DB::CAPABILITIES.has_settings {
-            true => self.session.writer(&self.outbox).await?,
-            false => self.session.reader(&self.outbox).await?,
+            true => self.access.writer(&self.outbox).await?,
+            false => self.access.reader(&self.outbox).await?,
         };
         let select = with_context(statement.run_again(connection, earlier));
         let rows = self.outbox.inner.unless_lost(SELECTING, select).await?;

@@ -20,14 +20,14 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         let Some(Isolation::Setting(setting)) = &self.outbox.inner.tenants?.isolation else {
             return None;
         };
-        let is_own = match &self.session.link {
+        let is_own = match &self.access.link {
             // Otherwise, it can have the locks of a tenant's message in the same batch.
             Link::Transaction(transaction) => !transaction.has_setting,
             // Without a mark, it only writes one event.
             Link::Joined(_) => self.step.tracker.mark.is_some(),
             Link::Idle | Link::Reading(_) | Link::Group(_) => false,
         };
-        (is_own && self.session.is_used && self.tenant().is_none()).then_some(setting)
+        (is_own && self.access.is_used && self.tenant().is_none()).then_some(setting)
     }
 
     pub(in crate::unit_of_work) async fn warn_about_hidden_rows(
@@ -42,7 +42,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             return Ok(());
         }
         self.check_transaction().await?;
-        let tables = DB::hidden_tables(self.session.writer(&self.outbox).await?, setting).await;
+        let tables = DB::hidden_tables(self.access.writer(&self.outbox).await?, setting).await;
         let tables = tables.map_err(Error::database("checking row-level security"))?;
         let mut pause = AFTER_CHECK;
         if !tables.is_empty() {

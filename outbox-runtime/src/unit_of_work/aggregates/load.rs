@@ -303,13 +303,13 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         DB: Stores<A>,
     {
         self.step.begin()?;
-        let mut found = match (self.session.member(), <DB as Stores<A>>::table(), wanted) {
+        let mut found = match (self.access.member(), <DB as Stores<A>>::table(), wanted) {
             (Some(member), Some(table), Wanted::Ids(ids)) => member.load(table, ids, lock).await,
             (.., wanted) => self.query(wanted, lock).await?,
         };
-        self.session.is_used = true;
+        self.access.is_used = true;
         // In a transaction, a load also returns uncommitted changes of that transaction.
-        let flag = match self.session.in_transaction() {
+        let flag = match self.access.in_transaction() {
             true if self.is_joined => self.joined_flag().await?,
             true => Some(self.flag()),
             false => None,
@@ -334,18 +334,18 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     {
         if <DB as Stores<A>>::table().is_none() {
             // `CustomPersistence` runs user code, which can ignore a failed statement.
-            self.needs_check = self.session.in_transaction() || lock == RowLock::ForUpdate;
+            self.needs_check = self.access.in_transaction() || lock == RowLock::ForUpdate;
         }
-        let needs_turn = match (&mut self.session.link, lock) {
+        let needs_turn = match (&mut self.access.link, lock) {
             (Link::Transaction(transaction), RowLock::ForUpdate) => {
                 std::mem::take(&mut transaction.needs_turn)
             }
             _ => false,
         };
-        let lost = self.session.lost(&self.outbox);
+        let lost = self.access.lost(&self.outbox);
         let connection = match lock {
-            RowLock::None => self.session.reader(&self.outbox).await?,
-            RowLock::ForUpdate => self.session.writer(&self.outbox).await?,
+            RowLock::None => self.access.reader(&self.outbox).await?,
+            RowLock::ForUpdate => self.access.writer(&self.outbox).await?,
         };
         let load = async {
             if needs_turn {

@@ -64,11 +64,11 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             return Ok(Vec::new());
         }
         self.step.begin()?;
-        let rows = match self.session.member() {
+        let rows = match self.access.member() {
             Some(member) => member.next_ids(table, DB::id_type(), count).await,
             None => self.query_ids(table, DB::id_type(), count).await?,
         };
-        self.session.is_used = true;
+        self.access.is_used = true;
         if !self.generated.iter().any(|own| std::ptr::eq(*own, table)) {
             self.generated.push(table);
         }
@@ -90,10 +90,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         if !DB::CAPABILITIES.has_sequences {
             self.check_transaction().await?;
         }
-        let lost = self.session.lost(&self.outbox);
+        let lost = self.access.lost(&self.outbox);
         let connection = match DB::CAPABILITIES.has_sequences {
-            true => self.session.reader(&self.outbox).await?,
-            false => self.session.writer(&self.outbox).await?,
+            true => self.access.reader(&self.outbox).await?,
+            false => self.access.writer(&self.outbox).await?,
         };
         let count = i64::try_from(count).unwrap_or(i64::MAX);
         let rows = tokio::select! {

@@ -104,7 +104,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             }
         }
         self.step.begin()?;
-        if let Some((member, table)) = self.session.member().zip(table) {
+        if let Some((member, table)) = self.access.member().zip(table) {
             member.reserve(table, aggregate_id.clone()).await;
         }
         self.step.tracker.changed(A::TYPE);
@@ -118,7 +118,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         self.stage.watch(aggregate, true);
         match facts {
             Some(facts) => self.stage.row(
-                self.session.member(),
+                self.access.member(),
                 &facts,
                 aggregate,
                 change,
@@ -147,7 +147,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     {
         self.check_transaction().await?;
         self.needs_check = true;
-        let connection = self.session.writer(&self.outbox).await?;
+        let connection = self.access.writer(&self.outbox).await?;
         let written = <DB as Stores<A>>::write_now(aggregate, change, expected_version, connection)
             .await
             .map_err(Error::database("writing an aggregate"))
@@ -175,7 +175,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             true => RowLock::ForUpdate,
             false => RowLock::None,
         };
-        let connection = self.session.writer(&self.outbox).await?;
+        let connection = self.access.writer(&self.outbox).await?;
         let ids = std::slice::from_ref(aggregate.id());
         let found = <DB as Stores<A>>::load(connection, ids, lock)
             .await

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use crate::domain::Aggregate;
 use crate::store::{Backend, ColumnTypes, Error, Facts, Stores, TableMapping, create_statements};
 use crate::unit_of_work::outbox::Outbox;
-use crate::unit_of_work::transaction::access::{Link, Session};
+use crate::unit_of_work::transaction::access::{Access, Link};
 use crate::unit_of_work::work::UnitOfWork;
 
 const READING: &str = "reading the tables of an aggregate";
@@ -41,18 +41,18 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         table: &'static TableMapping,
     ) -> Result<Arc<Facts>, Error> {
         self.step.begin()?;
-        if let Some(member) = self.session.member() {
+        if let Some(member) = self.access.member() {
             let facts = member.facts(table).await;
             self.step.finish();
             return Ok(facts);
         }
         let (outbox, is_joined) = (&self.outbox, self.is_joined);
-        let mut temporary = Session::new(Link::Idle);
-        let session = match self.session.link {
-            Link::Idle if !self.session.in_transaction() => &mut temporary,
-            _ => &mut self.session,
+        let mut temporary = Access::new(Link::Idle);
+        let access = match self.access.link {
+            Link::Idle if !self.access.in_transaction() => &mut temporary,
+            _ => &mut self.access,
         };
-        let connection = session.reader(outbox).await?;
+        let connection = access.reader(outbox).await?;
         let read = async {
             if is_joined {
                 DB::take_write_lock(connection, outbox.names()).await?;

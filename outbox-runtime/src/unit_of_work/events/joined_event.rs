@@ -7,7 +7,7 @@ use std::time::{Duration, SystemTime};
 use crate::domain::{DomainEvent, MessageContext};
 use crate::store::{Backend, Error};
 use crate::unit_of_work::outbox::Outbox;
-use crate::unit_of_work::transaction::access::{Link, Session};
+use crate::unit_of_work::transaction::access::{Access, Link};
 use crate::unit_of_work::work::UnitOfWork;
 
 /// Events in your own transaction.
@@ -109,7 +109,7 @@ impl<DB: Backend> Outbox<DB> {
     ) -> Result<(), Error> {
         let mut unit = self.join_unmarked(transaction, context)?;
         // An event needs no setting, and the user's later statements must keep their own tenant.
-        unit.session = Session::new(mem::replace(&mut unit.session.link, Link::Idle));
+        unit.access = Access::new(mem::replace(&mut unit.access.link, Link::Idle));
         raise(&mut unit)?;
         unit.commit().await
     }

@@ -18,7 +18,7 @@ static DROPPED: Mutex<VecDeque<(JoinMark, &str)>> = Mutex::new(VecDeque::new());
 /// The mark of one unit of work in its transaction.
 #[derive(Debug)]
 pub(crate) struct JoinMark {
-    pub(crate) session: i64,
+    pub(crate) access: i64,
     pub(crate) number: i64,
 }
 
@@ -37,8 +37,8 @@ pub(crate) async fn dropped_change<DB: Backend>(
     if lock(&DROPPED).is_empty() {
         return Ok(None);
     }
-    let session = DB::session_number(transaction).await?;
-    while let Some((mark, change)) = take(session) {
+    let access = DB::session_number(transaction).await?;
+    while let Some((mark, change)) = take(access) {
         if DB::take_mark(transaction, mark.number).await? {
             return Ok(Some(change));
         }
@@ -46,10 +46,8 @@ pub(crate) async fn dropped_change<DB: Backend>(
     Ok(None)
 }
 
-fn take(session: i64) -> Option<(JoinMark, &'static str)> {
+fn take(access: i64) -> Option<(JoinMark, &'static str)> {
     let mut entries = lock(&DROPPED);
-    let place = entries
-        .iter()
-        .position(|(mark, _)| mark.session == session)?;
+    let place = entries.iter().position(|(mark, _)| mark.access == access)?;
     entries.remove(place)
 }

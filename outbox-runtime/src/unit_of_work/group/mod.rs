@@ -71,7 +71,7 @@ impl<DB: Backend> UnitOfWork<'static, DB> {
                 .instrument(call.span)
         });
         let members = FuturesUnordered::from_iter(members).try_collect::<Vec<_>>();
-        let connection = self.session.writer(&outbox).await?;
+        let connection = self.access.writer(&outbox).await?;
         // A handler may wait for one that waits for its load. So the host does not wait until all have asked.
         let finished = tokio::select! {
             biased;
@@ -113,7 +113,7 @@ impl<DB: Backend> UnitOfWork<'static, DB> {
             Notes::of(scope)
         };
         self.step.begin()?;
-        if self.session.member().is_none() {
+        if self.access.member().is_none() {
             return Ok(None);
         }
         self.update_trace_context();
@@ -148,7 +148,7 @@ impl<DB: Backend> UnitOfWork<'static, DB> {
         }
         let writes = group.writes().take(&combined);
         for write in writes {
-            let connection = self.session.writer(&self.outbox).await?;
+            let connection = self.access.writer(&self.outbox).await?;
             let written = DB::write_combined(connection, write).await;
             written.inspect_err(|error| self.outbox.notice(error))?;
         }

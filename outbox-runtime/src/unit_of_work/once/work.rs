@@ -101,7 +101,7 @@ impl<DB: Backend> Outbox<DB> {
         if let Some(row) = request {
             let claim = Box::pin(self.claim_request(row, max_wait));
             match self.inner.unless_lost("beginning a request", claim).await? {
-                Claim::New(transaction) => inner.session.link = Link::Transaction(transaction),
+                Claim::New(transaction) => inner.access.link = Link::Transaction(transaction),
                 Claim::Done(json) => {
                     // An aggregate that the caller has created in advance was not forgotten.
                     inner.step.tracker.rolled_back();
@@ -110,7 +110,7 @@ impl<DB: Backend> Outbox<DB> {
             }
             inner.unanswered = Some(row.id);
             // The key belongs to the current tenant, which must not change.
-            inner.session.is_used = true;
+            inner.access.is_used = true;
         }
         Ok(Once::New(OnceUnitOfWork {
             inner,

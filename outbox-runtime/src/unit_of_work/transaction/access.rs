@@ -5,7 +5,7 @@ use crate::unit_of_work::group::Member;
 use crate::unit_of_work::outbox::Outbox;
 
 /// The access of a unit of work to the database.
-pub(crate) struct Session<'a, DB: Backend> {
+pub(crate) struct Access<'a, DB: Backend> {
     pub(in crate::unit_of_work) link: Link<'a, DB>,
     /// The name and the value of the tenant's setting, until the transaction has it.
     setting: Option<(&'static str, Option<String>)>,
@@ -15,7 +15,7 @@ pub(crate) struct Session<'a, DB: Backend> {
     pub(in crate::unit_of_work) begin: Begin,
 }
 
-/// The connection of a session.
+/// The connection of a unit of work.
 pub(crate) enum Link<'a, DB: Backend> {
     /// No connection.
     Idle,
@@ -29,7 +29,7 @@ pub(crate) enum Link<'a, DB: Backend> {
     Group(Member<DB>),
 }
 
-impl<'a, DB: Backend> Session<'a, DB> {
+impl<'a, DB: Backend> Access<'a, DB> {
     pub(in crate::unit_of_work) const fn new(link: Link<'a, DB>) -> Self {
         Self {
             link,
@@ -105,7 +105,7 @@ impl<'a, DB: Backend> Session<'a, DB> {
         self.connection()
     }
 
-    /// Waits until the connection that the session has or acquires next is found dead.
+    /// Waits until the connection that it has or acquires next is found dead.
     pub(in crate::unit_of_work) fn lost<'o>(
         &self,
         outbox: &'o Outbox<DB>,

@@ -94,7 +94,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ) -> Result<Option<WriteTransaction>, Error> {
         let (outbox, start) = (self.outbox.clone(), Instant::now());
         let (span, is_joined) = (self.stage.commit_span(), self.is_joined);
-        let lost = self.session.lost(&outbox);
+        let lost = self.access.lost(&outbox);
         let result = tokio::select! {
             biased;
             result = self.write_and_commit(earlier, after, progress).instrument(span.clone()) => result,
@@ -125,7 +125,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         after: AfterCommit,
         progress: &CommitProgress,
     ) -> Result<Option<WriteTransaction>, Error> {
-        self.session.begin = Begin::Commit;
+        self.access.begin = Begin::Commit;
         let mut written = self.write_staged(self.is_joined).await?;
         written.add(earlier);
         progress.set_committing();
@@ -134,7 +134,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             self.step.tracker.committed();
             return Ok(None);
         }
-        let next = match std::mem::replace(&mut self.session.link, Link::Idle) {
+        let next = match std::mem::replace(&mut self.access.link, Link::Idle) {
             // If the transaction still needs a check, nothing was written since then, so the commit can do it.
             Link::Transaction(transaction) => {
                 transaction
@@ -163,11 +163,11 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         let events = self.stage.events();
         if !self.stage.is_empty() {
             let batch = self.stage.take();
-            if batch.is_one_statement() && !self.session.in_transaction() {
+            if batch.is_one_statement() && !self.access.in_transaction() {
                 self.outbox.inner.limits.check(&batch)?;
                 // This statement is also the commit.
                 fault_point(Point::BeforeCommit, Error::committing).await?;
-                let connection = self.session.reader(&self.outbox).await?;
+                let connection = self.access.reader(&self.outbox).await?;
                 batch
                     .write(connection, &self.outbox.inner.typed.store)
                     .await
@@ -202,7 +202,7 @@ impl<DB: Backend> UnitOfWork<'static, DB> {
         let write = self.write_staged(!DB::CAPABILITIES.has_server);
         let written = write.instrument(span.clone()).await;
         let written = written.inspect_err(|_| spans::failed(&span, "transient"))?;
-        match self.session.link {
+        match self.access.link {
             Link::Transaction(mut transaction) => {
                 // The next handler must not write outside of a transaction.
                 transaction.require_open()?;

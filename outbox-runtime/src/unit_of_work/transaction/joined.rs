@@ -56,10 +56,10 @@ impl<DB: Backend> Outbox<DB> {
         let mut unit = self.join_unmarked(connection, context)?;
         let number = NEXT.fetch_add(1, Ordering::Relaxed);
         // If the transaction has failed, the next step reports that.
-        if let Link::Joined(connection) = &mut unit.session.link
-            && let Ok(session) = DB::add_mark(connection, number).await
+        if let Link::Joined(connection) = &mut unit.access.link
+            && let Ok(access) = DB::add_mark(connection, number).await
         {
-            unit.step.tracker.mark = Some(JoinMark { session, number });
+            unit.step.tracker.mark = Some(JoinMark { access, number });
         }
         Ok(unit)
     }
@@ -120,7 +120,7 @@ impl<DB: Backend> Outbox<DB> {
 impl<DB: Backend> UnitOfWork<'_, DB> {
     /// Identifies the connection of its own transaction, which is boxed and so does not move.
     pub(crate) fn connection_address(&mut self) -> Option<usize> {
-        let Link::Transaction(transaction) = &mut self.session.link else {
+        let Link::Transaction(transaction) = &mut self.access.link else {
             return None;
         };
         Some(std::ptr::from_mut(transaction.connection().typed::<DB>().ok()?).addr())
@@ -143,7 +143,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         if self.outbox.inner.joined.is_empty() {
             return Ok(Vec::new());
         }
-        let connection = self.session.writer(&self.outbox).await?;
+        let connection = self.access.writer(&self.outbox).await?;
         let numbers = DB::joined(connection).await.map_err(Error::database(
             "reading which units of work have joined a transaction",
         ))?;
@@ -153,7 +153,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// Records this unit of work in the joined transaction, so that [`Outbox::commit`] can set its `flags`.
     pub(super) async fn record_joined(&mut self, flags: Vec<CommitFlag>) -> Result<(), Error> {
         let failed = |error| Error::database("recording a joined unit of work")(error);
-        let connection = self.session.writer(&self.outbox).await?;
+        let connection = self.access.writer(&self.outbox).await?;
         if self.step.tracker.has_written() {
             note_joined_write(std::ptr::from_mut(connection).addr());
         }

@@ -100,7 +100,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
 
     async fn run_savepoint(&mut self, command: &str, number: u64) -> Result<(), Error> {
         self.step.begin_unchecked();
-        let connection = self.session.writer(&self.outbox).await?;
+        let connection = self.access.writer(&self.outbox).await?;
         DB::run(connection, format!("{command} outbox_savepoint_{number}"))
             .await
             .map_err(Error::database("working with a savepoint"))?;

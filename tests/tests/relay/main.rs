@@ -16,4 +16,5 @@ mod parking;
 mod pressure;
 mod scheduled;
 mod statement_costs;
+mod statement_files;
 mod wake_up;

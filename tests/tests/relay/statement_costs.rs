@@ -1,7 +1,5 @@
 //! What PostgreSQL expects its statements to cost.
 
-use std::fs;
-
 use outbox_runtime::Outbox;
 use outbox_test_support::eventually;
 use outbox_tests::{RecordingPublisher, RunningRelay, insert_events, postgres};
@@ -9,10 +7,8 @@ use serde_json::Value;
 use sqlx::AssertSqlSafe;
 use sqlx::postgres::PgPoolOptions;
 
-const FOLDER: &str = concat!(
-    env!("CARGO_MANIFEST_DIR"),
-    "/../outbox-runtime/src/store/postgres/sql"
-);
+use crate::statement_files::postgres_statements;
+
 /// Parts of statements that the runtime completes, and a block that has no plan.
 const INCOMPLETE: [&str; 12] = [
     "combined_rows",
@@ -34,12 +30,9 @@ const MAX_COST: f64 = 100_000.0;
 /// Each statement with a name. A file can have several.
 fn statements() -> Vec<(String, String)> {
     let mut all = Vec::new();
-    for entry in fs::read_dir(FOLDER).unwrap() {
-        let path = entry.unwrap().path();
-        let name = path.file_stem().unwrap().to_str().unwrap();
+    for (name, text) in postgres_statements() {
         // A new database lacks the tables of format 1.
-        if !INCOMPLETE.contains(&name) && name != "format_1_leases" {
-            let text = fs::read_to_string(&path).unwrap();
+        if !INCOMPLETE.contains(&name.as_str()) && name != "format_1_leases" {
             let parts = text.split(";\n").enumerate();
             all.extend(parts.map(|(index, sql)| (format!("{name}_{index}"), sql.to_owned())));
         }

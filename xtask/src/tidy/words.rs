@@ -109,10 +109,17 @@ pub(super) fn check_sql(source: &Source) -> Vec<Finding> {
     })
 }
 
-/// Reports an SQL file outside of the folder of its database.
+/// Reports an SQL file outside of the store.
 pub(super) fn check_sql_file(file: &str) -> Option<Finding> {
-    let is_misplaced = file.starts_with(RUNTIME) && file.ends_with(".sql") && !is_of_database(file);
-    is_misplaced.then(|| Finding::new(1, "an SQL file outside of store/<database>/"))
+    let path: Vec<_> = file.strip_prefix(RUNTIME)?.split('/').collect();
+    let is_of_subject = matches!(path.as_slice(), ["", "store", _, "sql", _]);
+    let is_misplaced = file.ends_with(".sql") && !is_of_subject && !is_of_database(file);
+    is_misplaced.then(|| {
+        Finding::new(
+            1,
+            "an SQL file outside of store/<subject>/sql/ and store/<database>/",
+        )
+    })
 }
 
 fn is_of_database(file: &str) -> bool {
@@ -197,7 +204,7 @@ mod tests {
         );
         assert_eq!(
             findings("outbox-runtime/src/relay/read.sql", "SELECT 1"),
-            ["1: an SQL file outside of store/<database>/"]
+            ["1: an SQL file outside of store/<subject>/sql/ and store/<database>/"]
         );
     }
 }

@@ -97,10 +97,13 @@ impl Dialect for MySql {
         TypedStore {
             shared: Store {
                 reader_grants: reader_grants(names),
-                ..Store::new(names, include_statements!(names))
+                ..Store::new(
+                    names,
+                    include_statements!(names, concat!(env!("OUT_DIR"), "/mysql")),
+                )
             },
             own: Own {
-                sql: include_own!(names),
+                sql: include_own!(names, "sql"),
                 counters: Counters::default(),
                 modes: Modes::default(),
                 second: SecondConnection::default(),

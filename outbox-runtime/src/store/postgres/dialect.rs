@@ -60,10 +60,13 @@ impl Dialect for Postgres {
         TypedStore {
             shared: Store {
                 reader_grants: reader_grants(names),
-                ..Store::new(names, include_statements!(names))
+                ..Store::new(
+                    names,
+                    include_statements!(names, concat!(env!("OUT_DIR"), "/postgres")),
+                )
             },
             own: Own {
-                sql: include_own!(names),
+                sql: include_own!(names, "sql"),
                 commits: CommitStatements::default(),
             },
         }

@@ -63,8 +63,11 @@ impl Dialect for Sqlite {
 
     fn new_store(names: &Names) -> TypedStore<Self> {
         TypedStore {
-            shared: Store::new(names, include_statements!(names)),
-            own: include_own!(names),
+            shared: Store::new(
+                names,
+                include_statements!(names, concat!(env!("OUT_DIR"), "/sqlite")),
+            ),
+            own: include_own!(names, "sql"),
         }
     }
 

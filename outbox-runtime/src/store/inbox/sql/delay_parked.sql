@@ -1,0 +1,152 @@
+-- $1 the stored name of a consumer, $2 its current name, $3 the prefix of a saga's own lane. Returns how many
+-- milliseconds its oldest parked message has waited, or NULL. It reads up to 1,000 lanes of each kind: those that are due
+-- first, that have failed first, and that wait for a program.
+
+-- on postgres
+WITH candidate AS (
+    SELECT * FROM (
+        SELECT * FROM outbox_parked_lane WHERE consumer = $1 AND waits_for = 'retry' ORDER BY next_attempt_at LIMIT 1000
+    ) AS due
+    UNION
+    SELECT * FROM (
+        SELECT * FROM outbox_parked_lane WHERE failed_id IS NOT NULL AND waits_for = 'retry' AND attempts > 0
+        ORDER BY failed_id LIMIT 1000
+    ) AS failed
+    WHERE consumer = $1
+    UNION
+    SELECT * FROM (
+        SELECT * FROM outbox_parked_lane WHERE consumer = $1 AND waits_for = 'program' ORDER BY next_attempt_at LIMIT 1000
+    ) AS unread
+),
+-- The wait for an operator does not count.
+operator AS MATERIALIZED (
+    SELECT
+        coalesce(max(noted_at) FILTER (WHERE action = 'resume_consumer'), 'epoch') AS resumed_at,
+        coalesce(max(noted_at), 'epoch') AS acted_at
+    FROM (SELECT * FROM outbox_operator_note ORDER BY id DESC LIMIT 10000) AS newest
+    WHERE consumer IN ($1, $2)
+)
+SELECT (extract(epoch FROM statement_timestamp() - min(least(
+    coalesce(lane.failing_since, statement_timestamp()),
+    greatest(coalesce(lane.next_attempt_at, head.parked_at), operator.resumed_at),
+    greatest(head.parked_at, operator.acted_at)
+))) * 1000)::bigint
+FROM operator
+CROSS JOIN candidate AS lane
+CROSS JOIN LATERAL (
+    SELECT id, parked_at, call_id FROM outbox_parked_message AS own
+    WHERE own.consumer = lane.consumer AND own.lane = lane.lane ORDER BY id LIMIT 1
+) AS head
+WHERE NOT CASE
+    -- A saga holds its lane until a timeout is ready.
+    WHEN lane.attempts = 0 THEN head.call_id IS NULL
+        AND coalesce(lane.next_attempt_at > clock_timestamp(), false)
+    -- An early message waits for the start of its saga,
+    ELSE substr(lane.lane, 1, length($3)) = $3 AND coalesce(
+        (SELECT status = 'not_started' FROM inbox_saga WHERE key = substr(lane.lane, length($3) + 1)), false
+    )
+    -- or for the number before it.
+    OR coalesce((
+        SELECT cause LIKE 'number % is early, %' FROM outbox_parked_attempt WHERE parked_id = head.id ORDER BY id DESC LIMIT 1
+    ), false)
+END
+
+-- on sqlite
+WITH candidate AS (
+    SELECT * FROM (
+        SELECT * FROM outbox_parked_lane WHERE consumer = ?1 AND waits_for = 'retry' ORDER BY next_attempt_at LIMIT 1000
+    ) AS due
+    UNION
+    SELECT * FROM (
+        SELECT * FROM outbox_parked_lane WHERE failed_id IS NOT NULL AND waits_for = 'retry' AND attempts > 0
+        ORDER BY failed_id LIMIT 1000
+    ) AS failed
+    WHERE consumer = ?1
+    UNION
+    SELECT * FROM (
+        SELECT * FROM outbox_parked_lane WHERE consumer = ?1 AND waits_for = 'program' ORDER BY next_attempt_at LIMIT 1000
+    ) AS unread
+),
+-- The wait for an operator does not count.
+operator AS MATERIALIZED (
+    SELECT
+        coalesce(max(noted_at) FILTER (WHERE action = 'resume_consumer'), 0) AS resumed_at,
+        coalesce(max(noted_at), 0) AS acted_at
+    FROM (SELECT * FROM outbox_operator_note ORDER BY id DESC LIMIT 10000) AS newest
+    WHERE consumer IN (?1, ?2)
+)
+SELECT CAST(unixepoch('subsec') * 1000 AS INTEGER) - min(min(
+    coalesce(lane.failing_since, CAST(unixepoch('subsec') * 1000 AS INTEGER)),
+    max(coalesce(lane.next_attempt_at, head.parked_at), operator.resumed_at),
+    max(head.parked_at, operator.acted_at)
+))
+FROM operator
+CROSS JOIN candidate AS lane
+CROSS JOIN outbox_parked_message AS head ON head.id = (
+    SELECT min(id) FROM outbox_parked_message AS own WHERE own.consumer = lane.consumer AND own.lane = lane.lane
+)
+WHERE NOT CASE
+    -- A saga holds its lane until a timeout is ready.
+    WHEN lane.attempts = 0 THEN head.call_id IS NULL
+        AND coalesce(lane.next_attempt_at > CAST(unixepoch('subsec') * 1000 AS INTEGER), false)
+    -- An early message waits for the start of its saga,
+    ELSE substr(lane.lane, 1, length(?3)) = ?3 AND coalesce(
+        (SELECT status = 'not_started' FROM inbox_saga WHERE key = substr(lane.lane, length(?3) + 1)), false
+    )
+    -- or for the number before it.
+    OR coalesce((
+        SELECT cause LIKE 'number % is early, %' FROM outbox_parked_attempt WHERE parked_id = head.id ORDER BY id DESC LIMIT 1
+    ), false)
+END
+
+-- on mysql
+WITH candidate AS (
+    SELECT * FROM (
+        SELECT * FROM outbox_parked_lane WHERE consumer = ?1 AND waits_for = 'retry' ORDER BY next_attempt_at LIMIT 1000
+    ) AS due
+    UNION
+    SELECT * FROM (
+        SELECT * FROM outbox_parked_lane WHERE failed_id IS NOT NULL AND waits_for = 'retry' AND attempts > 0
+        ORDER BY failed_id LIMIT 1000
+    ) AS failed
+    WHERE consumer = ?1
+    UNION
+    SELECT * FROM (
+        SELECT * FROM outbox_parked_lane WHERE consumer = ?1 AND waits_for = 'program'
+            ORDER BY next_attempt_at LIMIT 1000
+    ) AS unread
+),
+-- The wait for an operator does not count.
+operator AS (
+    SELECT
+        coalesce(max(CASE WHEN action = 'resume_consumer' THEN noted_at END),
+            TIMESTAMP '1970-01-01 00:00:00') AS resumed_at,
+        coalesce(max(noted_at), TIMESTAMP '1970-01-01 00:00:00') AS acted_at
+    FROM (SELECT consumer, action, noted_at FROM outbox_operator_note ORDER BY id DESC LIMIT 10000) AS newest
+    WHERE consumer IN (?1, ?2)
+)
+SELECT timestampdiff(MICROSECOND, min(least(
+    coalesce(lane.failing_since, utc_timestamp(6)),
+    greatest(coalesce(lane.next_attempt_at, head.parked_at), operator.resumed_at),
+    greatest(head.parked_at, operator.acted_at)
+)), utc_timestamp(6)) DIV 1000
+FROM operator
+CROSS JOIN candidate AS lane
+CROSS JOIN outbox_parked_message AS head ON head.id = (
+    SELECT head.id FROM outbox_parked_message AS head FORCE INDEX (outbox_parked_message_lane)
+    WHERE head.consumer = lane.consumer AND head.lane = lane.lane ORDER BY head.id LIMIT 1
+)
+WHERE NOT CASE
+    -- A saga holds its lane until a timeout is ready.
+    WHEN lane.attempts = 0 THEN head.call_id IS NULL
+        AND coalesce(lane.next_attempt_at > utc_timestamp(6), false)
+    -- An early message waits for the start of its saga,
+    ELSE substr(lane.lane, 1, char_length(?3)) = ?3 AND coalesce(
+        (SELECT status = 'not_started' FROM inbox_saga WHERE `key` = substr(lane.lane, char_length(?3) + 1)), false
+    )
+    -- or for the number before it.
+    OR coalesce((
+        SELECT cause LIKE 'number % is early, %' FROM outbox_parked_attempt WHERE parked_id = head.id
+            ORDER BY id DESC LIMIT 1
+    ), false)
+END

@@ -1,6 +1,0 @@
--- ?1 ids of calls. Returns for each that has a parked message whether one is retried, and the id of its aggregate.
-SELECT parked.call_id, count(CASE WHEN lane.waits_for = 'retry' THEN 1 END) > 0, min(parked.aggregate_id)
-FROM outbox_parked_message AS parked
-LEFT JOIN outbox_parked_lane AS lane ON lane.consumer = parked.consumer AND lane.lane = parked.lane
-WHERE parked.call_id IS NOT NULL AND parked.call_id IN (?1)
-GROUP BY parked.call_id

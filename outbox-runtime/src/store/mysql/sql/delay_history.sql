@@ -1,2 +1,0 @@
--- ?1 the first minute. Returns the longest delay of each minute and consumer, in milliseconds.
-SELECT minute, consumer, max(longest) FROM inbox_delay WHERE minute >= ?1 GROUP BY minute, consumer

@@ -1,2 +1,0 @@
--- Tables of format 1 never existed on MySQL.
-SELECT 0

@@ -1,2 +1,0 @@
-SELECT kind, detected_at, detail, position, last_seen
-FROM outbox_incident

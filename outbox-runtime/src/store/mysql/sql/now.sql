@@ -1,1 +1,0 @@
-SELECT utc_timestamp(6)

@@ -1,9 +1,0 @@
--- ?1 names, ?2 their fingerprints, ?3 lease. Returns the names whose stored definition is the instance's.
-SELECT name FROM outbox_recurring WHERE name IN (?1) ORDER BY name;
--- @result
-SELECT own.name FROM rows_of(?found) AS found
-STRAIGHT_JOIN outbox_recurring AS own FORCE INDEX (PRIMARY) ON own.name = found.name
-WHERE own.fingerprint IN (?2) FOR UPDATE /*!80000 OF own */;
-UPDATE rows_of(?found) AS found
-STRAIGHT_JOIN outbox_recurring AS own FORCE INDEX (PRIMARY) ON own.name = found.name
-SET own.declared_until = utc_timestamp(6) + INTERVAL ?3 * 1000 MICROSECOND

@@ -1,6 +1,0 @@
--- ?1 key. Returns the saga and the current time.
-SELECT
-    `key`, saga, id, status, state_version, state, progress,
-    started_at, ended_at, overdue_at, version, utc_timestamp(6)
-FROM inbox_saga
-WHERE `key` = ?1

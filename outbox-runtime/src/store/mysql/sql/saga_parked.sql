@@ -1,2 +1,0 @@
--- ?1 consumer, ?2 lane.
-SELECT EXISTS (SELECT 1 FROM outbox_parked_message WHERE consumer = ?1 AND lane = ?2)

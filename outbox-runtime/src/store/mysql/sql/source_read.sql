@@ -1,2 +1,0 @@
--- ?1 service. Returns no row if the inbox has read its outbox from the start.
-SELECT last_id FROM inbox_source WHERE service = ?1

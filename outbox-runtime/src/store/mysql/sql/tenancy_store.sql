@@ -1,3 +1,0 @@
--- ?1 header, ?2 default tenant.
-INSERT INTO outbox_tenancy (only_row, header, default_tenant) VALUES (true, ?1, ?2)
-ON DUPLICATE KEY UPDATE header = ?1, default_tenant = ?2

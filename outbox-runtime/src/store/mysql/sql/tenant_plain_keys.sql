@@ -1,6 +1,0 @@
--- ?1 consumers. Returns those that have a key which does not begin with `@`, the character before `A`.
-SELECT value FROM rows_of(?1) AS given;
--- @each
-SELECT ?found.value FROM DUAL
-WHERE EXISTS (SELECT 1 FROM inbox_message WHERE consumer = ?found.value AND idempotency_key < '@')
-    OR EXISTS (SELECT 1 FROM inbox_message WHERE consumer = ?found.value AND idempotency_key >= 'A')

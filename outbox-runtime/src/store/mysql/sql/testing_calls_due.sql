@@ -1,2 +1,0 @@
--- Ends the wait between a failed request and the lookup of its result.
-UPDATE inbox_call SET lease_until = NULL WHERE state = 'unknown' AND lease_until IS NOT NULL

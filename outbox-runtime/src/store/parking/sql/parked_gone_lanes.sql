@@ -1,0 +1,25 @@
+-- Returns the lanes that don't exist.
+
+-- on postgres
+-- $1 consumer, $2 lanes.
+SELECT given.lane
+FROM unnest($2::text[]) AS given (lane)
+WHERE NOT EXISTS (
+    SELECT FROM outbox_parked_lane AS lane WHERE lane.consumer = $1 AND lane.lane = given.lane
+)
+
+-- on sqlite
+-- ?1 consumer, ?2 [lane, ...].
+SELECT given.value
+FROM json_each(?2) AS given
+WHERE NOT EXISTS (
+    SELECT 1 FROM outbox_parked_lane AS lane WHERE lane.consumer = ?1 AND lane.lane = given.value
+)
+
+-- on mysql
+-- ?1 consumer, ?2 [lane, ...].
+SELECT given.value
+FROM rows_of(?2) AS given
+WHERE NOT EXISTS (
+    SELECT 1 FROM outbox_parked_lane AS lane WHERE lane.consumer = ?1 AND lane.lane = given.value
+)

@@ -1,2 +1,0 @@
--- The next relay stores its own broker.
-DELETE FROM outbox_broker

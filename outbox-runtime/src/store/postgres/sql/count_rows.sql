@@ -1,2 +1,0 @@
--- Counts the rows of another statement, and takes its arguments.
-SELECT count(*) FROM ({rows}) AS counted

@@ -1,7 +1,0 @@
--- $1 consumer, $2 idempotency keys. Returns the messages that were handled under them. The limit makes the planner look
--- up each key, whatever its statistics say.
-SELECT given.key, owner.message_id, owner.event_type
-FROM unnest($2::text[]) AS given (key)
-CROSS JOIN LATERAL (
-    SELECT message_id, event_type FROM inbox_message WHERE consumer = $1 AND idempotency_key = given.key LIMIT 1
-) AS owner

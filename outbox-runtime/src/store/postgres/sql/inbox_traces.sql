@@ -1,8 +1,0 @@
--- $1 consumer, $2 message id. Returns until when retention has removed keys, or NULL, and whether an operator has
--- discarded the message.
-SELECT
-    (SELECT known.removed_until FROM inbox_retention AS known),
-    EXISTS (
-        SELECT FROM outbox_parked_message AS parked
-        WHERE parked.message_id = $2 AND parked.discarded_at IS NOT NULL AND parked.consumer IN ('@relay', $1)
-    )

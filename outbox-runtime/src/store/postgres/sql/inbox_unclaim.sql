@@ -1,2 +1,0 @@
--- $1 consumer, $2 idempotency key.
-DELETE FROM inbox_message WHERE consumer = $1 AND idempotency_key = $2

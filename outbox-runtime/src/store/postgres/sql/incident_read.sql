@@ -1,3 +1,0 @@
--- The time is in Unix milliseconds.
-SELECT kind, floor(extract(epoch FROM detected_at) * 1000)::bigint, detail, position, last_seen
-FROM outbox_incident

@@ -1,5 +1,0 @@
--- $1 owner, $2 role, $3 lease in seconds, $4 number of the list of consumers that the owner uses, $5 ids of its
--- handlers. The last two can be NULL.
-INSERT INTO outbox_lease (owner, role, ends_at, consumer_list, handlers)
-VALUES ($1, $2, clock_timestamp() + $3 * interval '1 second', $4, $5)
-ON CONFLICT DO NOTHING

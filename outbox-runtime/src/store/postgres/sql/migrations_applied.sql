@@ -1,7 +1,0 @@
--- $1 the newest migration that the program knows. Returns the newest applied migration, the oldest one that a program
--- must know to work with the unknown ones, and whether the tables were converted from format 1.
-SELECT
-    coalesce(max(version), 0),
-    coalesce(max(coalesce(compatible_from, version)) FILTER (WHERE version > $1), 0),
-    count(*) FILTER (WHERE version = 7) > 0
-FROM outbox_migration

@@ -1,7 +1,0 @@
--- $1 only ids below, $2 maximum number of rows, $3 payloads above this size are NULL. Like payload_page.sql, for the
--- schedules that are not declared.
-SELECT id, event_type, schema_version, NULL::text, CASE WHEN octet_length(payload) <= $3::bigint THEN payload END
-FROM outbox_recurring
-WHERE id < $1 AND fingerprint IS NULL
-ORDER BY id DESC
-LIMIT $2

@@ -1,2 +1,0 @@
--- $1 name.
-DELETE FROM outbox_recurring WHERE name = $1

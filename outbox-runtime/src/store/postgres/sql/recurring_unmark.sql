@@ -1,2 +1,0 @@
--- Lets invalid schedules be evaluated again, because a newer release may know their time zones.
-UPDATE outbox_recurring SET problem = NULL WHERE problem IS NOT NULL

@@ -1,1 +1,0 @@
-SELECT EXISTS (SELECT FROM outbox_shard AS free WHERE free.owner IS NULL)

@@ -1,7 +1,0 @@
--- $1 id, $2 fingerprint, $3 operation. Returns a row if it claims the id. The advisory lock keeps it from waiting for a
--- transaction that has claimed the id. Its seed differs for each outbox of a database.
-INSERT INTO outbox_request (id, fingerprint, operation)
-SELECT $1, $2, $3
-WHERE pg_try_advisory_xact_lock(uuid_hash_extended($1, pg_typeof(NULL::outbox_request)::oid::bigint))
-ON CONFLICT (id) DO NOTHING
-RETURNING 1

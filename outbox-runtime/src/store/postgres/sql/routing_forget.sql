@@ -1,2 +1,0 @@
--- The service has left its broker.
-DELETE FROM outbox_routing

@@ -1,2 +1,0 @@
--- Returns all shards.
-SELECT shard, position, owner FROM outbox_shard ORDER BY shard

@@ -1,4 +1,0 @@
--- Returns the running relays: owner, whether it claims its share of the shards, and the ids that it serves as JSON.
-SELECT owner, max_shards IS NULL, to_json(handlers)::text
-FROM outbox_lease
-WHERE role = 'relay' AND ends_at > clock_timestamp()

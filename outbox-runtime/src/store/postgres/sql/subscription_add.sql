@@ -1,9 +1,0 @@
--- $1 group, $2 consumer or empty. Adds the partitions of a reader, unless it has them.
-INSERT INTO outbox_subscription (consumer_group, consumer, partition, position)
-SELECT $1, $2, own.shard / 4, CASE WHEN $2 = '' THEN start.position ELSE 0 END
-FROM outbox_start AS start
-CROSS JOIN outbox_shard AS own
-WHERE own.shard % 4 = 0
-    AND NOT EXISTS (SELECT FROM outbox_subscription WHERE consumer_group = $1 AND consumer = $2)
-ORDER BY own.shard
-ON CONFLICT DO NOTHING

@@ -1,5 +1,0 @@
--- ?1 name, ?2 consumer, ?3 idempotency key, ?4 message id, ?5 event type, ?6 key for the provider.
-INSERT INTO inbox_call (name, consumer, idempotency_key, message_id, event_type, call_key)
-VALUES (?1, ?2, ?3, ?4, ?5, ?6)
-ON CONFLICT DO NOTHING
-RETURNING id

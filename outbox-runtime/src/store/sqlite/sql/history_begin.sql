@@ -1,5 +1,0 @@
--- ?1 a consumer, ?2 the event type that marks it as reading the history. It must not have handlers yet.
-INSERT INTO inbox_consumer (consumer, event_type, oldest_version, newest_version, ended_at)
-SELECT ?1, ?2, 0, 0, CAST(unixepoch('subsec') * 1000 AS INTEGER)
-WHERE NOT EXISTS (SELECT 1 FROM inbox_consumer WHERE consumer = ?1)
-ON CONFLICT DO NOTHING

@@ -1,2 +1,0 @@
--- ?1 kind.
-DELETE FROM outbox_incident WHERE kind = ?1

@@ -1,4 +1,0 @@
--- ?1 ids. Returns what decides the tenant of each message. The headers can be invalid JSON.
-SELECT id, consumer, CAST(aggregate_type AS TEXT), CAST(headers AS TEXT)
-FROM outbox_parked_message
-WHERE id IN (SELECT value FROM json_each(?1))

@@ -1,2 +1,0 @@
--- ?1 name of a schedule, ?2 its producer.
-SELECT time_zone, expression FROM outbox_recurring WHERE name = ?1 AND producer = ?2

@@ -1,3 +1,0 @@
--- ?1 how long a declaration that no instance has is kept. With a listed handler it stays, for recurring_overdue.sql.
-DELETE FROM outbox_recurring WHERE declared_until < CAST(unixepoch('subsec') * 1000 AS INTEGER) - ?1
-    AND event_type NOT IN (SELECT event_type FROM inbox_consumer WHERE ended_at IS NULL OR consumer LIKE '@group:%')

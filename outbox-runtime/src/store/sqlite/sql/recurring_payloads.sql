@@ -1,7 +1,0 @@
--- ?1 only ids below, ?2 maximum number of rows, ?3 payloads above this size are NULL. Like payload_page.sql, for the
--- schedules that are not declared.
-SELECT rowid, event_type, schema_version, NULL, CASE WHEN octet_length(payload) <= ?3 THEN payload END
-FROM outbox_recurring
-WHERE rowid < ?1 AND fingerprint IS NULL
-ORDER BY rowid DESC
-LIMIT ?2

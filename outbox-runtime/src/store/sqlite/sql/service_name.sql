@@ -1,5 +1,0 @@
--- Returns the consumer group, which is named after its service by default, or else the producer of the newest event.
-SELECT coalesce(
-    (SELECT consumer_group FROM inbox_group),
-    (SELECT CAST(producer AS text) FROM outbox_message ORDER BY id DESC LIMIT 1)
-)

@@ -1,8 +1,0 @@
--- Returns the leases of relays and consumers, with the milliseconds until they end and the number of their partitions.
-SELECT
-    lease.owner, lease.role, lease.process, lease.health,
-    lease.ends_at - CAST(unixepoch('subsec') * 1000 AS INTEGER),
-    (SELECT count(*) FROM inbox_partition AS own WHERE own.owner = lease.owner)
-FROM outbox_lease AS lease
-WHERE lease.role <> 'retention'
-ORDER BY lease.process, lease.role DESC, lease.owner

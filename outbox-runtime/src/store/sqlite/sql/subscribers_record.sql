@@ -1,7 +1,0 @@
--- Records a group of another service: ?1 its name, ?2 its event types.
-INSERT INTO inbox_consumer (consumer, event_type, oldest_version, newest_version, ended_at)
-SELECT '@group:' || ?1, wanted.value, 0, 0, CAST(unixepoch('subsec') * 1000 AS INTEGER)
-FROM json_each(?2) AS wanted
-ORDER BY wanted.value
-ON CONFLICT (consumer, event_type, oldest_version, newest_version)
-    DO UPDATE SET seen_at = CAST(unixepoch('subsec') * 1000 AS INTEGER)

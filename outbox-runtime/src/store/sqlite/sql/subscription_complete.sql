@@ -1,3 +1,0 @@
--- Returns whether the outbox still has its first event. Retention removes only events below the positions.
-SELECT (SELECT min(position) FROM outbox_shard) = 0
-    OR EXISTS (SELECT 1 FROM outbox_message WHERE id <= coalesce((SELECT first_id FROM outbox_start), 1))

@@ -1,6 +1,0 @@
--- Lets the forgotten groups continue at the relay's positions.
-UPDATE outbox_subscription AS own
-SET state = 'reading', anchor_id = NULL, position = max(own.position, (
-    SELECT min(relay.position) FROM outbox_shard AS relay WHERE relay.shard / 4 = own.partition
-))
-WHERE own.state = 'forgotten' AND own.consumer = ''

@@ -1,1 +1,0 @@
-SELECT header, default_tenant FROM outbox_tenancy

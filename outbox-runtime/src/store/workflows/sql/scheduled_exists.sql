@@ -1,0 +1,17 @@
+-- on postgres
+-- $1 event type, $2 business keys.
+SELECT EXISTS (SELECT 1 FROM outbox_scheduled WHERE event_type COLLATE "C" = $1 AND business_key = ANY ($2))
+
+-- on sqlite
+-- ?1 event type, ?2 [business key, ...].
+SELECT EXISTS (
+    SELECT 1 FROM outbox_scheduled
+    WHERE event_type = ?1 AND business_key IS NOT NULL AND business_key IN (SELECT value FROM json_each(?2))
+)
+
+-- on mysql
+-- ?1 event type, ?2 [business key, ...].
+SELECT EXISTS (
+    SELECT 1 FROM outbox_scheduled
+    WHERE event_type = ?1 AND business_key IS NOT NULL AND business_key IN (?2)
+)

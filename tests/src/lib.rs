@@ -62,7 +62,7 @@ pub use sqlite::sqlite;
 ///
 /// With the feature `mysql`, they also run on MySQL, except for those after `not_on_mysql:`.
 #[macro_export]
-macro_rules! on_both_databases {
+macro_rules! on_each_database {
     (not_on_mysql: $($name:ident),+ $(,)?) => {
         mod on_sqlite {
             $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -74,12 +74,12 @@ macro_rules! on_both_databases {
         $crate::on_server!(on_postgres, postgres, "needs PostgreSQL": $($name),+);
     };
     ($($name:ident),+ $(,)? $(; not_on_mysql: $($other:ident),+ $(,)?)?) => {
-        $crate::on_both_databases!(not_on_mysql: $($name,)+ $($($other,)+)?);
+        $crate::on_each_database!(not_on_mysql: $($name,)+ $($($other,)+)?);
         $crate::on_mysql!($($name),+);
     };
 }
 
-/// Like [`on_both_databases!`], without SQLite: for tests with several writers at once.
+/// Like [`on_each_database!`], without SQLite: for tests with several writers at once.
 #[macro_export]
 macro_rules! on_database_servers {
     ($($name:ident),+ $(,)?) => {

@@ -15,10 +15,10 @@ use outbox_runtime::fault::Timers;
 use outbox_runtime::inbox::{Consumer, ConsumerOptions, States};
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, message, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, message, on_each_database};
 use outbox_tests::{RunningConsumer as Running, consumer_options as options};
 
-on_both_databases!(
+on_each_database!(
     a_new_consumer_gets_what_the_old_release_receives,
     a_new_event_type_reaches_its_handler_in_order,
     a_new_version_is_handled_by_the_new_release,

@@ -6,13 +6,13 @@ use std::process::ExitCode;
 use clap::Parser;
 use outbox_cli::Cli;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use serde_json::{Value, json};
 use tokio::process::Command;
 
 use crate::command::{Output, assert_fields, outbox};
 
-on_both_databases!(
+on_each_database!(
     payloads_that_the_program_cannot_read_are_reported_without_their_content,
     the_payloads_of_schedules_are_decoded,
     pages_of_many_and_of_large_payloads_skip_no_row,

@@ -7,12 +7,12 @@ use outbox_runtime::broker::{BrokerError, Deliveries, Subscriber, Subscription};
 use outbox_runtime::inspect::Status;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::command::{CONFIRMED, outbox};
 use crate::parcels::*;
 
-on_both_databases!(
+on_each_database!(
     retries_count_but_dead_letters_and_pauses_do_not,
     an_early_message_of_a_saga_is_not_late,
     a_consumer_without_an_instance_is_late_if_events_wait,

@@ -6,14 +6,14 @@ use outbox_runtime::Error;
 use outbox_runtime::inspect::{
     ActivityPoint, EventFilter, FoundBy, ProblemKind, PublishState, Services, Trace,
 };
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use serde_json::json;
 
 use crate::command::{assert_fields, command, outbox};
 use crate::parcels;
 use crate::rows::{ago, numbers, park, uuid};
 
-on_both_databases!(
+on_each_database!(
     a_process_is_found_by_each_of_its_ids,
     an_event_without_a_correlation_id_is_traced,
     suggested_commands_work_for_any_id,

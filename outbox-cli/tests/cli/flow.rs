@@ -8,13 +8,13 @@ use outbox_runtime::dead_letters::Note;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use serde_json::{Value, json};
 
 use crate::command::{CONFIRMED, assert_fields, outbox};
 use crate::rows::numbers;
 
-on_both_databases!(
+on_each_database!(
     a_nul_in_a_header_stops_no_search,
     events_after_the_dry_run_are_not_republished,
     a_dry_run_reports_refused_events,

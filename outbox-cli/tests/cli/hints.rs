@@ -3,12 +3,12 @@
 use outbox_runtime::dead_letters::{NextStep, ParkedFilter};
 use outbox_runtime::external_calls::Settlement;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_each_database};
 use serde_json::json;
 
 use crate::command::{CONFIRMED, add_call, outbox};
 
-on_both_databases!(
+on_each_database!(
     an_invalid_row_names_its_column_and_can_be_corrected,
     an_answer_is_compared_with_the_shape_of_earlier_ones,
     a_reason_of_the_health_keeps_its_own_remedy

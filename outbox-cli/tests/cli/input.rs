@@ -3,14 +3,14 @@
 use clap::{CommandFactory, Parser};
 use outbox_cli::Cli;
 use outbox_runtime::inspect::text::nearest;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use serde_json::Value;
 use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 
 use crate::command::{CONFIRMED, Output, add_call, outbox, outbox_with_input, run};
 
-on_both_databases!(a_misspelt_name_gets_a_warning_and_the_same_result);
+on_each_database!(a_misspelt_name_gets_a_warning_and_the_same_result);
 
 async fn since(url: &str, typed: &str) -> (OffsetDateTime, String) {
     let output = run(url, &["audit", "--json", "--since", typed]).await;

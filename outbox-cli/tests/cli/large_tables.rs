@@ -7,13 +7,13 @@ use outbox_runtime::dead_letters::{OperatorAction, ParkedFilter, ParkedId};
 use outbox_runtime::inspect::{EventFilter, PublishState, Services};
 use outbox_runtime::operations::Mode;
 use outbox_runtime::saga::SagaFilter;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use sqlx::postgres::PgPoolOptions;
 use sqlx::{PgPool, Postgres};
 
 use crate::rows::{ago, numbers, park, parking, uuid};
 
-on_both_databases!(
+on_each_database!(
     no_page_skips_a_message_that_was_parked_together_with_another,
     only_the_dry_run_of_a_bounded_filter_ends_early,
 );
@@ -162,7 +162,7 @@ mod slow {
     use super::*;
     use crate::find::{listed, trace};
 
-    on_both_databases!(
+    on_each_database!(
         a_search_without_an_index_names_the_index_that_completes_it,
         a_bounded_search_of_messages_continues_on_the_next_page,
     );

@@ -5,12 +5,12 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
 use outbox_runtime::{IdempotencyKey, Once, OnceRequest};
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use serde_json::{Value, json};
 
 use crate::command::{CONFIRMED, outbox};
 
-on_both_databases!(
+on_each_database!(
     a_run_leaves_out_what_aged_or_began_to_fail_after_its_preview,
     a_cause_is_found_requeued_and_audited,
     a_run_leaves_out_what_died_after_its_preview,

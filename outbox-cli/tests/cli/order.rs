@@ -1,10 +1,10 @@
 //! Repairs that concern the order of events.
 
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::command::{CONFIRMED, outbox, outbox_with_input};
 
-on_both_databases!(the_proposed_repair_keeps_the_order_and_warns_about_passed_events);
+on_each_database!(the_proposed_repair_keeps_the_order_and_warns_about_passed_events);
 
 async fn the_proposed_repair_keeps_the_order_and_warns_about_passed_events<DB: TestDatabase>(
     shop: Fixture<DB>,

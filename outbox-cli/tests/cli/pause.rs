@@ -7,11 +7,11 @@ use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Keep, Retention};
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, consumer_options, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, consumer_options, on_each_database};
 
 use crate::command::{CONFIRMED, assert_fields, outbox, outbox_with_input};
 
-on_both_databases!(
+on_each_database!(
     a_pause_is_shown_until_the_consumer_is_resumed,
     a_pause_that_an_instance_ignores_is_no_success
 );

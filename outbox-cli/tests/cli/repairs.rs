@@ -6,12 +6,12 @@ use outbox_runtime::dead_letters::NextStep;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::command::{CONFIRMED, outbox, outbox_with_input};
 use crate::hints::expect_step;
 
-on_both_databases!(
+on_each_database!(
     a_saga_changes_only_with_a_reason_and_a_confirmation,
     a_saga_shows_its_dead_compensation_in_any_database_and_its_pivot,
     an_unknown_call_is_settled

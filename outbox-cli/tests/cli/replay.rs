@@ -3,14 +3,14 @@
 use outbox_runtime::inbox::Consumer;
 use outbox_tests::{
     Fixture, MockSubscriber, RunningConsumer, TestDatabase, consumer_options, message,
-    on_both_databases,
+    on_each_database,
 };
 use time::OffsetDateTime;
 
 use crate::command::{CONFIRMED, outbox};
 use crate::flow::KiteOrdered;
 
-on_both_databases!(an_operator_decides_about_a_replay);
+on_each_database!(an_operator_decides_about_a_replay);
 
 async fn an_operator_decides_about_a_replay<DB: TestDatabase>(fixture: Fixture<DB>) {
     let (subscriber, url) = (MockSubscriber::new(), &fixture.url);

@@ -3,13 +3,13 @@
 use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::prelude::*;
 use outbox_runtime::recurring::Cron;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::command::{CONFIRMED, assert_fields, outbox};
 use crate::parcels::{Gate, ParcelArrived, app, start};
 use crate::rows::ago;
 
-on_both_databases!(
+on_each_database!(
     a_schedule_is_listed_and_raised,
     a_stopped_schedule_is_reported_until_it_or_its_handler_ends
 );

@@ -2,11 +2,11 @@
 
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
-use outbox_tests::{Fixture, TestDatabase, bank, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, bank, on_each_database};
 
 use crate::command::{CONFIRMED, assert_fields, outbox};
 
-on_both_databases!(
+on_each_database!(
     a_gap_is_listed_and_passed,
     a_republish_for_a_stream_that_waits_suggests_no_skipping
 );

@@ -4,11 +4,11 @@ use std::process::ExitCode;
 
 use clap::{CommandFactory, Parser};
 use outbox_cli::Cli;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::command::{outbox, with_parameter};
 
-on_both_databases!(a_plan_changes_nothing_and_is_valid_sql);
+on_each_database!(a_plan_changes_nothing_and_is_valid_sql);
 
 async fn a_plan_changes_nothing_and_is_valid_sql<DB: TestDatabase>(fixture: Fixture<DB>) {
     let [planned, migrated] =

@@ -9,14 +9,14 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
 use outbox_test_support::eventually;
 use outbox_tests::{
-    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_both_databases,
+    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_each_database,
 };
 use serde_json::{Value, json};
 use tokio::io::{AsyncBufReadExt, BufReader};
 
 use crate::command::{CONFIRMED, assert_fields, command, outbox, with_parameter};
 
-on_both_databases!(
+on_each_database!(
     a_backlog_is_explained_until_it_is_published,
     dead_letters_unknown_calls_and_overdue_sagas_are_warnings,
     the_group_of_a_removed_module_is_forgotten,

@@ -3,14 +3,14 @@
 use outbox_runtime::Tenants;
 use outbox_runtime::prelude::*;
 use outbox_runtime::recurring::Cron;
-use outbox_tests::{Fixture, TestDatabase, insert_events, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, insert_events, on_each_database};
 use serde_json::json;
 
 use crate::command::{CONFIRMED, outbox};
 use crate::parcels::DEAD;
 use crate::rows::park;
 
-on_both_databases!(
+on_each_database!(
     failed_messages_are_shown_and_selected_by_tenant,
     the_schedules_of_one_tenant_end,
 );

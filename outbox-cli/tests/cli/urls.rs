@@ -1,11 +1,11 @@
 //! URLs as providers hand them out, and tables as dumps leave them.
 
 use outbox_servers::{Kind, Server, Setup};
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::command::{command, outbox, with_parameter};
 
-on_both_databases!(
+on_each_database!(
     each_parameter_without_an_effect_is_named,
     migrate_says_that_tables_lack_their_rows
 );

@@ -1,12 +1,12 @@
 //! What traces, dry runs and lists say about an aggregate.
 
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::command::{CONFIRMED, outbox};
 use crate::parcels::*;
 
-on_both_databases!(
+on_each_database!(
     a_trace_covers_all_processes_of_an_aggregate,
     a_saga_is_stuck_after_the_discard_of_its_request,
     a_dry_run_shows_each_error_and_each_call,

@@ -1,12 +1,12 @@
 //! Dry runs, reasons and progress.
 
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use sqlx::Connection;
 
 use crate::scene::{Scene, TripCancelled};
 
-on_both_databases!(
+on_each_database!(
     all_means_the_filter_at_the_time_of_the_dry_run,
     only_ticked_rows_change,
     sagas_calls_and_consumers_change_with_a_note

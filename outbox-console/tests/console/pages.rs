@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use outbox_console::Console;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::scene::{ESCAPED, Scene};
 use crate::site::{Site, client, send};
 
-on_both_databases!(
+on_each_database!(
     each_link_works_and_each_stored_text_stays_text,
     bad_parameters_name_their_cause
 );

@@ -4,12 +4,12 @@ use outbox_personal_data::{Personal, PersonalDataError, test_keys};
 use outbox_runtime::dead_letters::{ParkedFilter, ParkedState};
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::shop::*;
 use crate::{KeyDatabase, note, printed, read};
 
-on_both_databases!(
+on_each_database!(
     with_an_empty_key_store_no_handler_commits,
     a_legacy_value_is_read_until_the_erasure_and_never_stored,
 );

@@ -18,11 +18,11 @@ use outbox_runtime::{Error, Message};
 use outbox_test_support::eventually;
 use outbox_tests::{
     Fixture, Log, RecordingPublisher, RunningRelay, TestDatabase, bank, insert_events,
-    on_both_databases,
+    on_each_database,
 };
 use tokio::sync::{Semaphore, oneshot};
 
-on_both_databases!(
+on_each_database!(
     events_flow_from_a_commit_to_the_last_effect,
     a_broker_that_is_down_at_the_start_is_waited_for,
     a_part_that_panics_is_started_again,

@@ -11,11 +11,11 @@ use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_runtime::testing::{TestApp, envelope};
 use outbox_test_support::eventually;
 use outbox_tests::{
-    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_both_databases,
+    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_each_database,
 };
 use time::OffsetDateTime;
 
-on_both_databases!(
+on_each_database!(
     a_request_after_its_compensation_is_reported_and_can_be_skipped,
     the_inbox_of_another_service_shows_the_passed_events,
     odd_headers_are_republished_with_their_values,

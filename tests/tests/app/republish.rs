@@ -13,10 +13,10 @@ use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_test_support::eventually;
 use outbox_tests::bank::{Account, BankDb, Deposited, SCHEMA, id};
 use outbox_tests::{
-    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_both_databases,
+    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_each_database,
 };
 
-on_both_databases!(
+on_each_database!(
     only_the_named_consumer_handles_lost_events_again,
     events_whose_keys_were_removed_are_refused,
     the_consumer_refuses_what_another_service_republishes_too_late,

@@ -7,9 +7,9 @@ use outbox_runtime::AppError;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{SagaTest, TestApp, envelope, event};
 use outbox_tests::bank::Account;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
-on_both_databases!(
+on_each_database!(
     a_configured_timeout_causes_one_call,
     each_missing_state_is_reported_once
 );

@@ -6,9 +6,9 @@ use outbox_runtime::external_calls::Settlement;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{SagaTest, TestApp, envelope, event};
 use outbox_tests::bank::Account;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
-on_both_databases!(
+on_each_database!(
     a_changed_event_is_refused_only_while_a_test_app_runs,
     sagas_and_external_calls_store_nothing_that_is_lost,
 );

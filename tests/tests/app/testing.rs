@@ -8,9 +8,9 @@ use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, crashes, envelope, event, given, raised};
 use outbox_tests::bank::{Account, BankDb, BellRang, Deposited, Opened, SCHEMA, id};
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
-on_both_databases!(
+on_each_database!(
     all_events_are_handled_and_returned,
     events_arrive_twice_and_too_early,
     a_handler_that_keeps_failing_fails_the_test,

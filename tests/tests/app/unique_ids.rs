@@ -3,9 +3,9 @@
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
 use outbox_tests::bank::{Account, BankDb, id};
-use outbox_tests::{Fixture, Log, on_both_databases};
+use outbox_tests::{Fixture, Log, on_each_database};
 
-on_both_databases!(
+on_each_database!(
     the_start_warns_unless_an_index_makes_the_id_unique,
     a_handler_that_hits_several_rows_stores_nothing,
 );

@@ -3,9 +3,9 @@
 
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::Account;
-use outbox_tests::{Fixture, Log, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, Log, TestDatabase, on_each_database};
 
-on_both_databases!(the_app_starts_and_warns_about_each_forgotten_attribute);
+on_each_database!(the_app_starts_and_warns_about_each_forgotten_attribute);
 
 #[domain_event(version = 1, name = "unused.asked")]
 struct Asked {

@@ -11,7 +11,7 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::retry::RetryPolicy;
 use outbox_runtime::{Message, MessageId};
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, MockSubscriber, TestDatabase, message, on_both_databases};
+use outbox_tests::{Fixture, MockSubscriber, TestDatabase, message, on_each_database};
 use sqlx::Pool;
 use tokio::sync::Semaphore;
 use uuid::Uuid;
@@ -21,7 +21,7 @@ use crate::support::{
     open_accounts, options, paid, parked,
 };
 
-on_both_databases!(
+on_each_database!(
     a_handler_that_crashes_the_process_gets_a_dead_letter,
     a_parked_message_that_crashes_the_process_does_not_wait_for_a_lease,
     a_saga_that_crashes_the_process_gets_a_dead_letter,

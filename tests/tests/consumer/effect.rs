@@ -8,11 +8,11 @@ use outbox_runtime::health::Health;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use outbox_tests::{
-    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_both_databases,
+    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_each_database,
 };
 use tokio::sync::Semaphore;
 
-on_both_databases!(
+on_each_database!(
     a_message_delivered_five_times_at_once_has_one_effect,
     a_later_redelivery_is_a_duplicate,
     a_second_delivery_joins_the_one_in_progress,

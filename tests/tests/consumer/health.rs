@@ -17,9 +17,9 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::relay::Relay;
 use outbox_test_support::eventually;
 use outbox_tests::bank::BellRang;
-use outbox_tests::{Fixture, Log, TestDatabase, bank, on_both_databases, quick};
+use outbox_tests::{Fixture, Log, TestDatabase, bank, on_each_database, quick};
 
-on_both_databases!(
+on_each_database!(
     an_app_is_ready_from_its_start_to_its_shutdown,
     a_broker_that_is_down_degrades_the_health_but_not_the_readiness,
     an_unresponsive_database_ends_the_readiness,

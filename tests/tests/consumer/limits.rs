@@ -15,11 +15,11 @@ use outbox_runtime::inbox::{Consumer, ConsumerOptions, States};
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::RetryPolicy;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, Log, TestDatabase, message, on_both_databases};
+use outbox_tests::{Fixture, Log, TestDatabase, message, on_each_database};
 use tokio::sync::Semaphore;
 use tokio::task::JoinHandle;
 
-on_both_databases!(
+on_each_database!(
     a_consumer_that_hangs_does_not_stop_another_one,
     a_consumer_that_hangs_in_batches_does_not_stop_another_one,
     a_dependency_that_is_down_opens_the_circuit,

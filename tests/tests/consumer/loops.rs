@@ -6,11 +6,11 @@ use outbox_runtime::broker::{Subscriber, Subscription};
 use outbox_runtime::health::Health;
 use outbox_runtime::prelude::*;
 use outbox_runtime::relay::Relay;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases, quick};
+use outbox_tests::{Fixture, TestDatabase, on_each_database, quick};
 
 use crate::support::{Running, Script, consumer, options};
 
-on_both_databases!(
+on_each_database!(
     the_health_names_a_loop,
     a_handler_that_schedules_its_trigger_is_not_a_loop,
 );

@@ -11,7 +11,7 @@ use outbox_runtime::relay::Relay;
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_test_support::eventually;
 use outbox_tests::{
-    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_both_databases,
+    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_each_database,
 };
 
 use crate::support::{
@@ -19,7 +19,7 @@ use crate::support::{
     parked,
 };
 
-on_both_databases!(
+on_each_database!(
     a_lost_commit_is_reported_until_an_operator_accepts_it,
     retention_operators_and_rollbacks_do_not_count_as_lost_commits,
 );

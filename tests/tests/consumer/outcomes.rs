@@ -11,11 +11,11 @@ use outbox_runtime::inbox::{ConsumerError, OnUnhandled};
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use outbox_tests::{
-    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_both_databases,
+    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_each_database,
 };
 use tokio::sync::Semaphore;
 
-on_both_databases!(
+on_each_database!(
     an_event_without_a_handler_is_acknowledged_and_counted,
     an_event_without_a_handler_can_be_parked,
     a_malformed_message_is_kept_whatever_its_reason_contains,

@@ -11,10 +11,10 @@ use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use outbox_tests::{
     Fixture, PartitionedBroker, RecordingPublisher, TestDatabase, bank, insert_events, message,
-    on_both_databases,
+    on_each_database,
 };
 
-on_both_databases!(
+on_each_database!(
     partitions_are_shared_evenly_while_instances_join_and_leave,
     a_handover_does_not_wait_for_the_next_lease_renewal,
     an_app_starts_without_a_partition,

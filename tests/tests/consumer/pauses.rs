@@ -12,7 +12,7 @@ use outbox_runtime::operations::{Mode, PauseError, PauseReport};
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::RetryPolicy;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, MockSubscriber, TestDatabase, message, on_both_databases};
+use outbox_tests::{Fixture, MockSubscriber, TestDatabase, message, on_each_database};
 use tokio::sync::Semaphore;
 
 use crate::support::{
@@ -22,7 +22,7 @@ use crate::support::{
 
 mod slow;
 
-on_both_databases!(
+on_each_database!(
     messages_wait_in_order_while_other_consumers_continue,
     a_requeued_message_waits_and_the_paused_time_is_not_its_age,
     a_running_call_delays_the_confirmation_and_no_other_one_starts,

@@ -8,11 +8,11 @@ use outbox_runtime::dead_letters::{Note, ParkedFilter};
 use outbox_runtime::inbox::{Consumer, States};
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::{OnDead, RetryPolicy};
-use outbox_tests::{Fixture, MockSubscriber, TestDatabase, message, on_both_databases};
+use outbox_tests::{Fixture, MockSubscriber, TestDatabase, message, on_each_database};
 
 use crate::support::{Noted, Running, acknowledged, noted, options, parked};
 
-on_both_databases!(
+on_each_database!(
     each_message_has_one_effect_across_renames_and_rollbacks,
     parked_messages_keep_their_order_across_a_rename_and_a_rollback,
     operators_and_options_use_the_new_name,

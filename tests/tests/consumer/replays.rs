@@ -12,13 +12,13 @@ use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_runtime::retry::{OnDead, RetryPolicy};
 use outbox_test_support::eventually;
 use outbox_tests::{
-    DeliveryOutcome, Fixture, Log, MockSubscriber, TestDatabase, message, on_both_databases,
+    DeliveryOutcome, Fixture, Log, MockSubscriber, TestDatabase, message, on_each_database,
 };
 use time::OffsetDateTime;
 
 use crate::support::{Running, options, parked};
 
-on_both_databases!(
+on_each_database!(
     one_decision_drops_the_whole_replay,
     one_decision_handles_the_replay_in_order_and_not_the_next_one,
     a_replayed_message_makes_no_external_call,

@@ -8,7 +8,7 @@ use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::{OnDead, RetryPolicy};
 use outbox_tests::{
-    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_both_databases,
+    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_each_database,
 };
 use tokio::sync::Semaphore;
 
@@ -17,7 +17,7 @@ use crate::support::{
     options, parked,
 };
 
-on_both_databases!(
+on_each_database!(
     another_message_under_a_sequence_key_is_a_dead_letter_until_it_is_requeued,
     a_reused_key_in_a_batch_is_parked_alone,
     a_reused_key_behind_a_parked_message_is_not_dropped,

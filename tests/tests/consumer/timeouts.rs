@@ -6,11 +6,11 @@ use crate::support::*;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use outbox_tests::{
-    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_both_databases,
+    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_each_database,
 };
 use tokio::sync::Semaphore;
 
-on_both_databases!(
+on_each_database!(
     a_handler_that_hangs_is_cancelled_and_retried,
     a_handler_that_hangs_in_a_batch_costs_no_other_message,
 );

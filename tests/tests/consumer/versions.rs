@@ -7,10 +7,10 @@ use outbox_runtime::inbox::Consumer;
 use outbox_runtime::inbox::States;
 use outbox_runtime::prelude::*;
 use outbox_tests::{
-    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_both_databases,
+    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_each_database,
 };
 
-on_both_databases!(
+on_each_database!(
     each_consumer_gets_each_version_by_its_own_handler,
     a_key_is_of_one_consumer_and_one_message,
 );

@@ -2,7 +2,7 @@
 
 use outbox_runtime::app::App;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, TestDatabase, bank, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, bank, on_each_database};
 use serde::{Deserialize, Serialize};
 use sqlx::Postgres;
 use time::OffsetDateTime;
@@ -11,7 +11,7 @@ use uuid::Uuid;
 use crate::documented_types::{PostgresSample, SqliteSample};
 use crate::notes::{Note, problems};
 
-on_both_databases!(
+on_each_database!(
     a_column_that_can_be_written_and_not_read_is_refused,
     columns_that_fit_are_accepted,
 );

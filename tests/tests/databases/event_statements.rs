@@ -6,10 +6,10 @@ use std::time::Duration;
 use async_trait::async_trait;
 use outbox_runtime::prelude::*;
 use outbox_runtime::{EventLimits, EventStatement};
-use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_each_database};
 use sqlx::AssertSqlSafe;
 
-on_both_databases!(
+on_each_database!(
     a_statement_stores_the_rows_of_a_unit_of_work,
     concurrent_statements_are_published_in_order_and_rollbacks_are_not,
     a_statement_with_a_taken_business_key_stores_nothing,

@@ -3,11 +3,11 @@
 use outbox_runtime::Error;
 use outbox_runtime::broker::InProcessBroker;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::notes::{NotesDb, app, create_notes, problems, take_note, wait_for_filed};
 
-on_both_databases!(
+on_each_database!(
     a_release_works_with_newer_tables_that_allow_it,
     newer_tables_that_need_a_newer_release_are_refused,
     each_migration_names_the_oldest_program_that_works_with_it,

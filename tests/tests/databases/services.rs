@@ -6,11 +6,11 @@ use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_runtime::inbox::{Consumer, ConsumerError, ConsumerOptions};
 use outbox_runtime::prelude::*;
 use outbox_runtime::relay::{Relay, RelayOptions};
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::notes::{NotesDb, app, create_notes, problems, take_note, wait_for_filed};
 
-on_both_databases!(
+on_each_database!(
     a_second_service_with_consumers_is_refused,
     one_of_two_services_that_start_together_is_refused,
     a_program_that_does_not_start_claims_no_tables,

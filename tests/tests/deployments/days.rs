@@ -10,13 +10,13 @@ use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
 use outbox_runtime::relay::RelayOptions;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, Log, on_both_databases};
+use outbox_tests::{Fixture, Log, on_each_database};
 
 use crate::program::SHOP;
 use crate::settings::{Booked, DAY, age, app, book, skip_time};
 use crate::site::{Site, SiteDb, start};
 
-on_both_databases!(an_expired_lease_of_retention_is_no_crash);
+on_each_database!(an_expired_lease_of_retention_is_no_crash);
 
 /// The size of the largest slice.
 type Largest = Arc<AtomicUsize>;

@@ -9,12 +9,12 @@ use outbox_runtime::inspect::HandlerState;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::RetryPolicy;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, Log, on_both_databases, quick};
+use outbox_tests::{Fixture, Log, on_each_database, quick};
 
 use crate::program::{BILLING, SHOP};
 use crate::site::{Site, SiteDb, note, start, stop};
 
-on_both_databases!(
+on_each_database!(
     a_web_process_leaves_all_events_to_the_worker,
     only_the_events_of_an_absent_module_wait,
     a_forgotten_module_holds_nothing_back,

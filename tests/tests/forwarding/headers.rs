@@ -10,12 +10,12 @@ use outbox_runtime::testing::{TestApp, envelope};
 use outbox_runtime::{ContextError, EventLimits};
 use outbox_tests::{
     Fixture, MockSubscriber, RunningConsumer, TestDatabase, consumer_options, message,
-    on_both_databases,
+    on_each_database,
 };
 
 use crate::service::{HOUR, app, dead, headers, of_tenant, propagating, start};
 
-on_both_databases!(
+on_each_database!(
     raised_scheduled_and_rescheduled_events_inherit_named_headers,
     nothing_is_inherited_by_default,
     a_requeued_message_and_its_external_call_keep_the_headers,

@@ -6,11 +6,11 @@ use std::sync::{Arc, Mutex};
 use outbox_runtime::broker::Broker;
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::{Account, BankDb, Deposited, Opened, SCHEMA};
-use outbox_tests::{Fixture, consumer_options, on_both_databases, quick};
+use outbox_tests::{Fixture, consumer_options, on_each_database, quick};
 
 use crate::service::{app, propagating};
 
-on_both_databases!(a_hundred_aggregates_arrive_in_order_in_one_process);
+on_each_database!(a_hundred_aggregates_arrive_in_order_in_one_process);
 
 /// Creates the tests of a broker.
 macro_rules! on_broker {

@@ -3,11 +3,11 @@
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
 use outbox_runtime::{AggregateRef, ForwardError};
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::service::{dead, headers, note, of_tenant, propagating, start};
 
-on_both_databases!(
+on_each_database!(
     each_consumer_forwards_under_its_first_name,
     sources_of_other_systems_and_without_an_aggregate_are_forwarded,
     a_second_event_and_another_envelope_are_refused,

@@ -3,11 +3,11 @@
 use outbox_runtime::prelude::*;
 use outbox_runtime::saga::SagaAction;
 use outbox_runtime::testing::envelope;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::service::{HOUR, headers, note, of_tenant, propagating, start};
 
-on_both_databases!(
+on_each_database!(
     steps_timeouts_and_compensations_have_the_headers_of_the_start,
     operators_need_no_setting,
     a_missing_header_comes_from_the_first_reply_that_has_it,

@@ -1,10 +1,10 @@
 use outbox_runtime::Outbox;
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
 use crate::shop::Step::*;
 use crate::shop::{Shop, ShopDb, asked, create_tables, for_carts};
 
-on_both_databases!(
+on_each_database!(
     random_groups_equal_single_messages_in_some_order,
     a_failure_or_a_panic_parks_only_its_message,
     handlers_can_wait_for_each_other,

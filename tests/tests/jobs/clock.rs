@@ -4,11 +4,11 @@ use std::time::Duration;
 
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::{DAY, app, at, raise};
 
-on_both_databases!(
+on_each_database!(
     chained_timeouts_fire_one_after_another,
     a_job_with_absolute_times_runs_once_a_day,
     without_a_clock_the_program_keeps_the_real_time,

@@ -5,11 +5,11 @@ use outbox_runtime::operations::Mode;
 use outbox_runtime::prelude::*;
 use outbox_runtime::recurring::Cron;
 use outbox_runtime::testing::{TestApp, envelope};
-use outbox_tests::{Fixture, Log, TestDatabase, on_both_databases, sqlite};
+use outbox_tests::{Fixture, Log, TestDatabase, on_each_database, sqlite};
 
 use crate::{DAY, app, at, raise};
 
-on_both_databases!(
+on_each_database!(
     each_kind_of_tick_has_its_local_day,
     a_foreign_tick_runs_only_a_job_without_a_schedule
 );

@@ -1,12 +1,12 @@
 //! The row of a schedule that no release declares any more is deleted.
 
 use outbox_runtime::recurring::Cron;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::app;
 use crate::recurring::{due, instance, put};
 
-on_both_databases!(a_removed_declaration_is_deleted_after_30_days);
+on_each_database!(a_removed_declaration_is_deleted_after_30_days);
 
 async fn a_removed_declaration_is_deleted_after_30_days<DB: TestDatabase>(fixture: Fixture<DB>) {
     let outbox = &fixture.outbox;

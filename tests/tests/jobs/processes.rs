@@ -3,12 +3,12 @@
 use outbox_runtime::inspect::{Services, Trace};
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::TestApp;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::clock::Issued;
 use crate::{DAY, app, raise};
 
-on_both_databases!(
+on_each_database!(
     each_item_gets_its_own_correlation_id_and_keeps_its_cause,
     a_trace_shows_only_the_branch_of_its_aggregate,
 );

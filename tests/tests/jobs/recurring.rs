@@ -11,12 +11,12 @@ use outbox_runtime::recurring::{Cron, Missed};
 use outbox_runtime::schedules::{ScheduleError, ScheduleState};
 use outbox_runtime::testing::TestApp;
 use outbox_test_support::{eventually, rng};
-use outbox_tests::{Fixture, Log, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, Log, TestDatabase, on_each_database};
 use time::OffsetDateTime;
 
 use crate::{DAY, app, at};
 
-on_both_databases!(
+on_each_database!(
     ticks_follow_the_calendar_across_a_change_of_the_clocks,
     a_schedule_is_committed_replaced_and_cancelled,
     after_a_downtime_only_the_latest_tick_is_raised,
@@ -432,7 +432,7 @@ async fn many_schedules_cost_no_more_statements_than_one() {
 mod slow {
     use super::*;
 
-    on_both_databases!(a_year_in_three_zones_with_restarts_has_each_tick_once);
+    on_each_database!(a_year_in_three_zones_with_restarts_has_each_tick_once);
 
     async fn a_year_in_three_zones_with_restarts_has_each_tick_once<DB: TestDatabase>(
         fixture: Fixture<DB>,

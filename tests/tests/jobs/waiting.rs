@@ -3,13 +3,13 @@
 use outbox_runtime::prelude::*;
 use outbox_runtime::recurring::Cron;
 use outbox_runtime::testing::TestApp;
-use outbox_tests::{Fixture, Log, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, Log, TestDatabase, on_each_database};
 use time::{OffsetDateTime, PrimitiveDateTime, UtcOffset};
 
 use crate::clock::{Issued, Night};
 use crate::{DAY, app, raise, recurring};
 
-on_both_databases!(
+on_each_database!(
     a_changed_type_is_reported_at_startup,
     any_time_can_be_scheduled
 );

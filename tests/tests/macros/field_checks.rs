@@ -2,12 +2,12 @@
 
 use outbox_runtime::prelude::*;
 use outbox_runtime::{Persist, entity};
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use sqlx::{Postgres, Sqlite};
 
-on_both_databases!(fields_with_self_and_aliases_are_stored);
+on_each_database!(fields_with_self_and_aliases_are_stored);
 
 fn table_on<DB: Backend, A: Persist<DB>>() -> &'static str {
     &A::table().unwrap().table

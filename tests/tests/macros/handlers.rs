@@ -5,12 +5,12 @@ use outbox_runtime::__private::{HandlerCall, HandlerRegistration, StateRequireme
 use outbox_runtime::inbox::States;
 use outbox_runtime::prelude::*;
 use outbox_runtime::{AggregateRef, Message, MessageId};
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use sqlx::Sqlite;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-on_both_databases!(a_generic_handler_supports_each_database);
+on_each_database!(a_generic_handler_supports_each_database);
 
 #[domain_event(version = 1, name = "handlers.counted")]
 pub struct CountedV1 {

@@ -3,12 +3,12 @@
 use async_trait::async_trait;
 use outbox_runtime::prelude::*;
 use outbox_runtime::{CustomPersistence, RowLock};
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use sqlx::{Row, Sqlite, SqliteConnection};
 
 use crate::aggregates::{Cache, HttpRequestLog, Product, ProductId};
 
-on_both_databases!(
+on_each_database!(
     all_kinds_of_fields_are_stored,
     an_aggregate_with_default_options_is_stored,
     several_aggregates_are_loaded,

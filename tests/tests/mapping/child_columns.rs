@@ -2,13 +2,13 @@
 
 use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::steps::{add, assert_tables_fit, get, run_one_of, save};
 
-on_both_databases!(each_kind_of_column_of_a_child_is_loaded_unchanged);
+on_each_database!(each_kind_of_column_of_a_child_is_loaded_unchanged);
 
 #[derive(Debug, Clone, Copy, PartialEq, sqlx::Type)]
 #[sqlx(type_name = "quality", rename_all = "lowercase")]

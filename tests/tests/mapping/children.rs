@@ -2,14 +2,14 @@
 
 use outbox_runtime::MappingProblem;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
 use crate::playlist::{
     Contents, Playlist, PlaylistDb, create, load, record_writes, stored, take_writes,
 };
 use crate::steps::{add, assert_tables_fit, begin, count, get, remove, save};
 
-on_both_databases!(
+on_each_database!(
     only_changed_rows_are_written,
     a_change_of_children_alone_increases_the_version,
     a_new_child_can_take_the_unique_value_of_a_deleted_or_changed_one,

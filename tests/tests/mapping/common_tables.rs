@@ -2,7 +2,7 @@
 
 use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, Log, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, Log, TestDatabase, on_each_database};
 
 use crate::money::Cents;
 use crate::steps::{
@@ -10,7 +10,7 @@ use crate::steps::{
     with_one_connection,
 };
 
-on_both_databases!(
+on_each_database!(
     a_part_of_the_id_is_the_primary_key_and_children_are_archived,
     triggers_can_change_the_version,
     a_taken_key_is_named;

@@ -1,14 +1,14 @@
 //! A write that is refused leaves the root, the children and the outbox as they were.
 
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
 use crate::playlist::{
     Contents, Playlist, PlaylistDb, create, load, record_writes, stored, take_writes,
 };
 use crate::steps::{add, begin, count, remove, save};
 
-on_both_databases!(
+on_each_database!(
     a_conflict_writes_no_child,
     a_conflict_of_one_aggregate_writes_no_child_of_another,
     adding_an_existing_id_writes_no_child,

@@ -6,13 +6,13 @@ use std::time::Duration;
 
 use outbox_runtime::prelude::*;
 use outbox_test_support::{eventually, rng};
-use outbox_tests::{Fixture, cancel_after, on_both_databases};
+use outbox_tests::{Fixture, cancel_after, on_each_database};
 use sqlx::{PgPool, SqlitePool};
 
 use crate::playlist::{Playlist, PlaylistDb, create, stored};
 use crate::steps::{begin, save};
 
-on_both_databases!(
+on_each_database!(
     a_commit_that_is_cancelled_at_any_await_stores_all_or_nothing,
     a_process_that_is_killed_while_it_reorders_children_stores_all_or_nothing,
 );

@@ -2,11 +2,11 @@
 
 use outbox_runtime::MappingProblem;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::steps::{add, count, startup_problems};
 
-on_both_databases!(equal_columns_are_refused_at_startup_and_at_the_first_write);
+on_each_database!(equal_columns_are_refused_at_startup_and_at_the_first_write);
 
 #[value_object]
 pub struct Price {

@@ -6,13 +6,13 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use futures_util::future::join_all;
 use outbox_runtime::prelude::*;
 use outbox_runtime::{MappingProblem, is_version_conflict};
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 use tokio::sync::Barrier;
 
 use crate::playlist::{Contents, Playlist, PlaylistDb, TABLES, create, load};
 use crate::steps::{add, begin, count, is_sqlite, save};
 
-on_both_databases!(
+on_each_database!(
     find_by_sees_staged_changes,
     ten_of_ten_races_to_find_or_create_succeed_under_retry,
     a_write_that_violates_a_missed_key_is_a_transient_conflict,

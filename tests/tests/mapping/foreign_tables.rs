@@ -1,11 +1,11 @@
 //! Habits of tables that other frameworks have created.
 
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, Log, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, Log, TestDatabase, on_each_database};
 
 use crate::steps::{add, assert_tables_fit, begin, count, get, run_one_of, save};
 
-on_both_databases!(
+on_each_database!(
     a_key_is_compared_by_the_rules_of_its_column,
     ids_come_from_the_sequence_in_the_default,
     a_null_version_is_version_zero,

@@ -4,13 +4,13 @@ use std::mem::take;
 
 use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use crate::steps::{get, is_sqlite, save};
 
-on_both_databases!(
+on_each_database!(
     roots_value_objects_and_entities_keep_their_unknown_keys,
     a_retired_key_is_applied_once
 );

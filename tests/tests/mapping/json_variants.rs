@@ -1,13 +1,13 @@
 //! Unknown keys of a JSON field do not pass to another variant of an enum.
 
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use crate::steps::{get, is_sqlite, save};
 
-on_both_databases!(unknown_keys_stay_only_with_their_variant);
+on_each_database!(unknown_keys_stay_only_with_their_variant);
 
 #[derive(Serialize, Deserialize)]
 #[serde(tag = "type")]

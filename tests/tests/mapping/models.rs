@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::steps::{add, assert_tables_fit, begin, count, get, is_mysql, save, startup_problems};
 
-on_both_databases!(
+on_each_database!(
     the_startup_check_prints_tables_that_fit,
     a_transition_clears_the_columns_of_other_variants,
     a_failed_load_names_the_aggregate_and_no_value,

@@ -7,14 +7,14 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::{MappingProblem, entity};
 use outbox_tests::{
     DeliveryOutcome, Fixture, MockSubscriber, RunningConsumer, TestDatabase, consumer_options,
-    message, on_both_databases,
+    message, on_each_database,
 };
 use time::OffsetDateTime;
 
 use crate::statements::counted;
 use crate::steps::{begin, count, get, is_sqlite, save};
 
-on_both_databases!(
+on_each_database!(
     unchanged_columns_keep_their_spelling_and_the_changes_of_others,
     values_are_found_in_any_spelling_and_with_duplicates,
     a_counter_keeps_the_order_of_values,

@@ -1,12 +1,12 @@
 //! `find_all`.
 
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, cancel_after, on_both_databases};
+use outbox_tests::{Fixture, cancel_after, on_each_database};
 
 use crate::playlist::{Playlist, PlaylistDb, create};
 use crate::steps::{begin, count, is_mysql, is_postgres, is_sqlite};
 
-on_both_databases!(
+on_each_database!(
     a_query_sees_staged_changes_and_decides_the_order,
     an_aggregate_that_changes_before_its_load_is_returned_only_if_it_still_matches,
     each_form_of_a_query_selects_its_aggregates,

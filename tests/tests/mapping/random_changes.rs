@@ -3,14 +3,14 @@
 use fastrand::Rng;
 use outbox_runtime::prelude::*;
 use outbox_test_support::rng;
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
 use crate::playlist::{
     Contents, Playlist, PlaylistDb, create, load, record_writes, stored, take_writes,
 };
 use crate::steps::{add, begin, count};
 
-on_both_databases!(random_changes_of_children_match_a_model);
+on_each_database!(random_changes_of_children_match_a_model);
 
 const ROUNDS: usize = 140;
 /// Few ids, so that they are used again and equal those of the other playlist.

@@ -8,14 +8,14 @@ use std::collections::{BTreeMap, BTreeSet, HashSet, VecDeque};
 use fastrand::Rng;
 use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use serde::{Deserialize, Serialize};
 
 use crate::steps::{
     add, assert_tables_fit, count, get, is_postgres, remove, save, with_one_connection,
 };
 
-on_both_databases!(a_load_returns_what_was_saved_and_the_rest_keeps_its_bytes);
+on_each_database!(a_load_returns_what_was_saved_and_the_rest_keeps_its_bytes);
 
 #[derive(Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Note {

@@ -2,11 +2,11 @@
 
 use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, Log, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, Log, TestDatabase, on_each_database};
 
 use crate::steps::{assert_tables_fit, get, save};
 
-on_both_databases!(
+on_each_database!(
     children_follow_a_changed_reference,
     a_written_reference_without_a_foreign_key_is_a_warning,
 );

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, Log, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, Log, TestDatabase, on_each_database};
 
 use crate::steps::{
     add, assert_tables_fit, count, get, is_postgres, remove, save, startup_problems,
 };
 
-on_both_databases!(
+on_each_database!(
     each_field_has_only_the_rows_of_its_discriminator,
     the_generated_tables_store_discriminators,
     an_enum_is_stored_as_its_discriminant,

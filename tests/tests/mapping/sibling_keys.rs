@@ -3,11 +3,11 @@
 use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
 use outbox_test_support::rng;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::steps::{add, count, get, remove, save};
 
-on_both_databases!(
+on_each_database!(
     random_changes_satisfy_the_keys_between_children,
     a_new_child_takes_the_unique_value_of_a_removed_one
 );

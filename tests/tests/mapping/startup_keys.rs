@@ -2,11 +2,11 @@
 
 use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::steps::{assert_tables_fit, is_mysql, is_postgres, startup_problems};
 
-on_both_databases!(references_and_composite_ids_need_a_unique_index);
+on_each_database!(references_and_composite_ids_need_a_unique_index);
 
 #[value_object(id)]
 #[derive(Debug, Clone)]

@@ -1,12 +1,12 @@
 //! `UnitOfWork::update` loads an aggregate, calls a function and saves.
 
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
 use crate::playlist::{Playlist, PlaylistDb, create, load};
 use crate::steps::begin;
 
-on_both_databases!(
+on_each_database!(
     update_saves_and_returns_the_result_of_the_function,
     update_saves_nothing_after_an_error_and_the_unit_of_work_continues,
 );

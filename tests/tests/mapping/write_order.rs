@@ -3,12 +3,12 @@
 use futures_util::future::join_all;
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::{Account, id};
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
 use crate::playlist::{Contents, Playlist, PlaylistDb, create, load};
 use crate::steps::{begin, count};
 
-on_both_databases!(
+on_each_database!(
     a_unique_value_moves_between_aggregates_in_both_directions,
     a_new_aggregate_takes_the_unique_value_of_a_removed_one,
     opposite_transfers_never_deadlock,

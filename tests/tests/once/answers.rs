@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use outbox_runtime::prelude::*;
 use outbox_runtime::{IdempotencyKey, OnceError, OnceRequest};
 use outbox_tests::bank::BankDb;
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 use serde::{Deserialize, Serialize};
 
 use crate::steps::{add_cent, begin_new, create_account, deposit, key, refusal, request, stored};
 
-on_both_databases!(
+on_each_database!(
     an_answer_that_could_not_be_read_back_is_refused,
     an_answer_of_another_type_is_an_error_and_no_second_execution,
 );

@@ -5,11 +5,11 @@ use std::mem;
 use outbox_runtime::OnceError;
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::{Account, BankDb};
-use outbox_tests::{Fixture, cancel_after, on_both_databases};
+use outbox_tests::{Fixture, cancel_after, on_each_database};
 
 use crate::steps::{add_cent, begin_new, create_account, deposit, refusal, request, stored};
 
-on_both_databases!(
+on_each_database!(
     a_request_that_does_not_commit_frees_its_key,
     savepoints_keep_the_key,
     the_inner_unit_of_work_does_not_commit_without_the_answer,

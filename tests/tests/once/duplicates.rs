@@ -7,11 +7,11 @@ use futures_util::future::try_join_all;
 use outbox_runtime::prelude::*;
 use outbox_runtime::{IdempotencyKey, Once, OnceError, OnceRequest};
 use outbox_tests::bank::{Account, AccountId, BankDb, id};
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
 use crate::steps::{add_cent, begin_new, create_account, deposit, key, refusal, request, stored};
 
-on_both_databases!(
+on_each_database!(
     a_key_belongs_to_its_operation_caller_and_body,
     requests_without_a_key_are_all_executed,
     concurrent_duplicates_get_the_first_answer,

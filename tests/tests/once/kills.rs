@@ -16,14 +16,14 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::{IdempotencyKey, Once, OnceRequest};
 use outbox_test_support::{eventually, next_rng};
 use outbox_tests::bank::{Account, BankDb, SCHEMA};
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 use sqlx::{PgPool, SqlitePool};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{UnixListener, UnixStream};
 use tokio::time::sleep;
 use uuid::Uuid;
 
-on_both_databases!(
+on_each_database!(
     sixty_requests_sent_three_times_have_one_effect_each,
     a_thousand_requests_sent_three_times_have_one_effect_each,
 );

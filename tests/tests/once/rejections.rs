@@ -4,11 +4,11 @@ use futures_util::future::join_all;
 use outbox_runtime::prelude::*;
 use outbox_runtime::{Once, OnceRequest};
 use outbox_tests::bank::BankDb;
-use outbox_tests::{Fixture, Log, on_both_databases};
+use outbox_tests::{Fixture, Log, on_each_database};
 
 use crate::steps::{add_cent, begin_new, create_account, request, stored};
 
-on_both_databases!(
+on_each_database!(
     a_rejection_stores_only_its_answer,
     a_request_can_be_rejected_after_a_failure,
     duplicates_get_the_same_rejection,

@@ -5,11 +5,11 @@ use std::time::Duration;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Cleaner, Keep, Removed, Retention};
 use outbox_tests::bank::BankDb;
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
 use crate::steps::{create_account, deposit, request, stored};
 
-on_both_databases!(
+on_each_database!(
     only_begin_once_needs_its_migration,
     retention_removes_old_keys,
     a_prefix_separates_the_keys,

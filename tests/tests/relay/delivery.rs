@@ -14,11 +14,10 @@ use outbox_runtime::health::Health;
 use outbox_runtime::relay::Relay;
 use outbox_test_support::eventually;
 use outbox_tests::{
-    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_both_databases,
-    quick,
+    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_each_database, quick,
 };
 
-on_both_databases!(
+on_each_database!(
     publishes_committed_events_and_stores_its_positions,
     keeps_exactly_the_rejected_messages,
     retries_unconfirmed_messages,

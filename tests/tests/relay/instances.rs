@@ -10,11 +10,10 @@ use outbox_runtime::fault::Timers;
 use outbox_runtime::relay::RelayOptions;
 use outbox_test_support::eventually;
 use outbox_tests::{
-    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_both_databases,
-    quick,
+    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_each_database, quick,
 };
 
-on_both_databases!(
+on_each_database!(
     share_and_transfer_the_shards,
     a_handover_does_not_wait_for_the_next_lease_renewal,
     take_over_from_one_that_crashed,
@@ -333,7 +332,7 @@ mod without_a_lease {
 
     use super::*;
 
-    on_both_databases!(nothing_is_claimed);
+    on_each_database!(nothing_is_claimed);
 
     async fn nothing_is_claimed<DB: TestDatabase>(fixture: Fixture<DB>) {
         let store = DB::new_store(fixture.outbox.names());

@@ -15,10 +15,10 @@ use outbox_runtime::{Message, Outbox};
 use outbox_test_support::eventually;
 use outbox_tests::{
     Fixture, RecordingPublisher, RunningRelay, TestDatabase, expiring, insert_events,
-    on_both_databases, quick,
+    on_each_database, quick,
 };
 
-on_both_databases!(
+on_each_database!(
     a_poison_message_among_a_thousand_blocks_its_aggregate_only,
     a_head_that_succeeds_later_keeps_the_order,
     a_long_lane_drains_in_order_while_it_grows,

@@ -6,13 +6,13 @@ use outbox_runtime::Outbox;
 use outbox_runtime::fault::Timers;
 use outbox_runtime::relay::RelayOptions;
 use outbox_tests::{
-    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_both_databases,
+    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_each_database,
     postgres, quick,
 };
 use sqlx::PgPool;
 use sqlx::postgres::PgPoolOptions;
 
-on_both_databases!(a_commit_in_the_same_process_wakes_the_relay);
+on_each_database!(a_commit_in_the_same_process_wakes_the_relay);
 
 /// Polls so rarely that only a signal can be the reason for what a test sees.
 fn rare_polling() -> RelayOptions {

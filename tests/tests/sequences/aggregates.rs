@@ -7,12 +7,12 @@ use outbox_runtime::inspect::Services;
 use outbox_runtime::prelude::*;
 use outbox_runtime::{Message, Stores};
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_each_database};
 use time::OffsetDateTime;
 
 use crate::support::*;
 
-on_both_databases!(
+on_each_database!(
     the_sequence_of_an_aggregate_can_have_gaps,
     an_id_that_is_used_again_is_not_skipped,
     events_without_a_sequence_are_dead_letters,

@@ -3,11 +3,11 @@
 use outbox_runtime::Message;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_each_database};
 
 use crate::support::{Changed, HOUR, Instance, PARKED, applied, changed, without_retries};
 
-on_both_databases!(
+on_each_database!(
     a_late_source_makes_a_late_event,
     an_event_expires_with_its_first_source
 );

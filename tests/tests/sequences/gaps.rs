@@ -4,12 +4,12 @@ use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_runtime::retry::{OnDead, RetryPolicy};
 use outbox_runtime::sequences::{SequencesError, StreamFilter};
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, consumer_options, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, consumer_options, on_each_database};
 use time::OffsetDateTime;
 
 use crate::support::*;
 
-on_both_databases!(
+on_each_database!(
     a_dead_early_message_continues_after_its_predecessor,
     a_failed_handler_does_not_advance_its_stream,
     a_long_backlog_follows_its_missing_message,

@@ -13,14 +13,14 @@ use outbox_runtime::Message;
 use outbox_runtime::fault::{self, Point};
 use outbox_runtime::prelude::*;
 use outbox_test_support::{PATIENCE, next_rng};
-use outbox_tests::{DeliveryOutcome, Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{DeliveryOutcome, Fixture, TestDatabase, on_each_database};
 use sqlx::{PgPool, SqlitePool};
 use tokio::process::Command;
 
 use crate::orders::Orders;
 use crate::support::*;
 
-on_both_databases!(four_entries_survive_a_kill_at_each_step);
+on_each_database!(four_entries_survive_a_kill_at_each_step);
 
 /// The variable of [`child_process`]: the consumer, the last number, the size of batches, the file of
 /// acknowledgements, and the URL, each in a line.
@@ -138,7 +138,7 @@ async fn four_entries_survive_a_kill_at_each_step<DB: TestDatabase>(fixture: Fix
 mod slow {
     use super::*;
 
-    on_both_databases!(
+    on_each_database!(
         states_of_720_orders_survive_kills,
         entries_of_720_orders_survive_kills
     );

@@ -3,11 +3,11 @@
 use outbox_runtime::Message;
 use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, TestDatabase, message, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, message, on_each_database};
 
 use crate::support::*;
 
-on_both_databases!(
+on_each_database!(
     a_late_dead_letter_blocks_no_newer_message,
     a_stream_without_a_number_belongs_to_one_aggregate,
     numbers_from_the_payload_can_come_from_any_aggregate,

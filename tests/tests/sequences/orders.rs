@@ -5,13 +5,13 @@ use std::time::Duration;
 use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::{Message, MessageId};
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::support::*;
 
-on_both_databases!(
+on_each_database!(
     the_latest_of_four_states_wins,
     four_entries_are_applied_in_order
 );
@@ -166,7 +166,7 @@ async fn four_entries_are_applied_in_order<DB: TestDatabase>(fixture: Fixture<DB
 mod slow {
     use super::*;
 
-    on_both_databases!(
+    on_each_database!(
         states_of_720_orders,
         states_of_720_orders_in_batches,
         states_of_720_orders_with_two_instances,

@@ -6,11 +6,11 @@ use outbox_runtime::inbox::Consumer;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Cleaner, Retention};
 use outbox_runtime::sequences::StreamFilter;
-use outbox_tests::{Fixture, MockSubscriber, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, MockSubscriber, TestDatabase, on_each_database};
 
 use crate::support::*;
 
-on_both_databases!(
+on_each_database!(
     only_handlers_with_a_sequence_need_the_migration,
     a_stream_outlives_the_keys_of_its_messages,
     a_prefix_separates_the_streams,

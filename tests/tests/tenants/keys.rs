@@ -4,11 +4,11 @@ use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
 use outbox_runtime::{ContextError, IdempotencyKey, Once, OnceRequest};
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::shop::*;
 
-on_both_databases!(
+on_each_database!(
     two_tenants_with_equal_ids_run_the_whole_process,
     unique_values_count_once_for_all_tenants,
     work_without_a_tenant_is_refused,

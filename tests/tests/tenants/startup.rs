@@ -2,11 +2,11 @@
 
 use outbox_runtime::prelude::*;
 use outbox_runtime::recurring::Cron;
-use outbox_tests::{Fixture, Log, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, Log, TestDatabase, on_each_database};
 
 use crate::shop::*;
 
-on_both_databases!(
+on_each_database!(
     each_key_without_the_tenant_gets_a_warning,
     stored_rows_without_a_tenant_get_a_warning,
     a_switch_that_would_lose_running_sagas_is_refused,

@@ -2,7 +2,7 @@ use outbox_runtime::broker::PublishError;
 use outbox_runtime::prelude::*;
 use outbox_tests::{
     DeliveryOutcome, Fixture, MockSubscriber, RecordingPublisher, RunningRelay, message,
-    on_both_databases,
+    on_each_database,
 };
 
 use super::recorder::{Recorded, install, spans_of};
@@ -10,7 +10,7 @@ use super::shop::{
     Billing, Failing, ShopDb, app, open_shop, place, placed, relay_options, stop, unique,
 };
 
-on_both_databases!(
+on_each_database!(
     the_second_attempt_to_publish_after_a_restart_has_the_trace_of_the_first,
     the_second_attempt_to_handle_after_a_restart_has_the_trace_of_the_first,
     a_malformed_context_stays_in_its_message_and_is_not_propagated,

@@ -1,13 +1,13 @@
 use outbox_runtime::broker::PublishError;
 use outbox_runtime::prelude::*;
 use outbox_tests::{
-    Fixture, MockSubscriber, RecordingPublisher, RunningRelay, message, on_both_databases,
+    Fixture, MockSubscriber, RecordingPublisher, RunningRelay, message, on_each_database,
 };
 
 use super::recorder::{install, text};
 use super::shop::{Billing, Failing, ShopDb, app, open_shop, place, placed, relay_options, stop};
 
-on_both_databases!(
+on_each_database!(
     no_payload_is_logged_by_the_relay,
     no_payload_is_logged_by_a_consumer,
     a_timeout_is_logged_with_its_handler_and_message,

@@ -2,13 +2,13 @@ use std::collections::BTreeMap;
 
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 use tracing::{Instrument, info_span};
 
 use super::recorder::{Recorded, install, spans_of};
 use super::shop::{Billing, ShopDb, app, open_shop, place, stop, unique};
 
-on_both_databases!(
+on_each_database!(
     commit_publish_and_handle_are_spans_with_all_ids,
     the_span_of_a_commit_has_its_number_of_events_and_its_error,
 );

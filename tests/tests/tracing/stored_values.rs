@@ -8,10 +8,10 @@ use outbox_runtime::App;
 use outbox_runtime::broker::InProcessBroker;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, bank, on_both_databases, quick};
+use outbox_tests::{Fixture, TestDatabase, bank, on_each_database, quick};
 use serde::{Deserialize, Serialize};
 
-on_both_databases!(rejected_values_are_not_quoted);
+on_each_database!(rejected_values_are_not_quoted);
 
 const MARKER: &str = "MARKER-4711";
 

@@ -2,14 +2,14 @@ use opentelemetry::trace::{SpanId, SpanKind};
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use outbox_tests::{
-    Fixture, MockSubscriber, RecordingPublisher, RunningRelay, message, on_both_databases, quick,
+    Fixture, MockSubscriber, RecordingPublisher, RunningRelay, message, on_each_database, quick,
 };
 use tracing::{Instrument, info_span};
 
 use super::exported::{Exported, ended, install, of_process};
 use super::shop::{Billing, ShopDb, app, open_shop, place, placed, stop, unique};
 
-on_both_databases!(
+on_each_database!(
     a_trace_goes_from_a_commit_through_a_handler_to_the_next_message,
     messages_carry_a_context_that_the_user_has_set,
     a_malformed_context_starts_a_new_trace,

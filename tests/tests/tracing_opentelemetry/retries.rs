@@ -2,7 +2,7 @@ use outbox_runtime::broker::PublishError;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use outbox_tests::{
-    Fixture, MockSubscriber, RecordingPublisher, RunningRelay, message, on_both_databases,
+    Fixture, MockSubscriber, RecordingPublisher, RunningRelay, message, on_each_database,
 };
 
 use super::exported::{Exported, install, of_process};
@@ -10,7 +10,7 @@ use super::shop::{
     Billing, Failing, ShopDb, app, open_shop, place, placed, relay_options, stop, unique,
 };
 
-on_both_databases!(
+on_each_database!(
     both_attempts_to_publish_are_children_of_the_commit,
     both_attempts_to_handle_are_children_of_the_span_that_created_the_message,
 );

@@ -3,9 +3,9 @@ use std::time::Duration;
 use outbox_runtime::Error;
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::{Account, BankDb, BellRang, SCHEMA, id};
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
-on_both_databases!(
+on_each_database!(
     a_change_and_its_events_commit_together,
     a_rollback_and_a_drop_leave_nothing,
     cancelled_units_leave_nothing_or_everything,

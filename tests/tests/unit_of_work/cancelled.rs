@@ -5,12 +5,12 @@ use std::time::Duration;
 use outbox_runtime::prelude::*;
 use outbox_test_support::next_rng;
 use outbox_tests::bank::BellRang;
-use outbox_tests::{Fixture, TestDatabase, cancel_after, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, cancel_after, on_each_database};
 use sqlx::pool::PoolOptions;
 use sqlx::sqlite::SqlitePoolOptions;
 use tokio::time::timeout;
 
-on_both_databases!(a_cancelled_begin_leaves_no_transaction_to_the_next_commit);
+on_each_database!(a_cancelled_begin_leaves_no_transaction_to_the_next_commit);
 
 /// If a cancelled BEGIN left a transaction open on its connection, the next commit by one statement
 /// would be a part of it, and be rolled back later.

@@ -2,9 +2,9 @@ use futures_util::future::join_all;
 use outbox_runtime::Error;
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::{Account, BankDb, SCHEMA, id};
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
-on_both_databases!(
+on_each_database!(
     retries_make_every_deposit_count,
     commits_in_opposite_order_do_not_deadlock,
     a_row_lock_makes_others_wait,

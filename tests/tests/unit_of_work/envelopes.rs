@@ -1,9 +1,9 @@
 use outbox_runtime::Error;
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::{Account, BankDb, BellRang, SCHEMA};
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
-on_both_databases!(
+on_each_database!(
     a_new_correlation_is_the_first_message,
     the_context_is_inherited,
     a_context_that_does_not_fit_is_refused,

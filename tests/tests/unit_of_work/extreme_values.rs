@@ -6,11 +6,11 @@ use std::time::Duration;
 use fastrand::Rng;
 use outbox_runtime::prelude::*;
 use outbox_test_support::rng;
-use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_each_database};
 use serde::{Deserialize, Serialize};
 use time::{OffsetDateTime, PrimitiveDateTime, UtcOffset};
 
-on_both_databases!(
+on_each_database!(
     events_are_published_unchanged,
     json_columns_are_loaded_unchanged
 );

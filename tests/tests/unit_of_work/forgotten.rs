@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use futures_util::FutureExt;
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::{Account, BankDb, SCHEMA, id};
-use outbox_tests::{Fixture, Log, on_both_databases};
+use outbox_tests::{Fixture, Log, on_each_database};
 use tokio::sync::Barrier;
 
 /// A type is logged once in a process, so each test gets an event type of its own for each database.
@@ -55,7 +55,7 @@ with_own_events!(
     deliberate_drops_are_not_reported(Lost9, Lost10),
 );
 
-on_both_databases!(
+on_each_database!(
     find_or_create_succeeds_in_each_race,
     only_an_id_that_was_not_found_is_repeated,
 );

@@ -3,10 +3,10 @@
 use outbox_runtime::Error;
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::{Account, BankDb, SCHEMA, id};
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 use sqlx::{Connection, Executor, Transaction};
 
-on_both_databases!(
+on_each_database!(
     a_commit_after_a_failed_statement_is_never_a_silent_rollback,
     an_aggregate_can_be_saved_again_only_after_a_checked_commit,
     units_of_work_in_one_transaction_can_pass_an_aggregate_on,

@@ -4,10 +4,10 @@ use std::time::{Duration, SystemTime};
 
 use outbox_runtime::EventStatement;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use sqlx::{AssertSqlSafe, Connection, Encode, Executor, IntoArguments, Type};
 
-on_both_databases!(
+on_each_database!(
     one_call_writes_an_event_that_any_commit_stores,
     a_dropped_unit_of_work_fails_only_the_commit_of_its_transaction,
     a_statement_schedules_like_a_unit_of_work,

@@ -1,9 +1,9 @@
 use outbox_runtime::Error;
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::{Account, AccountId, BankDb, BellRang, SCHEMA, id};
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
-on_both_databases!(
+on_each_database!(
     thousands_of_aggregates_commit_together,
     a_hundred_thousand_events_commit_together,
 );

@@ -5,10 +5,10 @@ use std::time::Duration;
 use outbox_runtime::prelude::*;
 use outbox_runtime::{Error, EventLimits};
 use outbox_tests::bank::{Account, BankDb, BellRang, SCHEMA};
-use outbox_tests::{Fixture, Log, on_both_databases};
+use outbox_tests::{Fixture, Log, on_each_database};
 use serde_json::Value;
 
-on_both_databases!(
+on_each_database!(
     an_event_above_a_limit_is_refused_and_nothing_is_stored,
     the_default_limits_warn_long_before_they_refuse,
 );

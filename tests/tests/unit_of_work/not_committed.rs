@@ -5,9 +5,9 @@ use std::time::Duration;
 use outbox_runtime::Error;
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::{Account, BankDb, SCHEMA, id};
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
-on_both_databases!(
+on_each_database!(
     a_save_after_a_version_conflict_never_overwrites_the_other_change,
     a_save_after_any_other_end_without_a_commit_is_refused,
     an_aggregate_from_a_rolled_back_savepoint_is_refused,

@@ -2,9 +2,9 @@
 
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::{Account, BankDb, SCHEMA, id};
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
-on_both_databases!(
+on_each_database!(
     a_write_that_hits_several_rows_stores_nothing,
     a_joined_transaction_that_is_committed_anyway_keeps_the_rows,
     a_savepoint_recovers_from_a_write_that_hits_several_rows,

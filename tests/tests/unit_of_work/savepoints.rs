@@ -1,9 +1,9 @@
 use outbox_runtime::Error;
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::{Account, BankDb, BellRang, SCHEMA, id};
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
-on_both_databases!(
+on_each_database!(
     a_rollback_to_a_savepoint_undoes_only_later_changes,
     savepoints_nest_and_close,
     a_savepoint_recovers_from_a_refused_write,

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, Log, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, Log, TestDatabase, on_each_database};
 use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::{Value, json};
 
-on_both_databases!(
+on_each_database!(
     an_event_that_its_handler_could_not_read_is_refused,
     an_event_without_a_handler_is_refused_only_for_its_numbers,
     a_field_that_could_not_be_loaded_is_refused,

@@ -1,9 +1,9 @@
 use outbox_runtime::Error;
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::{Account, BankDb, BellRang, SCHEMA, id};
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
-on_both_databases!(
+on_each_database!(
     migrating_again_changes_nothing,
     the_book_names_every_table,
     tables_that_are_missing_or_newer_are_reported,

@@ -8,16 +8,16 @@
 )]
 
 /// Runs each function with a new database of each kind. An optional first argument names a server that all of them need.
-macro_rules! on_both_databases {
+macro_rules! on_each_database {
     ($needs:literal: $($test:ident),+) => {
-        on_both_databases!(@each [ignore = $needs] $($test),+);
+        on_each_database!(@each [ignore = $needs] $($test),+);
     };
     (@each $sqlite:tt $($test:ident),+) => {
         mod on_sqlite {
-            $(on_both_databases!(@one $sqlite Sqlite $test);)+
+            $(on_each_database!(@one $sqlite Sqlite $test);)+
         }
         mod on_postgres {
-            $(on_both_databases!(@one [ignore = "needs PostgreSQL"] Postgres $test);)+
+            $(on_each_database!(@one [ignore = "needs PostgreSQL"] Postgres $test);)+
         }
     };
     (@one [$($attribute:meta)?] $database:ident $test:ident) => {
@@ -30,7 +30,7 @@ macro_rules! on_both_databases {
         }
     };
     ($($test:ident),+) => {
-        on_both_databases!(@each [] $($test),+);
+        on_each_database!(@each [] $($test),+);
     };
 }
 

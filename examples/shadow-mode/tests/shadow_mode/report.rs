@@ -4,7 +4,7 @@ use shadow_mode::compare::{Kind, Recorded, Report, ReportOptions, SECOND, now};
 
 use crate::support::{TestDatabase, TestDb, run};
 
-on_both_databases!(
+on_each_database!(
     an_event_is_in_flight_until_the_recorder_has_passed_its_grace,
     only_a_current_comparison_with_events_succeeds,
     order_counts_within_an_aggregate_and_for_first_copies,

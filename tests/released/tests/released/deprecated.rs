@@ -40,7 +40,7 @@ mod paths {
     };
 }
 
-on_both_databases!(
+on_each_database!(
     old_ids_name_the_same_messages_after_an_upgrade,
     parked_messages_are_filtered_by_side
 );

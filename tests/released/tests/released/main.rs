@@ -1,7 +1,7 @@
 //! Programs of each release keep working, and their databases open.
 
 /// Runs tests that are generic over the database, and create their own.
-macro_rules! on_both_databases {
+macro_rules! on_each_database {
     ($($name:ident),+ $(,)?) => {
         mod on_sqlite {
             $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]

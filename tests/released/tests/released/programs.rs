@@ -5,7 +5,7 @@ use outbox_tests::{Fixture, Release, TestDatabase};
 use sqlx::MySql;
 use tokio::process::Command;
 
-on_both_databases!(
+on_each_database!(
     the_first_program_drains_its_database,
     the_second_program_drains_its_database,
     the_third_program_drains_its_database,

@@ -6,7 +6,7 @@ use sqlx::{AssertSqlSafe, Connection, Executor, Postgres, Sqlite};
 
 use crate::schema;
 
-on_both_databases!(
+on_each_database!(
     each_kind_of_lease_stops_the_upgrade_until_it_ends,
     an_error_at_the_end_leaves_the_old_tables,
     a_foreign_key_to_a_replaced_table_stops_the_upgrade,

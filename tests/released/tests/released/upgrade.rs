@@ -11,7 +11,7 @@ use time::OffsetDateTime;
 
 use crate::schema;
 
-on_both_databases!(
+on_each_database!(
     everything_is_kept_with_each_schema_and_prefix,
     another_tool_can_run_the_upgrade,
     the_tables_equal_those_of_a_new_database,

@@ -6,10 +6,10 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Cleaner, Keep, Removed, Retention};
 use outbox_test_support::eventually;
 use outbox_tests::bank::{BankDb, BellRang};
-use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, on_both_databases, short_lease};
+use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, on_each_database, short_lease};
 use tokio::task::JoinSet;
 
-on_both_databases!(cleaners_relays_and_writers_at_once);
+on_each_database!(cleaners_relays_and_writers_at_once);
 
 const OLD_ROWS: usize = 40_000;
 const WRITERS: usize = 4;

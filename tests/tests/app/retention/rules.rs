@@ -5,9 +5,9 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::retention::{Cleaner, Keep, Removed, Retention};
 use outbox_test_support::eventually;
 use outbox_tests::bank::{BankDb, BellRang, Opened, id};
-use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, insert_events, on_both_databases};
+use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, insert_events, on_each_database};
 
-on_both_databases!(
+on_each_database!(
     only_rows_below_every_position_are_removed,
     rows_are_kept_by_age_and_by_floor,
     one_instance_cleans_at_a_time,

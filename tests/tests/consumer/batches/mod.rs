@@ -13,7 +13,7 @@ use outbox_runtime::retry::RetryPolicy;
 use outbox_runtime::{Message, MessageId};
 use outbox_test_support::eventually;
 use outbox_tests::{
-    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_both_databases,
+    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_each_database,
 };
 use tokio::sync::Semaphore;
 
@@ -27,7 +27,7 @@ pub use ledger::Sum;
 
 use ledger::*;
 
-on_both_databases!(
+on_each_database!(
     each_message_of_a_batch_has_its_effect,
     a_poison_message_of_a_batch_is_parked_alone,
     a_poison_message_blocks_only_its_lane,

@@ -3,7 +3,7 @@
 use super::*;
 use crate::pauses::{pause, resume};
 
-on_both_databases!(
+on_each_database!(
     a_slice_has_the_new_messages_in_order,
     slices_are_full_beside_a_consumer_without_batches,
     a_failed_slice_parks_only_the_lane_of_its_poison,

@@ -11,7 +11,7 @@ use outbox_runtime::retention::{Cleaner, Retention};
 use outbox_runtime::retry::{OnDead, RetryPolicy};
 use outbox_test_support::{eventually, next_rng};
 use outbox_tests::{
-    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_both_databases,
+    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_each_database,
 };
 use tokio::sync::Semaphore;
 
@@ -21,7 +21,7 @@ use crate::support::{
     open_accounts, options, paid, parked,
 };
 
-on_both_databases!(
+on_each_database!(
     requeued_and_discarded_heads_leave_the_order_to_running_consumers,
     a_dead_letter_that_was_handled_since_has_no_second_effect_after_retention,
     an_old_version_is_upcast_when_it_is_retried,

@@ -5,7 +5,7 @@ use std::time::Duration;
 use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_runtime::prelude::*;
 use outbox_test_support::{eventually, next_rng};
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use sqlx::postgres::PgPoolOptions;
 use sqlx::sqlite::SqlitePoolOptions;
 
@@ -17,7 +17,7 @@ const DATABASE: &str = "OUTBOX_DEAD_LETTERS_DATABASE";
 const LANES: i64 = 400;
 const MESSAGES: i64 = LANES * 10;
 
-on_both_databases!(an_operators_program_that_is_killed_leaves_nothing_half_done);
+on_each_database!(an_operators_program_that_is_killed_leaves_nothing_half_done);
 
 /// The program of the test here, which starts this binary with this test alone.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -4,13 +4,13 @@ use std::time::Duration;
 use outbox_runtime::dead_letters::{Outcome, ParkedFilter, ParkedId, Refusal, Selection};
 use outbox_runtime::prelude::*;
 use outbox_test_support::next_rng;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use sqlx::Pool;
 use sqlx::postgres::PgPoolOptions;
 
 use crate::dead_letters::stock::{DISCARDED, Parked, count, fill, inbox, note, relay};
 
-on_both_databases!(
+on_each_database!(
     one_of_several_operators_wins_each_message,
     a_run_that_is_cancelled_anywhere_has_done_whole_messages,
 );

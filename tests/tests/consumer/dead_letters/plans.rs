@@ -3,11 +3,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use outbox_runtime::dead_letters::{
     OperatorAction, Outcome, ParkedFilter, ParkedId, ParkedState, Refusal, Run, Selection, Totals,
 };
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::dead_letters::stock::{DISCARDED, Parked, count, fill, inbox, note, relay, snapshot};
 
-on_both_databases!(
+on_each_database!(
     a_dry_run_predicts_the_real_run,
     each_refusal_has_a_reason,
     a_requeue_resets_the_attempts,

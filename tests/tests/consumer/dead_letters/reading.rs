@@ -4,11 +4,11 @@ use outbox_runtime::dead_letters::{
     DeadLetterError, OperatorAction, ParkedFilter, ParkedId, ParkedState, Selection,
 };
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::dead_letters::stock::{PAYLOAD, Parked, fill, inbox, note, relay, snapshot};
 
-on_both_databases!(
+on_each_database!(
     each_condition_of_a_filter_narrows_it,
     the_text_of_a_filter_is_matched_literally,
     pages_follow_each_other_while_messages_are_added_and_removed,

@@ -11,13 +11,12 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::retry::RetryPolicy;
 use outbox_test_support::{eventually, next_rng};
 use outbox_tests::{
-    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_both_databases,
-    quick,
+    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_each_database, quick,
 };
 
 use crate::dead_letters::stock::{DISCARDED, PARKED, deadlocks, note};
 
-on_both_databases!(
+on_each_database!(
     requeued_and_discarded_heads_leave_the_order_to_running_relays,
     a_message_that_is_being_published_can_be_discarded,
     a_message_that_is_being_published_can_be_requeued,

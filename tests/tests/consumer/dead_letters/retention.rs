@@ -2,11 +2,11 @@ use std::time::Duration;
 
 use outbox_runtime::dead_letters::{FailedAttempt, ParkedFilter, ParkedState};
 use outbox_runtime::retention::{Cleaner, Keep, Removed, Retention};
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::dead_letters::stock::{PARKED, Parked, count, fill, inbox, note, relay};
 
-on_both_databases!(
+on_each_database!(
     only_discarded_messages_are_removed_by_age_and_floor,
     removed_messages_can_be_archived,
     inbox_keys_of_parked_messages_stay,

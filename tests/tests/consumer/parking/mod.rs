@@ -13,10 +13,10 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::retry::{OnDead, RetryPolicy};
 use outbox_test_support::eventually;
 use outbox_tests::{
-    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_both_databases,
+    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_each_database,
 };
 
-on_both_databases!(
+on_each_database!(
     a_poison_message_among_a_thousand_blocks_only_its_lane,
     messages_behind_a_parked_one_follow_in_order,
     a_parked_message_is_retried_after_a_restart,

@@ -7,14 +7,14 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::store::{
     FailedRetry, LaneRequest, MessageToPark, ParkResult, ParkedFailure, TakeResult,
 };
-use outbox_tests::{Fixture, TestDatabase, message, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, message, on_each_database};
 use sqlx::Connection;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::support::{Account, Paid, paid};
 
-on_both_databases!(
+on_each_database!(
     a_parked_message_is_loaded_byte_for_byte,
     the_newest_fifty_attempts_are_kept,
     a_program_finds_the_lanes_that_it_can_continue,

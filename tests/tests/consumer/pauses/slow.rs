@@ -8,7 +8,7 @@ use outbox_runtime::inbox::Consumer;
 use outbox_runtime::prelude::*;
 use outbox_runtime::{Message, MessageId};
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, MockSubscriber, TestDatabase, message, on_both_databases};
+use outbox_tests::{Fixture, MockSubscriber, TestDatabase, message, on_each_database};
 use sqlx::Pool;
 use tokio::process::{Child, Command};
 use uuid::Uuid;
@@ -16,7 +16,7 @@ use uuid::Uuid;
 use super::{pause, resume};
 use crate::support::{Noted, noted, options};
 
-on_both_databases!(each_message_has_one_effect_in_order_across_pauses_and_kills);
+on_each_database!(each_message_has_one_effect_in_order_across_pauses_and_kills);
 
 /// The database of the child process, and the number of messages of each aggregate that its broker has.
 const DATABASE: &str = "OUTBOX_PAUSES_DATABASE";

@@ -7,13 +7,13 @@ use outbox_runtime::app::RunningApp;
 use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, consumer_options, on_both_databases, quick};
+use outbox_tests::{Fixture, TestDatabase, consumer_options, on_each_database, quick};
 use tokio::sync::RwLock;
 
 use super::{drained, readers, remove_events};
 use crate::site::start;
 
-on_both_databases!(
+on_each_database!(
     a_new_consumer_gets_the_history_in_order_beside_old_instances_and_restarts,
     removed_events_are_refused_unless_the_handler_accepts_that,
 );

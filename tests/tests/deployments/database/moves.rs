@@ -2,12 +2,12 @@
 
 use outbox_runtime::app::RunningApp;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
 use crate::program::{BILLING, SHOP};
 use crate::site::{Process, Site, SiteDb, start, stop};
 
-on_both_databases!(from_the_process_to_the_database_and_back);
+on_each_database!(from_the_process_to_the_database_and_back);
 
 /// Replaces a worker while events arrive. One module of the new worker starts late, and the old one leaves a backlog.
 async fn roll<DB: SiteDb>(

@@ -8,14 +8,14 @@ use outbox_runtime::inspect::{ProblemKind, Services};
 use outbox_runtime::prelude::*;
 use outbox_runtime::relay::Relay;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, on_both_databases, quick};
+use outbox_tests::{Fixture, on_each_database, quick};
 
 use super::readers;
 use crate::program::SHOP;
 use crate::settings::{Booked, DAY, age, app, book};
 use crate::site::{Site, SiteDb, note, start};
 
-on_both_databases!(
+on_each_database!(
     only_the_own_stopped_reader_pages_the_owner,
     the_own_reader_stays_while_its_consumers_need_it,
 );

@@ -5,13 +5,13 @@ use std::time::Duration;
 use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, consumer_options, on_both_databases};
+use outbox_tests::{Fixture, consumer_options, on_each_database};
 
 use super::{drained, readers, remove_events};
 use crate::program::{BILLING, SHOP, selection};
 use crate::site::{Site, SiteDb, note, start, stop};
 
-on_both_databases!(
+on_each_database!(
     any_roles_share_the_work_and_copy_no_row,
     a_stopped_reader_delays_nobody_and_keeps_its_events_until_it_is_forgotten,
     a_second_database_with_the_same_group_gets_nothing,

@@ -7,14 +7,14 @@ use outbox_runtime::MessageId;
 use outbox_runtime::broker::{DatabaseBroker, Deliveries, Subscriber, Subscription};
 use outbox_runtime::incidents::{IncidentKind, Resolution};
 use outbox_test_support::{PATIENCE, eventually};
-use outbox_tests::{Fixture, TestDatabase, insert_events, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, insert_events, on_each_database};
 use tokio::time::timeout;
 
 use super::{drained, readers};
 use crate::program::{BILLING, SHOP};
 use crate::site::{Site, SiteDb, note, start};
 
-on_both_databases!(
+on_each_database!(
     an_invalid_row_is_a_dead_letter_that_names_it,
     ids_that_are_used_again_below_a_stopped_reader_skip_nothing,
 );

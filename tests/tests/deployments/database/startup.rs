@@ -3,12 +3,12 @@
 use outbox_runtime::broker::{DatabaseBroker, Publisher};
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
 use crate::program::{BILLING, SHOP, selection};
 use crate::site::{Site, SiteDb, start, stop};
 
-on_both_databases!(
+on_each_database!(
     an_outbox_without_the_migration_is_refused_and_works_with_other_brokers,
     parked_events_of_the_relay_prevent_the_switch,
 );

@@ -6,13 +6,13 @@ use outbox_runtime::broker::{DatabaseBroker, PublishError};
 use outbox_runtime::incidents::{IncidentError, IncidentKind, Resolution};
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, Log, RecordingPublisher, on_both_databases};
+use outbox_tests::{Fixture, Log, RecordingPublisher, on_each_database};
 
 use super::{Booked, app, book};
 use crate::program::SHOP;
 use crate::site::{Site, SiteDb, note, start};
 
-on_both_databases!(
+on_each_database!(
     a_relay_without_the_broker_publishes_nothing_until_the_return_is_confirmed,
     consumers_overtake_no_message_at_the_broker_and_miss_none_after_the_return
 );

@@ -2,13 +2,13 @@
 
 use outbox_runtime::broker::DatabaseBroker;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, on_both_databases};
+use outbox_tests::{Fixture, on_each_database};
 
 use super::{DAY, age, app, book};
 use crate::program::{BILLING, SHOP};
 use crate::site::{Site, SiteDb, start};
 
-on_both_databases!(
+on_each_database!(
     only_a_new_consumer_without_start_skips_the_earlier_events,
     an_announced_consumer_misses_no_event,
     the_backlog_of_a_known_outbox_reaches_a_new_consumer,

@@ -4,13 +4,13 @@ use std::time::Duration;
 
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, Log, on_both_databases};
+use outbox_tests::{Fixture, Log, on_each_database};
 
 use super::{DAY, age, app, book, skip_time};
 use crate::program::SHOP;
 use crate::site::{Site, SiteDb, start};
 
-on_both_databases!(
+on_each_database!(
     the_longest_age_applies_while_its_worker_is_down,
     some_keys_have_a_longer_lifetime_also_after_a_rename,
     an_app_starts_and_cleans_without_the_migration,

@@ -15,7 +15,7 @@ use crate::proof::recorder::{Faults, Recorder};
 use crate::proof::relays::{RunningRelay, options};
 use crate::proof::writers::{ProofDb, change, open_accounts};
 
-outbox_tests::on_both_databases!(
+outbox_tests::on_each_database!(
     no_unconfirmed_event_counts_as_published_when_the_broker_crashes,
     every_way_to_write_goes_through_the_outbox,
 );

@@ -10,12 +10,12 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::retry::RetryPolicy;
 use outbox_test_support::eventually;
 use outbox_tests::{
-    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_both_databases,
+    DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message, on_each_database,
 };
 use serde::{Deserialize, Serialize, Serializer};
 use tokio_util::sync::CancellationToken;
 
-on_both_databases!(
+on_each_database!(
     in_a_handler_they_cost_an_attempt_and_the_worker_continues,
     in_a_unit_of_work_they_leave_nothing,
 );

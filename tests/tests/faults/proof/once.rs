@@ -18,7 +18,7 @@ use crate::proof::writers::{Load, deposit, name, open_accounts};
 const ACCOUNTS: usize = 50;
 const MESSAGES_PER_ACCOUNT: i64 = 10;
 
-outbox_tests::on_both_databases!(
+outbox_tests::on_each_database!(
     each_of_many_messages_delivered_five_times_at_once_has_one_effect,
     recovery_every_few_milliseconds_beside_fresh_inserts_has_one_effect_each,
 );

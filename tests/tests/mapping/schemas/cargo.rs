@@ -2,11 +2,11 @@
 
 use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::steps::{add, assert_tables_fit, begin, count, get, is_sqlite, remove, save};
 
-on_both_databases!(
+on_each_database!(
     children_refer_to_a_column_that_is_not_the_id,
     an_optional_value_object_is_none_only_if_all_its_columns_are_null,
     null_in_a_json_column_is_none,

@@ -2,7 +2,7 @@
 
 use outbox_runtime::prelude::*;
 use outbox_runtime::{Generates, entity};
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use time::OffsetDateTime;
 
 use crate::money::Cents;
@@ -12,7 +12,7 @@ use crate::steps::{
 };
 
 // Not on MySQL: all tests of a server would share the schema `ordering`.
-on_both_databases!(
+on_each_database!(
     not_on_mysql:
     buyers_and_orders_are_stored_in_the_tables_of_eshop,
     ids_from_a_sequence_are_never_used_twice,

@@ -2,14 +2,14 @@
 
 use outbox_runtime::prelude::*;
 use outbox_runtime::{Generates, MappingProblem};
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use time::{Date, PrimitiveDateTime, Time};
 
 use crate::money::Cents;
 use crate::statements::counted;
 use crate::steps::{add, assert_tables_fit, begin, count, get, remove, run_either, save};
 
-on_both_databases!(
+on_each_database!(
     orders_are_stored_in_the_tables_of_ftgo,
     a_row_with_version_0_is_loaded_saved_and_removed;
     // There, `generated` requires that no other program inserts.

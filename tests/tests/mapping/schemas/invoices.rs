@@ -2,7 +2,7 @@
 
 use outbox_runtime::entity;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 
@@ -11,7 +11,7 @@ use crate::steps::{
     add, assert_tables_fit, begin, count, get, is_sqlite, remove, run_one_of, save,
 };
 
-on_both_databases!(
+on_each_database!(
     tenants_with_equal_ids_are_separate,
     a_read_only_field_is_never_written_and_stale_until_the_next_load,
     remove_archives_the_row_and_keeps_its_children,

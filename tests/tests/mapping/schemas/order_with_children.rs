@@ -2,13 +2,13 @@
 
 use outbox_runtime::prelude::*;
 use outbox_runtime::{Generates, MappingProblem, entity};
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use time::{Date, PrimitiveDateTime, Time};
 
 use crate::money::Cents;
 use crate::steps::{assert_tables_fit, begin, count, get, remove, run_either, save};
 
-on_both_databases!(an_order_is_stored_with_three_tables_of_children);
+on_each_database!(an_order_is_stored_with_three_tables_of_children);
 
 #[entity]
 #[derive(Debug, Clone, PartialEq)]

@@ -8,7 +8,7 @@ use outbox_runtime::incidents::{IncidentError, IncidentKind, Resolution};
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_test_support::eventually;
 use outbox_tests::{
-    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_both_databases,
+    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_each_database,
     postgres,
 };
 use sqlx::Postgres;
@@ -16,7 +16,7 @@ use time::OffsetDateTime;
 
 use super::{POSITION, clean, critical, note, wait_for_health};
 
-on_both_databases!(
+on_each_database!(
     a_restore_under_a_running_relay_skips_nothing,
     a_restore_that_repeats_the_last_event_skips_nothing,
     an_emptied_outbox_whose_ids_start_again_is_published,

@@ -9,11 +9,10 @@ use outbox_runtime::relay::Backlog;
 use outbox_runtime::relay::RelayOptions;
 use outbox_test_support::eventually;
 use outbox_tests::{
-    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_both_databases,
-    quick,
+    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_each_database, quick,
 };
 
-on_both_databases!(
+on_each_database!(
     more_rows_than_the_ceiling_degrade_the_health_until_they_are_published,
     an_old_row_degrades_the_health_until_it_is_published,
     parked_messages_are_not_pending,

@@ -5,10 +5,10 @@ use outbox_runtime::fault::Timers;
 use outbox_runtime::relay::RelayOptions;
 use outbox_test_support::eventually;
 use outbox_tests::{
-    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_both_databases,
+    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_each_database,
 };
 
-on_both_databases!(
+on_each_database!(
     healthy_events_are_published_behind_3000_failing_aggregates,
     healthy_events_are_published_behind_more_failing_aggregates_than_fit_into_memory,
 );

@@ -8,10 +8,10 @@ use outbox_runtime::retry::RetryPolicy;
 use outbox_runtime::store::{LogContent, LogRead, LogRequest, RelayStore, ShardSet};
 use outbox_test_support::eventually;
 use outbox_tests::{
-    Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_both_databases, quick,
+    Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_each_database, quick,
 };
 
-on_both_databases!(
+on_each_database!(
     bytes_in_flight_stay_within_their_bound,
     a_message_larger_than_every_bound_arrives_among_small_ones,
     a_read_takes_no_more_bytes_than_there_is_room_for,

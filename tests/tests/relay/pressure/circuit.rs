@@ -7,11 +7,10 @@ use outbox_runtime::broker::PublishError;
 use outbox_runtime::relay::{Circuit, RelayOptions};
 use outbox_test_support::eventually;
 use outbox_tests::{
-    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_both_databases,
-    quick,
+    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_each_database, quick,
 };
 
-on_both_databases!(
+on_each_database!(
     an_open_circuit_lets_one_call_through_at_a_time_until_the_broker_is_back,
     a_broker_that_never_answers_opens_it_and_loses_nothing,
     a_poison_message_does_not_open_it,

@@ -4,12 +4,12 @@ use outbox_runtime::broker::PublishError;
 use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_test_support::eventually;
 use outbox_tests::{
-    Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_both_databases, quick,
+    Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_each_database, quick,
 };
 
 use super::bytes::{KIB, insert};
 
-on_both_databases!(parked_messages_that_keep_failing_leave_bytes_for_the_log);
+on_each_database!(parked_messages_that_keep_failing_leave_bytes_for_the_log);
 
 /// One topic is down, its messages are parked, and an operator has all of them tried at once. The
 /// relay then has more of them than it can hold, and the broker's answer to them says nothing about

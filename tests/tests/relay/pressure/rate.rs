@@ -5,11 +5,10 @@ use std::time::Duration;
 use outbox_runtime::Message;
 use outbox_test_support::eventually;
 use outbox_tests::{
-    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_both_databases,
-    quick,
+    Fixture, RecordingPublisher, RunningRelay, TestDatabase, insert_events, on_each_database, quick,
 };
 
-on_both_databases!(
+on_each_database!(
     no_call_exceeds_the_burst_and_all_messages_arrive_in_order,
     a_large_aggregate_does_not_starve_the_others,
     a_shutdown_does_not_wait_for_the_rate,

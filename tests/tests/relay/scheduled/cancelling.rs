@@ -5,9 +5,9 @@ use std::time::Duration;
 use outbox_runtime::prelude::*;
 use outbox_test_support::rng;
 use outbox_tests::bank::BellRang;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
-on_both_databases!(
+on_each_database!(
     each_form_of_a_key_cancels_its_event,
     a_text_with_several_meanings_cancels_no_other_event,
     random_keys_cancel_their_own_event_or_fail,

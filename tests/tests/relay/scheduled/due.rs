@@ -3,10 +3,10 @@ use std::time::Duration;
 use outbox_runtime::Error;
 use outbox_runtime::prelude::*;
 use outbox_tests::bank::{Account, BankDb, BellRang, Deposited, SCHEMA, id};
-use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, on_both_databases, short_lease};
+use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, on_each_database, short_lease};
 use time::OffsetDateTime;
 
-on_both_databases!(
+on_each_database!(
     it_is_published_when_it_is_due_with_its_own_envelope,
     the_time_decides_the_order_and_the_future_waits,
     it_is_scheduled_only_if_the_commit_succeeds,

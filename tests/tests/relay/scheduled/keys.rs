@@ -3,9 +3,9 @@ use std::time::Duration;
 use outbox_runtime::prelude::*;
 use outbox_runtime::{DomainEvent, Error};
 use outbox_tests::bank::{BankDb, BellRang, Opened, id};
-use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, on_both_databases};
+use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, on_each_database};
 
-on_both_databases!(
+on_each_database!(
     a_key_is_taken_by_a_stored_or_scheduled_event,
     cancelling_returns_whether_it_was_in_time,
     a_cancellation_that_is_rolled_back_changes_nothing,

@@ -6,9 +6,9 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::{DomainEvent, Error};
 use outbox_test_support::{eventually, next_rng};
 use outbox_tests::bank::{BankDb, Opened, id};
-use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, on_both_databases};
+use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, on_each_database};
 
-on_both_databases!(
+on_each_database!(
     a_cancellation_or_the_relay_wins_and_never_both,
     a_key_that_is_stored_and_scheduled_at_once_is_published_once,
 );

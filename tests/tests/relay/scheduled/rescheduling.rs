@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use outbox_runtime::prelude::*;
-use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_each_database};
 use time::OffsetDateTime;
 
-on_both_databases!(
+on_each_database!(
     an_event_is_published_again_each_time_it_is_rescheduled_after_firing,
     only_the_first_event_after_a_cancellation_may_repeat_its_key,
     concurrent_postponements_leave_one_event,

@@ -4,12 +4,12 @@ use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::TestApp;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use super::shop::Behaviour::*;
 use super::shop::*;
 
-on_both_databases!(
+on_each_database!(
     a_message_keeps_its_key_when_all_names_change,
     a_release_without_the_call_does_not_handle_its_message,
     the_old_and_the_new_name_of_a_consumer_share_a_call,

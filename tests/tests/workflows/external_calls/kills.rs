@@ -11,14 +11,14 @@ use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
 use outbox_runtime::relay::RelayOptions;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use sqlx::Pool;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::process::{Child, Command};
 use uuid::Uuid;
 
-on_both_databases!(
+on_each_database!(
     a_crash_between_any_two_steps_charges_once,
     the_books_agree_after_lost_answers_duplicates_and_kills,
 );

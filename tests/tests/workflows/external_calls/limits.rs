@@ -8,12 +8,12 @@ use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::TestApp;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use super::shop::Behaviour::*;
 use super::shop::*;
 
-on_both_databases!(
+on_each_database!(
     slow_calls_are_limited_and_hold_no_connection,
     five_failures_open_only_the_circuit_of_the_call,
     a_probe_closes_the_circuit,

@@ -5,12 +5,12 @@ use outbox_runtime::external_calls::{ExternalCallsError, Settlement};
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_runtime::testing::TestApp;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use super::shop::Behaviour::*;
 use super::shop::*;
 
-on_both_databases!(
+on_each_database!(
     nothing_calls_again_after_the_provider_has_forgotten_the_key,
     a_call_that_did_not_happen_gets_a_new_key,
     a_late_answer_prevents_a_second_call,

@@ -2,11 +2,11 @@
 
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::TestApp;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use super::shop::*;
 
-on_both_databases!(a_redelivered_message_has_the_same_key_after_a_restore);
+on_each_database!(a_redelivered_message_has_the_same_key_after_a_restore);
 
 async fn a_redelivered_message_has_the_same_key_after_a_restore<DB: TestDatabase>(
     fixture: Fixture<DB>,

@@ -6,12 +6,12 @@ use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::testing::{TestApp, crashes};
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use super::shop::Behaviour::*;
 use super::shop::*;
 
-on_both_databases!(
+on_each_database!(
     duplicates_share_a_call_also_in_batches,
     a_request_that_was_not_sent_needs_no_operator,
     a_rejected_request_is_sent_again_only_after_a_requeue,

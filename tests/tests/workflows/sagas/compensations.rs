@@ -4,12 +4,12 @@ use outbox_runtime::dead_letters::ParkedState;
 use outbox_runtime::prelude::*;
 use outbox_runtime::saga::{SagaAction, SagaStatus, SagasError};
 use outbox_runtime::testing::{SagaTest, TestApp, envelope, event};
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::sagas::service::*;
 use crate::sagas::shop::*;
 
-on_both_databases!(
+on_each_database!(
     an_existing_business_key_blocks_no_step_timeout_or_operator,
     a_request_whose_key_exists_stores_no_compensation,
     a_saga_shows_its_dead_compensation,

@@ -11,12 +11,12 @@ use outbox_runtime::inbox::Consumer;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{SagaTest, TestApp, envelope, event};
 use outbox_test_support::{eventually, next_rng};
-use outbox_tests::{Fixture, MockSubscriber, TestDatabase, message, on_both_databases};
+use outbox_tests::{Fixture, MockSubscriber, TestDatabase, message, on_each_database};
 
 use crate::sagas::service::*;
 use crate::sagas::shop::*;
 
-on_both_databases!(
+on_each_database!(
     a_reply_in_the_outbox_wins_after_an_outage,
     a_timeout_waits_for_the_outbox_up_to_the_limit,
     a_reply_at_the_broker_wins_right_after_a_start,

@@ -10,14 +10,14 @@ use outbox_runtime::fault::Timers;
 use outbox_runtime::prelude::*;
 use outbox_runtime::relay::RelayOptions;
 use outbox_test_support::next_rng;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use sqlx::Pool;
 use tokio::process::{Child, Command};
 
 use crate::sagas::service::*;
 use crate::sagas::shop::*;
 
-on_both_databases!(
+on_each_database!(
     a_crash_in_the_last_step_stores_all_or_nothing,
     the_books_agree_after_duplicates_random_order_lost_answers_and_kills,
 );

@@ -3,12 +3,12 @@
 use outbox_runtime::prelude::*;
 use outbox_runtime::saga::SagaStatus;
 use outbox_runtime::testing::{SagaTest, TestApp, arrives, envelope, event, passes};
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::sagas::service::*;
 use crate::sagas::shop::*;
 
-on_both_databases!(the_clock_of_a_test_app_fires_timeouts,);
+on_each_database!(the_clock_of_a_test_app_fires_timeouts,);
 
 async fn the_clock_of_a_test_app_fires_timeouts<DB: TestDatabase>(fixture: Fixture<DB>) {
     let app = App::new(fixture.outbox.clone()).without_table_check::<outbox_tests::bank::Account>();

@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_runtime::saga::{SagaAction, SagaFilter, SagaStatus, SagasError};
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::sagas::service::*;
 use crate::sagas::shop::*;
 
-on_both_databases!(
+on_each_database!(
     a_dead_timeout_does_not_block_an_action,
     sagas_are_filtered_and_overdue_ones_degrade_the_health,
     two_operators_compensate_once_and_a_dry_run_not_at_all,

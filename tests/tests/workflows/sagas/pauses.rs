@@ -5,14 +5,14 @@ use std::time::Duration;
 use outbox_runtime::operations::Mode;
 use outbox_runtime::saga::SagaStatus;
 use outbox_test_support::eventually;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use tokio::time::{Instant, sleep, sleep_until};
 
 use crate::sagas::deadlines::paid_in_time;
 use crate::sagas::service::*;
 use crate::sagas::shop::*;
 
-on_both_databases!(
+on_each_database!(
     no_timeout_overtakes_a_reply_that_has_waited,
     the_paused_time_is_no_wait_for_the_start,
 );

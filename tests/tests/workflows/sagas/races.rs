@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use outbox_runtime::saga::{SagaAction, SagaStatus};
 use outbox_test_support::next_rng;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::sagas::service::*;
 use crate::sagas::shop::*;
 
-on_both_databases!(
+on_each_database!(
     two_hundred_replies_at_once_are_all_applied,
     batches_do_not_deadlock,
     no_early_message_misses_the_start,

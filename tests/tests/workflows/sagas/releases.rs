@@ -3,12 +3,12 @@
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::{OnDead, RetryPolicy};
 use outbox_runtime::testing::TestApp;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::sagas::service::*;
 use crate::sagas::shop::*;
 
-on_both_databases!(
+on_each_database!(
     two_releases_side_by_side_lose_nothing,
     unreadable_sagas_wait_until_a_release_reads_them,
     startup_reports_what_can_not_continue,

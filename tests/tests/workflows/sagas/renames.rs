@@ -3,12 +3,12 @@
 use outbox_runtime::prelude::*;
 use outbox_runtime::saga::SagaAction;
 use outbox_runtime::testing::TestApp;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::sagas::service::*;
 use crate::sagas::shop::*;
 
-on_both_databases!(
+on_each_database!(
     a_renamed_compensation_or_reply_is_reported,
     running_sagas_of_an_ended_name_degrade_the_health,
 );

@@ -3,12 +3,12 @@
 use outbox_runtime::Outbox;
 use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_runtime::saga::SagaStatus;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::sagas::service::*;
 use crate::sagas::shop::*;
 
-on_both_databases!(
+on_each_database!(
     redelivery_moves_a_saga_once,
     a_timeout_compensates_in_reverse_order_unless_it_was_moved_or_cancelled,
     early_messages_wait_in_order_and_do_not_block_their_sender,

@@ -3,12 +3,12 @@
 use outbox_runtime::prelude::*;
 use outbox_runtime::saga::SagaStatus;
 use outbox_runtime::testing::SagaTest;
-use outbox_tests::{Fixture, TestDatabase, on_both_databases};
+use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::sagas::service::*;
 use crate::sagas::shop::*;
 
-on_both_databases!(
+on_each_database!(
     an_event_waits_for_the_start_and_is_then_ignored,
     without_a_wait_an_event_leaves_no_saga,
 );

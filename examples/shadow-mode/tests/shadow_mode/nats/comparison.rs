@@ -11,7 +11,7 @@ use shadow_mode::streams::DIRECT_STREAM;
 
 use crate::support::{TestDatabase, TestDb};
 
-on_both_databases!("needs NATS":
+on_each_database!("needs NATS":
     planted_differences_are_found_despite_kills_and_redelivery,
     unreadable_messages_do_not_stop_the_comparison
 );
@@ -19,7 +19,7 @@ on_both_databases!("needs NATS":
 mod slow {
     use super::*;
 
-    on_both_databases!("needs NATS": ten_thousand_events, ten_thousand_events_with_kills);
+    on_each_database!("needs NATS": ten_thousand_events, ten_thousand_events_with_kills);
 
     async fn ten_thousand_events<DB: TestDb>(db: &TestDatabase<DB>) {
         find_planted_differences(db, 10_000, 0).await;

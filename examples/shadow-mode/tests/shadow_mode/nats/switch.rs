@@ -15,7 +15,7 @@ use shadow_mode::streams::Source;
 
 use crate::support::{TestDatabase, TestDb};
 
-on_both_databases!("needs NATS":
+on_each_database!("needs NATS":
     the_switch_and_the_way_back_keep_one_effect_each_in_order,
     a_way_back_without_waiting_loses_nothing_but_changes_the_order
 );

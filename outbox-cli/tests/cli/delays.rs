@@ -51,54 +51,6 @@ async fn late<DB: TestDatabase>(fixture: &Fixture<DB>) -> Vec<u64> {
     hours(&fixture.outbox.status().await.unwrap())
 }
 
-/// On SQLite, the waiting handler would hold the lock of the database.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn a_backlog_is_late_until_it_is_handled() {
-    for (broker, has_table) in [
-        ("database://", true),
-        ("in-process://", true),
-        ("database://", false),
-    ] {
-        let (fixture, gate) = (outbox_tests::postgres().await, Gate::default());
-        if !has_table {
-            fixture
-                .run_sql("DROP TABLE inbox_delay;
-         DROP TABLE outbox_retention; DROP TABLE outbox_broker; DROP TABLE inbox_source; DROP TABLE outbox_tenancy; DELETE FROM outbox_migration WHERE version >= 17")
-                .await;
-        }
-        send(&fixture, "p-1", "wait:").await;
-        age(&fixture, "outbox_message.occurred_at").await;
-        let broker = outbox_runtime::broker::open(broker, Default::default()).unwrap();
-        let app = app(&fixture, "label mail", &gate)
-            .broker(broker)
-            .start()
-            .await
-            .unwrap();
-        if has_table {
-            eventually!(late(&fixture).await == [0, 1]);
-            outbox(&fixture.url, "status")
-                .await
-                .check(2, &["CRITICAL: parcel.mail is 1h ", "speed up"]);
-        } else {
-            eventually!(
-                outbox(&fixture.url, "status")
-                    .await
-                    .stdout
-                    .contains("parcel.mail is more than 5 minutes late")
-            );
-        }
-        gate.send_replace(true);
-        eventually!(outbox(&fixture.url, "status").await.code == 0);
-        let past = fixture.outbox.activity(HOUR, 1).await.unwrap()[0].consumers["parcel.mail"];
-        assert_eq!(
-            (past.delay >= HOUR, past.handled_per_second),
-            (has_table, 1.0 / 3600.0)
-        );
-        app.shutdown().await.unwrap();
-    }
-}
-
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
 async fn the_consumer_behind_which_others_wait_is_named() {
@@ -273,4 +225,56 @@ async fn samples_are_kept_for_a_day<DB: TestDatabase>(fixture: Fixture<DB>) {
     let copies = "SELECT consumer FROM inbox_delay WHERE consumer LIKE '% hours'";
     eventually!(fixture.texts(copies).await == ["23 hours"]);
     app.shutdown().await.unwrap();
+}
+
+mod slow {
+    use super::*;
+
+    /// On SQLite, the waiting handler would hold the lock of the database.
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_backlog_is_late_until_it_is_handled() {
+        for (broker, has_table) in [
+            ("database://", true),
+            ("in-process://", true),
+            ("database://", false),
+        ] {
+            let (fixture, gate) = (outbox_tests::postgres().await, Gate::default());
+            if !has_table {
+                fixture
+                    .run_sql("DROP TABLE inbox_delay;
+             DROP TABLE outbox_retention; DROP TABLE outbox_broker; DROP TABLE inbox_source; DROP TABLE outbox_tenancy; DELETE FROM outbox_migration WHERE version >= 17")
+                    .await;
+            }
+            send(&fixture, "p-1", "wait:").await;
+            age(&fixture, "outbox_message.occurred_at").await;
+            let broker = outbox_runtime::broker::open(broker, Default::default()).unwrap();
+            let app = app(&fixture, "label mail", &gate)
+                .broker(broker)
+                .start()
+                .await
+                .unwrap();
+            if has_table {
+                eventually!(late(&fixture).await == [0, 1]);
+                outbox(&fixture.url, "status")
+                    .await
+                    .check(2, &["CRITICAL: parcel.mail is 1h ", "speed up"]);
+            } else {
+                eventually!(
+                    outbox(&fixture.url, "status")
+                        .await
+                        .stdout
+                        .contains("parcel.mail is more than 5 minutes late")
+                );
+            }
+            gate.send_replace(true);
+            eventually!(outbox(&fixture.url, "status").await.code == 0);
+            let past = fixture.outbox.activity(HOUR, 1).await.unwrap()[0].consumers["parcel.mail"];
+            assert_eq!(
+                (past.delay >= HOUR, past.handled_per_second),
+                (has_table, 1.0 / 3600.0)
+            );
+            app.shutdown().await.unwrap();
+        }
+    }
 }

@@ -41,43 +41,6 @@ const READS: &[(&str, &str)] = &[
     ("purge --older-than 30d --dry-run", "journal"),
 ];
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs MySQL"]
-async fn each_read_command_and_each_page_works() {
-    let fixture = outbox_tests::mysql().await;
-    let (app, url) = (start(&fixture, "label mail pay saga").await, &fixture.url);
-    send(&fixture, "p-1", "dead:no stamp").await;
-    fixture.wait_for(DEAD, 3).await;
-    eventually!(fixture.outbox.status().await.unwrap().relay.pending == 0);
-    add_call(&fixture, None).await;
-    let discard = format!("messages discard --consumer parcel.label {CONFIRMED}");
-    outbox(url, &discard).await.check(0, &[]);
-
-    let parked = "SELECT id FROM outbox_parked_message WHERE consumer = 'parcel.mail'";
-    let parked = fixture.number(parked).await.to_string();
-    let mut failures = Vec::new();
-    for &(read, part) in READS {
-        let output = outbox(url, &format!("{} --json", read.replace("PARKED", &parked))).await;
-        // The server of the tests is not durable, which `check` reports.
-        let worst = if read == "check" { 2 } else { 1 };
-        if output.code > worst || !output.stdout.contains(part) {
-            failures.push(format!("{read}: {output:?}"));
-        }
-    }
-    assert!(failures.is_empty(), "{}", failures.join("\n\n"));
-
-    let visited = crawl(url).await;
-    for page in PAGES.split(' ') {
-        assert!(
-            visited
-                .iter()
-                .any(|link| link.split('?').next() == Some(page)),
-            "no {page} in {visited:?}"
-        );
-    }
-    app.shutdown().await.unwrap();
-}
-
 /// Follows each link of `outbox console`, and returns the links.
 async fn crawl(database: &str) -> BTreeSet<String> {
     let mut console = command(database, "console --by ada --show-payload");
@@ -176,4 +139,45 @@ async fn check_prints_the_grant_for_each_missing_privilege() {
             .stdout
             .contains("write_privileges")
     );
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs MySQL"]
+    async fn each_read_command_and_each_page_works() {
+        let fixture = outbox_tests::mysql().await;
+        let (app, url) = (start(&fixture, "label mail pay saga").await, &fixture.url);
+        send(&fixture, "p-1", "dead:no stamp").await;
+        fixture.wait_for(DEAD, 3).await;
+        eventually!(fixture.outbox.status().await.unwrap().relay.pending == 0);
+        add_call(&fixture, None).await;
+        let discard = format!("messages discard --consumer parcel.label {CONFIRMED}");
+        outbox(url, &discard).await.check(0, &[]);
+
+        let parked = "SELECT id FROM outbox_parked_message WHERE consumer = 'parcel.mail'";
+        let parked = fixture.number(parked).await.to_string();
+        let mut failures = Vec::new();
+        for &(read, part) in READS {
+            let output = outbox(url, &format!("{} --json", read.replace("PARKED", &parked))).await;
+            // The server of the tests is not durable, which `check` reports.
+            let worst = if read == "check" { 2 } else { 1 };
+            if output.code > worst || !output.stdout.contains(part) {
+                failures.push(format!("{read}: {output:?}"));
+            }
+        }
+        assert!(failures.is_empty(), "{}", failures.join("\n\n"));
+
+        let visited = crawl(url).await;
+        for page in PAGES.split(' ') {
+            assert!(
+                visited
+                    .iter()
+                    .any(|link| link.split('?').next() == Some(page)),
+                "no {page} in {visited:?}"
+            );
+        }
+        app.shutdown().await.unwrap();
+    }
 }

@@ -100,34 +100,6 @@ async fn the_prefix_leads_to_the_overview_with_and_without_a_slash() {
     }
 }
 
-#[tokio::test]
-async fn pages_of_a_list_have_each_row_once() {
-    let scene = Scene::start(outbox_tests::sqlite().await, "trip.").await;
-    for trip in 0..51 {
-        scene.commit(&format!("trip {trip}")).await;
-    }
-    scene.wait_for_trips(51).await;
-    for (list, row, rows) in [
-        ("messages", "message?", 102),
-        ("sagas", "saga?", 51),
-        ("calls", "change?service=test&action=happened", 51),
-        ("events", "process?id=trip", 51),
-    ] {
-        let row = row.replace("test", scene.fixture.outbox.service());
-        let (mut next, mut links) = (Some(list.to_owned()), Vec::new());
-        while let Some(link) = next {
-            let page = scene.site.get(&link).await;
-            links.extend(page.links().filter(|link| link.starts_with(&row)));
-            next = (page.html.contains("rel=\"next\"")).then(|| {
-                let mut links = page.links().filter(|link| link.contains("after="));
-                links.next().unwrap()
-            });
-        }
-        let different = BTreeSet::from_iter(&links).len();
-        assert_eq!((links.len(), different), (rows, rows), "{list}");
-    }
-}
-
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_late_consumer_is_shown_under_the_stored_name_and_without_secrets() {
     let scene = Scene::start(outbox_tests::sqlite().await, "trip.tickets").await;
@@ -172,4 +144,36 @@ async fn the_search_for_an_aggregate_has_its_title() {
     scene.fixture.run_sql(aggregate).await;
     let page = scene.site.get("process?id=t-7").await;
     page.check(200, &["<title>Trip t-7", "Correlation id: ", "request-1"]);
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn pages_of_a_list_have_each_row_once() {
+        let scene = Scene::start(outbox_tests::sqlite().await, "trip.").await;
+        for trip in 0..51 {
+            scene.commit(&format!("trip {trip}")).await;
+        }
+        scene.wait_for_trips(51).await;
+        for (list, row, rows) in [
+            ("messages", "message?", 102),
+            ("sagas", "saga?", 51),
+            ("calls", "change?service=test&action=happened", 51),
+            ("events", "process?id=trip", 51),
+        ] {
+            let row = row.replace("test", scene.fixture.outbox.service());
+            let (mut next, mut links) = (Some(list.to_owned()), Vec::new());
+            while let Some(link) = next {
+                let page = scene.site.get(&link).await;
+                links.extend(page.links().filter(|link| link.starts_with(&row)));
+                next = (page.html.contains("rel=\"next\"")).then(|| {
+                    let mut links = page.links().filter(|link| link.contains("after="));
+                    links.next().unwrap()
+                });
+            }
+            let different = BTreeSet::from_iter(&links).len();
+            assert_eq!((links.len(), different), (rows, rows), "{list}");
+        }
+    }
 }

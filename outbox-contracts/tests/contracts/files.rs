@@ -111,45 +111,49 @@ fn a_schema_that_cannot_be_compared_fails_with_the_reason() {
     assert_violation(against_schema(encoded), Rule::Consumers, "b", "requires it");
 }
 
-#[test]
-fn random_schemas_get_a_verdict() {
-    fn schema(rng: &mut fastrand::Rng, depth: u8) -> Value {
-        let keywords = (0..rng.usize(..3))
-            .filter(|_| depth < 4)
-            .collect::<Vec<_>>();
-        let keywords = keywords.into_iter().map(|_| {
-            let (name, value) = match rng.u8(..9) {
-                0 => ("$ref", json!("#")),
-                1 => (
-                    "type",
-                    json!(["object", "array", "integer"][rng.usize(..3)]),
-                ),
-                2 => (
-                    "anyOf",
-                    json!([schema(rng, depth + 1), schema(rng, depth + 1)]),
-                ),
-                3 => ("allOf", json!([schema(rng, depth + 1)])),
-                4 => (
-                    "properties",
-                    json!({"a": schema(rng, depth + 1), "children": schema(rng, depth + 1)}),
-                ),
-                5 => ("items", schema(rng, depth + 1)),
-                6 => ("additionalProperties", json!(rng.bool())),
-                7 => ("maximum", json!(rng.i16(..))),
-                _ => ("required", json!(["a"])),
-            };
-            (name.to_owned(), value)
-        });
-        Value::Object(keywords.collect())
-    }
-    let mut rng = outbox_test_support::rng();
-    let mut verdicts = [0, 0];
-    for _ in 0..200 {
-        match against_schema(schema(&mut rng, 0)) {
-            Ok(()) => verdicts[0] += 1,
-            Err(ContractError::Broken(_)) => verdicts[1] += 1,
-            Err(error) => panic!("{error}"),
+mod slow {
+    use super::*;
+
+    #[test]
+    fn random_schemas_get_a_verdict() {
+        fn schema(rng: &mut fastrand::Rng, depth: u8) -> Value {
+            let keywords = (0..rng.usize(..3))
+                .filter(|_| depth < 4)
+                .collect::<Vec<_>>();
+            let keywords = keywords.into_iter().map(|_| {
+                let (name, value) = match rng.u8(..9) {
+                    0 => ("$ref", json!("#")),
+                    1 => (
+                        "type",
+                        json!(["object", "array", "integer"][rng.usize(..3)]),
+                    ),
+                    2 => (
+                        "anyOf",
+                        json!([schema(rng, depth + 1), schema(rng, depth + 1)]),
+                    ),
+                    3 => ("allOf", json!([schema(rng, depth + 1)])),
+                    4 => (
+                        "properties",
+                        json!({"a": schema(rng, depth + 1), "children": schema(rng, depth + 1)}),
+                    ),
+                    5 => ("items", schema(rng, depth + 1)),
+                    6 => ("additionalProperties", json!(rng.bool())),
+                    7 => ("maximum", json!(rng.i16(..))),
+                    _ => ("required", json!(["a"])),
+                };
+                (name.to_owned(), value)
+            });
+            Value::Object(keywords.collect())
         }
+        let mut rng = outbox_test_support::rng();
+        let mut verdicts = [0, 0];
+        for _ in 0..200 {
+            match against_schema(schema(&mut rng, 0)) {
+                Ok(()) => verdicts[0] += 1,
+                Err(ContractError::Broken(_)) => verdicts[1] += 1,
+                Err(error) => panic!("{error}"),
+            }
+        }
+        assert!(verdicts.iter().all(|&count| count > 10), "{verdicts:?}");
     }
-    assert!(verdicts.iter().all(|&count| count > 10), "{verdicts:?}");
 }

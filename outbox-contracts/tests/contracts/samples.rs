@@ -26,46 +26,6 @@ fn payloads(folder: &Folder) -> Vec<Value> {
 }
 
 #[test]
-fn random_values_add_no_sample() {
-    #[derive(Serialize, Deserialize, JsonSchema)]
-    struct Random {
-        #[schemars(with = "String")]
-        id: UuidId,
-        #[serde(with = "time::serde::rfc3339")]
-        #[schemars(with = "String", extend("format" = "date-time"))]
-        at: OffsetDateTime,
-        #[serde(default = "text")]
-        encrypted: String,
-        set: HashSet<String>,
-        by_name: HashMap<String, u64>,
-        #[schemars(with = "HashMap<String, bool>")]
-        by_id: HashMap<Uuid, bool>,
-    }
-    fn text() -> String {
-        Uuid::now_v7().to_string()
-    }
-
-    let (folder, mut rng) = (Folder::new(), outbox_test_support::rng());
-    for round in 0..20 {
-        let sample = Random {
-            id: Uuid::now_v7().into(),
-            at: OffsetDateTime::now_utc(),
-            encrypted: text(),
-            set: (0..rng.usize(1..9)).map(|_| text()).collect(),
-            by_name: [(rng.alphabetic().to_string(), rng.u64(..))].into(),
-            by_id: [(Uuid::now_v7(), rng.bool())].into(),
-        };
-        let mode = if round == 0 { Mode::Write } else { Mode::Check };
-        folder
-            .of("shop")
-            .publishes(Thing::<_>(sample))
-            .run(mode)
-            .unwrap();
-    }
-    assert_eq!(payloads(&folder).len(), 1);
-}
-
-#[test]
 fn each_variant_and_each_added_field_gets_one_sample() {
     let folder = Folder::new();
     let [red, blue, green] = ["Red", "Blue", "Green"].map(|colour| json!({"a": colour}));
@@ -141,4 +101,48 @@ fn a_sample_that_is_not_json_is_an_error() {
         contracts.run(Mode::Check),
         "thing v1 can't be serialized as JSON",
     );
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn random_values_add_no_sample() {
+        #[derive(Serialize, Deserialize, JsonSchema)]
+        struct Random {
+            #[schemars(with = "String")]
+            id: UuidId,
+            #[serde(with = "time::serde::rfc3339")]
+            #[schemars(with = "String", extend("format" = "date-time"))]
+            at: OffsetDateTime,
+            #[serde(default = "text")]
+            encrypted: String,
+            set: HashSet<String>,
+            by_name: HashMap<String, u64>,
+            #[schemars(with = "HashMap<String, bool>")]
+            by_id: HashMap<Uuid, bool>,
+        }
+        fn text() -> String {
+            Uuid::now_v7().to_string()
+        }
+
+        let (folder, mut rng) = (Folder::new(), outbox_test_support::rng());
+        for round in 0..20 {
+            let sample = Random {
+                id: Uuid::now_v7().into(),
+                at: OffsetDateTime::now_utc(),
+                encrypted: text(),
+                set: (0..rng.usize(1..9)).map(|_| text()).collect(),
+                by_name: [(rng.alphabetic().to_string(), rng.u64(..))].into(),
+                by_id: [(Uuid::now_v7(), rng.bool())].into(),
+            };
+            let mode = if round == 0 { Mode::Write } else { Mode::Check };
+            folder
+                .of("shop")
+                .publishes(Thing::<_>(sample))
+                .run(mode)
+                .unwrap();
+        }
+        assert_eq!(payloads(&folder).len(), 1);
+    }
 }

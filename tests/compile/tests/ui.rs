@@ -15,21 +15,6 @@ use std::process::Command;
 const COMPILER: &str = include_str!("compiler.txt");
 
 #[test]
-#[ignore = "needs the compiler in compiler.txt"]
-fn mistakes_are_compile_errors() {
-    let version = Command::new("rustc")
-        .arg("--version")
-        .output()
-        .expect("rustc runs");
-    let version = String::from_utf8_lossy(&version.stdout).into_owned();
-    assert!(
-        version.starts_with(COMPILER.trim()),
-        "the expected errors are those of {COMPILER}; this is {version}"
-    );
-    trybuild::TestCases::new().compile_fail("tests/ui/*/*.rs");
-}
-
-#[test]
 fn the_table_of_errors_in_the_book_matches_the_compiler() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let expected = compiler_output(&root.join("tests/ui"));
@@ -81,4 +66,23 @@ fn compiler_output(folder: &Path) -> BTreeMap<String, String> {
         }
     }
     output
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    #[ignore = "needs the compiler in compiler.txt"]
+    fn mistakes_are_compile_errors() {
+        let version = Command::new("rustc")
+            .arg("--version")
+            .output()
+            .expect("rustc runs");
+        let version = String::from_utf8_lossy(&version.stdout).into_owned();
+        assert!(
+            version.starts_with(COMPILER.trim()),
+            "the expected errors are those of {COMPILER}; this is {version}"
+        );
+        trybuild::TestCases::new().compile_fail("tests/ui/*/*.rs");
+    }
 }

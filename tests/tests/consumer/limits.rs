@@ -389,12 +389,6 @@ async fn nothing_is_parked<DB: TestDatabase>(fixture: &Fixture<DB>, options: Con
     assert_effects(fixture, 660).await;
 }
 
-/// Only the log of the current thread is recorded.
-#[tokio::test]
-async fn an_outage_is_logged_once_on_sqlite() {
-    an_outage_is_logged_once(outbox_tests::sqlite().await).await;
-}
-
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn an_outage_is_logged_once_on_postgres() {
@@ -420,5 +414,15 @@ async fn an_outage_is_logged_once<DB: TestDatabase>(fixture: Fixture<DB>) {
         ("the circuit of consumer mail.send is open", 2),
     ] {
         assert_eq!(text.matches(line).count(), count, "{line}: {text}");
+    }
+}
+
+mod slow {
+    use super::*;
+
+    /// Only the log of the current thread is recorded.
+    #[tokio::test]
+    async fn an_outage_is_logged_once_on_sqlite() {
+        an_outage_is_logged_once(outbox_tests::sqlite().await).await;
     }
 }

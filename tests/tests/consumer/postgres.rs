@@ -85,113 +85,117 @@ async fn a_duplicate_does_not_abort_the_transaction() {
     assert_eq!(inbox(&fixture).await, 1);
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn repeatedly_killed_connections_lose_and_repeat_no_effect() {
-    let fixture = postgres().await;
-    let ids = ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j"];
-    open_accounts(&fixture, &ids).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
-    // The first kill hits a running handler.
-    let gate = Arc::new(Semaphore::new(0));
-    script.set(CREDIT, [Behaviour::WaitFor(Arc::clone(&gate))]);
-    let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT, BONUS]));
-    let mut answers = Vec::new();
-    for sequence in 1..=10 {
-        for account in ids {
-            let message = message(&paid(account, 100), account, sequence);
-            answers.push(subscriber.deliver(&message));
-        }
-    }
-    script.wait_for_attempts(1).await;
-    let killer = PgPoolOptions::new()
-        .max_connections(1)
-        .connect(&fixture.url)
-        .await
-        .unwrap();
-    let killing = tokio::spawn(async move {
-        for _ in 0..30 {
-            sqlx::query(
-                "SELECT pg_terminate_backend(pid) FROM pg_stat_activity \
-                 WHERE datname = current_database() AND pid <> pg_backend_pid()",
-            )
-            .execute(&killer)
-            .await
-            .unwrap();
-            gate.add_permits(1);
-            tokio::time::sleep(Duration::from_millis(30)).await;
-        }
-    });
-    for answer in answers {
-        assert_eq!(answer.await.unwrap(), DeliveryOutcome::Acknowledged);
-    }
-    killing.await.unwrap();
-    running.wait_for_handled(200).await;
-    let total = fixture
-        .number("SELECT sum(balance)::bigint FROM accounts")
-        .await;
-    assert_eq!(total, 100 * 101);
-    let counts = running.consumer.counts();
-    assert!(counts.failed_attempts > 0, "nothing was killed midway");
-    assert_eq!((counts.handled, counts.duplicates), (200, 0), "{counts:?}");
-}
+mod slow {
+    use super::*;
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn many_messages_that_race_for_one_aggregate_are_all_handled() {
-    let fixture = postgres().await;
-    open_accounts(&fixture, &["a"]).await;
-    let (subscriber, script) = (MockSubscriber::new(), Script::default());
-    let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT, BONUS]));
-    let answers: Vec<_> = (0..100)
-        .map(|n| subscriber.deliver(&message(&paid("a", 100), &format!("order-{n}"), 1)))
-        .collect();
-    for answer in answers {
-        assert_eq!(answer.await.unwrap(), DeliveryOutcome::Acknowledged);
-    }
-    running.wait_for_handled(200).await;
-    assert_eq!(balance(&fixture, "a").await, 100 * 101);
-}
-
-/// The lane of a claim can become free during the query. That must not report a duplicate for a message
-/// that nobody has handled.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn a_lane_that_becomes_free_midway_makes_no_duplicate() {
-    let fixture = postgres().await;
-    let message = message(&paid("a", 100), "order-1", 1);
-    let pool = fixture.pool.clone();
-    let toggling = tokio::spawn(async move {
-        loop {
-            for sql in [
-                "INSERT INTO outbox_parked_lane (consumer, lane, waits_for) VALUES ('c', 'lane', 'operator')",
-                "DELETE FROM outbox_parked_lane",
-            ] {
-                sqlx::query(sql).execute(&pool).await.unwrap();
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn repeatedly_killed_connections_lose_and_repeat_no_effect() {
+        let fixture = postgres().await;
+        let ids = ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j"];
+        open_accounts(&fixture, &ids).await;
+        let (subscriber, script) = (MockSubscriber::new(), Script::default());
+        // The first kill hits a running handler.
+        let gate = Arc::new(Semaphore::new(0));
+        script.set(CREDIT, [Behaviour::WaitFor(Arc::clone(&gate))]);
+        let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT, BONUS]));
+        let mut answers = Vec::new();
+        for sequence in 1..=10 {
+            for account in ids {
+                let message = message(&paid(account, 100), account, sequence);
+                answers.push(subscriber.deliver(&message));
             }
         }
-    });
-    let store = Postgres::new_store(&Names::default());
-    let mut connection = fixture.pool.acquire().await.unwrap();
-    let (mut first, mut held) = (0, 0);
-    for n in 0..3_000 {
-        let key = n.to_string();
-        let claim = Claim {
-            token: 0,
-            consumer: "c",
-            idempotency_key: &key,
-            lane: Some("lane"),
-            metadata: &message.metadata,
-        };
-        match Postgres::claim(&mut connection, &store, claim)
+        script.wait_for_attempts(1).await;
+        let killer = PgPoolOptions::new()
+            .max_connections(1)
+            .connect(&fixture.url)
             .await
-            .unwrap()
-        {
-            ClaimResult::First { .. } => first += 1,
-            ClaimResult::LaneParked => held += 1,
-            ClaimResult::Duplicate => panic!("{n} was never handled"),
+            .unwrap();
+        let killing = tokio::spawn(async move {
+            for _ in 0..30 {
+                sqlx::query(
+                    "SELECT pg_terminate_backend(pid) FROM pg_stat_activity \
+                     WHERE datname = current_database() AND pid <> pg_backend_pid()",
+                )
+                .execute(&killer)
+                .await
+                .unwrap();
+                gate.add_permits(1);
+                tokio::time::sleep(Duration::from_millis(30)).await;
+            }
+        });
+        for answer in answers {
+            assert_eq!(answer.await.unwrap(), DeliveryOutcome::Acknowledged);
         }
+        killing.await.unwrap();
+        running.wait_for_handled(200).await;
+        let total = fixture
+            .number("SELECT sum(balance)::bigint FROM accounts")
+            .await;
+        assert_eq!(total, 100 * 101);
+        let counts = running.consumer.counts();
+        assert!(counts.failed_attempts > 0, "nothing was killed midway");
+        assert_eq!((counts.handled, counts.duplicates), (200, 0), "{counts:?}");
     }
-    toggling.abort();
-    assert!(first > 0 && held > 0, "{first} and {held}: nothing changed");
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn many_messages_that_race_for_one_aggregate_are_all_handled() {
+        let fixture = postgres().await;
+        open_accounts(&fixture, &["a"]).await;
+        let (subscriber, script) = (MockSubscriber::new(), Script::default());
+        let running = Running::start(consumer(&fixture, &subscriber, &script, &[CREDIT, BONUS]));
+        let answers: Vec<_> = (0..100)
+            .map(|n| subscriber.deliver(&message(&paid("a", 100), &format!("order-{n}"), 1)))
+            .collect();
+        for answer in answers {
+            assert_eq!(answer.await.unwrap(), DeliveryOutcome::Acknowledged);
+        }
+        running.wait_for_handled(200).await;
+        assert_eq!(balance(&fixture, "a").await, 100 * 101);
+    }
+
+    /// The lane of a claim can become free during the query. That must not report a duplicate for a message
+    /// that nobody has handled.
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_lane_that_becomes_free_midway_makes_no_duplicate() {
+        let fixture = postgres().await;
+        let message = message(&paid("a", 100), "order-1", 1);
+        let pool = fixture.pool.clone();
+        let toggling = tokio::spawn(async move {
+            loop {
+                for sql in [
+                    "INSERT INTO outbox_parked_lane (consumer, lane, waits_for) VALUES ('c', 'lane', 'operator')",
+                    "DELETE FROM outbox_parked_lane",
+                ] {
+                    sqlx::query(sql).execute(&pool).await.unwrap();
+                }
+            }
+        });
+        let store = Postgres::new_store(&Names::default());
+        let mut connection = fixture.pool.acquire().await.unwrap();
+        let (mut first, mut held) = (0, 0);
+        for n in 0..3_000 {
+            let key = n.to_string();
+            let claim = Claim {
+                token: 0,
+                consumer: "c",
+                idempotency_key: &key,
+                lane: Some("lane"),
+                metadata: &message.metadata,
+            };
+            match Postgres::claim(&mut connection, &store, claim)
+                .await
+                .unwrap()
+            {
+                ClaimResult::First { .. } => first += 1,
+                ClaimResult::LaneParked => held += 1,
+                ClaimResult::Duplicate => panic!("{n} was never handled"),
+            }
+        }
+        toggling.abort();
+        assert!(first > 0 && held > 0, "{first} and {held}: nothing changed");
+    }
 }

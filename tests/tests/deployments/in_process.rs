@@ -153,24 +153,28 @@ async fn a_wrapper_and_a_module_that_never_started_are_reported() {
     eventually!(log.text().contains("through another publisher"));
 }
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_backlog_is_neither_parked_nor_sent_twice_on_postgres() {
-    let mut site = Site::new(outbox_tests::postgres().await).await;
-    let broker = InProcessBroker::new()
-        .capacity(2)
-        .confirm_within(Duration::from_millis(20));
-    let process = site.process_on(0, Arc::new(broker));
-    let workers = process.workers().await;
-    let trouble = Arc::clone(&site.trouble);
-    let gate = trouble.gate.write().await;
-    site.commit(&process, 0, 0..12).await;
-    site.commit(&process, 0, 0..12).await;
-    site.fixture.wait_for_renewals(2).await;
-    drop(gate);
-    site.settle().await;
-    for counts in workers.map(|one| one.counts()) {
-        let (relay, duplicates) = (counts.relay, counts.consumers.duplicates);
-        assert_eq!((relay.parked, relay.circuit_opened, duplicates), (0, 0, 0));
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_backlog_is_neither_parked_nor_sent_twice_on_postgres() {
+        let mut site = Site::new(outbox_tests::postgres().await).await;
+        let broker = InProcessBroker::new()
+            .capacity(2)
+            .confirm_within(Duration::from_millis(20));
+        let process = site.process_on(0, Arc::new(broker));
+        let workers = process.workers().await;
+        let trouble = Arc::clone(&site.trouble);
+        let gate = trouble.gate.write().await;
+        site.commit(&process, 0, 0..12).await;
+        site.commit(&process, 0, 0..12).await;
+        site.fixture.wait_for_renewals(2).await;
+        drop(gate);
+        site.settle().await;
+        for counts in workers.map(|one| one.counts()) {
+            let (relay, duplicates) = (counts.relay, counts.consumers.duplicates);
+            assert_eq!((relay.parked, relay.circuit_opened, duplicates), (0, 0, 0));
+        }
     }
 }

@@ -197,31 +197,6 @@ async fn times_keep_their_microseconds_in_any_time_zone() {
 
 #[tokio::test]
 #[ignore = "needs MySQL"]
-async fn an_event_above_max_allowed_packet_is_refused_with_the_limit() {
-    let fixture = mysql().await;
-    let packet = usize::try_from(fixture.number("SELECT @@max_allowed_packet").await).unwrap();
-    let commit = async |bytes| {
-        let mut uow = begin(&fixture.outbox).await;
-        uow.raise(Opened {
-            account_id: id(&"x".repeat(bytes)),
-        })
-        .unwrap();
-        uow.commit().await
-    };
-    let Err(Error::EventTooLarge { size, limit, .. }) = commit(packet).await else {
-        panic!("the event was not refused")
-    };
-    commit(packet - (size - limit)).await.unwrap();
-    assert_eq!(
-        fixture
-            .texts("SELECT length(payload) FROM outbox_message")
-            .await,
-        [limit.to_string()]
-    );
-}
-
-#[tokio::test]
-#[ignore = "needs MySQL"]
 async fn neighbouring_keys_are_rescheduled_without_a_deadlock() {
     let fixture = mysql().await;
     let postpone = async |writer: usize| {
@@ -240,4 +215,33 @@ async fn neighbouring_keys_are_rescheduled_without_a_deadlock() {
             .await,
         4
     );
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs MySQL"]
+    async fn an_event_above_max_allowed_packet_is_refused_with_the_limit() {
+        let fixture = mysql().await;
+        let packet = usize::try_from(fixture.number("SELECT @@max_allowed_packet").await).unwrap();
+        let commit = async |bytes| {
+            let mut uow = begin(&fixture.outbox).await;
+            uow.raise(Opened {
+                account_id: id(&"x".repeat(bytes)),
+            })
+            .unwrap();
+            uow.commit().await
+        };
+        let Err(Error::EventTooLarge { size, limit, .. }) = commit(packet).await else {
+            panic!("the event was not refused")
+        };
+        commit(packet - (size - limit)).await.unwrap();
+        assert_eq!(
+            fixture
+                .texts("SELECT length(payload) FROM outbox_message")
+                .await,
+            [limit.to_string()]
+        );
+    }
 }

@@ -85,46 +85,50 @@ async fn no_statement_is_compiled_on_a_new_database() {
     assert!(expensive.is_empty(), "{expensive:?}");
 }
 
-/// A plan that sorts the backlog reads all of it for each page.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn an_import_that_the_statistics_lack_is_not_read_again_and_again() {
-    const ROWS: i64 = 20_000;
-    let read = "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_user_tables WHERE relname = 'outbox_message'";
-    for statistics in ["SELECT 1", "ANALYZE outbox_message"] {
-        let (fixture, publisher) = (postgres().await, RecordingPublisher::new());
-        fixture.run_sql(&insert_events("first", [1])).await;
-        fixture.run_sql(statistics).await;
-        let pool = PgPoolOptions::new()
-            .max_connections(1)
-            .connect(&fixture.url)
-            .await
-            .unwrap();
-        let relay = RunningRelay::start(&Outbox::new("test", pool.clone()), &publisher);
-        // After five runs, the connection keeps a plan.
-        for sequence in 2..=10_i64 {
-            fixture.run_sql(&insert_events("first", [sequence])).await;
-            eventually!(relay.counts().published == sequence.unsigned_abs());
+mod slow {
+    use super::*;
+
+    /// A plan that sorts the backlog reads all of it for each page.
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn an_import_that_the_statistics_lack_is_not_read_again_and_again() {
+        const ROWS: i64 = 20_000;
+        let read = "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_user_tables WHERE relname = 'outbox_message'";
+        for statistics in ["SELECT 1", "ANALYZE outbox_message"] {
+            let (fixture, publisher) = (postgres().await, RecordingPublisher::new());
+            fixture.run_sql(&insert_events("first", [1])).await;
+            fixture.run_sql(statistics).await;
+            let pool = PgPoolOptions::new()
+                .max_connections(1)
+                .connect(&fixture.url)
+                .await
+                .unwrap();
+            let relay = RunningRelay::start(&Outbox::new("test", pool.clone()), &publisher);
+            // After five runs, the connection keeps a plan.
+            for sequence in 2..=10_i64 {
+                fixture.run_sql(&insert_events("first", [sequence])).await;
+                eventually!(relay.counts().published == sequence.unsigned_abs());
+            }
+            let import = format!(
+                "INSERT INTO outbox_message (event_type, payload) SELECT 'Imported', '1' FROM generate_series(1, {ROWS})"
+            );
+            fixture.run_sql(&import).await;
+            eventually!(relay.counts().published == ROWS.unsigned_abs() + 10);
+            relay.stop().await;
+            // A connection reports its statistics when it ends.
+            let process: i32 = sqlx::query_scalar("SELECT pg_backend_pid()")
+                .fetch_one(&pool)
+                .await
+                .unwrap();
+            pool.close().await;
+            fixture
+                .wait_for(
+                    &format!("SELECT count(*) FROM pg_stat_activity WHERE pid = {process}"),
+                    0,
+                )
+                .await;
+            let read = fixture.number(read).await;
+            assert!((ROWS..10 * ROWS).contains(&read), "{statistics}: {read}");
         }
-        let import = format!(
-            "INSERT INTO outbox_message (event_type, payload) SELECT 'Imported', '1' FROM generate_series(1, {ROWS})"
-        );
-        fixture.run_sql(&import).await;
-        eventually!(relay.counts().published == ROWS.unsigned_abs() + 10);
-        relay.stop().await;
-        // A connection reports its statistics when it ends.
-        let process: i32 = sqlx::query_scalar("SELECT pg_backend_pid()")
-            .fetch_one(&pool)
-            .await
-            .unwrap();
-        pool.close().await;
-        fixture
-            .wait_for(
-                &format!("SELECT count(*) FROM pg_stat_activity WHERE pid = {process}"),
-                0,
-            )
-            .await;
-        let read = fixture.number(read).await;
-        assert!((ROWS..10 * ROWS).contains(&read), "{statistics}: {read}");
     }
 }

@@ -142,76 +142,6 @@ async fn a_reader_that_is_repeatedly_disconnected_skips_nothing() {
     assert!(cut > 0, "no connection was cut");
 }
 
-/// The relay keeps no connection that the service needs, even where there is but one.
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_small_pool_serves_the_relay_and_the_service() {
-    for connections in [1, 2] {
-        let fixture = postgres().await;
-        let pool = PgPoolOptions::new()
-            .max_connections(connections)
-            .acquire_timeout(Duration::from_secs(10))
-            .connect(&fixture.url)
-            .await
-            .unwrap();
-        let outbox = Outbox::new("small", pool.clone());
-        let publisher = RecordingPublisher::new();
-        let relay = RunningRelay::start(&outbox, &publisher);
-        let commits = ["a", "b", "c"].map(|name| {
-            let (pool, outbox) = (pool.clone(), outbox.clone());
-            tokio::spawn(async move {
-                for sequence in 1..=100 {
-                    sqlx::query(sqlx::AssertSqlSafe(insert_events(name, [sequence])))
-                        .execute(&pool)
-                        .await
-                        .unwrap();
-                    outbox.wake();
-                }
-            })
-        });
-        for commits in commits {
-            commits.await.unwrap();
-        }
-        publisher.wait_for(300).await;
-        relay.stop().await;
-        publisher.assert_complete(3, 100);
-        pool.close().await;
-    }
-}
-
-/// A service may hold all connections but one for long: the relay gets on with the one that is left.
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn a_relay_needs_one_connection_of_the_pool() {
-    let fixture = postgres().await;
-    let options = PgPoolOptions::new().max_connections(2);
-    let pool = options.connect(&fixture.url).await.unwrap();
-    let builder = Outbox::builder("small", pool.clone()).notify(false);
-    let outbox = builder.build().unwrap();
-    let publisher = RecordingPublisher::new();
-    // Each of its statements may take a third of that, the wait for a connection included; and it
-    // looks for shards far more often than it reads.
-    let lease = Duration::from_secs(9);
-    let options = rare_polling().lease(lease).timers(Timers::default());
-    let relay = RunningRelay::start_with(&outbox, &publisher, options);
-    for sequence in 1..=3 {
-        fixture.run_sql(&insert_events("a", [sequence])).await;
-        outbox.wake();
-        publisher.wait_for(usize::try_from(sequence).unwrap()).await;
-        let held = pool.acquire().await.unwrap();
-        // Long enough for a renewal to start and to time out.
-        let until = Instant::now() + lease * 2 / 3;
-        while Instant::now() < until {
-            let health = relay.health.get();
-            assert!(health.is_healthy(), "{health:?}");
-            tokio::time::sleep(Duration::from_millis(10)).await;
-        }
-        drop(held);
-    }
-    relay.stop().await;
-    publisher.assert_complete(1, 3);
-}
-
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn a_relay_listens_only_to_its_schema_and_prefix() {
@@ -237,4 +167,78 @@ async fn a_relay_listens_only_to_its_schema_and_prefix() {
     publisher.wait_for(2).await;
     relay.stop().await;
     publisher.assert_complete(1, 2);
+}
+
+mod slow {
+    use super::*;
+
+    /// The relay keeps no connection that the service needs, even where there is but one.
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_small_pool_serves_the_relay_and_the_service() {
+        for connections in [1, 2] {
+            let fixture = postgres().await;
+            let pool = PgPoolOptions::new()
+                .max_connections(connections)
+                .acquire_timeout(Duration::from_secs(10))
+                .connect(&fixture.url)
+                .await
+                .unwrap();
+            let outbox = Outbox::new("small", pool.clone());
+            let publisher = RecordingPublisher::new();
+            let relay = RunningRelay::start(&outbox, &publisher);
+            let commits = ["a", "b", "c"].map(|name| {
+                let (pool, outbox) = (pool.clone(), outbox.clone());
+                tokio::spawn(async move {
+                    for sequence in 1..=100 {
+                        sqlx::query(sqlx::AssertSqlSafe(insert_events(name, [sequence])))
+                            .execute(&pool)
+                            .await
+                            .unwrap();
+                        outbox.wake();
+                    }
+                })
+            });
+            for commits in commits {
+                commits.await.unwrap();
+            }
+            publisher.wait_for(300).await;
+            relay.stop().await;
+            publisher.assert_complete(3, 100);
+            pool.close().await;
+        }
+    }
+
+    /// A service may hold all connections but one for long: the relay gets on with the one that is left.
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_relay_needs_one_connection_of_the_pool() {
+        let fixture = postgres().await;
+        let options = PgPoolOptions::new().max_connections(2);
+        let pool = options.connect(&fixture.url).await.unwrap();
+        let builder = Outbox::builder("small", pool.clone()).notify(false);
+        let outbox = builder.build().unwrap();
+        let publisher = RecordingPublisher::new();
+        // Each of its statements may take a third of that, the wait for a connection included; and it
+        // looks for shards far more often than it reads.
+        let lease = Duration::from_secs(9);
+        let options = rare_polling().lease(lease).timers(Timers::default());
+        let relay = RunningRelay::start_with(&outbox, &publisher, options);
+        for sequence in 1..=3 {
+            fixture.run_sql(&insert_events("a", [sequence])).await;
+            outbox.wake();
+            publisher.wait_for(usize::try_from(sequence).unwrap()).await;
+            let held = pool.acquire().await.unwrap();
+            // Long enough for a renewal to start and to time out.
+            let until = Instant::now() + lease * 2 / 3;
+            while Instant::now() < until {
+                let health = relay.health.get();
+                assert!(health.is_healthy(), "{health:?}");
+                tokio::time::sleep(Duration::from_millis(10)).await;
+            }
+            drop(held);
+        }
+        relay.stop().await;
+        publisher.assert_complete(1, 3);
+    }
 }

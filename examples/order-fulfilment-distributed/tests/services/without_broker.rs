@@ -90,62 +90,66 @@ impl Drop for Running {
     }
 }
 
-#[test]
-#[ignore = "needs PostgreSQL"]
-fn services_start_and_orders_are_placed() {
-    let server = postgres();
-    let mut payment = Running::start(&server, &["service", "payment"]);
-    payment.wait_for_log("payment has started; its broker is nats://127.0.0.1:1");
-    payment.wait_for_log("payment is degraded");
+mod slow {
+    use super::*;
 
-    let (placed, stdout) = run(&server, &["place"]);
-    assert!(placed.status.success());
-    assert!(
-        stdout.starts_with("500 orders placed, 0 already existed"),
-        "{stdout}"
-    );
-    let (again, stdout) = run(&server, &["place", "--per-second", "1"]);
-    assert!(again.status.success());
-    assert!(
-        stdout.starts_with("0 orders placed, 500 already existed"),
-        "{stdout}"
-    );
+    #[test]
+    #[ignore = "needs PostgreSQL"]
+    fn services_start_and_orders_are_placed() {
+        let server = postgres();
+        let mut payment = Running::start(&server, &["service", "payment"]);
+        payment.wait_for_log("payment has started; its broker is nats://127.0.0.1:1");
+        payment.wait_for_log("payment is degraded");
 
-    // The database of inventory does not exist yet.
-    let (status, _) = run(&server, &["status"]);
-    assert_eq!(status.status.code(), Some(2));
-    let mut inventory = Running::start(&server, &["service", "inventory"]);
-    inventory.wait_for_log("inventory is degraded");
-    let (status, stdout) = run(&server, &["status"]);
-    assert!(status.status.success());
-    assert!(
-        stdout.contains("500 orders placed, 0 confirmed, 0 cancelled"),
-        "{stdout}"
-    );
-    assert!(
-        stdout.contains("Some events are not published or handled yet."),
-        "{stdout}"
-    );
-    let book = concat!(env!("CARGO_TARGET_TMPDIR"), "/payments-empty.jsonl");
-    let arguments = [
-        "payment-server",
-        "--payment-server=127.0.0.1:0",
-        "--book",
-        book,
-    ];
-    let mut payment_server = Running::start(&server, &arguments);
-    payment_server.wait_for_log("listens at");
-    let line = payment_server.seen.last().unwrap();
-    let (_, address) = line.rsplit_once(' ').unwrap();
-    let (reconciled, stdout) = run(&server, &["reconcile", "--payment-server", address]);
-    assert_eq!(reconciled.status.code(), Some(1));
-    assert!(stdout.contains("events are still in progress"), "{stdout}");
+        let (placed, stdout) = run(&server, &["place"]);
+        assert!(placed.status.success());
+        assert!(
+            stdout.starts_with("500 orders placed, 0 already existed"),
+            "{stdout}"
+        );
+        let (again, stdout) = run(&server, &["place", "--per-second", "1"]);
+        assert!(again.status.success());
+        assert!(
+            stdout.starts_with("0 orders placed, 500 already existed"),
+            "{stdout}"
+        );
 
-    // The relay waits for services that have never subscribed. It can be stopped while it waits.
-    let mut relay = Running::start(&server, &["relay"]);
-    relay.wait_for_log("waiting until ordering has subscribed");
-    kill_process(Pid::from_child(&relay.child), Signal::INT).unwrap();
-    assert!(relay.child.wait().unwrap().success());
-    payment.shut_down();
-    inventory.shut_down();
+        // The database of inventory does not exist yet.
+        let (status, _) = run(&server, &["status"]);
+        assert_eq!(status.status.code(), Some(2));
+        let mut inventory = Running::start(&server, &["service", "inventory"]);
+        inventory.wait_for_log("inventory is degraded");
+        let (status, stdout) = run(&server, &["status"]);
+        assert!(status.status.success());
+        assert!(
+            stdout.contains("500 orders placed, 0 confirmed, 0 cancelled"),
+            "{stdout}"
+        );
+        assert!(
+            stdout.contains("Some events are not published or handled yet."),
+            "{stdout}"
+        );
+        let book = concat!(env!("CARGO_TARGET_TMPDIR"), "/payments-empty.jsonl");
+        let arguments = [
+            "payment-server",
+            "--payment-server=127.0.0.1:0",
+            "--book",
+            book,
+        ];
+        let mut payment_server = Running::start(&server, &arguments);
+        payment_server.wait_for_log("listens at");
+        let line = payment_server.seen.last().unwrap();
+        let (_, address) = line.rsplit_once(' ').unwrap();
+        let (reconciled, stdout) = run(&server, &["reconcile", "--payment-server", address]);
+        assert_eq!(reconciled.status.code(), Some(1));
+        assert!(stdout.contains("events are still in progress"), "{stdout}");
+
+        // The relay waits for services that have never subscribed. It can be stopped while it waits.
+        let mut relay = Running::start(&server, &["relay"]);
+        relay.wait_for_log("waiting until ordering has subscribed");
+        kill_process(Pid::from_child(&relay.child), Signal::INT).unwrap();
+        assert!(relay.child.wait().unwrap().success());
+        payment.shut_down();
+        inventory.shut_down();
+    }
 }

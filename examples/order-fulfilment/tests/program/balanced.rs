@@ -3,27 +3,6 @@
 use crate::support::{PostgresDatabase, SqliteFile, balanced, program};
 use serde_json::Value;
 
-#[test]
-fn the_sample_balances_in_two_runs_on_sqlite() {
-    let file = SqliteFile::new();
-    the_sample_balances_twice(&file.url());
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn the_sample_balances_in_two_runs_on_postgres() {
-    let database = PostgresDatabase::new().await;
-    the_sample_balances_twice(&database.url());
-    database.drop().await;
-}
-
-#[cfg(feature = "mysql")]
-#[tokio::test]
-#[ignore = "needs MySQL"]
-async fn the_sample_balances_in_two_runs_on_mysql() {
-    crate::support::on_mysql(the_sample_balances_twice).await;
-}
-
 fn the_sample_balances_twice(url: &str) {
     let first = balanced(&mut program(url));
     assert_eq!(first["this_run"]["orders_placed"], 500);
@@ -57,27 +36,6 @@ fn the_sample_balances_twice(url: &str) {
     assert_eq!(&second["totals"], totals);
 }
 
-#[test]
-fn concurrent_runs_share_the_work_on_sqlite() {
-    let file = SqliteFile::new();
-    concurrent_runs_share_the_work(&file.url());
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn concurrent_runs_share_the_work_on_postgres() {
-    let database = PostgresDatabase::new().await;
-    concurrent_runs_share_the_work(&database.url());
-    database.drop().await;
-}
-
-#[cfg(feature = "mysql")]
-#[tokio::test]
-#[ignore = "needs MySQL"]
-async fn concurrent_runs_share_the_work_on_mysql() {
-    crate::support::on_mysql(concurrent_runs_share_the_work).await;
-}
-
 fn concurrent_runs_share_the_work(url: &str) {
     let runs = std::thread::scope(|scope| {
         let runs = [(); 2].map(|()| scope.spawn(|| balanced(&mut program(url))));
@@ -85,15 +43,6 @@ fn concurrent_runs_share_the_work(url: &str) {
     });
     let placed = runs.map(|report| report["this_run"]["orders_placed"].as_u64().unwrap());
     assert_eq!(placed.iter().sum::<u64>(), 500);
-}
-
-#[test]
-fn duplicates_and_relay_restarts_have_no_effect() {
-    let file = SqliteFile::new();
-    let report =
-        balanced(program(&file.url()).args(["--duplicates", "1", "--relay-restarts", "5"]));
-    assert_eq!(report["this_run"]["relay_restarts"], 5);
-    assert_eq!(report["this_run"]["orders_placed"], 500);
 }
 
 #[test]
@@ -182,101 +131,158 @@ fn the_tables_contain_all_figures() {
     assert!(output.status.success());
 }
 
-#[test]
-fn the_checks_find_wrong_entries_of_the_payment_server() {
-    let file = SqliteFile::new();
-    let csv = tempfile::NamedTempFile::new().unwrap();
-    let orders = "order_id,customer_id,sku,quantity,unit_price_cents\n\
-        o1,c1,s1,2,100\no2,c2,s1,1,100\n";
-    std::fs::write(&csv, orders).unwrap();
-    let mut command = program(&file.url());
-    command
-        .args(["--relay-restarts", "0", "--late-every", "3", "--orders"])
-        .arg(csv.path());
-    balanced(&mut command);
-    let book = std::fs::read_to_string(file.book()).unwrap();
-    // Two charges and a refund. Each of them is removed, and then duplicated.
-    assert_eq!(book.lines().count(), 3);
-    for line in book.split_inclusive('\n') {
-        for wrong in [book.replace(line, ""), format!("{book}{line}")] {
-            std::fs::write(file.book(), &wrong).unwrap();
-            let report = crate::support::report(&command.output().unwrap());
-            let checks = report["checks"].as_array().unwrap().iter();
-            let failed = checks.filter(|check| check["balanced"] == false);
-            assert_eq!(failed.count(), 2, "a sum and an order: {wrong}{report:#}");
+mod slow {
+    use super::*;
+
+    #[test]
+    fn the_sample_balances_in_two_runs_on_sqlite() {
+        let file = SqliteFile::new();
+        the_sample_balances_twice(&file.url());
+    }
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn the_sample_balances_in_two_runs_on_postgres() {
+        let database = PostgresDatabase::new().await;
+        the_sample_balances_twice(&database.url());
+        database.drop().await;
+    }
+
+    #[cfg(feature = "mysql")]
+    #[tokio::test]
+    #[ignore = "needs MySQL"]
+    async fn the_sample_balances_in_two_runs_on_mysql() {
+        crate::support::on_mysql(the_sample_balances_twice).await;
+    }
+
+    #[test]
+    fn concurrent_runs_share_the_work_on_sqlite() {
+        let file = SqliteFile::new();
+        concurrent_runs_share_the_work(&file.url());
+    }
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn concurrent_runs_share_the_work_on_postgres() {
+        let database = PostgresDatabase::new().await;
+        concurrent_runs_share_the_work(&database.url());
+        database.drop().await;
+    }
+
+    #[cfg(feature = "mysql")]
+    #[tokio::test]
+    #[ignore = "needs MySQL"]
+    async fn concurrent_runs_share_the_work_on_mysql() {
+        crate::support::on_mysql(concurrent_runs_share_the_work).await;
+    }
+
+    #[test]
+    fn duplicates_and_relay_restarts_have_no_effect() {
+        let file = SqliteFile::new();
+        let report =
+            balanced(program(&file.url()).args(["--duplicates", "1", "--relay-restarts", "5"]));
+        assert_eq!(report["this_run"]["relay_restarts"], 5);
+        assert_eq!(report["this_run"]["orders_placed"], 500);
+    }
+
+    #[test]
+    fn the_checks_find_wrong_entries_of_the_payment_server() {
+        let file = SqliteFile::new();
+        let csv = tempfile::NamedTempFile::new().unwrap();
+        let orders = "order_id,customer_id,sku,quantity,unit_price_cents\n\
+            o1,c1,s1,2,100\no2,c2,s1,1,100\n";
+        std::fs::write(&csv, orders).unwrap();
+        let mut command = program(&file.url());
+        command
+            .args(["--relay-restarts", "0", "--late-every", "3", "--orders"])
+            .arg(csv.path());
+        balanced(&mut command);
+        let book = std::fs::read_to_string(file.book()).unwrap();
+        // Two charges and a refund. Each of them is removed, and then duplicated.
+        assert_eq!(book.lines().count(), 3);
+        for line in book.split_inclusive('\n') {
+            for wrong in [book.replace(line, ""), format!("{book}{line}")] {
+                std::fs::write(file.book(), &wrong).unwrap();
+                let report = crate::support::report(&command.output().unwrap());
+                let checks = report["checks"].as_array().unwrap().iter();
+                let failed = checks.filter(|check| check["balanced"] == false);
+                assert_eq!(failed.count(), 2, "a sum and an order: {wrong}{report:#}");
+            }
         }
     }
-}
 
-/// Changes rows in the database, to test that the checks can fail.
-#[tokio::test]
-async fn the_checks_find_wrong_rows() {
-    let folder = tempfile::tempdir().unwrap();
-    let csv = folder.path().join("orders.csv");
-    let orders = "order_id,customer_id,sku,quantity,unit_price_cents\n\
-        o1,c1,s1,2,100\no2,c1,s1,3,100\no3,c2,s1,1,100\n";
-    std::fs::write(&csv, orders).unwrap();
-    for (falsify, noticed) in [
-        (
-            "UPDATE inventory_stock SET on_hand = on_hand - 1",
-            "removed from stock",
-        ),
-        (
-            "UPDATE payment_accounts SET spent_cents = spent_cents + 1 WHERE customer_id = 'c1'",
-            "spent on accounts",
-        ),
-        (
-            "UPDATE ordering_orders SET status = 'cancelled' WHERE id = 'o1'",
-            "orders paid",
-        ),
-        (
-            "UPDATE ordering_orders SET status = 'placed' WHERE id = 'o3'",
-            "confirmed + cancelled",
-        ),
-        (
-            "UPDATE ordering_orders SET version = version + 1 WHERE id = 'o1'",
-            "changes of orders",
-        ),
-        (
-            "UPDATE inbox_saga SET status = 'running' WHERE id = 'o1'",
-            "sagas that have not ended",
-        ),
-        (
-            "DELETE FROM outbox_message WHERE event_type = 'PaymentRefunded'",
-            "captured - refunded",
-        ),
-        (
-            "DELETE FROM inbox_message WHERE event_type = 'RefundWanted'",
-            "inbox rows",
-        ),
-        (
-            "UPDATE inbox_message SET message_id = randomblob(16) WHERE event_type = 'RefundWanted'",
-            "handled twice",
-        ),
-    ] {
-        let file = SqliteFile::new();
-        let run = || {
-            let mut command = program(&file.url());
-            command
-                .arg("--orders")
-                .arg(&csv)
-                .args(["--relay-restarts", "0", "--late-every", "4"]);
-            command
-        };
-        balanced(&mut run());
-        let pool = sqlx::SqlitePool::connect(&file.url()).await.unwrap();
-        sqlx::query(falsify).execute(&pool).await.unwrap();
-        pool.close().await;
+    /// Changes rows in the database, to test that the checks can fail.
+    #[tokio::test]
+    async fn the_checks_find_wrong_rows() {
+        let folder = tempfile::tempdir().unwrap();
+        let csv = folder.path().join("orders.csv");
+        let orders = "order_id,customer_id,sku,quantity,unit_price_cents\n\
+            o1,c1,s1,2,100\no2,c1,s1,3,100\no3,c2,s1,1,100\n";
+        std::fs::write(&csv, orders).unwrap();
+        for (falsify, noticed) in [
+            (
+                "UPDATE inventory_stock SET on_hand = on_hand - 1",
+                "removed from stock",
+            ),
+            (
+                "UPDATE payment_accounts SET spent_cents = spent_cents + 1 WHERE customer_id = 'c1'",
+                "spent on accounts",
+            ),
+            (
+                "UPDATE ordering_orders SET status = 'cancelled' WHERE id = 'o1'",
+                "orders paid",
+            ),
+            (
+                "UPDATE ordering_orders SET status = 'placed' WHERE id = 'o3'",
+                "confirmed + cancelled",
+            ),
+            (
+                "UPDATE ordering_orders SET version = version + 1 WHERE id = 'o1'",
+                "changes of orders",
+            ),
+            (
+                "UPDATE inbox_saga SET status = 'running' WHERE id = 'o1'",
+                "sagas that have not ended",
+            ),
+            (
+                "DELETE FROM outbox_message WHERE event_type = 'PaymentRefunded'",
+                "captured - refunded",
+            ),
+            (
+                "DELETE FROM inbox_message WHERE event_type = 'RefundWanted'",
+                "inbox rows",
+            ),
+            (
+                "UPDATE inbox_message SET message_id = randomblob(16) WHERE event_type = 'RefundWanted'",
+                "handled twice",
+            ),
+        ] {
+            let file = SqliteFile::new();
+            let run = || {
+                let mut command = program(&file.url());
+                command.arg("--orders").arg(&csv).args([
+                    "--relay-restarts",
+                    "0",
+                    "--late-every",
+                    "4",
+                ]);
+                command
+            };
+            balanced(&mut run());
+            let pool = sqlx::SqlitePool::connect(&file.url()).await.unwrap();
+            sqlx::query(falsify).execute(&pool).await.unwrap();
+            pool.close().await;
 
-        // The program prints no report if it times out before it has looked up all orders.
-        let output = run().args(["--timeout", "5"]).output().unwrap();
-        let report = crate::support::report(&output);
-        assert_eq!(output.status.code(), Some(1), "{falsify}: {report:#}");
-        let mut checks = report["checks"].as_array().unwrap().iter();
-        assert!(
-            checks.any(|check| check["balanced"] == false
-                && check["name"].as_str().unwrap().contains(noticed)),
-            "{falsify}: {report:#}"
-        );
+            // The program prints no report if it times out before it has looked up all orders.
+            let output = run().args(["--timeout", "5"]).output().unwrap();
+            let report = crate::support::report(&output);
+            assert_eq!(output.status.code(), Some(1), "{falsify}: {report:#}");
+            let mut checks = report["checks"].as_array().unwrap().iter();
+            assert!(
+                checks.any(|check| check["balanced"] == false
+                    && check["name"].as_str().unwrap().contains(noticed)),
+                "{falsify}: {report:#}"
+            );
+        }
     }
 }

@@ -254,32 +254,6 @@ pub async fn an_owner_without_messages_keeps_its_group<DB: TestDatabase>(
     assert_eq!(second.number(claims).await, 0);
 }
 
-/// Kafka shares the partitions among members with the same id, and no subscription ends.
-#[cfg(feature = "kafka")]
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs a broker"]
-async fn kafka_reports_what_a_copy_of_the_database_has_taken() {
-    let group = Group::<outbox_tests::brokers::Kafka>::new();
-    let (original, copy) = (outbox_tests::sqlite().await, outbox_tests::sqlite().await);
-    let same_id =
-        "INSERT INTO inbox_group (only_row, consumer_group, registered_at) VALUES (1, 'test', 1)";
-    original.run_sql(same_id).await;
-    copy.run_sql(same_id).await;
-    let (owner, mut sequence) = (group.start(&original), 1);
-    group.send("Happened", sequence).await;
-    let other = group.start(&copy);
-    eventually!({
-        sequence += 1;
-        group.send("Happened", sequence).await;
-        copy.number(INBOX).await > 0
-    });
-    // The first messages of the copy can be redeliveries.
-    group.send("Happened", sequence + 1).await;
-    other.stop().await.unwrap();
-    wait_for_health(&owner, LOST).await;
-    owner.stop().await.unwrap();
-}
-
 /// Makes a test of each for one broker and one database.
 macro_rules! inboxes_suite {
     ($kit:ty, $database:path) => {
@@ -310,3 +284,32 @@ macro_rules! inboxes_suite {
     };
 }
 pub(crate) use inboxes_suite;
+
+mod slow {
+    use super::*;
+
+    /// Kafka shares the partitions among members with the same id, and no subscription ends.
+    #[cfg(feature = "kafka")]
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs a broker"]
+    async fn kafka_reports_what_a_copy_of_the_database_has_taken() {
+        let group = Group::<outbox_tests::brokers::Kafka>::new();
+        let (original, copy) = (outbox_tests::sqlite().await, outbox_tests::sqlite().await);
+        let same_id = "INSERT INTO inbox_group (only_row, consumer_group, registered_at) VALUES (1, 'test', 1)";
+        original.run_sql(same_id).await;
+        copy.run_sql(same_id).await;
+        let (owner, mut sequence) = (group.start(&original), 1);
+        group.send("Happened", sequence).await;
+        let other = group.start(&copy);
+        eventually!({
+            sequence += 1;
+            group.send("Happened", sequence).await;
+            copy.number(INBOX).await > 0
+        });
+        // The first messages of the copy can be redeliveries.
+        group.send("Happened", sequence + 1).await;
+        other.stop().await.unwrap();
+        wait_for_health(&owner, LOST).await;
+        owner.stop().await.unwrap();
+    }
+}

@@ -79,34 +79,6 @@ pub async fn publish_all(broker: &KafkaBroker, mut messages: Vec<Message>) -> us
     failed
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_thousand_events_of_one_aggregate_are_in_order_in_spite_of_errors() {
-    let (mock, url, broker) = mock();
-    let errors = [
-        RDKafkaRespErr::RD_KAFKA_RESP_ERR_NOT_LEADER_FOR_PARTITION,
-        RDKafkaRespErr::RD_KAFKA_RESP_ERR_REQUEST_TIMED_OUT,
-        RDKafkaRespErr::RD_KAFKA_RESP_ERR_NOT_ENOUGH_REPLICAS_AFTER_APPEND,
-        RDKafkaRespErr::RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED,
-        RDKafkaRespErr::RD_KAFKA_RESP_ERR_KAFKA_STORAGE_ERROR,
-        RDKafkaRespErr::RD_KAFKA_RESP_ERR_OUT_OF_ORDER_SEQUENCE_NUMBER,
-        RDKafkaRespErr::RD_KAFKA_RESP_ERR_THROTTLING_QUOTA_EXCEEDED,
-    ];
-    let mut failed = 0;
-    for part in 0..10 {
-        let messages = (1..=100).map(|n| event("Happened", "1", part * 100 + n));
-        let others = (1..=10).map(|n| event("Happened", "2", part * 10 + n));
-        if part % 2 == 1 {
-            produce_errors(&mock, &errors);
-        }
-        failed += publish_all(&broker, messages.chain(others).collect()).await;
-    }
-    assert!(failed > 0, "librdkafka retries some, not all");
-    // Each once more where it was confirmed to nobody, so at least these.
-    let records = plain::read(&url, TOPIC, 1100).await;
-    assert_eq!(sequences(&records, "1"), (1..=1000).collect::<Vec<_>>());
-    assert_eq!(sequences(&records, "2"), (1..=100).collect::<Vec<_>>());
-}
-
 /// Those that shared its request were refused with it, and are sent again alone.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_rejection_for_size_affects_only_one_message() {
@@ -175,40 +147,6 @@ async fn nothing_is_stored_behind_a_rejection_in_a_partition_without_earlier_mes
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_broker_outage_loses_nothing() {
-    let (mock, url, broker) = mock();
-    let subscription = Subscription::new("group", ["Happened"]);
-    let mut deliveries = broker.subscribe(subscription).await.unwrap();
-    publish_all(&broker, vec![event("Happened", "1", 1)]).await;
-    mock.broker_down(1).unwrap();
-    let refused = broker.publish(&[event("Happened", "1", 2)]).await;
-    let error = refused[0].as_ref().unwrap_err();
-    assert!(error.is_transient(), "{error}");
-    mock.broker_up(1).unwrap();
-    let messages = (2..=50).map(|n| event("Happened", "1", n)).collect();
-    publish_all(&broker, messages).await;
-    let records = plain::read(&url, TOPIC, 50).await;
-    assert_eq!(sequences(&records, "1"), (1..=50).collect::<Vec<_>>());
-    let mut arrived = Vec::new();
-    while arrived.len() < 50 {
-        let next = tokio::time::timeout(plain::PATIENCE, deliveries.next()).await;
-        let delivery = next.unwrap().unwrap().unwrap();
-        let sequence = delivery
-            .message
-            .metadata
-            .aggregate
-            .clone()
-            .unwrap()
-            .sequence;
-        if !arrived.contains(&sequence) {
-            arrived.push(sequence);
-        }
-        let _ = delivery.ack().await;
-    }
-    assert_eq!(arrived, (1..=50).collect::<Vec<_>>());
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_denied_read_ends_the_subscription_with_the_reason() {
     let (mock, _, broker) = mock();
     let forbidden = RDKafkaRespErr::RD_KAFKA_RESP_ERR_GROUP_AUTHORIZATION_FAILED;
@@ -244,5 +182,71 @@ async fn no_text_contains_user_or_password() {
     ] {
         assert!(!text.contains("hunter2"), "{text}");
         assert!(!text.contains("someone"), "{text}");
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn a_thousand_events_of_one_aggregate_are_in_order_in_spite_of_errors() {
+        let (mock, url, broker) = mock();
+        let errors = [
+            RDKafkaRespErr::RD_KAFKA_RESP_ERR_NOT_LEADER_FOR_PARTITION,
+            RDKafkaRespErr::RD_KAFKA_RESP_ERR_REQUEST_TIMED_OUT,
+            RDKafkaRespErr::RD_KAFKA_RESP_ERR_NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+            RDKafkaRespErr::RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED,
+            RDKafkaRespErr::RD_KAFKA_RESP_ERR_KAFKA_STORAGE_ERROR,
+            RDKafkaRespErr::RD_KAFKA_RESP_ERR_OUT_OF_ORDER_SEQUENCE_NUMBER,
+            RDKafkaRespErr::RD_KAFKA_RESP_ERR_THROTTLING_QUOTA_EXCEEDED,
+        ];
+        let mut failed = 0;
+        for part in 0..10 {
+            let messages = (1..=100).map(|n| event("Happened", "1", part * 100 + n));
+            let others = (1..=10).map(|n| event("Happened", "2", part * 10 + n));
+            if part % 2 == 1 {
+                produce_errors(&mock, &errors);
+            }
+            failed += publish_all(&broker, messages.chain(others).collect()).await;
+        }
+        assert!(failed > 0, "librdkafka retries some, not all");
+        // Each once more where it was confirmed to nobody, so at least these.
+        let records = plain::read(&url, TOPIC, 1100).await;
+        assert_eq!(sequences(&records, "1"), (1..=1000).collect::<Vec<_>>());
+        assert_eq!(sequences(&records, "2"), (1..=100).collect::<Vec<_>>());
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn a_broker_outage_loses_nothing() {
+        let (mock, url, broker) = mock();
+        let subscription = Subscription::new("group", ["Happened"]);
+        let mut deliveries = broker.subscribe(subscription).await.unwrap();
+        publish_all(&broker, vec![event("Happened", "1", 1)]).await;
+        mock.broker_down(1).unwrap();
+        let refused = broker.publish(&[event("Happened", "1", 2)]).await;
+        let error = refused[0].as_ref().unwrap_err();
+        assert!(error.is_transient(), "{error}");
+        mock.broker_up(1).unwrap();
+        let messages = (2..=50).map(|n| event("Happened", "1", n)).collect();
+        publish_all(&broker, messages).await;
+        let records = plain::read(&url, TOPIC, 50).await;
+        assert_eq!(sequences(&records, "1"), (1..=50).collect::<Vec<_>>());
+        let mut arrived = Vec::new();
+        while arrived.len() < 50 {
+            let next = tokio::time::timeout(plain::PATIENCE, deliveries.next()).await;
+            let delivery = next.unwrap().unwrap().unwrap();
+            let sequence = delivery
+                .message
+                .metadata
+                .aggregate
+                .clone()
+                .unwrap()
+                .sequence;
+            if !arrived.contains(&sequence) {
+                arrived.push(sequence);
+            }
+            let _ = delivery.ack().await;
+        }
+        assert_eq!(arrived, (1..=50).collect::<Vec<_>>());
     }
 }

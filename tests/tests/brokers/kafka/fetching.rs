@@ -15,35 +15,6 @@ fn subscription() -> Subscription {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_error_that_the_client_retries_is_reported_until_it_ends() {
-    let fails = async |request, error, expected| {
-        let (mock, _, broker) = mock_with(PATIENCE);
-        mock.request_errors(request, &[error; 10_000]);
-        let deliveries = broker.subscribe(subscription()).await.unwrap();
-        let problem = || deliveries.problem().unwrap_or_default();
-        eventually!(
-            problem().contains(expected) && problem().contains(TOPIC),
-            "{}",
-            problem()
-        );
-        mock.clear_request_errors(request);
-        eventually!(problem().is_empty());
-    };
-    tokio::join!(
-        fails(
-            RDKafkaApiKey::Fetch,
-            RD_KAFKA_RESP_ERR_KAFKA_STORAGE_ERROR,
-            "Disk error"
-        ),
-        fails(
-            RDKafkaApiKey::ListOffsets,
-            RD_KAFKA_RESP_ERR_NOT_LEADER_FOR_PARTITION,
-            "offset"
-        ),
-    );
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_forbidden_topic_is_not_called_missing() {
     let (mock, _, broker) = mock_with(PATIENCE);
     for (error, expected) in [
@@ -81,4 +52,37 @@ async fn a_disconnected_member_with_outdated_certificates_is_replaced() {
         .err()
         .unwrap();
     assert!(error.to_string().contains("were renewed"), "{error}");
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn an_error_that_the_client_retries_is_reported_until_it_ends() {
+        let fails = async |request, error, expected| {
+            let (mock, _, broker) = mock_with(PATIENCE);
+            mock.request_errors(request, &[error; 10_000]);
+            let deliveries = broker.subscribe(subscription()).await.unwrap();
+            let problem = || deliveries.problem().unwrap_or_default();
+            eventually!(
+                problem().contains(expected) && problem().contains(TOPIC),
+                "{}",
+                problem()
+            );
+            mock.clear_request_errors(request);
+            eventually!(problem().is_empty());
+        };
+        tokio::join!(
+            fails(
+                RDKafkaApiKey::Fetch,
+                RD_KAFKA_RESP_ERR_KAFKA_STORAGE_ERROR,
+                "Disk error"
+            ),
+            fails(
+                RDKafkaApiKey::ListOffsets,
+                RD_KAFKA_RESP_ERR_NOT_LEADER_FOR_PARTITION,
+                "offset"
+            ),
+        );
+    }
 }

@@ -285,33 +285,6 @@ async fn a_member_that_has_resumed_leaves_although_its_leader_is_silent() {
     assert_eq!(second.take().await.metadata.aggregate.unwrap().sequence, 4);
 }
 
-/// Its partitions were paused when the broker went.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs Kafka"]
-async fn a_member_with_a_full_buffer_continues_after_a_broker_restart() {
-    let mut env = BrokerEnv::<Kafka>::private();
-    let broker = env.broker_with(env.options().prefetch(4));
-    let mut member = Member::join(&broker, "group", &["Happened"]).await;
-    crate::sequences::publish(&broker, "1", 1..=20).await;
-    let mut held = Vec::new();
-    for _ in 0..4 {
-        held.push(member.next().await);
-    }
-    assert!(member.next_within(Duration::from_secs(1)).await.is_none());
-    env.server().stop();
-    env.server().run().unwrap();
-    for delivery in held {
-        // If the group has lost its member, the message is redelivered.
-        let _ = delivery.ack().await;
-    }
-    loop {
-        let message = member.take().await;
-        if message.metadata.aggregate.unwrap().sequence == 20 {
-            break;
-        }
-    }
-}
-
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs Kafka"]
 async fn a_session_timeout_that_the_broker_rejects_is_reported() {
@@ -325,4 +298,35 @@ async fn a_session_timeout_that_the_broker_rejects_is_reported() {
     let next = tokio::time::timeout(Duration::from_secs(60), deliveries.next());
     let error = next.await.expect("an answer").unwrap_err().to_string();
     assert!(error.contains("session"), "{error}");
+}
+
+mod slow {
+    use super::*;
+
+    /// Its partitions were paused when the broker went.
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs Kafka"]
+    async fn a_member_with_a_full_buffer_continues_after_a_broker_restart() {
+        let mut env = BrokerEnv::<Kafka>::private();
+        let broker = env.broker_with(env.options().prefetch(4));
+        let mut member = Member::join(&broker, "group", &["Happened"]).await;
+        crate::sequences::publish(&broker, "1", 1..=20).await;
+        let mut held = Vec::new();
+        for _ in 0..4 {
+            held.push(member.next().await);
+        }
+        assert!(member.next_within(Duration::from_secs(1)).await.is_none());
+        env.server().stop();
+        env.server().run().unwrap();
+        for delivery in held {
+            // If the group has lost its member, the message is redelivered.
+            let _ = delivery.ack().await;
+        }
+        loop {
+            let message = member.take().await;
+            if message.metadata.aggregate.unwrap().sequence == 20 {
+                break;
+            }
+        }
+    }
 }

@@ -95,27 +95,6 @@ async fn a_replaced_reader_is_notified_and_its_acknowledgements_fail() {
     }
 }
 
-#[tokio::test]
-#[ignore = "needs NATS"]
-async fn a_deadline_is_extended_while_a_handler_runs() {
-    let env = BrokerEnv::<Nats>::shared();
-    let subscription = published(&env, 1).await;
-    let broker = NatsBroker::new(&env.url, env.options())
-        .unwrap()
-        .ack_wait(Duration::from_secs(1))
-        .unwrap();
-    let mut deliveries = broker.subscribe(subscription).await.unwrap();
-    let delivery = deliveries.next().await.unwrap().unwrap();
-    let again = tokio::time::timeout(Duration::from_secs(4), deliveries.next()).await;
-    assert!(again.is_err(), "{again:?}");
-    delivery.ack().await.unwrap();
-    let stream = stream(&env).await;
-    let names = consumers(&stream).await;
-    let info = stream.consumer_info(&names[0]).await.unwrap();
-    assert_eq!((info.num_redelivered, info.num_ack_pending), (0, 0));
-    assert_eq!(info.delivered.consumer_sequence, 1);
-}
-
 /// A connection that breaks may swallow what the server has sent.
 #[tokio::test]
 #[ignore = "needs NATS"]
@@ -278,5 +257,30 @@ async fn a_header_that_is_not_utf_8_fails_the_subscription_until_its_message_is_
         let aggregate = delivery.message.metadata.aggregate.clone().unwrap();
         assert_eq!(aggregate.sequence, expected);
         delivery.ack().await.unwrap();
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs NATS"]
+    async fn a_deadline_is_extended_while_a_handler_runs() {
+        let env = BrokerEnv::<Nats>::shared();
+        let subscription = published(&env, 1).await;
+        let broker = NatsBroker::new(&env.url, env.options())
+            .unwrap()
+            .ack_wait(Duration::from_secs(1))
+            .unwrap();
+        let mut deliveries = broker.subscribe(subscription).await.unwrap();
+        let delivery = deliveries.next().await.unwrap().unwrap();
+        let again = tokio::time::timeout(Duration::from_secs(4), deliveries.next()).await;
+        assert!(again.is_err(), "{again:?}");
+        delivery.ack().await.unwrap();
+        let stream = stream(&env).await;
+        let names = consumers(&stream).await;
+        let info = stream.consumer_info(&names[0]).await.unwrap();
+        assert_eq!((info.num_redelivered, info.num_ack_pending), (0, 0));
+        assert_eq!(info.delivered.consumer_sequence, 1);
     }
 }

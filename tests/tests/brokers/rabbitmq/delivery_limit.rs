@@ -84,43 +84,6 @@ async fn messages_that_were_redelivered_twice_are_parked_and_handled_in_order() 
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs RabbitMQ"]
-async fn a_release_that_crashes_at_each_message_loses_none() {
-    let ((env, broker), fixture) = (filled_queue().await, database().await);
-    let dead = "SELECT count(*) FROM outbox_parked WHERE state = 'dead'";
-    // A message is dead after four crashes of its own, and the aggregates can take turns.
-    let least = i64::from(3 * LIMIT);
-    for crashes in 0..least + 4 * AGGREGATES {
-        if crashes >= least && fixture.number(dead).await > 0 {
-            break;
-        }
-        let mut service = process::Command::new(env::current_exe().unwrap());
-        let test = "rabbitmq::delivery_limit::child_process";
-        service.args(["--ignored", "--exact", test]);
-        let arguments = [&*fixture.url, &env.url, env.topics.namespace()];
-        service.env(CRASHES, arguments.join("\n"));
-        let output = tokio::task::spawn_blocking(move || service.output());
-        let output = output.await.unwrap().unwrap();
-        assert_eq!(output.status.code(), Some(CRASHED), "{output:?}");
-        let expire = "UPDATE outbox_lease SET ends_at = unixepoch() * 1000 - 60000;
-            UPDATE inbox_attempt SET started_at = unixepoch() * 1000 - 60000";
-        fixture.run_sql(expire).await;
-    }
-    let parked = "SELECT count(*) FROM outbox_parked";
-    assert_eq!(fixture.number(parked).await, EVENTS);
-
-    assert!(fixture.number(dead).await > 0, "crashes are detected");
-
-    fixture.end_leases().await;
-    fixture.run_sql("DELETE FROM inbox_attempt").await;
-    fixture.requeue(ParkedFilter::new()).await;
-    let running = RunningConsumer::start(consumer(&fixture.outbox, broker));
-    assert_exact(&fixture, EVENTS).await;
-    eventually!(running.consumer.health().get().is_healthy());
-    running.stop().await.unwrap();
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "another test starts it as a process"]
 async fn child_process() {
     let arguments = env::var(CRASHES).unwrap();
@@ -129,4 +92,45 @@ async fn child_process() {
     let broker = broker(arguments[1], Topics::new(arguments[2]).unwrap());
     let stop = tokio::time::sleep(outbox_test_support::PATIENCE);
     consumer(&outbox, broker).run_until(stop).await.unwrap();
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs RabbitMQ"]
+    async fn a_release_that_crashes_at_each_message_loses_none() {
+        let ((env, broker), fixture) = (filled_queue().await, database().await);
+        let dead = "SELECT count(*) FROM outbox_parked WHERE state = 'dead'";
+        // A message is dead after four crashes of its own, and the aggregates can take turns.
+        let least = i64::from(3 * LIMIT);
+        for crashes in 0..least + 4 * AGGREGATES {
+            if crashes >= least && fixture.number(dead).await > 0 {
+                break;
+            }
+            let mut service = process::Command::new(env::current_exe().unwrap());
+            let test = "rabbitmq::delivery_limit::child_process";
+            service.args(["--ignored", "--exact", test]);
+            let arguments = [&*fixture.url, &env.url, env.topics.namespace()];
+            service.env(CRASHES, arguments.join("\n"));
+            let output = tokio::task::spawn_blocking(move || service.output());
+            let output = output.await.unwrap().unwrap();
+            assert_eq!(output.status.code(), Some(CRASHED), "{output:?}");
+            let expire = "UPDATE outbox_lease SET ends_at = unixepoch() * 1000 - 60000;
+                UPDATE inbox_attempt SET started_at = unixepoch() * 1000 - 60000";
+            fixture.run_sql(expire).await;
+        }
+        let parked = "SELECT count(*) FROM outbox_parked";
+        assert_eq!(fixture.number(parked).await, EVENTS);
+
+        assert!(fixture.number(dead).await > 0, "crashes are detected");
+
+        fixture.end_leases().await;
+        fixture.run_sql("DELETE FROM inbox_attempt").await;
+        fixture.requeue(ParkedFilter::new()).await;
+        let running = RunningConsumer::start(consumer(&fixture.outbox, broker));
+        assert_exact(&fixture, EVENTS).await;
+        eventually!(running.consumer.health().get().is_healthy());
+        running.stop().await.unwrap();
+    }
 }

@@ -85,19 +85,6 @@ async fn an_exchange_that_was_deleted_is_bound_again() {
     assert_eq!(arrived, [[1; AGGREGATES], [2; AGGREGATES]].concat());
 }
 
-/// Partitions that nobody reads at the moment would stay unbound otherwise.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs RabbitMQ"]
-async fn a_reader_that_misses_the_exchange_binds_the_queues_of_all_partitions() {
-    let env = BrokerEnv::<RabbitMq>::shared();
-    let readers = half(&env, 0..2).await;
-    delete_and_wait_until_redeclared(&env).await;
-    publish_as_a_relay(&rabbit(&env), one_of_each(1)).await;
-    drop(readers);
-    let mut all = [read_all(&rabbit(&env), &["Happened"]).await];
-    assert_eq!(take(&mut all, AGGREGATES).await, [1; AGGREGATES]);
-}
-
 const AGGREGATES: usize = 40;
 
 /// One message per aggregate, with enough aggregates to use all partitions.
@@ -202,68 +189,6 @@ async fn a_deleted_queue_is_reported_and_declared_again() {
     for _ in 0..40 {
         reader.next().await.unwrap().unwrap().ack().await.unwrap();
     }
-}
-
-/// The adapter does not create it. The same subscription reads it as soon as it exists, and our own
-/// topics keep working until then.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs RabbitMQ"]
-async fn a_foreign_exchange_that_is_missing_blocks_nothing_and_is_read_once_it_exists() {
-    let env = BrokerEnv::<RabbitMq>::shared();
-    let foreign = format!("billing.of.{}", env.topics.namespace());
-    let options = env.options().foreign(ForeignTopic::mapped(&foreign, |raw| {
-        let payload = String::from_utf8(raw.body.clone())?;
-        let billed = ForeignEvent::new("Happened", payload).id(&raw.position);
-        Ok(Some(billed.aggregate("Invoice", "1")))
-    }));
-    let broker = RabbitMqBroker::new(&env.url, options).unwrap();
-    let subscription = Subscription::new("group", ["Happened"]);
-    let mut readers = Vec::new();
-    for partition in 0..4 {
-        let subscription = subscription.of_partition(partition);
-        readers.push(broker.subscribe(subscription).await.unwrap());
-    }
-    publish(&broker, &one_of_each(1)).await;
-    assert_eq!(take(&mut readers, AGGREGATES).await, [1; AGGREGATES]);
-    delete_and_wait_until_redeclared(&env).await;
-    publish_as_a_relay(&broker, one_of_each(2)).await;
-    assert_eq!(take(&mut readers, AGGREGATES).await, [2; AGGREGATES]);
-
-    RabbitMq::create_foreign(&env.url, &foreign).await;
-    let queue = format!("{}:{foreign}:group", env.topics.namespace());
-    let (connection, _channel) = channel(&env).await;
-    eventually!(
-        {
-            let channel = connection.create_channel().await.unwrap();
-            channel
-                .confirm_select(ConfirmSelectOptions::default())
-                .await
-                .unwrap();
-            let options = BasicPublishOptions {
-                mandatory: true,
-                ..BasicPublishOptions::default()
-            };
-            let properties = BasicProperties::default().with_message_id("invoice-1".into());
-            let key = "any".into();
-            let sent =
-                channel.basic_publish(foreign.as_str().into(), key, options, b"{}", properties);
-            matches!(sent.await.unwrap().await.unwrap(), Confirmation::Ack(None))
-        },
-        "it is bound"
-    );
-    // A foreign event has no sequence.
-    assert_eq!(take(&mut readers, 1).await, [0]);
-    // By one reader, and once.
-    let options = QueueDeclareOptions {
-        passive: true,
-        ..QueueDeclareOptions::default()
-    };
-    let channel = connection.create_channel().await.unwrap();
-    let state = channel.queue_declare(queue.into(), options, FieldTable::default());
-    assert_eq!(state.await.unwrap().consumer_count(), 1);
-    // And what is our own flows on.
-    publish(&broker, &one_of_each(3)).await;
-    assert_eq!(take(&mut readers, AGGREGATES).await, [3; AGGREGATES]);
 }
 
 /// The same where nothing may be declared.
@@ -379,4 +304,83 @@ async fn the_deprecated_options_have_their_effect() {
         "{results:?}"
     );
     publish(&broker.unroutable(Unroutable::Accept), &unread).await;
+}
+
+mod slow {
+    use super::*;
+
+    /// Partitions that nobody reads at the moment would stay unbound otherwise.
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs RabbitMQ"]
+    async fn a_reader_that_misses_the_exchange_binds_the_queues_of_all_partitions() {
+        let env = BrokerEnv::<RabbitMq>::shared();
+        let readers = half(&env, 0..2).await;
+        delete_and_wait_until_redeclared(&env).await;
+        publish_as_a_relay(&rabbit(&env), one_of_each(1)).await;
+        drop(readers);
+        let mut all = [read_all(&rabbit(&env), &["Happened"]).await];
+        assert_eq!(take(&mut all, AGGREGATES).await, [1; AGGREGATES]);
+    }
+
+    /// The adapter does not create it. The same subscription reads it as soon as it exists, and our own
+    /// topics keep working until then.
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs RabbitMQ"]
+    async fn a_foreign_exchange_that_is_missing_blocks_nothing_and_is_read_once_it_exists() {
+        let env = BrokerEnv::<RabbitMq>::shared();
+        let foreign = format!("billing.of.{}", env.topics.namespace());
+        let options = env.options().foreign(ForeignTopic::mapped(&foreign, |raw| {
+            let payload = String::from_utf8(raw.body.clone())?;
+            let billed = ForeignEvent::new("Happened", payload).id(&raw.position);
+            Ok(Some(billed.aggregate("Invoice", "1")))
+        }));
+        let broker = RabbitMqBroker::new(&env.url, options).unwrap();
+        let subscription = Subscription::new("group", ["Happened"]);
+        let mut readers = Vec::new();
+        for partition in 0..4 {
+            let subscription = subscription.of_partition(partition);
+            readers.push(broker.subscribe(subscription).await.unwrap());
+        }
+        publish(&broker, &one_of_each(1)).await;
+        assert_eq!(take(&mut readers, AGGREGATES).await, [1; AGGREGATES]);
+        delete_and_wait_until_redeclared(&env).await;
+        publish_as_a_relay(&broker, one_of_each(2)).await;
+        assert_eq!(take(&mut readers, AGGREGATES).await, [2; AGGREGATES]);
+
+        RabbitMq::create_foreign(&env.url, &foreign).await;
+        let queue = format!("{}:{foreign}:group", env.topics.namespace());
+        let (connection, _channel) = channel(&env).await;
+        eventually!(
+            {
+                let channel = connection.create_channel().await.unwrap();
+                channel
+                    .confirm_select(ConfirmSelectOptions::default())
+                    .await
+                    .unwrap();
+                let options = BasicPublishOptions {
+                    mandatory: true,
+                    ..BasicPublishOptions::default()
+                };
+                let properties = BasicProperties::default().with_message_id("invoice-1".into());
+                let key = "any".into();
+                let sent =
+                    channel.basic_publish(foreign.as_str().into(), key, options, b"{}", properties);
+                matches!(sent.await.unwrap().await.unwrap(), Confirmation::Ack(None))
+            },
+            "it is bound"
+        );
+        // A foreign event has no sequence.
+        assert_eq!(take(&mut readers, 1).await, [0]);
+        // By one reader, and once.
+        let options = QueueDeclareOptions {
+            passive: true,
+            ..QueueDeclareOptions::default()
+        };
+        let channel = connection.create_channel().await.unwrap();
+        let state = channel.queue_declare(queue.into(), options, FieldTable::default());
+        assert_eq!(state.await.unwrap().consumer_count(), 1);
+        // And what is our own flows on.
+        publish(&broker, &one_of_each(3)).await;
+        assert_eq!(take(&mut readers, AGGREGATES).await, [3; AGGREGATES]);
+    }
 }

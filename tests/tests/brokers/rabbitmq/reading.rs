@@ -10,12 +10,6 @@ use super::{Reading, publish, rabbit, read_all, sequence};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs RabbitMQ"]
-async fn a_second_reader_waits_for_the_first_and_gets_what_that_one_left_on_classic_queues() {
-    a_second_reader_waits_for_the_first_and_gets_what_that_one_left(QueueType::Classic).await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs RabbitMQ"]
 async fn a_second_reader_waits_for_the_first_and_gets_what_that_one_left_on_quorum_queues() {
     a_second_reader_waits_for_the_first_and_gets_what_that_one_left(QueueType::Quorum).await;
 }
@@ -152,4 +146,14 @@ async fn an_unknown_partition_is_refused() {
         panic!("it reads a fifth of four partitions");
     };
     assert!(error.to_string().contains("partition 4"), "{error}");
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs RabbitMQ"]
+    async fn a_second_reader_waits_for_the_first_and_gets_what_that_one_left_on_classic_queues() {
+        a_second_reader_waits_for_the_first_and_gets_what_that_one_left(QueueType::Classic).await;
+    }
 }

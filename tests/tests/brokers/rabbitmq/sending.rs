@@ -251,89 +251,6 @@ async fn names_and_headers_above_the_limits_of_amqp_fail_permanently() {
     assert!(heavy.is_some());
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs RabbitMQ"]
-async fn a_message_above_the_servers_limit_is_refused_alone() {
-    let setup = Setup::default().setting("max_message_size = 10000");
-    let setup = setup.setting("frame_max = 8192").setting("channel_max = 8");
-    let mut env = BrokerEnv::<RabbitMq>::with(setup);
-    env.has_outages = false;
-    let broker = rabbit(&env);
-    let mut reader = read_all(&broker, &["Happened"]).await;
-    let messages: Vec<_> = (0..40)
-        .map(|n| {
-            let mut message = event("Happened", &n.to_string(), 1);
-            if n % 4 == 0 {
-                message.payload = format!("\"{}\"", "x".repeat(20_000));
-            } else if n % 4 == 1 {
-                // It needs two frames.
-                message.payload = format!("\"{}\"", "x".repeat(9_000));
-            }
-            message
-        })
-        .collect();
-    let results = broker.publish(&messages).await;
-    for (n, result) in results.iter().enumerate() {
-        match result {
-            Ok(()) => assert_ne!(n % 4, 0),
-            Err(error) => {
-                assert_eq!(n % 4, 0, "{error}");
-                assert!(!error.is_transient(), "{error}");
-            }
-        }
-    }
-    for _ in 0..30 {
-        let delivery = reader.next().await.unwrap().unwrap();
-        assert!(messages.contains(&delivery.message));
-        delivery.ack().await.unwrap();
-    }
-    let mut heavy = event("Happened", "1", 2);
-    heavy.metadata.headers = BTreeMap::from([("tenant".to_owned(), "x".repeat(9_000))]);
-    let error = broker.publish(&[heavy]).await.remove(0).unwrap_err();
-    assert!(!error.is_transient(), "{error}");
-    assert!(error.to_string().contains("frame_max"), "{error}");
-}
-
-#[tokio::test]
-#[ignore = "needs RabbitMQ"]
-async fn a_server_that_is_short_of_memory_is_reported_and_readers_continue() {
-    // The server raises its limit when this file is deleted.
-    let file = tempfile::NamedTempFile::new().unwrap();
-    let path = file.path().display();
-    let arguments = format!(
-        "-eval \"spawn(fun Wait() -> case filelib:is_file('{path}') of true -> timer:sleep(50), Wait(); \
-         false -> vm_memory_monitor:set_vm_memory_high_watermark(0.9) end end)\""
-    );
-    fs::write(&file, arguments).unwrap();
-    // The server may run as another user.
-    fs::set_permissions(&file, fs::Permissions::from_mode(0o644)).unwrap();
-    let setup = Setup::default().environment(
-        "RABBITMQ_SERVER_START_ARGS",
-        format!("-rabbit vm_memory_high_watermark 0.0001 -args_file {path}"),
-    );
-    let env = BrokerEnv::<RabbitMq>::with(setup);
-    let options = env.options().confirm_within(Duration::from_millis(300));
-    let broker = RabbitMqBroker::new(&env.url, options).unwrap();
-    let _reader = read_all(&broker, &["Happened"]).await;
-    eventually!(
-        {
-            let results = broker.publish(&[event("Happened", "1", 1)]).await;
-            match &results[0] {
-                // The alarm comes a moment after the start.
-                Ok(()) => false,
-                Err(error) => {
-                    assert!(error.is_transient(), "{error}");
-                    error.to_string().contains("memory or disk")
-                }
-            }
-        },
-        "the server is short of memory"
-    );
-    let _another = read_all(&rabbit(&env), &["Happened"]).await;
-    drop(file);
-    eventually!(broker.publish(&[event("Happened", "1", 1)]).await[0].is_ok());
-}
-
 #[tokio::test]
 #[ignore = "needs RabbitMQ"]
 async fn a_message_that_a_full_queue_rejects_can_be_retried() {
@@ -412,4 +329,91 @@ async fn the_next_host_of_a_cluster_is_tried() {
         result.unwrap();
     }
     assert_eq!(member.take().await, message);
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs RabbitMQ"]
+    async fn a_message_above_the_servers_limit_is_refused_alone() {
+        let setup = Setup::default().setting("max_message_size = 10000");
+        let setup = setup.setting("frame_max = 8192").setting("channel_max = 8");
+        let mut env = BrokerEnv::<RabbitMq>::with(setup);
+        env.has_outages = false;
+        let broker = rabbit(&env);
+        let mut reader = read_all(&broker, &["Happened"]).await;
+        let messages: Vec<_> = (0..40)
+            .map(|n| {
+                let mut message = event("Happened", &n.to_string(), 1);
+                if n % 4 == 0 {
+                    message.payload = format!("\"{}\"", "x".repeat(20_000));
+                } else if n % 4 == 1 {
+                    // It needs two frames.
+                    message.payload = format!("\"{}\"", "x".repeat(9_000));
+                }
+                message
+            })
+            .collect();
+        let results = broker.publish(&messages).await;
+        for (n, result) in results.iter().enumerate() {
+            match result {
+                Ok(()) => assert_ne!(n % 4, 0),
+                Err(error) => {
+                    assert_eq!(n % 4, 0, "{error}");
+                    assert!(!error.is_transient(), "{error}");
+                }
+            }
+        }
+        for _ in 0..30 {
+            let delivery = reader.next().await.unwrap().unwrap();
+            assert!(messages.contains(&delivery.message));
+            delivery.ack().await.unwrap();
+        }
+        let mut heavy = event("Happened", "1", 2);
+        heavy.metadata.headers = BTreeMap::from([("tenant".to_owned(), "x".repeat(9_000))]);
+        let error = broker.publish(&[heavy]).await.remove(0).unwrap_err();
+        assert!(!error.is_transient(), "{error}");
+        assert!(error.to_string().contains("frame_max"), "{error}");
+    }
+
+    #[tokio::test]
+    #[ignore = "needs RabbitMQ"]
+    async fn a_server_that_is_short_of_memory_is_reported_and_readers_continue() {
+        // The server raises its limit when this file is deleted.
+        let file = tempfile::NamedTempFile::new().unwrap();
+        let path = file.path().display();
+        let arguments = format!(
+            "-eval \"spawn(fun Wait() -> case filelib:is_file('{path}') of true -> timer:sleep(50), Wait(); \
+             false -> vm_memory_monitor:set_vm_memory_high_watermark(0.9) end end)\""
+        );
+        fs::write(&file, arguments).unwrap();
+        // The server may run as another user.
+        fs::set_permissions(&file, fs::Permissions::from_mode(0o644)).unwrap();
+        let setup = Setup::default().environment(
+            "RABBITMQ_SERVER_START_ARGS",
+            format!("-rabbit vm_memory_high_watermark 0.0001 -args_file {path}"),
+        );
+        let env = BrokerEnv::<RabbitMq>::with(setup);
+        let options = env.options().confirm_within(Duration::from_millis(300));
+        let broker = RabbitMqBroker::new(&env.url, options).unwrap();
+        let _reader = read_all(&broker, &["Happened"]).await;
+        eventually!(
+            {
+                let results = broker.publish(&[event("Happened", "1", 1)]).await;
+                match &results[0] {
+                    // The alarm comes a moment after the start.
+                    Ok(()) => false,
+                    Err(error) => {
+                        assert!(error.is_transient(), "{error}");
+                        error.to_string().contains("memory or disk")
+                    }
+                }
+            },
+            "the server is short of memory"
+        );
+        let _another = read_all(&rabbit(&env), &["Happened"]).await;
+        drop(file);
+        eventually!(broker.publish(&[event("Happened", "1", 1)]).await[0].is_ok());
+    }
 }

@@ -71,25 +71,30 @@ async fn a_silent_host_does_not_delay_the_next_one_until_its_timeout() {
     publish(&broker, &[event("Happened", "1", 1)]).await;
 }
 
-#[tokio::test]
-#[ignore = "needs RabbitMQ"]
-async fn a_repeated_failure_to_restore_the_bindings_is_reported() {
-    let env = BrokerEnv::<RabbitMq>::shared();
-    let reader = read_all(&rabbit(&env), &["Happened"]).await;
-    let (_connection, channel) = channel(&env).await;
-    let name = exchange(&env);
-    let delete = || channel.exchange_delete(name.as_str().into(), ExchangeDeleteOptions::default());
-    delete().await.unwrap();
-    let options = ExchangeDeclareOptions {
-        durable: true,
-        ..ExchangeDeclareOptions::default()
-    };
-    let (kind, arguments) = (ExchangeKind::Fanout, FieldTable::default());
-    let declared = channel.exchange_declare(name.as_str().into(), kind, options, arguments);
-    declared.await.unwrap();
-    eventually!(reader.problem().is_some());
-    let problem = reader.problem().unwrap();
-    assert!(problem.contains(&format!("{name} exists with other settings")));
-    delete().await.unwrap();
-    eventually!(reader.problem().is_none());
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    #[ignore = "needs RabbitMQ"]
+    async fn a_repeated_failure_to_restore_the_bindings_is_reported() {
+        let env = BrokerEnv::<RabbitMq>::shared();
+        let reader = read_all(&rabbit(&env), &["Happened"]).await;
+        let (_connection, channel) = channel(&env).await;
+        let name = exchange(&env);
+        let delete =
+            || channel.exchange_delete(name.as_str().into(), ExchangeDeleteOptions::default());
+        delete().await.unwrap();
+        let options = ExchangeDeclareOptions {
+            durable: true,
+            ..ExchangeDeclareOptions::default()
+        };
+        let (kind, arguments) = (ExchangeKind::Fanout, FieldTable::default());
+        let declared = channel.exchange_declare(name.as_str().into(), kind, options, arguments);
+        declared.await.unwrap();
+        eventually!(reader.problem().is_some());
+        let problem = reader.problem().unwrap();
+        assert!(problem.contains(&format!("{name} exists with other settings")));
+        delete().await.unwrap();
+        eventually!(reader.problem().is_none());
+    }
 }

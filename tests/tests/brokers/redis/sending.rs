@@ -92,34 +92,6 @@ async fn a_server_that_becomes_a_replica_is_waited_for() {
     }
 }
 
-/// What too few replicas have is not published, although it may arrive.
-#[tokio::test]
-#[ignore = "needs Redis"]
-async fn replicas_are_waited_for_if_configured() {
-    let env = BrokerEnv::<Redis>::private().without_outages();
-    let broker = broker(&env).wait_for(1, Duration::from_millis(200));
-    let messages = [event("Happened", "1", 1), event("Happened", "2", 1)];
-    for error in publish(&broker, &messages).await {
-        let error = error.unwrap();
-        assert!(error.is_transient(), "{error}");
-        assert!(error.to_string().contains("0 of 1 replicas"), "{error}");
-    }
-    let port = env.server.as_ref().unwrap().port().to_string();
-    let replica = Server::start(Kind::Redis).unwrap();
-    let _: () = reported(replica.url(), &["REPLICAOF", "127.0.0.1", &port]).await;
-    eventually!(
-        publish(&broker, &messages)
-            .await
-            .iter()
-            .all(Option::is_none),
-        "the replica has it"
-    );
-    let stream = stream(&env);
-    let here: u64 = reported(&env.url, &["XLEN", &stream]).await;
-    let there: u64 = reported(replica.url(), &["XLEN", &stream]).await;
-    assert!(there >= 4 && here >= there, "{here} and {there}");
-}
-
 /// An administrator may flush scripts, and a restart does.
 #[tokio::test]
 #[ignore = "needs Redis"]
@@ -222,4 +194,36 @@ async fn the_url_chooses_the_database() {
     let database =
         crate::redis::support::ask::<u64>(&mut connection, &["XLEN", &stream(&env)]).await;
     assert_eq!(database, 4);
+}
+
+mod slow {
+    use super::*;
+
+    /// What too few replicas have is not published, although it may arrive.
+    #[tokio::test]
+    #[ignore = "needs Redis"]
+    async fn replicas_are_waited_for_if_configured() {
+        let env = BrokerEnv::<Redis>::private().without_outages();
+        let broker = broker(&env).wait_for(1, Duration::from_millis(200));
+        let messages = [event("Happened", "1", 1), event("Happened", "2", 1)];
+        for error in publish(&broker, &messages).await {
+            let error = error.unwrap();
+            assert!(error.is_transient(), "{error}");
+            assert!(error.to_string().contains("0 of 1 replicas"), "{error}");
+        }
+        let port = env.server.as_ref().unwrap().port().to_string();
+        let replica = Server::start(Kind::Redis).unwrap();
+        let _: () = reported(replica.url(), &["REPLICAOF", "127.0.0.1", &port]).await;
+        eventually!(
+            publish(&broker, &messages)
+                .await
+                .iter()
+                .all(Option::is_none),
+            "the replica has it"
+        );
+        let stream = stream(&env);
+        let here: u64 = reported(&env.url, &["XLEN", &stream]).await;
+        let there: u64 = reported(replica.url(), &["XLEN", &stream]).await;
+        assert!(there >= 4 && here >= there, "{here} and {there}");
+    }
 }

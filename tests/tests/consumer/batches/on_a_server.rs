@@ -196,61 +196,6 @@ async fn batches_that_lock_each_others_rows_finish() {
     assert_eq!(crate::support::parked(&fixture).await, 0);
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn connections_that_are_killed_in_batches_lose_and_repeat_no_effect() {
-    let fixture = postgres().await;
-    let ledger = Ledger::open(&fixture).await;
-    let options = options().concurrency(4).batch(16);
-    let (subscriber, running) = ledger.consume(&fixture, options, &[SUM, COUNT]);
-    let killer = PgPoolOptions::new()
-        .max_connections(1)
-        .connect(&fixture.url)
-        .await
-        .unwrap();
-    let kill = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity \
-                WHERE datname = current_database() AND pid <> pg_backend_pid()";
-    let killing = tokio::spawn(async move {
-        // The first kill hits a batch that waits for this lock.
-        let mut locking = killer.begin().await.unwrap();
-        let lock = "LOCK TABLE sums IN EXCLUSIVE MODE";
-        sqlx::query(lock).execute(&mut *locking).await.unwrap();
-        let is_waiting = "SELECT EXISTS (SELECT FROM pg_locks WHERE NOT granted \
-                          AND relation = 'sums'::regclass)";
-        eventually!(
-            sqlx::query_scalar::<_, bool>(is_waiting)
-                .fetch_one(&mut *locking)
-                .await
-                .unwrap()
-        );
-        sqlx::query(kill).execute(&mut *locking).await.unwrap();
-        locking.rollback().await.unwrap();
-        for _ in 0..30 {
-            sqlx::query(kill).execute(&killer).await.unwrap();
-            tokio::time::sleep(Duration::from_millis(20)).await;
-        }
-    });
-    let messages = messages(40, 20);
-    let mut answers = Vec::new();
-    for some in messages.chunks(20) {
-        answers.extend(some.iter().map(|one| subscriber.deliver(one)));
-        tokio::time::sleep(Duration::from_millis(15)).await;
-    }
-    for answer in answers {
-        assert_eq!(answer.await.unwrap(), DeliveryOutcome::Acknowledged);
-    }
-    killing.await.unwrap();
-    running.wait_for_handled(1_600).await;
-    let counts = running.consumer.counts();
-    running.stop().await.unwrap();
-    assert_eq!(counts.duplicates, 0, "{counts:?}");
-    assert!(
-        counts.batches_rolled_back > 0,
-        "nothing was killed midway: {counts:?}"
-    );
-    ledger.balances(&fixture, &messages, 2).await;
-}
-
 /// Only the log of the current thread is recorded.
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
@@ -290,5 +235,64 @@ async fn a_size_that_the_prefetch_lowers_is_logged() {
                 "{text}"
             );
         }
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn connections_that_are_killed_in_batches_lose_and_repeat_no_effect() {
+        let fixture = postgres().await;
+        let ledger = Ledger::open(&fixture).await;
+        let options = options().concurrency(4).batch(16);
+        let (subscriber, running) = ledger.consume(&fixture, options, &[SUM, COUNT]);
+        let killer = PgPoolOptions::new()
+            .max_connections(1)
+            .connect(&fixture.url)
+            .await
+            .unwrap();
+        let kill = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity \
+                    WHERE datname = current_database() AND pid <> pg_backend_pid()";
+        let killing = tokio::spawn(async move {
+            // The first kill hits a batch that waits for this lock.
+            let mut locking = killer.begin().await.unwrap();
+            let lock = "LOCK TABLE sums IN EXCLUSIVE MODE";
+            sqlx::query(lock).execute(&mut *locking).await.unwrap();
+            let is_waiting = "SELECT EXISTS (SELECT FROM pg_locks WHERE NOT granted \
+                              AND relation = 'sums'::regclass)";
+            eventually!(
+                sqlx::query_scalar::<_, bool>(is_waiting)
+                    .fetch_one(&mut *locking)
+                    .await
+                    .unwrap()
+            );
+            sqlx::query(kill).execute(&mut *locking).await.unwrap();
+            locking.rollback().await.unwrap();
+            for _ in 0..30 {
+                sqlx::query(kill).execute(&killer).await.unwrap();
+                tokio::time::sleep(Duration::from_millis(20)).await;
+            }
+        });
+        let messages = messages(40, 20);
+        let mut answers = Vec::new();
+        for some in messages.chunks(20) {
+            answers.extend(some.iter().map(|one| subscriber.deliver(one)));
+            tokio::time::sleep(Duration::from_millis(15)).await;
+        }
+        for answer in answers {
+            assert_eq!(answer.await.unwrap(), DeliveryOutcome::Acknowledged);
+        }
+        killing.await.unwrap();
+        running.wait_for_handled(1_600).await;
+        let counts = running.consumer.counts();
+        running.stop().await.unwrap();
+        assert_eq!(counts.duplicates, 0, "{counts:?}");
+        assert!(
+            counts.batches_rolled_back > 0,
+            "nothing was killed midway: {counts:?}"
+        );
+        ledger.balances(&fixture, &messages, 2).await;
     }
 }

@@ -43,21 +43,6 @@ pub async fn assert_nothing_is_half_done<DB: TestDatabase>(fixture: &Fixture<DB>
     }
 }
 
-/// Also where the database gives every transaction a snapshot that is older than the locks.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn one_of_several_operators_wins_each_message_in_stricter_isolation() {
-    for level in ["repeatable read", "serializable"] {
-        let fixture = outbox_tests::postgres().await;
-        let set = "DO $$ BEGIN EXECUTE format(\
-             'ALTER DATABASE %I SET default_transaction_isolation = %L', current_database(), 'LEVEL'); END $$";
-        fixture.run_sql(&set.replace("LEVEL", level)).await;
-        let pool = PgPoolOptions::new().max_connections(20);
-        let pool = pool.connect(&fixture.url).await.unwrap();
-        operators_race(&fixture, &pool).await;
-    }
-}
-
 async fn one_of_several_operators_wins_each_message<DB: TestDatabase>(fixture: Fixture<DB>) {
     operators_race(&fixture, &fixture.pool).await;
 }
@@ -136,4 +121,23 @@ async fn a_run_that_is_cancelled_anywhere_has_done_whole_messages<DB: TestDataba
     let _ = tokio::time::timeout(Duration::ZERO, run.next_chunk()).await;
     while run.next_chunk().await.unwrap().is_some() {}
     assert_eq!(fixture.number(DISCARDED).await, 401);
+}
+
+mod slow {
+    use super::*;
+
+    /// Also where the database gives every transaction a snapshot that is older than the locks.
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn one_of_several_operators_wins_each_message_in_stricter_isolation() {
+        for level in ["repeatable read", "serializable"] {
+            let fixture = outbox_tests::postgres().await;
+            let set = "DO $$ BEGIN EXECUTE format(\
+                 'ALTER DATABASE %I SET default_transaction_isolation = %L', current_database(), 'LEVEL'); END $$";
+            fixture.run_sql(&set.replace("LEVEL", level)).await;
+            let pool = PgPoolOptions::new().max_connections(20);
+            let pool = pool.connect(&fixture.url).await.unwrap();
+            operators_race(&fixture, &pool).await;
+        }
+    }
 }

@@ -35,13 +35,17 @@ macro_rules! every_name_is_emitted {
     }};
 }
 
-#[tokio::test]
-async fn every_name_is_emitted_on_sqlite() {
-    every_name_is_emitted!(outbox_tests::sqlite().await);
-}
+mod slow {
+    use super::*;
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL"]
-async fn every_name_is_emitted_on_postgres() {
-    every_name_is_emitted!(outbox_tests::postgres().await);
+    #[tokio::test]
+    async fn every_name_is_emitted_on_sqlite() {
+        every_name_is_emitted!(outbox_tests::sqlite().await);
+    }
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL"]
+    async fn every_name_is_emitted_on_postgres() {
+        every_name_is_emitted!(outbox_tests::postgres().await);
+    }
 }

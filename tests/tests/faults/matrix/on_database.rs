@@ -37,21 +37,25 @@ cells! {
     crowd: Fault::Crowd, 300;
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn failover_synchronous_on_postgres() {
-    check::<sqlx::Postgres>(Fault::Failover(Replication::Synchronous, 3), 200).await;
-}
+mod slow {
+    use super::*;
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn failover_asynchronous_on_postgres() {
-    check::<sqlx::Postgres>(Fault::Failover(Replication::Asynchronous, 3), 200).await;
-}
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn failover_synchronous_on_postgres() {
+        check::<sqlx::Postgres>(Fault::Failover(Replication::Synchronous, 3), 200).await;
+    }
 
-#[cfg(feature = "mysql")]
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs MySQL"]
-async fn failover_asynchronous_on_mysql() {
-    check::<sqlx::MySql>(Fault::Failover(Replication::Asynchronous, 3), 200).await;
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn failover_asynchronous_on_postgres() {
+        check::<sqlx::Postgres>(Fault::Failover(Replication::Asynchronous, 3), 200).await;
+    }
+
+    #[cfg(feature = "mysql")]
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs MySQL"]
+    async fn failover_asynchronous_on_mysql() {
+        check::<sqlx::MySql>(Fault::Failover(Replication::Asynchronous, 3), 200).await;
+    }
 }

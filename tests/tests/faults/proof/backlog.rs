@@ -121,34 +121,10 @@ fn check<DB: TestDatabase>(_fixture: &Fixture<DB>, grown: usize) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[cfg_attr(not(target_os = "linux"), ignore = "needs /proc")]
-async fn a_backlog_is_drained_in_bounded_memory_on_sqlite() {
-    let fixture = outbox_tests::sqlite().await;
-    let rows = format!(
-        "(WITH RECURSIVE numbers (n) AS \
-         (SELECT 0 UNION ALL SELECT n + 1 FROM numbers WHERE n + 1 < {ROWS}) SELECT n FROM numbers)"
-    );
-    fixture.run_sql(&fill(&rows)).await;
-    let grown = start(&fixture.url).await;
-    check(&fixture, grown);
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]
 async fn a_backlog_behind_an_open_transaction_is_drained_in_bounded_memory_on_postgres() {
     let rows = format!("generate_series(0, {}) AS n", ROWS - 1);
     drain_behind_an_open_transaction(outbox_tests::postgres().await, &rows).await;
-}
-
-#[cfg(feature = "mysql")]
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs MySQL"]
-async fn a_backlog_behind_an_open_transaction_is_drained_in_bounded_memory_on_mysql() {
-    let rows = format!(
-        "(SELECT a.shard * 4096 + b.shard * 64 + c.shard AS n \
-         FROM outbox_shard a, outbox_shard b, outbox_shard c ORDER BY n LIMIT {ROWS}) AS numbers"
-    );
-    drain_behind_an_open_transaction(outbox_tests::mysql().await, &rows).await;
 }
 
 /// An open transaction with a lower id keeps all positions from moving.
@@ -162,4 +138,32 @@ async fn drain_behind_an_open_transaction<DB: TestDatabase>(fixture: Fixture<DB>
     assert_eq!(moved.await, 0, "a position passed the open transaction");
     open.rollback().await.unwrap();
     check(&fixture, grown);
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[cfg_attr(not(target_os = "linux"), ignore = "needs /proc")]
+    async fn a_backlog_is_drained_in_bounded_memory_on_sqlite() {
+        let fixture = outbox_tests::sqlite().await;
+        let rows = format!(
+            "(WITH RECURSIVE numbers (n) AS \
+             (SELECT 0 UNION ALL SELECT n + 1 FROM numbers WHERE n + 1 < {ROWS}) SELECT n FROM numbers)"
+        );
+        fixture.run_sql(&fill(&rows)).await;
+        let grown = start(&fixture.url).await;
+        check(&fixture, grown);
+    }
+
+    #[cfg(feature = "mysql")]
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs MySQL"]
+    async fn a_backlog_behind_an_open_transaction_is_drained_in_bounded_memory_on_mysql() {
+        let rows = format!(
+            "(SELECT a.shard * 4096 + b.shard * 64 + c.shard AS n \
+             FROM outbox_shard a, outbox_shard b, outbox_shard c ORDER BY n LIMIT {ROWS}) AS numbers"
+        );
+        drain_behind_an_open_transaction(outbox_tests::mysql().await, &rows).await;
+    }
 }

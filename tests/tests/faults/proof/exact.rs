@@ -19,26 +19,6 @@ async fn ten_thousand_events_of_32_writers_on_postgres() {
     none_is_lost_or_out_of_order(outbox_tests::postgres().await, of_32_writers(10_000)).await;
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn fifty_thousand_events_of_32_writers_on_postgres() {
-    none_is_lost_or_out_of_order(outbox_tests::postgres().await, of_32_writers(50_000)).await;
-}
-
-#[cfg(feature = "mysql")]
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs MySQL"]
-async fn ten_thousand_events_of_32_writers_on_mysql() {
-    none_is_lost_or_out_of_order(outbox_tests::mysql().await, of_32_writers(10_000)).await;
-}
-
-#[cfg(feature = "mysql")]
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs MySQL"]
-async fn fifty_thousand_events_of_32_writers_on_mysql() {
-    none_is_lost_or_out_of_order(outbox_tests::mysql().await, of_32_writers(50_000)).await;
-}
-
 fn of_32_writers(events: u64) -> Load {
     Load {
         events,
@@ -49,20 +29,6 @@ fn of_32_writers(events: u64) -> Load {
         pause: Duration::from_secs(1),
         may_fail: false,
     }
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn fifty_thousand_events_of_one_writer_at_a_time_on_sqlite() {
-    let load = Load {
-        events: 50_000,
-        writers: 8,
-        accounts: 800,
-        wait: 500,
-        open_for: Duration::from_secs(2),
-        pause: Duration::from_secs(8),
-        may_fail: false,
-    };
-    none_is_lost_or_out_of_order(outbox_tests::sqlite().await, load).await;
 }
 
 async fn none_is_lost_or_out_of_order<DB: ProofDb>(fixture: Fixture<DB>, load: Load) {
@@ -134,4 +100,42 @@ async fn separate_outbox<DB: ProofDb>(fixture: &Fixture<DB>) -> Outbox<DB> {
         .await
         .unwrap();
     Outbox::new("test", pool)
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn fifty_thousand_events_of_32_writers_on_postgres() {
+        none_is_lost_or_out_of_order(outbox_tests::postgres().await, of_32_writers(50_000)).await;
+    }
+
+    #[cfg(feature = "mysql")]
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs MySQL"]
+    async fn ten_thousand_events_of_32_writers_on_mysql() {
+        none_is_lost_or_out_of_order(outbox_tests::mysql().await, of_32_writers(10_000)).await;
+    }
+
+    #[cfg(feature = "mysql")]
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs MySQL"]
+    async fn fifty_thousand_events_of_32_writers_on_mysql() {
+        none_is_lost_or_out_of_order(outbox_tests::mysql().await, of_32_writers(50_000)).await;
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn fifty_thousand_events_of_one_writer_at_a_time_on_sqlite() {
+        let load = Load {
+            events: 50_000,
+            writers: 8,
+            accounts: 800,
+            wait: 500,
+            open_for: Duration::from_secs(2),
+            pause: Duration::from_secs(8),
+            may_fail: false,
+        };
+        none_is_lost_or_out_of_order(outbox_tests::sqlite().await, load).await;
+    }
 }

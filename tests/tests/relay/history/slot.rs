@@ -27,63 +27,67 @@ async fn read_until(fixture: &Fixture<Postgres>, id: i64) -> i64 {
     inserts
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL"]
-async fn a_replaced_slot_confirms_nothing_until_its_events_are_backfilled() {
-    // A new slot waits for the transactions of all databases.
-    let start = tokio::task::spawn_blocking(|| Server::start(Kind::Postgres));
-    let server = start.await.unwrap().unwrap();
-    let fixture = postgres_on(server.url()).await;
-    fixture
-        .run_sql("CREATE PUBLICATION outbox FOR TABLE outbox_message WITH (publish = 'insert')")
-        .await;
-    fixture.run_sql(CREATE).await;
-    let start = async || {
-        let app = App::new(fixture.outbox.clone())
-            .published_by_debezium("outbox")
-            .relay_options(quick());
-        app.without_consumers()
-            .without_table_check::<Account>()
-            .start()
-            .await
-            .unwrap()
-    };
-    let running = start().await;
-    fixture.run_sql(&insert_events("a", 1..=3)).await;
-    assert_eq!(read_until(&fixture, 3).await, 3);
-    running.shutdown().await.unwrap();
+mod slow {
+    use super::*;
 
-    fixture.run_sql(&insert_events("a", 4..=8)).await;
-    fixture.run_sql(DROP).await;
-    fixture.run_sql(CREATE).await;
-    let running = start().await;
-    wait_for_health(&running.health(), "outbox incidents backfill replaced_slot").await;
-    assert!(critical(&fixture).await.contains(&KIND.to_string()));
-    assert!(matches!(
-        clean(&fixture).await,
-        Err(Error::DoubtfulPositions { .. })
-    ));
-    assert_eq!(
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    #[ignore = "needs PostgreSQL"]
+    async fn a_replaced_slot_confirms_nothing_until_its_events_are_backfilled() {
+        // A new slot waits for the transactions of all databases.
+        let start = tokio::task::spawn_blocking(|| Server::start(Kind::Postgres));
+        let server = start.await.unwrap().unwrap();
+        let fixture = postgres_on(server.url()).await;
         fixture
-            .number("SELECT max(position) FROM outbox_shard")
-            .await,
-        3
-    );
+            .run_sql("CREATE PUBLICATION outbox FOR TABLE outbox_message WITH (publish = 'insert')")
+            .await;
+        fixture.run_sql(CREATE).await;
+        let start = async || {
+            let app = App::new(fixture.outbox.clone())
+                .published_by_debezium("outbox")
+                .relay_options(quick());
+            app.without_consumers()
+                .without_table_check::<Account>()
+                .start()
+                .await
+                .unwrap()
+        };
+        let running = start().await;
+        fixture.run_sql(&insert_events("a", 1..=3)).await;
+        assert_eq!(read_until(&fixture, 3).await, 3);
+        running.shutdown().await.unwrap();
 
-    let incidents = fixture.outbox.incidents();
-    fixture.run_sql(DROP).await;
-    let refused = incidents.resolve(KIND, Resolution::Backfill, note()).await;
-    assert!(
-        matches!(refused, Err(IncidentError::NotRepaired { .. })),
-        "{refused:?}"
-    );
-    fixture.run_sql(CREATE).await;
-    // Otherwise, a query from the time without a slot could open the incident again.
-    running.shutdown().await.unwrap();
-    let done = incidents.resolve(KIND, Resolution::Backfill, note()).await;
-    assert_eq!(done.unwrap().events, 5);
-    let running = start().await;
-    assert_eq!(read_until(&fixture, 13).await, 5);
-    running.shutdown().await.unwrap();
-    assert_eq!(incidents.list().await.unwrap(), []);
+        fixture.run_sql(&insert_events("a", 4..=8)).await;
+        fixture.run_sql(DROP).await;
+        fixture.run_sql(CREATE).await;
+        let running = start().await;
+        wait_for_health(&running.health(), "outbox incidents backfill replaced_slot").await;
+        assert!(critical(&fixture).await.contains(&KIND.to_string()));
+        assert!(matches!(
+            clean(&fixture).await,
+            Err(Error::DoubtfulPositions { .. })
+        ));
+        assert_eq!(
+            fixture
+                .number("SELECT max(position) FROM outbox_shard")
+                .await,
+            3
+        );
+
+        let incidents = fixture.outbox.incidents();
+        fixture.run_sql(DROP).await;
+        let refused = incidents.resolve(KIND, Resolution::Backfill, note()).await;
+        assert!(
+            matches!(refused, Err(IncidentError::NotRepaired { .. })),
+            "{refused:?}"
+        );
+        fixture.run_sql(CREATE).await;
+        // Otherwise, a query from the time without a slot could open the incident again.
+        running.shutdown().await.unwrap();
+        let done = incidents.resolve(KIND, Resolution::Backfill, note()).await;
+        assert_eq!(done.unwrap().events, 5);
+        let running = start().await;
+        assert_eq!(read_until(&fixture, 13).await, 5);
+        running.shutdown().await.unwrap();
+        assert_eq!(incidents.list().await.unwrap(), []);
+    }
 }

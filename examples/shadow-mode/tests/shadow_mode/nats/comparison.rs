@@ -184,21 +184,25 @@ async fn unreadable_messages_do_not_stop_the_comparison<DB: TestDb>(db: &TestDat
     relay.shutdown().await.unwrap();
 }
 
-#[tokio::test]
-#[ignore = "needs NATS"]
-async fn the_demo_and_the_report_command_agree() {
-    let db = TestDatabase::<sqlx::Sqlite>::new().await;
-    let nats = nats();
-    let (code, output) = db.run(&["demo", "--broker", nats.url()]);
-    assert_eq!(code, 0, "{output}");
-    assert_eq!(output.matches(": 1\n").count(), 6, "{output}");
-    let (_, rest) = output.split_once("shadow mode began at ").unwrap();
-    let (since, expected) = rest.split_once('\n').unwrap();
+mod slow {
+    use super::*;
 
-    let mut args = vec!["report", "--since", since, "--grace", "0"];
-    let (_, with_times) = db.run(&args);
-    assert!(with_times.contains("  at, item.cents\n"), "{with_times}");
-    args.extend(["--ignore", "note, at"]);
-    let (code, report) = db.run(&args);
-    assert!(code == 1 && expected.starts_with(&report), "{report}");
+    #[tokio::test]
+    #[ignore = "needs NATS"]
+    async fn the_demo_and_the_report_command_agree() {
+        let db = TestDatabase::<sqlx::Sqlite>::new().await;
+        let nats = nats();
+        let (code, output) = db.run(&["demo", "--broker", nats.url()]);
+        assert_eq!(code, 0, "{output}");
+        assert_eq!(output.matches(": 1\n").count(), 6, "{output}");
+        let (_, rest) = output.split_once("shadow mode began at ").unwrap();
+        let (since, expected) = rest.split_once('\n').unwrap();
+
+        let mut args = vec!["report", "--since", since, "--grace", "0"];
+        let (_, with_times) = db.run(&args);
+        assert!(with_times.contains("  at, item.cents\n"), "{with_times}");
+        args.extend(["--ignore", "note, at"]);
+        let (code, report) = db.run(&args);
+        assert!(code == 1 && expected.starts_with(&report), "{report}");
+    }
 }

@@ -29,26 +29,11 @@ struct HandlerTimeout(Duration);
 #[derive(Debug)]
 pub(crate) struct Failure {
     pub(super) kind: FailureKind,
-    pub(super) is_version_conflict: bool,
-    /// The conflict is an `add` of an id that the handler did not find. It persists if loads skip the row.
-    pub(super) is_lost_race: bool,
-    /// The handler failed, and neither the event nor the service's own database is the cause. So a dependency of the
-    /// handler may be down.
-    pub(super) is_of_handler: bool,
+    pub(super) cause: FailureCause,
     /// It is a transient error of a database: the service's own, or another one that the handler uses.
     pub(super) is_of_database: bool,
     /// The response to the commit was lost, so the attempt may have been successful.
     pub(super) is_in_doubt: bool,
-    /// The program could not decode the event. Another release may be able to.
-    pub(super) is_undecodable: bool,
-    /// No program of the service has the handler any more, or the message is too late for its saga or its stream. It
-    /// is a dead letter that blocks no other message.
-    pub(super) is_ended: bool,
-    /// The message has crashed the process, so it is not retried, whatever the retry policy.
-    pub(super) is_crash: bool,
-    /// No message of the saga can be handled now, or the message waits in the lane of its number. So it keeps its place
-    /// in the lane, whatever the retry policy.
-    pub(super) keeps_lane: bool,
     /// The message waits for the number before it.
     #[cfg(feature = "sequences")]
     pub(super) early: Option<Box<EarlyMessage>>,
@@ -56,6 +41,46 @@ pub(crate) struct Failure {
     pub(super) min_delay: Duration,
     /// The error with its causes.
     pub(super) reason: String,
+}
+
+/// What has caused a [`Failure`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum FailureCause {
+    /// The handler failed, and neither the event nor the service's own database is the cause. So a dependency of the
+    /// handler may be down.
+    Handler,
+    /// The service's own database failed, or the runtime refused the message.
+    Runtime,
+    /// Another unit of work has changed the aggregate.
+    Conflict,
+    /// A conflict in an `add` of an id that the handler did not find. It persists if loads skip the row.
+    LostRace,
+    /// The program could not decode the event. Another release may be able to.
+    Undecodable,
+    /// The program could not read the saga, so it can handle none of its messages. Another release may be able to.
+    UnreadableSaga,
+    /// The message waits for the start of its saga, or in the lane of its number.
+    Early,
+    /// No program of the service has the handler any more, or the message is too late for its saga or its stream. It
+    /// is a dead letter that blocks no other message.
+    Ended,
+    /// The message has crashed the process, so it is not retried, whatever the retry policy.
+    Crash,
+}
+
+impl FailureCause {
+    pub(super) const fn is_conflict(self) -> bool {
+        matches!(self, Self::Conflict | Self::LostRace)
+    }
+
+    pub(super) const fn is_undecodable(self) -> bool {
+        matches!(self, Self::Undecodable | Self::UnreadableSaga)
+    }
+
+    /// Whether the message keeps its place in the lane, whatever the retry policy.
+    pub(super) const fn keeps_lane(self) -> bool {
+        matches!(self, Self::Early | Self::UnreadableSaga)
+    }
 }
 
 /// A parked message that is still early.
@@ -69,20 +94,17 @@ pub(super) struct EarlyMessage {
 impl Failure {
     /// The handler or its idempotency key returned an error.
     pub(super) fn of_handler(error: &HandlerError) -> Self {
-        let failure = Self::new(error.failure_kind(), error.get_ref());
-        Self {
-            is_of_handler: failure.is_of_handler && error.refusal().is_none(),
-            is_undecodable: matches!(
-                error.refusal(),
-                Some(Refusal::Undecodable | Refusal::UnreadableSaga)
-            ),
-            keeps_lane: matches!(
-                error.refusal(),
-                Some(Refusal::TooEarly | Refusal::UnreadableSaga)
-            ),
-            is_ended: error.refusal() == Some(Refusal::TooLate),
-            ..failure
-        }
+        let source = error.get_ref();
+        let cause = match error.refusal() {
+            Some(Refusal::Undecodable) => FailureCause::Undecodable,
+            Some(Refusal::UnreadableSaga) => FailureCause::UnreadableSaga,
+            Some(Refusal::TooEarly) => FailureCause::Early,
+            Some(Refusal::TooLate) => FailureCause::Ended,
+            None if is_version_conflict(source) => FailureCause::Conflict,
+            None if is_serialization_failure(source) => FailureCause::Runtime,
+            None => FailureCause::Handler,
+        };
+        Self::new(error.failure_kind(), cause, source)
     }
 
     pub(super) fn of_commit(error: Error) -> Self {
@@ -98,13 +120,11 @@ impl Failure {
 
     /// Makes it a conflict if the handler has lost a race of "find or create".
     pub(super) fn with_notes(self, notes: &Notes) -> Self {
-        if notes.lost_race.is_none() || self.is_version_conflict {
+        if notes.lost_race.is_none() || self.cause.is_conflict() {
             return self;
         }
         Self {
-            is_version_conflict: true,
-            is_lost_race: true,
-            is_of_handler: false,
+            cause: FailureCause::LostRace,
             ..self
         }
     }
@@ -122,7 +142,7 @@ impl Failure {
     /// The handler was not called, because a retry could not change the result.
     pub(super) fn refused(reason: impl Into<String>) -> Self {
         Self {
-            is_of_handler: false,
+            cause: FailureCause::Runtime,
             ..Self::of_handler(&HandlerError::permanent(reason.into()))
         }
     }
@@ -143,23 +163,17 @@ impl Failure {
             metadata.event_type
         );
         Self {
-            is_ended: true,
+            cause: FailureCause::Ended,
             ..Self::refused(reason)
         }
     }
 
-    fn new(kind: FailureKind, error: &(dyn StdError + 'static)) -> Self {
+    fn new(kind: FailureKind, cause: FailureCause, error: &(dyn StdError + 'static)) -> Self {
         Self {
             kind,
-            is_version_conflict: is_version_conflict(error),
-            is_lost_race: false,
-            is_of_handler: !is_version_conflict(error) && !is_serialization_failure(error),
+            cause,
             is_of_database: is_database_failure(error),
             is_in_doubt: false,
-            is_undecodable: false,
-            is_ended: false,
-            is_crash: false,
-            keeps_lane: false,
             #[cfg(feature = "sequences")]
             early: None,
             min_delay: Duration::ZERO,
@@ -170,7 +184,7 @@ impl Failure {
     /// The value for spans and metrics.
     pub(super) const fn name(&self) -> &'static str {
         match self.kind {
-            _ if self.is_version_conflict => "version_conflict",
+            _ if self.cause.is_conflict() => "version_conflict",
             FailureKind::Permanent => "permanent",
             FailureKind::Transient => "transient",
         }
@@ -179,11 +193,11 @@ impl Failure {
     /// The delay before the next attempt after a version conflict. Returns `None` if the message has to be parked:
     /// after other failures and after too many conflicts. `conflicts` is the number of earlier conflicts.
     pub(super) fn conflict_delay(&self, conflicts: &mut u32) -> Option<Duration> {
-        let limit = match self.is_lost_race {
-            true => IMMEDIATE_RETRIES,
-            false => CONFLICT_RETRIES,
+        let limit = match self.cause {
+            FailureCause::LostRace => IMMEDIATE_RETRIES,
+            _ => CONFLICT_RETRIES,
         };
-        if !self.is_version_conflict || *conflicts >= limit {
+        if !self.cause.is_conflict() || *conflicts >= limit {
             return None;
         }
         *conflicts += 1;
@@ -209,10 +223,11 @@ impl From<Error> for Failure {
             _ if error.is_transaction_over() => FailureKind::Transient,
             _ => error.failure_kind(),
         };
-        Self {
-            is_of_handler: false,
-            ..Self::new(kind, &error)
-        }
+        let cause = match is_version_conflict(&error) {
+            true => FailureCause::Conflict,
+            false => FailureCause::Runtime,
+        };
+        Self::new(kind, cause, &error)
     }
 }
 
@@ -252,10 +267,11 @@ mod tests {
             operation: "loading an aggregate",
             source: sqlx::Error::PoolTimedOut,
         };
-        assert!(!Failure::from(timeout()).is_of_handler);
+        assert_eq!(Failure::from(timeout()).cause, FailureCause::Runtime);
         // The caller finds out which database has failed.
         assert!(Failure::of_handler(&HandlerError::transient(timeout())).is_of_database);
-        assert!(Failure::of_handler(&HandlerError::permanent("no such mailbox")).is_of_handler);
+        let failure = Failure::of_handler(&HandlerError::permanent("no such mailbox"));
+        assert_eq!(failure.cause, FailureCause::Handler);
     }
 
     #[test]

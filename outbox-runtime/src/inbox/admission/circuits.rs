@@ -14,7 +14,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use crate::handler::FailureKind;
-use crate::inbox::failure::Failure;
+use crate::inbox::failure::{Failure, FailureCause};
 use crate::policy::backoff::Backoff;
 use crate::policy::circuit_breaker::{CallKind, Circuit, CircuitBreaker, Outcome};
 
@@ -142,7 +142,7 @@ impl Circuits {
         first_of: Option<String>,
         now: Instant,
     ) -> bool {
-        if !failure.is_of_handler || failure.kind == FailureKind::Permanent {
+        if failure.cause != FailureCause::Handler || failure.kind == FailureKind::Permanent {
             return false;
         }
         // The probe of one circuit can fail in another.

@@ -18,7 +18,7 @@ use tracing::{Level, warn};
 use crate::domain::MessageId;
 use crate::error::error_text;
 use crate::inbox::context::Context;
-use crate::inbox::failure::Failure;
+use crate::inbox::failure::{Failure, FailureCause};
 use crate::inbox::limits::count_down;
 use crate::lock::lock;
 use crate::store::{AttemptStep, Error, Receipt};
@@ -74,7 +74,7 @@ enum Rivals {
 /// The failure of a message that crashes the process.
 pub(crate) fn crashed() -> Failure {
     Failure {
-        is_crash: true,
+        cause: FailureCause::Crash,
         ..Failure::refused(format!(
             "the process crashed again and again, the last {MAX_RUNS_ALONE} times while it handled only this message; \
              look for an abort, a stack overflow, a lack of memory or a kill, and then requeue or discard the message"

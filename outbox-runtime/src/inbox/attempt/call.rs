@@ -16,7 +16,7 @@ use crate::fault::{self, Point};
 use crate::handler::HandlerError;
 use crate::inbox::context::Context;
 use crate::inbox::effect::Effect;
-use crate::inbox::failure::Failure;
+use crate::inbox::failure::{Failure, FailureCause};
 #[cfg(feature = "sequences")]
 use crate::inbox::sequence;
 use crate::inbox::ticks::tick_day;
@@ -138,8 +138,12 @@ impl HandlerCaller {
         let result = run(metadata.message_id, in_handler(running, handler)).await;
         let notes = match result {
             // If the own connection still works, the error comes from a dependency, such as another database.
-            Err(mut failure) if failure.is_of_handler && failure.is_of_database => {
-                failure.is_of_handler = work.roll_back().await.is_ok();
+            Err(mut failure)
+                if failure.cause == FailureCause::Handler && failure.is_of_database =>
+            {
+                if work.roll_back().await.is_err() {
+                    failure.cause = FailureCause::Runtime;
+                }
                 return Err(failure);
             }
             result => result?,

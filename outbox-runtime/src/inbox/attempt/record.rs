@@ -7,7 +7,7 @@ use crate::error::error_text;
 use crate::inbox::admission::Ticket;
 use crate::inbox::context::Context;
 use crate::inbox::effect::Effect;
-use crate::inbox::failure::Failure;
+use crate::inbox::failure::{Failure, FailureCause};
 use crate::inbox::incidents::RecentCommits;
 use crate::telemetry::metrics::HANDLE_DELAY;
 use crate::telemetry::spans;
@@ -93,7 +93,7 @@ impl<'a> Attempt<'a> {
         spans::failed(span, failure.name());
         span.in_scope(|| debug!(reason, "attempt failed"));
         // The health reports a replay.
-        if !failure.is_version_conflict && !Replay::is_cause(reason) {
+        if !failure.cause.is_conflict() && !Replay::is_cause(reason) {
             let (id, event) = (metadata.message_id, &metadata.event_type);
             let text = format!(
                 "consumer {consumer} failed: {reason} (message {id}, {event}, attempt {attempt})"
@@ -119,11 +119,9 @@ impl<'a> Attempt<'a> {
             messages, "a batch was rolled back; its messages are handled one by one"
         );
         // These don't occur again when the messages are handled alone.
-        if let Some(handler) = all
-            .first()
-            .map(|one| one.item.handler)
-            .filter(|handler| handler.registration.is_grouped && !failure.is_of_handler)
-        {
+        if let Some(handler) = all.first().map(|one| one.item.handler).filter(|handler| {
+            handler.registration.is_grouped && failure.cause != FailureCause::Handler
+        }) {
             let text = format!(
                 "a batch of consumer {} was rolled back: {reason}",
                 handler.name

@@ -8,7 +8,7 @@ use std::time::Duration;
 use crate::coordination::incidents::Replay;
 use crate::domain::Metadata;
 use crate::handler::FailureKind;
-use crate::inbox::failure::Failure;
+use crate::inbox::failure::{Failure, FailureCause};
 use crate::policy::backoff::Backoff;
 use crate::policy::retry::RetryPolicy;
 use crate::store::{ParkedFailure, TakenMessage, own_lane};
@@ -69,14 +69,14 @@ pub(super) fn verdict(
     let is_permanent = failure.kind == FailureKind::Permanent;
     let attempt = taken.map_or(1, |taken| taken.attempts.saturating_add(1));
     let failing_for = taken.map_or(Duration::ZERO, |taken| taken.failing_for);
-    let retry_after = match failure.is_ended || failure.is_crash {
-        true => None,
-        false => policy.retry_after(is_permanent, attempt, failing_for, backoff),
+    let retry_after = match failure.cause {
+        FailureCause::Ended | FailureCause::Crash => None,
+        _ => policy.retry_after(is_permanent, attempt, failing_for, backoff),
     };
     let was_tried = taken.is_some_and(|taken| taken.failed_release.is_some());
     match retry_after {
         Some(delay) => Verdict::RetryAfter(delay.max(failure.min_delay)),
-        None if failure.is_undecodable && !was_tried => Verdict::WaitForRelease,
+        None if failure.cause.is_undecodable() && !was_tried => Verdict::WaitForRelease,
         None => Verdict::Dead,
     }
 }
@@ -103,8 +103,9 @@ pub(super) fn next_lane(
     parked: &ParkedFailure,
 ) -> Option<String> {
     let own_lane = own_lane(metadata.message_id);
-    let continues = failure.is_ended || needs_own_lane(policy, metadata, parked);
-    (continues && !failure.keeps_lane && own_lane != lane).then_some(own_lane)
+    let continues =
+        failure.cause == FailureCause::Ended || needs_own_lane(policy, metadata, parked);
+    (continues && !failure.cause.keeps_lane() && own_lane != lane).then_some(own_lane)
 }
 
 /// A failure after which the message is a dead letter.
@@ -163,7 +164,7 @@ mod tests {
     #[test]
     fn a_version_conflict_is_repeated_and_another_failure_is_parked() {
         let conflict = Failure {
-            is_version_conflict: true,
+            cause: FailureCause::Conflict,
             ..transient()
         };
         let mut earlier = EarlierAttempts::default();
@@ -181,7 +182,7 @@ mod tests {
     #[test]
     fn a_crash_is_dead_whatever_the_policy() {
         let crash = Failure {
-            is_crash: true,
+            cause: FailureCause::Crash,
             ..transient()
         };
         assert_eq!(decide(&crash, None), Verdict::Dead);
@@ -207,9 +208,11 @@ mod tests {
         let metadata = message().metadata;
         assert!(!moves(&metadata, &transient()));
         assert!(moves(&republished("shop", "mail").metadata, &transient()));
-        let mut ended = Failure::ended("mail", &metadata);
-        assert!(moves(&metadata, &ended));
-        ended.keeps_lane = true;
-        assert!(!moves(&metadata, &ended));
+        assert!(moves(&metadata, &Failure::ended("mail", &metadata)));
+        let early = Failure {
+            cause: FailureCause::Early,
+            ..transient()
+        };
+        assert!(!moves(&republished("shop", "mail").metadata, &early));
     }
 }

@@ -12,7 +12,7 @@ use crate::error::error_text;
 use crate::health::Problems;
 use crate::inbox::admission::{Ticket, Work, crashed};
 use crate::inbox::attempt::Attempts;
-use crate::inbox::failure::Failure;
+use crate::inbox::failure::{Failure, FailureCause};
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::KeyedMessage;
 use crate::inbox::limits::Permit;
@@ -181,9 +181,8 @@ impl<'a> Dispatch<'a> {
         }
         let key = handler.key(message).ok();
         let parked = parking.apply_retry_policy(consumer, &failure, None).await;
-        let lane = failure
-            .is_ended
-            .then(|| own_lane(message.metadata.message_id));
+        let is_ended = failure.cause == FailureCause::Ended;
+        let lane = is_ended.then(|| own_lane(message.metadata.message_id));
         let to_park = MessageToPark {
             lane: lane.as_deref(),
             ..MessageToPark::failed(consumer, key.as_deref(), message, &parked)

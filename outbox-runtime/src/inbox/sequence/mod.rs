@@ -17,7 +17,7 @@ use time::OffsetDateTime;
 use self::rules::{Obstacle, Position, has_expired};
 use super::context::Context;
 use super::effect::Effect;
-use super::failure::{EarlyMessage, Failure};
+use super::failure::{EarlyMessage, Failure, FailureCause};
 use super::handlers::{Handler, Handlers};
 use super::keys::KeyedMessage;
 use crate::domain::Message;
@@ -108,14 +108,14 @@ async fn take_turn(
     match obstacle {
         Obstacle::Late { .. } if rule.skips_late => Ok(Turn::Refused(Effect::Late)),
         Obstacle::Late { .. } => Err(Failure {
-            is_ended: true,
+            cause: FailureCause::Ended,
             ..Failure::refused(reason)
         }),
         // The later events of the aggregate wait. Otherwise, they would take effect before this one is requeued.
         Obstacle::Restarted { .. } | Obstacle::OtherCounter => Err(Failure::refused(reason)),
         Obstacle::Early { .. } if parked_in == Some(&key.lane(number)) => Err(Failure {
             kind: FailureKind::Transient,
-            keeps_lane: true,
+            cause: FailureCause::Early,
             early: Some(Box::new(EarlyMessage {
                 stream: position.stream,
                 number,

@@ -12,6 +12,7 @@ use tokio::sync::Notify;
 use tokio::time::sleep;
 
 use super::feed::{Feed, OpenFeed, Phase, Wanted};
+use super::reader::Reader;
 use super::return_gate::{CLOSED, ReturnGate};
 use super::source::Source;
 use crate::broker::group::Audience;
@@ -240,7 +241,7 @@ impl Opener {
             group,
         };
         let name = ReaderName::new(&self.request.subscription.group, consumer);
-        let feed = OpenFeed(source.attach(&name, |reader| {
+        let feed = OpenFeed(Reader::attach(source, &name, |reader| {
             Feed::new(wanted, Arc::clone(&self.ready), reader)
         }));
         feed.0.claimed().await?;

@@ -9,6 +9,7 @@
 //! | `partition.rs`, `positions.rs` | the progress of its partitions, and the statement that stores it |
 //! | `feed.rs` | passes the events of a partition from a reader to a subscription, and the acknowledgements back |
 //! | `deliveries.rs` | a subscription: the feeds of one partition in all outboxes |
+//! | `limits.rs` | the time limits that these files share |
 //!
 //! The relay publishes nothing, and follows the positions of the groups (`relay/source/database.rs`).
 //! `docs/decisions/database-broker.md` has the reasons.
@@ -16,6 +17,7 @@
 mod deliveries;
 mod earlier_events;
 mod feed;
+mod limits;
 mod partition;
 mod positions;
 mod reader;

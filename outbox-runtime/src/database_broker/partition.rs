@@ -6,7 +6,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use super::feed::{Feed, Phase};
-use super::source::ACTIVE_FOR;
+use super::limits::ACTIVE_FOR;
 use crate::log_reader::{Cursor, Cursors, Memory, Shards};
 use crate::store::{PartitionRow, Progress, shards_of};
 

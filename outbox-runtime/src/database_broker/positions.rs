@@ -5,7 +5,7 @@ use std::time::Duration;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 
-use super::source::{ACTIVE_FOR, TIMEOUT};
+use super::limits::{ACTIVE_FOR, TIMEOUT};
 use crate::fault::Point;
 use crate::log_reader::{Context, PeriodicTask, result_of_task};
 use crate::service::{Service, fault_point};

@@ -13,9 +13,10 @@ use tokio::time::{Instant, sleep, sleep_until};
 use tracing::debug;
 
 use super::feed::{Feed, Phase};
+use super::limits::TIMEOUT;
 use super::partition::Partition;
 use super::positions::{Positions, join_group};
-use super::source::{Source, TIMEOUT};
+use super::source::Source;
 use crate::error::error_text;
 use crate::log_reader::{Context, Limits, LogReader, Memory, Shards};
 use crate::policy::backoff::Backoff;
@@ -59,7 +60,21 @@ pub(super) struct Reader {
 }
 
 impl Reader {
-    pub(super) fn new(source: Arc<Source>, name: ReaderName, wake: Arc<Notify>) -> Self {
+    /// Gives a feed to the reader with this name, which is started if necessary. `feed` gets the signal that wakes it.
+    pub(super) fn attach(
+        source: &Arc<Source>,
+        name: &ReaderName,
+        feed: impl FnOnce(Arc<Notify>) -> Feed,
+    ) -> Arc<Feed> {
+        let (feed, to_start) = source.add_feed(name, feed);
+        if let Some(wake) = to_start {
+            let reader = Self::new(Arc::clone(source), name.clone(), wake);
+            source.tasks.spawn(reader.run());
+        }
+        feed
+    }
+
+    fn new(source: Arc<Source>, name: ReaderName, wake: Arc<Notify>) -> Self {
         let context = Context::new(source.service.clone(), LIMITS, None);
         Self {
             log: LogReader::new(&context, "can't read new events"),
@@ -77,7 +92,7 @@ impl Reader {
         }
     }
 
-    pub(super) async fn run(mut self) {
+    async fn run(mut self) {
         let service = self.context.service.clone();
         let read = async {
             sleep(GATHER).await;

@@ -5,7 +5,7 @@
 
 use std::sync::Mutex;
 
-use super::source::TIMEOUT;
+use super::limits::TIMEOUT;
 use crate::lock::lock;
 use crate::service::Service;
 use crate::store::{BrokerKind, Error};

@@ -2,14 +2,13 @@
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
-use std::time::Duration;
 
 use tokio::sync::Notify;
 use tokio_util::task::TaskTracker;
 
 use super::earlier_events::EarlierEvents;
 use super::feed::Feed;
-use super::reader::Reader;
+use super::limits::{ACTIVE_FOR, TIMEOUT};
 use crate::broker::Subscription;
 use crate::coordination::incidents::LogCheck;
 use crate::coordination::incidents::log_check::{Verdict, verdict};
@@ -18,10 +17,6 @@ use crate::service::Service;
 use crate::store::{Anchor, Error, PartitionRow, ReaderName, SUBSCRIPTIONS_MIGRATION, Signal};
 use crate::unit_of_work::retry;
 
-/// How long a reader counts as running after it has stored its positions.
-pub(super) const ACTIVE_FOR: Duration = Duration::from_secs(30);
-/// The time limit of a database operation.
-pub(super) const TIMEOUT: Duration = Duration::from_secs(5);
 /// Maximum number of rows in which unread events are counted.
 const MAX_COUNTED: i64 = 100_000;
 
@@ -33,7 +28,7 @@ pub(crate) struct Source {
     inbox: Option<Service>,
     /// The running readers.
     readers: Mutex<HashMap<ReaderName, Mailbox>>,
-    tasks: TaskTracker,
+    pub(super) tasks: TaskTracker,
 }
 
 /// The feeds that wait for the claim of their partitions.
@@ -60,12 +55,14 @@ impl Source {
         }
     }
 
-    /// Gives a feed to the reader with this name, which is started if necessary. `feed` gets the signal that wakes it.
-    pub(super) fn attach(
-        self: &Arc<Self>,
+    /// Adds a feed to the mailbox of a reader. `feed` gets the signal that wakes the reader.
+    ///
+    /// Also returns that signal if the reader is not running. Then the caller must start it.
+    pub(super) fn add_feed(
+        &self,
         name: &ReaderName,
         feed: impl FnOnce(Arc<Notify>) -> Feed,
-    ) -> Arc<Feed> {
+    ) -> (Arc<Feed>, Option<Arc<Notify>>) {
         let mut readers = lock(&self.readers);
         let is_new = !readers.contains_key(name);
         let mailbox = readers.entry(name.clone()).or_insert_with(|| Mailbox {
@@ -79,11 +76,7 @@ impl Source {
         mailbox.feeds.push(Arc::clone(&feed));
         drop(readers);
         wake.notify_one();
-        if is_new {
-            let reader = Reader::new(Arc::clone(self), name.clone(), wake);
-            self.tasks.spawn(reader.run());
-        }
-        feed
+        (feed, is_new.then_some(wake))
     }
 
     pub(super) fn take_feeds(&self, name: &ReaderName) -> Vec<Arc<Feed>> {

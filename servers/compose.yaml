@@ -1,4 +1,4 @@
-# The servers of the tests in Docker, for machines without apt. CONTRIBUTING.md says how to use them.
+# The servers of the tests in Docker, for machines without apt. tests/SERVERS.md says how to use them.
 services:
   postgres:
     image: postgres:17

@@ -164,6 +164,9 @@ impl HealthHandle {
     }
 
     /// Reports a problem of `part`, also to the log. It replaces an earlier problem of the same part.
+    ///
+    /// A remedy follows a semicolon, and begins with a verb that `split_remedy` in `store/stored_texts/` knows.
+    /// Otherwise, `outbox status` shows it as a part of the problem.
     pub(crate) fn degrade(&self, part: &str, reason: impl Into<String>) {
         self.degrade_at(Level::WARN, part, reason.into());
     }

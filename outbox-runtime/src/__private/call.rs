@@ -83,7 +83,10 @@ impl<T> AnswerCodec<T> {
         (self.decode)(json.unwrap_or_default())
             .map(Answer)
             .map_err(|error| {
-                HandlerError::undecodable(format!("{}: {error}", crate::store::UNDECODABLE_ANSWER))
+                HandlerError::undecodable(format!(
+                    "{}: {error}",
+                    crate::store::stored_texts::UNDECODABLE_ANSWER
+                ))
             })
     }
 }

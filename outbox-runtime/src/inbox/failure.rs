@@ -7,7 +7,8 @@ use crate::domain::Metadata;
 use crate::error::error_text::{self, with_causes};
 use crate::handler::{Classify, FailureKind, HandlerError, Refusal};
 use crate::policy::backoff::Backoff;
-use crate::store::{Error, UNDECODABLE};
+use crate::store::Error;
+use crate::store::stored_texts::UNDECODABLE;
 use crate::unit_of_work::{
     Notes, is_database_failure, is_serialization_failure, is_version_conflict,
 };

@@ -14,6 +14,7 @@ use super::handlers::Handler;
 use crate::domain::Message;
 use crate::error::error_text;
 use crate::service::WriteTransaction;
+use crate::store::stored_texts::REUSED_KEY;
 use crate::store::{Claim, Error, TakenMessage};
 use crate::telemetry::spans::log_parent;
 
@@ -181,11 +182,11 @@ pub(super) async fn key_of_parked(
     }
 }
 
-/// The failure of a message whose key belongs to another one. `parked_take.sql` recognises it by its first words.
+/// The failure of a message whose key belongs to another one.
 pub(super) fn reused_key() -> Failure {
-    Failure::refused(
-        "a message with another id was handled under the same key, which is built from the sequence; if the \
+    Failure::refused(format!(
+        "{REUSED_KEY}was handled under the same key, which is built from the sequence; if the \
          producer's database was restored, this is a new event: requeue it; if the producer has sent the same event \
-         again, discard it",
-    )
+         again, discard it"
+    ))
 }

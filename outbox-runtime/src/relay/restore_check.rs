@@ -1,8 +1,9 @@
 use tokio::time::Instant;
 
 use super::context::Context;
-use crate::coordination::incidents::{IncidentKind, LogCheck, RELAY_STOPPED};
+use crate::coordination::incidents::{IncidentKind, LogCheck};
 use crate::log_reader::PeriodicTask;
+use crate::store::stored_texts::RELAY_STOPPED;
 use crate::store::{Anchor, Error};
 
 /// The health key of unsafe settings.

@@ -22,6 +22,8 @@
 //! operations on a [`Session`], and the database's [`Capabilities`].
 //!
 //! The tables of aggregates belong to the user. `mapping/` generates their SQL.
+//!
+//! `stored_texts/` has the stored sentences by which programs decide, and `marks.rs` the keys of marked rows.
 
 pub(crate) mod commit;
 mod driver;
@@ -30,7 +32,9 @@ mod inbox;
 pub(crate) mod inspect;
 mod log;
 mod mapping;
+pub(crate) mod marks;
 mod parking;
+pub(crate) mod stored_texts;
 mod upkeep;
 mod workflows;
 
@@ -109,12 +113,10 @@ pub use parking::ParkingStore;
 pub use parking::cause_id::CauseId;
 pub use parking::dead_letters::{DeadLetterStore, ParkedRequest};
 pub use parking::lookup::{Criteria, ParkedLookup};
+pub(crate) use parking::message::OpenCall;
 pub use parking::message::{
     FailedAttempt, OperatorAction, OperatorNote, ParkedContent, ParkedDetails, ParkedId,
     ParkedMessage, ParkedState,
-};
-pub(crate) use parking::message::{
-    INVALID_ROW, OpenCall, UNDECODABLE, UNDECODABLE_ANSWER, is_cause_of_invalid,
 };
 pub use parking::note::NoteRow;
 pub use parking::requests::{

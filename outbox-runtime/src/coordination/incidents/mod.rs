@@ -14,10 +14,8 @@ pub(crate) use replay::Replay;
 
 use crate::health::HealthHandle;
 use crate::service::Service;
+use crate::store::marks::IncidentMark;
 use crate::store::{Error, IncidentRow, Session};
-
-/// Begins the health's reason while an unsafe setting stops the relay.
-pub(crate) const RELAY_STOPPED: &str = "the relay has stopped: ";
 
 pub(crate) const READING: &str = "reading the incidents";
 const STORING: &str = "storing an incident";
@@ -182,8 +180,15 @@ impl Service {
         self.store_last_seen_of(kind.as_str(), seen).await
     }
 
-    /// Like [`store_last_seen`](Self::store_last_seen), for any row.
-    pub(crate) async fn store_last_seen_of(&self, kind: &str, seen: &str) -> Result<(), Error> {
+    pub(crate) async fn store_mark(
+        &self,
+        mark: IncidentMark<'_>,
+        value: &str,
+    ) -> Result<(), Error> {
+        self.store_last_seen_of(&mark.to_string(), value).await
+    }
+
+    async fn store_last_seen_of(&self, kind: &str, seen: &str) -> Result<(), Error> {
         let mut writing = self.write_connection().await?;
         self.store
             .store_last_seen(writing.connection(), kind, seen)
@@ -216,6 +221,21 @@ impl Service {
                 health.degrade_from_tables(kind.as_str(), self.describe_incident(kind, detail))
             }
             None => health.recover(kind.as_str()),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::store::stored_texts::split_remedy;
+
+    #[test]
+    fn the_remedy_of_each_incident_is_found() {
+        for kind in IncidentKind::ALL {
+            let remedy = kind.remedy("shop");
+            let reason = format!("detail; {remedy}");
+            assert_eq!(split_remedy(&reason), Some(("detail", &*remedy)));
         }
     }
 }

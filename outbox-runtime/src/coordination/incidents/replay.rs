@@ -5,10 +5,8 @@
 
 use super::{IncidentKind, Resolution};
 use crate::service::Service;
-use crate::store::{CauseId, Session};
-
-pub(crate) const DETAIL: &str = "the consumer group's position at the broker was lost or rewound, and messages from before the \
-                      oldest inbox key wait, because they may have been handled";
+use crate::store::marks::IncidentMark;
+use crate::store::{CauseId, Session, stored_texts};
 
 /// A pass of a broker over messages that the group has acknowledged before, by its id of 32 hexadecimal digits.
 #[derive(Debug, Clone, Copy)]
@@ -16,20 +14,9 @@ pub(crate) struct Replay<'a>(pub(crate) &'a str);
 
 impl Replay<'_> {
     /// Why its messages are dead letters. They are found by the fingerprint of this text, so its words must not change.
-    /// `replay_held.sql` reads the id from it.
     pub(crate) fn cause(self, service: &str) -> String {
         let remedy = IncidentKind::Replay.remedy(service);
-        format!("replay {}: {DETAIL}; {remedy}", self.0)
-    }
-
-    /// Whether this is the [`cause`](Self::cause) of any replay.
-    pub(crate) fn is_cause(cause: &str) -> bool {
-        cause.contains(DETAIL)
-    }
-
-    /// The `kind` of the row in `outbox_incident` that has the decision.
-    pub(crate) fn row(self) -> String {
-        format!("replay {}", self.0)
+        stored_texts::replay_cause(self.0, &remedy)
     }
 
     /// Makes its dead letters due, so that the consumers apply the decision. Returns their number.
@@ -53,7 +40,7 @@ impl Replay<'_> {
     ) -> Result<(), sqlx::Error> {
         let store = &*service.store;
         store
-            .store_last_seen(connection, &self.row(), decision.as_str())
+            .store_mark(connection, IncidentMark::Replay(self.0), decision.as_str())
             .await?;
         self.release(service, connection).await.map(drop)
     }

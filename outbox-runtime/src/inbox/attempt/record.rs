@@ -2,13 +2,13 @@ use tokio::time::Instant;
 use tracing::{Level, Span, debug};
 
 use super::claim::Item;
-use crate::coordination::incidents::Replay;
 use crate::error::error_text;
 use crate::inbox::admission::Ticket;
 use crate::inbox::context::Context;
 use crate::inbox::effect::Effect;
 use crate::inbox::failure::{Failure, FailureCause};
 use crate::inbox::incidents::RecentCommits;
+use crate::store::stored_texts::is_replay;
 use crate::telemetry::metrics::HANDLE_DELAY;
 use crate::telemetry::spans;
 
@@ -93,7 +93,7 @@ impl<'a> Attempt<'a> {
         spans::failed(span, failure.name());
         span.in_scope(|| debug!(reason, "attempt failed"));
         // The health reports a replay.
-        if !failure.cause.is_conflict() && !Replay::is_cause(reason) {
+        if !failure.cause.is_conflict() && !is_replay(reason) {
             let (id, event) = (metadata.message_id, &metadata.event_type);
             let text = format!(
                 "consumer {consumer} failed: {reason} (message {id}, {event}, attempt {attempt})"

@@ -20,10 +20,9 @@ use crate::broker::{BrokerError, Subscription};
 use crate::coordination::incidents::IncidentKind;
 use crate::error::error_text;
 use crate::inbox::context::Context;
+use crate::store::marks::IncidentMark;
 use crate::store::{Error, RecentCommit};
 
-/// Begins the `kind` of the rows in `outbox_incident` that have a [`Baseline`].
-const ROW: &str = "checked ";
 /// How much older than its message a key can be, by the clocks of the database and the broker.
 const KEY_MARGIN: time::Duration = time::Duration::minutes(10);
 
@@ -103,9 +102,9 @@ impl AckCheck {
             .ok()
             .filter(|_| next != baseline)
         {
-            let row = row_of(subscription);
+            let mark = IncidentMark::Checked(subscription.partition);
             service
-                .unless_lost(CHECKING, service.store_last_seen_of(&row, &next))
+                .unless_lost(CHECKING, service.store_mark(mark, &next))
                 .await?;
         }
         Ok(())
@@ -143,22 +142,20 @@ impl AckCheck {
         subscription: &Subscription,
         is_exhaustive: bool,
     ) -> Result<(Baseline, Vec<Acknowledged>), AckCheckError> {
-        let (service, store) = (&self.context.service, self.context.store());
-        let rows = async {
-            let rows = store
-                .read_incidents(&mut *service.connection().await?)
+        let service = &self.context.service;
+        let marks = async {
+            let marks = service
+                .store
+                .read_marks(&mut *service.connection().await?)
                 .await;
-            rows.map_err(Error::database(CHECKING))
+            marks.map_err(Error::database(CHECKING))
         };
-        let (rows, kind) = (
-            service.unless_lost(CHECKING, rows).await?,
-            row_of(subscription),
-        );
-        let row = rows.iter().find(|row| row.kind == kind);
-        let baseline = row.and_then(|row| serde_json::from_str(&row.last_seen).ok());
+        let marks = service.unless_lost(CHECKING, marks).await?;
+        let baseline = marks.get(IncidentMark::Checked(subscription.partition));
+        let baseline = baseline.and_then(|json| serde_json::from_str(json).ok());
         let baseline: Baseline = baseline.unwrap_or_default();
         let mut from = baseline.offsets.clone();
-        for (stream, last) in stored_offsets(&rows, subscription.partition) {
+        for (stream, last) in stored_offsets(&marks, subscription.partition) {
             if is_exhaustive || from.contains_key(stream) {
                 let first = from.entry(stream.to_owned()).or_default();
                 *first = last.saturating_add(1).max(*first);
@@ -252,12 +249,5 @@ impl AckCheck {
         service.report_incident(&self.context.health, kind, Some(&detail));
         self.opened.notify_one();
         Ok(())
-    }
-}
-
-fn row_of(subscription: &Subscription) -> String {
-    match subscription.partition {
-        Some(partition) => format!("{ROW}{partition}"),
-        None => format!("{ROW}*"),
     }
 }

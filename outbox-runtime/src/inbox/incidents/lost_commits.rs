@@ -21,6 +21,7 @@ use crate::domain::Message;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
 use crate::lock::lock;
+use crate::store::marks::IncidentMark;
 use crate::store::{Error, RecentCommit, Signal};
 use crate::task::Task;
 
@@ -34,8 +35,6 @@ const IDLE_ROUNDS: u32 = 6;
 const LAST_CHECK: Duration = Duration::from_secs(2);
 
 const CHECKING: &str = "checking the commits of handlers";
-/// The `kind` of the row in `outbox_incident` that has the address of the database.
-const ADDRESS_ROW: &str = "address";
 const KIND: IncidentKind = IncidentKind::LostCommits;
 
 /// The commits that wait for a check, each with the beginning of its period.
@@ -192,19 +191,18 @@ impl CommitCheckTask {
 
     /// Stores the address of the database, and returns whether it had another one.
     async fn has_moved(&self) -> Result<bool, Error> {
-        let (service, store) = (&self.context.service, self.context.store());
-        let rows = store
-            .read_incidents(&mut *service.connection().await?)
+        let service = &self.context.service;
+        let marks = service
+            .store
+            .read_marks(&mut *service.connection().await?)
             .await;
-        let mut rows = rows.map_err(Error::database(CHECKING))?.into_iter();
-        let before = rows
-            .find(|row| row.kind == ADDRESS_ROW)
-            .map(|row| row.last_seen);
+        let marks = marks.map_err(Error::database(CHECKING))?;
+        let before = marks.get(IncidentMark::Address);
         let (address, _) = service.location();
-        if before.as_ref() == Some(&address) {
+        if before == Some(address.as_str()) {
             return Ok(false);
         }
-        service.store_last_seen_of(ADDRESS_ROW, &address).await?;
+        service.store_mark(IncidentMark::Address, &address).await?;
         Ok(before.is_some())
     }
 

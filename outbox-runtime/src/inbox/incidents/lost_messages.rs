@@ -48,8 +48,8 @@ impl LostMessages {
         }
         let lost: Vec<_> = lost.iter().map(describe).collect();
         let reason = format!(
-            "the broker removed messages before this service read them: {}; if the outbox of their service still \
-             has them, publish them again with `outbox republish`",
+            "the broker removed messages before this service read them: {}; publish them again with \
+             `outbox republish`, if the outbox of their service still has them",
             lost.join(", ")
         );
         self.health.alarm(LOST, reason);

@@ -68,8 +68,7 @@ impl ReplayCheck {
             return Ok(false);
         };
         let (connection, store) = (transaction.connection(), self.context.store());
-        let row = replay.row();
-        let state = store.replay_state(connection, consumer, &metadata.event_type, &row);
+        let state = store.replay_state(connection, consumer, &metadata.event_type, replay.0);
         let (removed_until, decision) = Box::pin(state).await.map_err(Error::database(CHECKING))?;
         if removed_until.is_none_or(|until| until.saturating_add(CLOCK_SKEW) < published_at) {
             return Ok(false);

@@ -10,7 +10,8 @@ use super::replay_check::ReplayCheck;
 use super::replay_tracker::ReplayTracker;
 use crate::coordination::incidents::Replay;
 use crate::inbox::context::Context;
-use crate::store::{Error, IncidentRow};
+use crate::store::Error;
+use crate::store::marks::{IncidentMark, IncidentMarks};
 use crate::task::Task;
 
 /// The shortest interval at which the progress is stored.
@@ -73,14 +74,17 @@ impl ReplayTask {
         if changes.is_empty() {
             return Ok(());
         }
-        let rows = changes.iter().filter_map(|(row, progress)| {
-            Some((row.to_string(), serde_json::to_string(progress).ok()?))
+        let marks = changes.iter().filter_map(|(key, progress)| {
+            Some((
+                IncidentMark::Stream(key),
+                serde_json::to_string(progress).ok()?,
+            ))
         });
-        let rows: Vec<_> = rows.collect();
+        let marks: Vec<_> = marks.collect();
         let mut writing = self.context.service.write_connection().await?;
         self.context
             .store()
-            .store_all_seen(writing.connection(), &rows)
+            .store_marks(writing.connection(), marks)
             .await
             .map_err(Error::database(TRACKING))?;
         writing.finish().await?;
@@ -95,12 +99,12 @@ impl ReplayTask {
             return Ok(());
         }
         let mut connection = self.context.service.connection().await?;
-        let rows = self.context.store().read_incidents(&mut *connection).await;
+        let marks = self.context.store().read_marks(&mut *connection).await;
         drop(connection);
-        let rows = rows.map_err(Error::database(TRACKING))?;
-        self.tracker.load(&rows);
+        let marks = marks.map_err(Error::database(TRACKING))?;
+        self.tracker.load(&marks);
         for id in &refused {
-            self.requeue_if_decided(Replay(id), &rows).await?;
+            self.requeue_if_decided(Replay(id), &marks).await?;
         }
         self.check.forget_parked();
         Ok(())
@@ -110,10 +114,9 @@ impl ReplayTask {
     async fn requeue_if_decided(
         &self,
         replay: Replay<'_>,
-        rows: &[IncidentRow],
+        marks: &IncidentMarks,
     ) -> Result<(), Error> {
-        let decision = replay.row();
-        if rows.iter().all(|row| row.kind != decision) {
+        if marks.get(IncidentMark::Replay(replay.0)).is_none() {
             return Ok(());
         }
         let mut writing = self.context.service.write_connection().await?;

@@ -18,10 +18,8 @@ use crate::clock::Clock;
 use crate::coordination::incidents::Replay;
 use crate::domain::{Metadata, REPLAY_HEADER};
 use crate::lock::lock;
-use crate::store::IncidentRow;
+use crate::store::marks::{IncidentMarks, stream_key, stream_name};
 
-/// Begins the `kind` of the rows in `outbox_incident` that have the progress of a stream.
-const ROW: &str = "stream ";
 /// A stream that is rewound within this time after the last replayed message joins that replay.
 const SAME_REPLAY: Duration = Duration::from_secs(10 * 60);
 
@@ -31,20 +29,14 @@ pub(super) fn replay_of(metadata: &Metadata) -> Option<(Replay<'_>, i64)> {
     Some((Replay(id), published_at.parse().ok()?))
 }
 
-/// Whether the inbox has received messages from a broker that stores them.
-pub(crate) fn has_progress(rows: &[IncidentRow]) -> bool {
-    rows.iter().any(|row| row.kind.starts_with(ROW))
-}
-
 /// The streams of a partition, each with the offset up to which this inbox has acknowledged it.
 pub(super) fn stored_offsets(
-    rows: &[IncidentRow],
+    marks: &IncidentMarks,
     partition: Option<u16>,
 ) -> impl Iterator<Item = (&str, u64)> {
-    let suffix = partition.map(|it| format!("/{it}")).unwrap_or_default();
-    rows.iter().filter_map(move |row| {
-        let stream = row.kind.strip_prefix(ROW)?.strip_suffix(&suffix)?;
-        let stored: StoredProgress = serde_json::from_str(&row.last_seen).ok()?;
+    marks.streams().filter_map(move |(key, progress)| {
+        let stream = stream_name(key, partition)?;
+        let stored: StoredProgress = serde_json::from_str(progress).ok()?;
         Some((stream, stored.acknowledged?.offset?))
     })
 }
@@ -59,7 +51,7 @@ pub(crate) struct ReplayTracker {
 
 #[derive(Default)]
 struct State {
-    /// By the `kind` of their rows.
+    /// By their [`stream_key`].
     streams: HashMap<Arc<str>, Stream>,
     deliveries: u64,
     /// The replay of the last replayed message, and when that arrived.
@@ -94,15 +86,12 @@ impl ReplayTracker {
             offset: position.and_then(|position| position.offset),
             time: i64::try_from(published_at.unix_timestamp_nanos() / 1_000).unwrap_or(i64::MAX),
         };
-        let name = position.map_or("*", |position| position.stream.as_str());
-        let row: Arc<str> = match partition {
-            Some(partition) => format!("{ROW}{name}/{partition}").into(),
-            None => format!("{ROW}{name}").into(),
-        };
+        let name = position.map(|position| position.stream.as_str());
+        let key: Arc<str> = stream_key(name, partition).into();
         if !self.is_loaded() {
             self.loaded.cancelled().await;
         }
-        let (number, replay) = lock(&self.state).receive(&row, mark);
+        let (number, replay) = lock(&self.state).receive(&key, mark);
         if let Some(replay) = replay {
             let value = format!("{replay} {}", mark.time / 1_000);
             let headers = &mut delivery.message.metadata.headers;
@@ -110,7 +99,7 @@ impl ReplayTracker {
         }
         let pending = PendingDelivery {
             state: Arc::clone(&self.state),
-            row,
+            key,
             number,
             is_acknowledged: false,
         };
@@ -126,13 +115,13 @@ impl ReplayTracker {
     }
 
     /// Adopts the stored progress of the streams that this instance is not reading.
-    pub(super) fn load(&self, rows: &[IncidentRow]) {
+    pub(super) fn load(&self, marks: &IncidentMarks) {
         let mut state = lock(&self.state);
-        for row in rows.iter().filter(|row| row.kind.starts_with(ROW)) {
-            let Ok(stored) = serde_json::from_str::<StoredProgress>(&row.last_seen) else {
+        for (key, progress) in marks.streams() {
+            let Ok(stored) = serde_json::from_str::<StoredProgress>(progress) else {
                 continue;
             };
-            let stream = state.streams.entry(row.kind.as_str().into()).or_default();
+            let stream = state.streams.entry(key.into()).or_default();
             if !stream.progress.has_pending() && stream.progress.stored() == stream.stored {
                 if stored != stream.stored {
                     stream.progress = StreamProgress::new(stored.clone());
@@ -143,12 +132,12 @@ impl ReplayTracker {
         self.loaded.cancel();
     }
 
-    /// The rows that differ from the database, each with its progress.
+    /// The streams that differ from the database, each with its progress.
     pub(super) fn changes(&self) -> Vec<(Arc<str>, StoredProgress)> {
         let state = lock(&self.state);
-        let changes = state.streams.iter().filter_map(|(row, stream)| {
+        let changes = state.streams.iter().filter_map(|(key, stream)| {
             let progress = stream.progress.stored();
-            (progress != stream.stored).then(|| (Arc::clone(row), progress))
+            (progress != stream.stored).then(|| (Arc::clone(key), progress))
         });
         changes.collect()
     }
@@ -163,8 +152,8 @@ impl ReplayTracker {
     /// Records that the database has these [`changes`](Self::changes).
     pub(super) fn confirm(&self, changes: Vec<(Arc<str>, StoredProgress)>) {
         let mut state = lock(&self.state);
-        for (row, progress) in changes {
-            state.streams.entry(row).or_default().stored = progress;
+        for (key, progress) in changes {
+            state.streams.entry(key).or_default().stored = progress;
         }
     }
 
@@ -176,7 +165,7 @@ impl ReplayTracker {
 
 impl State {
     /// Returns the number of the delivery, and its replay.
-    fn receive(&mut self, row: &Arc<str>, mark: Mark) -> (u64, Option<String>) {
+    fn receive(&mut self, key: &Arc<str>, mark: Mark) -> (u64, Option<String>) {
         self.deliveries += 1;
         let now = Instant::now();
         // One decision covers all streams of a replay, including those that the broker reaches later.
@@ -184,7 +173,7 @@ impl State {
             Some((id, at)) if now - *at < SAME_REPLAY && last != Some(id) => id.clone(),
             _ => Clock::system().new_id().simple().to_string(),
         };
-        let stream = self.streams.entry(Arc::clone(row)).or_default();
+        let stream = self.streams.entry(Arc::clone(key)).or_default();
         let replay = stream.progress.receive(self.deliveries, mark, now, new_id);
         let replay = replay.map(str::to_owned);
         if let Some(id) = &replay {
@@ -197,14 +186,14 @@ impl State {
 /// Dropping it reports the end of a delivery to its stream.
 struct PendingDelivery {
     state: Arc<Mutex<State>>,
-    row: Arc<str>,
+    key: Arc<str>,
     number: u64,
     is_acknowledged: bool,
 }
 
 impl Drop for PendingDelivery {
     fn drop(&mut self) {
-        if let Some(stream) = lock(&self.state).streams.get_mut(&self.row) {
+        if let Some(stream) = lock(&self.state).streams.get_mut(&self.key) {
             match self.is_acknowledged {
                 true => stream.progress.acknowledge(self.number, Instant::now()),
                 false => stream.progress.forget(self.number),

@@ -5,12 +5,12 @@
 
 use std::time::Duration;
 
-use crate::coordination::incidents::Replay;
 use crate::domain::Metadata;
 use crate::handler::FailureKind;
 use crate::inbox::failure::{Failure, FailureCause};
 use crate::policy::backoff::Backoff;
 use crate::policy::retry::RetryPolicy;
+use crate::store::stored_texts::is_replay;
 use crate::store::{ParkedFailure, TakenMessage, own_lane};
 
 /// The failed attempts of one consumer with a delivered message.
@@ -90,7 +90,7 @@ pub(super) fn needs_own_lane(
 ) -> bool {
     let is_blocking = metadata.republished_for().is_none() && policy.waits_behind_dead();
     // The messages of a replay keep their order until the operator's decision.
-    let is_blocking = is_blocking || Replay::is_cause(&parked.cause);
+    let is_blocking = is_blocking || is_replay(&parked.cause);
     parked.retry_after.is_none() && !is_blocking
 }
 

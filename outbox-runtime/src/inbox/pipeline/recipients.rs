@@ -13,7 +13,8 @@ use crate::inbox::handlers::Handler;
 use crate::inbox::options::OnUnhandled;
 use crate::inbox::parking::dead;
 use crate::lock::lock;
-use crate::store::{ParkedFailure, UNDECODABLE};
+use crate::store::ParkedFailure;
+use crate::store::stored_texts::UNDECODABLE;
 
 /// For whom a message must be handled or parked before it is acknowledged.
 pub(super) enum Recipient {

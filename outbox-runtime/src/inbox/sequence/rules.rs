@@ -8,6 +8,7 @@ use crate::domain::{Message, has_no_values};
 use crate::handler::{SequenceRule, StreamNumber};
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
+use crate::store::stored_texts::early_cause;
 use crate::store::{NumberedMessage, StreamRow, millis_of_time};
 
 const NO_SEQUENCE: &str = "the message has no aggregate with a sequence from 1, so its order is unknown; add a counter \
@@ -107,11 +108,12 @@ impl Obstacle {
                 "number {number} is late, because its stream is at {last}; discard the message, or move the stream with \
                  `outbox sequences set` and requeue it"
             ),
-            Self::Early { last } => format!(
-                "number {number} is early, because its stream waits for {}; `outbox sequences list --waiting` shows the \
-                 stream; republish or requeue the missing message, or pass it with `outbox sequences set`",
-                last.saturating_add(1)
-            ),
+            Self::Early { last } => { let explanation = format!(
+                    "because its stream waits for {}; `outbox sequences list --waiting` shows the stream; republish or \
+                     requeue the missing message, or pass it with `outbox sequences set`",
+                    last.saturating_add(1)
+                );
+early_cause(number, &explanation) }
             Self::Restarted { last } => format!(
                 "sequence {number} occurred after sequence {last} of its aggregate, so the id was used again or the \
                  producer's database was restored; move the stream back with `outbox sequences set`, and requeue the \

@@ -14,11 +14,9 @@ use crate::broker::Subscription;
 use crate::broker::group::{GroupInspector, GroupReader, InboxLabel};
 use crate::error::error_text;
 use crate::inbox::context::Context;
-use crate::inbox::incidents::has_progress;
 use crate::store::Error;
+use crate::store::marks::IncidentMark;
 
-/// Begins the `kind` of the rows in `outbox_incident` that have the time since which the inbox reads at a broker.
-const ROW: &str = "reader ";
 /// An inbox that was refused for this time takes the group only after it was idle for as long. So it takes nothing
 /// while the owner restarts.
 const RESTART: Duration = Duration::from_secs(60);
@@ -153,11 +151,12 @@ impl GroupOwnership {
     ) -> Result<GroupAccess, OwnershipError> {
         let (service, group) = (&self.context.service, &subscription.group);
         let failed = |error| OwnershipError::Database(Arc::new(error));
-        let row = format!("{ROW}{}", broker.address());
+        let address = broker.address();
+        let mark = IncidentMark::Reader(&address);
         let (label, is_new) = match state.label {
             Some(label) => (label, false),
             None => service
-                .unless_lost(CLAIMING, self.read_label(&row))
+                .unless_lost(CLAIMING, self.read_label(mark))
                 .await
                 .map_err(failed)?,
         };
@@ -171,7 +170,7 @@ impl GroupOwnership {
         }
         if state.label.is_none() {
             let since = label.since.to_string();
-            let stored = service.store_last_seen_of(&row, &since);
+            let stored = service.store_mark(mark, &since);
             match service.unless_lost(CLAIMING, stored).await {
                 Err(error) if error.is_transient() => return Err(failed(error)),
                 // A role that can't write incidents can still handle messages.
@@ -196,20 +195,18 @@ impl GroupOwnership {
     }
 
     /// Also returns whether the inbox has never read at this broker.
-    async fn read_label(&self, row: &str) -> Result<(InboxLabel, bool), Error> {
+    async fn read_label(&self, mark: IncidentMark<'_>) -> Result<(InboxLabel, bool), Error> {
         let (mut connection, store) = (
             self.context.service.connection().await?,
             self.context.store(),
         );
         let times = store.inbox_times(&mut *connection).await;
         let (registered_at, now) = times.map_err(Error::database(CLAIMING))?;
-        let rows = store.read_incidents(&mut *connection).await;
-        let rows = rows.map_err(Error::database(CLAIMING))?;
+        let marks = store.read_marks(&mut *connection).await;
+        let marks = marks.map_err(Error::database(CLAIMING))?;
         let id = registered_at.unsigned_abs();
-        let stored = rows.iter().find(|it| it.kind == row);
-        let is_of_older_release =
-            has_progress(&rows) && !rows.iter().any(|it| it.kind.starts_with(ROW));
-        let known = stored.and_then(|it| it.last_seen.parse().ok());
+        let is_of_older_release = marks.has_stream() && !marks.has_reader();
+        let known = marks.get(mark).and_then(|since| since.parse().ok());
         let known = known.or(is_of_older_release.then_some(id / 1_000));
         let since = known.unwrap_or(now.unsigned_abs() / 1_000);
         Ok((InboxLabel { since, id }, known.is_none()))

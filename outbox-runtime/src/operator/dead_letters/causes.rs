@@ -52,7 +52,7 @@ pub struct Cause {
 impl Cause {
     /// Whether its messages were no valid events when they arrived. They can only be discarded.
     pub fn is_of_invalid_messages(&self) -> bool {
-        crate::store::is_cause_of_invalid(self.consumer.as_deref(), &self.example)
+        crate::store::stored_texts::is_invalid_message(self.consumer.as_deref(), &self.example)
     }
 }
 

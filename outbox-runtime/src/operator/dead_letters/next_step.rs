@@ -1,7 +1,4 @@
-use crate::store::{
-    INVALID_ROW, OpenCall, ParkedId, ParkedMessage, ParkedState, UNDECODABLE_ANSWER,
-    is_cause_of_invalid,
-};
+use crate::store::{OpenCall, ParkedId, ParkedMessage, ParkedState, stored_texts};
 
 /// What an operator should do about a parked message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -33,12 +30,11 @@ impl NextStep {
     pub(super) fn of_dead(consumer: Option<&str>, cause: &str, call: Option<OpenCall>) -> Self {
         match call {
             Some(OpenCall::Unknown(id)) => Self::SettleCall(id),
-            Some(OpenCall::Settled(id)) if cause.contains(UNDECODABLE_ANSWER) => {
+            Some(OpenCall::Settled(id)) if stored_texts::is_undecodable_answer(cause) => {
                 Self::ReplaceAnswer(id)
             }
-            _ if is_cause_of_invalid(consumer, cause) => Self::ResendAndDiscard,
-            // Older releases have stored a text before it.
-            _ if consumer.is_none() && cause.contains(INVALID_ROW) => Self::FixRowOrDiscard,
+            _ if stored_texts::is_invalid_message(consumer, cause) => Self::ResendAndDiscard,
+            _ if stored_texts::is_invalid_row(consumer, cause) => Self::FixRowOrDiscard,
             _ => Self::Requeue,
         }
     }

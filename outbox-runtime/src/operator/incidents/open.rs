@@ -6,6 +6,7 @@ use time::OffsetDateTime;
 use crate::coordination::incidents::{IncidentKind, log_check, replay};
 use crate::operator::inspect::text::option;
 use crate::service::Service;
+use crate::store::stored_texts::REPLAY_DETAIL;
 use crate::store::{BrokerKind, Session, from_millis};
 
 /// An open incident. [`Incidents`](super::Incidents) has an example.
@@ -101,7 +102,7 @@ impl Service {
             incident: Incident {
                 kind: IncidentKind::Replay,
                 detected_at: since.map(|millis| OffsetDateTime::UNIX_EPOCH + from_millis(millis)),
-                detail: replay::DETAIL.to_owned(),
+                detail: REPLAY_DETAIL.to_owned(),
             },
             messages: held.iter().map(|row| row.1.unsigned_abs()).sum(),
             ids: held.into_iter().map(|row| row.0).collect(),

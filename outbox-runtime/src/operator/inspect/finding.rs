@@ -1,10 +1,6 @@
 use serde::Serialize;
 
-use crate::coordination::incidents::RELAY_STOPPED;
-
-/// The words with which a remedy begins after a semicolon.
-const IMPERATIVES: &str = "add change check clear create deploy enable end fix give grant increase install list make \
-                           raise reduce remove restart run set start turn upgrade use ALTER CREATE GRANT SELECT";
+use crate::store::stored_texts;
 
 /// A problem with its remedy.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -41,20 +37,14 @@ impl Finding {
 
     /// Creates the finding for a reason in the health of `processes`. The reason can end with its remedy.
     pub(super) fn of_health(reason: &str, processes: &str) -> Self {
-        let with_remedy = reason.match_indices("; ").find_map(|(at, _)| {
-            let (problem, remedy) = (reason.get(..at)?, reason.get(at + 2..)?);
-            let word = remedy.split(' ').next()?;
-            let is_remedy = IMPERATIVES.split(' ').any(|verb| verb == word);
-            is_remedy.then(|| {
-                (
-                    format!("{problem} (reported by {processes})"),
-                    remedy.to_owned(),
-                )
-            })
-        });
-        let (problem, remedy) = with_remedy
-            .unwrap_or_else(|| (reason.to_owned(), format!("read the log of {processes}")));
-        match reason.contains(RELAY_STOPPED) {
+        let (problem, remedy) = match stored_texts::split_remedy(reason) {
+            Some((problem, remedy)) => (
+                format!("{problem} (reported by {processes})"),
+                remedy.to_owned(),
+            ),
+            None => (reason.to_owned(), format!("read the log of {processes}")),
+        };
+        match stored_texts::is_relay_stopped(reason) {
             true => Self::critical("relay_stopped", problem, remedy),
             false => Self::warning("degraded", problem, remedy),
         }

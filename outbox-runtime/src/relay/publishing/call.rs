@@ -18,6 +18,7 @@ use crate::broker::{IN_RELAY, PublishError, Publisher};
 use crate::domain::Message;
 use crate::error::error_text;
 use crate::fault::{self, Point};
+use crate::store::stored_texts::INVALID_ROW;
 use crate::telemetry::metrics::{BATCHES, Metrics, PUBLISH_DELAY};
 
 /// The result of a call for the messages of one lane.
@@ -206,7 +207,7 @@ fn results_by_lane(
             {
                 let text = match unreadable.too_large {
                     Some(_) => unreadable.reason.to_string(),
-                    None => format!("{}: {}", crate::store::INVALID_ROW, unreadable.reason),
+                    None => format!("{}: {}", INVALID_ROW, unreadable.reason),
                 };
                 published.error = Some(PublishError::permanent(text));
             }

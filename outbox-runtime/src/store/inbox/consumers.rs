@@ -5,7 +5,7 @@ use time::OffsetDateTime;
 
 use crate::store::driver::millis::from_millis;
 use crate::store::driver::row::{FromRow, RowReader};
-use crate::store::log::subscribers::GROUP_ROW;
+use crate::store::marks::ConsumerMark;
 use crate::store::{ConsumerNames, PauseRow, Session, SqlResult, Store, Value};
 
 /// Interval at which instances record that their handlers exist.
@@ -14,14 +14,6 @@ pub(crate) const SEEN_INTERVAL: Duration = Duration::from_secs(60 * 60);
 pub(crate) const MAX_UNSEEN: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 /// An instance ends the handlers of others only after this time, so that after a long downtime all programs can start.
 pub(crate) const MIN_UPTIME: Duration = Duration::from_secs(60 * 60);
-
-/// A row of `inbox_consumer` whose event type starts with this text has a new name of its consumer. It is stored as an
-/// ended handler, which all releases ignore.
-const NAME_ROW: &str = "@name:";
-
-/// A row of `inbox_consumer` with this event type marks a consumer that has not caught up with the history. It is stored
-/// as an ended handler, too.
-const HISTORY_ROW: &str = "@history";
 
 /// Identifies a handler in the list of consumers.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -149,7 +141,7 @@ impl Store {
         stored: &str,
         name: &str,
     ) -> SqlResult<()> {
-        let event_type = format!("{NAME_ROW}{name}");
+        let event_type = ConsumerMark::Name(name).to_string();
         let query = self
             .sql
             .consumers_rename
@@ -165,8 +157,9 @@ impl Store {
         connection: &mut dyn Session,
         consumer: &str,
     ) -> SqlResult<()> {
+        let mark = ConsumerMark::History.to_string();
         let query = self.sql.history_begin.query().bind(consumer);
-        query.bind(HISTORY_ROW).run(connection).await
+        query.bind(&mark).run(connection).await
     }
 
     /// Removes that mark. Returns whether the consumer had it.
@@ -176,8 +169,9 @@ impl Store {
         consumer: &str,
     ) -> SqlResult<bool> {
         self.change_list(connection).await?;
+        let mark = ConsumerMark::History.to_string();
         let query = self.sql.history_end.query().bind(consumer);
-        Ok(query.bind(HISTORY_ROW).count_changes(connection).await? > 0)
+        Ok(query.bind(&mark).count_changes(connection).await? > 0)
     }
 
     /// Ends handlers that no running instance has and that were not seen for this time: those of one consumer, or of all
@@ -243,24 +237,30 @@ impl FromRow for ListRow {
 
 fn into_list(rows: Vec<ListRow>) -> ConsumerList {
     let mut list = rows.first().map(|row| row.list.clone()).unwrap_or_default();
-    let is_name = |row: &RegisteredHandler| row.key.event_type.starts_with(NAME_ROW);
     let mut names = Vec::new();
     for row in rows {
         let Some(handler) = row.handler else { continue };
-        match PauseRow::of(&handler, handler.registered_at) {
-            Some(pause) => list.pauses.push(pause),
-            None if handler.key.event_type == HISTORY_ROW => {
-                list.histories.push(handler.key.consumer)
+        match ConsumerMark::parse(&handler.key) {
+            Some(ConsumerMark::Pause { operator, reason }) if handler.is_ended => {
+                list.pauses.push(PauseRow {
+                    id: handler.id,
+                    consumer: handler.key.consumer.clone(),
+                    since: handler.registered_at,
+                    operator: operator.to_owned(),
+                    reason: reason.to_owned(),
+                })
             }
-            None if is_name(&handler) => names.push(handler),
-            None if handler.key.consumer.starts_with(GROUP_ROW) => {}
-            None => list.handlers.push(handler),
+            Some(ConsumerMark::History) => list.histories.push(handler.key.consumer),
+            Some(ConsumerMark::Name(name)) => {
+                names.push((handler.unseen_for, name.to_owned(), handler.key.consumer))
+            }
+            Some(ConsumerMark::Group(_)) => {}
+            Some(ConsumerMark::Pause { .. }) | None => list.handlers.push(handler),
         }
     }
-    names.sort_by_key(|row| Reverse(row.unseen_for));
-    for RegisteredHandler { key, .. } in &names {
-        let name = key.event_type.strip_prefix(NAME_ROW).unwrap_or_default();
-        list.names.rename(&key.consumer, name);
+    names.sort_by_key(|(unseen_for, ..)| Reverse(*unseen_for));
+    for (_, name, consumer) in &names {
+        list.names.rename(consumer, name);
     }
     list
 }

@@ -2,11 +2,8 @@
 
 use time::OffsetDateTime;
 
-use crate::store::{NoteRow, RegisteredHandler, Session, SqlResult, Store, own_lane};
-
-/// A row of `inbox_consumer` whose event type starts with this text pauses its consumer. The operator, a tab and the
-/// reason follow. It is stored as an ended handler, which older releases ignore. `consumers_end.sql` has this text too.
-const PAUSE_ROW: &str = "@pause:";
+use crate::store::marks::ConsumerMark;
+use crate::store::{NoteRow, Session, SqlResult, Store, own_lane};
 
 /// Among the handlers in a lease, it marks a release that follows pauses. No row has this id.
 pub(crate) const FOLLOWS_PAUSES: i64 = 0;
@@ -29,22 +26,6 @@ pub struct PauseRow {
 /// An instance with a consumer: its process, whether its release follows pauses, and whether it has confirmed one.
 pub(crate) type PauseInstance = (String, bool, bool);
 
-impl PauseRow {
-    /// Returns `None` if the row is not a pause.
-    pub(in crate::store) fn of(row: &RegisteredHandler, since: OffsetDateTime) -> Option<Self> {
-        let note = row.key.event_type.strip_prefix(PAUSE_ROW);
-        let note = note.filter(|_| row.is_ended)?;
-        let (operator, reason) = note.split_once('\t').unwrap_or((note, ""));
-        Some(Self {
-            id: row.id,
-            consumer: row.key.consumer.clone(),
-            since,
-            operator: operator.to_owned(),
-            reason: reason.to_owned(),
-        })
-    }
-}
-
 /// Pauses. A transaction that adds or ends one begins with [`change_list`](Self::change_list).
 impl Store {
     /// Locks the list of consumers, and gives it the next number, so that all instances read it again.
@@ -59,7 +40,8 @@ impl Store {
         consumer: &str,
         note: NoteRow<'_>,
     ) -> SqlResult<()> {
-        let event_type = format!("{PAUSE_ROW}{}\t{}", note.operator, note.reason);
+        let (operator, reason) = (note.operator, note.reason);
+        let event_type = ConsumerMark::Pause { operator, reason }.to_string();
         let query = self.sql.pause_add.query().bind(consumer).bind(&event_type);
         query.run(connection).await
     }

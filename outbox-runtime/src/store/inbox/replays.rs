@@ -1,3 +1,4 @@
+use crate::store::marks::IncidentMark;
 use crate::store::{CauseId, Session, SqlResult, Store, Value};
 
 /// A replay whose messages wait: its id, their number, and since when, in Unix milliseconds.
@@ -19,21 +20,23 @@ impl Store {
         query.run(connection).await
     }
 
-    /// Returns until when retention may have removed keys of a handler, in Unix milliseconds, and `last_seen` of `kind`.
+    /// Returns until when retention may have removed keys of a handler, in Unix milliseconds, and the operator's
+    /// decision about the replay.
     pub(crate) async fn replay_state(
         &self,
         connection: &mut dyn Session,
         consumer: &str,
         event_type: &str,
-        kind: &str,
+        replay: &str,
     ) -> SqlResult<(Option<i64>, Option<String>)> {
+        let kind = IncidentMark::Replay(replay).to_string();
         let query = self
             .sql
             .replay_state
             .query()
             .bind(consumer)
             .bind(event_type)
-            .bind(kind);
+            .bind(&kind);
         query.one(connection).await
     }
 

@@ -10,10 +10,6 @@ use crate::store::driver::millis::from_millis;
 use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::{Session, SqlResult, Store, Value};
 
-/// A row of `inbox_consumer` whose consumer starts with this text is an event type of another service's group. It is
-/// stored as an ended handler, which older releases ignore. `subscribers_*.sql` have this text too.
-pub(in crate::store) const GROUP_ROW: &str = "@group:";
-
 /// An event type that a group wants.
 #[derive(Debug, Clone)]
 pub(crate) struct SubscriberRow {

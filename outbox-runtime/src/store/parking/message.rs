@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
 use crate::domain::MessageId;
-use crate::store::CauseId;
+use crate::store::{CauseId, stored_texts};
 
 /// The id of a parked message.
 ///
@@ -172,27 +172,12 @@ pub(crate) enum OpenCall {
     Settled(i64),
 }
 
-/// The beginning of the cause of an invalid row of the outbox.
-pub(crate) const INVALID_ROW: &str = "the row is not a valid message";
-
-/// The cause if a handler can't read the answer of its external call.
-pub(crate) const UNDECODABLE_ANSWER: &str = "can't decode the stored answer";
-
-/// The beginning of the cause of an invalid message.
-pub(crate) const UNDECODABLE: &str = "the message could not be decoded";
-
 impl ParkedMessage {
     /// Whether it was no valid event when it arrived. It can only be discarded.
     pub fn is_invalid(&self) -> bool {
         let cause = self.last_cause.as_deref().unwrap_or_default();
-        is_cause_of_invalid(self.consumer.as_deref(), cause)
+        stored_texts::is_invalid_message(self.consumer.as_deref(), cause)
     }
-}
-
-pub(crate) fn is_cause_of_invalid(consumer: Option<&str>, cause: &str) -> bool {
-    // The second is the text of format 1.
-    let beginnings = [UNDECODABLE, "it is no message that can be read"];
-    consumer == Some("") && beginnings.iter().any(|text| cause.starts_with(text))
 }
 
 /// All stored data of a parked or discarded message.

@@ -1,3 +1,4 @@
+mod brokers;
 #[cfg(feature = "recurring")]
 mod recurring;
 mod retention;
@@ -16,7 +17,7 @@ use super::running::{APP, RunningApp};
 use super::signal::shutdown_signal;
 #[cfg(feature = "metrics")]
 use super::tasks::sampling;
-use crate::broker::{Broker, InProcessBroker, Publisher, StartingApp, Subscriber};
+use crate::broker::{Broker, Publisher, StartingApp, Subscriber};
 use crate::domain::Aggregate;
 use crate::handler::{HandlerRegistration, States};
 use crate::health::HealthHandle;
@@ -148,10 +149,7 @@ impl<DB: Backend> App<DB> {
     /// Sets the broker from which the consumers receive messages.
     #[must_use]
     pub fn subscriber(mut self, subscriber: impl Subscriber + 'static) -> Self {
-        self.setup.starting = subscriber
-            .__group_storage()
-            .in_process()
-            .map(InProcessBroker::expect_app);
+        self.setup.starting = brokers::expect_app(&subscriber);
         self.setup.subscriber = Some(Arc::new(subscriber));
         self
     }

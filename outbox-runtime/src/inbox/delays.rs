@@ -12,8 +12,8 @@ use tracing::debug;
 
 use super::context::Context;
 use super::pipeline::Pipeline;
+use super::source::Source;
 use super::subscription::SubscriptionLag;
-use crate::broker::Subscriber;
 use crate::clock::Clock;
 use crate::error::error_text;
 use crate::store::{DELAYS_MIGRATION, Error};
@@ -37,7 +37,7 @@ pub(super) struct DelayTask {
     pipeline: Arc<Pipeline>,
     lag: SubscriptionLag,
     /// Whether the backlog of a slow consumer waits in the outbox.
-    is_in_process: bool,
+    has_backlog_in_outbox: bool,
     /// The consumers whose stored delay at the broker may be above 0.
     late: Vec<String>,
     parked_sampled_at: Instant,
@@ -48,13 +48,13 @@ impl DelayTask {
         context: &Arc<Context>,
         pipeline: &Arc<Pipeline>,
         lag: &SubscriptionLag,
-        broker: &dyn Subscriber,
+        source: &Source,
     ) -> Self {
         Self {
             context: Arc::clone(context),
             pipeline: Arc::clone(pipeline),
             lag: lag.clone(),
-            is_in_process: broker.__group_storage().in_process().is_some(),
+            has_backlog_in_outbox: source.has_backlog_in_outbox(),
             late: Vec::new(),
             parked_sampled_at: Instant::now(),
         }
@@ -74,7 +74,7 @@ impl DelayTask {
             self.context.consumers(),
         );
         for arrival in self.pipeline.arrivals() {
-            let published_at = arrival.published_at.filter(|_| !self.is_in_process);
+            let published_at = arrival.published_at.filter(|_| !self.has_backlog_in_outbox);
             let since = published_at.or(arrival.occurred_at).unwrap_or(now);
             for consumer in consumers.of(&arrival.event_type) {
                 add(consumer, (now - since).try_into().unwrap_or_default());

@@ -19,10 +19,10 @@ use super::incidents::{AckCheck, CommitCheckTask, ReplayTask};
 use super::pipeline::Pipeline;
 use super::retry::{ParkedCountTask, RetryTask};
 use super::sagas::{SagaBacklog, SagaCountTask, SagaTask};
+use super::source::Source;
 use super::subscription::{
     InstanceLease, ListCheckTask, OwnedPartition, Registration, SubscriptionLag, Subscriptions,
 };
-use crate::broker::Subscriber;
 use crate::store::ConsumerList;
 use crate::task::Runner;
 
@@ -44,7 +44,7 @@ impl Engine {
     /// Builds the parts from the bottom up, and spawns the background tasks.
     pub(super) fn start(
         context: Context,
-        subscriber: &Arc<dyn Subscriber>,
+        source: &Source,
         lag: &SubscriptionLag,
         list: &ConsumerList,
     ) -> Self {
@@ -56,16 +56,19 @@ impl Engine {
             context.stop.clone(),
             backoff,
         );
-        let admission = Admission::new(&context, list.has_leases, subscriber.has_delivery_limit());
+        let admission = Admission::new(
+            &context,
+            list.has_leases,
+            source.subscriber.has_delivery_limit(),
+        );
         let attempts = Arc::new(Attempts::new(&context, admission));
         let pipeline = Arc::new(Pipeline::new(&attempts, &tasks));
         let replays = ReplayTask::new(&context, &attempts.replays);
         let commits = Arc::clone(&attempts.parking.commits);
         let acks = Arc::new(AckCheck::new(&context));
-        let commit_check =
-            CommitCheckTask::new(&context, commits, subscriber, &acks, &replays.tracker);
+        let commit_check = CommitCheckTask::new(&context, commits, source, &acks, &replays.tracker);
         let subscriptions =
-            Subscriptions::new(&context, subscriber, &pipeline, &replays.tracker, acks, lag);
+            Subscriptions::new(&context, source, &pipeline, &replays.tracker, acks, lag);
         let (filter, count) = (
             subscriptions.filter.observe(),
             ParkedCountTask::new(&context),
@@ -75,10 +78,10 @@ impl Engine {
         tasks.start(ListCheckTask::new(&context));
         tasks.start(replays.clone());
         if !context.options.has_test_broker {
-            tasks.start(DelayTask::new(&context, &pipeline, lag, &**subscriber));
+            tasks.start(DelayTask::new(&context, &pipeline, lag, source));
         }
         if context.handlers.sagas().next().is_some() {
-            let backlog = SagaBacklog::new(&context, lag, &**subscriber);
+            let backlog = SagaBacklog::new(&context, lag, source);
             tasks.start(SagaTask::new(&context, backlog));
             tasks.start(SagaCountTask::new(&context));
         }
@@ -105,7 +108,7 @@ impl Engine {
         let tasks = self.tasks.clone();
         self.tasks
             .spawn(async move { tasks.run(&mut *commit_check).await });
-        let partitions = subscriptions.subscriber.leased_partitions();
+        let partitions = subscriptions.source.subscriber.leased_partitions();
         let all = partitions.map_or(0, NonZeroU16::get);
         let lease = InstanceLease::new(context, &subscriptions.lag, registration, all);
         match partitions {
@@ -156,10 +159,8 @@ impl Engine {
             pending().await
         };
         let result = self.shut_down(readers, lease.expires_at()).await;
-        if let Some(broker) = self.subscriptions.subscriber.__group_storage().database() {
-            // Otherwise, the next owners would get the last messages again.
-            let _ = timeout(CANCEL_TIMEOUT, broker.finish()).await;
-        }
+        // Otherwise, the next owners would get the last messages again.
+        let _ = timeout(CANCEL_TIMEOUT, self.subscriptions.source.finish()).await;
         lease.end().await;
         result
     }

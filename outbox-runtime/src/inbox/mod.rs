@@ -22,6 +22,7 @@
 //! | `incidents/` | notices that the database or the broker has lost something |
 //! | `limits/` | counts the messages, handlers and connections in use |
 //! | `handlers/` | the handlers of this program, and the consumers of all programs |
+//! | `source.rs` | answers all questions that depend on the kind of broker |
 //!
 //! To follow a message, read `pipeline/dispatch.rs` and `attempt/steps.rs`. To find out why one waits, read
 //! `admission/decision.rs`. Only `typed.rs` knows the type of the database.
@@ -45,6 +46,7 @@ mod handlers;
 mod incidents;
 mod keys;
 mod limits;
+mod observed_ack;
 mod options;
 mod parking;
 mod part;
@@ -54,6 +56,7 @@ mod retry;
 mod sagas;
 #[cfg(feature = "sequences")]
 mod sequence;
+mod source;
 mod subscription;
 mod ticks;
 mod typed;
@@ -67,6 +70,7 @@ pub use options::{ConsumerOptions, OnUnhandled};
 pub(crate) use part::ConsumerPart;
 #[cfg(feature = "sequences")]
 pub(crate) use sequence::check_sequence_table;
+pub(crate) use source::Source;
 pub(crate) use subscription::{Announcement, SUBSCRIPTION, read_consumer_list, register_program};
 pub(crate) use typed::TypedOutbox;
 

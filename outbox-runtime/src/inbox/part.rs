@@ -14,6 +14,7 @@ use super::handlers::{Handlers, KnownConsumers, Selection};
 use super::limits::Connections;
 use super::options::ConsumerOptions;
 use super::pause_gates::PauseGates;
+use super::source::Source;
 use super::subscription::{SubscriptionLag, announce, report_subscribed};
 use super::typed::TypedOutbox;
 use crate::broker::{DatabaseBroker, Subscriber};
@@ -29,7 +30,7 @@ const REGISTRATION: &str = "registration of the consumers";
 /// A [`Consumer`](super::Consumer) without the type of its database.
 pub(crate) struct ConsumerPart {
     pub(super) typed: Arc<dyn TypedOutbox>,
-    subscriber: Arc<dyn Subscriber>,
+    source: Source,
     pub(crate) states: Arc<States>,
     pub(crate) selection: Selection,
     /// Whether an app has already logged the warnings about the handlers.
@@ -48,7 +49,7 @@ impl ConsumerPart {
         typed.shared().unannounced.turn_off();
         Self {
             counters: Counters::new(typed.shared().metrics().clone()),
-            subscriber: DatabaseBroker::bind(subscriber, typed.shared()),
+            source: Source::new(DatabaseBroker::bind(subscriber, typed.shared())),
             typed,
             states: Arc::default(),
             selection: Box::new(|_| true),
@@ -95,11 +96,9 @@ impl ConsumerPart {
         let Some((handlers, list)) = self.register(&handlers, &stop).await? else {
             return Ok(());
         };
-        if let Some(broker) = self.subscriber.__group_storage().in_process() {
-            broker.add_inbox(group);
-        }
+        self.source.add_inbox(group);
         let context = self.context(handlers, &list, stop);
-        let engine = Engine::start(context, &self.subscriber, &self.lag, &list);
+        let engine = Engine::start(context, &self.source, &self.lag, &list);
         // The future is large.
         Box::pin(engine.run(&list)).await
     }
@@ -117,7 +116,7 @@ impl ConsumerPart {
                 service.store.check_migrations().await?;
                 #[cfg(feature = "sequences")]
                 super::sequence::check_sequence_table(service, handlers).await?;
-                announce(service, handlers, &*self.subscriber, &self.options).await
+                announce(service, handlers, &self.source, &self.options).await
             };
             let registered = service.unless_lost("registering the consumers", registered);
             let error = match stop.run_until_cancelled(registered).await {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use futures_util::future::BoxFuture;
 
 use super::Setup;
+use super::brokers::BrokerPair;
 use crate::app::checks;
 use crate::app::checks::unused::warn_about_unused;
 use crate::app::checks::{debezium, stored_values, tenants};
@@ -13,10 +14,10 @@ use crate::app::running::{AppParts, RunningApp};
 use crate::app::tasks::broker_check::CheckedBroker;
 #[cfg(feature = "metrics")]
 use crate::app::tasks::sampling::Sampler;
-use crate::broker::{DatabaseBroker, Publisher, Subscriber};
+use crate::broker::{DatabaseBroker, Publisher};
 use crate::error::error_text::NO_PREPARED_STATEMENTS;
 use crate::error::problem::Problem;
-use crate::inbox::{Announcement, ConsumerPart, Handlers, register_program};
+use crate::inbox::{Announcement, ConsumerPart, Handlers, Source, register_program};
 use crate::relay::RelayPart;
 use crate::retention::Retention;
 use crate::saga::startup::warn_about_sagas;
@@ -57,12 +58,9 @@ impl Setup {
         if !problems.is_empty() {
             return Err(AppError::Startup(problems));
         }
-        let is_on_database = self
-            .publisher
-            .as_ref()
-            .is_some_and(Publisher::__is_database);
-        if is_on_database && self.debezium_slot.is_none() {
-            self.start_on_database()
+        let pair = BrokerPair::new(self.publisher.as_deref(), self.subscriber.as_deref());
+        if pair.publishes_to_database && self.debezium_slot.is_none() {
+            self.start_on_database(&pair)
                 .await
                 .map_err(AppError::of_registration)?;
         }
@@ -71,14 +69,15 @@ impl Setup {
             // After all checks, because a program that can't start must not register its handlers. With a stricter
             // isolation level, two instances can conflict.
             let (service, options) = (&self.service, &self.consumer_options);
-            let registered =
-                retry(|| register_program(service, handlers, &**broker, options)).await;
+            let source = Source::new(Arc::clone(broker));
+            let registered = retry(|| register_program(service, handlers, &source, options)).await;
             *handlers = registered.map_err(AppError::of_registration)?;
             Announcement::wait(service, &handlers.group).await;
         }
         if !self.with_consumers {
-            self.announce().await;
+            self.announce(&pair).await;
         }
+        let serves_own_inbox = pair.serves_own_inbox;
         warn_about_unused();
         checks::warn_about_unknown_events(&self.service)
             .await
@@ -122,7 +121,7 @@ impl Setup {
             subscriber: self.subscriber.clone(),
             runs_consumers: group.is_some(),
         });
-        let (service, serves_own_inbox) = (self.service.clone(), !self.reads_other_broker());
+        let service = self.service.clone();
         let has_test_broker = self.consumer_options.has_test_broker;
         let consumer = self.subscriber.filter(|_| self.with_consumers).map(|from| {
             let mut consumer = ConsumerPart::new(self.typed, from);
@@ -165,52 +164,33 @@ impl Setup {
     }
 
     /// Adds the groups to the outbox, unless the service has another broker. Then the relay and the consumers wait.
-    async fn start_on_database(&self) -> Result<(), Error> {
+    async fn start_on_database(&self, pair: &BrokerPair<'_>) -> Result<(), Error> {
         let stored = self.service.stored_broker().await?;
         if self.with_relay && stored.is_some_and(BrokerKind::is_external) {
-            let storage = self.subscriber.as_ref().map(Subscriber::__group_storage);
-            if let Some(broker) = storage.and_then(|one| one.database()) {
+            if let Some(broker) = pair.database_subscriber {
                 broker.await_return_of(&self.service);
             }
             return Ok(());
         }
         self.service.warn_about_former_routing().await;
         if self.with_relay {
-            let with_own = !self.reads_other_broker();
-            retry(|| self.service.adopt_groups(with_own)).await?;
+            retry(|| self.service.adopt_groups(pair.serves_own_inbox)).await?;
         }
         Ok(())
     }
 
-    async fn announce(&self) {
+    async fn announce(&self, pair: &BrokerPair<'_>) {
         let group = self.consumer_options.group_of(self.service.name());
         let handlers = Announcement::new(|one| self.typed.supports(one) && (self.selection)(one));
         if handlers.is_empty() {
             return;
         }
-        let broker = self
-            .publisher
-            .as_ref()
-            .and_then(Publisher::__in_process_destination);
-        if let Some(broker) = broker.filter(|_| !self.reads_other_broker()) {
+        if let Some(broker) = pair.in_process_publisher.filter(|_| pair.serves_own_inbox) {
             broker.expect_elsewhere(group);
         }
         // A program with the aggregates of other services usually has their handlers too.
         let is_doubtful = self.has_default_selection && !self.unchecked_tables.is_empty();
         handlers.make(&self.service, group, is_doubtful).await;
-    }
-
-    /// Whether the consumers have another kind of broker than a relay on the database or in this process.
-    fn reads_other_broker(&self) -> bool {
-        let is_on_database = self
-            .publisher
-            .as_ref()
-            .is_some_and(Publisher::__is_database);
-        let storage = self.subscriber.as_ref().map(Subscriber::__group_storage);
-        storage.is_some_and(|storage| match is_on_database {
-            true => storage.database().is_none(),
-            false => storage.in_process().is_none(),
-        })
     }
 
     async fn check(

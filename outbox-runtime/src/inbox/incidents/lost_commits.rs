@@ -14,12 +14,11 @@ use tokio::time::{Instant, timeout};
 
 use super::ack_check::AckCheck;
 use super::replay_tracker::ReplayTracker;
-use crate::broker::Subscriber;
-use crate::broker::group::GroupStorage;
 use crate::coordination::incidents::IncidentKind;
 use crate::domain::Message;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
+use crate::inbox::source::Source;
 use crate::lock::lock;
 use crate::store::marks::IncidentMark;
 use crate::store::{Error, RecentCommit, Signal};
@@ -70,7 +69,7 @@ impl RecentCommits {
 pub(crate) struct CommitCheckTask {
     context: Arc<Context>,
     recent: Arc<RecentCommits>,
-    subscriber: Arc<dyn Subscriber>,
+    source: Source,
     acks: Arc<AckCheck>,
     marks: Arc<ReplayTracker>,
     /// Whether the identity has changed while this instance was stopped, and a loss is neither ruled out nor reported.
@@ -118,14 +117,14 @@ impl CommitCheckTask {
     pub(crate) fn new(
         context: &Arc<Context>,
         recent: Arc<RecentCommits>,
-        subscriber: &Arc<dyn Subscriber>,
+        source: &Source,
         acks: &Arc<AckCheck>,
         marks: &Arc<ReplayTracker>,
     ) -> Self {
         Self {
             context: Arc::clone(context),
             recent,
-            subscriber: Arc::clone(subscriber),
+            source: source.clone(),
             acks: Arc::clone(acks),
             marks: Arc::clone(marks),
             is_in_doubt: false,
@@ -144,7 +143,7 @@ impl CommitCheckTask {
     /// end before the lease begins, because other instances can't distinguish that lease from the one of a crash.
     pub(crate) async fn start(&mut self) {
         let context = Arc::clone(&self.context);
-        if matches!(self.subscriber.__group_storage(), GroupStorage::Broker(_)) {
+        if self.source.inspector().is_some() {
             let checked = timeout(context.options.broker_timeout, self.check(true));
             // After a failure, the first tick checks again.
             context.stop.run_until_cancelled(checked).await;
@@ -153,7 +152,7 @@ impl CommitCheckTask {
 
     /// The last check, within `limit`. The next start trusts the stored marks, which can have passed lost commits.
     pub(crate) async fn finish(&mut self, limit: Duration) {
-        let has_marks = matches!(self.subscriber.__group_storage(), GroupStorage::Broker(_));
+        let has_marks = self.source.inspector().is_some();
         if self.identity.is_some() && (has_marks || self.is_in_doubt) {
             self.idle_rounds = 0;
             let _ = timeout(limit.min(LAST_CHECK), self.check(false)).await;
@@ -162,10 +161,10 @@ impl CommitCheckTask {
 
     /// Whether the broker proves that the database knows all acknowledged messages.
     async fn knows_all_acks(&self) -> bool {
-        let GroupStorage::Broker(broker) = self.subscriber.__group_storage() else {
+        let Some(broker) = self.source.inspector() else {
             return false;
         };
-        let partitions = match self.subscriber.leased_partitions() {
+        let partitions = match self.source.subscriber.leased_partitions() {
             Some(all) => (0..all.get()).map(Some).collect(),
             None => vec![None],
         };
@@ -181,12 +180,7 @@ impl CommitCheckTask {
                 |one: &(String, String)| *one == own || self.is_whole_database && one.0 == own.0;
             !all.is_empty() && all.iter().all(is_included)
         };
-        self.is_in_doubt
-            && !self
-                .subscriber
-                .__group_storage()
-                .outboxes()
-                .is_some_and(is_covered)
+        self.is_in_doubt && !self.source.outboxes().is_some_and(is_covered)
     }
 
     /// Stores the address of the database, and returns whether it had another one.
@@ -232,7 +226,7 @@ impl CommitCheckTask {
         }
         drop(connection);
         let is_replaced = !row.last_seen.is_empty() && row.last_seen != identity;
-        let has_outboxes = self.subscriber.__group_storage().outboxes().is_some();
+        let has_outboxes = self.source.outboxes().is_some();
         if self.identity.is_none() && has_outboxes && service.database.has_server {
             // The identity begins with the OID of the inbox.
             let has_same_tables = row.last_seen.split(' ').next() == identity.split(' ').next();

@@ -7,16 +7,16 @@ use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use async_trait::async_trait;
 use time::OffsetDateTime;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 use super::stream_progress::{Mark, StoredProgress, StreamProgress};
-use crate::broker::{Acknowledge, BrokerError, Delivery, StreamOffset};
+use crate::broker::{Delivery, StreamOffset};
 use crate::clock::Clock;
 use crate::coordination::incidents::Replay;
 use crate::domain::{Metadata, REPLAY_HEADER};
+use crate::inbox::observed_ack::{AckObserver, observe};
 use crate::lock::lock;
 use crate::store::marks::{IncidentMarks, stream_key, stream_name};
 
@@ -103,11 +103,7 @@ impl ReplayTracker {
             number,
             is_acknowledged: false,
         };
-        delivery.answer = Box::new(TrackedAck {
-            pending,
-            inner: delivery.answer,
-        });
-        delivery
+        observe(delivery, pending)
     }
 
     pub(super) fn is_loaded(&self) -> bool {
@@ -202,23 +198,8 @@ impl Drop for PendingDelivery {
     }
 }
 
-struct TrackedAck {
-    /// Dropped before the redelivery is requested.
-    pending: PendingDelivery,
-    inner: Box<dyn Acknowledge>,
-}
-
-#[async_trait]
-impl Acknowledge for TrackedAck {
-    async fn ack(self: Box<Self>) -> Result<(), BrokerError> {
-        let Self { mut pending, inner } = *self;
-        let result = inner.ack().await;
-        pending.is_acknowledged = result.is_ok();
-        drop(pending);
-        result
-    }
-
-    fn is_near_delivery_limit(&self) -> bool {
-        self.inner.is_near_delivery_limit()
+impl AckObserver for PendingDelivery {
+    fn acknowledged(&mut self) {
+        self.is_acknowledged = true;
     }
 }

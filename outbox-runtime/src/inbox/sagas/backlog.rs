@@ -16,9 +16,9 @@ use std::time::Duration;
 use tokio::time::Instant;
 use uuid::Uuid;
 
-use crate::broker::Subscriber;
 use crate::inbox::context::Context;
 use crate::inbox::options::ConsumerOptions;
+use crate::inbox::source::Source;
 use crate::inbox::subscription::SubscriptionLag;
 use crate::service::Service;
 use crate::store::{Error, InstanceLag, ReadyRequest, Signal, delay_millis, from_millis};
@@ -75,12 +75,18 @@ pub(super) struct Ready {
 }
 
 impl SagaBacklog {
-    pub(crate) fn new(context: &Context, lag: &SubscriptionLag, broker: &dyn Subscriber) -> Self {
+    pub(crate) fn new(context: &Context, lag: &SubscriptionLag, source: &Source) -> Self {
         Self {
             options: context.options.clone(),
             lag: lag.clone(),
-            partitions: broker.leased_partitions().map_or(0, NonZeroU16::get).into(),
-            reader: (broker.__group_storage().database()).map(|_| context.handlers.group.clone()),
+            partitions: source
+                .subscriber
+                .leased_partitions()
+                .map_or(0, NonZeroU16::get)
+                .into(),
+            reader: source
+                .reads_outbox()
+                .then(|| context.handlers.group.clone()),
             running_since: Instant::now(),
             waits: HashMap::new(),
             renewals: HashMap::new(),

@@ -13,14 +13,13 @@ use std::collections::{BTreeSet, HashMap};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use async_trait::async_trait;
 use time::OffsetDateTime;
 use tokio::time::Instant;
 use uuid::Uuid;
 
-use crate::broker::group::Audience;
-use crate::broker::{Acknowledge, BrokerError, Delivery};
+use crate::broker::Delivery;
 use crate::clock::Clock;
+use crate::inbox::observed_ack::{AckObserver, observe};
 use crate::lock::lock;
 use crate::store::{delay_millis, from_millis, millis_of_time};
 
@@ -219,10 +218,7 @@ impl ReaderLag {
             state.last_id += 1;
             let (lag, entry) = (self.lag.clone(), (published, state.last_id));
             state.unfinished.insert(entry);
-            delivery.answer = Box::new(CountedAck {
-                answer: delivery.answer,
-                _unfinished: Unfinished { lag, entry },
-            });
+            delivery = observe(delivery, Unfinished { lag, entry });
         }
         delivery
     }
@@ -258,30 +254,12 @@ impl Drop for ReaderLag {
     }
 }
 
-struct CountedAck {
-    answer: Box<dyn Acknowledge>,
-    _unfinished: Unfinished,
-}
-
-#[async_trait]
-impl Acknowledge for CountedAck {
-    async fn ack(self: Box<Self>) -> Result<(), BrokerError> {
-        self.answer.ack().await
-    }
-
-    fn is_near_delivery_limit(&self) -> bool {
-        self.answer.is_near_delivery_limit()
-    }
-
-    fn __audience(&self) -> Option<&Arc<Audience>> {
-        self.answer.__audience()
-    }
-}
-
 struct Unfinished {
     lag: SubscriptionLag,
     entry: (i64, u64),
 }
+
+impl AckObserver for Unfinished {}
 
 impl Drop for Unfinished {
     fn drop(&mut self) {

@@ -13,12 +13,13 @@ use tracing::{Level, debug};
 
 use super::history;
 use super::ownership::GroupOwnership;
-use crate::broker::group::{GroupInspector, GroupStorage};
-use crate::broker::{BrokerError, DatabaseBroker, Deliveries, Subscriber, Subscription};
+use crate::broker::group::GroupStorage;
+use crate::broker::{BrokerError, DatabaseBroker, Deliveries, Subscription};
 use crate::database_broker::{Histories, Request};
 use crate::error::error_text::of_error;
 use crate::inbox::context::Context;
 use crate::inbox::incidents::{AckCheck, AckCheckError};
+use crate::inbox::source::Source;
 use crate::store::Error;
 
 /// How long the check of acknowledged messages is retried after errors of the broker, and the delay of a retry.
@@ -29,7 +30,7 @@ const UNCHECKED: &str = "can't check for lost commits; after a restore, run `out
 
 /// Opens the subscriptions of an instance.
 pub(super) struct Opener {
-    subscriber: Arc<dyn Subscriber>,
+    source: Source,
     ownership: GroupOwnership,
     acks: Arc<AckCheck>,
     limit: Duration,
@@ -39,13 +40,9 @@ pub(super) struct Opener {
 }
 
 impl Opener {
-    pub(super) fn new(
-        context: &Arc<Context>,
-        subscriber: &Arc<dyn Subscriber>,
-        acks: Arc<AckCheck>,
-    ) -> Self {
+    pub(super) fn new(context: &Arc<Context>, source: &Source, acks: Arc<AckCheck>) -> Self {
         Self {
-            subscriber: Arc::clone(subscriber),
+            source: source.clone(),
             ownership: GroupOwnership::new(context),
             acks,
             inbox: OnceCell::new(),
@@ -60,7 +57,7 @@ impl Opener {
         subscription: &Subscription,
         histories: Histories,
     ) -> Result<(Box<dyn Deliveries>, bool), String> {
-        let (subscribing, is_shared) = match self.subscriber.__group_storage() {
+        let (subscribing, is_shared) = match self.source.positions() {
             GroupStorage::Database(broker) => {
                 let subscribing = self.read_outboxes(broker, subscription.clone(), histories);
                 (subscribing.boxed(), false)
@@ -71,7 +68,10 @@ impl Opener {
                 let subscribing = broker.subscribe_as(subscription.clone(), Some(admitted.label));
                 (subscribing, admitted.is_shared)
             }
-            _ => (self.subscriber.subscribe(subscription.clone()), false),
+            _ => (
+                self.source.subscriber.subscribe(subscription.clone()),
+                false,
+            ),
         };
         let limit = self.limit;
         match timeout(limit, subscribing).await {
@@ -124,7 +124,7 @@ impl Opener {
         subscription: &Subscription,
         is_shared: bool,
     ) -> Result<(), String> {
-        let Some(broker) = self.inspector() else {
+        let Some(broker) = self.source.inspector() else {
             return Ok(());
         };
         // The subscription of a leased partition has replaced the former reader.
@@ -157,7 +157,7 @@ impl Opener {
         subscription: &Subscription,
         rebalances: Option<Arc<Notify>>,
     ) -> String {
-        let Some((broker, rebalances)) = self.inspector().zip(rebalances) else {
+        let Some((broker, rebalances)) = self.source.inspector().zip(rebalances) else {
             return pending().await;
         };
         loop {
@@ -167,13 +167,6 @@ impl Opener {
             if let Err(reason) = Box::pin(try_join(self.check(subscription, false), alone)).await {
                 return reason;
             }
-        }
-    }
-
-    fn inspector(&self) -> Option<&dyn GroupInspector> {
-        match self.subscriber.__group_storage() {
-            GroupStorage::Broker(broker) => Some(broker),
-            _ => None,
         }
     }
 }

@@ -12,13 +12,14 @@ use super::event_filter::{EventFilter, FilterObserver, Wanted};
 use super::lag::{ReaderLag, SubscriptionLag};
 use super::opener::Opener;
 use crate::broker::group::Audience;
-use crate::broker::{BrokerError, Deliveries, Delivery, Subscriber, Subscription};
+use crate::broker::{BrokerError, Deliveries, Delivery, Subscription};
 use crate::error::error_text;
 use crate::health::{HealthHandle, Milestone};
 use crate::inbox::context::Context;
 use crate::inbox::incidents::{AckCheck, LostMessages, ReplayTracker};
 use crate::inbox::limits::PrefetchLimit;
 use crate::inbox::pipeline::Pipeline;
+use crate::inbox::source::Source;
 
 /// The health and readiness key of the subscription.
 pub(crate) const SUBSCRIPTION: &str = "subscription";
@@ -38,7 +39,7 @@ const MAX_HELD_BACK: Duration = Duration::from_secs(30);
 /// What the readers of an instance share. There is one reader, or one for each leased partition.
 pub(crate) struct Subscriptions {
     context: Arc<Context>,
-    pub(crate) subscriber: Arc<dyn Subscriber>,
+    pub(crate) source: Source,
     pub(crate) filter: EventFilter,
     pub(crate) lag: SubscriptionLag,
     opener: Opener,
@@ -51,7 +52,7 @@ pub(crate) struct Subscriptions {
 impl Subscriptions {
     pub(crate) fn new(
         context: &Arc<Context>,
-        subscriber: &Arc<dyn Subscriber>,
+        source: &Source,
         pipeline: &Arc<Pipeline>,
         replays: &Arc<ReplayTracker>,
         acks: Arc<AckCheck>,
@@ -60,10 +61,10 @@ impl Subscriptions {
         let options = &context.options;
         Self {
             context: Arc::clone(context),
-            subscriber: Arc::clone(subscriber),
+            source: source.clone(),
             filter: EventFilter::new(),
             lag: lag.clone(),
-            opener: Opener::new(context, subscriber, acks),
+            opener: Opener::new(context, source, acks),
             prefetch: PrefetchLimit::new(options.prefetch, options.prefetch_bytes),
             replays: Arc::clone(replays),
             lost: LostMessages::new(context.health.clone(), context.service.metrics().clone()),
@@ -269,12 +270,6 @@ impl SubscriptionReader<'_> {
         let mut ticks = interval(HEALTH_INTERVAL);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         report_subscribed(&self.context.health);
-        let is_on_database = self
-            .shared
-            .subscriber
-            .__group_storage()
-            .database()
-            .is_some();
         // The history does not count for the lag, so that it delays no timeout of a saga.
         let mut is_history = false;
         loop {
@@ -292,7 +287,7 @@ impl SubscriptionReader<'_> {
             }
             let delivery = match next {
                 Ok(Some(delivery)) => delivery,
-                Ok(None) if is_on_database => return Ended::Renewed,
+                Ok(None) if self.shared.source.is_end_a_renewal() => return Ended::Renewed,
                 Ok(None) => return Ended::Failed("the broker ended the subscription".to_owned()),
                 Err(error) => return Ended::Failed(error_text::of_error(&error)),
             };
@@ -335,7 +330,7 @@ impl SubscriptionReader<'_> {
             };
             let unfinished = self.in_progress.len() as u64;
             if (silence.is_behind || unfinished > 0) && silence.duration < MAX_HELD_BACK {
-                let unread = self.shared.subscriber.unread(subscription);
+                let unread = self.shared.source.subscriber.unread(subscription);
                 let is_drained = match timeout(MAX_HELD_BACK - silence.duration, unread).await {
                     // Some brokers count the unacknowledged messages.
                     Ok(Ok(unread)) => unread.is_none_or(|count| count == 0 || count == unfinished),

@@ -25,11 +25,11 @@ use tracing::{info, warn};
 
 use super::event_filter::{EventFilter, Wanted};
 use super::history;
-use crate::broker::Subscriber;
 use crate::health::Problems;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::{Handlers, KnownConsumers, check_renamed, missing_consumers};
 use crate::inbox::options::ConsumerOptions;
+use crate::inbox::source::Source;
 use crate::service::Service;
 use crate::store::{
     ConsumerList, Error, HandlerKey, RegisteredHandler, SEEN_INTERVAL, Session, Signal, UsedList,
@@ -179,10 +179,10 @@ impl<'a> Registration<'a> {
 pub(crate) async fn announce(
     service: &Service,
     handlers: &Handlers,
-    broker: &dyn Subscriber,
+    source: &Source,
     options: &ConsumerOptions,
 ) -> Result<(Handlers, ConsumerList), Error> {
-    let handlers = register_program(service, handlers, broker, options).await?;
+    let handlers = register_program(service, handlers, source, options).await?;
     let (group, own) = (handlers.group.as_str(), handlers.keys());
     let list = wait_for_instances(service, group).await?;
     let missing = missing_consumers(&list).into_iter();
@@ -227,19 +227,16 @@ pub(super) async fn wait_for_instances(
 pub(crate) async fn register_program(
     service: &Service,
     handlers: &Handlers,
-    broker: &dyn Subscriber,
+    source: &Source,
     options: &ConsumerOptions,
 ) -> Result<Handlers, Error> {
     let list = read_consumer_list(service, &handlers.group).await?;
     let handlers = handlers.with_stored_names(&list)?;
     let own = handlers.keys();
     check_renamed(&list, &own, &handlers.names)?;
-    let database = broker.__group_storage().database();
-    if let Some(broker) = database {
-        broker.register(&handlers.group).await?;
-    }
+    source.register(&handlers.group).await?;
     if !options.has_test_broker {
-        history::begin(service, database, &handlers, &list).await?;
+        history::begin(service, source.history(), &handlers, &list).await?;
     }
     let list = register_handlers(service, &handlers.group, &own, list).await?;
     for (stored, name) in handlers.renamed() {

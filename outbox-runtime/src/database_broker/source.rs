@@ -184,10 +184,8 @@ impl Source {
     /// Reads the positions, and fails if a setting would make a reader skip events.
     async fn inspect(&self, anchor: Anchor) -> Result<LogCheck, Error> {
         let check = self.in_time(self.service.inspect_log(anchor)).await?;
-        match check.settings.iter().find(|setting| setting.0) {
-            Some((_, _, problem, remedy)) => {
-                Err(self.service.unreadable(format!("{problem}; {remedy}")))
-            }
+        match check.settings.iter().find(|setting| setting.is_critical) {
+            Some(setting) => Err(self.service.unreadable(setting.describe())),
             None => Ok(check),
         }
     }

@@ -48,9 +48,13 @@ impl RestoreCheck {
             IncidentKind::ReusedIds,
             check.state.incident.as_deref(),
         );
-        let settings = check.settings.iter().map(|(stops, _, problem, remedy)| {
-            let effect = if *stops { RELAY_STOPPED } else { "" };
-            format!("{effect}{problem}; {remedy}")
+        let settings = check.settings.iter().map(|setting| {
+            let effect = if setting.is_critical {
+                RELAY_STOPPED
+            } else {
+                ""
+            };
+            format!("{effect}{}", setting.describe())
         });
         let text = Vec::from_iter(settings).join(" ");
         if text.is_empty() {

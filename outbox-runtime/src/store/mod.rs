@@ -77,7 +77,8 @@ pub(crate) use inspect::activity::{JournalInterval, Probe};
 pub(crate) use inspect::event_lookup::{EventConditions, EventLookup, EventSource};
 pub use inspect::flow::{FlowEvent, Receipt, Subscription};
 pub use inspect::republish::{EventCriteria, EventRequest, EventsToCopy, FoundEvent};
-pub(crate) use inspect::status::{FindingRow, InstanceRow, RateRow, created_objects};
+pub use inspect::status::FindingRow;
+pub(crate) use inspect::status::{InstanceRow, RateRow, created_objects};
 pub(crate) use inspect::waiting::{HeaderRows, SAGA_PLACE, Sample};
 #[cfg(any(feature = "sqlx-sqlite", feature = "sqlx-postgres"))]
 pub(crate) use log::relay::RowCollector;

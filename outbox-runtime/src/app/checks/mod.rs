@@ -75,9 +75,10 @@ pub(super) async fn check_tables_of_outbox(
 /// If the database can't be read.
 pub(super) async fn check_settings(service: &Service) -> Result<Vec<Problem>, Error> {
     let settings = service.unsafe_settings().await?.into_iter();
-    let critical = settings.filter(|(is_critical, ..)| *is_critical);
-    let problem = |(_, _, problem, remedy)| Problem::new(format!("{problem}; {remedy}"));
-    Ok(critical.map(problem).collect())
+    let critical = settings.filter(|setting| setting.is_critical);
+    Ok(critical
+        .map(|setting| Problem::new(setting.describe()))
+        .collect())
 }
 
 /// Warns about recent and scheduled events whose names no type in the program has. Usually a type

@@ -81,7 +81,7 @@ pub(crate) struct LogCheck {
 impl LogCheck {
     /// Whether a relay may read the outbox and move positions.
     pub(crate) fn allows_relaying(&self) -> bool {
-        self.state.incident.is_none() && !self.settings.iter().any(|setting| setting.0)
+        self.state.incident.is_none() && !self.settings.iter().any(|setting| setting.is_critical)
     }
 }
 

@@ -288,8 +288,8 @@ impl Service {
             IncidentKind::ReusedIds => {
                 let settings = self.store.unsafe_settings(connection).await;
                 let mut settings = settings.map_err(Error::database(RESOLVING))?.into_iter();
-                let critical = settings.find(|setting| setting.0);
-                critical.map(|(_, _, problem, remedy)| (problem, remedy))
+                let critical = settings.find(|setting| setting.is_critical);
+                critical.map(|setting| (setting.problem, setting.remedy))
             }
             IncidentKind::ReplacedSlot => {
                 let slot = last_seen.split(' ').next().unwrap_or_default();

@@ -238,11 +238,11 @@ fn creates(sql: &str, name: &str) -> bool {
     statements.any(|line| line.split([' ', '"', '`']).any(|word| word == name))
 }
 
-fn finding((is_critical, code, problem, remedy): FindingRow) -> Finding {
+fn finding(row: FindingRow) -> Finding {
     Finding {
-        is_critical,
-        code,
-        problem,
-        remedy,
+        is_critical: row.is_critical,
+        code: row.code,
+        problem: row.problem,
+        remedy: row.remedy,
     }
 }

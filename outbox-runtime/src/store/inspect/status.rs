@@ -1,5 +1,6 @@
 use uuid::Uuid;
 
+use crate::store::driver::row::{FromRow, RowReader};
 use crate::store::upkeep::migration::creating_sql;
 use crate::store::{MigrationStore, Names, Session, SqlResult, Store};
 
@@ -9,10 +10,40 @@ pub(crate) type InstanceRow = (Uuid, String, String, String, i64, i64);
 pub(crate) type ShardRow = (i16, i64, Option<Uuid>);
 /// A consumer or `None` for the relay, a number of messages, and the milliseconds in which they were finished.
 pub(crate) type RateRow = (Option<String>, i64, i64);
-/// A finding: whether it is critical, its code, the problem and the remedy.
-pub(crate) type FindingRow = (bool, String, String, String);
 /// A table, view or index: its name, and for a table its estimated rows and bytes if they are known.
 pub(crate) type ObjectRow = (String, Option<i64>, Option<i64>);
+
+/// A problem with a setting or a privilege of the database.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct FindingRow {
+    /// Whether the whole service is affected. A critical setting stops the relay.
+    pub is_critical: bool,
+    /// The kind of problem.
+    pub code: String,
+    /// What is wrong.
+    pub problem: String,
+    /// What to do.
+    pub remedy: String,
+}
+
+impl FindingRow {
+    /// The problem with its remedy, for an error or the health.
+    pub(crate) fn describe(&self) -> String {
+        format!("{}; {}", self.problem, self.remedy)
+    }
+}
+
+impl FromRow for FindingRow {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let (is_critical, code, problem, remedy) = row.read()?;
+        Ok(Self {
+            is_critical,
+            code,
+            problem,
+            remedy,
+        })
+    }
+}
 
 /// The state of a service and of its database, for operators. No method writes or locks rows.
 impl Store {

@@ -66,22 +66,24 @@ impl RestoreStore for MySql {
             .bind(&*tables)
             .bind(store.names.schema());
         for (table, engine) in query.all::<(String, String)>(connection).await? {
-            findings.push((
-                true,
-                "engine".to_owned(),
-                format!("the table {table} uses {engine}, so a rollback or a crash can leave a part of a commit"),
-                format!("ALTER TABLE {table} ENGINE InnoDB;"),
-            ));
+            findings.push(FindingRow {
+                is_critical: true,
+                code: "engine".to_owned(),
+                problem: format!("the table {table} uses {engine}, so a rollback or a crash can leave a part of a commit"),
+                remedy: format!("ALTER TABLE {table} ENGINE InnoDB;"),
+            });
         }
         let missing: i64 = store.own.slot_count.query().one(connection).await?;
         if missing > 0 {
             let table = store.names.qualified_quoted(Self::QUOTE, "outbox_slot");
-            findings.push((
-                false,
-                "missing_slots".to_owned(),
-                format!("{missing} rows of {table} are missing, so commits with events fail"),
-                format!("insert the numbers from 0 to 255 into {table}"),
-            ));
+            findings.push(FindingRow {
+                is_critical: false,
+                code: "missing_slots".to_owned(),
+                problem: format!(
+                    "{missing} rows of {table} are missing, so commits with events fail"
+                ),
+                remedy: format!("insert the numbers from 0 to 255 into {table}"),
+            });
         }
         Ok(findings)
     }
@@ -108,14 +110,16 @@ impl RestoreStore for MySql {
             if !may_write
                 || explained.is_err_and(|error| classify(&error).cause == Cause::NoPrivilege)
             {
-                return Ok(Some((
-                    false,
-                    "write_privileges".to_owned(),
-                    format!(
+                return Ok(Some(FindingRow {
+                    is_critical: false,
+                    code: "write_privileges".to_owned(),
+                    problem: format!(
                         "the user {user} may not change tables such as {table}, which services and repairs need"
                     ),
-                    format!("GRANT SELECT, INSERT, UPDATE, DELETE ON {database}.* TO {user};"),
-                )));
+                    remedy: format!(
+                        "GRANT SELECT, INSERT, UPDATE, DELETE ON {database}.* TO {user};"
+                    ),
+                }));
             }
         }
         Ok(None)

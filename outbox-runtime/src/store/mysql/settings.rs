@@ -107,12 +107,12 @@ pub(super) async fn check(connection: &mut MySqlConnection) -> SqlResult<Vec<Fin
         ),
         Err(error) => return Err(error),
     };
-    findings.push((
+    findings.push(FindingRow {
         is_critical,
-        "replica".to_owned(),
-        problem.to_owned(),
-        remedy.to_owned(),
-    ));
+        code: "replica".to_owned(),
+        problem: problem.to_owned(),
+        remedy: remedy.to_owned(),
+    });
     Ok(findings)
 }
 
@@ -134,12 +134,12 @@ pub(super) async fn exceeded_limit(
 fn of_variables(variables: &BTreeMap<String, String>) -> Vec<FindingRow> {
     let finding = |&(name, is_refused, consequence, remedy): &Rule| {
         let value = variables.get(name).filter(|value| is_refused(value))?;
-        Some((
-            true,
-            name.to_owned(),
-            format!("{name} is '{value}', so {consequence}"),
-            remedy.to_owned(),
-        ))
+        Some(FindingRow {
+            is_critical: true,
+            code: name.to_owned(),
+            problem: format!("{name} is '{value}', so {consequence}"),
+            remedy: remedy.to_owned(),
+        })
     };
     RULES.iter().filter_map(finding).collect()
 }

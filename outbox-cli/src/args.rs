@@ -17,6 +17,7 @@ pub(crate) use self::answer::{is_standard_input, read_answer};
 pub(crate) use self::times::{parse_duration, parse_end_time, parse_min_age, parse_time};
 use crate::database::Database;
 use crate::errors::in_time;
+use crate::quotes::unquote;
 
 #[derive(clap::Args)]
 #[command(next_help_heading = "Confirmation")]
@@ -139,17 +140,6 @@ impl BrokerArgs {
     pub(crate) fn validate(&self) -> Result<bool> {
         Ok(self.open(BrokerOptions::new(), None)?.is_some())
     }
-}
-
-/// Removes what files and editors add around a value: spaces, a byte order mark, and a pair of quotes.
-pub(crate) fn unquote(text: &str) -> &str {
-    let text = text.trim_matches(|c: char| c.is_whitespace() || c == '\u{feff}');
-    let pairs = [('"', '"'), ('\'', '\''), ('“', '”'), ('‘', '’')];
-    let inner = pairs.into_iter().find_map(|(opening, closing)| {
-        let inner = text.strip_prefix(opening)?.strip_suffix(closing)?;
-        (!inner.contains(closing)).then(|| inner.trim())
-    });
-    inner.unwrap_or(text)
 }
 
 /// The value of an option with a variable. An empty one counts as not set.

@@ -41,10 +41,13 @@ mod http;
 mod names;
 mod output;
 mod parser;
+mod quotes;
 mod services;
 mod session;
 
 use std::process::ExitCode;
+
+use clap::CommandFactory;
 
 pub use self::any_outbox::AnyOutbox;
 use self::commands::Command;
@@ -92,7 +95,7 @@ impl Cli {
 
     async fn execute(self, own: Option<AnyOutbox>) -> ExitCode {
         let result = match Session::new(self.0.global, own.map(AnyOutbox::into_operations)).await {
-            Ok(session) => Box::pin(self.0.command.run(&session)).await,
+            Ok(session) => Box::pin(self.0.command.run(&session, Arguments::command)).await,
             Err(error) => Err(error),
         };
         let severity = result.unwrap_or_else(|error| {

@@ -1,6 +1,7 @@
 //! Text for people and JSON for scripts. All output passes this module, which hides passwords and escapes invisible
 //! characters.
 
+mod command_names;
 mod json;
 mod payload;
 mod table;

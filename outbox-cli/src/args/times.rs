@@ -8,6 +8,7 @@ use time::format_description::well_known::Rfc3339;
 use time::{OffsetDateTime, UtcOffset};
 
 use crate::output::warn;
+use crate::quotes::unquote;
 
 const DURATION: &str =
     "use an age or a duration with a unit, such as 500ms, 30m, 1.5h, 7d or 2 months";
@@ -41,7 +42,7 @@ pub(crate) fn parse_end_time(text: &str) -> Result<OffsetDateTime, &'static str>
 }
 
 fn duration(text: &str, capital_m: CapitalM) -> Result<Duration, &'static str> {
-    let text = super::unquote(text);
+    let text = unquote(text);
     let (mut normal, mut is_ambiguous, mut has_hours) = (String::new(), false, false);
     let characters = Vec::from_iter(text.chars());
     for part in characters.chunk_by(|one, next| one.is_alphabetic() == next.is_alphabetic()) {
@@ -73,7 +74,7 @@ fn duration(text: &str, capital_m: CapitalM) -> Result<Duration, &'static str> {
 }
 
 fn time_or_age(text: &str, capital_m: CapitalM) -> Result<OffsetDateTime, &'static str> {
-    let text = super::unquote(text);
+    let text = unquote(text);
     let time = match duration(text, capital_m) {
         Ok(age) => (age.try_into().ok()).and_then(|age| OffsetDateTime::now_utc().checked_sub(age)),
         Err(_) if text.eq_ignore_ascii_case("now") => Some(OffsetDateTime::now_utc()),

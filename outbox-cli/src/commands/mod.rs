@@ -84,7 +84,12 @@ pub(crate) enum Command {
 }
 
 impl Command {
-    pub(crate) async fn run(self, session: &Session) -> Result<Severity> {
+    /// `program` describes all arguments, for the completions and the man pages.
+    pub(crate) async fn run(
+        self,
+        session: &Session,
+        program: fn() -> clap::Command,
+    ) -> Result<Severity> {
         match self {
             Self::Status(args) => args.run(session).await,
             Self::Trace(args) => args.run(session).await,
@@ -106,8 +111,8 @@ impl Command {
             Self::Relay(args) => args.run(session).await,
             Self::Migrate(args) => args.run(session).await,
             Self::Purge(args) => args.run(session).await,
-            Self::Completions { shell } => manuals::print_completions(shell),
-            Self::Man { folder } => manuals::write_man_pages(&folder),
+            Self::Completions { shell } => manuals::print_completions(program(), shell),
+            Self::Man { folder } => manuals::write_man_pages(program(), &folder),
         }
     }
 }

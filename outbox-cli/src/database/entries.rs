@@ -2,7 +2,7 @@
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
-use crate::args::unquote;
+use crate::quotes::unquote;
 
 /// `outbox_schema` and `outbox_prefix` are not decoded, so `_` stays.
 const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'_');

@@ -1,9 +1,8 @@
 //! Breaks lines at a width. A suggested command is broken with backslashes, so that it can be copied.
 
-use clap::Subcommand;
 use unicode_width::UnicodeWidthStr;
 
-use crate::commands::Command;
+use super::command_names::COMMAND_NAMES;
 
 const PROGRAM: &str = "outbox ";
 
@@ -107,7 +106,7 @@ fn long_command(text: &str, room: usize) -> Option<(&str, &str, &str)> {
     text.match_indices(PROGRAM).find_map(|(start, _)| {
         let (before, rest) = text.split_at(start);
         let name = rest.get(PROGRAM.len()..)?.split([' ', '`']).next()?;
-        if !Command::has_subcommand(name) {
+        if !COMMAND_NAMES.contains(&name) {
             return None;
         }
         let Some(before) = before.strip_suffix('`') else {

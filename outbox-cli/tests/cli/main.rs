@@ -40,3 +40,4 @@ mod tenants;
 mod terminal;
 mod urls;
 mod verdicts;
+mod wrapping;

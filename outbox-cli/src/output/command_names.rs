@@ -1,0 +1,25 @@
+/// The words after `outbox` that make a text a command. A test compares them with the parser.
+pub(super) const COMMAND_NAMES: &[&str] = &[
+    "status",
+    "trace",
+    "events",
+    #[cfg(feature = "console")]
+    "console",
+    "messages",
+    "sagas",
+    "schedules",
+    "calls",
+    "sequences",
+    "consumers",
+    "reconcile",
+    "republish",
+    "incidents",
+    "audit",
+    "check",
+    "contracts",
+    "relay",
+    "migrate",
+    "purge",
+    "completions",
+    "man",
+];

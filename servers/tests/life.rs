@@ -78,7 +78,7 @@ mod slow {
             .args([
                 "--ignored",
                 "--exact",
-                "no_server_outlives_the_process_that_started_it",
+                "slow::no_server_outlives_the_process_that_started_it",
             ])
             .arg("--nocapture")
             .env(VICTIM, "1")

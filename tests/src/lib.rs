@@ -46,6 +46,7 @@ pub use message::message;
 pub use mock_subscriber::{DeliveryOutcome, MockSubscriber};
 #[cfg(feature = "mysql")]
 pub use mysql::{mysql, mysql_on};
+pub use outbox_test_support::by_tier;
 pub use partitioned_broker::PartitionedBroker;
 #[cfg(feature = "postgres")]
 pub use postgres::{postgres, postgres_on};
@@ -61,30 +62,35 @@ pub use sqlite::sqlite;
 /// Runs each generic test `async fn name<DB: TestDatabase>(fixture: Fixture<DB>)` on SQLite and PostgreSQL.
 ///
 /// With the feature `mysql`, they also run on MySQL, except for those after `not_on_mysql:`.
+///
+/// CI runs a test on PostgreSQL, unless its name has a mark of [`by_tier!`], such as `#[slow]` or `#[ci(all)]`.
 #[macro_export]
 macro_rules! on_each_database {
-    (not_on_mysql: $($name:ident),+ $(,)?) => {
+    (not_on_mysql: $($(#$mark:tt)? $name:ident),+ $(,)?) => {
         mod on_sqlite {
-            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            async fn $name() {
-                super::$name($crate::sqlite().await).await;
-            })+
+            $crate::by_tier! { sqlite: $(
+                ($(#$mark)?)
+                #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+                async fn $name() {
+                    super::$name($crate::sqlite().await).await;
+                }
+            )+ }
         }
 
-        $crate::on_server!(on_postgres, postgres, "needs PostgreSQL": $($name),+);
+        $crate::on_server!(on_postgres, postgres, "needs PostgreSQL": $($(#$mark)? $name),+);
     };
-    ($($name:ident),+ $(,)? $(; not_on_mysql: $($other:ident),+ $(,)?)?) => {
-        $crate::on_each_database!(not_on_mysql: $($name,)+ $($($other,)+)?);
-        $crate::on_mysql!($($name),+);
+    ($($(#$mark:tt)? $name:ident),+ $(,)? $(; not_on_mysql: $($(#$other_mark:tt)? $other:ident),+ $(,)?)?) => {
+        $crate::on_each_database!(not_on_mysql: $($(#$mark)? $name,)+ $($($(#$other_mark)? $other,)+)?);
+        $crate::on_mysql!($($(#$mark)? $name),+);
     };
 }
 
 /// Like [`on_each_database!`], without SQLite: for tests with several writers at once.
 #[macro_export]
 macro_rules! on_database_servers {
-    ($($name:ident),+ $(,)?) => {
-        $crate::on_server!(on_postgres, postgres, "needs PostgreSQL": $($name),+);
-        $crate::on_mysql!($($name),+);
+    ($($(#$mark:tt)? $name:ident),+ $(,)?) => {
+        $crate::on_server!(on_postgres, postgres, "needs PostgreSQL": $($(#$mark)? $name),+);
+        $crate::on_mysql!($($(#$mark)? $name),+);
     };
 }
 
@@ -93,8 +99,8 @@ macro_rules! on_database_servers {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! on_mysql {
-    ($($name:ident),+) => {
-        $crate::on_server!(on_mysql, mysql, "needs MySQL": $($name),+);
+    ($($(#$mark:tt)? $name:ident),+) => {
+        $crate::on_server!(on_mysql, mysql, "needs MySQL": $($(#$mark)? $name),+);
     };
 }
 
@@ -102,19 +108,22 @@ macro_rules! on_mysql {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! on_mysql {
-    ($($name:ident),+) => {};
+    ($($(#$mark:tt)? $name:ident),+) => {};
 }
 
 #[doc(hidden)]
 #[macro_export]
 macro_rules! on_server {
-    ($module:ident, $fixture:ident, $reason:literal: $($name:ident),+) => {
+    ($module:ident, $fixture:ident, $reason:literal: $($(#$mark:tt)? $name:ident),+) => {
         mod $module {
-            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            #[ignore = $reason]
-            async fn $name() {
-                super::$name($crate::$fixture().await).await;
-            })+
+            $crate::by_tier! { $fixture: $(
+                ($(#$mark)?)
+                #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+                #[ignore = $reason]
+                async fn $name() {
+                    super::$name($crate::$fixture().await).await;
+                }
+            )+ }
         }
     };
 }

@@ -38,12 +38,6 @@ macro_rules! on_broker {
             use super::*;
 
             #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            #[ignore = "needs a broker"]
-            async fn the_relay_publishes_rows_of_other_writers_on_sqlite() {
-                relay::<$broker, _>(outbox_tests::sqlite().await).await;
-            }
-
-            #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
             #[ignore = "needs a broker and PostgreSQL"]
             async fn the_relay_publishes_rows_of_other_writers_on_postgres() {
                 relay::<$broker, _>(outbox_tests::postgres().await).await;
@@ -58,6 +52,16 @@ macro_rules! on_broker {
             #[tokio::test]
             async fn an_unreachable_broker_is_reported_without_the_password() {
                 unreachable_broker($scheme).await;
+            }
+
+            mod slow {
+                use super::*;
+
+                #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+                #[ignore = "needs a broker"]
+                async fn the_relay_publishes_rows_of_other_writers_on_sqlite() {
+                    relay::<$broker, _>(outbox_tests::sqlite().await).await;
+                }
             }
         }
     };

@@ -14,6 +14,7 @@ use crate::command::{Output, assert_fields, outbox};
 
 on_each_database!(
     payloads_that_the_program_cannot_read_are_reported_without_their_content,
+    #[ci(all)]
     the_payloads_of_schedules_are_decoded,
     pages_of_many_and_of_large_payloads_skip_no_row,
     published_versions_are_compared_with_the_consumers_of_other_services

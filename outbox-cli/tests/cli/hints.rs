@@ -10,6 +10,7 @@ use crate::command::{CONFIRMED, add_call, outbox};
 
 on_each_database!(
     an_invalid_row_names_its_column_and_can_be_corrected,
+    #[ci(all)]
     an_answer_is_compared_with_the_shape_of_earlier_ones,
     a_reason_of_the_health_keeps_its_own_remedy
 );

@@ -10,7 +10,10 @@ use time::format_description::well_known::Rfc3339;
 
 use crate::command::{CONFIRMED, Output, add_call, outbox, outbox_with_input, run};
 
-on_each_database!(a_misspelt_name_gets_a_warning_and_the_same_result);
+on_each_database!(
+    #[ci(all)]
+    a_misspelt_name_gets_a_warning_and_the_same_result
+);
 
 async fn since(url: &str, typed: &str) -> (OffsetDateTime, String) {
     let output = run(url, &["audit", "--json", "--since", typed]).await;

@@ -10,7 +10,9 @@ use crate::parcels::{Gate, ParcelArrived, app, start};
 use crate::rows::ago;
 
 on_each_database!(
+    #[ci(all)]
     a_schedule_is_listed_and_raised,
+    #[ci(all)]
     a_stopped_schedule_is_reported_until_it_or_its_handler_ends
 );
 

@@ -17,13 +17,21 @@ use tokio::io::{AsyncBufReadExt, BufReader};
 use crate::command::{CONFIRMED, assert_fields, command, outbox, with_parameter};
 
 on_each_database!(
+    #[ci(all)]
     a_backlog_is_explained_until_it_is_published,
+    #[ci(all)]
     dead_letters_unknown_calls_and_overdue_sagas_are_warnings,
+    #[ci(all)]
     the_group_of_a_removed_module_is_forgotten,
+    #[ci(all)]
     a_stopped_reader_is_named_and_forgotten,
+    #[ci(all)]
     a_missing_consumer_is_forgotten_with_a_note,
+    #[ci(all)]
     watch_survives_errors_and_ends_with_its_reader,
+    #[ci(all)]
     an_incident_is_critical_until_it_is_resolved,
+    #[ci(all)]
     check_finds_a_damaged_schema_and_a_wrong_clock
 );
 

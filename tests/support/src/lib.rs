@@ -5,6 +5,7 @@
 #![allow(clippy::expect_used, clippy::panic)]
 
 pub mod released;
+mod tiers;
 
 use std::env;
 use std::sync::{LazyLock, Mutex};

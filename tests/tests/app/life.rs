@@ -26,6 +26,7 @@ on_each_database!(
     events_flow_from_a_commit_to_the_last_effect,
     a_broker_that_is_down_at_the_start_is_waited_for,
     a_part_that_panics_is_started_again,
+    #[slow]
     an_app_that_stops_and_starts_again_loses_and_repeats_nothing,
     a_handler_that_outlives_the_deadline_is_named,
 );

@@ -16,9 +16,13 @@ use outbox_tests::{
 use time::OffsetDateTime;
 
 on_each_database!(
+    #[ci(all)]
     a_request_after_its_compensation_is_reported_and_can_be_skipped,
+    #[ci(all)]
     the_inbox_of_another_service_shows_the_passed_events,
+    #[ci(all)]
     odd_headers_are_republished_with_their_values,
+    #[ci(all)]
     no_odd_row_stops_a_repair,
 );
 

@@ -26,6 +26,7 @@ on_each_database!(
     a_parked_message_that_crashes_the_process_does_not_wait_for_a_lease,
     a_saga_that_crashes_the_process_gets_a_dead_letter,
     a_call_that_crashes_the_process_gets_a_dead_letter_and_stays_unknown,
+    #[slow]
     a_lookup_between_two_crashes_does_not_reset_their_count,
     a_call_for_an_operator_is_not_repeated_after_a_crash,
     instances_that_share_calls_suspect_no_crash,

@@ -26,7 +26,9 @@ on_each_database!(
     a_poison_message_does_not_keep_the_circuit_open,
     a_bad_import_holds_up_no_good_message,
     another_database_that_is_down_opens_the_circuit,
+    #[slow]
     a_busy_consumer_parks_nothing,
+    #[slow]
     a_busy_consumer_parks_nothing_in_batches,
 );
 

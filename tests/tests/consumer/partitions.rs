@@ -15,6 +15,7 @@ use outbox_tests::{
 };
 
 on_each_database!(
+    #[slow]
     partitions_are_shared_evenly_while_instances_join_and_leave,
     a_handover_does_not_wait_for_the_next_lease_renewal,
     an_app_starts_without_a_partition,

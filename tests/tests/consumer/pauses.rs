@@ -23,10 +23,15 @@ use crate::support::{
 mod slow;
 
 on_each_database!(
+    #[ci(all)]
     messages_wait_in_order_while_other_consumers_continue,
+    #[ci(all)]
     a_requeued_message_waits_and_the_paused_time_is_not_its_age,
+    #[ci(all)]
     a_running_call_delays_the_confirmation_and_no_other_one_starts,
+    #[ci(all)]
     an_older_release_is_named,
+    #[ci(all)]
     a_paused_consumer_ends_only_by_an_operator,
 );
 

@@ -19,11 +19,17 @@ use time::OffsetDateTime;
 use crate::support::{Running, options, parked};
 
 on_each_database!(
+    #[ci(all)]
     one_decision_drops_the_whole_replay,
+    #[ci(all)]
     one_decision_handles_the_replay_in_order_and_not_the_next_one,
+    #[ci(all)]
     a_replayed_message_makes_no_external_call,
+    #[ci(all)]
     an_old_backlog_is_handled,
+    #[ci(all)]
     a_new_consumer_handles_the_replay,
+    #[ci(all)]
     a_message_that_is_parked_after_the_decision_follows_it,
 );
 

@@ -19,6 +19,7 @@ use crate::support::{
 
 on_each_database!(
     another_message_under_a_sequence_key_is_a_dead_letter_until_it_is_requeued,
+    #[ci(all)]
     a_reused_key_in_a_batch_is_parked_alone,
     a_reused_key_behind_a_parked_message_is_not_dropped,
     a_requeue_for_another_cause_does_not_accept_a_reused_key,

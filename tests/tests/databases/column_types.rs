@@ -12,7 +12,9 @@ use crate::documented_types::{PostgresSample, SqliteSample};
 use crate::notes::{Note, problems};
 
 on_each_database!(
+    #[ci(all)]
     a_column_that_can_be_written_and_not_read_is_refused,
+    #[ci(all)]
     columns_that_fit_are_accepted,
 );
 

@@ -10,11 +10,17 @@ use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_e
 use sqlx::AssertSqlSafe;
 
 on_each_database!(
+    #[ci(all)]
     a_statement_stores_the_rows_of_a_unit_of_work,
+    #[ci(all)]
     concurrent_statements_are_published_in_order_and_rollbacks_are_not,
+    #[ci(all)]
     a_statement_with_a_taken_business_key_stores_nothing,
+    #[ci(all)]
     a_statement_uses_the_prefix_and_the_schema,
+    #[ci(all)]
     a_statement_refuses_what_a_unit_of_work_refuses,
+    #[ci(all)]
     sequences_must_increase,
 );
 

@@ -4,7 +4,10 @@ use outbox_runtime::broker::Routing;
 use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use serde_json::json;
 
-on_each_database!(the_last_routing_of_a_relay_applies_unless_an_app_has_one);
+on_each_database!(
+    #[ci(all)]
+    the_last_routing_of_a_relay_applies_unless_an_app_has_one
+);
 
 fn routing(namespace: &str) -> Routing {
     let routing =

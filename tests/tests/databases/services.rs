@@ -12,6 +12,7 @@ use crate::notes::{NotesDb, app, create_notes, problems, take_note, wait_for_fil
 
 on_each_database!(
     a_second_service_with_consumers_is_refused,
+    #[slow]
     one_of_two_services_that_start_together_is_refused,
     a_program_that_does_not_start_claims_no_tables,
     others_may_relay_write_and_operate,

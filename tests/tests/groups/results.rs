@@ -5,7 +5,9 @@ use crate::shop::Step::*;
 use crate::shop::{Shop, ShopDb, asked, create_tables, for_carts};
 
 on_each_database!(
+    #[slow]
     random_groups_equal_single_messages_in_some_order,
+    #[ci(all)]
     a_failure_or_a_panic_parks_only_its_message,
     handlers_can_wait_for_each_other,
     groups_pause_while_their_handlers_leave_and_then_return,

@@ -10,7 +10,9 @@ use outbox_tests::{Fixture, Log, TestDatabase, on_each_database, sqlite};
 use crate::{DAY, app, at, raise};
 
 on_each_database!(
+    #[ci(all)]
     each_kind_of_tick_has_its_local_day,
+    #[ci(all)]
     a_foreign_tick_runs_only_a_job_without_a_schedule
 );
 

@@ -6,7 +6,10 @@ use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use crate::app;
 use crate::recurring::{due, instance, put};
 
-on_each_database!(a_removed_declaration_is_deleted_after_30_days);
+on_each_database!(
+    #[ci(all)]
+    a_removed_declaration_is_deleted_after_30_days
+);
 
 async fn a_removed_declaration_is_deleted_after_30_days<DB: TestDatabase>(fixture: Fixture<DB>) {
     let outbox = &fixture.outbox;

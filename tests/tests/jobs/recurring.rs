@@ -17,13 +17,21 @@ use time::OffsetDateTime;
 use crate::{DAY, app, at};
 
 on_each_database!(
+    #[ci(all)]
     ticks_follow_the_calendar_across_a_change_of_the_clocks,
+    #[ci(all)]
     a_schedule_is_committed_replaced_and_cancelled,
+    #[ci(all)]
     after_a_downtime_only_the_latest_tick_is_raised,
+    #[slow]
     instances_that_crash_raise_each_tick_once_and_in_order,
+    #[ci(all)]
     a_definition_changes_when_its_last_instance_has_gone,
+    #[ci(all)]
     an_invalid_row_delays_no_other_and_is_reported,
+    #[ci(all)]
     an_operator_raises_a_tick_with_a_note,
+    #[ci(all)]
     mistakes_are_refused,
 );
 

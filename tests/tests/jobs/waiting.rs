@@ -10,7 +10,9 @@ use crate::clock::{Issued, Night};
 use crate::{DAY, app, raise, recurring};
 
 on_each_database!(
+    #[ci(all)]
     a_changed_type_is_reported_at_startup,
+    #[ci(all)]
     any_time_can_be_scheduled
 );
 

@@ -10,18 +10,31 @@ use crate::playlist::{
 use crate::steps::{add, assert_tables_fit, begin, count, get, remove, save};
 
 on_each_database!(
+    #[ci(all)]
     only_changed_rows_are_written,
+    #[ci(all)]
     a_change_of_children_alone_increases_the_version,
+    #[ci(all)]
     a_new_child_can_take_the_unique_value_of_a_deleted_or_changed_one,
+    #[ci(all)]
     a_unique_value_moves_between_children_in_two_saves,
+    #[ci(all)]
     reordered_entities_keep_their_rows,
+    #[ci(all)]
     positions_with_gaps_stay_if_a_child_is_appended,
+    #[ci(all)]
     two_children_with_one_id_are_refused,
+    #[ci(all)]
     two_rows_for_an_option_fail_the_load,
+    #[ci(all)]
     a_root_that_was_not_loaded_can_not_be_saved,
+    #[ci(all)]
     remove_deletes_only_its_own_children,
+    #[ci(all)]
     loads_see_staged_children,
+    #[ci(all)]
     a_rollback_to_a_savepoint_invalidates_the_saved_children,
+    #[ci(all)]
     get_many_gives_each_aggregate_its_children,
     three_thousand_children_are_added_changed_reversed_and_removed,
 );

@@ -9,12 +9,19 @@ use crate::playlist::{
 use crate::steps::{add, begin, count, remove, save};
 
 on_each_database!(
+    #[ci(all)]
     a_conflict_writes_no_child,
+    #[ci(all)]
     a_conflict_of_one_aggregate_writes_no_child_of_another,
+    #[ci(all)]
     adding_an_existing_id_writes_no_child,
+    #[ci(all)]
     a_child_that_is_gone_is_a_conflict,
+    #[ci(all)]
     a_delete_that_misses_its_child_is_a_conflict,
+    #[ci(all)]
     a_refused_child_rolls_back_the_root,
+    #[ci(all)]
     two_saved_copies_are_reported_as_loaded_twice,
 );
 

@@ -13,10 +13,15 @@ use crate::playlist::{Contents, Playlist, PlaylistDb, TABLES, create, load};
 use crate::steps::{add, begin, count, is_sqlite, save};
 
 on_each_database!(
+    #[ci(all)]
     find_by_sees_staged_changes,
+    #[ci(all)]
     ten_of_ten_races_to_find_or_create_succeed_under_retry,
+    #[ci(all)]
     a_write_that_violates_a_missed_key_is_a_transient_conflict,
+    #[ci(all)]
     other_violations_are_database_errors_that_name_their_constraint,
+    #[ci(all)]
     a_key_that_matches_two_rows_is_an_error,
 );
 

@@ -11,7 +11,9 @@ use serde_json::{Value, json};
 use crate::steps::{get, is_sqlite, save};
 
 on_each_database!(
+    #[ci(all)]
     roots_value_objects_and_entities_keep_their_unknown_keys,
+    #[ci(all)]
     a_retired_key_is_applied_once
 );
 

@@ -15,13 +15,21 @@ use crate::statements::counted;
 use crate::steps::{begin, count, get, is_sqlite, save};
 
 on_each_database!(
+    #[ci(all)]
     unchanged_columns_keep_their_spelling_and_the_changes_of_others,
+    #[ci(all)]
     values_are_found_in_any_spelling_and_with_duplicates,
+    #[ci(all)]
     a_counter_keeps_the_order_of_values,
+    #[ci(all)]
     a_long_list_with_missing_positions_is_shifted,
+    #[ci(all)]
     equal_positions_are_numbered_and_a_limit_on_them_holds,
+    #[ci(all)]
     rounded_values_keep_their_rows,
+    #[ci(all)]
     a_move_between_aggregates_is_refused_if_it_loses_data,
+    #[ci(all)]
     a_handler_keeps_the_other_rows,
 );
 

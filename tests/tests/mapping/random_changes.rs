@@ -10,7 +10,10 @@ use crate::playlist::{
 };
 use crate::steps::{add, begin, count};
 
-on_each_database!(random_changes_of_children_match_a_model);
+on_each_database!(
+    #[slow]
+    random_changes_of_children_match_a_model
+);
 
 const ROUNDS: usize = 140;
 /// Few ids, so that they are used again and equal those of the other playlist.

@@ -11,7 +11,9 @@ use serde::{Deserialize, Serialize};
 use crate::steps::{add_cent, begin_new, create_account, deposit, key, refusal, request, stored};
 
 on_each_database!(
+    #[ci(sqlite)]
     an_answer_that_could_not_be_read_back_is_refused,
+    #[ci(sqlite)]
     an_answer_of_another_type_is_an_error_and_no_second_execution,
 );
 

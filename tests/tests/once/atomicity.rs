@@ -10,10 +10,15 @@ use outbox_tests::{Fixture, cancel_after, on_each_database};
 use crate::steps::{add_cent, begin_new, create_account, deposit, refusal, request, stored};
 
 on_each_database!(
+    #[ci(sqlite, postgres)]
     a_request_that_does_not_commit_frees_its_key,
+    #[ci(sqlite)]
     savepoints_keep_the_key,
+    #[ci(sqlite)]
     the_inner_unit_of_work_does_not_commit_without_the_answer,
+    #[ci(sqlite, postgres)]
     a_transaction_that_sql_has_ended_is_never_executed_twice,
+    #[ci(sqlite, postgres)]
     a_request_that_is_cancelled_at_any_await_has_one_effect,
 );
 

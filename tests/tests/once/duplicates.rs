@@ -12,8 +12,11 @@ use outbox_tests::{Fixture, on_each_database};
 use crate::steps::{add_cent, begin_new, create_account, deposit, key, refusal, request, stored};
 
 on_each_database!(
+    #[ci(sqlite)]
     a_key_belongs_to_its_operation_caller_and_body,
+    #[ci(sqlite)]
     requests_without_a_key_are_all_executed,
+    #[ci(sqlite, postgres)]
     concurrent_duplicates_get_the_first_answer,
     the_wait_for_a_running_request_has_a_limit,
 );

@@ -25,6 +25,7 @@ use uuid::Uuid;
 
 on_each_database!(
     sixty_requests_sent_three_times_have_one_effect_each,
+    #[slow]
     a_thousand_requests_sent_three_times_have_one_effect_each,
 );
 

@@ -10,8 +10,11 @@ use outbox_tests::{Fixture, on_each_database};
 use crate::steps::{create_account, deposit, request, stored};
 
 on_each_database!(
+    #[ci(all)]
     only_begin_once_needs_its_migration,
+    #[ci(all)]
     retention_removes_old_keys,
+    #[slow]
     a_prefix_separates_the_keys,
 );
 

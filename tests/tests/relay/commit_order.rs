@@ -10,10 +10,15 @@ use outbox_tests::{
 use sqlx::Pool;
 
 on_database_servers!(
+    #[ci(all)]
     a_lower_id_that_commits_later_is_relayed,
+    #[ci(all)]
     a_crash_behind_an_open_transaction_loses_nothing,
+    #[ci(all)]
     a_rollback_leaves_a_gap_that_settles,
+    #[ci(all)]
     a_savepoint_that_rolls_back_frees_its_ids_at_the_latest_with_its_transaction,
+    #[ci(all)]
     a_long_transaction_on_other_tables_delays_nothing,
     many_gaps_beside_an_open_transaction_are_relayed_in_order,
     writers_that_race_and_relays_that_crash_lose_and_reorder_nothing,

@@ -25,6 +25,7 @@ on_each_database!(
     starts_without_a_broker_and_drains_later,
     survives_a_publisher_that_panics,
     retries_withheld_messages_immediately,
+    #[slow]
     drains_a_backlog_larger_than_its_memory,
     starts_before_the_tables_exist,
     parks_an_invalid_row,

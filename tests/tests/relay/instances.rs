@@ -18,7 +18,9 @@ on_each_database!(
     a_handover_does_not_wait_for_the_next_lease_renewal,
     take_over_from_one_that_crashed,
     keep_order_while_instances_join_and_leave,
+    #[ci(all)]
     a_former_owner_moves_nothing,
+    #[slow]
     a_call_that_outlives_a_lease_is_not_repeated,
     release_their_shards_if_only_others_can_publish,
     keep_their_shards_if_no_relay_can_publish,

@@ -19,12 +19,16 @@ use outbox_tests::{
 };
 
 on_each_database!(
+    #[slow]
     a_poison_message_among_a_thousand_blocks_its_aggregate_only,
     a_head_that_succeeds_later_keeps_the_order,
+    #[slow]
     a_long_lane_drains_in_order_while_it_grows,
+    #[slow]
     a_crash_at_any_moment_loses_nothing,
     a_parked_lane_is_transferred_with_its_shard,
     a_crashed_owner_leaves_its_parked_lanes_to_the_next,
+    #[ci(all)]
     a_former_owner_parks_nothing,
     an_aggregate_continues_without_its_dead_letter_if_the_event_allows_it,
     a_retry_is_due_by_the_clock_of_the_database,

@@ -10,11 +10,17 @@ use time::OffsetDateTime;
 use crate::support::*;
 
 on_each_database!(
+    #[ci(all)]
     a_dead_early_message_continues_after_its_predecessor,
+    #[ci(all)]
     a_failed_handler_does_not_advance_its_stream,
+    #[ci(sqlite, postgres)]
     a_long_backlog_follows_its_missing_message,
+    #[ci(all)]
     an_operator_passes_a_gap,
+    #[ci(all)]
     streams_are_listed_in_pages,
+    #[ci(all)]
     a_renamed_consumer_keeps_its_streams,
 );
 

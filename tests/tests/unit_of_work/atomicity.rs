@@ -11,6 +11,7 @@ on_each_database!(
     cancelled_units_leave_nothing_or_everything,
     one_refused_row_rolls_back_all,
     events_raised_after_the_last_save_are_not_lost,
+    #[ci(all)]
     a_failed_step_forbids_the_commit,
     sql_of_the_user_is_in_the_same_transaction,
     a_removed_aggregate_sends_its_last_event,

@@ -4,7 +4,10 @@ use outbox_tests::bank::{Account, BankDb, BellRang, SCHEMA};
 use outbox_tests::{Fixture, on_each_database};
 use sqlx::Executor;
 
-on_each_database!(nothing_is_written_after_the_end_of_a_transaction_and_the_next_ones_work);
+on_each_database!(
+    #[ci(all)]
+    nothing_is_written_after_the_end_of_a_transaction_and_the_next_ones_work
+);
 
 /// Statements that end the transaction in which they run, or that do so by failing.
 fn endings(database: &str) -> &'static [&'static str] {

@@ -11,7 +11,7 @@ use tokio::sync::Barrier;
 
 /// A type is logged once in a process, so each test gets an event type of its own for each database.
 macro_rules! with_own_events {
-    ($($name:ident($sqlite:ident, $postgres:ident)),+ $(,)?) => {
+    ($($(#$mark:tt)? $name:ident($sqlite:ident, $postgres:ident)),+ $(,)?) => {
         $(
             #[domain_event(version = 1)]
             #[derive(Default)]
@@ -28,20 +28,26 @@ macro_rules! with_own_events {
 
         mod logged {
             mod on_sqlite {
-                $(#[tokio::test]
-                async fn $name() {
-                    let fixture = outbox_tests::sqlite().await;
-                    super::super::$name::<_, super::super::$sqlite>(fixture).await;
-                })+
+                outbox_tests::by_tier! { sqlite: $(
+                    ($(#$mark)?)
+                    #[tokio::test]
+                    async fn $name() {
+                        let fixture = outbox_tests::sqlite().await;
+                        crate::forgotten::$name::<_, crate::forgotten::$sqlite>(fixture).await;
+                    }
+                )+ }
             }
 
             mod on_postgres {
-                $(#[tokio::test]
-                #[ignore = "needs PostgreSQL"]
-                async fn $name() {
-                    let fixture = outbox_tests::postgres().await;
-                    super::super::$name::<_, super::super::$postgres>(fixture).await;
-                })+
+                outbox_tests::by_tier! { postgres: $(
+                    ($(#$mark)?)
+                    #[tokio::test]
+                    #[ignore = "needs PostgreSQL"]
+                    async fn $name() {
+                        let fixture = outbox_tests::postgres().await;
+                        crate::forgotten::$name::<_, crate::forgotten::$postgres>(fixture).await;
+                    }
+                )+ }
             }
         }
     };

@@ -7,9 +7,13 @@ use outbox_tests::{Fixture, on_each_database};
 use sqlx::{Connection, Executor, Transaction};
 
 on_each_database!(
+    #[ci(all)]
     a_commit_after_a_failed_statement_is_never_a_silent_rollback,
+    #[ci(all)]
     an_aggregate_can_be_saved_again_only_after_a_checked_commit,
+    #[ci(all)]
     units_of_work_in_one_transaction_can_pass_an_aggregate_on,
+    #[ci(all)]
     a_rolled_back_savepoint_of_the_user_rolls_back_its_units_of_work,
 );
 

@@ -8,8 +8,11 @@ use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use sqlx::{AssertSqlSafe, Connection, Encode, Executor, IntoArguments, Type};
 
 on_each_database!(
+    #[ci(all)]
     one_call_writes_an_event_that_any_commit_stores,
+    #[ci(all)]
     a_dropped_unit_of_work_fails_only_the_commit_of_its_transaction,
+    #[ci(all)]
     a_statement_schedules_like_a_unit_of_work,
 );
 

@@ -4,7 +4,9 @@ use outbox_tests::bank::{Account, AccountId, BankDb, BellRang, SCHEMA, id};
 use outbox_tests::{Fixture, on_each_database};
 
 on_each_database!(
+    #[slow]
     thousands_of_aggregates_commit_together,
+    #[slow]
     a_hundred_thousand_events_commit_together,
 );
 

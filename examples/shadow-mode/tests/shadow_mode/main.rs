@@ -9,15 +9,21 @@
 
 /// Runs each function with a new database of each kind. An optional first argument names a server that all of them need.
 macro_rules! on_each_database {
-    ($needs:literal: $($test:ident),+) => {
-        on_each_database!(@each [ignore = $needs] $($test),+);
+    ($needs:literal: $($(#$mark:tt)? $test:ident),+) => {
+        on_each_database!(@each [ignore = $needs] $($(#$mark)? $test),+);
     };
-    (@each $sqlite:tt $($test:ident),+) => {
+    (@each $sqlite:tt $($(#$mark:tt)? $test:ident),+) => {
         mod on_sqlite {
-            $(on_each_database!(@one $sqlite Sqlite $test);)+
+            outbox_test_support::by_tier! { sqlite: $(
+                ($(#$mark)?)
+                on_each_database!(@one $sqlite Sqlite $test);
+            )+ }
         }
         mod on_postgres {
-            $(on_each_database!(@one [ignore = "needs PostgreSQL"] Postgres $test);)+
+            outbox_test_support::by_tier! { postgres: $(
+                ($(#$mark)?)
+                on_each_database!(@one [ignore = "needs PostgreSQL"] Postgres $test);
+            )+ }
         }
     };
     (@one [$($attribute:meta)?] $database:ident $test:ident) => {
@@ -29,8 +35,8 @@ macro_rules! on_each_database {
             database.remove().await;
         }
     };
-    ($($test:ident),+) => {
-        on_each_database!(@each [] $($test),+);
+    ($($(#$mark:tt)? $test:ident),+) => {
+        on_each_database!(@each [] $($(#$mark)? $test),+);
     };
 }
 

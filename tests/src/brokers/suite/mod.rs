@@ -19,16 +19,24 @@ pub use delivery_env::{Delivers, DeliveryEnv};
 pub use member::{Member, event};
 
 /// Creates all tests of the suite for one [`TestBroker`](super::TestBroker).
+///
+/// The first argument is the name of the broker in the marks of [`by_tier!`](crate::by_tier).
 #[macro_export]
 macro_rules! broker_suite {
-    ($broker:ty) => {
-        $crate::broker_suite!(@tests $broker,
+    ($backend:ident, $broker:ty) => {
+        $crate::broker_suite!(@tests $backend, $broker,
             cloud_events::{
+                #[ci(nats, redis)]
                 a_plain_client_sees_a_cloud_event_in_binary_mode,
+                #[ci(nats, redis)]
                 a_plain_client_sees_a_cloud_event_in_structured_mode,
+                #[ci(nats, redis)]
                 a_cloud_event_without_our_extensions_is_delivered,
+                #[ci(nats, redis)]
                 an_invalid_cloud_event_is_delivered_with_its_bytes,
+                #[ci(nats, redis)]
                 a_foreign_topic_is_mapped,
+                #[ci(nats, redis)]
                 a_foreign_topic_that_is_missing_blocks_nothing_and_is_read_once_it_exists,
             },
             delivering::{
@@ -44,8 +52,11 @@ macro_rules! broker_suite {
                 no_payload_is_logged,
             },
             outages::{
+                #[ci(nats)]
                 a_broker_that_is_down_at_the_start_is_waited_for,
+                #[slow]
                 nothing_is_lost_when_the_broker_is_killed_midway,
+                #[ci(nats)]
                 a_call_to_a_paused_broker_times_out,
             },
             publishing::{
@@ -55,11 +66,15 @@ macro_rules! broker_suite {
                 a_call_that_is_dropped_leaves_the_broker_usable,
             },
             relays::{
+                #[slow]
                 a_thousand_events_of_one_aggregate_through_two_relays_arrive_in_order,
             },
             secrets::{
+                #[ci(nats, redis)]
                 a_password_is_needed_and_never_logged,
+                #[slow]
                 a_custom_certificate_is_trusted_if_configured,
+                #[slow]
                 a_custom_certificate_can_be_renewed,
             },
             topology::{
@@ -69,13 +84,16 @@ macro_rules! broker_suite {
             },
         );
     };
-    (@tests $broker:ty, $($module:ident::{$($name:ident),+ $(,)?}),+ $(,)?) => {
+    (@tests $backend:ident, $broker:ty, $($module:ident::{$($(#$mark:tt)? $name:ident),+ $(,)?}),+ $(,)?) => {
         $(mod $module {
-            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            #[ignore = "needs a broker"]
-            async fn $name() {
-                $crate::brokers::suite::$module::$name::<$broker>().await;
-            })+
+            $crate::by_tier! { $backend: $(
+                ($(#$mark)?)
+                #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+                #[ignore = "needs a broker"]
+                async fn $name() {
+                    $crate::brokers::suite::$module::$name::<$broker>().await;
+                }
+            )+ }
         })+
     };
 }

@@ -9,7 +9,10 @@ use outbox_tests::bank::{BankDb, BellRang};
 use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, on_each_database, short_lease};
 use tokio::task::JoinSet;
 
-on_each_database!(cleaners_relays_and_writers_at_once);
+on_each_database!(
+    #[slow]
+    cleaners_relays_and_writers_at_once
+);
 
 const OLD_ROWS: usize = 40_000;
 const WRITERS: usize = 4;

@@ -8,9 +8,13 @@ use outbox_tests::bank::{BankDb, BellRang, Opened, id};
 use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, insert_events, on_each_database};
 
 on_each_database!(
+    #[ci(all)]
     only_rows_below_every_position_are_removed,
+    #[ci(all)]
     rows_are_kept_by_age_and_by_floor,
+    #[ci(all)]
     one_instance_cleans_at_a_time,
+    #[ci(all)]
     an_app_cleans_if_configured,
 );
 

@@ -256,40 +256,45 @@ pub async fn an_owner_without_messages_keeps_its_group<DB: TestDatabase>(
 
 /// Makes a test of each for one broker and one database.
 macro_rules! inboxes_suite {
-    ($kit:ty, $database:path) => {
+    ($backend:ident, $kit:ty, $database:path) => {
         mod inboxes {
-            crate::handling::inboxes::inboxes_suite!(@tests $kit, $database,
+            crate::handling::inboxes::inboxes_suite!(@tests $backend, $kit, $database,
+                #[ci(nats, redis)]
                 a_restore_is_reported_once_without_a_new_message,
+                #[ci(nats)]
                 a_crash_a_backlog_and_a_new_event_type_are_no_loss,
+                #[ci(nats)]
                 a_moved_database_is_reported_only_if_it_lacks_messages,
+                #[ci(nats)]
                 a_database_that_is_replaced_after_a_crash_is_reported,
+                #[ci(nats, redis)]
                 a_second_database_takes_nothing_while_the_first_reads,
+                #[slow]
+                the_first_database_takes_its_group_back_and_reports_the_loss,
+                #[slow]
+                an_owner_without_messages_keeps_its_group,
             );
-
-            mod slow {
-                crate::handling::inboxes::inboxes_suite!(@tests $kit, $database,
-                    the_first_database_takes_its_group_back_and_reports_the_loss,
-                    an_owner_without_messages_keeps_its_group,
-                );
-            }
         }
     };
-    (@tests $kit:ty, $database:path, $($name:ident),+ $(,)?) => {
-        $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    (@tests $backend:ident, $kit:ty, $database:path, $($(#$mark:tt)? $name:ident),+ $(,)?) => {
+        outbox_tests::by_tier! { $backend: $(
+            ($(#$mark)?)
+            #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
             #[ignore = "needs a broker"]
-        async fn $name() {
-            let group = crate::handling::inboxes::Group::<$kit>::new();
-            crate::handling::inboxes::$name(group, $database).await;
-        })+
+            async fn $name() {
+                let group = crate::handling::inboxes::Group::<$kit>::new();
+                crate::handling::inboxes::$name(group, $database).await;
+            }
+        )+ }
     };
 }
 pub(crate) use inboxes_suite;
 
+#[cfg(feature = "kafka")]
 mod slow {
     use super::*;
 
     /// Kafka shares the partitions among members with the same id, and no subscription ends.
-    #[cfg(feature = "kafka")]
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     #[ignore = "needs a broker"]
     async fn kafka_reports_what_a_copy_of_the_database_has_taken() {

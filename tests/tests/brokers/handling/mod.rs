@@ -291,25 +291,34 @@ async fn effects(fixture: &Fixture<Sqlite>) -> i64 {
 
 /// Makes a test of each for one broker.
 macro_rules! handling_suite {
-    ($kit:ty) => {
+    ($backend:ident, $kit:ty) => {
         mod handling {
-            crate::handling::handling_suite!(@tests $kit,
+            crate::handling::handling_suite!(@tests $backend, $kit,
+                #[slow]
                 effects_happen_once_although_broker_and_consumers_crash,
+                #[ci(nats)]
                 health_reports_an_unavailable_broker,
                 poison_stops_only_its_aggregate_and_malformed_messages_are_kept,
+                #[slow]
                 connections_that_die_silently_are_replaced,
+                #[ci(nats)]
                 a_missing_topic_blocks_only_its_own_events,
+                #[ci(nats)]
                 a_new_consumer_and_a_new_event_type_miss_nothing,
+                #[ci(nats)]
                 a_replay_waits_for_an_operator_and_an_old_backlog_does_not,
             );
         }
     };
-    (@tests $kit:ty, $($name:ident),+ $(,)?) => {
-        $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    (@tests $backend:ident, $kit:ty, $($(#$mark:tt)? $name:ident),+ $(,)?) => {
+        outbox_tests::by_tier! { $backend: $(
+            ($(#$mark)?)
+            #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
             #[ignore = "needs a broker"]
-        async fn $name() {
-            crate::handling::$name::<$kit>().await;
-        })+
+            async fn $name() {
+                crate::handling::$name::<$kit>().await;
+            }
+        )+ }
     };
 }
 pub(crate) use handling_suite;

@@ -13,6 +13,6 @@ mod security;
 mod settings;
 mod wire;
 
-outbox_tests::broker_suite!(outbox_tests::brokers::Kafka);
-crate::handling::handling_suite!(outbox_tests::brokers::Kafka);
-crate::handling::inboxes::inboxes_suite!(outbox_tests::brokers::Kafka, outbox_tests::sqlite);
+outbox_tests::broker_suite!(kafka, outbox_tests::brokers::Kafka);
+crate::handling::handling_suite!(kafka, outbox_tests::brokers::Kafka);
+crate::handling::inboxes::inboxes_suite!(kafka, outbox_tests::brokers::Kafka, outbox_tests::sqlite);

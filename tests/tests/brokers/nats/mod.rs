@@ -13,6 +13,6 @@ mod sending;
 mod settings;
 mod support;
 
-outbox_tests::broker_suite!(outbox_tests::brokers::Nats);
-crate::handling::handling_suite!(outbox_tests::brokers::Nats);
-crate::handling::inboxes::inboxes_suite!(outbox_tests::brokers::Nats, outbox_tests::postgres);
+outbox_tests::broker_suite!(nats, outbox_tests::brokers::Nats);
+crate::handling::handling_suite!(nats, outbox_tests::brokers::Nats);
+crate::handling::inboxes::inboxes_suite!(nats, outbox_tests::brokers::Nats, outbox_tests::postgres);

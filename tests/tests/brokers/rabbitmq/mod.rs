@@ -20,8 +20,8 @@ use outbox_runtime::broker::{
 use outbox_tests::brokers::RabbitMq;
 use outbox_tests::brokers::suite::BrokerEnv;
 
-outbox_tests::broker_suite!(outbox_tests::brokers::RabbitMq);
-crate::handling::handling_suite!(outbox_tests::brokers::RabbitMq);
+outbox_tests::broker_suite!(rabbitmq, outbox_tests::brokers::RabbitMq);
+crate::handling::handling_suite!(rabbitmq, outbox_tests::brokers::RabbitMq);
 
 type Reading = Box<dyn Deliveries>;
 

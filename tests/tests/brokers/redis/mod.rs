@@ -12,6 +12,6 @@ mod sending;
 mod servers;
 mod support;
 
-outbox_tests::broker_suite!(outbox_tests::brokers::Redis);
-crate::handling::handling_suite!(outbox_tests::brokers::Redis);
-crate::handling::inboxes::inboxes_suite!(outbox_tests::brokers::Redis, outbox_tests::sqlite);
+outbox_tests::broker_suite!(redis, outbox_tests::brokers::Redis);
+crate::handling::handling_suite!(redis, outbox_tests::brokers::Redis);
+crate::handling::inboxes::inboxes_suite!(redis, outbox_tests::brokers::Redis, outbox_tests::sqlite);

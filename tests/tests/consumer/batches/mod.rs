@@ -36,6 +36,7 @@ on_each_database!(
     messages_of_several_versions_reach_their_handlers,
     an_interrupted_batch_leaves_nothing,
     a_batch_waits_for_no_further_message,
+    #[slow]
     faulty_handlers_in_batches_have_exact_effects,
 );
 

@@ -22,6 +22,7 @@ use crate::support::{
 };
 
 on_each_database!(
+    #[slow]
     requeued_and_discarded_heads_leave_the_order_to_running_consumers,
     a_dead_letter_that_was_handled_since_has_no_second_effect_after_retention,
     an_old_version_is_upcast_when_it_is_retried,

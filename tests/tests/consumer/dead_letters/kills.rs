@@ -17,7 +17,10 @@ const DATABASE: &str = "OUTBOX_DEAD_LETTERS_DATABASE";
 const LANES: i64 = 400;
 const MESSAGES: i64 = LANES * 10;
 
-on_each_database!(an_operators_program_that_is_killed_leaves_nothing_half_done);
+on_each_database!(
+    #[slow]
+    an_operators_program_that_is_killed_leaves_nothing_half_done
+);
 
 /// The program of the test here, which starts this binary with this test alone.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -12,6 +12,7 @@ use crate::dead_letters::stock::{DISCARDED, Parked, count, fill, inbox, note, re
 
 on_each_database!(
     one_of_several_operators_wins_each_message,
+    #[slow]
     a_run_that_is_cancelled_anywhere_has_done_whole_messages,
 );
 

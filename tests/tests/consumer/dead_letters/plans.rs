@@ -8,6 +8,7 @@ use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use crate::dead_letters::stock::{DISCARDED, Parked, count, fill, inbox, note, relay, snapshot};
 
 on_each_database!(
+    #[slow]
     a_dry_run_predicts_the_real_run,
     each_refusal_has_a_reason,
     a_requeue_resets_the_attempts,

@@ -9,12 +9,19 @@ use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use crate::dead_letters::stock::{PAYLOAD, Parked, fill, inbox, note, relay, snapshot};
 
 on_each_database!(
+    #[ci(all)]
     each_condition_of_a_filter_narrows_it,
+    #[ci(all)]
     the_text_of_a_filter_is_matched_literally,
+    #[ci(all)]
     pages_follow_each_other_while_messages_are_added_and_removed,
+    #[ci(all)]
     a_message_is_shown_whole_and_byte_for_byte,
+    #[ci(all)]
     rows_of_other_writers_are_shown,
+    #[ci(all)]
     a_deprecated_id_of_the_relay_is_the_id_of_its_event,
+    #[ci(all)]
     a_custom_schema_or_prefix_is_used,
 );
 

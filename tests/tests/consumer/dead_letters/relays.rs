@@ -17,6 +17,7 @@ use outbox_tests::{
 use crate::dead_letters::stock::{DISCARDED, PARKED, deadlocks, note};
 
 on_each_database!(
+    #[slow]
     requeued_and_discarded_heads_leave_the_order_to_running_relays,
     a_message_that_is_being_published_can_be_discarded,
     a_message_that_is_being_published_can_be_requeued,

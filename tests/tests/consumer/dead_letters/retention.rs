@@ -7,8 +7,11 @@ use outbox_tests::{Fixture, TestDatabase, on_each_database};
 use crate::dead_letters::stock::{PARKED, Parked, count, fill, inbox, note, relay};
 
 on_each_database!(
+    #[ci(all)]
     only_discarded_messages_are_removed_by_age_and_floor,
+    #[ci(all)]
     removed_messages_can_be_archived,
+    #[ci(all)]
     inbox_keys_of_parked_messages_stay,
 );
 

@@ -12,32 +12,41 @@ mod work;
 
 /// Runs each generic test on all databases, all of it on the test's own thread.
 macro_rules! in_one_thread {
-    (not_on_mysql: $($name:ident),+ $(,)?) => {
+    (not_on_mysql: $($(#$mark:tt)? $name:ident),+ $(,)?) => {
         mod on_sqlite {
-            $(#[tokio::test]
-            async fn $name() {
-                super::$name(outbox_tests::sqlite().await).await;
-            })+
+            outbox_tests::by_tier! { sqlite: $(
+                ($(#$mark)?)
+                #[tokio::test]
+                async fn $name() {
+                    super::$name(outbox_tests::sqlite().await).await;
+                }
+            )+ }
         }
 
         mod on_postgres {
-            $(#[tokio::test]
-            #[ignore = "needs PostgreSQL"]
-            async fn $name() {
-                super::$name(outbox_tests::postgres().await).await;
-            })+
+            outbox_tests::by_tier! { postgres: $(
+                ($(#$mark)?)
+                #[tokio::test]
+                #[ignore = "needs PostgreSQL"]
+                async fn $name() {
+                    super::$name(outbox_tests::postgres().await).await;
+                }
+            )+ }
         }
     };
-    ($($name:ident),+ $(,)?) => {
-        in_one_thread!(not_on_mysql: $($name),+);
+    ($($(#$mark:tt)? $name:ident),+ $(,)?) => {
+        in_one_thread!(not_on_mysql: $($(#$mark)? $name),+);
 
         #[cfg(feature = "mysql")]
         mod on_mysql {
-            $(#[tokio::test]
-            #[ignore = "needs MySQL"]
-            async fn $name() {
-                super::$name(outbox_tests::mysql().await).await;
-            })+
+            outbox_tests::by_tier! { mysql: $(
+                ($(#$mark)?)
+                #[tokio::test]
+                #[ignore = "needs MySQL"]
+                async fn $name() {
+                    super::$name(outbox_tests::mysql().await).await;
+                }
+            )+ }
         }
     };
 }

@@ -23,6 +23,7 @@ in_one_thread!(
     a_message_that_fails_permanently,
     events_without_a_subscription,
     leases_that_change_owners,
+    #[slow]
     leases_that_are_lost_or_renewed_late,
     scheduled_events,
     a_clock_that_is_wrong,

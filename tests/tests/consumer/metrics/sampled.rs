@@ -14,8 +14,11 @@ use super::status::CountingBroker;
 use crate::support::*;
 
 in_one_thread!(
+    #[ci(all)]
     an_app_samples_the_backlog_of_its_tables,
+    #[ci(all)]
     a_stopped_reader_has_a_delay,
+    #[ci(all)]
     missed_ticks_are_counted
 );
 

@@ -17,6 +17,7 @@ use outbox_tests::{
 };
 
 on_each_database!(
+    #[slow]
     a_poison_message_among_a_thousand_blocks_only_its_lane,
     messages_behind_a_parked_one_follow_in_order,
     a_parked_message_is_retried_after_a_restart,
@@ -24,6 +25,7 @@ on_each_database!(
     a_stored_cause_is_clean_and_contains_no_payload,
     a_lane_can_continue_without_its_dead_letter,
     each_consumer_parks_separately,
+    #[slow]
     two_instances_keep_order_and_have_one_effect_each,
     the_redelivery_of_a_parked_message_has_no_effect,
     a_message_that_fails_to_park_is_not_acknowledged,

@@ -15,10 +15,15 @@ use uuid::Uuid;
 use crate::support::{Account, Paid, paid};
 
 on_each_database!(
+    #[ci(all)]
     a_parked_message_is_loaded_byte_for_byte,
+    #[ci(all)]
     the_newest_fifty_attempts_are_kept,
+    #[ci(all)]
     a_program_finds_the_lanes_that_it_can_continue,
+    #[ci(all)]
     the_newest_untried_lane_is_found_among_many_failed_ones,
+    #[ci(all)]
     the_newest_lane_has_the_newest_event_in_any_order_of_parking,
 );
 

@@ -12,9 +12,11 @@ use crate::program::{BILLING, SHOP, selection};
 use crate::site::{Site, SiteDb, note, start, stop};
 
 on_each_database!(
+    #[slow]
     any_roles_share_the_work_and_copy_no_row,
     a_stopped_reader_delays_nobody_and_keeps_its_events_until_it_is_forgotten,
     a_second_database_with_the_same_group_gets_nothing,
+    #[ci(postgres, mysql)]
     a_stopped_reader_delays_no_timeout_of_a_saga,
 );
 

@@ -4,32 +4,38 @@ use outbox_tests::Fixture;
 use outbox_tests::brokers::suite::delivering;
 
 macro_rules! suite {
-    ($($name:ident)*) => {
+    ($($(#$mark:tt)? $name:ident)*) => {
         mod on_sqlite {
-            use super::*;
-            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            async fn $name() {
-                delivering::$name::<Fixture<sqlx::Sqlite>>().await;
-            })*
+            outbox_tests::by_tier! { sqlite: $(
+                ($(#$mark)?)
+                #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+                async fn $name() {
+                    super::delivering::$name::<super::Fixture<sqlx::Sqlite>>().await;
+                }
+            )* }
         }
 
         mod on_postgres {
-            use super::*;
-            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            #[ignore = "needs PostgreSQL"]
-            async fn $name() {
-                delivering::$name::<Fixture<sqlx::Postgres>>().await;
-            })*
+            outbox_tests::by_tier! { postgres: $(
+                ($(#$mark)?)
+                #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+                #[ignore = "needs PostgreSQL"]
+                async fn $name() {
+                    super::delivering::$name::<super::Fixture<sqlx::Postgres>>().await;
+                }
+            )* }
         }
 
         #[cfg(feature = "mysql")]
         mod on_mysql {
-            use super::*;
-            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            #[ignore = "needs MySQL"]
-            async fn $name() {
-                delivering::$name::<Fixture<sqlx::MySql>>().await;
-            })*
+            outbox_tests::by_tier! { mysql: $(
+                ($(#$mark)?)
+                #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+                #[ignore = "needs MySQL"]
+                async fn $name() {
+                    super::delivering::$name::<super::Fixture<sqlx::MySql>>().await;
+                }
+            )* }
         }
     };
 }

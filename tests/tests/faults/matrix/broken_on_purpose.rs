@@ -6,9 +6,12 @@ use crate::matrix::on_both;
 use crate::matrix::run::{assert_not_clean, settings};
 
 on_both!(
+    #[slow]
     an_unsent_event_counts_as_lost,
+    #[slow]
     an_event_applied_twice_counts_as_duplicated,
     swapped_events_count_as_out_of_order,
+    #[slow]
     a_partial_commit_counts_as_torn,
 );
 

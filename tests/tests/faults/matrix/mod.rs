@@ -15,29 +15,38 @@ use run::{assert_clean, check_fault, settings};
 
 /// Creates a test for each database from a generic function.
 macro_rules! on_both {
-    ($($name:ident),+ $(,)?) => {
+    ($($(#$mark:tt)? $name:ident),+ $(,)?) => {
         mod on_sqlite {
-            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            async fn $name() {
-                super::$name::<sqlx::Sqlite>().await;
-            })+
+            outbox_tests::by_tier! { sqlite: $(
+                ($(#$mark)?)
+                #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+                async fn $name() {
+                    super::$name::<sqlx::Sqlite>().await;
+                }
+            )+ }
         }
 
         mod on_postgres {
-            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            #[ignore = "needs PostgreSQL"]
-            async fn $name() {
-                super::$name::<sqlx::Postgres>().await;
-            })+
+            outbox_tests::by_tier! { postgres: $(
+                ($(#$mark)?)
+                #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+                #[ignore = "needs PostgreSQL"]
+                async fn $name() {
+                    super::$name::<sqlx::Postgres>().await;
+                }
+            )+ }
         }
 
         #[cfg(feature = "mysql")]
         mod on_mysql {
-            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            #[ignore = "needs MySQL"]
-            async fn $name() {
-                super::$name::<sqlx::MySql>().await;
-            })+
+            outbox_tests::by_tier! { mysql: $(
+                ($(#$mark)?)
+                #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+                #[ignore = "needs MySQL"]
+                async fn $name() {
+                    super::$name::<sqlx::MySql>().await;
+                }
+            )+ }
         }
     };
 }
@@ -45,36 +54,64 @@ pub(crate) use on_both;
 
 on_both!(
     killed_at_random,
+    #[slow]
     killed_before_commit,
     killed_after_commit,
+    #[slow]
     killed_before_publish,
+    #[slow]
     killed_after_publish,
+    #[slow]
     killed_before_settle,
+    #[slow]
     killed_before_park,
+    #[slow]
     killed_before_handle,
+    #[slow]
     killed_before_ack,
+    #[slow]
     steps_fail,
+    #[slow]
     database_restarted,
+    #[slow]
     restore,
+    #[slow]
     connections_cut,
+    #[slow]
     listener_cut,
+    #[slow]
     broker_refuses,
+    #[slow]
     broker_black_hole,
+    #[slow]
     broker_restarted,
+    #[slow]
     broker_down_at_start,
+    #[slow]
     answers_lost,
+    #[slow]
     slow_publish,
+    #[slow]
     slow_handler,
     process_clocks,
+    #[slow]
     poison,
+    #[slow]
     relay_paused,
     shards_move,
+    #[slow]
     shutdown_under_load,
+    #[slow]
     rolling_deployment,
+    #[slow]
     recovery_every_millisecond,
+    #[slow]
     one_aggregate,
+    #[slow]
     crowd,
+    #[slow]
     old_snapshot,
+    #[slow]
     a_short_soak,
 );
 
@@ -126,23 +163,25 @@ mod with_replica_on_mysql {
 }
 
 mod with_libfaketime {
-    #[cfg(feature = "mysql")]
-    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    #[ignore = "needs libfaketime and MySQL"]
-    async fn database_clock_on_mysql() {
-        super::database_clock::<sqlx::MySql>().await;
-    }
-
-    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    #[ignore = "needs libfaketime"]
-    async fn database_clock_on_sqlite() {
-        super::database_clock::<sqlx::Sqlite>().await;
-    }
-
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     #[ignore = "needs libfaketime and PostgreSQL"]
     async fn database_clock_on_postgres() {
         super::database_clock::<sqlx::Postgres>().await;
+    }
+
+    mod slow {
+        #[cfg(feature = "mysql")]
+        #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+        #[ignore = "needs libfaketime and MySQL"]
+        async fn database_clock_on_mysql() {
+            crate::matrix::database_clock::<sqlx::MySql>().await;
+        }
+
+        #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+        #[ignore = "needs libfaketime"]
+        async fn database_clock_on_sqlite() {
+            crate::matrix::database_clock::<sqlx::Sqlite>().await;
+        }
     }
 }
 

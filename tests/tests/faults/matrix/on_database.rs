@@ -13,8 +13,8 @@ async fn check<DB: FaultDb>(fault: Fault, messages: u32) {
 }
 
 macro_rules! cells {
-    ($($name:ident: $fault:expr, $messages:literal;)*) => {
-        super::on_both!($($name),*);
+    ($($(#$mark:tt)? $name:ident: $fault:expr, $messages:literal;)*) => {
+        super::on_both!($($(#$mark)? $name),*);
 
         $(async fn $name<DB: FaultDb>() {
             check::<DB>($fault, $messages).await;
@@ -24,16 +24,27 @@ macro_rules! cells {
 
 cells! {
     killed_at_random: Fault::KilledAtRandom, 200;
+    #[slow]
     killed_before_settle: Fault::KilledAt(Point::BeforeSettle), 100;
+    #[slow]
     killed_before_handle: Fault::KilledAt(Point::BeforeHandle), 100;
+    #[slow]
     killed_before_ack: Fault::KilledAt(Point::BeforeAck), 100;
+    #[slow]
     steps_fail: Fault::StepsFail, 200;
+    #[slow]
     database_restarted: Fault::DatabaseRestarted, 200;
+    #[slow]
     restore: Fault::Restore, 200;
+    #[slow]
     connections_cut: Fault::ConnectionsCut, 200;
+    #[slow]
     poison: Fault::Poison, 500;
+    #[slow]
     shutdown_under_load: Fault::ShutdownUnderLoad, 200;
+    #[slow]
     rolling_deployment: Fault::RollingDeployment, 200;
+    #[slow]
     crowd: Fault::Crowd, 300;
 }
 

@@ -21,7 +21,10 @@ const TASKS: usize = 24;
 const UNITS: usize = 80;
 const CONNECTIONS: u32 = 6;
 
-outbox_tests::on_each_database!(units_that_are_cancelled_under_load_leave_nothing);
+outbox_tests::on_each_database!(
+    #[slow]
+    units_that_are_cancelled_under_load_leave_nothing
+);
 
 /// Units of work are cancelled, aborted, dropped and unwound at any point. Others commit, and the
 /// pool is too small for all.

@@ -25,7 +25,10 @@ const KILLS: usize = 20;
 const MIN_KILLS_AT_WORK: usize = 3;
 const MAX_KILLS: usize = 100;
 
-outbox_tests::on_each_database!(a_process_that_is_killed_at_random_loses_and_repeats_nothing);
+outbox_tests::on_each_database!(
+    #[slow]
+    a_process_that_is_killed_at_random_loses_and_repeats_nothing
+);
 
 /// The process that the test starts and kills: runs writers, relay, broker and handlers.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

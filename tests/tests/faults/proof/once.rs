@@ -20,6 +20,7 @@ const MESSAGES_PER_ACCOUNT: i64 = 10;
 
 outbox_tests::on_each_database!(
     each_of_many_messages_delivered_five_times_at_once_has_one_effect,
+    #[slow]
     recovery_every_few_milliseconds_beside_fresh_inserts_has_one_effect_each,
 );
 

@@ -7,7 +7,10 @@ use sqlx::pool::PoolOptions;
 use crate::proof::shop::{self, LOAD, ShopDb};
 use crate::proof::writers::{Load, open_accounts};
 
-outbox_tests::on_each_database!(one_connection_is_enough_for_all);
+outbox_tests::on_each_database!(
+    #[slow]
+    one_connection_is_enough_for_all
+);
 
 /// Writers, relay and handlers share one connection without a deadlock.
 async fn one_connection_is_enough_for_all<DB: ShopDb>(fixture: Fixture<DB>) {

@@ -17,12 +17,19 @@ use time::OffsetDateTime;
 use super::{POSITION, clean, critical, note, wait_for_health};
 
 on_each_database!(
+    #[ci(all)]
     a_restore_under_a_running_relay_skips_nothing,
+    #[ci(all)]
     a_restore_that_repeats_the_last_event_skips_nothing,
+    #[ci(all)]
     an_emptied_outbox_whose_ids_start_again_is_published,
+    #[ci(all)]
     old_events_beside_reused_ids_stop_relay_and_retention_until_a_backfill,
+    #[ci(all)]
     accepting_reused_ids_publishes_only_later_events,
+    #[slow]
     removed_events_and_an_older_relay_repeat_nothing,
+    #[ci(all)]
     an_event_whose_parking_was_lost_is_read_again,
 );
 

@@ -9,7 +9,9 @@ use outbox_tests::{
 };
 
 on_each_database!(
+    #[slow]
     healthy_events_are_published_behind_3000_failing_aggregates,
+    #[slow]
     healthy_events_are_published_behind_more_failing_aggregates_than_fit_into_memory,
 );
 

@@ -10,6 +10,7 @@ use outbox_tests::{Fixture, TestDatabase, on_each_database};
 on_each_database!(
     each_form_of_a_key_cancels_its_event,
     a_text_with_several_meanings_cancels_no_other_event,
+    #[ci(all)]
     random_keys_cancel_their_own_event_or_fail,
     an_event_without_a_key_is_refused,
 );

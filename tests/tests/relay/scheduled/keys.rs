@@ -6,9 +6,13 @@ use outbox_tests::bank::{BankDb, BellRang, Opened, id};
 use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, on_each_database};
 
 on_each_database!(
+    #[ci(all)]
     a_key_is_taken_by_a_stored_or_scheduled_event,
+    #[ci(all)]
     cancelling_returns_whether_it_was_in_time,
+    #[ci(all)]
     a_cancellation_that_is_rolled_back_changes_nothing,
+    #[ci(all)]
     an_event_of_the_same_unit_of_work_can_be_cancelled,
 );
 

@@ -9,6 +9,7 @@ use outbox_tests::bank::{BankDb, Opened, id};
 use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, on_each_database};
 
 on_each_database!(
+    #[slow]
     a_cancellation_or_the_relay_wins_and_never_both,
     a_key_that_is_stored_and_scheduled_at_once_is_published_once,
 );

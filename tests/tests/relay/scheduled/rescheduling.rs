@@ -8,8 +8,11 @@ use outbox_tests::{Fixture, RecordingPublisher, RunningRelay, TestDatabase, on_e
 use time::OffsetDateTime;
 
 on_each_database!(
+    #[ci(all)]
     an_event_is_published_again_each_time_it_is_rescheduled_after_firing,
+    #[ci(all)]
     only_the_first_event_after_a_cancellation_may_repeat_its_key,
+    #[ci(all)]
     concurrent_postponements_leave_one_event,
 );
 

@@ -12,6 +12,7 @@ use super::shop::*;
 on_each_database!(
     a_message_keeps_its_key_when_all_names_change,
     a_release_without_the_call_does_not_handle_its_message,
+    #[ci(all)]
     the_old_and_the_new_name_of_a_consumer_share_a_call,
     a_copied_name_and_a_missing_state_are_refused_at_startup,
 );

@@ -20,6 +20,7 @@ use uuid::Uuid;
 
 on_each_database!(
     a_crash_between_any_two_steps_charges_once,
+    #[slow]
     the_books_agree_after_lost_answers_duplicates_and_kills,
 );
 

@@ -11,10 +11,15 @@ use super::shop::Behaviour::*;
 use super::shop::*;
 
 on_each_database!(
+    #[ci(all)]
     nothing_calls_again_after_the_provider_has_forgotten_the_key,
+    #[ci(all)]
     a_call_that_did_not_happen_gets_a_new_key,
+    #[ci(all)]
     a_late_answer_prevents_a_second_call,
+    #[ci(all)]
     an_answer_that_can_not_be_stored_is_not_requested_again,
+    #[ci(all)]
     retention_keeps_unsettled_calls_and_those_in_the_inbox,
 );
 

@@ -10,6 +10,7 @@ use crate::sagas::service::*;
 use crate::sagas::shop::*;
 
 on_each_database!(
+    #[ci(all)]
     an_existing_business_key_blocks_no_step_timeout_or_operator,
     a_request_whose_key_exists_stores_no_compensation,
     a_saga_shows_its_dead_compensation,

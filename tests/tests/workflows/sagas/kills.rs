@@ -19,6 +19,7 @@ use crate::sagas::shop::*;
 
 on_each_database!(
     a_crash_in_the_last_step_stores_all_or_nothing,
+    #[slow]
     the_books_agree_after_duplicates_random_order_lost_answers_and_kills,
 );
 

@@ -10,10 +10,15 @@ use crate::sagas::service::*;
 use crate::sagas::shop::*;
 
 on_each_database!(
+    #[ci(all)]
     a_dead_timeout_does_not_block_an_action,
+    #[ci(all)]
     sagas_are_filtered_and_overdue_ones_degrade_the_health,
+    #[ci(all)]
     two_operators_compensate_once_and_a_dry_run_not_at_all,
+    #[ci(all)]
     a_timeout_is_fired_and_the_history_shows_it,
+    #[ci(all)]
     retention_keeps_a_saga_while_anything_needs_it,
 );
 

@@ -11,8 +11,10 @@ use crate::sagas::shop::*;
 
 on_each_database!(
     two_hundred_replies_at_once_are_all_applied,
+    #[slow]
     batches_do_not_deadlock,
     no_early_message_misses_the_start,
+    #[slow]
     a_thousand_payments_one_second_after_the_deadline_are_refunded,
     a_timeout_of_a_former_run_has_no_effect_on_the_next,
 );

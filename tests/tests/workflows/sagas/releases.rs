@@ -9,7 +9,9 @@ use crate::sagas::service::*;
 use crate::sagas::shop::*;
 
 on_each_database!(
+    #[slow]
     two_releases_side_by_side_lose_nothing,
+    #[slow]
     unreadable_sagas_wait_until_a_release_reads_them,
     startup_reports_what_can_not_continue,
 );

@@ -49,7 +49,7 @@ fn count_invariants(page: &str, selected: &[&str]) -> Result<usize> {
             };
             ensure!(
                 selected.iter().any(is_it),
-                "the test `{name}` of an invariant does not run; check its name and .config/nextest.toml"
+                "the test `{name}` of an invariant does not run; check its name and its tier"
             );
         }
         count += 1;

@@ -12,23 +12,11 @@ use shadow_mode::streams::DIRECT_STREAM;
 use crate::support::{TestDatabase, TestDb};
 
 on_each_database!("needs NATS":
+    #[slow]
     planted_differences_are_found_despite_kills_and_redelivery,
+    #[slow]
     unreadable_messages_do_not_stop_the_comparison
 );
-
-mod slow {
-    use super::*;
-
-    on_each_database!("needs NATS": ten_thousand_events, ten_thousand_events_with_kills);
-
-    async fn ten_thousand_events<DB: TestDb>(db: &TestDatabase<DB>) {
-        find_planted_differences(db, 10_000, 0).await;
-    }
-
-    async fn ten_thousand_events_with_kills<DB: TestDb>(db: &TestDatabase<DB>) {
-        find_planted_differences(db, 10_000, 10).await;
-    }
-}
 
 fn nats() -> Server {
     Server::start(outbox_servers::Kind::Nats).unwrap()
@@ -186,6 +174,16 @@ async fn unreadable_messages_do_not_stop_the_comparison<DB: TestDb>(db: &TestDat
 
 mod slow {
     use super::*;
+
+    on_each_database!("needs NATS": ten_thousand_events, ten_thousand_events_with_kills);
+
+    async fn ten_thousand_events<DB: TestDb>(db: &TestDatabase<DB>) {
+        find_planted_differences(db, 10_000, 0).await;
+    }
+
+    async fn ten_thousand_events_with_kills<DB: TestDb>(db: &TestDatabase<DB>) {
+        find_planted_differences(db, 10_000, 10).await;
+    }
 
     #[tokio::test]
     #[ignore = "needs NATS"]

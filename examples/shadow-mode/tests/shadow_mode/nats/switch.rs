@@ -17,6 +17,7 @@ use crate::support::{TestDatabase, TestDb};
 
 on_each_database!("needs NATS":
     the_switch_and_the_way_back_keep_one_effect_each_in_order,
+    #[slow]
     a_way_back_without_waiting_loses_nothing_but_changes_the_order
 );
 

@@ -1,9 +1,10 @@
 //! `cargo xtask test`: runs the tests against test servers.
 //!
 //! A test that needs a server or a tool has `#[ignore]`, and fails without it. This task runs these tests too, except
-//! those whose server or tool is missing. `.config/nextest.toml` lists the tests that only `--full` runs.
+//! those whose server or tool is missing. Only `--full` runs the modules `slow`, and those in `.config/nextest.toml`.
 
 mod api;
+mod changes;
 pub(super) mod current;
 mod drivers;
 mod fault_points;
@@ -48,7 +49,14 @@ pub(crate) fn run(workspace: &Workspace, options: &TestOptions) -> Result<bool> 
         true => quick::steps(workspace, &options.filter, &mut report)?,
         false => steps(workspace, options, &mut report)?,
     }
-    Ok(report.finish())
+    let has_passed = report.finish();
+    if !options.full
+        && options.filter.is_empty()
+        && let Some(advice) = changes::advice(&workspace.root)
+    {
+        println!("\n{advice}");
+    }
+    Ok(has_passed)
 }
 
 /// `cargo xtask lists`. `extends` adds new items to the lists.

@@ -1,0 +1,189 @@
+//! Finds the parts of `--full` that the changed paths need.
+
+use std::path::Path;
+use std::process::Command;
+
+use clap::ValueEnum;
+
+use super::Part::{
+    self, Benchmarks, Brokers, Core, Current, Drivers, Faults, Features, Macros, Mariadb, Mysql,
+    Releases, Users,
+};
+use crate::process;
+
+/// The changes are counted from the first of these branches that shares a commit with `HEAD`.
+const BASES: [&str; 3] = ["origin/HEAD", "origin/main", "main"];
+
+/// A path needs the parts of each row that has a piece of it. `^` is its start. CONTRIBUTING.md has the rules in words.
+const RULES: &[(&[&str], &[Part])] = &[
+    (
+        &["^outbox-", "^examples/", "^deploy/", "^book/listings/"],
+        &[Core],
+    ),
+    (&["^tests/", "^.config/", "^Cargo."], &[Core]),
+    (&["runtime/src/store/", "runtime/build"], &[Faults, Mariadb]),
+    (&["runtime/src/unit_of_work/"], &[Faults, Mariadb, Drivers]),
+    (
+        &[
+            "runtime/src/relay/",
+            "runtime/src/inbox/",
+            "/log_reader/",
+            "/coordination/",
+            "/database_broker/",
+            "/faults/",
+            "/deployments/",
+        ],
+        &[Faults],
+    ),
+    (
+        &[
+            "/broker/",
+            "/brokers/",
+            "^servers/",
+            "^tests/interop/",
+            "^tests/debezium/",
+        ],
+        &[Brokers],
+    ),
+    (
+        &["/nats", "/rabbitmq", "/redis", "/broker/adapter/"],
+        &[Current],
+    ),
+    // A statement has the SQL of all databases in one file.
+    (&["mysql", "/sql/"], &[Mariadb, Mysql]),
+    (&["^outbox-macros/", "/__private"], &[Macros, Releases]),
+    (&["^tests/compile/"], &[Macros]),
+    (&["^benchmarks/", "/migrations/"], &[Benchmarks]),
+    (&["Cargo.toml"], &[Features, Users]),
+    (&["^tests/released/", "/deprecated/"], &[Releases]),
+    (&["^drivers/", "^examples/layered/"], &[Drivers]),
+];
+
+/// The text with the command to run. `None` if no part is needed, or if git can't list the changes.
+pub(super) fn advice(root: &Path) -> Option<String> {
+    let git = |arguments: &[&str]| git(root, arguments);
+    // A shallow clone can have a base branch without a shared commit.
+    let base = BASES.iter().find_map(|base| {
+        let commit = git(&["merge-base", "HEAD", base])?;
+        Some((commit, format!("changes since {base}")))
+    });
+    let (commit, changes) = base.unwrap_or_else(|| ("HEAD".into(), "uncommitted changes".into()));
+    let diff = ["diff", "--name-only", "--no-renames", "--relative", "-z"];
+    let paths = git(&[&diff[..], &[commit.trim(), "--"]].concat())?
+        + &git(&["ls-files", "--others", "--exclude-standard", "-z"])?;
+    let parts = parts_of(paths.split('\0'));
+    (!parts.is_empty())
+        .then(|| format!("The {changes} also need: cargo xtask test --full --part {parts}"))
+}
+
+fn git(root: &Path, arguments: &[&str]) -> Option<String> {
+    let mut git = Command::new("git");
+    // A hook of git sets these, and they have priority over the folder.
+    for variable in ["GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE"] {
+        git.env_remove(variable);
+    }
+    process::capture(git.current_dir(root).args(arguments)).ok()
+}
+
+/// The value of `--part` for these paths.
+fn parts_of<'a>(paths: impl Iterator<Item = &'a str>) -> String {
+    let mut needed = Vec::new();
+    for path in paths.filter(|path| !path.ends_with(".md")) {
+        let path = format!("^{path}");
+        for (pieces, parts) in RULES {
+            if pieces.iter().any(|piece| path.contains(piece)) {
+                needed.extend_from_slice(parts);
+            }
+        }
+    }
+    let names = (Part::value_variants().iter())
+        .filter(|part| needed.contains(part))
+        .filter_map(|part| Some(part.to_possible_value()?.get_name().to_owned()));
+    Vec::from_iter(names).join(",")
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+
+    use super::*;
+
+    fn run(root: &Path, command: &str) {
+        let settings = "-c user.name=test -c user.email=test@example.com -c commit.gpgsign=false";
+        let words = settings.split(' ').chain(command.split(' '));
+        git(root, &Vec::from_iter(words)).expect(command);
+    }
+
+    fn write_into(root: &Path, folder: &str) {
+        fs::create_dir_all(root.join(folder)).unwrap();
+        fs::write(root.join(folder).join("größe.rs"), "").unwrap();
+    }
+
+    #[test]
+    fn paths_select_their_parts() {
+        for (paths, parts) in [
+            ("drivers/README.md xtask/src/main.rs", ""),
+            ("outbox-runtime/src/broker/kafka/mod.rs", "core,brokers"),
+            (
+                "outbox-runtime/src/broker/nats/mod.rs",
+                "core,brokers,current",
+            ),
+            (
+                "outbox-runtime/src/store/log/sql/a.sql",
+                "core,faults,mariadb,mysql",
+            ),
+            (
+                "drivers/examples/a.rs drivers/b.rs servers/c.rs",
+                "brokers,drivers",
+            ),
+        ] {
+            assert_eq!(parts_of(paths.split(' ')), parts, "{paths}");
+        }
+    }
+
+    #[test]
+    fn each_part_has_a_rule() {
+        for part in Part::value_variants() {
+            assert!(
+                RULES.iter().any(|(_, parts)| parts.contains(part)),
+                "{part:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn changes_are_counted_from_the_base_or_else_from_the_last_commit() {
+        let folder = tempfile::tempdir().unwrap();
+        let root = folder.path();
+        assert_eq!(advice(&root.join("missing")), None);
+        assert_eq!(advice(root), None);
+        run(root, "init --initial-branch main");
+        assert_eq!(advice(root), None);
+        run(root, "commit --allow-empty --message first");
+        assert_eq!(advice(root), None);
+
+        run(root, "switch --create change");
+        write_into(root, "servers");
+        run(root, "add .");
+        run(root, "commit --message second");
+        write_into(root, "drivers");
+        assert_eq!(
+            advice(root).unwrap(),
+            "The changes since main also need: cargo xtask test --full --part brokers,drivers"
+        );
+
+        let uncommitted =
+            "The uncommitted changes also need: cargo xtask test --full --part drivers";
+        run(
+            root,
+            "clone --no-local --depth 1 --no-single-branch . shallow",
+        );
+        let shallow = &root.join("shallow");
+        run(shallow, "remote set-head origin main");
+        write_into(shallow, "drivers");
+        assert_eq!(advice(shallow).unwrap(), uncommitted);
+
+        run(root, "branch --delete main");
+        assert_eq!(advice(root).unwrap(), uncommitted);
+    }
+}

@@ -2,16 +2,14 @@
 
 use super::incidents::IncidentKind;
 use crate::health::HealthHandle;
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::{BrokerKind, Error};
 
 pub(crate) const COMPARING: &str = "comparing the broker with that of the service";
 
 impl Service {
     pub(crate) async fn stored_broker(&self) -> Result<Option<BrokerKind>, Error> {
-        let mut connection = self.connection().await?;
-        let stored = self.store.stored_broker(&mut *connection).await;
-        stored.map_err(Error::database(COMPARING))
+        store_read!(self, COMPARING, stored_broker())
     }
 
     /// Has no effect without the table.

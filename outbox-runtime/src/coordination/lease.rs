@@ -10,7 +10,7 @@ use uuid::Uuid;
 
 use crate::health::HealthHandle;
 use crate::lock::lock;
-use crate::service::Service;
+use crate::service::{Service, store_write};
 use crate::store::{Error, HealthReport, RelayReport, Renewal, Role, Signal, UsedList};
 
 /// The valid durations of a lease.
@@ -144,13 +144,7 @@ impl Lease {
 
     /// Ends the lease and releases its shards and partitions.
     pub(crate) async fn end(&self) -> Result<(), Error> {
-        let mut writing = self.service.write_connection().await?;
-        self.service
-            .store
-            .end_lease(writing.connection(), self.owner)
-            .await
-            .map_err(Error::database("ending a lease"))?;
-        writing.finish().await?;
+        store_write!(self.service, "ending a lease", end_lease(self.owner))?;
         if self.role != Role::Retention {
             self.service.signal_now(Signal::Released).await;
         }

@@ -7,7 +7,7 @@ use std::sync::Mutex;
 
 use super::limits::TIMEOUT;
 use crate::lock::lock;
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::{BrokerKind, Error};
 
 pub(super) const CLOSED: &str =
@@ -41,12 +41,7 @@ impl ReturnGate {
             if !stored.is_some_and(BrokerKind::is_external) {
                 return Ok(true);
             }
-            let mut connection = service.connection().await?;
-            let positions = service
-                .store
-                .lowest_positions(&mut *connection, Some(group))
-                .await;
-            let positions = positions.map_err(Error::database(CHECKING))?;
+            let positions = store_read!(service, CHECKING, lowest_positions(Some(group)))?;
             Ok(positions.iter().any(|one| one.1.is_some()))
         };
         let is_open = service.in_time(TIMEOUT, CHECKING, check).await?;

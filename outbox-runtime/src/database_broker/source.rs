@@ -13,7 +13,7 @@ use crate::broker::Subscription;
 use crate::coordination::incidents::LogCheck;
 use crate::coordination::incidents::log_check::{Verdict, verdict};
 use crate::lock::lock;
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::{Anchor, Error, PartitionRow, ReaderName, SUBSCRIPTIONS_MIGRATION, Signal};
 use crate::unit_of_work::retry;
 
@@ -207,17 +207,11 @@ impl Source {
             partition,
         } = subscription;
         let count = async {
-            let (mut connection, store) = (self.service.connection().await?, &*self.service.store);
-            let unread = store.count_unread(
-                &mut *connection,
-                group,
-                *partition,
-                event_types,
-                MAX_COUNTED,
-            );
-            unread
-                .await
-                .map_err(Error::database("counting unread events"))
+            store_read!(
+                self.service,
+                "counting unread events",
+                count_unread(group, *partition, event_types, MAX_COUNTED)
+            )
         };
         let unread = self.in_time(count).await?;
         if unread > Some(0) && partition.is_some() {
@@ -229,16 +223,12 @@ impl Source {
 
     /// Whether retention has left all events.
     pub(crate) async fn has_whole_history(&self) -> Result<bool, Error> {
-        let mut connection = self.service.connection().await?;
-        let is_whole = self.service.store.has_whole_history(&mut *connection).await;
-        is_whole.map_err(Error::database(SUBSCRIBING))
+        store_read!(self.service, SUBSCRIBING, has_whole_history())
     }
 
     /// Whether a consumer has caught up in all partitions.
     pub(crate) async fn has_joined(&self, name: &ReaderName) -> Result<bool, Error> {
-        let mut connection = self.service.connection().await?;
-        let has_joined = self.service.store.has_joined(&mut *connection, name).await;
-        has_joined.map_err(Error::database(SUBSCRIBING))
+        store_read!(self.service, SUBSCRIBING, has_joined(name))
     }
 
     /// Limits the time of an operation, and adds the outbox and the remedy to an error of the setup.

@@ -11,7 +11,7 @@ use crate::operator::dead_letters::{
     DeadLetters, OperatorAction, Outcome, ParkedContent, ParkedDetails, ParkedFilter, ParkedId,
     ParkedMessage, ParkedState, Refusal, Selection,
 };
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::{Backend, Error};
 use crate::unit_of_work::Outbox;
 
@@ -188,9 +188,7 @@ impl ParkedId {
         let Some(log_id) = self.log_id() else {
             return Ok(self);
         };
-        let mut connection = service.connection().await?;
-        let found = service.store.parked_event(&mut *connection, log_id).await;
-        let found = found.map_err(Error::database("reading a parked message"))?;
+        let found = store_read!(service, "reading a parked message", parked_event(log_id))?;
         Ok(found.map_or(self, Self::new))
     }
 

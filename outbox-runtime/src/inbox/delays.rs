@@ -16,6 +16,7 @@ use super::source::Source;
 use super::subscription::SubscriptionLag;
 use crate::clock::Clock;
 use crate::error::error_text;
+use crate::service::{store_read, store_write};
 use crate::store::{DELAYS_MIGRATION, Error};
 use crate::task::Task;
 
@@ -126,22 +127,13 @@ impl DelayTask {
             return Ok(());
         };
         let service = &self.context.service;
-        let newest = service
-            .store
-            .newest_migration(&mut *service.connection().await?)
-            .await;
-        let (found, needed) = (newest.map_err(Error::database(STORING))?, DELAYS_MIGRATION);
+        let found = store_read!(service, STORING, newest_migration())?;
+        let needed = DELAYS_MIGRATION;
         if found < needed {
             self.late.clear();
             return Err(Error::NotMigrated { found, needed });
         }
-        let mut writing = service.write_connection().await?;
-        let stored = service
-            .store
-            .store_delays(writing.connection(), instance, &samples)
-            .await;
-        stored.map_err(Error::database(STORING))?;
-        writing.finish().await?;
+        store_write!(service, STORING, store_delays(instance, &samples))?;
         self.late = late;
         Ok(())
     }

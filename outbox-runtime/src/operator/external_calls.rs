@@ -17,7 +17,7 @@ use super::mode::Mode;
 use super::note::Note;
 use crate::domain::{InvalidValue, MessageId};
 use crate::handler::HandlerRegistration;
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::Session;
 use crate::store::commit::storable;
 use crate::store::{Backend, CallRow, CallState, Error, Signal, next_call_key};
@@ -318,9 +318,8 @@ impl Service {
 
     /// It can read many rows, so it runs before the call is locked.
     async fn expected_shape(&self, id: i64) -> Result<Option<Shape>, Error> {
-        let (mut connection, store) = (self.connection().await?, &*self.store);
-        let answers = store.earlier_answers(&mut *connection, id).await;
-        Ok(Shape::of(&answers.map_err(Error::database(SETTLING))?))
+        let answers = store_read!(self, SETTLING, earlier_answers(id))?;
+        Ok(Shape::of(&answers))
     }
 
     /// Checks the call, and settles it without a commit. Only these statements show which messages continue.

@@ -10,6 +10,7 @@ use super::mode::Mode;
 use super::note::Note;
 use crate::error::options_error::OptionsError;
 use crate::retention::{Cleaner, CleanerPart, Removed};
+use crate::service::{store_read, store_write};
 use crate::store::{Backend, Error, NoteRow};
 
 /// An error of [`Operations::purge`](crate::operations::Operations::purge).
@@ -82,16 +83,16 @@ impl CleanerPart {
 
     /// Only estimates, because a purge can remove millions of rows.
     async fn plan(&self) -> Result<Removed, Error> {
-        let (mut removed, store) = (Removed::default(), &*self.service.store);
+        let mut removed = Removed::default();
         for (table, keep) in self.retention.tables() {
             if !self.has_table(table).await? {
                 continue;
             }
-            let mut connection = self.service.connection().await?;
-            let rows = store
-                .count_finished(&mut *connection, table, keep.age, MAX_COUNT)
-                .await
-                .map_err(Error::database("counting finished rows"))?;
+            let rows = store_read!(
+                self.service,
+                "counting finished rows",
+                count_finished(table, keep.age, MAX_COUNT)
+            )?;
             removed.add(table, rows.unsigned_abs());
         }
         Ok(removed)
@@ -108,13 +109,11 @@ impl CleanerPart {
             reason: &reason,
             ..note.row(run)
         };
-        let mut writing = self.service.write_connection().await?;
-        self.service
-            .store
-            .add_note(writing.connection(), "purge", "", note)
-            .await
-            .map_err(Error::database("writing the note of a purge"))?;
-        writing.finish().await
+        store_write!(
+            self.service,
+            "writing the note of a purge",
+            add_note("purge", "", note)
+        )
     }
 }
 

@@ -9,7 +9,7 @@ use super::dead_letters::{Page, ParkedFilter, ParkedState};
 use super::inspect::{EventSearch, FoundEvents};
 use super::sagas::SagaDetails;
 use crate::domain::{Message, MessageId, Shard};
-use crate::service::Service;
+use crate::service::{Service, store_read};
 #[cfg(feature = "contracts")]
 use crate::store::inspect::payloads::StoredPayload;
 use crate::store::{
@@ -187,9 +187,8 @@ impl Service {
 
     /// The consumer group that uses the inbox.
     pub(super) async fn consumer_group(&self) -> Result<Option<String>, Error> {
-        let mut connection = self.connection().await?;
-        let list = self.store.consumer_list(&mut *connection).await;
-        Ok(list.map_err(Error::database(READING_INBOX))?.group)
+        let list = store_read!(self, READING_INBOX, consumer_list())?;
+        Ok(list.group)
     }
 
     /// Whether messages of the consumer wait for a missing number of their stream.

@@ -5,7 +5,7 @@ use time::OffsetDateTime;
 
 use super::mode::Mode;
 use super::note::Note;
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::{
     Backend, ConsumerNames, Error, NoteRow, SEQUENCES_MIGRATION, Signal, StreamKey, StreamRequest,
 };
@@ -227,20 +227,19 @@ impl Service {
             most: limit,
             most_parked: MAX_LIMIT,
         };
-        let (mut connection, store) = (self.connection().await?, &*self.store);
-        let rows = store.list_streams(&mut *connection, request).await;
-        let rows = rows.map_err(Error::database(READING))?.into_iter();
+        let rows = store_read!(self, READING, list_streams(request))?;
         let streams =
-            rows.map(
-                |(consumer, stream, number, changed_at, waiting, lane)| StreamSummary {
-                    consumer: names.shown(&consumer).to_owned(),
-                    stream,
-                    number,
-                    changed_at,
-                    waiting: waiting.unsigned_abs(),
-                    first_waiting: lane.as_deref().and_then(StreamKey::number_of),
-                },
-            );
+            rows.into_iter()
+                .map(
+                    |(consumer, stream, number, changed_at, waiting, lane)| StreamSummary {
+                        consumer: names.shown(&consumer).to_owned(),
+                        stream,
+                        number,
+                        changed_at,
+                        waiting: waiting.unsigned_abs(),
+                        first_waiting: lane.as_deref().and_then(StreamKey::number_of),
+                    },
+                );
         Ok(streams.collect())
     }
 
@@ -272,12 +271,8 @@ impl Service {
             later: later.unsigned_abs(),
         };
         let Mode::Apply(note) = mode else {
-            let mut connection = service.connection().await?;
-            let early = store.count_early(&mut *connection, key, number).await;
-            return Ok(report(
-                found.number,
-                early.map_err(Error::database(READING))?,
-            ));
+            let early = store_read!(service, READING, count_early(key, number))?;
+            return Ok(report(found.number, early));
         };
         let mut transaction = service.begin_write().await?;
         let connection = transaction.connection();
@@ -309,9 +304,8 @@ impl Service {
     async fn consumer_names(&self) -> Result<ConsumerNames, Error> {
         let (service, store) = (self, &*self.store);
         store.require_migration(SEQUENCES_MIGRATION).await?;
-        let mut connection = service.connection().await?;
-        let list = store.consumer_list(&mut *connection).await;
-        Ok(list.map_err(Error::database(READING))?.names)
+        let list = store_read!(service, READING, consumer_list())?;
+        Ok(list.names)
     }
 }
 

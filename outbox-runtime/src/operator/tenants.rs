@@ -4,8 +4,8 @@ use tracing::warn;
 
 use crate::domain::Tenants;
 use crate::error::error_text;
-use crate::service::Service;
-use crate::store::{Error, ParkedMessage, Session, SqlResult};
+use crate::service::{Service, store_write};
+use crate::store::{ParkedMessage, Session, SqlResult};
 use crate::unit_of_work::retry;
 
 /// The text of the errors for a tenant in a service that has none.
@@ -15,15 +15,8 @@ pub(super) const NO_TENANTS: &str = "can't select a tenant, because the tenant h
 impl Service {
     /// A failure is only logged, because the app does not need the row.
     pub(crate) async fn store_tenants(&self, tenants: &Tenants) {
-        let store = || async {
-            let mut writing = self.write_connection().await?;
-            let stored = self
-                .store
-                .store_tenants(writing.connection(), tenants)
-                .await;
-            stored.map_err(Error::database("storing the tenant header"))?;
-            writing.finish().await
-        };
+        let store =
+            || async { store_write!(self, "storing the tenant header", store_tenants(tenants)) };
         if let Err(error) = retry(store).await {
             let reason = error_text::of_error(&error);
             warn!(

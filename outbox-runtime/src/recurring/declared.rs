@@ -11,7 +11,7 @@ use time::OffsetDateTime;
 
 use super::ticks::{self, RAISING};
 use crate::policy::cron::Cron;
-use crate::service::Service;
+use crate::service::{Service, store_write};
 use crate::store::{Error, RecurringEvent};
 
 /// How long a definition stays after its last renewal.
@@ -115,13 +115,7 @@ pub(super) async fn renew(service: &Service, all: &mut [Declared]) -> Result<(),
         .iter()
         .map(|one| (one.name.as_str(), one.fingerprint.as_str()))
         .collect();
-    let mut writing = service.write_connection().await?;
-    let renewed = service
-        .store
-        .renew_recurring(writing.connection(), &own, LEASE)
-        .await;
-    let renewed = renewed.map_err(Error::database(RAISING))?;
-    writing.finish().await?;
+    let renewed = store_write!(service, RAISING, renew_recurring(&own, LEASE))?;
     for declared in all {
         match renewed.contains(&declared.name) {
             true => declared.waits_since = None,

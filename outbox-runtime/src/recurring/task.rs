@@ -11,7 +11,7 @@ use super::declared::{self, Declared};
 use super::ticks::{self, RAISING};
 use crate::error::error_text;
 use crate::health::HealthHandle;
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::{Error, OVERDUE_AFTER, RecurringState};
 use crate::task::Task;
 
@@ -69,13 +69,8 @@ impl RecurringTask {
 
     /// Returns `None` without the table.
     async fn query(&self) -> Result<Option<RecurringState>, Error> {
-        let (mut connection, own) = (self.service.connection().await?, self.fingerprints());
-        let state = self
-            .service
-            .store
-            .recurring_state(&mut *connection, Some(&own))
-            .await;
-        state.map_err(Error::database(RAISING))
+        let own = self.fingerprints();
+        store_read!(self.service, RAISING, recurring_state(Some(&own)))
     }
 
     async fn maintain(&self) -> Result<(), Error> {

@@ -3,6 +3,7 @@ use tokio::time::sleep;
 use super::context::Context;
 use crate::error::error_text;
 use crate::lock::lock;
+use crate::service::store_read;
 use crate::store::{Backlog, Error, ReaderName, from_millis};
 
 /// The health key of the backlog.
@@ -36,13 +37,11 @@ pub(super) async fn run(context: &Context) {
 async fn measure(context: &Context) -> Result<(), Error> {
     let ceiling = context.options.backlog_ceiling;
     let query = async {
-        let mut connection = context.service.connection().await?;
-        context
-            .service
-            .store
-            .backlog(&mut *connection, ceiling.rows_to_count())
-            .await
-            .map_err(Error::database("querying the backlog"))
+        store_read!(
+            context.service,
+            "querying the backlog",
+            backlog(ceiling.rows_to_count())
+        )
     };
     let backlog = context.in_time("querying the backlog", query).await?;
     match ceiling.exceeded(&backlog) {

@@ -11,6 +11,7 @@ use crate::coordination::broker::{BrokerRecord, COMPARING};
 use crate::coordination::lease::{Lease, fair_share};
 use crate::domain::{SHARDS, Shard};
 use crate::log_reader::{PeriodicTask, Shards};
+use crate::service::{store_read, store_write};
 use crate::store::{Error, Renewal, ShardLease, ShardSet, Signal, UsedList};
 use crate::telemetry::metrics::{LEASE_CHANGES, LEASED_SHARDS};
 
@@ -284,28 +285,17 @@ impl Leases {
     }
 
     async fn claim(&self, context: &Context, most: usize) -> Result<Vec<ShardLease>, Error> {
-        let mut writing = context.service.write_connection().await?;
-        let store = &*context.service.store;
-        let claimed = store
-            .claim_shards(writing.connection(), context.instance, most)
-            .await
-            .map_err(Error::database("claiming shards"))?;
-        writing.finish().await?;
-        Ok(claimed)
+        store_write!(
+            context.service,
+            "claiming shards",
+            claim_shards(context.instance, most)
+        )
     }
 
     /// Renews the lease early if there are free shards.
     async fn query_free_shards(&mut self, context: &Context) {
         const LOOKING: &str = "looking for free shards";
-        let look = async {
-            let mut connection = context.service.connection().await?;
-            context
-                .service
-                .store
-                .any_shard_free(&mut *connection)
-                .await
-                .map_err(Error::database(LOOKING))
-        };
+        let look = async { store_read!(context.service, LOOKING, any_shard_free()) };
         match context.in_time(LOOKING, look).await {
             Ok(any) => {
                 if any {
@@ -325,13 +315,11 @@ impl Leases {
     ) -> Result<(), Error> {
         const RELEASING: &str = "releasing shards";
         let release = async {
-            let mut writing = context.service.write_connection().await?;
-            let store = &*context.service.store;
-            store
-                .release_shards(writing.connection(), context.instance, shards)
-                .await
-                .map_err(Error::database(RELEASING))?;
-            writing.finish().await?;
+            store_write!(
+                context.service,
+                RELEASING,
+                release_shards(context.instance, shards)
+            )?;
             context.service.signal_now(Signal::Released).await;
             Ok(())
         };

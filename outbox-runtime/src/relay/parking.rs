@@ -45,7 +45,7 @@ use crate::domain::Shard;
 use crate::error::error_text;
 use crate::fault::Point;
 use crate::log_reader::{Memory, Shards};
-use crate::service::fault_point;
+use crate::service::{fault_point, store_read};
 use crate::store::{
     Anchor, DueEvent, DueRequest, Error, FailedRetry, LogContent, RELAY, ShardLease, ShardSet,
 };
@@ -74,15 +74,7 @@ impl Parking {
         if shards.is_empty() {
             return Ok(());
         }
-        let read = async {
-            let mut connection = context.service.connection().await?;
-            context
-                .service
-                .store
-                .parked_lanes(&mut *connection, shards)
-                .await
-                .map_err(Error::database(READING))
-        };
+        let read = async { store_read!(context.service, READING, parked_lanes(shards)) };
         let lanes = context.in_time(READING, read).await?;
         if !lanes.is_empty() {
             let lanes = lanes.into_iter();
@@ -261,15 +253,7 @@ impl Parking {
             bytes: bytes.min(self.limits.bytes()),
             max_row_bytes: self.limits.row_bytes(),
         };
-        let read = async {
-            let mut connection = context.service.connection().await?;
-            context
-                .service
-                .store
-                .due_events(&mut *connection, request)
-                .await
-                .map_err(Error::database(READING))
-        };
+        let read = async { store_read!(context.service, READING, due_events(request)) };
         let events = context.in_time(READING, read).await;
         let events = events.inspect_err(|error| {
             self.limits.failed(error.is_timeout());

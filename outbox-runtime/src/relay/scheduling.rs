@@ -5,6 +5,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::context::Context;
 use crate::log_reader::PeriodicTask;
+use crate::service::{store_read, store_write};
 use crate::store::{Error, MovedEvents, Signal};
 use crate::telemetry::metrics::{SCHEDULED_DROPPED, SCHEDULED_MOVED};
 
@@ -59,23 +60,12 @@ async fn move_due(context: &Context) -> Result<Duration, Error> {
 async fn query_and_move(context: &Context) -> Result<(Option<i64>, MovedEvents), Error> {
     let doing = "moving scheduled events";
     let service = &context.service;
-    let store = &*service.store;
     let query_and_move = async {
-        let mut connection = service.connection().await?;
-        let next_due = store
-            .next_due(&mut *connection)
-            .await
-            .map_err(Error::database("querying scheduled events"))?;
-        drop(connection);
+        let next_due = store_read!(service, "querying scheduled events", next_due())?;
         if next_due.is_none_or(|millis| millis > 0) {
             return Ok((next_due, MovedEvents::default()));
         }
-        let mut writing = service.write_connection().await?;
-        let moved = store
-            .move_due(writing.connection(), CHUNK)
-            .await
-            .map_err(Error::database(doing))?;
-        writing.finish().await?;
+        let moved = store_write!(service, doing, move_due(CHUNK))?;
         Ok((next_due, moved))
     };
     context.in_time(doing, query_and_move).await

@@ -8,7 +8,7 @@ use tracing::warn;
 
 use super::options::{Keep, Retention};
 use crate::error::error_text;
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::{Error, MIN_UPTIME, RetentionRow, SEEN_INTERVAL};
 use crate::task::{REPORT_TIMEOUT, Task};
 use crate::unit_of_work::retry;
@@ -88,9 +88,11 @@ fn longer(first: Option<Keep>, second: Option<Keep>) -> Option<Keep> {
 impl Service {
     /// Returns each row, and whether an instance still renews it.
     pub(super) async fn declared_retentions(&self) -> Result<Vec<(RetentionRow, bool)>, Error> {
-        let mut connection = self.connection().await?;
-        let rows = self.store.declared_retentions(&mut *connection).await;
-        rows.map_err(Error::database("reading the service's retention"))
+        store_read!(
+            self,
+            "reading the service's retention",
+            declared_retentions()
+        )
     }
 
     pub(crate) async fn stored_retention(&self) -> Result<Option<Retention>, Error> {

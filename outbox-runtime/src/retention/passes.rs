@@ -12,7 +12,7 @@ use crate::coordination::lease::Lease;
 use crate::health::HealthHandle;
 use crate::lock::lock;
 use crate::policy::backoff::Backoff;
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::{Error, RemovalRequest, RemovalResult, RetentionTable, Role};
 use crate::task::{Runner, Task};
 use crate::telemetry::metrics::REMOVED;
@@ -197,11 +197,11 @@ impl CleanerPart {
         if table != RetentionTable::Requests {
             return Ok(true);
         }
-        let mut connection = self.service.connection().await?;
-        let found = self.service.store.has_request_table(&mut *connection);
-        found
-            .await
-            .map_err(Error::database("looking for the table of requests"))
+        store_read!(
+            self.service,
+            "looking for the table of requests",
+            has_request_table()
+        )
     }
 
     async fn remove_finished(&self, request: &mut RemovalRequest) -> Result<RemovalResult, Error> {

@@ -1,6 +1,6 @@
 use serde::Serialize;
 
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::Error;
 
 const MAX_COUNTED: i64 = 10_000;
@@ -30,12 +30,7 @@ impl SagaCount {
 impl Service {
     /// Counts the sagas of each name that has running ones.
     pub(crate) async fn saga_counts(&self) -> Result<Vec<SagaCount>, Error> {
-        let mut connection = self.connection().await?;
-        let rows = self
-            .store
-            .count_sagas(&mut *connection, MAX_COUNTED)
-            .await
-            .map_err(Error::database("reading sagas"))?;
+        let rows = store_read!(self, "reading sagas", count_sagas(MAX_COUNTED))?;
         Ok(rows.into_iter().map(SagaCount::new).collect())
     }
 }

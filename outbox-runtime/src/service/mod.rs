@@ -1,11 +1,14 @@
 //! What all parts of a process share: an `Outbox` without the type of its database.
 //!
+//! `store_read!` and `store_write!` run one operation of the store (`operation.rs`).
+//!
 //! The runtime writes with a `WriteTransaction` or a `WriteConnection`, which wait for their turn on SQLite.
 //! `signals.rs` notifies other processes. `connection.rs` keeps dead, blocked and read-only connections out of the pool.
 
 mod connection;
 mod connection_watch;
 mod notifier;
+mod operation;
 mod pool_state;
 mod signals;
 mod test_time;
@@ -24,6 +27,7 @@ use tokio::sync::{Mutex, Semaphore};
 
 pub(crate) use self::connection::{Connection, dead_connection, fault_point};
 use self::notifier::Notifier;
+pub(crate) use self::operation::{store_read, store_write};
 use self::pool_state::PoolState;
 use self::test_time::TestTime;
 pub(crate) use self::transaction::{AfterCommit, WriteTransaction};

@@ -1,5 +1,6 @@
 use super::Service;
 use super::connection::Connection;
+use super::store_read;
 use super::transaction::WriteTransaction;
 use crate::store::{Error, ParkedSummary, Session};
 
@@ -29,11 +30,7 @@ impl WriteConnection {
 impl Service {
     /// Counts the parked messages of each consumer. A message counts as failing after `failing` attempts.
     pub(crate) async fn parked_summary(&self, failing: u32) -> Result<Vec<ParkedSummary>, Error> {
-        let mut connection = self.connection().await?;
-        self.store
-            .parked_summary(&mut *connection, failing)
-            .await
-            .map_err(Error::database("counting parked messages"))
+        store_read!(self, "counting parked messages", parked_summary(failing))
     }
 
     /// Acquires a connection for writing outside of a unit of work.

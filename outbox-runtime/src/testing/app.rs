@@ -12,7 +12,7 @@ use crate::clock::Clock;
 use crate::domain::{DecodeError, DomainEvent, Envelope, Message, Metadata};
 use crate::handler::HandlerRegistration;
 use crate::saga::definition::SagaRegistration;
-use crate::service::Service;
+use crate::service::{Service, store_write};
 use crate::store::commit::storable::Strict;
 use crate::store::{Backend, Error, Signal};
 use crate::unit_of_work::Outbox;
@@ -227,14 +227,7 @@ impl<DB: Backend> TestApp<DB> {
     }
 
     async fn make_retries_due(&self) -> Result<(), Error> {
-        let mut writing = self.outbox.inner.write_connection().await?;
-        self.outbox
-            .inner
-            .store
-            .make_retries_due(writing.connection())
-            .await
-            .map_err(Error::database("making retries due"))?;
-        writing.finish().await?;
+        store_write!(self.outbox.inner, "making retries due", make_retries_due())?;
         self.outbox.inner.signals.send(Signal::Parked);
         Ok(())
     }
@@ -242,10 +235,11 @@ impl<DB: Backend> TestApp<DB> {
 
 /// Lets the schedules of a restarted app apply at once.
 async fn end_declarations(service: &Service) -> Result<(), Error> {
-    let mut writing = service.write_connection().await?;
-    let ended = service.store.end_declarations(writing.connection()).await;
-    ended.map_err(Error::database("ending the leases of schedules"))?;
-    writing.finish().await
+    store_write!(
+        service,
+        "ending the leases of schedules",
+        end_declarations()
+    )
 }
 
 impl<DB: Backend> fmt::Debug for TestApp<DB> {

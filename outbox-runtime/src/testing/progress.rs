@@ -6,6 +6,7 @@ use super::error::TestError;
 use crate::handler::HandlerRegistration;
 use crate::operator::dead_letters::{ParkedFilter, ParkedId, ParkedMessage, ParkedState};
 use crate::saga::definition::SagaRegistration;
+use crate::service::store_read;
 use crate::store::{Backend, Error, PendingEvent, millis_of_time};
 use crate::unit_of_work::Outbox;
 
@@ -152,13 +153,11 @@ pub(super) async fn has_saga_backlog<DB: Backend>(
 }
 
 async fn next_timeout<DB: Backend>(outbox: &Outbox<DB>, saga: &str) -> Result<Option<i64>, Error> {
-    let mut connection = outbox.inner.connection().await?;
-    let next = outbox
-        .inner
-        .store
-        .next_timeouts(&mut *connection, saga, 1)
-        .await
-        .map_err(Error::database("querying the timeouts of sagas"))?;
+    let next = store_read!(
+        outbox.inner,
+        "querying the timeouts of sagas",
+        next_timeouts(saga, 1)
+    )?;
     Ok(next.first().map(|&(_, wait)| wait))
 }
 
@@ -181,11 +180,8 @@ async fn next_timer<DB: Backend>(
     let mut waits = next_timeouts(outbox, sagas).await?;
     if cfg!(feature = "recurring") {
         let service = &outbox.inner;
-        let state = service
-            .store
-            .recurring_state(&mut *service.connection().await?, None)
-            .await;
-        if let Some(state) = state.map_err(Error::database("querying the schedules"))? {
+        let state = store_read!(service, "querying the schedules", recurring_state(None))?;
+        if let Some(state) = state {
             let now = millis_of_time(
                 state
                     .now
@@ -203,12 +199,7 @@ pub(super) async fn next_due<DB: Backend>(
     sagas: &[&str],
 ) -> Result<Option<i64>, Error> {
     let timeouts = next_timeouts(outbox, sagas).await?;
-    let scheduled = outbox
-        .inner
-        .store
-        .next_due(&mut *outbox.inner.connection().await?)
-        .await;
-    let scheduled = scheduled.map_err(Error::database("querying scheduled events"))?;
+    let scheduled = store_read!(outbox.inner, "querying scheduled events", next_due())?;
     Ok(timeouts.into_iter().chain(scheduled).min())
 }
 

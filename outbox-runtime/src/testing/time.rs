@@ -10,6 +10,7 @@ use super::app::{PAUSE, TIME_LIMIT, TestApp};
 use super::error::TestError;
 use super::progress::{Progress, has_saga_backlog, next_due};
 use crate::app::App;
+use crate::service::store_read;
 use crate::store::{Backend, Error, Signal, delay_millis, from_millis};
 use crate::unit_of_work::from_system_time;
 
@@ -193,11 +194,7 @@ impl<DB: Backend> TestApp<DB> {
     async fn running_sagas(&self) -> Result<Vec<&'static str>, Error> {
         let (service, mut sagas) = (&self.outbox.inner, self.sagas.clone());
         if !sagas.is_empty() {
-            let list = service
-                .store
-                .consumer_list(&mut *service.connection().await?)
-                .await;
-            let list = list.map_err(Error::database(ADVANCING))?;
+            let list = store_read!(service, ADVANCING, consumer_list())?;
             sagas.retain(|saga| list.pause_of(saga).is_none());
         }
         Ok(sagas)

@@ -7,6 +7,7 @@ use crate::error::problem::Problem;
 use crate::handler::HandlerRegistration;
 use crate::retention::{Ages, CleanerPart, Declaration, Retention};
 use crate::saga::messages::TIMEOUT_EVENT;
+use crate::service::store_read;
 use crate::store::Error;
 
 const DEFAULT_AGE: Duration = Duration::from_secs(30 * 24 * 3_600);
@@ -20,9 +21,11 @@ impl Setup {
         if names.is_empty() {
             return Ok(Vec::new());
         }
-        let mut connection = self.service.connection().await?;
-        let list = self.service.store.consumer_list(&mut *connection).await;
-        let list = list.map_err(Error::database("reading the list of consumers"))?;
+        let list = store_read!(
+            self.service,
+            "reading the list of consumers",
+            consumer_list()
+        )?;
         // A web process without the handlers can start before the first worker.
         let can_know = list.group.is_some() || HandlerRegistration::all().next().is_some();
         let problem = |name: &String| {

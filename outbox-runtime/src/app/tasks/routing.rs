@@ -10,7 +10,7 @@ use crate::broker::Routing;
 use crate::coordination::incidents::IncidentKind;
 use crate::error::error_text;
 use crate::health::HealthHandle;
-use crate::service::Service;
+use crate::service::{Service, store_write};
 use crate::store::{Backend, Error};
 use crate::task::Task;
 use crate::unit_of_work::Outbox;
@@ -103,12 +103,7 @@ impl Service {
     async fn write_routing(&self, source: &str, routing: &Routing) -> Result<(), Error> {
         let json = serde_json::to_string(routing)
             .map_err(|error| Error::database(STORING)(sqlx::Error::Encode(error.into())))?;
-        let mut writing = self.write_connection().await?;
-        self.store
-            .store_routing(writing.connection(), source, &json)
-            .await
-            .map_err(Error::database(STORING))?;
-        writing.finish().await
+        store_write!(self, STORING, store_routing(source, &json))
     }
 }
 

@@ -12,7 +12,7 @@ use crate::broker::{Subscriber, Subscription};
 use crate::error::error_text;
 use crate::lock::lock;
 use crate::operator::inspect::{ParkedCounts, Status};
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::Error;
 use crate::task::{Runner, Task};
 use crate::telemetry::metrics::{
@@ -167,10 +167,11 @@ impl Sampler {
     /// Reads the status, and the age of the oldest dead letter.
     async fn read(&self) -> Result<(Status, Duration), Error> {
         let status = Box::pin(self.service.status()).await?;
-        let mut connection = self.service.connection().await?;
-        let store = &*self.service.store;
-        let oldest = store.oldest_dead_letter(&mut *connection).await;
-        let oldest = oldest.map_err(Error::database("finding the oldest dead letter"))?;
+        let oldest = store_read!(
+            self.service,
+            "finding the oldest dead letter",
+            oldest_dead_letter()
+        )?;
         Ok((status, oldest.unwrap_or_default()))
     }
 

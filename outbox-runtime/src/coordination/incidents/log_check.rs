@@ -9,7 +9,7 @@ use std::time::Duration;
 use tokio::time::timeout;
 
 use super::IncidentKind;
-use crate::service::Service;
+use crate::service::{Service, store_read, store_write};
 use crate::store::{Anchor, Error, FindingRow, LogState, Session, ShardState, Signal};
 
 const CHECKING: &str = "checking the positions of the outbox";
@@ -88,9 +88,11 @@ impl LogCheck {
 impl Service {
     /// Returns the settings under which events can be lost.
     pub(crate) async fn unsafe_settings(&self) -> Result<Vec<FindingRow>, Error> {
-        let mut connection = self.connection().await?;
-        let settings = self.store.unsafe_settings(&mut *connection).await;
-        settings.map_err(Error::database("checking the settings of the outbox"))
+        store_read!(
+            self,
+            "checking the settings of the outbox",
+            unsafe_settings()
+        )
     }
 
     /// Reads the settings and the positions.
@@ -108,7 +110,9 @@ impl Service {
             settings,
         } = self.inspect_log(anchor).await?;
         if state.incident.is_none() && verdict(&state) != Verdict::Intact {
-            let sees_all = !settings.iter().any(|one| one.0 && one.1 == "row_security");
+            let sees_all = !settings
+                .iter()
+                .any(|one| one.is_critical && one.code == "row_security");
             state = Box::pin(self.repair_log(anchor, sees_all)).await?;
         }
         Ok(LogCheck { state, settings })
@@ -170,10 +174,7 @@ impl Service {
     }
 
     pub(crate) async fn store_lowest_id(&self) -> Result<(), Error> {
-        let mut writing = self.write_connection().await?;
-        let stored = self.store.store_lowest_id(writing.connection()).await;
-        stored.map_err(Error::database(CHECKING))?;
-        writing.finish().await
+        store_write!(self, CHECKING, store_lowest_id())
     }
 
     /// Fails if an event can be below its position without being published.

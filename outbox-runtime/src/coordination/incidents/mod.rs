@@ -13,7 +13,7 @@ pub(crate) use log_check::LogCheck;
 pub(crate) use replay::Replay;
 
 use crate::health::HealthHandle;
-use crate::service::Service;
+use crate::service::{Service, store_write};
 use crate::store::marks::IncidentMark;
 use crate::store::{Error, IncidentRow, Session};
 
@@ -189,12 +189,7 @@ impl Service {
     }
 
     async fn store_last_seen_of(&self, kind: &str, seen: &str) -> Result<(), Error> {
-        let mut writing = self.write_connection().await?;
-        self.store
-            .store_last_seen(writing.connection(), kind, seen)
-            .await
-            .map_err(Error::database(STORING))?;
-        writing.finish().await
+        store_write!(self, STORING, store_last_seen(kind, seen))
     }
 
     /// The address of the database, and the outbox table in it.

@@ -20,6 +20,7 @@ use crate::broker::{BrokerError, Subscription};
 use crate::coordination::incidents::IncidentKind;
 use crate::error::error_text;
 use crate::inbox::context::Context;
+use crate::service::store_read;
 use crate::store::marks::IncidentMark;
 use crate::store::{Error, RecentCommit};
 
@@ -143,13 +144,7 @@ impl AckCheck {
         is_exhaustive: bool,
     ) -> Result<(Baseline, Vec<Acknowledged>), AckCheckError> {
         let service = &self.context.service;
-        let marks = async {
-            let marks = service
-                .store
-                .read_marks(&mut *service.connection().await?)
-                .await;
-            marks.map_err(Error::database(CHECKING))
-        };
+        let marks = async { store_read!(service, CHECKING, read_marks()) };
         let marks = service.unless_lost(CHECKING, marks).await?;
         let baseline = marks.get(IncidentMark::Checked(subscription.partition));
         let baseline = baseline.and_then(|json| serde_json::from_str(json).ok());

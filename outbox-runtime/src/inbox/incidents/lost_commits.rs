@@ -20,6 +20,7 @@ use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
 use crate::inbox::source::Source;
 use crate::lock::lock;
+use crate::service::store_read;
 use crate::store::marks::IncidentMark;
 use crate::store::{Error, RecentCommit, Signal};
 use crate::task::Task;
@@ -186,11 +187,7 @@ impl CommitCheckTask {
     /// Stores the address of the database, and returns whether it had another one.
     async fn has_moved(&self) -> Result<bool, Error> {
         let service = &self.context.service;
-        let marks = service
-            .store
-            .read_marks(&mut *service.connection().await?)
-            .await;
-        let marks = marks.map_err(Error::database(CHECKING))?;
+        let marks = store_read!(service, CHECKING, read_marks())?;
         let before = marks.get(IncidentMark::Address);
         let (address, _) = service.location();
         if before == Some(address.as_str()) {

@@ -10,6 +10,7 @@ use super::replay_check::ReplayCheck;
 use super::replay_tracker::ReplayTracker;
 use crate::coordination::incidents::Replay;
 use crate::inbox::context::Context;
+use crate::service::{store_read, store_write};
 use crate::store::Error;
 use crate::store::marks::{IncidentMark, IncidentMarks};
 use crate::task::Task;
@@ -81,13 +82,7 @@ impl ReplayTask {
             ))
         });
         let marks: Vec<_> = marks.collect();
-        let mut writing = self.context.service.write_connection().await?;
-        self.context
-            .store()
-            .store_marks(writing.connection(), marks)
-            .await
-            .map_err(Error::database(TRACKING))?;
-        writing.finish().await?;
+        store_write!(self.context.service, TRACKING, store_marks(marks))?;
         self.tracker.confirm(changes);
         Ok(())
     }
@@ -98,10 +93,7 @@ impl ReplayTask {
         if !is_due && refused.is_empty() {
             return Ok(());
         }
-        let mut connection = self.context.service.connection().await?;
-        let marks = self.context.store().read_marks(&mut *connection).await;
-        drop(connection);
-        let marks = marks.map_err(Error::database(TRACKING))?;
+        let marks = store_read!(self.context.service, TRACKING, read_marks())?;
         self.tracker.load(&marks);
         for id in &refused {
             self.requeue_if_decided(Replay(id), &marks).await?;
@@ -136,13 +128,8 @@ impl ReplayTask {
         let Some(oldest) = self.tracker.take_oldest_without_time() else {
             return Ok(false);
         };
-        let mut connection = self.context.service.connection().await?;
-        let traces = self
-            .context
-            .store()
-            .traces(&mut *connection, "", Uuid::nil())
-            .await;
-        let (removed_until, _) = traces.map_err(Error::database(TRACKING))?;
+        let (removed_until, _) =
+            store_read!(self.context.service, TRACKING, traces("", Uuid::nil()))?;
         let is_old = Some(oldest) <= removed_until;
         if is_old {
             warn!(

@@ -2,6 +2,7 @@ use std::time::Duration;
 
 use crate::health::Problems;
 use crate::inbox::context::Context;
+use crate::service::store_read;
 use crate::store::{CallState, Error};
 use crate::telemetry::metrics::{OLDEST_CALL, UNSETTLED_CALLS};
 
@@ -15,12 +16,11 @@ pub(super) async fn report_calls(context: &Context, problems: &Problems) -> Resu
     if context.handlers.calls().next().is_none() {
         return Ok(());
     }
-    let mut connection = context.service.connection().await?;
-    let all = context
-        .store()
-        .unsettled_calls(&mut *connection, 0, MAX_COUNTED)
-        .await
-        .map_err(Error::database("counting external calls"))?;
+    let all = store_read!(
+        context.service,
+        "counting external calls",
+        unsettled_calls(0, MAX_COUNTED)
+    )?;
     let metrics = context.service.metrics();
     for name in context.handlers.calls().map(|call| call.name) {
         let calls = || all.iter().filter(|call| call.name == name);

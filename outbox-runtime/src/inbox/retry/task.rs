@@ -11,6 +11,7 @@ use crate::inbox::admission::{Candidate, Search};
 use crate::inbox::attempt::Attempts;
 use crate::inbox::context::Context;
 use crate::inbox::subscription::FilterObserver;
+use crate::service::store_read;
 use crate::store::{DueLane, Error, LaneRequest, Signal};
 use crate::task::Task;
 
@@ -142,10 +143,11 @@ impl RetryTask {
             release: context.release.get().map(String::as_str),
             ended: &known.ended,
         };
-        let mut connection = context.service.connection().await?;
-        let lanes = context.store().due_lanes(&mut *connection, request).await;
-        drop(connection);
-        let mut lanes = lanes.map_err(Error::database("querying parked messages"))?;
+        let mut lanes = store_read!(
+            context.service,
+            "querying parked messages",
+            due_lanes(request)
+        )?;
         if lanes.iter().any(|lane| lane.failed_release.is_some()) {
             let own = context.release().await;
             lanes.retain(|lane| lane.failed_release.as_deref() != Some(own));

@@ -7,6 +7,7 @@ use tracing::Level;
 
 use super::backlog::SagaBacklog;
 use crate::inbox::context::Context;
+use crate::service::store_read;
 use crate::store::{Error, Signal, from_millis};
 use crate::task::Task;
 
@@ -34,13 +35,12 @@ impl SagaTask {
 
     /// The milliseconds until the next timeout is due.
     async fn next_timeout(&self, saga: &str) -> Result<Option<i64>, Error> {
-        let mut connection = self.context.service.connection().await?;
-        self.context
-            .store()
-            .next_timeouts(&mut *connection, saga, 1)
-            .await
-            .map(|next| next.first().map(|&(_, wait)| wait))
-            .map_err(Error::database("querying the timeouts of sagas"))
+        let next = store_read!(
+            self.context.service,
+            "querying the timeouts of sagas",
+            next_timeouts(saga, 1)
+        )?;
+        Ok(next.first().map(|&(_, wait)| wait))
     }
 }
 

@@ -13,7 +13,7 @@ use crate::error::error_text;
 use crate::handler::HandlerRegistration;
 use crate::health::HealthHandle;
 use crate::inbox::handlers::{check_renamed, resolve_names};
-use crate::service::Service;
+use crate::service::{Service, store_read, store_write};
 use crate::store::{Backend, ConsumerList, Error, HandlerKey, Signal};
 use crate::unit_of_work::Outbox;
 use crate::unit_of_work::retry;
@@ -149,11 +149,7 @@ impl Announcement {
         let new = self.new_keys(list)?;
         if !new.is_empty() {
             let register = || async {
-                let mut writing = service.write_connection().await?;
-                let store = &*service.store;
-                let registered = store.register_handlers(writing.connection(), group, &new, true);
-                registered.await.map_err(Error::database(ANNOUNCING))?;
-                writing.finish().await
+                store_write!(service, ANNOUNCING, register_handlers(group, &new, true))
             };
             retry(register).await?;
             info!(
@@ -190,9 +186,7 @@ impl Announcement {
 }
 
 async fn read_list(service: &Service) -> Result<ConsumerList, Error> {
-    let mut connection = service.connection().await?;
-    let list = service.store.consumer_list(&mut *connection).await;
-    list.map_err(Error::database(ANNOUNCING))
+    store_read!(service, ANNOUNCING, consumer_list())
 }
 
 fn names(keys: &[HandlerKey]) -> String {

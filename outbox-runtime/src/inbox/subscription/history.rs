@@ -10,7 +10,7 @@ use crate::broker::DatabaseBroker;
 use crate::database_broker::Histories;
 use crate::handler::Start;
 use crate::inbox::handlers::Handlers;
-use crate::service::Service;
+use crate::service::{Service, store_read, store_write};
 use crate::store::{ConsumerList, Error, ReaderName, Signal};
 
 const MARKING: &str = "marking a consumer that reads the history";
@@ -54,13 +54,7 @@ pub(super) async fn begin(
                 .add(&ReaderName::new(&handlers.group, consumer))
                 .await?;
         }
-        let mut writing = service.write_connection().await?;
-        let marked = service
-            .store
-            .begin_history(writing.connection(), consumer)
-            .await;
-        marked.map_err(Error::database(MARKING))?;
-        writing.finish().await?;
+        store_write!(service, MARKING, begin_history(consumer))?;
         info!(consumer, "the consumer reads the history");
     }
     Ok(())
@@ -68,11 +62,7 @@ pub(super) async fn begin(
 
 /// Whether the service has had consumers, or has published events.
 async fn has_past(service: &Service, list: &ConsumerList) -> Result<bool, Error> {
-    let shards = service
-        .store
-        .list_shards(&mut *service.connection().await?)
-        .await;
-    let shards = shards.map_err(Error::database(MARKING))?;
+    let shards = store_read!(service, MARKING, list_shards())?;
     Ok(list.group.is_some() || shards.iter().any(|&(_, position, _)| position > 0))
 }
 

@@ -9,6 +9,7 @@ use tracing::warn;
 use super::registration::{join, read_consumer_list, register_handlers};
 use crate::inbox::context::Context;
 use crate::inbox::handlers::MissingHandlers;
+use crate::service::store_write;
 use crate::store::{ConsumerList, Error, MAX_UNSEEN, MIN_UPTIME, RegisteredHandler, Signal};
 use crate::task::{REPORT_TIMEOUT, Task};
 
@@ -69,13 +70,11 @@ impl ListCheckTask {
         if self.started_at.elapsed() < MIN_UPTIME || unseen.is_empty() {
             return Ok(());
         }
-        let mut writing = self.context.service.write_connection().await?;
-        let (connection, store) = (writing.connection(), self.context.store());
-        let ended = store
-            .end_handlers(connection, None, MAX_UNSEEN)
-            .await
-            .map_err(Error::database("ending unused handlers"))?;
-        writing.finish().await?;
+        let ended = store_write!(
+            self.context.service,
+            "ending unused handlers",
+            end_handlers(None, MAX_UNSEEN)
+        )?;
         if ended {
             warn!(
                 consumers = join(&unseen),

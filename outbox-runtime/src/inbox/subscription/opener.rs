@@ -20,7 +20,7 @@ use crate::error::error_text::of_error;
 use crate::inbox::context::Context;
 use crate::inbox::incidents::{AckCheck, AckCheckError};
 use crate::inbox::source::Source;
-use crate::store::Error;
+use crate::service::store_read;
 
 /// How long the check of acknowledged messages is retried after errors of the broker, and the delay of a retry.
 const RETRY_FOR: Duration = Duration::from_secs(3);
@@ -101,11 +101,7 @@ impl Opener {
             );
         }
         let inbox = self.inbox.get_or_try_init(|| async {
-            let times = service
-                .store
-                .inbox_times(&mut *service.connection().await?)
-                .await;
-            times.map_err(Error::database("identifying the inbox"))
+            store_read!(service, "identifying the inbox", inbox_times())
         });
         let (inbox, _) = inbox
             .await

@@ -21,6 +21,7 @@ use tracing::debug;
 use super::lag::{ReaderLag, SubscriptionLag};
 use crate::coordination::lease::Lease;
 use crate::inbox::context::Context;
+use crate::service::{store_read, store_write};
 use crate::store::{Error, Signal};
 
 /// Interval of queries for free partitions if other processes can't notify this one.
@@ -79,13 +80,11 @@ impl<'a> Partitions<'a> {
         }
         let service = &self.context.service;
         let free = async {
-            let mut writing = service.write_connection().await?;
-            service
-                .store
-                .release_partitions(writing.connection(), lease.owner(), &finished)
-                .await
-                .map_err(Error::database("releasing partitions"))?;
-            writing.finish().await?;
+            store_write!(
+                service,
+                "releasing partitions",
+                release_partitions(lease.owner(), &finished)
+            )?;
             service.signal_now(Signal::Released).await;
             Ok(())
         };
@@ -108,12 +107,11 @@ impl<'a> Partitions<'a> {
         }
         let service = &self.context.service;
         let any_free = async {
-            let mut connection = service.connection().await?;
-            service
-                .store
-                .any_partition_free(&mut *connection, self.all)
-                .await
-                .map_err(Error::database("looking for free partitions"))
+            store_read!(
+                service,
+                "looking for free partitions",
+                any_partition_free(self.all)
+            )
         };
         let any_free = lease.in_time(RENEWING, any_free).await?;
         self.next_poll = Instant::now() + POLL.min(self.context.options.lease / 12);
@@ -122,14 +120,11 @@ impl<'a> Partitions<'a> {
 
     pub(super) async fn claim(&self, lease: &Lease, most: usize) -> Result<Vec<u16>, Error> {
         let service = &self.context.service;
-        let mut writing = service.write_connection().await?;
-        let claimed = service
-            .store
-            .claim_partitions(writing.connection(), lease.owner(), self.all, most)
-            .await
-            .map_err(Error::database("claiming partitions"))?;
-        writing.finish().await?;
-        Ok(claimed)
+        store_write!(
+            service,
+            "claiming partitions",
+            claim_partitions(lease.owner(), self.all, most)
+        )
     }
 
     /// Sends the new ones of these partitions to `begin`, and stops reading those above this instance's `share`.

@@ -30,7 +30,7 @@ use crate::inbox::context::Context;
 use crate::inbox::handlers::{Handlers, KnownConsumers, check_renamed, missing_consumers};
 use crate::inbox::options::ConsumerOptions;
 use crate::inbox::source::Source;
-use crate::service::Service;
+use crate::service::{Service, store_write};
 use crate::store::{
     ConsumerList, Error, HandlerKey, RegisteredHandler, SEEN_INTERVAL, Session, Signal, UsedList,
 };
@@ -241,13 +241,7 @@ pub(crate) async fn register_program(
     let list = register_handlers(service, &handlers.group, &own, list).await?;
     for (stored, name) in handlers.renamed() {
         if list.names.shown(stored) != name {
-            let mut writing = service.write_connection().await?;
-            service
-                .store
-                .record_name(writing.connection(), stored, name)
-                .await
-                .map_err(Error::database("renaming a consumer"))?;
-            writing.finish().await?;
+            store_write!(service, "renaming a consumer", record_name(stored, name))?;
             info!(consumer = name, stored, "renamed a consumer");
             service.signal(Signal::Consumers);
         }
@@ -276,13 +270,11 @@ pub(super) async fn register_handlers(
     if new.is_empty() && list.current().all(is_refreshed) {
         return Ok(list);
     }
-    let mut writing = service.write_connection().await?;
-    let (connection, store) = (writing.connection(), &*service.store);
-    store
-        .register_handlers(connection, group, own, !new.is_empty())
-        .await
-        .map_err(Error::database("registering the handlers"))?;
-    writing.finish().await?;
+    store_write!(
+        service,
+        "registering the handlers",
+        register_handlers(group, own, !new.is_empty())
+    )?;
     // Fails if another service has registered its consumers at the same time.
     let list = read_consumer_list(service, group).await?;
     if !new.is_empty() {

@@ -10,7 +10,7 @@ use super::report::Outcome;
 use super::run::{RunState, Selection};
 use super::search::{LastError, Search};
 use crate::operator::mode::Mode;
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::{Backend, Error, OperatorAction, ParkedId, ParkedRequest};
 
 const SAMPLE: u32 = 20;
@@ -86,11 +86,7 @@ impl Service {
                 self.messages_with_ids(ids, &selection).await?,
             )
         } else {
-            let store = &*self.store;
-            let now = store
-                .current_time(&mut *self.connection().await?)
-                .await
-                .map_err(Error::database(READING))?;
+            let now = store_read!(self, READING, current_time())?;
             selection.filter.criteria.as_of = Some(now);
             let filter = &selection.filter;
             let mut search = Search::new(self, filter, i64::MIN)
@@ -151,11 +147,8 @@ impl Service {
             ids: &ids,
             criteria: &selection.filter.criteria,
         };
-        let messages = self
-            .store
-            .parked_errors(&mut *self.connection().await?, &request)
-            .await;
-        Ok(messages.map_err(Error::database(READING))?)
+        let messages = store_read!(self, READING, parked_errors(&request))?;
+        Ok(messages)
     }
 
     /// Says what has already happened outside, with one sentence for each call and state.

@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::Finding;
 use super::text::option;
 use crate::domain::SHARDS;
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::{Backend, BrokerKind, Error, FindingRow, from_millis};
 use crate::unit_of_work::Outbox;
 
@@ -106,9 +106,8 @@ impl Service {
         self.try_to_store_reused_ids().await;
         check.retention = self.stored_retention().await?.map(|one| one.to_string());
         check.broker = self.stored_broker().await?.map(BrokerKind::as_str);
-        let mut connection = self.connection().await?;
-        let standbys = self.store.check_standbys(&mut *connection).await;
-        findings.extend(standbys.map_err(Error::database(CHECKING))?);
+        let standbys = store_read!(self, CHECKING, check_standbys())?;
+        findings.extend(standbys);
         check.findings.extend(findings.into_iter().map(finding));
         Ok(())
     }
@@ -211,9 +210,7 @@ impl Service {
     }
 
     async fn check_shards(&self) -> Result<Option<Finding>, Error> {
-        let mut connection = self.connection().await?;
-        let shards = self.store.list_shards(&mut *connection).await;
-        let shards = shards.map_err(Error::database(CHECKING))?;
+        let shards = store_read!(self, CHECKING, list_shards())?;
         let is_missing = |number: &i16| shards.iter().all(|(shard, ..)| shard != number);
         let missing: Vec<_> = (0..SHARDS.cast_signed()).filter(is_missing).collect();
         let table = self.names().qualified("outbox_shard");

@@ -8,7 +8,7 @@ use std::collections::{BTreeSet, HashMap};
 use super::error::RepublishError;
 use super::run::{READING, RepublishState};
 use crate::operator::reader::Received;
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::{Error, EventCriteria, FoundEvent};
 
 /// The number of events that one statement returns.
@@ -119,13 +119,7 @@ impl RepublishState {
         limit: i64,
     ) -> Result<Vec<FoundEvent>, Error> {
         let request = self.request(criteria, *after, last, limit);
-        let mut connection = self.service.connection().await?;
-        let page = self
-            .service
-            .store
-            .find_events(&mut *connection, &request)
-            .await;
-        let page = page.map_err(Error::database(READING))?;
+        let page = store_read!(self.service, READING, find_events(&request))?;
         let is_full = i64::try_from(page.len()) == Ok(limit);
         *after = page
             .last()

@@ -10,7 +10,7 @@ use super::error::RepublishError;
 use super::report::Republished;
 use crate::domain::{REPEATED_EFFECTS, REPUBLISH_RUN, REPUBLISHED_FOR, REPUBLISHED_GROUP};
 use crate::operator::note::Note;
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::{Backend, Error, EventCriteria, EventRequest, EventsToCopy, FoundEvent, Signal};
 use crate::unit_of_work::Outbox;
 use crate::unit_of_work::retry;
@@ -358,9 +358,7 @@ impl RepublishState {
 
     /// The ids of the oldest and the newest event.
     pub(super) async fn outbox_range(&self) -> Result<(i64, i64), Error> {
-        let mut connection = self.service.connection().await?;
-        let range = self.service.store.event_range(&mut *connection).await;
-        range.map_err(Error::database(READING))
+        store_read!(self.service, READING, event_range())
     }
 
     /// The range of ids to process, limited to the events that exist: above the first one, up to the second one.
@@ -401,13 +399,7 @@ impl RepublishState {
         if self.other_group.is_some() {
             return Ok(criteria);
         }
-        let mut connection = self.service.connection().await?;
-        let list = self
-            .service
-            .store
-            .consumer_list(&mut *connection)
-            .await
-            .map_err(Error::database(READING))?;
+        let list = store_read!(self.service, READING, consumer_list())?;
         let handlers = || list.current().map(|handler| &handler.key);
         let stored = list.names.stored(&self.consumer);
         let stored = self.stored_name.get_or_init(|| stored.to_owned());

@@ -2,7 +2,7 @@ use super::error::{MAX_LIMIT, SagasError, not_found};
 use super::report::{HistoryEntry, SagaDetails, SagaSummary};
 use crate::operator::dead_letters::{DeadLetterError, ParkedFilter};
 use crate::saga::counts::SagaCount;
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::{Backend, Error, ParkedMessage, ParkedState, SagaFilter, SagaRow};
 use crate::unit_of_work::Outbox;
 
@@ -107,11 +107,7 @@ impl Service {
         }
         let after = after.map(|last| SagaRow::key_of(&last.saga, &last.id));
         let after = after.transpose()?.unwrap_or_default();
-        let (mut connection, store) = (self.connection().await?, &*self.store);
-        let rows = store
-            .list_sagas(&mut *connection, filter, &after, limit.into())
-            .await
-            .map_err(Error::database(READING))?;
+        let rows = store_read!(self, READING, list_sagas(filter, &after, limit.into()))?;
         Ok(rows.iter().map(SagaSummary::new).collect())
     }
 
@@ -133,11 +129,7 @@ impl Service {
 
     /// The details without the parked events.
     pub(crate) async fn saga_details(&self, row: SagaRow) -> Result<SagaDetails, Error> {
-        let (mut connection, store) = (self.connection().await?, &*self.store);
-        let history = store
-            .saga_history(&mut *connection, &row, MAX_LIMIT.into())
-            .await
-            .map_err(Error::database(READING))?;
+        let history = store_read!(self, READING, saga_history(&row, MAX_LIMIT.into()))?;
         Ok(SagaDetails {
             summary: SagaSummary::new(&row),
             state: row.state,
@@ -147,11 +139,7 @@ impl Service {
     }
 
     pub(super) async fn find_saga(&self, saga: &str, id: &str) -> Result<SagaRow, SagasError> {
-        let (mut connection, store) = (self.connection().await?, &*self.store);
-        let row = store
-            .find_saga(&mut *connection, &SagaRow::key_of(saga, id)?)
-            .await
-            .map_err(Error::database(READING))?;
+        let row = store_read!(self, READING, find_saga(&SagaRow::key_of(saga, id)?))?;
         row.ok_or_else(|| not_found(saga, id))
     }
 }

@@ -14,6 +14,7 @@ use crate::broker::{PublishError, Publisher};
 use crate::domain::{Message, Shard};
 use crate::log_reader::PeriodicTask;
 use crate::relay::context::Context;
+use crate::service::{store_read, store_write};
 use crate::store::{Error, partition_of};
 
 const FOLLOWING: &str = "reading the positions of the consumer groups";
@@ -87,22 +88,16 @@ impl Subscriptions {
         context: &Context,
         mut read: BTreeMap<Shard, i64>,
     ) -> Result<(), Error> {
-        let (service, store) = (&context.service, &*context.service.store);
+        let service = &context.service;
         if !self.has_start.0.load(Ordering::Relaxed) {
             service.adopt_groups(self.has_own_group).await?;
             self.has_start.0.store(true, Ordering::Relaxed);
         }
         if !self.has_first_id && read.values().any(|id| *id > 0) {
-            let mut writing = service.write_connection().await?;
-            let stored = store.store_first_id(writing.connection()).await;
-            stored.map_err(Error::database(FOLLOWING))?;
-            writing.finish().await?;
+            store_write!(service, FOLLOWING, store_first_id())?;
             self.has_first_id = true;
         }
-        let lowest = store
-            .lowest_positions(&mut *service.connection().await?, None)
-            .await;
-        let lowest = lowest.map_err(Error::database(FOLLOWING))?;
+        let lowest = store_read!(service, FOLLOWING, lowest_positions(None))?;
         for (&shard, id) in &mut read {
             let of_partition = lowest.iter().find(|one| one.0 == partition_of(shard));
             *id = of_partition

@@ -7,7 +7,7 @@ use serde::Serialize;
 use super::{EventSearch, EventSummary, end_of_window, time_in};
 use crate::operator::inspect::PublishState;
 use crate::operator::operations::MessageRef;
-use crate::service::Service;
+use crate::service::{Service, store_read};
 use crate::store::{Error, EventConditions, FlowEvent, Probe};
 
 const READING: &str = "reading an event";
@@ -43,11 +43,7 @@ impl Service {
         let Some(found) = self.find_event(id).await? else {
             return Ok(None);
         };
-        let content = self
-            .store
-            .event_content(&mut *self.connection().await?, &found.0)
-            .await;
-        let content = content.map_err(Error::database(READING))?;
+        let content = store_read!(self, READING, event_content(&found.0))?;
         Ok(
             content.map(|(schema_version, headers, payload)| EventDetails {
                 summary: EventSummary::new(found),
@@ -84,15 +80,8 @@ impl Service {
             && found.is_partial
             && let Some(time) = conditions.message_id.and_then(time_in)
         {
-            let near = self
-                .store
-                .ids_at(&mut *self.connection().await?, Probe::EventUpTo, &[time])
-                .await;
-            let below = end_of_window(
-                near.map_err(Error::database(READING))?
-                    .pop()
-                    .unwrap_or_default(),
-            );
+            let mut near = store_read!(self, READING, ids_at(Probe::EventUpTo, &[time]))?;
+            let below = end_of_window(near.pop().unwrap_or_default());
             found = EventSearch { below, ..search }.run(self).await?;
         }
         if found.events.is_empty() {

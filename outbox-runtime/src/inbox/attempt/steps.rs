@@ -8,7 +8,7 @@ use tracing::{Instrument, Span};
 use uuid::Uuid;
 
 use super::batching::{Batching, sort};
-use super::call::HandlerCaller;
+use super::call::{Called, HandlerCaller};
 use super::calls::Calls;
 use super::claim::{Item, Row, claim};
 use super::early_commit::OpenClaims;
@@ -32,6 +32,14 @@ pub(crate) struct Attempts {
     pub(crate) replays: Arc<ReplayCheck>,
     pub(crate) batching: Batching,
     pub(crate) caller: HandlerCaller,
+}
+
+/// What the commit of an attempt needs and reports.
+struct End<'a> {
+    open: &'a mut OpenClaims,
+    progress: &'a CommitProgress,
+    /// When the connection left the pool, if it can be kept.
+    connected_at: Option<Instant>,
 }
 
 impl Attempts {
@@ -116,20 +124,41 @@ impl Attempts {
         open: &mut OpenClaims,
         progress: &CommitProgress,
     ) -> Result<(), Failure> {
-        let (context, connections) = (&*self.context, &self.context.connections);
         let expects_duplicates = &self.admission.crashes.expects_duplicates;
-        let Some(claimed) = claim(context, items, taken_in, expects_duplicates).await? else {
+        let Some(claimed) = claim(&self.context, items, taken_in, expects_duplicates).await? else {
             return Ok(());
         };
-        let (mut transaction, mut calls) = (claimed.transaction, Calls::new(&self.batching));
-        let handled = handled_under_former_keys(
-            context,
-            &mut transaction,
-            claimed.rows.iter().map(Row::keyed),
-        )
-        .await?;
-        for (index, (row, attempt)) in claimed.rows.iter().zip(attempts).enumerate() {
-            attempt.effect = self.verify(&mut transaction, row, &handled).await?;
+        let mut transaction = claimed.transaction;
+        let calls = self
+            .verify_all(&mut transaction, &claimed.rows, attempts, open)
+            .await?;
+        let is_batch = items.len() > 1;
+        transaction.needs_turn = is_batch
+            && items
+                .iter()
+                .any(|item| item.handler.registration.is_grouped);
+        let end = End {
+            open,
+            progress,
+            connected_at: claimed.connected_at,
+        };
+        self.call_each(ticket, transaction, calls, is_batch, end)
+            .await
+    }
+
+    /// Returns the calls for those of the claimed messages that need their handler.
+    async fn verify_all<'a, 'b>(
+        &'a self,
+        transaction: &mut WriteTransaction,
+        rows: &'a [Row<'a>],
+        attempts: &'a mut [Attempt<'b>],
+        open: &mut OpenClaims,
+    ) -> Result<Calls<'a, 'b>, Failure> {
+        let (context, mut calls) = (&*self.context, Calls::new(&self.batching));
+        let handled =
+            handled_under_former_keys(context, transaction, rows.iter().map(Row::keyed)).await?;
+        for (index, (row, attempt)) in rows.iter().zip(attempts).enumerate() {
+            attempt.effect = self.verify(transaction, row, &handled).await?;
             if attempt.effect == Effect::Committed {
                 calls.add(row, attempt);
                 if context.service.database.commits_implicitly {
@@ -137,51 +166,45 @@ impl Attempts {
                 }
             }
         }
-        transaction.needs_turn = items.len() > 1
-            && items
-                .iter()
-                .any(|item| item.handler.registration.is_grouped);
+        Ok(calls)
+    }
+
+    /// Makes the calls one after another, each under its timeout. The last one commits all.
+    async fn call_each(
+        &self,
+        ticket: &Ticket<'_>,
+        mut transaction: WriteTransaction,
+        mut calls: Calls<'_, '_>,
+        is_batch: bool,
+        mut end: End<'_>,
+    ) -> Result<(), Failure> {
+        let (connections, progress) = (&self.context.connections, end.progress);
         let mut written = WrittenChanges::default();
         while let Some(call) = calls.pop() {
             let (first, more, spans) = (call.first.0, call.more_rows(), call.group_spans());
-            let is_own_span = items.len() > 1 && spans.is_empty();
+            let is_own_span = is_batch && spans.is_empty();
             let span = if is_own_span {
                 call.first.1.span.clone()
             } else {
                 Span::none()
             };
-            open.begin_call(&calls);
+            end.open.begin_call(&calls);
             let handle = Box::pin(async {
-                let mut called = self
+                let called = self
                     .caller
                     .call(transaction, first, &more, spans, &mut written)
                     .await?;
                 calls.finish(call, &called);
-                if !calls.is_empty() {
-                    let (transaction, changes) = called.work.write().await?;
-                    written.add(changes);
-                    open.finish_call(&calls);
-                    return Ok(Some(transaction));
+                if calls.is_empty() {
+                    return self
+                        .commit(called, mem::take(&mut written), &mut end)
+                        .await
+                        .map(|()| None);
                 }
-                // The last unit of work commits all, and keeps the connection if another message waits for one.
-                let after = claimed
-                    .connected_at
-                    .map_or(AfterCommit::ReturnConnection, |at| {
-                        connections.after_commit(at)
-                    });
-                let next = called
-                    .work
-                    .commit_with(mem::take(&mut written), after, progress)
-                    .await;
-                let next = next.map_err(|error| {
-                    called.notes.add_error(&error);
-                    open.is_commit_refused = error.is_transaction_over();
-                    Failure::of_commit(error).with_notes(&called.notes)
-                })?;
-                if let Some((next, connected_at)) = next.zip(claimed.connected_at) {
-                    connections.keep(next, connected_at);
-                }
-                Ok(None)
+                let (transaction, changes) = called.work.write().await?;
+                written.add(changes);
+                end.open.finish_call(&calls);
+                Ok(Some(transaction))
             });
             let consumer = first.item.handler.registration.consumer;
             let handle = self
@@ -200,6 +223,31 @@ impl Attempts {
             ticket.handler_ended();
         }
         Ok(transaction.commit().await?)
+    }
+
+    /// Commits, and keeps the connection if another message waits for one.
+    async fn commit(
+        &self,
+        mut called: Called,
+        earlier: WrittenChanges,
+        end: &mut End<'_>,
+    ) -> Result<(), Failure> {
+        let connections = &self.context.connections;
+        let after = end
+            .connected_at
+            .map_or(AfterCommit::ReturnConnection, |at| {
+                connections.after_commit(at)
+            });
+        let next = called.work.commit_with(earlier, after, end.progress).await;
+        let next = next.map_err(|error| {
+            called.notes.add_error(&error);
+            end.open.is_commit_refused = error.is_transaction_over();
+            Failure::of_commit(error).with_notes(&called.notes)
+        })?;
+        if let Some((next, connected_at)) = next.zip(end.connected_at) {
+            connections.keep(next, connected_at);
+        }
+        Ok(())
     }
 
     /// Returns `Committed` if the handler must be called. A message with a new key is still a duplicate if it was handled

@@ -31,7 +31,7 @@ pub(crate) enum AfterFailure {
 }
 
 impl EarlierAttempts {
-    /// The history after a batch that was rolled back, or whose commit is in doubt.
+    /// The state after a batch that was rolled back, or whose commit is in doubt.
     pub(crate) const fn after_batch(failure: &Failure) -> Self {
         Self {
             is_in_doubt: failure.is_in_doubt,

@@ -195,7 +195,7 @@ impl<'a> Dispatch<'a> {
         }
     }
 
-    /// Parks a message. If it turns out to be handled, `history` shows whether an attempt in doubt has done that.
+    /// Parks a message. If it turns out to be handled, `earlier` shows whether an attempt in doubt has done that.
     async fn park(&self, to_park: MessageToPark<'_>, earlier: EarlierAttempts) -> Outcome {
         let counters = &self.attempts.context.counters;
         match Box::pin(self.attempts.parking.park(to_park)).await {

@@ -54,7 +54,9 @@ pub use recording_publisher::RecordingPublisher;
 pub use released::Release;
 #[cfg(feature = "postgres")]
 pub use round_trips::RoundTrips;
-pub use running_consumer::{RunningConsumer, consumer_options, without_periodic_statements};
+pub use running_consumer::{
+    RunningConsumer, always_sharing, consumer_options, without_periodic_statements,
+};
 pub use running_relay::{RunningRelay, expiring, quick, short_lease};
 #[cfg(feature = "sqlite")]
 pub use sqlite::sqlite;

@@ -58,6 +58,12 @@ pub fn consumer_options() -> ConsumerOptions {
         .poll_interval(Duration::from_millis(50))
 }
 
+/// With these timers, handlers share their commits as they do under a backlog.
+pub fn always_sharing(mut timers: Timers) -> Timers {
+    timers.backlog_margin = Duration::from_secs(24 * 3_600);
+    timers
+}
+
 /// For tests that count round trips: the consumer does not poll, renew its lease or replace its connections.
 pub fn without_periodic_statements(options: ConsumerOptions) -> ConsumerOptions {
     let (hour, mut timers) = (Duration::from_secs(3_600), Timers::STOPPED);

@@ -7,13 +7,15 @@ use outbox_runtime::prelude::*;
 use sqlx::postgres::{PgPool, Postgres};
 
 use super::end_to_end::{CONNECTIONS, WORKERS};
-use super::inbox::{ACCOUNTS, Effect, by_hand, check, handle, messages};
+use super::inbox::{ACCOUNTS, Effect, by_hand, check, handle, handle_with_failures, messages};
 use crate::domain::{Account, Deposited};
 use crate::measure::{Bench, Comparison, Goal, side};
 use crate::postgres::create_accounts;
 
 pub(super) const SINGLE: &str = "bench.book";
 pub(super) const GROUPED: &str = "bench.book-grouped";
+/// The default pool of sqlx, and the default concurrency for it.
+const SMALL_POOL: (u32, usize) = (10, 5);
 const BY_HAND: &str = "a transaction for each message by hand";
 
 #[idempotent_handler(consumer = "bench.book", key = "{message_id}")]
@@ -38,20 +40,26 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
         &messages(bench.fixed_rows(20_000)),
     );
     let (defaults, mut results) = (&ConsumerOptions::new(), Vec::new());
-    for (database, place, goal) in [
-        (&near, "", 5.0),
-        (&near.one_ms_away()?, ", the database is 1 ms away", 10.0),
+    for (database, (connections, workers), place, goal) in [
+        (&near, (CONNECTIONS, WORKERS), "", 5.0),
+        (&near, SMALL_POOL, ", a pool of 10", 5.0),
+        (
+            &near.one_ms_away()?,
+            (CONNECTIONS, WORKERS),
+            ", the database is 1 ms away",
+            10.0,
+        ),
     ] {
-        let outbox = &database.outbox(CONNECTIONS).await?;
+        let outbox = &database.outbox(connections).await?;
         let sides = vec![
             side(BY_HAND, || {
-                by_hand(outbox.pool(), WORKERS, few, Effect::LoadAndSave)
+                by_hand(outbox.pool(), workers, few, Effect::LoadAndSave)
             }),
-            side("ours", || rate(outbox, SINGLE, defaults, few)),
+            side("ours", || rate(outbox, SINGLE, defaults, many)),
             side("ours, grouped", || rate(outbox, GROUPED, defaults, many)),
         ];
         let measured = bench.measure(sides).await?;
-        for (side, how, goal) in [(1, "", 1.0), (2, ", grouped", goal)] {
+        for (side, how, goal) in [(1, "", 3.5), (2, ", grouped", goal)] {
             let (name, goal) = (
                 format!("load, save and raise{how}{place}"),
                 Goal::AtLeast(goal),
@@ -70,6 +78,21 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     for message in &mut hot {
         r#"{"account_id":0,"amount_cents":1,"note":""}"#.clone_into(&mut message.payload);
     }
+    let (outbox, unshared) = (
+        &near.outbox(SMALL_POOL.0).await?,
+        &ConsumerOptions::new().batch(1),
+    );
+    let few = hot.get(..hot.len() / 5).unwrap_or_default();
+    let sides = vec![
+        side("ours", || rate_with_conflicts(outbox, defaults, few)),
+        side("`batch(1)`", || rate_with_conflicts(outbox, unshared, few)),
+    ];
+    let name = "default options, all messages change one aggregate";
+    results.extend(bench.measure(sides).await?.compare(
+        name,
+        "messages/s",
+        &[Goal::AtLeast(0.9)],
+    )?);
     // Two batches at a time would have version conflicts.
     let (outbox, options) = (
         &near.outbox(4).await?,
@@ -98,6 +121,17 @@ async fn rate(
 ) -> Result<[f64; 1]> {
     create_accounts(outbox.pool(), 0..ACCOUNTS, 0).await?;
     let seconds = handle(outbox, consumer, options, messages).await?;
+    check_booked(outbox.pool(), messages.len()).await?;
+    Ok([messages.len() as f64 / seconds])
+}
+
+async fn rate_with_conflicts(
+    outbox: &Outbox<Postgres>,
+    options: &ConsumerOptions,
+    messages: &[Message],
+) -> Result<[f64; 1]> {
+    create_accounts(outbox.pool(), 0..ACCOUNTS, 0).await?;
+    let (seconds, _) = handle_with_failures(outbox, SINGLE, options, messages).await?;
     check_booked(outbox.pool(), messages.len()).await?;
     Ok([messages.len() as f64 / seconds])
 }

@@ -17,6 +17,7 @@ use uuid::Uuid;
 
 use super::children::Cart;
 use super::commit::by_hand::Row;
+use super::end_to_end::wait_for;
 use crate::domain::Deposited;
 use crate::measure::{Bench, Comparison, Goal, side};
 use crate::postgres::create_accounts;
@@ -160,6 +161,18 @@ pub(crate) async fn handle<DB: Backend>(
     options: &ConsumerOptions,
     messages: &[Message],
 ) -> Result<f64> {
+    let (seconds, failed) = handle_with_failures(outbox, consumer, options, messages).await?;
+    ensure!(failed == 0, "{failed} attempts failed");
+    Ok(seconds)
+}
+
+/// Like [`handle`], and also returns the number of failed attempts. The time includes the retries of parked messages.
+pub(super) async fn handle_with_failures<DB: Backend>(
+    outbox: &Outbox<DB>,
+    consumer: &'static str,
+    options: &ConsumerOptions,
+    messages: &[Message],
+) -> Result<(f64, u64)> {
     let broker = InProcessBroker::new()
         .capacity(messages.len())
         .confirm_within(Duration::from_secs(3_600));
@@ -172,7 +185,7 @@ pub(crate) async fn handle<DB: Backend>(
         .start()
         .await?;
     app.started().await;
-    let messages = messages.to_vec();
+    let (count, messages) = (messages.len() as u64, messages.to_vec());
     // In a task, like the calls of a relay. Otherwise, each acknowledgement would wake the main thread.
     let publish = tokio::spawn(async move {
         let started = Instant::now();
@@ -182,11 +195,15 @@ pub(crate) async fn handle<DB: Backend>(
         }
         anyhow::Ok(started.elapsed().as_secs_f64())
     });
-    let seconds = publish.await??;
-    let counts = app.counts().consumers;
-    ensure!(counts.failed_attempts == 0, "attempts failed: {counts:?}");
+    let mut seconds = publish.await??;
+    if app.counts().consumers.parked > 0 {
+        let acknowledged = Instant::now();
+        wait_for(|| app.counts().consumers.handled, count).await?;
+        seconds += acknowledged.elapsed().as_secs_f64();
+    }
+    let failed = app.counts().consumers.failed_attempts;
     app.shutdown().await?;
-    Ok(seconds)
+    Ok((seconds, failed))
 }
 
 /// How a handler by hand changes its account.

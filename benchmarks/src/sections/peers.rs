@@ -82,7 +82,7 @@ impl Setting<'_> {
         let (few, many) = (self.bench.fixed_rows(3_000), self.bench.fixed_rows(20_000));
         let defaults = &ConsumerOptions::new();
         let mut sides = vec![
-            side("ours", || self.ours(SINGLE, defaults, few)),
+            side("ours", || self.ours(SINGLE, defaults, many)),
             side("ours, grouped", || self.ours(GROUPED, defaults, many)),
         ];
         sides.extend(
@@ -92,8 +92,8 @@ impl Setting<'_> {
         );
         let (measured, mut results) = (self.bench.measure_slow(sides).await?, Vec::new());
         for (ours, how, goal) in [
-            (0, "one by one", Goal::More),
-            (1, "grouped", Goal::AtLeast(4.0)),
+            (0, "one by one", Goal::AtLeast(2.5)),
+            (1, "grouped", Goal::AtLeast(5.0)),
         ] {
             for (peer, theirs) in others.iter().zip(2..) {
                 let name = format!("from the outbox to a saved aggregate, {how}{}", self.place);

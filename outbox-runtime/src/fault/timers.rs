@@ -15,6 +15,8 @@ pub struct Timers {
     /// Extends the time for which a consumer keeps a connection for its next message. Tests that count round trips set
     /// it. Default: 0.
     pub connection_margin: Duration,
+    /// For this time after its start, a consumer shares commits even without a backlog. Default: 0.
+    pub backlog_margin: Duration,
     /// Maximum time between two probes of an open circuit.
     pub(crate) probe_interval: Duration,
 }
@@ -26,6 +28,7 @@ impl Timers {
         lease_margin: Duration::from_secs(3_600),
         stalled_after: Duration::from_secs(3_600),
         connection_margin: Duration::ZERO,
+        backlog_margin: Duration::ZERO,
         probe_interval: Duration::from_secs(3_600),
     };
 }
@@ -36,6 +39,7 @@ impl Default for Timers {
             lease_margin: Duration::ZERO,
             stalled_after: Duration::from_secs(1),
             connection_margin: Duration::ZERO,
+            backlog_margin: Duration::ZERO,
             probe_interval: Duration::from_secs(5),
         }
     }

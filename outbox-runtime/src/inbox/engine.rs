@@ -99,6 +99,11 @@ impl Engine {
     /// Reads messages until the consumer stops, and finishes those in progress. Dropping it cancels all tasks.
     pub(super) async fn run(&self, list: &ConsumerList) -> Result<(), ConsumerError> {
         let _cancel = self.tasks.cancel_on_drop();
+        let _sharing = self
+            .attempts
+            .sharing
+            .as_ref()
+            .map(|sharing| sharing.start());
         let (context, subscriptions) = (&*self.context, &self.subscriptions);
         let registration = Registration::new(context, &subscriptions.filter, list);
         let mut commit_check = Arc::clone(&self.commit_check).lock_owned().await;

@@ -71,7 +71,7 @@ impl<'a> KeyedMessage<'a> {
 
     /// The key that another release has for the message: without the tenant, or without the id that a key without values
     /// gets.
-    fn former_key(self) -> Option<String> {
+    pub(super) fn former_key(self) -> Option<String> {
         let without_id = || self.handler.registration.key_without_id(self.key);
         self.key_without_tenant()
             .or_else(|| without_id().map(str::to_owned))

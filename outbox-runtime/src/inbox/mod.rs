@@ -16,6 +16,7 @@
 //! | `subscription/` | receives messages while the instance has its lease |
 //! | `pipeline/` | takes a message from its delivery to its acknowledgement |
 //! | `attempt/` | one transaction: claim the message, call the handler, commit, record the result |
+//! | `sharing/` | loads and commits for many attempts together |
 //! | `admission/` | decides whether a message runs, waits or is parked |
 //! | `parking/` | stores a message that can't be handled now, and decides when it is retried |
 //! | `sequence/` | checks whether a message is late, early or expired |
@@ -56,6 +57,7 @@ mod retry;
 mod sagas;
 #[cfg(feature = "sequences")]
 mod sequence;
+mod sharing;
 mod source;
 mod subscription;
 mod ticks;

@@ -1,7 +1,12 @@
 //! What the inbox needs the type of the database for: the units of work of handlers.
 
+use std::any::Any;
+use std::sync::Arc;
+
 use futures_util::TryFutureExt;
 use futures_util::future::{BoxFuture, ready};
+use tokio::sync::Notify;
+use tracing::Span;
 
 use super::failure::Failure;
 use crate::domain::{HandledMessage, Message, MessageContext};
@@ -10,7 +15,8 @@ use crate::saga::handlers::fire_timeouts;
 use crate::service::{AfterCommit, Service, WriteTransaction};
 use crate::store::{Backend, Error, TakenMessage};
 use crate::unit_of_work::{
-    CommitProgress, GroupCall, GroupHandler, Outbox, UnitOfWork, WrittenChanges,
+    CommitProgress, Footprint, Group, GroupCall, GroupHandler, Leaving, Outbox, PendingCommits,
+    UnitOfWork, WrittenChanges,
 };
 
 type Step<'a, T, E = Error> = BoxFuture<'a, Result<T, E>>;
@@ -26,6 +32,23 @@ pub(crate) trait TypedOutbox: Send + Sync {
         cause: MessageContext,
     ) -> Box<dyn TypedWork>;
     fn fire_timeouts<'a>(&'a self, saga: &'a str, until: i64) -> Step<'a, bool>;
+    /// Returns `None` if the database can't combine writes.
+    fn shared_group(&self, pending: &Arc<PendingCommits>) -> Option<Box<dyn TypedGroup>>;
+}
+
+/// The [`Group`] of the handlers that share their commits.
+pub(crate) trait TypedGroup: Send + Sync {
+    fn begin(&self, cause: MessageContext) -> (Box<dyn TypedWork>, Leaving);
+    fn asked(&self) -> &Notify;
+    fn waiting(&self) -> usize;
+    fn answer<'a>(&'a self, transaction: &'a mut WriteTransaction) -> Step<'a, ()>;
+    fn refuse(&self);
+    fn end_collection(&self);
+    fn write<'a>(
+        &'a self,
+        transaction: &'a mut WriteTransaction,
+        units: Vec<&'a mut dyn TypedWork>,
+    ) -> Step<'a, WrittenChanges>;
 }
 
 /// One call of a handler.
@@ -58,7 +81,7 @@ impl<DB: Backend> GroupHandler<DB, Failure> for Function<'_> {
 }
 
 /// The [`UnitOfWork`] of a handler.
-pub(crate) trait TypedWork: Send {
+pub(crate) trait TypedWork: Any + Send {
     fn call<'a>(&'a mut self, arguments: Arguments<'a>) -> Step<'a, (), HandlerError>;
     /// Returns for each call whether it has left the group.
     fn call_group<'a>(
@@ -69,6 +92,8 @@ pub(crate) trait TypedWork: Send {
     fn connection_address(&mut self) -> Option<usize>;
     fn has_parked(&self) -> bool;
     fn has_events(&self) -> bool;
+    fn footprint(&self) -> Footprint;
+    fn prepare_shared(&mut self) -> Result<(Span, Vec<u64>), Error>;
     fn roll_back(self: Box<Self>) -> Step<'static, ()>;
     /// Writes its changes, and returns the open transaction.
     fn write(self: Box<Self>) -> Step<'static, (WriteTransaction, WrittenChanges)>;
@@ -103,6 +128,57 @@ impl<DB: Backend> TypedOutbox for Outbox<DB> {
 
     fn fire_timeouts<'a>(&'a self, saga: &'a str, until: i64) -> Step<'a, bool> {
         Box::pin(fire_timeouts(self, saga, until))
+    }
+
+    fn shared_group(&self, pending: &Arc<PendingCommits>) -> Option<Box<dyn TypedGroup>> {
+        match DB::ONE_STATEMENT {
+            true => Some(Box::new(Group::for_shared_commits(
+                self,
+                Arc::clone(pending),
+            ))),
+            false => None,
+        }
+    }
+}
+
+impl<DB: Backend> TypedGroup for Arc<Group<DB>> {
+    fn begin(&self, cause: MessageContext) -> (Box<dyn TypedWork>, Leaving) {
+        let (unit, leaving) = Group::begin(self, cause);
+        (unit, leaving)
+    }
+
+    fn asked(&self) -> &Notify {
+        Group::asked(self)
+    }
+
+    fn waiting(&self) -> usize {
+        Group::waiting(self)
+    }
+
+    fn answer<'a>(&'a self, transaction: &'a mut WriteTransaction) -> Step<'a, ()> {
+        Box::pin(Group::answer(self, transaction))
+    }
+
+    fn refuse(&self) {
+        Group::refuse(self);
+    }
+
+    fn end_collection(&self) {
+        Group::end_collection(self);
+    }
+
+    fn write<'a>(
+        &'a self,
+        transaction: &'a mut WriteTransaction,
+        units: Vec<&'a mut dyn TypedWork>,
+    ) -> Step<'a, WrittenChanges> {
+        let typed = units
+            .into_iter()
+            .map(|unit| (unit as &mut dyn Any).downcast_mut());
+        match typed.collect() {
+            Some(units) => Box::pin(Group::write(self, transaction, units)),
+            None => Box::pin(ready(Err(Error::MustRollBack))),
+        }
     }
 }
 
@@ -147,6 +223,14 @@ impl<DB: Backend> TypedWork for UnitOfWork<'static, DB> {
 
     fn has_events(&self) -> bool {
         Self::has_events(self)
+    }
+
+    fn footprint(&self) -> Footprint {
+        Self::footprint(self)
+    }
+
+    fn prepare_shared(&mut self) -> Result<(Span, Vec<u64>), Error> {
+        Self::prepare_shared(self)
     }
 
     fn roll_back(self: Box<Self>) -> Step<'static, ()> {

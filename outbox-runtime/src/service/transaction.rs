@@ -1,4 +1,4 @@
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use tokio::sync::OwnedSemaphorePermit;
@@ -27,13 +27,19 @@ pub(crate) struct WriteTransaction {
     permit: Option<OwnedSemaphorePermit>,
     /// Whether a unit of work may have set its tenant.
     pub(crate) has_setting: bool,
-    /// Whether it is a batch of grouped handlers, which must take its turn before it locks a row.
-    pub(crate) needs_turn: bool,
+    /// A batch of grouped handlers must take one turn before it locks a row: that of the first table that its consumer
+    /// has ever locked. With a turn for each table, two batches would wait for each other.
+    pub(crate) turn: Option<Arc<OnceLock<&'static str>>>,
 }
 
 impl WriteTransaction {
     pub(crate) fn connection(&mut self) -> &mut dyn Session {
         &mut *self.transaction
+    }
+
+    /// The turn to take before it locks a row of this table, unless it has one or needs none.
+    pub(crate) fn missing_turn(&mut self, table: &'static str) -> Option<&'static str> {
+        Some(*self.turn.take()?.get_or_init(|| table))
     }
 
     /// The generation of its connection in the pool.
@@ -65,7 +71,7 @@ impl WriteTransaction {
         fault_point(Point::BeforeCommit, Error::committing).await?;
         self.require_open()?;
         if after == AfterCommit::BeginNext {
-            self.needs_turn = false;
+            self.turn = None;
             let is_begun = store
                 .commit_and_begin(&mut *self.transaction, checked)
                 .await;
@@ -129,7 +135,7 @@ impl Service {
             transaction: transaction.await?,
             permit,
             has_setting: false,
-            needs_turn: false,
+            turn: None,
         })
     }
 

@@ -103,8 +103,8 @@ pub use mapping::persist::{Change, CustomPersistence, Persist, RowLock, Stores};
 pub use mapping::{
     AggregateRegistration, AggregateRows, AsRow, Child, ChildList, ChildRow, ChildTable, Children,
     Collection, ColumnNames, ColumnRole, CompositeId, Element, GeneratedId, Generates, IdPart,
-    IdQuery, IdSource, MappingProblem, Node, Nodes, Output, Table, TableMapping, UniqueKey,
-    ValueObject, ValueObjectRow, add_nodes, load_mapped, renamed, require_values,
+    IdQuery, IdSource, LoadedRows, MappingProblem, Node, Nodes, Output, Table, TableMapping,
+    UniqueKey, ValueObject, ValueObjectRow, add_nodes, load_mapped, renamed, require_values,
 };
 pub(crate) use mapping::{
     EntityWrites, Facts, IdQueries, IdRows, IdStatement, MissedKey, Save, TableFacts,

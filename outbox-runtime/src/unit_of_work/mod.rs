@@ -34,7 +34,9 @@ pub use events::limits::EventLimits;
 #[cfg(feature = "testing")]
 pub(crate) use events::system_time::from_system_time;
 pub(crate) use forgotten::{Notes, in_handler, scoped};
-pub(crate) use group::{GroupCall, GroupHandler};
+pub(crate) use group::{
+    Footprint, Group, GroupCall, GroupHandler, Leaving, PendingCommits, PendingRows,
+};
 pub use once::{IdempotencyKey, Once, OnceRequest, OnceUnitOfWork};
 pub use outbox::{Outbox, OutboxBuilder};
 pub use retry::is_version_conflict;

@@ -31,7 +31,7 @@ struct Watched {
 
 /// The changes and events of a unit of work that are not written yet.
 pub(crate) struct Stage<DB: Backend> {
-    batch: WriteBatch<DB>,
+    pub(super) batch: WriteBatch<DB>,
     /// The clock for message ids.
     clock: Clock,
     /// The scope of business keys.
@@ -208,7 +208,7 @@ impl<DB: Backend> Stage<DB> {
     {
         let id = aggregate.id().to_string();
         self.entities.save = self.watched.len();
-        let mut combined = member.map(|member| (member.group.writes(), member.number));
+        let mut combined = member.map(|member| (member.writes(), member.number));
         let save = Save {
             combined: combined
                 .as_mut()
@@ -454,21 +454,6 @@ impl<DB: Backend> Stage<DB> {
         rows.scheduled = std::mem::take(&mut self.batch.scheduled);
         rows.arguments = std::mem::take(&mut self.batch.arguments);
         rows
-    }
-
-    pub(crate) fn into_batch(self) -> WriteBatch<DB> {
-        self.batch
-    }
-
-    /// Takes the events of another unit of work, which keep their context.
-    pub(crate) fn adopt_events(&mut self, other: &mut WriteBatch<DB>) {
-        let origin = Arc::new(std::mem::take(&mut other.shared));
-        let scheduled = other.scheduled.iter_mut().map(|row| &mut row.event);
-        for event in other.events.iter_mut().chain(scheduled) {
-            event.origin = Some(Arc::clone(&origin));
-        }
-        self.batch.events.append(&mut other.events);
-        self.batch.scheduled.append(&mut other.scheduled);
     }
 
     /// Removes everything.

@@ -67,6 +67,8 @@ pub struct UnitOfWork<'a, DB: Backend> {
     pub(super) step: Step,
     /// The tables for which it has taken ids.
     pub(super) generated: Vec<&'static Table>,
+    /// The number of rows of the loaded aggregates.
+    pub(super) loaded_rows: usize,
     /// Whether an event was scheduled.
     pub(super) has_scheduled: bool,
     pub(super) saga: Option<SagaEffects>,
@@ -139,6 +141,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
             flags: Vec::new(),
             step: Step::new(tracker),
             generated: Vec::new(),
+            loaded_rows: 0,
             has_scheduled: false,
             saga: None,
             unanswered: None,

@@ -8,11 +8,12 @@ use std::time::Duration;
 use outbox_runtime::app::RunningApp;
 use outbox_runtime::broker::{Broker, DatabaseBroker};
 use outbox_runtime::dead_letters::Note;
+use outbox_runtime::fault::Timers;
 use outbox_runtime::prelude::*;
 use outbox_runtime::{IdempotencyKey, Once, OnceRequest};
 use outbox_test_support::{PATIENCE, eventually};
 use outbox_tests::bank::SCHEMA;
-use outbox_tests::{Fixture, TestDatabase, consumer_options, quick};
+use outbox_tests::{Fixture, TestDatabase, always_sharing, consumer_options, quick};
 use sqlx::Pool;
 
 use crate::program::{BILLING, CONSUMERS, Effect, MODULES, SHOP, Trouble, raise, selection};
@@ -199,7 +200,11 @@ impl<DB: Backend> Process<DB> {
         App::new(self.outboxes[module].clone())
             .broker(Arc::clone(&self.broker))
             .relay_options(quick())
-            .consumer_options(consumer_options().lease(Duration::from_secs(1)))
+            .consumer_options(
+                consumer_options()
+                    .lease(Duration::from_secs(1))
+                    .timers(always_sharing(Timers::STOPPED)),
+            )
     }
 
     pub fn web(&self, module: usize) -> App<DB> {

@@ -14,12 +14,12 @@ async fn the_statements_of_a_group_do_not_depend_on_its_size() {
     let outbox = Outbox::builder("test", trips.pool.clone()).notify(false);
     let shop = Shop::start(&outbox.build().unwrap());
     shop.together(&for_carts(300, &[Count(1)])).await;
-    // A claim, a load, an update, the events and the commit. One statement writes at most 256 aggregates.
+    // A claim, the limit for locks, a load, an update, the events and the commit. One statement writes at most 256 aggregates.
     let cases: [(_, &[_], _); 4] = [
-        (3, &[Count(1)], 5),
-        (200, &[CountLocked], 7),
-        (300, &[Count(1)], 6),
-        (30, &[Count(1), Receipt, Schedule], 7),
+        (3, &[Count(1)], 6),
+        (200, &[CountLocked], 8),
+        (300, &[Count(1)], 7),
+        (30, &[Count(1), Receipt, Schedule], 8),
     ];
     for (carts, steps, statements) in cases {
         // The first round prepares them, and a background task can add one to another round.
@@ -165,10 +165,16 @@ async fn ping(event: Envelope<Pinged>, uow: &mut UnitOfWork<'_, Postgres>) -> Re
 async fn a_call_that_hangs_in_a_group_fails_alone() {
     let fixture = postgres().await;
     let shop = Shop::start(&fixture.outbox);
+    let (log, _guard) = Log::record();
     let messages = (0..4).map(|n| message(&Pinged { hangs: n == 2 }, &n.to_string(), 1));
     shop.together(&Vec::from_iter(messages)).await;
     assert_eq!(shop.stop().await, (1, 1));
     assert_eq!(fixture.events().await, 3);
+    assert!(
+        log.text().contains("of consumer ping (4 messages together"),
+        "{}",
+        log.text()
+    );
 }
 
 #[derive(Clone, Copy, sqlx::Type)]

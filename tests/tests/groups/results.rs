@@ -10,11 +10,13 @@ on_each_database!(
     #[ci(all)]
     a_failure_or_a_panic_parks_only_its_message,
     handlers_can_wait_for_each_other,
+    #[ci(all)]
+    a_group_keeps_what_a_trigger_has_changed,
     groups_pause_while_their_handlers_leave_and_then_return,
     an_id_in_another_spelling_is_found,
 );
 
-async fn content<DB: ShopDb>(fixture: &Fixture<DB>) -> Vec<String> {
+pub async fn content<DB: ShopDb>(fixture: &Fixture<DB>) -> Vec<String> {
     let event = "concat_ws(' ', aggregate_id, sequence, payload, causation_id, correlation_id, traceparent, tracestate, headers)";
     let mut all = Vec::new();
     for sql in [
@@ -158,5 +160,33 @@ async fn an_id_in_another_spelling_is_found<DB: ShopDb>(fixture: Fixture<DB>) {
             .texts("SELECT id || total FROM cart ORDER BY id")
             .await,
         ["a13", "b4", "c1"]
+    );
+}
+
+async fn a_group_keeps_what_a_trigger_has_changed<DB: ShopDb>(fixture: Fixture<DB>) {
+    create_tables(&fixture).await;
+    let (trigger, update) = (
+        "CREATE TRIGGER fee AFTER INSERT ON receipt FOR EACH ROW",
+        "UPDATE cart SET total = total + 100",
+    );
+    let trigger = match DB::NAME {
+        "PostgreSQL" => format!(
+            "CREATE FUNCTION fee() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN {update}; RETURN NULL; END';
+             {trigger} EXECUTE FUNCTION fee()"
+        ),
+        "MySQL" => format!("{trigger} {update}"),
+        _ => format!("{trigger} BEGIN {update}; END"),
+    };
+    fixture.run_sql(&trigger).await;
+    let shop = Shop::start(&fixture.outbox);
+    shop.together(&for_carts(2, &[Add])).await;
+    let steps = [(Receipt, 0), (CountLocked, 0), (CountLocked, 1)];
+    assert_eq!(shop.together(&steps.map(|step| asked([step]))).await, 4);
+    assert_eq!(shop.stop().await, (0, 0));
+    assert_eq!(
+        fixture
+            .number("SELECT count(*) FROM cart WHERE total = 102")
+            .await,
+        2
     );
 }

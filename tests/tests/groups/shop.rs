@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use outbox_runtime::inbox::{Consumer, States};
+use outbox_runtime::inbox::{Consumer, ConsumerOptions, States};
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::RetryPolicy;
 use outbox_runtime::{Generates, Message, MessageId, entity};
@@ -47,6 +47,7 @@ pub struct Seen {
 
 #[domain_event(version = 1)]
 struct Asked {
+    key: String,
     steps: Vec<(Step, String)>,
 }
 
@@ -55,6 +56,9 @@ pub enum Step {
     /// Changes a column of the cart, or creates it. The result depends on the order.
     Count(i64),
     CountLocked,
+    /// Adds 1, so the order does not matter.
+    Add,
+    LockReceipt,
     Note,
     AddLine,
     Remove,
@@ -83,6 +87,7 @@ pub struct Calls {
 }
 
 #[idempotent_handler(key = "{message_id}", grouped)]
+#[idempotent_handler(consumer = "shared", key = "{event.key}")]
 async fn play<DB: ShopDb>(
     event: Envelope<Asked>,
     uow: &mut UnitOfWork<'_, DB>,
@@ -109,6 +114,7 @@ async fn play<DB: ShopDb>(
                 calls.gate.acquire().await.unwrap().forget();
             }
             Step::Fail => drop(uow.get::<Receipt>(&-1).await?),
+            Step::LockReceipt => drop(uow.find_for_update::<Receipt>(&1).await?),
             Step::Panic => panic!("a bug"),
             step => change(uow, *step, id).await?,
         }
@@ -157,7 +163,14 @@ async fn change<DB: ShopDb>(uow: &mut UnitOfWork<'_, DB>, step: Step, id: &Strin
 pub fn asked(steps: impl IntoIterator<Item = (Step, impl ToString)>) -> Message {
     let steps = Vec::from_iter(steps.into_iter().map(|(step, id)| (step, id.to_string())));
     let lane = uuid::Uuid::new_v4().simple().to_string();
-    let mut message = message(&Asked { steps }, &lane, 1);
+    let mut message = message(
+        &Asked {
+            key: lane.clone(),
+            steps,
+        },
+        &lane,
+        1,
+    );
     message.metadata.traceparent = Some(format!("00-{lane}-b7ad6b7169203331-01"));
     message
 }
@@ -177,11 +190,25 @@ pub async fn create_tables<DB: ShopDb>(fixture: &Fixture<DB>) {
 pub struct Shop<DB: ShopDb> {
     pub calls: Arc<Calls>,
     pub running: RunningConsumer<DB>,
-    subscriber: MockSubscriber,
+    pub subscriber: MockSubscriber,
 }
 
 impl<DB: ShopDb> Shop<DB> {
     pub fn start(outbox: &Outbox<DB>) -> Self {
+        let options = consumer_options()
+            .concurrency(1)
+            .batch(1_000)
+            .prefetch(1_000);
+        let is_grouped =
+            |name: &str| name == "play" || DB::NAME == "PostgreSQL" && name != "shared";
+        Self::start_with(outbox, without_periodic_statements(options), is_grouped)
+    }
+
+    pub fn start_with(
+        outbox: &Outbox<DB>,
+        options: ConsumerOptions,
+        consumers: fn(&str) -> bool,
+    ) -> Self {
         let calls = Arc::new(Calls {
             started: Mutex::default(),
             ended: Mutex::default(),
@@ -191,15 +218,10 @@ impl<DB: ShopDb> Shop<DB> {
         });
         let (mut states, subscriber) = (States::default(), MockSubscriber::new());
         states.insert(Arc::clone(&calls));
-        let options = consumer_options()
-            .concurrency(1)
-            .batch(1_000)
-            .prefetch(1_000)
-            .retry(RetryPolicy::new().max_attempts(1));
         let consumer = Consumer::new(outbox.clone(), subscriber.clone())
             .with_states(states)
-            .select_consumers(|name| name == "play" || DB::NAME == "PostgreSQL")
-            .with_options(without_periodic_statements(options));
+            .select_consumers(consumers)
+            .with_options(options.retry(RetryPolicy::new().max_attempts(1)));
         Self {
             calls,
             running: RunningConsumer::start(consumer),

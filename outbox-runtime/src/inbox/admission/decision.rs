@@ -8,6 +8,7 @@
 //! | at the broker | the instance's lease, or room in its prefetch | `subscription/reader.rs` |
 //! | in memory | an earlier message of its aggregate | `pipeline/lanes.rs` |
 //! | in memory | a message that runs alone after a crash | `admission/crashes.rs` |
+//! | in memory | the check of its key, or a commit that it shares | `sharing/` |
 //! | parked | an earlier parked message of its aggregate | `attempt/steps.rs` |
 //! | parked | its retry, another release, or an operator | `parking/decision.rs` |
 //! | parked | its turn as a probe, or untried messages after an outage | `admission/circuits.rs` |

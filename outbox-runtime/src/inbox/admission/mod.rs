@@ -40,8 +40,9 @@ pub(crate) struct Ticket<'a> {
     admission: &'a Admission,
     circuits: Option<&'a Arc<ReportedCircuits>>,
     call: Call,
+    slot: Option<Slot<'a>>,
     /// `None` if the message is parked.
-    running: Option<(Slot<'a>, Pass<'a>)>,
+    pass: Option<Pass<'a>>,
     /// The holder sets it before it runs code of the user.
     pub(crate) guard: Option<RunGuard<'a>>,
     permit: Option<Permit>,
@@ -119,11 +120,13 @@ impl Admission {
                     continue;
                 }
             };
+            let (slot, pass) = running.unzip();
             return Some(Ticket {
                 admission: self,
                 circuits: self.circuits.get(consumer),
                 call,
-                running,
+                slot,
+                pass,
                 guard: None,
                 permit,
             });
@@ -182,7 +185,7 @@ impl Admission {
 
 impl Ticket<'_> {
     pub(crate) const fn may_run(&self) -> bool {
-        self.running.is_some()
+        self.pass.is_some()
     }
 
     /// Whether the message must become a dead letter without an attempt.
@@ -192,7 +195,7 @@ impl Ticket<'_> {
 
     /// Records that one of several handlers has ended.
     pub(crate) fn handler_ended(&self) {
-        if let Some((slot, _)) = &self.running {
+        if let Some(slot) = &self.slot {
             slot.handler_ended();
         }
     }
@@ -220,9 +223,19 @@ impl Ticket<'_> {
         }
     }
 
+    /// Lets the next handler run while the message waits for a shared commit. A pause still waits for the message.
+    pub(crate) fn free_slot(&mut self) {
+        (self.slot, self.permit) = (None, None);
+    }
+
+    /// Frees the rest, before the message is admitted again. Its guard is not watched.
+    pub(crate) fn leave(&mut self) {
+        (self.pass, self.guard) = (None, None);
+    }
+
     /// Frees all but the permit, with which the caller can continue.
     pub(crate) async fn finish(mut self) -> Option<Permit> {
-        self.running = None;
+        (self.slot, self.pass) = (None, None);
         self.end_guard().await;
         self.permit
     }

@@ -4,7 +4,7 @@
 //! counters and retries are the same as without batches. A batch does not wait for more messages.
 
 use std::collections::BTreeMap;
-use std::sync::Mutex;
+use std::sync::{Arc, Mutex, OnceLock};
 
 use tracing::{info, warn};
 
@@ -31,6 +31,7 @@ pub(crate) struct Batching {
     option: Option<usize>,
     /// The consumers with batches.
     sizes: BTreeMap<&'static str, Mutex<BatchSize>>,
+    turns: BTreeMap<&'static str, Arc<OnceLock<&'static str>>>,
 }
 
 /// Handlers that leave their group run twice. So while most of them do, groups are tried less and less often.
@@ -62,6 +63,7 @@ impl Batching {
             pauses: Mutex::default(),
             option: options.batch,
             sizes: BTreeMap::new(),
+            turns: BTreeMap::new(),
         };
         let handlers = context
             .handlers
@@ -70,6 +72,10 @@ impl Batching {
         let sizes =
             handlers.map(|one| (one.registration.consumer, Mutex::new(BatchSize::new(size))));
         batching.sizes = sizes.collect();
+        batching.turns = batching
+            .consumers()
+            .map(|name| (name, Arc::default()))
+            .collect();
         if !batching.sizes.is_empty() {
             report_size(options, wanted, size);
         }
@@ -98,6 +104,11 @@ impl Batching {
         self.sizes
             .get(consumer)
             .map_or(1, |size| lock(size).current)
+    }
+
+    /// The table whose turn the batches of a consumer take.
+    pub(super) fn turn(&self, consumer: &str) -> Option<Arc<OnceLock<&'static str>>> {
+        self.turns.get(consumer).cloned()
     }
 
     /// Whether the next batch has groups.

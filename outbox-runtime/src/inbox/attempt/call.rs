@@ -22,7 +22,7 @@ use crate::inbox::sequence;
 use crate::inbox::ticks::tick_day;
 use crate::inbox::typed::{Arguments, Function, TypedWork};
 use crate::service::{WriteTransaction, fault_point};
-use crate::store::{ClaimResult, Error};
+use crate::store::Error;
 use crate::unit_of_work::{CommitProgress, GroupCall, Notes, WrittenChanges, in_handler, scoped};
 
 /// Timeout for ending the server process of a cancelled handler.
@@ -73,7 +73,7 @@ impl HandlerCaller {
         written: &mut WrittenChanges,
     ) -> Result<Called, Failure> {
         let (context, item) = (&*self.context, first.item);
-        let (metadata, mut completed) = (&item.message.metadata, Vec::new());
+        let mut completed = Vec::new();
         fault_point(Point::BeforeHandle, Error::database("handling a message")).await?;
         for row in [first].iter().chain(more) {
             check_republished(context, &mut transaction, row.keyed()).await?;
@@ -110,8 +110,8 @@ impl HandlerCaller {
             messages = shown.iter().collect();
         }
         let mut work = context.typed.begin_work(transaction, cause);
-        let running = (item.handler.name, work.connection_address());
         if !spans.is_empty() {
+            let running = (item.handler.name, work.connection_address());
             let rows = [first].into_iter().chain(more.iter().copied());
             let calls =
                 Vec::from_iter(rows.zip(messages).zip(spans).map(|((row, message), span)| {
@@ -129,6 +129,19 @@ impl HandlerCaller {
                 effect: Effect::Committed,
             });
         }
+        self.call_with(work, item, messages).await
+    }
+
+    /// Calls a handler with one message or a slice.
+    pub(super) async fn call_with(
+        &self,
+        mut work: Box<dyn TypedWork>,
+        item: &Item<'_>,
+        messages: Vec<&Message>,
+    ) -> Result<Called, Failure> {
+        let (context, metadata, is_slice) =
+            (&*self.context, &item.message.metadata, messages.len() > 1);
+        let running = (item.handler.name, work.connection_address());
         let handler = work.call(Arguments {
             handler: item.handler.registration,
             messages,
@@ -148,7 +161,7 @@ impl HandlerCaller {
             }
             result => result?,
         };
-        if !more.is_empty() && work.has_events() {
+        if is_slice && work.has_events() {
             work.roll_back().await?;
             return Err(Failure::refused(NEEDS_CAUSE));
         }
@@ -170,7 +183,7 @@ impl HandlerCaller {
     }
 
     /// The context of the events that a message causes. Those of all attempts have the same trace.
-    fn cause(&self, item: &Item<'_>, message: &Message) -> MessageContext {
+    pub(super) fn cause(&self, item: &Item<'_>, message: &Message) -> MessageContext {
         let metadata = &message.metadata;
         let mut cause = self.context.service.propagated.context_of(metadata);
         if let Some(chain) = self.loops.extend(item.handler.name, metadata) {
@@ -182,17 +195,18 @@ impl HandlerCaller {
         with_tenant(item, cause)
     }
 
-    /// Runs a handler in its transaction, and cancels it at its timeout.
+    /// Runs the call for a number of messages, and cancels it at its timeout. `process` is that of its transaction.
     ///
     /// After its commit has begun, it is not cancelled: a commit that waits for a synchronous replica
     /// would then be visible, but not replicated.
-    pub(super) async fn limit_time<T>(
+    pub(super) async fn limit_time<T, E: From<Failure>>(
         &self,
-        attempt: impl Future<Output = Result<T, Failure>>,
-        row: &Row<'_>,
+        attempt: impl Future<Output = Result<T, E>>,
+        (first, messages): (&Item<'_>, usize),
+        process: impl FnOnce() -> Option<i32>,
         progress: &CommitProgress,
-    ) -> Result<T, Failure> {
-        let (handler, id) = (row.item.handler, row.item.message.metadata.message_id);
+    ) -> Result<T, E> {
+        let (handler, id) = (first.handler, first.message.metadata.message_id);
         let registration = handler.registration;
         let attempt = self
             .running
@@ -208,16 +222,17 @@ impl HandlerCaller {
             return attempt.await;
         }
         let (function, consumer) = (registration.function, handler.name);
-        let text = format!("a handler timed out: {function} of consumer {consumer} (message {id})");
+        let which = match messages {
+            1 => format!("message {id}"),
+            _ => format!("{messages} messages together, which are handled one by one next"),
+        };
+        let text = format!("a handler timed out: {function} of consumer {consumer} ({which})");
         self.context.health.log(Level::WARN, "timeouts", text);
         // The attempt still owns the connection, so the process can't belong to another transaction.
-        if let ClaimResult::First {
-            process: Some(process),
-        } = row.result
-        {
+        if let Some(process) = process() {
             Box::pin(self.end_process(process)).await;
         }
-        Err(Failure::timed_out(limit))
+        Err(Failure::timed_out(limit).into())
     }
 
     /// Ends a server process. Otherwise, a running statement would continue, and the retry would wait for its locks.

@@ -67,6 +67,7 @@ impl<'a, 'b> Calls<'a, 'b> {
     /// Records the effect, and adds a call for each message that has left its group.
     pub(super) fn finish(&mut self, call: Call<'a, 'b>, called: &Called) {
         call.first.1.effect = called.effect;
+        call.first.1.footprint = called.work.footprint();
         if !called.have_left.is_empty() {
             self.batching
                 .record_group(call.first.0.item.handler, &called.have_left);

@@ -13,6 +13,7 @@ use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::{KeyedMessage, key_of_parked, reused_key};
+use crate::inbox::sharing::{HeldKey, KeysInUse};
 use crate::service::WriteTransaction;
 use crate::store::{Cause, Claim, ClaimResult, Error, TakenMessage};
 
@@ -74,6 +75,7 @@ pub(super) struct Row<'a> {
     lane: Option<String>,
     pub(super) result: ClaimResult,
     pub(super) token: i64,
+    _held: Option<HeldKey<'a>>,
 }
 
 impl Row<'_> {
@@ -88,6 +90,14 @@ impl Row<'_> {
         }
     }
 
+    /// The server process of its transaction.
+    pub(super) const fn process(&self) -> Option<i32> {
+        match self.result {
+            ClaimResult::First { process } => process,
+            _ => None,
+        }
+    }
+
     fn is_duplicate(&self) -> bool {
         self.result == ClaimResult::Duplicate
     }
@@ -99,11 +109,12 @@ pub(super) async fn claim<'a>(
     context: &Context,
     items: &'a [Item<'a>],
     mut taken_in: Option<WriteTransaction>,
+    keys: Option<&'a KeysInUse>,
     expects_duplicates: &AtomicBool,
 ) -> Result<Option<Claimed<'a>>, Failure> {
     let mut rows = Vec::with_capacity(items.len());
     for item in items {
-        let key = match (item.parked.zip(taken_in.as_mut()), item.key) {
+        let key: Cow<'_, str> = match (item.parked.zip(taken_in.as_mut()), item.key) {
             (Some(((_, taken), transaction)), _) => {
                 key_of_parked(context, transaction, item.handler, taken)
                     .await?
@@ -114,6 +125,10 @@ pub(super) async fn claim<'a>(
         };
         let lane = item.parked.is_none().then(|| item.message.metadata.lane());
         rows.push(Row {
+            _held: match keys {
+                Some(keys) => Some(keys.hold(item.handler.registration.consumer, &key).await),
+                None => None,
+            },
             item,
             key,
             lane,

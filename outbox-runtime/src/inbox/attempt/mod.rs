@@ -5,6 +5,8 @@
 //! 3. **Commit** the inbox rows, the handlers' changes and their events.
 //! 4. **Record** the result in the spans, the log, the metrics and the circuit (`record.rs`).
 //!
+//! Under a backlog, `shared.rs` calls first, and claims with a commit that other messages share.
+//!
 //! `batching.rs` decides which messages can share an attempt, and `calls.rs` which share a call. `loops.rs` finds
 //! handlers that trigger themselves. `early_commit.rs` repairs an attempt whose handler has committed its inbox row.
 
@@ -17,6 +19,7 @@ mod loops;
 mod record;
 mod republished;
 mod running_handlers;
+mod shared;
 mod steps;
 
 pub(crate) use self::claim::Item;

@@ -11,13 +11,16 @@ use crate::inbox::incidents::RecentCommits;
 use crate::store::stored_texts::is_replay;
 use crate::telemetry::metrics::HANDLE_DELAY;
 use crate::telemetry::spans;
+use crate::unit_of_work::Footprint;
 
 /// The attempt with one message. It records the result in its span, the log, the metrics and the circuit.
 pub(super) struct Attempt<'a> {
-    item: &'a Item<'a>,
+    pub(super) item: &'a Item<'a>,
     pub(super) span: Span,
     /// What the message has when the transaction commits.
     pub(super) effect: Effect,
+    /// What its handler has needed from its own transaction.
+    pub(super) footprint: Footprint,
     started_at: Instant,
 }
 
@@ -27,6 +30,7 @@ impl<'a> Attempt<'a> {
             item,
             span: spans::handle(&item.message.metadata, item.handler.name, item.attempt()),
             effect: Effect::Duplicate,
+            footprint: Footprint::ReadOnly,
             started_at,
         }
     }

@@ -1,6 +1,7 @@
 use std::mem;
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
+use std::time::Duration;
 
 use futures_util::FutureExt;
 use tokio::time::Instant;
@@ -20,9 +21,14 @@ use crate::inbox::failure::Failure;
 use crate::inbox::incidents::ReplayCheck;
 use crate::inbox::keys::handled_under_former_keys;
 use crate::inbox::parking::Parking;
+use crate::inbox::sharing::Sharing;
 use crate::service::{AfterCommit, WriteTransaction, dead_connection};
 use crate::store::{ClaimResult, Error, MessageToPark, ParkResult};
 use crate::unit_of_work::{CommitProgress, WrittenChanges};
+
+/// Maximum time for which a batch of grouped handlers waits for a row. It holds many others, in no order that the rest of
+/// the program could follow. So it gives way before the database would fail another transaction for a deadlock.
+const GROUP_LOCK_WAIT: Duration = Duration::from_millis(100);
 
 /// Makes attempts with delivered and parked messages.
 pub(crate) struct Attempts {
@@ -32,14 +38,15 @@ pub(crate) struct Attempts {
     pub(crate) replays: Arc<ReplayCheck>,
     pub(crate) batching: Batching,
     pub(crate) caller: HandlerCaller,
+    pub(crate) sharing: Option<Arc<Sharing>>,
 }
 
 /// What the commit of an attempt needs and reports.
-struct End<'a> {
-    open: &'a mut OpenClaims,
-    progress: &'a CommitProgress,
+pub(super) struct End<'a> {
+    pub(super) open: &'a mut OpenClaims,
+    pub(super) progress: &'a CommitProgress,
     /// When the connection left the pool, if it can be kept.
-    connected_at: Option<Instant>,
+    pub(super) connected_at: Option<Instant>,
 }
 
 impl Attempts {
@@ -50,6 +57,7 @@ impl Attempts {
             replays: Arc::new(ReplayCheck::new(context)),
             batching: Batching::new(context, &admission.slots),
             caller: HandlerCaller::new(context),
+            sharing: Sharing::new(context),
             admission,
         }
     }
@@ -63,8 +71,7 @@ impl Attempts {
         taken_in: Option<WriteTransaction>,
     ) -> Result<(), Failure> {
         let (context, start) = (&*self.context, Instant::now());
-        let batch_of = items.get(1).map(|item| item.handler.registration.consumer);
-        if let Some(consumer) = batch_of {
+        if let Some(consumer) = items.get(1).map(|item| item.handler.registration.consumer) {
             sort(context, consumer, items);
         }
         let items = &*items;
@@ -79,35 +86,68 @@ impl Attempts {
         let (mut open, progress) = (OpenClaims::default(), CommitProgress::default());
         let steps =
             Box::pin(self.steps(ticket, items, &mut attempts, taken_in, &mut open, &progress));
-        // A panic drops the transaction, which rolls it back.
-        let steps = AssertUnwindSafe(steps).catch_unwind().instrument(span);
-        let mut result = tokio::select! {
-            biased;
-            result = steps => result.unwrap_or_else(|panic| Err(Failure::of_panic(&*panic))),
-            // Its commit may have succeeded.
-            () = context.service.connections_lost() => {
-                Err(Failure::of_commit(Error::database("handling a message")(dead_connection())))
-            }
-        };
+        let mut result = self.guarded(steps, span).await;
         if result.is_err()
             && open.needs_check(&progress)
             && Box::pin(self.repair_early_commit(&open, items, &mut attempts)).await
         {
             result = Ok(());
         }
+        self.record(ticket, &attempts, result)
+    }
+
+    /// Turns a panic and a dead connection into failures. Both drop the transaction, which rolls it back.
+    pub(super) async fn guarded<E: From<Failure>>(
+        &self,
+        steps: impl Future<Output = Result<(), E>>,
+        span: Span,
+    ) -> Result<(), E> {
+        let steps = AssertUnwindSafe(steps).catch_unwind().instrument(span);
+        tokio::select! {
+            biased;
+            result = steps => result.unwrap_or_else(|panic| Err(Failure::of_panic(&*panic).into())),
+            // Its commit may have succeeded.
+            () = self.context.service.connections_lost() => {
+                Err(Failure::of_commit(Error::database("handling a message")(dead_connection())).into())
+            }
+        }
+    }
+
+    /// Records the result of attempts, and returns it.
+    pub(super) fn record(
+        &self,
+        ticket: &Ticket<'_>,
+        attempts: &[Attempt<'_>],
+        mut result: Result<(), Failure>,
+    ) -> Result<(), Failure> {
+        let context = &*self.context;
         let is_handled =
             result.is_ok() && attempts.iter().any(|one| one.effect == Effect::Committed);
-        if let Some(item) = items.first().filter(|_| is_handled && ticket.succeeded()) {
+        if let Some(first) = attempts
+            .first()
+            .filter(|_| is_handled && ticket.succeeded())
+        {
             // The batches that an outage has rolled back were not too large.
-            self.batching.reset(item.handler.registration.consumer);
+            self.batching
+                .reset(first.item.handler.registration.consumer);
         }
-        match (&mut result, &*attempts) {
+        if let (Some(sharing), [only]) = (&self.sharing, attempts) {
+            match &result {
+                Ok(()) => sharing.choice.committed(only.item.handler, only.footprint),
+                Err(_) => sharing.choice.was_alone(only.item.handler),
+            }
+        }
+        match (&mut result, attempts) {
             (Ok(()), all) => Attempt::succeeded(all, context, &self.parking.commits),
             (Err(failure), [only]) => only.failed(context, ticket, failure),
             (Err(failure), all) => Attempt::rolled_back(all, context, failure),
         }
-        if let Some(consumer) = batch_of {
-            self.batching.record(consumer, items.len(), result.is_ok());
+        if let [_, second, ..] = attempts {
+            self.batching.record(
+                second.item.handler.registration.consumer,
+                attempts.len(),
+                result.is_ok(),
+            );
         } else if result.is_err() || attempts.iter().any(|one| one.effect != Effect::Duplicate) {
             self.admission.crashes.count_attempt();
         }
@@ -125,7 +165,9 @@ impl Attempts {
         progress: &CommitProgress,
     ) -> Result<(), Failure> {
         let expects_duplicates = &self.admission.crashes.expects_duplicates;
-        let Some(claimed) = claim(&self.context, items, taken_in, expects_duplicates).await? else {
+        let keys = self.sharing.as_ref().map(|sharing| &sharing.keys);
+        let Some(claimed) = claim(&self.context, items, taken_in, keys, expects_duplicates).await?
+        else {
             return Ok(());
         };
         let mut transaction = claimed.transaction;
@@ -133,10 +175,19 @@ impl Attempts {
             .verify_all(&mut transaction, &claimed.rows, attempts, open)
             .await?;
         let is_batch = items.len() > 1;
-        transaction.needs_turn = is_batch
-            && items
-                .iter()
-                .any(|item| item.handler.registration.is_grouped);
+        if let Some(item) = items
+            .iter()
+            .find(|item| is_batch && item.handler.registration.is_grouped)
+        {
+            transaction.turn = self.batching.turn(item.handler.registration.consumer);
+            let limited = self
+                .context
+                .store()
+                .limit_lock_waits(transaction.connection(), GROUP_LOCK_WAIT);
+            limited
+                .await
+                .map_err(Error::database("beginning a batch"))?;
+        }
         let end = End {
             open,
             progress,
@@ -213,7 +264,12 @@ impl Attempts {
                 .note_if_slow(connections, consumer, handle);
             match self
                 .caller
-                .limit_time(handle, first, progress)
+                .limit_time(
+                    handle,
+                    (first.item, 1 + more.len()),
+                    || first.process(),
+                    progress,
+                )
                 .instrument(span)
                 .await?
             {
@@ -226,7 +282,7 @@ impl Attempts {
     }
 
     /// Commits, and keeps the connection if another message waits for one.
-    async fn commit(
+    pub(super) async fn commit(
         &self,
         mut called: Called,
         earlier: WrittenChanges,
@@ -252,7 +308,7 @@ impl Attempts {
 
     /// Returns `Committed` if the handler must be called. A message with a new key is still a duplicate if it was handled
     /// under a former key, if an operator has dropped its replay, or if it is another service's tick.
-    async fn verify(
+    pub(super) async fn verify(
         &self,
         transaction: &mut WriteTransaction,
         row: &Row<'_>,

@@ -19,4 +19,4 @@ pub(crate) use self::lost_commits::{CommitCheckTask, RecentCommits};
 pub(crate) use self::lost_messages::LostMessages;
 pub(crate) use self::replay_check::ReplayCheck;
 pub(crate) use self::replay_task::ReplayTask;
-pub(crate) use self::replay_tracker::ReplayTracker;
+pub(crate) use self::replay_tracker::{ReplayTracker, replay_of};

@@ -24,7 +24,7 @@ use crate::store::marks::{IncidentMarks, stream_key, stream_name};
 const SAME_REPLAY: Duration = Duration::from_secs(10 * 60);
 
 /// The replay of a message, and its publish time in Unix milliseconds.
-pub(super) fn replay_of(metadata: &Metadata) -> Option<(Replay<'_>, i64)> {
+pub(crate) fn replay_of(metadata: &Metadata) -> Option<(Replay<'_>, i64)> {
     let (id, published_at) = metadata.headers.get(REPLAY_HEADER)?.split_once(' ')?;
     Some((Replay(id), published_at.parse().ok()?))
 }

@@ -127,25 +127,14 @@ impl Connections {
     /// The answer can be outdated, but no connection stays unused. One task keeps a connection and then calls this.
     /// Another one stops waiting and then calls this. The later of the two calls sees both changes, and that task
     /// returns the connection to the pool.
-    fn is_awaited(&self) -> bool {
+    pub(crate) fn is_awaited(&self) -> bool {
         !self.waiting.is_empty()
     }
 
     /// Returns a kept transaction or begins one.
     pub(crate) async fn begin(&self) -> Result<OpenTransaction, Error> {
-        let (kept, old) = {
-            let mut all = lock(&self.kept);
-            let kept = all.pop();
-            // Messages that wait for a slot don't need the connections of other consumers. So some can get too old.
-            let old = all
-                .iter()
-                .take_while(|open| open.is_too_old(self.margin))
-                .count();
-            (kept, all.drain(..old).collect::<Vec<_>>())
-        };
-        for open in old {
-            open.transaction.abandon();
-        }
+        let kept = lock(&self.kept).pop();
+        self.return_old();
         self.return_unused();
         match kept {
             Some(open) if !open.is_too_old(self.margin) => Ok(open),
@@ -214,6 +203,16 @@ impl Connections {
             lock(&self.kept).push(open);
             self.return_unused();
         } else {
+            open.transaction.abandon();
+        }
+    }
+
+    /// Returns the kept connections that are too old. Not each message that waits needs one: it may wait for the slot of
+    /// another consumer, or share its commit.
+    pub(crate) fn return_old(&self) {
+        let old =
+            Vec::from_iter(lock(&self.kept).extract_if(.., |open| open.is_too_old(self.margin)));
+        for open in old {
             open.transaction.abandon();
         }
     }

@@ -39,6 +39,10 @@ impl EarlierAttempts {
         }
     }
 
+    pub(crate) const fn is_empty(self) -> bool {
+        !self.is_in_doubt && self.conflicts == 0
+    }
+
     pub(crate) fn after_failure(&mut self, failure: &Failure) -> AfterFailure {
         if failure.is_in_doubt && !self.is_in_doubt {
             // The next claim waits for the end of this transaction, and shows whether it was committed.

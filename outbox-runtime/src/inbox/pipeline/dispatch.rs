@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep_until};
 
-use super::lanes::ReceivedMessage;
+use super::lanes::{Lanes, ReceivedMessage};
 use super::recipients::Recipient;
 use crate::domain::Message;
 use crate::error::error_text;
@@ -17,11 +17,13 @@ use crate::inbox::handlers::Handler;
 use crate::inbox::keys::KeyedMessage;
 use crate::inbox::limits::Permit;
 use crate::inbox::parking::{AfterFailure, EarlierAttempts};
+use crate::inbox::sharing::{Checked, Sharing};
 use crate::store::{Error, MessageToPark, ParkResult, own_lane};
 
 pub(super) struct Dispatch<'a> {
     pub(super) attempts: &'a Attempts,
     pub(super) received: &'a ReceivedMessage,
+    pub(super) lanes: &'a Lanes,
 }
 
 /// A recipient that has neither handled nor parked the message.
@@ -56,10 +58,14 @@ impl Pending {
 
 impl<'a> Dispatch<'a> {
     /// Returns `None` if the consumer stops before all recipients have finished.
-    pub(super) async fn run(self, mut pending: VecDeque<Pending>, permit: Permit) -> Option<()> {
+    pub(super) async fn run(
+        self,
+        mut pending: VecDeque<Pending>,
+        mut permit: Option<Permit>,
+    ) -> Option<()> {
         let (context, admission) = (&self.attempts.context, &self.attempts.admission);
         let metadata = &self.received.message.metadata;
-        let (mut permit, mut failures, mut problem) = (Some(permit), 0, None);
+        let (mut failures, mut problem) = (0, None);
         while let Some(mut next) = self.take_next(&mut pending) {
             if let Some(at) = next.not_before.take() {
                 permit = None;
@@ -68,8 +74,18 @@ impl<'a> Dispatch<'a> {
                 }
             }
             let (consumer, work) = self.work(&next);
+            let mut checked = None;
+            if let Recipient::Own(handler) = next.recipient
+                && let Some(sharing) = self.sharing(|| Some(handler), next.earlier)
+            {
+                permit = None;
+                checked = context
+                    .stop
+                    .run_until_cancelled(sharing.check(handler, &self.received.message))
+                    .await?;
+            }
             let mut ticket = admission.admit(consumer, None, work, permit).await?;
-            let outcome = self.handle_or_park(&mut ticket, &mut next).await;
+            let outcome = self.handle_or_park(&mut ticket, &mut next, checked).await;
             permit = ticket.finish().await;
             if work == Work::NearDeliveryLimit {
                 admission.delay.extend();
@@ -96,6 +112,22 @@ impl<'a> Dispatch<'a> {
         Some(())
     }
 
+    /// Returns `None` unless the next attempt of a handler should share its commit.
+    pub(super) fn sharing(
+        &self,
+        handler: impl FnOnce() -> Option<Handler>,
+        earlier: EarlierAttempts,
+    ) -> Option<&'a Sharing> {
+        let (sharing, received) = (self.attempts.sharing.as_deref()?, self.received);
+        let shares = sharing
+            .choice
+            .allows(handler()?, &received.message.metadata, || self.lanes.len())
+            && earlier.is_empty()
+            && !received.is_near_delivery_limit
+            && !self.attempts.admission.crashes.is_watching();
+        shares.then_some(sharing)
+    }
+
     /// Prefers a recipient that need not wait, so that a busy consumer does not delay the others.
     fn take_next(&self, pending: &mut VecDeque<Pending>) -> Option<Pending> {
         let is_ready = |one: &Pending| {
@@ -119,7 +151,12 @@ impl<'a> Dispatch<'a> {
         (handler.registration.consumer, work)
     }
 
-    async fn handle_or_park(&self, ticket: &mut Ticket<'a>, pending: &mut Pending) -> Outcome {
+    async fn handle_or_park(
+        &self,
+        ticket: &mut Ticket<'a>,
+        pending: &mut Pending,
+        checked: Option<Checked<'_>>,
+    ) -> Outcome {
         let (attempts, message, earlier) =
             (self.attempts, &self.received.message, &mut pending.earlier);
         let handler = match &pending.recipient {
@@ -159,9 +196,21 @@ impl<'a> Dispatch<'a> {
             let to_park = MessageToPark::untried(consumer, key.as_deref(), message);
             return self.park(to_park, *earlier).await;
         }
-        let mut items = [self.received.item(handler, None, earlier.is_in_doubt)];
-        match attempts.run(ticket, &mut items, None).await {
-            Ok(()) => Outcome::Finished,
+        let item = self.received.item(handler, None, earlier.is_in_doubt);
+        let is_watched = ticket
+            .guard
+            .as_ref()
+            .is_some_and(|guard| guard.watched.is_some());
+        let checked = checked
+            .filter(|_| !is_watched)
+            .and_then(|one| one.confirm(handler));
+        let result = match checked {
+            Some(checked) => attempts.run_shared(ticket, &item, checked).await,
+            None => attempts.run(ticket, &mut [item], None).await.map(|()| true),
+        };
+        match result {
+            Ok(true) => Outcome::Finished,
+            Ok(false) => Outcome::RepeatAfter(Duration::ZERO),
             Err(failure) => self.after_failure(failure, handler, message, earlier).await,
         }
     }

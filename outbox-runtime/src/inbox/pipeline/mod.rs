@@ -141,18 +141,25 @@ impl Pipeline {
     async fn process(
         self: Arc<Self>,
         lane: OpenLane,
-        permit: Option<Permit>,
+        mut permit: Option<Permit>,
         earlier: EarlierAttempts,
     ) {
         let (context, attempts, received) = (&self.context, &*self.attempts, &lane.current);
-        let permit = match permit {
-            Some(permit) => Some(permit),
-            None => context.connections.acquire(&context.stop).await,
+        let dispatch = Dispatch {
+            attempts,
+            received,
+            lanes: &self.lanes,
         };
-        let Some(permit) = permit else { return };
+        let next = || received.handlers(context).nth(received.finished_handlers);
+        if permit.is_none() && dispatch.sharing(next, earlier).is_none() {
+            permit = context.connections.acquire(&context.stop).await;
+            if permit.is_none() {
+                return;
+            }
+        }
         let pending = Pending::all(self.recipients.find(received), earlier);
-        // The future is large. Only lanes with a permit need the memory.
-        let handled = Box::pin(Dispatch { attempts, received }.run(pending, permit));
+        // The future is large. Lanes that wait for their first permit don't need the memory.
+        let handled = Box::pin(dispatch.run(pending, permit));
         if handled.await.is_some() {
             self.finish_lanes(vec![lane]).await;
         }

@@ -60,13 +60,25 @@ impl<DB: Backend> CombinedWrites<DB> {
         Ok(())
     }
 
-    /// Takes the statements for these units of work, which must be sorted. The writes of each keep their order.
-    pub(crate) fn take(&mut self, units: &[usize]) -> Vec<CombinedWrite<DB>> {
-        let mut writes = std::mem::take(&mut self.0);
-        for row in writes.iter_mut().flat_map(|write| &mut write.rows) {
-            row.take_if(|(unit, _)| units.binary_search(unit).is_err());
-        }
-        writes.retain(|write| write.rows.iter().any(Option::is_some));
+    /// The statements for these units of work, which must be sorted. The writes of each keep their order.
+    pub(crate) fn of(&self, units: &[usize]) -> Vec<CombinedWrite<DB>> {
+        let is_wanted = |(unit, _): &&(usize, String)| units.binary_search(unit).is_ok();
+        let used = self
+            .0
+            .iter()
+            .filter(|write| write.rows.iter().flatten().any(|row| is_wanted(&row)));
+        let mut writes = Vec::from_iter(used.map(|write| {
+            CombinedWrite {
+                shape: write.shape.clone(),
+                place: write.place,
+                rows: write
+                    .rows
+                    .iter()
+                    .map(|row| row.as_ref().filter(is_wanted).cloned())
+                    .collect(),
+                arguments: DB::clone_arguments(&write.arguments),
+            }
+        }));
         writes.sort_by_key(|write| write.place);
         writes
     }

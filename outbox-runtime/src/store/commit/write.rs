@@ -26,7 +26,7 @@ pub(crate) type Bind<'a, DB> =
     &'a dyn Fn(&mut <DB as Database>::Arguments) -> Result<(), BoxDynError>;
 
 /// An event to store.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct EventRow {
     /// The shard of its aggregate.
     pub shard: Shard,
@@ -55,7 +55,7 @@ pub struct EventRow {
 pub(crate) const REPEATED_KEY: &str = "\tagain";
 
 /// A scheduled event.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct ScheduledRow {
     /// The event.
     pub event: EventRow,
@@ -313,6 +313,27 @@ impl<DB: Database> WriteBatch<DB> {
             && self.events.is_empty()
             && self.scheduled.is_empty()
             && self.answer.is_none()
+    }
+
+    /// Takes the events of another unit of work, which keep their context.
+    pub(crate) fn adopt_events(&mut self, other: &mut Self) {
+        let origin = Arc::new(std::mem::take(&mut other.shared));
+        let scheduled = other.scheduled.iter_mut().map(|row| &mut row.event);
+        for event in other.events.iter_mut().chain(scheduled) {
+            event.origin = Some(Arc::clone(&origin));
+        }
+        self.events.append(&mut other.events);
+        self.scheduled.append(&mut other.scheduled);
+    }
+
+    /// A batch with only the events of this one.
+    pub(crate) fn copy_events(&self) -> Self {
+        Self {
+            events: self.events.clone(),
+            scheduled: self.scheduled.clone(),
+            shared: self.shared.clone(),
+            ..Self::default()
+        }
     }
 
     /// The error for a duplicate business key.

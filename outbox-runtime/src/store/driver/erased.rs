@@ -241,6 +241,8 @@ steps! { |connection, store|
 
     fn claim(claim: Claim<'a>) -> Result<ClaimResult, Error>;
     fn claim_all(claims: &'a [Claim<'a>]) -> Result<Vec<ClaimResult>, Error>;
+    fn are_new(claims: &'a [Claim<'a>]) -> SqlResult<Vec<bool>>;
+    fn limit_lock_waits(limit: Duration) -> SqlResult<bool> = DB::limit_lock_waits(connection, limit);
     fn undo_claim(claim: Claim<'a>, taken: Option<(&'a str, &'a TakenMessage)>) -> SqlResult<bool>;
 
     fn lock_shards(instance: Uuid, shards: &'a [ShardLease], anchor: Anchor) -> SqlResult<Vec<(Shard, i64)>>;

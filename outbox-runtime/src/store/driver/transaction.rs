@@ -1,4 +1,5 @@
 use std::future::Future;
+use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use sqlx::pool::PoolConnection;
@@ -164,7 +165,16 @@ pub trait TransactionStore: Database {
         sql: String,
     ) -> BoxFuture<'_, Result<(), sqlx::Error>>;
 
-    /// Waits until no other batch locks rows of this table. A batch locks them in no order, so two would deadlock.
+    /// Makes the statements of this transaction fail if they wait longer for a lock, and before the database would look
+    /// for a deadlock. Returns `false` if the database can't do that, or if the level is above READ COMMITTED.
+    fn limit_lock_waits(
+        _connection: &mut Self::Connection,
+        _limit: Duration,
+    ) -> impl Future<Output = Result<bool, sqlx::Error>> + Send {
+        async { Ok(false) }
+    }
+
+    /// Waits until no other batch has the turn of this table. A batch locks rows in no order, so two would deadlock.
     fn take_turn(
         _connection: &mut Self::Connection,
         _names: &Names,

@@ -68,6 +68,15 @@ pub trait InboxStore: Dialect {
         claims: &[Claim<'_>],
     ) -> impl Future<Output = Result<Vec<ClaimResult>, Error>> + Send;
 
+    /// Returns for each claim whether it would succeed, without a write or a lock. Only shared commits ask.
+    fn are_new(
+        _connection: &mut Self::Connection,
+        _store: &TypedStore<Self>,
+        claims: &[Claim<'_>],
+    ) -> impl Future<Output = SqlResult<Vec<bool>>> + Send {
+        async { Ok(vec![false; claims.len()]) }
+    }
+
     /// Removes the inbox row if an implicit commit has stored this claim, and returns whether it has. A message that was
     /// taken from a lane returns to its place.
     fn undo_claim(

@@ -35,6 +35,8 @@ pub(crate) struct Facts {
     pub(crate) problem: Option<MappingProblem>,
     /// The columns on which an insert can ignore a conflict. `None` if it must look for the id instead.
     pub(in crate::store) id_key: Option<Vec<String>>,
+    /// Whether a save may start a trigger that reads or changes other rows.
+    pub(crate) has_side_effects: bool,
     read_at: Instant,
 }
 
@@ -99,6 +101,7 @@ impl Facts {
             parts: tables.into_iter().map(part).collect(),
             number: NEXT.fetch_add(1, Ordering::Relaxed),
             problem: mapping.problem.clone(),
+            has_side_effects: false,
             read_at: Instant::now(),
         };
         for (table, facts) in mapping.tables().zip(&mut facts.parts) {
@@ -122,7 +125,7 @@ impl Facts {
                     });
             }
         }
-        facts.find_version_triggers();
+        facts.examine_triggers();
         for part in (1..facts.parts.len()).rev() {
             facts.find_keys::<DB>(part);
             facts.find_unmapped_data::<DB>(part);
@@ -130,7 +133,7 @@ impl Facts {
         facts
     }
 
-    fn find_version_triggers(&mut self) {
+    fn examine_triggers(&mut self) {
         let (version, root) = (&self.mapping.version, &self.mapping.root.name);
         let has_version = |trigger: &String| has_word(trigger, version);
         let has_own = self.parts[0].stored.triggers.iter().any(has_version);
@@ -154,6 +157,13 @@ impl Facts {
                 _ => has_version(trigger) || has_own && has_word(trigger, root),
             });
             facts.changes_version |= facts.stored.may_hide_triggers;
+            let mut started = facts
+                .stored
+                .triggers
+                .iter()
+                .filter(|one| part > 0 || !is_for_others(one));
+            self.has_side_effects |=
+                facts.stored.may_hide_triggers || started.any(|one| has_statement(one));
         }
     }
 
@@ -311,6 +321,17 @@ impl Facts {
             }
         }
     }
+}
+
+/// Whether a trigger may do more than set columns of its row, such as `updated_at`. The text can be hidden.
+fn has_statement(trigger: &str) -> bool {
+    const KEYWORDS: [&str; 9] = [
+        "select", "insert", "update", "delete", "merge", "replace", "perform", "execute", "call",
+    ];
+    let body = trigger
+        .split_once(" EXECUTE FUNCTION ")
+        .map_or(trigger, |(_, body)| body);
+    body.is_empty() || KEYWORDS.iter().any(|keyword| has_word(body, keyword))
 }
 
 fn id_key<DB: Backend>(ids: &[String], table: &StoredTable) -> Option<Vec<String>> {

@@ -2,6 +2,7 @@ use std::cell::{Cell, RefCell};
 use std::collections::HashSet;
 
 use futures_util::future::BoxFuture;
+use sqlx::error::BoxDynError;
 
 use super::TableMapping;
 use super::child::{Children, Collection};
@@ -10,7 +11,7 @@ use super::output::Output;
 use super::snapshot::{NO_POSITION, Rows, Snapshot};
 use super::sql::{Layout, Selection, lock, select};
 use super::unique_key::UniqueKey;
-use crate::domain::{Aggregate, InvalidValue};
+use crate::domain::{Aggregate, AggregateRoot, InvalidValue};
 use crate::error::error_text::{self, Reason};
 use crate::store::{Backend, Persist, Row, RowLock, SqlResult, Values};
 
@@ -18,7 +19,7 @@ use crate::store::{Backend, Persist, Row, RowLock, SqlResult, Values};
 pub struct AggregateRows<'r, DB: Values> {
     load: &'r Load<'r, DB>,
     part: usize,
-    own: &'r TaggedRow<'r, DB>,
+    own: &'r TaggedRow<DB>,
 }
 
 /// The state while one aggregate is read.
@@ -26,7 +27,7 @@ struct Load<'r, DB: Values> {
     table: &'static TableMapping,
     layout: &'r Layout,
     /// All rows of the query, sorted by tag and rank.
-    rows: &'r [TaggedRow<'r, DB>],
+    rows: &'r [TaggedRow<DB>],
     snapshot: RefCell<Snapshot<DB>>,
     /// The part that is being read, for an error.
     part: Cell<usize>,
@@ -41,16 +42,16 @@ impl<DB: Values> Load<'_, DB> {
 }
 
 /// A row of `sql::select` with the values that [`Layout`] describes.
-struct TaggedRow<'r, DB: Values> {
+struct TaggedRow<DB: Values> {
     tag: usize,
     rank: i64,
-    row: &'r DB::Row,
+    row: DB::Row,
 }
 
 impl<'r, DB: Values> AggregateRows<'r, DB> {
     /// The row of the aggregate or the child itself.
     pub fn root(&self) -> &'r DB::Row {
-        self.own.row
+        &self.own.row
     }
 
     /// The index of its first column.
@@ -80,7 +81,7 @@ impl<'r, DB: Values> AggregateRows<'r, DB> {
                 owner,
                 child.position.map_or(0, |_| own.rank),
             );
-            load.keep_json(stored, part, own.row);
+            load.keep_json(stored, part, &own.row);
             if let Some(column) = fingerprints {
                 stored.set_fingerprint(stored.rows.len() - 1, Some(&own.row.bytes(column)?));
             }
@@ -96,7 +97,7 @@ impl<'r, DB: Values> AggregateRows<'r, DB> {
     }
 
     /// The part of a field, and its rows.
-    fn rows_of(&self, field: usize) -> SqlResult<(usize, &'r [TaggedRow<'r, DB>])> {
+    fn rows_of(&self, field: usize) -> SqlResult<(usize, &'r [TaggedRow<DB>])> {
         let Load {
             table,
             layout,
@@ -108,7 +109,7 @@ impl<'r, DB: Values> AggregateRows<'r, DB> {
             .nth(field)
             .ok_or(sqlx::Error::RowNotFound)?;
         let number = match layout.number.filter(|_| self.part > 0) {
-            Some(column) => read_tag::<DB>(self.own.row, column)?,
+            Some(column) => read_tag::<DB>(&self.own.row, column)?,
             None => self.own.tag,
         };
         let before = |tag| rows.partition_point(|row| row.tag < tag);
@@ -146,36 +147,16 @@ impl<'r, DB: Values> AggregateRows<'r, DB> {
 pub fn load_mapped<'a, DB: Backend, A: Persist<DB>>(
     connection: &'a mut DB::Connection,
     ids: &'a [A::Id],
-    mut row_lock: RowLock,
+    row_lock: RowLock,
 ) -> BoxFuture<'a, SqlResult<Vec<A>>> {
-    let bind = move || {
-        let mut arguments = DB::Arguments::default();
-        for id in ids {
-            A::write_id(id, &mut Output::Arguments(&mut arguments)).map_err(sqlx::Error::Encode)?;
-        }
-        SqlResult::Ok(arguments)
-    };
     Box::pin(async move {
-        let Some(table) = A::table().filter(|_| !ids.is_empty()) else {
+        let Some(table) = A::table() else {
             return Ok(Vec::new());
         };
-        let selection = Selection::Ids(ids.len());
-        // A statement that has waited for a lock sees the newest row, but the children of its older snapshot.
-        let locks_first = row_lock == RowLock::ForUpdate
-            && !DB::CAPABILITIES.has_single_writer
-            && !table.children.is_empty();
-        if locks_first {
-            let locked = DB::fetch_mapped(connection, lock::<DB>(table, selection), bind()?);
-            let Some(locked) = locked.await?.pop() else {
-                return Ok(Vec::new());
-            };
-            if DB::KEEPS_SNAPSHOT.is_none() || !locked.boolean(0)? {
-                row_lock = RowLock::None;
-            }
-        }
-        let sql = select::<DB>(table, selection, row_lock);
-        let rows = DB::fetch_mapped(connection, sql, bind()?).await?;
-        read_all(table, &rows)
+        let write_id = |index: usize, output: &mut Output<'_, DB>| A::write_id(&ids[index], output);
+        LoadedRows::fetch(connection, table, ids.len(), &write_id, row_lock)
+            .await?
+            .read_all()
     })
 }
 
@@ -193,23 +174,91 @@ pub(crate) fn load_by_key<'a, DB: Backend, A: Persist<DB>>(
         A::write_key(key.index, &*key.values, output).map_err(sqlx::Error::Encode)?;
         let sql = select::<DB>(table, Selection::Key(key.index), RowLock::None);
         let rows = DB::fetch_mapped(connection, sql, arguments).await?;
-        read_all(table, &rows)
+        LoadedRows::new(table, rows)?.read_all()
     })
 }
 
-fn read_all<DB: Backend, A: Persist<DB>>(
+/// Writes the id with this index.
+type WriteId<'a, DB> = &'a (dyn Fn(usize, &mut Output<'_, DB>) -> Result<(), BoxDynError> + Sync);
+
+/// The result of a load. Only reading it needs the type of the aggregate, so several units of work can share it.
+pub struct LoadedRows<DB: Values> {
     table: &'static TableMapping,
-    rows: &[DB::Row],
-) -> SqlResult<Vec<A>> {
-    let layout = &Layout::of::<DB>(table);
-    let rows = &sort_rows::<DB>(layout, rows)?;
-    let read = |own: &TaggedRow<'_, DB>| {
-        let snapshot = RefCell::new(Snapshot::empty(table));
-        let load = Load {
+    layout: Layout,
+    rows: Vec<TaggedRow<DB>>,
+}
+
+impl<DB: Backend> LoadedRows<DB> {
+    fn new(table: &'static TableMapping, rows: Vec<DB::Row>) -> SqlResult<Self> {
+        let layout = Layout::of::<DB>(table);
+        let rows = sort_rows(&layout, rows)?;
+        Ok(Self {
             table,
             layout,
             rows,
-            snapshot,
+        })
+    }
+
+    /// Queries `count` ids.
+    pub(crate) async fn fetch(
+        connection: &mut DB::Connection,
+        table: &'static TableMapping,
+        count: usize,
+        write_id: WriteId<'_, DB>,
+        mut row_lock: RowLock,
+    ) -> SqlResult<Self> {
+        if count == 0 {
+            return Self::new(table, Vec::new());
+        }
+        let bind = || {
+            let mut arguments = DB::Arguments::default();
+            for index in 0..count {
+                write_id(index, &mut Output::Arguments(&mut arguments))
+                    .map_err(sqlx::Error::Encode)?;
+            }
+            SqlResult::Ok(arguments)
+        };
+        let selection = Selection::Ids(count);
+        // A statement that has waited for a lock sees the newest row, but the children of its older snapshot.
+        let locks_first = row_lock == RowLock::ForUpdate
+            && !DB::CAPABILITIES.has_single_writer
+            && !table.children.is_empty();
+        if locks_first {
+            let locked = DB::fetch_mapped(connection, lock::<DB>(table, selection), bind()?);
+            let Some(locked) = locked.await?.pop() else {
+                return Self::new(table, Vec::new());
+            };
+            if DB::KEEPS_SNAPSHOT.is_none() || !locked.boolean(0)? {
+                row_lock = RowLock::None;
+            }
+        }
+        let sql = select::<DB>(table, selection, row_lock);
+        Self::new(table, DB::fetch_mapped(connection, sql, bind()?).await?)
+    }
+
+    /// The own row of each aggregate, with its index.
+    pub(crate) fn roots(&self) -> impl Iterator<Item = (usize, &DB::Row)> {
+        let all = self.rows.iter().enumerate();
+        all.filter(|(_, row)| row.tag % self.layout.first.len() == 0)
+            .map(|(index, row)| (index, &row.row))
+    }
+
+    fn read_all<A: Persist<DB>>(&self) -> SqlResult<Vec<A>> {
+        let mut all = Vec::new();
+        for (index, _) in self.roots() {
+            all.push(self.read(index)?);
+        }
+        Ok(all)
+    }
+
+    /// Creates the aggregate whose own row has this index.
+    pub(super) fn read<A: Persist<DB>>(&self, index: usize) -> SqlResult<A> {
+        let (table, own) = (self.table, &self.rows[index]);
+        let load = Load {
+            table,
+            layout: &self.layout,
+            rows: &self.rows,
+            snapshot: RefCell::new(Snapshot::empty(table)),
             part: Cell::new(0),
         };
         let mut aggregate = A::read(&AggregateRows {
@@ -218,7 +267,7 @@ fn read_all<DB: Backend, A: Persist<DB>>(
             own,
         })
         .map_err(|error| {
-            let id = A::__read_id(own.row, 0)
+            let id = A::__read_id(&own.row, 0)
                 .map_or_else(|_| "with an invalid id".to_owned(), |id| id.to_string());
             locate(
                 error,
@@ -228,17 +277,22 @@ fn read_all<DB: Backend, A: Persist<DB>>(
         {
             let stored = &mut load.snapshot.borrow_mut().parts[0];
             let _ = stored.push(&RootNode(&aggregate), 0, 0);
-            load.keep_json(stored, 0, own.row);
+            load.keep_json(stored, 0, &own.row);
         }
         let snapshot = load.snapshot.into_inner();
         Aggregate::root_mut(&mut aggregate).set_snapshot(Box::new(snapshot));
         Ok(aggregate)
-    };
-    let tags = rows.chunk_by(|a, b| a.tag == b.tag);
-    tags.filter(|rows| rows[0].tag % layout.first.len() == 0)
-        .flatten()
-        .map(read)
-        .collect()
+    }
+}
+
+impl TableMapping {
+    /// The number of rows from which an aggregate was loaded.
+    pub(crate) fn loaded_rows<DB: Backend>(&self, root: &AggregateRoot) -> usize {
+        let parts = Snapshot::<DB>::of(root, self)
+            .into_iter()
+            .flat_map(|all| &all.parts);
+        parts.map(|part| part.rows.len()).sum()
+    }
 }
 
 /// Adds the aggregate to an error, and keeps the types that a program can match.
@@ -257,17 +311,14 @@ fn locate(mut error: sqlx::Error, place: String) -> sqlx::Error {
 }
 
 /// Sorts the rows by tag and rank. Rows with equal ranks keep their order.
-fn sort_rows<'r, DB: Values>(
-    layout: &Layout,
-    rows: &'r [DB::Row],
-) -> SqlResult<Vec<TaggedRow<'r, DB>>> {
+fn sort_rows<DB: Values>(layout: &Layout, rows: Vec<DB::Row>) -> SqlResult<Vec<TaggedRow<DB>>> {
     let mut tagged = Vec::with_capacity(rows.len());
     for row in rows {
         let tag = layout
             .tag
-            .map_or(Ok(0), |column| read_tag::<DB>(row, column))?;
+            .map_or(Ok(0), |column| read_tag::<DB>(&row, column))?;
         let rank = match layout.rank {
-            Some(column) if !row.is_null(column)? => DB::get_i64(row, column)?,
+            Some(column) if !row.is_null(column)? => DB::get_i64(&row, column)?,
             _ => NO_POSITION,
         };
         tagged.push(TaggedRow::<DB> { tag, rank, row });

@@ -65,7 +65,7 @@ pub use generated_id::{GeneratedId, Generates, IdSource};
 pub use id_query::IdQuery;
 pub(crate) use id_query::{IdQueries, IdRows, IdStatement};
 pub(crate) use load::load_by_key;
-pub use load::{AggregateRows, load_mapped};
+pub use load::{AggregateRows, LoadedRows, load_mapped};
 pub(crate) use moves::EntityWrites;
 pub use names::{ColumnNames, ColumnRole, renamed};
 pub(super) use node::RootNode;

@@ -4,7 +4,7 @@ use async_trait::async_trait;
 use futures_util::future::{self, BoxFuture};
 use sqlx::error::BoxDynError;
 
-use super::{Node, Nodes, RootNode, load_by_key};
+use super::{LoadedRows, Node, Nodes, RootNode, load_by_key};
 use crate::domain::Aggregate;
 use crate::store::{
     AggregateRows, Backend, ChildList, ColumnTypes, Output, TableMapping, UniqueKey,
@@ -285,6 +285,12 @@ pub trait Stores<A: Aggregate>: Backend {
     fn __read_id(row: &Self::Row, first: usize) -> Result<A::Id, sqlx::Error>;
 
     #[doc(hidden)]
+    fn __write_id(id: &A::Id, output: &mut Output<'_, Self>) -> Result<(), BoxDynError>;
+
+    #[doc(hidden)]
+    fn __read(rows: &LoadedRows<Self>, index: usize) -> Result<A, sqlx::Error>;
+
+    #[doc(hidden)]
     fn __column_types(types: &mut ColumnTypes<Self>);
 
     #[doc(hidden)]
@@ -334,6 +340,14 @@ impl<DB: Backend, A: Persist<DB>> Stores<A> for DB {
 
     fn __read_id(row: &DB::Row, first: usize) -> Result<A::Id, sqlx::Error> {
         A::__read_id(row, first)
+    }
+
+    fn __write_id(id: &A::Id, output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
+        A::write_id(id, output)
+    }
+
+    fn __read(rows: &LoadedRows<DB>, index: usize) -> Result<A, sqlx::Error> {
+        rows.read(index)
     }
 
     fn __column_types(types: &mut ColumnTypes<DB>) {

@@ -1,4 +1,5 @@
 use std::mem;
+use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use serde_json::value::RawValue;
@@ -48,6 +49,11 @@ impl TransactionStore for Postgres {
             .execute(connection)
             .await
             .map(drop)
+    }
+
+    async fn limit_lock_waits(connection: &mut PgConnection, limit: Duration) -> SqlResult<bool> {
+        let query = sqlx::query_scalar(include_str!("sql/lock_waits.sql"));
+        query.bind(limit.as_secs_f64()).fetch_one(connection).await
     }
 
     async fn take_turn(connection: &mut PgConnection, _: &Names, table: &str) -> SqlResult<()> {

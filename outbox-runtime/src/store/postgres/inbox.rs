@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 use sqlx::Postgres;
 
 use crate::store::inbox::claims::CLAIMING;
-use crate::store::{Claim, ClaimResult, Error, InboxStore, TypedStore};
+use crate::store::{Claim, ClaimResult, Error, InboxStore, SqlResult, TypedStore};
 
 /// Maximum number of attempts if the lane of a message is parked and released again between two
 /// statements.
@@ -45,6 +45,21 @@ impl InboxStore for Postgres {
         }
         // The consumer parks the message and retries it.
         Ok(ClaimResult::LaneParked)
+    }
+
+    async fn are_new(
+        connection: &mut sqlx::PgConnection,
+        store: &TypedStore<Self>,
+        claims: &[Claim<'_>],
+    ) -> SqlResult<Vec<bool>> {
+        sqlx::query_scalar(store.own.sql.inbox_new.sql())
+            .bind(Vec::from_iter(claims.iter().map(|claim| claim.consumer)))
+            .bind(Vec::from_iter(
+                claims.iter().map(|claim| claim.idempotency_key),
+            ))
+            .bind(Vec::from_iter(claims.iter().map(|claim| claim.lane)))
+            .fetch_one(connection)
+            .await
     }
 
     async fn claim_all(

@@ -5,11 +5,14 @@ use crate::service::dead_connection;
 use crate::store::{
     Backend, Cause, Error, MappingProblem, MissedKey, RowLock, Stores, UniqueKey, classify,
 };
+use crate::unit_of_work::group::AnyId;
 use crate::unit_of_work::transaction::access::Link;
 use crate::unit_of_work::work::UnitOfWork;
 
 /// Maximum number of ids in a query. Databases limit the number of arguments.
 const IDS_PER_QUERY: usize = 1_000;
+
+const LOADING: &str = "loading an aggregate";
 
 enum Wanted<'a, A: Aggregate> {
     Ids(&'a [A::Id]),
@@ -303,10 +306,31 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         DB: Stores<A>,
     {
         self.step.begin()?;
-        let mut found = match (self.access.member(), <DB as Stores<A>>::table(), wanted) {
-            (Some(member), Some(table), Wanted::Ids(ids)) => member.load(table, ids, lock).await,
-            (.., wanted) => self.query(wanted, lock).await?,
+        let (table, was_exclusive) = (<DB as Stores<A>>::table(), self.access.is_exclusive);
+        let is_plain = matches!(
+            (table, &wanted, lock),
+            (Some(_), Wanted::Ids(_), RowLock::None)
+        );
+        let shared = match (self.access.member(), table, &wanted) {
+            (Some(member), Some(table), Wanted::Ids(ids)) => {
+                let read_id = |row: &DB::Row| Ok(DB::__read_id(row, 0)?.to_string());
+                member.load(table, erase::<DB, A>(ids), read_id, lock).await
+            }
+            _ => None,
         };
+        let mut found = match shared {
+            Some(shared) => {
+                let mut found = Vec::new();
+                for (rows, index) in shared {
+                    found.push(DB::__read(&rows, index).map_err(Error::database(LOADING))?);
+                }
+                found
+            }
+            None => self.query(wanted, lock).await?,
+        };
+        if is_plain {
+            self.access.could_share(was_exclusive);
+        }
         self.access.is_used = true;
         // In a transaction, a load also returns uncommitted changes of that transaction.
         let flag = match self.access.in_transaction() {
@@ -317,6 +341,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         for aggregate in &mut found {
             if let Some(flag) = &flag {
                 aggregate.root_mut().depend_on(flag.clone());
+            }
+            if let Some(table) = table {
+                self.loaded_rows += table.loaded_rows::<DB>(aggregate.root());
             }
             self.stage.watch(aggregate, false);
         }
@@ -336,11 +363,11 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             // `CustomPersistence` runs user code, which can ignore a failed statement.
             self.needs_check = self.access.in_transaction() || lock == RowLock::ForUpdate;
         }
-        let needs_turn = match (&mut self.access.link, lock) {
+        let turn = match (&mut self.access.link, lock) {
             (Link::Transaction(transaction), RowLock::ForUpdate) => {
-                std::mem::take(&mut transaction.needs_turn)
+                transaction.missing_turn(table_name::<DB, A>())
             }
-            _ => false,
+            _ => None,
         };
         let lost = self.access.lost(&self.outbox);
         let connection = match lock {
@@ -348,13 +375,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             RowLock::ForUpdate => self.access.writer(&self.outbox).await?,
         };
         let load = async {
-            if needs_turn {
-                Box::pin(DB::take_turn(
-                    connection,
-                    self.outbox.names(),
-                    table_name::<DB, A>(),
-                ))
-                .await?;
+            if let Some(turn) = turn {
+                Box::pin(DB::take_turn(connection, self.outbox.names(), turn)).await?;
             }
             let ids = match wanted {
                 Wanted::Ids(ids) => ids,
@@ -372,7 +394,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             () = lost => Err(dead_connection()),
         };
         loaded
-            .map_err(Error::database("loading an aggregate"))
+            .map_err(Error::database(LOADING))
             .inspect_err(|error| {
                 // The user's transaction can be read-only on a healthy server.
                 if !(self.may_keep_snapshot() && error.is_read_only()) {
@@ -382,7 +404,19 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     }
 }
 
-pub(in crate::unit_of_work) fn table_name<DB: Stores<A>, A: Aggregate>() -> &'static str {
+fn erase<DB: Stores<A>, A: Aggregate>(ids: &[A::Id]) -> Vec<AnyId<DB>> {
+    let mut erased = Vec::with_capacity(ids.len());
+    for id in ids {
+        let id = id.clone();
+        erased.push(AnyId {
+            text: id.to_string(),
+            write: Box::new(move |output| DB::__write_id(&id, output)),
+        });
+    }
+    erased
+}
+
+fn table_name<DB: Stores<A>, A: Aggregate>() -> &'static str {
     DB::table().map_or(A::TYPE, |table| &table.root.name)
 }
 

@@ -64,10 +64,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             return Ok(Vec::new());
         }
         self.step.begin()?;
-        let rows = match self.access.member() {
-            Some(member) => member.next_ids(table, DB::id_type(), count).await,
-            None => self.query_ids(table, DB::id_type(), count).await?,
-        };
+        let was_exclusive = self.access.is_exclusive;
+        let rows = self.query_ids(table, DB::id_type(), count).await?;
+        self.access.could_share(was_exclusive);
         self.access.is_used = true;
         if !self.generated.iter().any(|own| std::ptr::eq(*own, table)) {
             self.generated.push(table);
@@ -83,10 +82,15 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
 
     async fn query_ids(
         &mut self,
-        table: &Table,
+        table: &'static Table,
         id_type: DB::TypeInfo,
         count: usize,
     ) -> Result<Vec<DB::Row>, Error> {
+        if let Some(member) = self.access.member()
+            && let Some(rows) = member.next_ids(table, id_type.clone(), count).await
+        {
+            return Ok(rows);
+        }
         if !DB::CAPABILITIES.has_sequences {
             self.check_transaction().await?;
         }

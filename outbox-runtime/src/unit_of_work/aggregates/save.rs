@@ -1,5 +1,5 @@
 use crate::domain::{Aggregate, CommitFlag};
-use crate::store::{Backend, Change, ConflictMark, Error, RowLock, Stores};
+use crate::store::{Backend, Change, ConflictMark, Error, Facts, RowLock, Stores};
 use crate::telemetry::spans::log_parent;
 use crate::unit_of_work::work::UnitOfWork;
 
@@ -104,8 +104,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             }
         }
         self.step.begin()?;
-        if let Some((member, table)) = self.access.member().zip(table) {
-            member.reserve(table, aggregate_id.clone()).await;
+        if let Some(facts) = &facts
+            && self.must_leave_group(facts, &aggregate_id)
+        {
+            Box::pin(self.access.writer(&self.outbox)).await?;
         }
         self.step.tracker.changed(A::TYPE);
         let flag = self.flag();
@@ -134,6 +136,14 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             self.flush().await?;
         }
         Ok(())
+    }
+
+    /// A group loads before it writes, so another member could overwrite what a trigger changes.
+    fn must_leave_group(&mut self, facts: &Facts, aggregate_id: &str) -> bool {
+        self.access.is_exclusive |= facts.has_side_effects;
+        self.access.member().is_some_and(|member| {
+            facts.has_side_effects || !member.reserve(facts.mapping, aggregate_id)
+        })
     }
 
     async fn write_now<A: Aggregate>(

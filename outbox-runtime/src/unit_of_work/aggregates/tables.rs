@@ -41,12 +41,14 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         table: &'static TableMapping,
     ) -> Result<Arc<Facts>, Error> {
         self.step.begin()?;
-        if let Some(member) = self.access.member() {
-            let facts = member.facts(table).await;
+        if let Some(member) = self.access.member()
+            && let Some(facts) = member.facts(table).await
+        {
             self.step.finish();
             return Ok(facts);
         }
         let (outbox, is_joined) = (&self.outbox, self.is_joined);
+        let was_exclusive = self.access.is_exclusive;
         let mut temporary = Access::new(Link::Idle);
         let access = match self.access.link {
             Link::Idle if !self.access.in_transaction() => &mut temporary,
@@ -66,6 +68,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             })
             .await;
         let facts = facts.map_err(|error| self.explain(error))?;
+        self.access.could_share(was_exclusive);
         self.step.finish();
         Ok(facts)
     }

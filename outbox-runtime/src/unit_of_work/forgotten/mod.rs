@@ -18,7 +18,7 @@ mod tracker;
 pub(super) use dropped::{JoinMark, dropped_change};
 pub(super) use report::Forgotten;
 pub(crate) use scope::{Notes, in_handler, scoped};
-pub(super) use scope::{note_error, note_joined_write, note_own_commit};
+pub(super) use scope::{note_connection, note_error, note_joined_write, note_own_commit};
 pub(super) use tasks::transaction_committed;
 pub(super) use tracker::Tracker;
 

@@ -1,5 +1,6 @@
 //! What happens during the call of a handler, or during an attempt of `Outbox::retry`.
 
+use std::cell::Cell;
 use std::fmt::Display;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::pin::Pin;
@@ -20,14 +21,19 @@ tokio::task_local! {
 }
 
 /// The consumer's name, and the address of the handler's connection.
-type RunningHandler = (&'static str, Option<usize>);
+type RunningHandler = (&'static str, Cell<Option<usize>>);
 
 /// Runs the handler of a consumer.
 pub(crate) fn in_handler<F: Future>(
-    handler: RunningHandler,
+    (consumer, connection): (&'static str, Option<usize>),
     code: F,
 ) -> TaskLocalFuture<RunningHandler, F> {
-    HANDLER.scope(handler, code)
+    HANDLER.scope((consumer, Cell::new(connection)), code)
+}
+
+/// Records the address of a connection that the running handler has got after its start.
+pub(crate) fn note_connection(connection: usize) {
+    let _ = HANDLER.try_with(|(_, own)| own.set(Some(connection)));
 }
 
 /// Reports a commit by the user's code, if a handler runs.
@@ -37,7 +43,7 @@ pub(crate) fn note_own_commit() {
 
 /// Reports a write into another transaction than that of the running handler. sqlx can commit it unnoticed.
 pub(crate) fn note_joined_write(connection: usize) {
-    if HANDLER.try_with(|(_, own)| *own != Some(connection)) == Ok(true) {
+    if HANDLER.try_with(|(_, own)| own.get() != Some(connection)) == Ok(true) {
         note_own_commit();
     }
 }

@@ -1,87 +1,147 @@
 use std::collections::HashMap;
-use std::future::{pending, poll_fn};
-use std::pin::Pin;
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard};
-use std::task::Poll;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 
+use tokio::sync::oneshot;
+
+use super::pending::{PendingCommits, RowKey, row_key};
 use super::queries::Queries;
 use crate::lock::lock;
-use crate::store::{Backend, CombinedWrites, TableMapping};
+use crate::service::WriteTransaction;
+use crate::store::{Backend, CombinedWrites, Error, RowLock, TableMapping};
+use crate::unit_of_work::Outbox;
+
+/// Maximum number of members whose writes are collected together. Those of failed handlers stay until then.
+const MAX_COLLECTED: usize = 1_024;
+
+type Writes<DB> = Arc<Mutex<CombinedWrites<DB>>>;
+
+/// Receives the request of a member for a transaction of its own.
+pub(crate) type Leaving = oneshot::Receiver<oneshot::Sender<WriteTransaction>>;
 
 /// What the members of a group share.
 pub(crate) struct Group<DB: Backend> {
+    pub(super) outbox: Outbox<DB>,
     pub(super) queries: Queries<DB>,
-    /// The member that has a row, by its table and id. Two types of aggregates can have the same table.
-    owners: Mutex<HashMap<(&'static str, String), usize>>,
-    writes: Mutex<CombinedWrites<DB>>,
+    kind: Kind,
+    joined: AtomicUsize,
+    /// Collects the writes of the members that save next.
+    writes: Mutex<Option<Writes<DB>>>,
+}
+
+pub(super) enum Kind {
+    /// The members share a transaction. It has the number of the member that has used a row first.
+    Batch(Mutex<HashMap<RowKey, usize>>),
+    /// The members have no transaction, and commit with those that end at the same time.
+    SharedCommits(Arc<PendingCommits>),
 }
 
 /// The link of a unit of work to its group.
 pub(crate) struct Member<DB: Backend> {
-    pub(crate) group: Arc<Group<DB>>,
+    pub(super) group: Arc<Group<DB>>,
     pub(crate) number: usize,
-    has_left: Arc<AtomicBool>,
+    writes: OnceLock<Writes<DB>>,
+    leaving: Option<oneshot::Sender<oneshot::Sender<WriteTransaction>>>,
 }
 
 impl<DB: Backend> Group<DB> {
-    pub(super) fn new() -> Self {
-        Self {
+    pub(super) fn new(outbox: &Outbox<DB>, kind: Kind) -> Arc<Self> {
+        Arc::new(Self {
+            outbox: outbox.clone(),
             queries: Queries::new(),
-            owners: Mutex::default(),
-            writes: Mutex::new(CombinedWrites::new()),
-        }
+            kind,
+            joined: AtomicUsize::new(0),
+            writes: Mutex::default(),
+        })
     }
 
-    pub(crate) fn writes(&self) -> MutexGuard<'_, CombinedWrites<DB>> {
-        lock(&self.writes)
+    pub(super) fn add_member(self: &Arc<Self>) -> (Member<DB>, Leaving) {
+        let (leaving, receiver) = oneshot::channel();
+        let number = self.joined.fetch_add(1, Ordering::Relaxed);
+        if number.is_multiple_of(MAX_COLLECTED) {
+            self.end_collection();
+        }
+        let member = Member {
+            group: Arc::clone(self),
+            number,
+            writes: OnceLock::new(),
+            leaving: Some(leaving),
+        };
+        (member, receiver)
+    }
+
+    /// Members that have not saved yet get other statements than those that have.
+    pub(crate) fn end_collection(&self) {
+        *lock(&self.writes) = None;
     }
 }
 
 impl<DB: Backend> Member<DB> {
-    pub(super) fn new(group: &Arc<Group<DB>>, number: usize) -> Self {
-        Self {
-            group: Arc::clone(group),
-            number,
-            has_left: Arc::default(),
+    /// The combined writes to which it adds its own.
+    pub(crate) fn writes(&self) -> MutexGuard<'_, CombinedWrites<DB>> {
+        lock(self.writes.get_or_init(|| {
+            let new = || Arc::new(Mutex::new(CombinedWrites::new()));
+            Arc::clone(lock(&self.group.writes).get_or_insert_with(new))
+        }))
+    }
+
+    /// Asks for a transaction of its own. If it gets none, its handler is cancelled, which could ignore an error.
+    pub(crate) async fn leave(&mut self) -> Result<WriteTransaction, Error> {
+        let (request, transaction) = oneshot::channel();
+        drop(
+            self.leaving
+                .take()
+                .ok_or(Error::MustRollBack)?
+                .send(request),
+        );
+        transaction.await.map_err(|_| Error::MustRollBack)
+    }
+
+    /// Returns `false` if another member has this aggregate.
+    pub(crate) fn reserve(&self, table: &TableMapping, id: &str) -> bool {
+        match &self.group.kind {
+            Kind::Batch(owners) => {
+                *lock(owners)
+                    .entry(row_key(table, id))
+                    .or_insert(self.number)
+                    == self.number
+            }
+            Kind::SharedCommits(_) => true,
         }
     }
 
-    /// Never returns, because the handler could ignore an error.
-    pub(crate) async fn leave<T>(&self) -> T {
-        self.has_left.store(true, Ordering::Relaxed);
-        pending().await
-    }
-
-    /// Leaves if another member has this aggregate.
-    pub(crate) async fn reserve(&self, table: &'static TableMapping, id: String) {
-        let owner = *lock(&self.group.owners)
-            .entry((&table.root.name, id))
-            .or_insert(self.number);
-        if owner != self.number {
-            self.leave::<()>().await;
-        }
-    }
-
-    /// Runs the handler until it ends or leaves.
-    pub(super) async fn unless_left<F: Future>(
+    /// Returns `false` if the group can't load this aggregate for it.
+    pub(super) async fn prepare_load(
         &self,
-        mut handler: Pin<&mut F>,
-    ) -> Option<F::Output> {
-        poll_fn(|context| match handler.as_mut().poll(context) {
-            _ if self.has_left.load(Ordering::Relaxed) => Poll::Ready(None),
-            polled => polled.map(Some),
-        })
-        .await
+        table: &TableMapping,
+        id: &str,
+        row_lock: RowLock,
+    ) -> bool {
+        match &self.group.kind {
+            Kind::Batch(_) => self.reserve(table, id),
+            Kind::SharedCommits(pending) => {
+                pending.wait_for(row_key(table, id)).await;
+                row_lock == RowLock::None
+            }
+        }
     }
 }
 
-impl<DB: Backend> Clone for Member<DB> {
-    fn clone(&self) -> Self {
-        Self {
-            group: Arc::clone(&self.group),
-            number: self.number,
-            has_left: Arc::clone(&self.has_left),
+/// Writes the aggregates of members whose batches are combinable. The caller must roll back after an error.
+pub(super) async fn write_combined<DB: Backend>(
+    connection: &mut DB::Connection,
+    mut members: Vec<&Member<DB>>,
+) -> Result<(), Error> {
+    let collection = |member: &Member<DB>| member.writes.get().map(|all| Arc::as_ptr(all).addr());
+    members.sort_unstable_by_key(|member| (collection(member), member.number));
+    let mut writes = Vec::new();
+    for same in members.chunk_by(|a, b| collection(a) == collection(b)) {
+        if let Some(all) = same.first().and_then(|member| member.writes.get()) {
+            writes.extend(lock(all).of(&Vec::from_iter(same.iter().map(|member| member.number))));
         }
     }
+    for write in writes {
+        DB::write_combined(connection, write).await?;
+    }
+    Ok(())
 }

@@ -1,43 +1,72 @@
-//! The queries that a host answers for its members: loads, new ids, and the facts about a table.
+//! The queries that are answered for several members together: loads, new ids, and the facts about a table.
+//!
+//! A member that gets no answer leaves its group, and runs the query itself.
 
-use std::any::Any;
 use std::collections::HashMap;
-use std::ptr;
 use std::sync::{Arc, Mutex};
+use std::{mem, ptr};
 
-use futures_util::future::BoxFuture;
+use sqlx::error::BoxDynError;
 use tokio::sync::{Notify, oneshot};
 use tokio::task::coop::unconstrained;
 
-use super::Member;
-use crate::domain::Aggregate;
+use super::member::{Group, Member};
 use crate::lock::lock;
-use crate::store::{Backend, Error, Facts, RowLock, SqlResult, Stores, Table, TableMapping};
-use crate::unit_of_work::Outbox;
-use crate::unit_of_work::aggregates::load::table_name;
+use crate::service::WriteTransaction;
+use crate::store::{
+    Backend, Error, Facts, LoadedRows, Output, RowLock, SqlResult, Table, TableMapping,
+};
 
 /// Maximum number of ids in a statement. It is a power of two.
 const MAX_IDS: usize = 512;
 
+/// The id of an aggregate, without its type.
+pub(crate) struct AnyId<DB: Backend> {
+    pub(crate) text: String,
+    pub(crate) write: Box<WriteId<DB>>,
+}
+
+type WriteId<DB> = dyn Fn(&mut Output<'_, DB>) -> Result<(), BoxDynError> + Send + Sync;
+/// Returns the id in a row as a text.
+type ReadId<DB> = fn(&<DB as sqlx::Database>::Row) -> SqlResult<String>;
+/// The rows of a query, and the index of an aggregate's own one. Each member decodes its aggregates itself.
+type Found<DB> = (Arc<LoadedRows<DB>>, usize);
+
 /// The unanswered queries of a group.
 pub(super) struct Queries<DB: Backend> {
-    open: Mutex<Vec<Box<dyn Query<DB>>>>,
+    open: Mutex<Open<DB>>,
     asked: Notify,
 }
 
-/// One query for several members. Those that get no answer leave the group.
-trait Query<DB: Backend>: Any + Send {
-    fn answer<'a>(
-        self: Box<Self>,
-        connection: &'a mut DB::Connection,
-        outbox: &'a Outbox<DB>,
-    ) -> BoxFuture<'a, SqlResult<()>>;
+struct Open<DB: Backend> {
+    loads: Vec<Load<DB>>,
+    facts: Vec<(&'static TableMapping, oneshot::Sender<Arc<Facts>>)>,
+    new_ids: Vec<NewIds<DB>>,
 }
 
-/// `subject` is the same for all members. Each has its own argument and answer.
-struct Asked<S, T, A> {
-    subject: S,
-    members: Vec<(T, oneshot::Sender<A>)>,
+struct Load<DB: Backend> {
+    table: &'static TableMapping,
+    lock: RowLock,
+    ids: Vec<AnyId<DB>>,
+    read_id: ReadId<DB>,
+    answer: oneshot::Sender<Vec<Found<DB>>>,
+}
+
+struct NewIds<DB: Backend> {
+    table: &'static Table,
+    id_type: DB::TypeInfo,
+    count: usize,
+    answer: oneshot::Sender<Vec<DB::Row>>,
+}
+
+impl<DB: Backend> Default for Open<DB> {
+    fn default() -> Self {
+        Self {
+            loads: Vec::new(),
+            facts: Vec::new(),
+            new_ids: Vec::new(),
+        }
+    }
 }
 
 impl<DB: Backend> Queries<DB> {
@@ -47,72 +76,35 @@ impl<DB: Backend> Queries<DB> {
             asked: Notify::new(),
         }
     }
-
-    /// Answers queries until one fails.
-    pub(super) async fn serve(
-        &self,
-        connection: &mut DB::Connection,
-        outbox: &Outbox<DB>,
-    ) -> Error {
-        loop {
-            self.asked.notified().await;
-            let open = std::mem::take(&mut *lock(&self.open));
-            for query in open {
-                if let Err(error) = query.answer(connection, outbox).await {
-                    return Error::database("loading the aggregates of a group")(error);
-                }
-            }
-        }
-    }
-
-    fn add<S, T, A>(
-        &self,
-        subject: S,
-        is_same: fn(&S, &S) -> bool,
-        argument: T,
-    ) -> oneshot::Receiver<A>
-    where
-        Asked<S, T, A>: Query<DB>,
-    {
-        let (sender, receiver) = oneshot::channel();
-        let mut open = lock(&self.open);
-        let same = open.iter_mut().find_map(|query| {
-            let query: &mut dyn Any = &mut **query;
-            query
-                .downcast_mut::<Asked<S, T, A>>()
-                .filter(|asked| is_same(&asked.subject, &subject))
-        });
-        match same {
-            Some(asked) => asked.members.push((argument, sender)),
-            None => open.push(Box::new(Asked {
-                subject,
-                members: vec![(argument, sender)],
-            })),
-        }
-        self.asked.notify_one();
-        receiver
-    }
 }
 
 impl<DB: Backend> Member<DB> {
-    pub(crate) async fn load<A: Aggregate>(
+    pub(crate) async fn load(
         &self,
         table: &'static TableMapping,
-        ids: &[A::Id],
+        ids: Vec<AnyId<DB>>,
+        read_id: ReadId<DB>,
         lock: RowLock,
-    ) -> Vec<A>
-    where
-        DB: Stores<A>,
-    {
-        for id in ids {
-            self.reserve(table, id.to_string()).await;
+    ) -> Option<Vec<Found<DB>>> {
+        for id in &ids {
+            self.prepare_load(table, &id.text, lock)
+                .await
+                .then_some(())?;
         }
-        self.wait(self.group.queries.add(lock, RowLock::eq, ids.to_vec()))
-            .await
+        self.ask(|open, answer| {
+            open.loads.push(Load {
+                table,
+                lock,
+                ids,
+                read_id,
+                answer,
+            })
+        })
+        .await
     }
 
-    pub(crate) async fn facts(&self, table: &'static TableMapping) -> Arc<Facts> {
-        self.wait(self.group.queries.add(table, |a, b| ptr::eq(*a, *b), ()))
+    pub(crate) async fn facts(&self, table: &'static TableMapping) -> Option<Arc<Facts>> {
+        self.ask(|open, answer| open.facts.push((table, answer)))
             .await
     }
 
@@ -121,120 +113,132 @@ impl<DB: Backend> Member<DB> {
         table: &'static Table,
         id_type: DB::TypeInfo,
         count: usize,
-    ) -> Vec<DB::Row> {
-        self.wait(
-            self.group
-                .queries
-                .add((table, id_type), |a, b| ptr::eq(a.0, b.0), count),
-        )
+    ) -> Option<Vec<DB::Row>> {
+        self.ask(|open, answer| {
+            open.new_ids.push(NewIds {
+                table,
+                id_type,
+                count,
+                answer,
+            })
+        })
         .await
     }
 
-    async fn wait<A>(&self, answer: oneshot::Receiver<A>) -> A {
+    async fn ask<A>(&self, add: impl FnOnce(&mut Open<DB>, oneshot::Sender<A>)) -> Option<A> {
+        let (sender, answer) = oneshot::channel();
+        add(&mut lock(&self.group.queries.open), sender);
+        self.group.queries.asked.notify_one();
         // Otherwise, Tokio would pause a large group in the middle, and its next query would be divided.
-        match unconstrained(answer).await {
-            Ok(answer) => answer,
-            Err(_) => self.leave().await,
-        }
+        unconstrained(answer).await.ok()
     }
 }
 
-impl<DB: Stores<A>, A: Aggregate> Query<DB> for Asked<RowLock, Vec<A::Id>, Vec<A>> {
-    fn answer<'a>(
-        self: Box<Self>,
-        connection: &'a mut DB::Connection,
-        outbox: &'a Outbox<DB>,
-    ) -> BoxFuture<'a, SqlResult<()>> {
-        Box::pin(async move {
-            if self.subject == RowLock::ForUpdate {
-                DB::take_turn(connection, outbox.names(), table_name::<DB, A>()).await?;
+impl<DB: Backend> Group<DB> {
+    /// Notified when a member has asked.
+    pub(crate) const fn asked(&self) -> &Notify {
+        &self.queries.asked
+    }
+
+    /// The number of members that wait for an answer.
+    pub(crate) fn waiting(&self) -> usize {
+        let open = lock(&self.queries.open);
+        open.loads.len() + open.facts.len() + open.new_ids.len()
+    }
+
+    /// Leaves the open queries without an answer.
+    pub(crate) fn refuse(&self) {
+        drop(mem::take(&mut *lock(&self.queries.open)));
+    }
+
+    /// Answers the open queries, with one statement for each kind and table.
+    pub(crate) async fn answer(&self, transaction: &mut WriteTransaction) -> Result<(), Error> {
+        let mut open = mem::take(&mut *lock(&self.queries.open));
+        let locked = open.loads.iter().find(|one| one.lock == RowLock::ForUpdate);
+        let turn = locked.and_then(|one| transaction.missing_turn(&one.table.root.name));
+        let (connection, inner) = (transaction.connection().typed::<DB>()?, &self.outbox.inner);
+        let answer = async {
+            if let Some(turn) = turn {
+                DB::take_turn(connection, self.outbox.names(), turn).await?;
             }
-            let mut ids = Vec::from_iter(self.members.iter().flat_map(|(ids, _)| ids.clone()));
-            let found = load::<DB, A>(connection, &ids, self.subject).await?;
-            let mut found: HashMap<_, _> = found
-                .into_iter()
-                .map(|one| (one.id().to_string(), one))
-                .collect();
-            // The database can find an id in another spelling, as with a collation that ignores the case. So an id is only
-            // missing if a query without the others finds nothing.
-            ids.retain(|id| !found.contains_key(&id.to_string()));
-            let are_missing = found.is_empty()
-                || load::<DB, A>(connection, &ids, self.subject)
+            while let Some(&Load { table, lock, .. }) = open.loads.first() {
+                let same = Vec::from_iter(
+                    open.loads
+                        .extract_if(.., |one| ptr::eq(one.table, table) && one.lock == lock),
+                );
+                answer_loads(connection, same).await?;
+            }
+            for (table, answer) in open.facts {
+                drop(answer.send(match inner.store.facts.get(table) {
+                    Some(facts) => facts,
+                    None => inner.store.facts.read::<DB>(connection, table).await?,
+                }));
+            }
+            while let Some(first) = open.new_ids.first() {
+                let (table, id_type) = (first.table, first.id_type.clone());
+                let same =
+                    Vec::from_iter(open.new_ids.extract_if(.., |one| ptr::eq(one.table, table)));
+                let count = same
+                    .iter()
+                    .fold(0, |sum, one| one.count.saturating_add(sum));
+                let count = i64::try_from(count).unwrap_or(i64::MAX);
+                let mut rows = DB::next_ids(connection, &inner.typed, table, &id_type, count)
                     .await?
-                    .is_empty();
-            for (ids, member) in self.members {
-                let own = Vec::from_iter(ids.iter().filter_map(|id| found.remove(&id.to_string())));
-                if are_missing || own.len() == ids.len() {
-                    drop(member.send(own));
+                    .into_iter();
+                for one in same {
+                    drop(one.answer.send(rows.by_ref().take(one.count).collect()));
                 }
             }
             Ok(())
-        })
+        };
+        answer
+            .await
+            .map_err(Error::database("loading the aggregates of a group"))
     }
+}
+
+/// All of them have the same table and lock.
+async fn answer_loads<DB: Backend>(
+    connection: &mut DB::Connection,
+    loads: Vec<Load<DB>>,
+) -> SqlResult<()> {
+    let Some(first) = loads.first() else {
+        return Ok(());
+    };
+    let mut ids = Vec::from_iter(loads.iter().flat_map(|one| &one.ids));
+    let found = fetch(connection, first, &ids).await?;
+    // The database can find an id in another spelling, as with a collation that ignores the case. So an id is only
+    // missing if a query without the others finds nothing.
+    ids.retain(|id| !found.contains_key(&id.text));
+    let are_missing = found.is_empty() || fetch(connection, first, &ids).await?.is_empty();
+    for one in loads {
+        let own = Vec::from_iter(one.ids.iter().filter_map(|id| found.get(&id.text).cloned()));
+        if are_missing || own.len() == one.ids.len() {
+            drop(one.answer.send(own));
+        }
+    }
+    Ok(())
 }
 
 /// Repeats ids up to a power of two, so that groups of all sizes share a few prepared statements.
-async fn load<DB: Stores<A>, A: Aggregate>(
+async fn fetch<DB: Backend>(
     connection: &mut DB::Connection,
-    ids: &[A::Id],
-    lock: RowLock,
-) -> SqlResult<Vec<A>> {
-    let mut found = Vec::with_capacity(ids.len());
+    like: &Load<DB>,
+    ids: &[&AnyId<DB>],
+) -> SqlResult<HashMap<String, Found<DB>>> {
+    let mut found = HashMap::with_capacity(ids.len());
     for chunk in ids.chunks(MAX_IDS) {
-        let ids = Vec::from_iter(
+        let write_id = |index: usize, output: &mut Output<'_, DB>| {
             chunk
-                .iter()
-                .cycle()
-                .take(chunk.len().next_power_of_two())
-                .cloned(),
-        );
-        found.extend(<DB as Stores<A>>::load(connection, &ids, lock).await?);
+                .get(index % chunk.len())
+                .map_or(Ok(()), |id| (id.write)(output))
+        };
+        let count = chunk.len().next_power_of_two();
+        let rows =
+            Arc::new(LoadedRows::fetch(connection, like.table, count, &write_id, like.lock).await?);
+        for (index, row) in rows.roots() {
+            found.insert((like.read_id)(row)?, (Arc::clone(&rows), index));
+        }
     }
     Ok(found)
-}
-
-impl<DB: Backend> Query<DB> for Asked<&'static TableMapping, (), Arc<Facts>> {
-    fn answer<'a>(
-        self: Box<Self>,
-        connection: &'a mut DB::Connection,
-        outbox: &'a Outbox<DB>,
-    ) -> BoxFuture<'a, SqlResult<()>> {
-        Box::pin(async move {
-            let facts = outbox
-                .inner
-                .store
-                .facts
-                .read::<DB>(connection, self.subject)
-                .await?;
-            for ((), member) in self.members {
-                drop(member.send(Arc::clone(&facts)));
-            }
-            Ok(())
-        })
-    }
-}
-
-impl<DB: Backend> Query<DB> for Asked<(&'static Table, DB::TypeInfo), usize, Vec<DB::Row>> {
-    fn answer<'a>(
-        self: Box<Self>,
-        connection: &'a mut DB::Connection,
-        outbox: &'a Outbox<DB>,
-    ) -> BoxFuture<'a, SqlResult<()>> {
-        Box::pin(async move {
-            let ((table, id_type), counts) = (self.subject, self.members.iter());
-            let count = counts.fold(0, |sum, (count, _)| count.saturating_add(sum));
-            let rows = DB::next_ids(
-                connection,
-                &outbox.inner.typed,
-                table,
-                &id_type,
-                i64::try_from(count).unwrap_or(i64::MAX),
-            );
-            let mut rows = rows.await?.into_iter();
-            for (count, member) in self.members {
-                drop(member.send(rows.by_ref().take(count).collect()));
-            }
-            Ok(())
-        })
-    }
 }

@@ -1,6 +1,7 @@
 use crate::domain::Tenants;
 use crate::service::{Connection, WriteTransaction};
 use crate::store::{Backend, Begin, Error};
+use crate::unit_of_work::forgotten::note_connection;
 use crate::unit_of_work::group::Member;
 use crate::unit_of_work::outbox::Outbox;
 
@@ -11,6 +12,9 @@ pub(crate) struct Access<'a, DB: Backend> {
     setting: Option<(&'static str, Option<String>)>,
     /// Whether the unit of work has asked for the connection.
     pub(in crate::unit_of_work) is_used: bool,
+    /// Whether it has needed the connection for something that a group can't do for its members.
+    pub(in crate::unit_of_work) is_exclusive: bool,
+    has_left: bool,
     /// The kind of transaction that it begins.
     pub(in crate::unit_of_work) begin: Begin,
 }
@@ -25,7 +29,7 @@ pub(crate) enum Link<'a, DB: Backend> {
     Transaction(WriteTransaction),
     /// The user's transaction, which the unit of work has joined.
     Joined(&'a mut DB::Connection),
-    /// The transaction of a group, whose connection only the host can use.
+    /// No connection: a group runs its statements.
     Group(Member<DB>),
 }
 
@@ -35,6 +39,8 @@ impl<'a, DB: Backend> Access<'a, DB> {
             link,
             setting: None,
             is_used: false,
+            is_exclusive: false,
+            has_left: false,
             begin: Begin::Work,
         }
     }
@@ -64,6 +70,11 @@ impl<'a, DB: Backend> Access<'a, DB> {
         }
     }
 
+    /// Records that a group could have answered its last query. `was_exclusive` is the state before it.
+    pub(in crate::unit_of_work) const fn could_share(&mut self, was_exclusive: bool) {
+        self.is_exclusive = was_exclusive || self.has_left;
+    }
+
     /// A connection for reading.
     pub(crate) async fn reader(
         &mut self,
@@ -83,8 +94,10 @@ impl<'a, DB: Backend> Access<'a, DB> {
         &mut self,
         outbox: &Outbox<DB>,
     ) -> Result<&mut DB::Connection, Error> {
-        if let Link::Group(member) = &self.link {
-            return member.leave().await;
+        if let Link::Group(member) = &mut self.link {
+            self.link = Link::Transaction(member.leave().await?);
+            self.has_left = true;
+            note_connection(std::ptr::from_mut(self.connection()?).addr());
         }
         if let Link::Idle | Link::Reading(_) = self.link {
             // Return the connection before the transaction acquires one, so that a pool with one
@@ -124,7 +137,7 @@ impl<'a, DB: Backend> Access<'a, DB> {
     }
 
     fn connection(&mut self) -> Result<&mut DB::Connection, Error> {
-        self.is_used = true;
+        (self.is_used, self.is_exclusive) = (true, true);
         match &mut self.link {
             Link::Idle | Link::Group(_) => Err(Error::MustRollBack),
             Link::Reading(connection) => Ok(connection.typed::<DB>()?),

@@ -34,6 +34,13 @@ impl WrittenChanges {
         });
     }
 
+    /// Adds what a member of a group has staged.
+    pub(in crate::unit_of_work) fn add_staged<DB: Backend>(&mut self, unit: &UnitOfWork<'_, DB>) {
+        self.events += unit.stage.events();
+        self.has_scheduled |= unit.has_scheduled;
+        self.flags.extend_from_slice(&unit.flags);
+    }
+
     /// Adds what another unit of work has written.
     pub(crate) fn add(&mut self, other: Self) {
         self.events += other.events;
@@ -126,6 +133,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         progress: &CommitProgress,
     ) -> Result<Option<WriteTransaction>, Error> {
         self.access.begin = Begin::Commit;
+        if let Link::Group(_) = self.access.link {
+            // Its transaction has the inbox row, so it needs one even without changes.
+            Box::pin(self.access.writer(&self.outbox)).await?;
+        }
         let mut written = self.write_staged(self.is_joined).await?;
         written.add(earlier);
         progress.set_committing();
@@ -219,7 +230,7 @@ impl<DB: Backend> UnitOfWork<'static, DB> {
 
 impl Service {
     /// Finishes a commit: the aggregates can be saved again, and the relays are notified.
-    async fn committed(&self, written: &WrittenChanges) -> Result<(), Error> {
+    pub(crate) async fn committed(&self, written: &WrittenChanges) -> Result<(), Error> {
         fault_point(Point::AfterCommit, Error::committing).await?;
         written.flags.iter().for_each(CommitFlag::set);
         if written.events > 0 {
@@ -234,7 +245,7 @@ impl Service {
     }
 
     /// Records the duration of a commit. The metrics table lists the values of `outcome`.
-    fn record_commit(&self, outcome: &str, duration: Duration) {
+    pub(crate) fn record_commit(&self, outcome: &str, duration: Duration) {
         self.metrics()
             .series(&COMMIT_DURATION, &[("outcome", outcome)])
             .record(duration.as_secs_f64());

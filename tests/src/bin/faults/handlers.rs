@@ -79,24 +79,7 @@ async fn enter<DB: WorkerDb>(
         account_id: event.account_id.clone(),
     });
     // Each fourth call leaves its group.
-    if let Some(source) = event
-        .metadata
-        .aggregate
-        .as_ref()
-        .filter(|of| of.sequence % 4 != 0)
-    {
-        let mut effect = Effect {
-            token: uuid::Uuid::new_v4().to_string(),
-            consumer: "faults.ledger".to_owned(),
-            message_id: event.metadata.message_id.as_uuid().simple().to_string(),
-            aggregate_id: source.aggregate_id.clone(),
-            sequence: source.sequence,
-            root: AggregateRoot::new(),
-        };
-        uow.add(&mut effect).await?;
-    } else {
-        DB::insert_effect(uow.connection().await?, "faults.ledger", &event.metadata).await?;
-    }
+    store_effect(uow, "faults.ledger", &event.metadata, 4).await?;
     if is_new {
         uow.add(&mut ledger).await?;
     } else {
@@ -112,14 +95,39 @@ async fn audit<DB: WorkerDb>(
     State(faults): State<HandlerFaults>,
 ) -> Result<(), HandlerError> {
     faults.before(&event.metadata, uow).await?;
-    let connection = uow.connection().await?;
-    DB::insert_effect(&mut *connection, "faults.audit", &event.metadata).await?;
+    // Few enough for the others to share their commits.
+    store_effect(uow, "faults.audit", &event.metadata, 12).await?;
     // For every message, because a run has only few duplicates. This handler raises no event, so a late duplicate
     // leaves nothing unhandled.
     if faults.sabotage == Some(Sabotage::ForgetsInboxRows) {
-        DB::delete_inbox_row(connection, "faults.audit", &event.metadata).await?;
+        DB::delete_inbox_row(uow.connection().await?, "faults.audit", &event.metadata).await?;
     }
     faults.after()
+}
+
+/// Stores an effect as an aggregate, or with SQL if the sequence is a multiple of `with_sql`.
+async fn store_effect<DB: WorkerDb>(
+    uow: &mut UnitOfWork<'_, DB>,
+    consumer: &'static str,
+    metadata: &Metadata,
+    with_sql: i64,
+) -> Result<(), HandlerError> {
+    let Some(source) = metadata
+        .aggregate
+        .as_ref()
+        .filter(|of| of.sequence % with_sql != 0)
+    else {
+        return Ok(DB::insert_effect(uow.connection().await?, consumer, metadata).await?);
+    };
+    let mut effect = Effect {
+        token: uuid::Uuid::new_v4().to_string(),
+        consumer: consumer.to_owned(),
+        message_id: metadata.message_id.as_uuid().simple().to_string(),
+        aggregate_id: source.aggregate_id.clone(),
+        sequence: source.sequence,
+        root: AggregateRoot::new(),
+    };
+    Ok(uow.add(&mut effect).await?)
 }
 
 impl HandlerFaults {

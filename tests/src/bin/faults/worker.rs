@@ -151,14 +151,13 @@ async fn start<DB: WorkerDb>(plan: &Plan) -> Result<(Outbox<DB>, RunningApp), Ap
         .poll_interval(plan.poll / 10, plan.poll)
         .batch_size(20)
         .backoff(backoff);
-    // Some workers handle messages in batches, and some do not.
-    let batch = if std::process::id().is_multiple_of(2) {
-        8
-    } else {
-        1
+    // Some workers handle messages in batches, some one by one, and the others share their commits.
+    let consumer = match std::process::id() % 4 {
+        0 => ConsumerOptions::new().batch(8),
+        1 => ConsumerOptions::new().batch(1),
+        _ => ConsumerOptions::new().timers(outbox_tests::always_sharing(Default::default())),
     };
-    let consumer = ConsumerOptions::new()
-        .batch(batch)
+    let consumer = consumer
         .poll_interval(plan.poll)
         .lease(plan.lease)
         .broker_timeout(plan.publish_timeout)

@@ -1,0 +1,172 @@
+//! Under a backlog, ordinary handlers share their loads and commits. `docs/decisions/shared-commits.md` has the reasons.
+//!
+//! 1. `choice.rs` decides whether a message takes this way.
+//! 2. It holds its key in this instance (`keys.rs`), and `reader.rs` checks that it is new.
+//! 3. Its handler runs once, without a transaction (`attempt/shared.rs`). `reader.rs` answers its loads.
+//! 4. It frees its slot, and `committer.rs` commits it with the others that have ended.
+//!
+//! Reader and committer each have one connection while there is work, and wait for no lock. What they can't do for a
+//! message, it does in a transaction of its own. `prefetch` limits their queues.
+
+mod choice;
+mod committer;
+mod keys;
+mod reader;
+
+use std::panic::AssertUnwindSafe;
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use futures_util::FutureExt;
+use tokio::sync::{Notify, oneshot};
+use tokio::task::JoinSet;
+use tokio::time::Instant;
+
+use self::choice::Choice;
+pub(crate) use self::committer::Outcome;
+use self::committer::Ready;
+pub(crate) use self::keys::{HeldKey, KeysInUse};
+use super::context::Context;
+use super::handlers::Handler;
+use super::keys::KeyedMessage;
+use super::typed::TypedGroup;
+use crate::domain::{Message, Metadata};
+use crate::lock::lock;
+use crate::service::{WriteTransaction, dead_connection};
+use crate::store::{Claim, Error};
+use crate::unit_of_work::PendingCommits;
+
+/// Not 0, because inserts also wait for the short lock under which a table grows.
+const MAX_LOCK_WAIT: Duration = Duration::from_millis(10);
+
+const SHARING: &str = "sharing a transaction";
+
+pub(crate) struct Sharing {
+    context: Arc<Context>,
+    pub(crate) choice: Choice,
+    pub(crate) keys: KeysInUse,
+    pub(crate) group: Box<dyn TypedGroup>,
+    pub(crate) pending: Arc<PendingCommits>,
+    /// The messages that wait for the answer whether they are new.
+    checks: Mutex<Vec<(Arc<InboxRow>, oneshot::Sender<bool>)>>,
+    /// The messages that wait for their commit.
+    ready: Mutex<Vec<Ready>>,
+    has_ready: Notify,
+}
+
+/// The claim of a message, for the tasks that can't borrow it.
+pub(crate) struct InboxRow {
+    consumer: &'static str,
+    pub(crate) key: String,
+    former_key: Option<String>,
+    lane: String,
+    metadata: Metadata,
+}
+
+/// A message that was neither handled nor behind a parked one.
+pub(crate) struct Checked<'a> {
+    pub(crate) sharing: &'a Sharing,
+    pub(crate) row: Arc<InboxRow>,
+    key: HeldKey<'a>,
+    checked_at: Instant,
+}
+
+impl Sharing {
+    /// Returns `None` if no handler can share a commit.
+    pub(crate) fn new(context: &Arc<Context>) -> Option<Arc<Self>> {
+        let pending = Arc::default();
+        Some(Arc::new(Self {
+            context: Arc::clone(context),
+            choice: Choice::new(context)?,
+            keys: KeysInUse::default(),
+            group: context.typed.shared_group(&pending)?,
+            pending,
+            checks: Mutex::default(),
+            ready: Mutex::default(),
+            has_ready: Notify::new(),
+        }))
+    }
+
+    /// Runs reader and committer until the result is dropped. The last handlers need them after the stop.
+    pub(crate) fn start(self: &Arc<Self>) -> JoinSet<()> {
+        let mut tasks = JoinSet::new();
+        tasks.spawn(Arc::clone(self).run_reader());
+        tasks.spawn(Arc::clone(self).run_committer());
+        tasks
+    }
+
+    /// Returns `None` if the message needs a transaction of its own, which also recognises duplicates.
+    pub(crate) async fn check(&self, handler: Handler, message: &Message) -> Option<Checked<'_>> {
+        let (consumer, key) = (handler.registration.consumer, handler.key(message).ok()?);
+        let held = self.keys.reserve(consumer, &key)?;
+        let row = Arc::new(InboxRow {
+            consumer,
+            former_key: KeyedMessage::new(handler, message, &key).former_key(),
+            key,
+            lane: message.metadata.lane(),
+            metadata: message.metadata.clone(),
+        });
+        let (answer, is_new) = oneshot::channel();
+        lock(&self.checks).push((Arc::clone(&row), answer));
+        self.group.asked().notify_one();
+        if is_new.await != Ok(true) {
+            self.choice.was_alone(handler);
+            return None;
+        }
+        Some(Checked {
+            sharing: self,
+            row,
+            key: held,
+            checked_at: Instant::now(),
+        })
+    }
+
+    /// Begins a transaction that waits for no lock.
+    async fn begin(&self) -> Result<WriteTransaction, Error> {
+        let mut transaction = self.context.service.begin_write().await?;
+        let is_fit = self
+            .context
+            .store()
+            .limit_lock_waits(transaction.connection(), MAX_LOCK_WAIT);
+        if !is_fit.await.map_err(Error::database(SHARING))? {
+            // A handler may rely on the snapshot of a higher isolation level.
+            self.choice.end();
+            return Err(Error::MustRollBack);
+        }
+        Ok(transaction)
+    }
+
+    /// Turns a dead connection and a panic, such as in the `Display` of an id, into errors.
+    async fn guarded(&self, work: impl Future<Output = Result<(), Error>>) -> Result<(), Error> {
+        tokio::select! {
+            biased;
+            result = AssertUnwindSafe(work).catch_unwind() => result.unwrap_or(Err(Error::MustRollBack)),
+            () = self.context.service.connections_lost() => Err(Error::committing(dead_connection())),
+        }
+    }
+}
+
+impl Checked<'_> {
+    /// Decides again after the wait for a slot, during which another attempt may have handled the key.
+    pub(crate) fn confirm(mut self, handler: Handler) -> Option<Self> {
+        let Sharing {
+            context, choice, ..
+        } = self.sharing;
+        if self.checked_at.elapsed() > context.options.timers.stalled_after {
+            choice.was_alone(handler);
+        }
+        (choice.trusts(handler) && self.key.make_exclusive()).then_some(self)
+    }
+}
+
+impl InboxRow {
+    fn claim<'a>(&'a self, key: &'a str) -> Claim<'a> {
+        Claim {
+            consumer: self.consumer,
+            idempotency_key: key,
+            lane: Some(&self.lane),
+            metadata: &self.metadata,
+            token: 0,
+        }
+    }
+}

@@ -1,0 +1,89 @@
+//! Checks whether messages are new, and answers the queries of their handlers.
+
+use std::mem;
+use std::sync::Arc;
+use std::time::Duration;
+
+use tokio::task::yield_now;
+use tokio::time::{Instant, timeout};
+
+use super::{SHARING, Sharing};
+use crate::inbox::limits::MAX_TRANSACTION_AGE;
+use crate::lock::lock;
+use crate::service::WriteTransaction;
+use crate::store::Error;
+
+/// The time without a query after which the connection returns to the pool.
+const MAX_IDLE: Duration = Duration::from_millis(20);
+
+impl Sharing {
+    pub(super) async fn run_reader(self: Arc<Self>) {
+        loop {
+            self.group.asked().notified().await;
+            if self.guarded(self.answer_while_asked()).await.is_err() {
+                // Each message repeats its query in its own transaction, and reports its own error.
+                lock(&self.checks).clear();
+                self.group.refuse();
+            }
+        }
+    }
+
+    /// The transaction only reads. It is short, because its locks would delay a migration.
+    async fn answer_while_asked(&self) -> Result<(), Error> {
+        let (mut transaction, begun_at) = (self.begin().await?, Instant::now());
+        loop {
+            self.let_handlers_ask().await;
+            let answer = async {
+                self.group.answer(&mut transaction).await?;
+                self.answer_checks(&mut transaction).await
+            };
+            timeout(self.context.options.timers.stalled_after, answer)
+                .await
+                .map_err(|_| Error::MustRollBack)??;
+            if begun_at.elapsed() >= MAX_TRANSACTION_AGE
+                || timeout(MAX_IDLE, self.group.asked().notified())
+                    .await
+                    .is_err()
+            {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Gives way to the handlers that can run at once, so that their loads are one statement. It waits for no other.
+    async fn let_handlers_ask(&self) {
+        let mut before = 0;
+        loop {
+            let waiting = self.group.waiting();
+            if waiting == before || waiting >= self.context.connections.concurrency {
+                return;
+            }
+            before = waiting;
+            yield_now().await;
+        }
+    }
+
+    async fn answer_checks(&self, transaction: &mut WriteTransaction) -> Result<(), Error> {
+        let checks = mem::take(&mut *lock(&self.checks));
+        if checks.is_empty() {
+            return Ok(());
+        }
+        let mut claims = Vec::with_capacity(checks.len());
+        for (row, _) in &checks {
+            claims.push(row.claim(&row.key));
+            claims.extend(row.former_key.as_ref().map(|key| row.claim(key)));
+        }
+        let are_new = self
+            .context
+            .store()
+            .are_new(transaction.connection(), &claims)
+            .await;
+        let mut are_new = are_new.map_err(Error::database(SHARING))?.into_iter();
+        for (row, answer) in checks {
+            let is_new = are_new.next() == Some(true);
+            let was_new = row.former_key.is_none() || are_new.next() == Some(true);
+            let _ = answer.send(is_new && was_new);
+        }
+        Ok(())
+    }
+}

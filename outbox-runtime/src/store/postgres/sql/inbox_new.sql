@@ -1,0 +1,8 @@
+-- Arrays with one element for each message: $1 consumers, $2 idempotency keys, $3 lanes. Returns for each whether its
+-- claim would succeed. Unlike EXISTS, these subqueries can't become a scan of the whole table.
+SELECT ARRAY(
+    SELECT (SELECT true FROM inbox_message WHERE consumer = m.consumer AND idempotency_key = m.key) IS NULL
+        AND (SELECT true FROM outbox_parked_lane WHERE consumer = m.consumer AND lane = m.lane) IS NULL
+    FROM unnest((SELECT $1::text[]), (SELECT $2::text[]), (SELECT $3::text[])) WITH ORDINALITY AS m (consumer, key, lane, place)
+    ORDER BY place
+)

@@ -1,0 +1,124 @@
+//! Members that run without a transaction, and share a commit afterwards. `inbox/sharing/` runs their statements.
+
+use std::sync::Arc;
+
+use tracing::Span;
+
+use super::member::{Group, Kind, Leaving, write_combined};
+use super::pending::{PendingCommits, RowKey, row_key};
+use crate::domain::MessageContext;
+use crate::service::WriteTransaction;
+use crate::store::{Backend, Error, WriteBatch};
+use crate::unit_of_work::transaction::access::Link;
+use crate::unit_of_work::{Outbox, UnitOfWork, WrittenChanges};
+
+/// Maximum number of loaded rows, and of events. With more, a connection for each handler is faster than one for all.
+const MAX_ROWS: usize = 50;
+/// Maximum size of all payloads. The events of all members are one statement.
+const MAX_PAYLOAD_BYTES: usize = 64 << 10;
+
+/// What a handler has needed from the database.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Footprint {
+    /// At most a few loads by id.
+    ReadOnly,
+    /// Also a few changes and events that can be combined with those of others.
+    Shareable,
+    /// A transaction of its own.
+    Exclusive,
+}
+
+impl<DB: Backend> Group<DB> {
+    pub(crate) fn for_shared_commits(
+        outbox: &Outbox<DB>,
+        pending: Arc<PendingCommits>,
+    ) -> Arc<Self> {
+        Self::new(outbox, Kind::SharedCommits(pending))
+    }
+
+    /// Begins the unit of work of a new member.
+    pub(crate) fn begin(
+        self: &Arc<Self>,
+        cause: MessageContext,
+    ) -> (Box<UnitOfWork<'static, DB>>, Leaving) {
+        let (member, leaving) = self.add_member();
+        (
+            Box::new(UnitOfWork::new(
+                self.outbox.clone(),
+                Link::Group(member),
+                cause,
+            )),
+            leaving,
+        )
+    }
+
+    /// Writes what members have staged. They keep it, so that they can be written again after a rollback.
+    pub(crate) async fn write(
+        &self,
+        transaction: &mut WriteTransaction,
+        units: Vec<&mut UnitOfWork<'static, DB>>,
+    ) -> Result<WrittenChanges, Error> {
+        let (mut events, mut written) = (WriteBatch::default(), WrittenChanges::default());
+        self.outbox
+            .service()
+            .clone_into(&mut events.shared.producer);
+        let mut members = Vec::with_capacity(units.len());
+        for unit in units {
+            events.adopt_events(&mut unit.stage.batch.copy_events());
+            written.add_staged(unit);
+            members.push(unit.access.member().ok_or(Error::MustRollBack)?);
+        }
+        let connection = transaction.connection().typed::<DB>()?;
+        // The locks of the aggregates keep their events in order.
+        write_combined(connection, members).await?;
+        if !events.is_empty() {
+            events
+                .write(connection, &self.outbox.inner.typed.store)
+                .await?;
+        }
+        Ok(written)
+    }
+}
+
+impl<DB: Backend> UnitOfWork<'static, DB> {
+    pub(crate) fn footprint(&self) -> Footprint {
+        let batch = &self.stage.batch;
+        let events = || {
+            batch
+                .events
+                .iter()
+                .chain(batch.scheduled.iter().map(|row| &row.event))
+        };
+        let is_small = self.loaded_rows.max(events().count()) <= MAX_ROWS
+            && events().map(|event| event.payload.len()).sum::<usize>() <= MAX_PAYLOAD_BYTES;
+        match batch.is_empty() {
+            _ if self.access.is_exclusive || !is_small || !batch.is_combinable() => {
+                Footprint::Exclusive
+            }
+            true => Footprint::ReadOnly,
+            false => Footprint::Shareable,
+        }
+    }
+
+    /// Prepares a shared commit. Returns its span, and the rows that it changes.
+    pub(crate) fn prepare_shared(&mut self) -> Result<(Span, Vec<RowKey>), Error> {
+        let span = self.stage.commit_span();
+        span.in_scope(|| self.check_staged())?;
+        let rows = self.stage.batch.rows.iter();
+        Ok((
+            span,
+            rows.map(|row| row_key(row.table, &row.aggregate_id))
+                .collect(),
+        ))
+    }
+
+    /// The checks of a commit, for a member whose changes are written by others.
+    pub(super) fn check_staged(&mut self) -> Result<(), Error> {
+        self.step.begin()?;
+        self.update_trace_context();
+        self.stage.check_saved()?;
+        self.outbox.inner.limits.check(&self.stage.batch)?;
+        self.step.finish();
+        Ok(())
+    }
+}

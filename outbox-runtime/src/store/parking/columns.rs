@@ -1,4 +1,14 @@
 //! The columns of parked messages that each database converts in the same way.
+//!
+//! A new column of `outbox_parked_message` needs a migration, and a change in these places:
+//!
+//! | to | Rust | SQL |
+//! |---|---|---|
+//! | park a delivered message | this file, `requests.rs`, `<database>/parking.rs` | `<database>/sql/park_message.sql` |
+//! | park an event of the relay | `mod.rs` | `sql/park_events.sql` |
+//! | retry it | this file, `log/stored_message.rs` | `<database>/sql/parked_take.sql` |
+//! | show it | `dead_letters.rs`, `message.rs` | `sql/parked_list.sql`, `sql/parked_content.sql` |
+//! | archive it in `outbox_discarded_archive` | | `upkeep/sql/retention_discarded.sql` |
 
 use time::OffsetDateTime;
 

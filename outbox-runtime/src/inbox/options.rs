@@ -110,7 +110,7 @@ impl ConsumerOptions {
     /// Maximum number of messages that are handled at the same time. Default: the size of the connection pool minus
     /// 5, but at least half of the pool and at most 16. Minimum: 1.
     ///
-    /// Each of them uses a connection of the pool. Messages of the same aggregate are handled one after another. If the
+    /// Each of them can use a connection of the pool. Messages of the same aggregate are handled one after another. If the
     /// program has several consumers, each of them leaves a quarter of this number, at least one, to the others.
     #[must_use]
     pub fn concurrency(mut self, messages: usize) -> Self {
@@ -120,6 +120,9 @@ impl ConsumerOptions {
 
     /// Maximum number of messages that are handled in one transaction. Default: 100 for a handler that is `grouped` or
     /// takes a slice of envelopes, and 1 for others. Minimum: 1.
+    ///
+    /// Without this option, the others share their commits under a backlog on PostgreSQL, and are still called once.
+    /// With 1, each message has its own transaction, which stores its key before the call.
     ///
     /// The option applies to all handlers, also to those of single messages. [`prefetch`](Self::prefetch) limits the
     /// size. With several consumers on PostgreSQL, the running batches share three quarters of it. If one batch can't

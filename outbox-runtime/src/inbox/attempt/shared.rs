@@ -93,7 +93,11 @@ impl Attempts {
             process: OnceLock::new(),
         };
         let mut called = own
-            .run(self.caller.call_with(work, item, vec![item.message]))
+            .run(Box::pin(self.caller.call_with(
+                work,
+                item,
+                vec![item.message],
+            )))
             .await?;
         if called.work.footprint() == Footprint::Exclusive {
             sharing.choice.was_alone(handler);

@@ -178,10 +178,15 @@ impl Connections {
     }
 
     fn should_keep(&self, connected_at: Instant) -> bool {
+        self.is_awaited() && self.may_keep(connected_at)
+    }
+
+    /// Whether the pool can do without a connection that it has given out at this time.
+    pub(crate) fn may_keep(&self, connected_at: Instant) -> bool {
         let has_others =
             || !self.service.database.has_single_writer && self.service.store.has_free_connection();
         let age = connected_at.elapsed().saturating_sub(self.margin);
-        self.is_awaited() && age < MAX_KEPT && (age < MAX_KEPT_ALONE || has_others())
+        age < MAX_KEPT && (age < MAX_KEPT_ALONE || has_others())
     }
 
     /// Keeps a transaction that a commit has just begun.

@@ -211,7 +211,7 @@ impl<'a> Dispatch<'a> {
         match result {
             Ok(true) => Outcome::Finished,
             Ok(false) => Outcome::RepeatAfter(Duration::ZERO),
-            Err(failure) => self.after_failure(failure, handler, message, earlier).await,
+            Err(failure) => Box::pin(self.after_failure(failure, handler, message, earlier)).await,
         }
     }
 

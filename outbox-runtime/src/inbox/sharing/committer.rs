@@ -12,7 +12,7 @@ use tokio::sync::oneshot;
 use tokio::time::timeout;
 use tracing::debug;
 
-use super::{InboxRow, SHARING, Sharing};
+use super::{InboxRow, MAX_IDLE, Open, SHARING, Sharing};
 use crate::inbox::typed::TypedWork;
 use crate::lock::lock;
 use crate::service::AfterCommit;
@@ -81,13 +81,16 @@ impl Sharing {
     }
 
     pub(super) async fn run_committer(self: Arc<Self>) {
-        let health = &self.context.health;
+        let (health, mut kept) = (&self.context.health, None);
         loop {
-            self.has_ready.notified().await;
+            if timeout(MAX_IDLE, self.wait_for_member()).await.is_err() {
+                kept = None;
+                self.wait_for_member().await;
+            }
             let _ = timeout(MAX_DELAY, self.pending.due.notified()).await;
             self.group.end_collection();
             let members = mem::take(&mut *lock(&self.ready));
-            let mut commit = pin!(self.commit_all(members));
+            let mut commit = pin!(self.commit_all(members, &mut kept));
             if timeout(SLOW_AFTER, commit.as_mut()).await.is_err() {
                 health.degrade(
                     SHARING,
@@ -99,7 +102,13 @@ impl Sharing {
         }
     }
 
-    async fn commit_all(&self, mut members: Vec<Ready>) {
+    async fn wait_for_member(&self) {
+        while lock(&self.ready).is_empty() {
+            self.has_ready.notified().await;
+        }
+    }
+
+    async fn commit_all(&self, mut members: Vec<Ready>, kept: &mut Option<Open>) {
         // The claims of a consumer are one statement.
         members.sort_by_key(|one| one.row.consumer);
         let (mut parts, mut failures) = (vec![members], 0);
@@ -109,7 +118,7 @@ impl Sharing {
             let result = match part.is_empty() || failures >= MAX_FAILURES {
                 true => Err(Error::MustRollBack),
                 false => {
-                    self.guarded(self.commit_part(&mut part, &mut has_begun))
+                    self.guarded(self.commit_part(&mut part, kept, &mut has_begun))
                         .await
                 }
             };
@@ -136,10 +145,11 @@ impl Sharing {
     async fn commit_part(
         &self,
         members: &mut Vec<Ready>,
+        kept: &mut Option<Open>,
         has_begun: &mut bool,
     ) -> Result<(), Error> {
         let (service, store) = (&self.context.service, self.context.store());
-        let mut transaction = self.begin().await?;
+        let (mut transaction, connected_at) = self.begin(kept.take()).await?;
         *has_begun = true;
         let write = async {
             let claims = Vec::from_iter(members.iter().map(|one| one.row.claim(&one.row.key)));
@@ -156,9 +166,14 @@ impl Sharing {
         };
         match write.await {
             Ok(written) => {
-                transaction
-                    .commit_then(store, AfterCommit::ReturnConnection, false)
-                    .await?;
+                let after = match self.context.connections.may_keep(connected_at) {
+                    true => AfterCommit::BeginNext,
+                    false => AfterCommit::ReturnConnection,
+                };
+                *kept = transaction
+                    .commit_then(store, after, false)
+                    .await?
+                    .zip(Some(connected_at));
                 service.committed(&written).await
             }
             // The next transaction would find the locks of one that is only dropped.

@@ -39,7 +39,14 @@ use crate::unit_of_work::PendingCommits;
 /// Not 0, because inserts also wait for the short lock under which a table grows.
 const MAX_LOCK_WAIT: Duration = Duration::from_millis(10);
 
+/// The time without work after which a connection returns to the pool.
+const MAX_IDLE: Duration = Duration::from_millis(20);
+
 const SHARING: &str = "sharing a transaction";
+
+/// A transaction, and when its connection left the pool. Connections are kept, because each one plans the large
+/// statements again.
+type Open = (WriteTransaction, Instant);
 
 pub(crate) struct Sharing {
     context: Arc<Context>,
@@ -121,9 +128,12 @@ impl Sharing {
         })
     }
 
-    /// Begins a transaction that waits for no lock.
-    async fn begin(&self) -> Result<WriteTransaction, Error> {
-        let mut transaction = self.context.service.begin_write().await?;
+    /// Begins a transaction that waits for no lock, or continues one without statements.
+    async fn begin(&self, kept: Option<Open>) -> Result<Open, Error> {
+        let (mut transaction, connected_at) = match kept {
+            Some(kept) => kept,
+            None => (self.context.service.begin_write().await?, Instant::now()),
+        };
         let is_fit = self
             .context
             .store()
@@ -133,7 +143,7 @@ impl Sharing {
             self.choice.end();
             return Err(Error::MustRollBack);
         }
-        Ok(transaction)
+        Ok((transaction, connected_at))
     }
 
     /// Turns a dead connection and a panic, such as in the `Display` of an id, into errors.

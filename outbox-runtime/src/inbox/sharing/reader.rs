@@ -2,19 +2,18 @@
 
 use std::mem;
 use std::sync::Arc;
-use std::time::Duration;
 
 use tokio::task::yield_now;
 use tokio::time::{Instant, timeout};
 
-use super::{SHARING, Sharing};
+use super::{MAX_IDLE, SHARING, Sharing};
 use crate::inbox::limits::MAX_TRANSACTION_AGE;
 use crate::lock::lock;
 use crate::service::WriteTransaction;
 use crate::store::Error;
 
-/// The time without a query after which the connection returns to the pool.
-const MAX_IDLE: Duration = Duration::from_millis(20);
+/// While handlers keep loading, the next messages are not needed yet. They are checked after this number of loads.
+const LOADS_PER_CHECK: usize = 4;
 
 impl Sharing {
     pub(super) async fn run_reader(self: Arc<Self>) {
@@ -28,26 +27,45 @@ impl Sharing {
         }
     }
 
-    /// The transaction only reads. It is short, because its locks would delay a migration.
+    /// Its transactions only read. They are short, because their locks would delay a migration.
     async fn answer_while_asked(&self) -> Result<(), Error> {
-        let (mut transaction, begun_at) = (self.begin().await?, Instant::now());
+        let (mut open, mut begun_at) = (self.begin(None).await?, Instant::now());
         loop {
-            self.let_handlers_ask().await;
-            let answer = async {
-                self.group.answer(&mut transaction).await?;
-                self.answer_checks(&mut transaction).await
-            };
-            timeout(self.context.options.timers.stalled_after, answer)
+            let answer = timeout(
+                self.context.options.timers.stalled_after,
+                self.answer(&mut open.0),
+            );
+            answer.await.map_err(|_| Error::MustRollBack)??;
+            if begun_at.elapsed() >= MAX_TRANSACTION_AGE {
+                if !self.context.connections.may_keep(open.1) {
+                    return Ok(());
+                }
+                let ended = self
+                    .context
+                    .store()
+                    .commit_and_begin(open.0.connection(), false);
+                let is_begun = ended.await.map_err(Error::database(SHARING))?;
+                (open, begun_at) = (self.begin(is_begun.then_some(open)).await?, Instant::now());
+            }
+            if timeout(MAX_IDLE, self.group.asked().notified())
                 .await
-                .map_err(|_| Error::MustRollBack)??;
-            if begun_at.elapsed() >= MAX_TRANSACTION_AGE
-                || timeout(MAX_IDLE, self.group.asked().notified())
-                    .await
-                    .is_err()
+                .is_err()
             {
                 return Ok(());
             }
         }
+    }
+
+    async fn answer(&self, transaction: &mut WriteTransaction) -> Result<(), Error> {
+        for _ in 0..LOADS_PER_CHECK {
+            self.let_handlers_ask().await;
+            self.group.answer(transaction).await?;
+            if !self.context.connections.is_awaited() {
+                break;
+            }
+            yield_now().await;
+        }
+        self.answer_checks(transaction).await
     }
 
     /// Gives way to the handlers that can run at once, so that their loads are one statement. It waits for no other.

@@ -12,11 +12,13 @@ type Decode<E> = fn(u32, &str) -> Result<E, DecodeError>;
 /// # Errors
 /// A permanent [`HandlerError`] if the payload can't be decoded.
 pub fn open<E>(message: &Message, decode: Decode<E>) -> Result<Envelope<E>, HandlerError> {
-    let event = decode(message.metadata.schema_version, &message.payload);
-    Ok(Envelope {
-        event: event.map_err(HandlerError::undecodable)?,
-        metadata: message.metadata.clone(),
-    })
+    match decode(message.metadata.schema_version, &message.payload) {
+        Ok(event) => Ok(Envelope {
+            event,
+            metadata: message.metadata.clone(),
+        }),
+        Err(error) => Err(HandlerError::undecodable(error)),
+    }
 }
 
 /// Decodes the events of a batch.

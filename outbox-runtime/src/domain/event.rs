@@ -60,11 +60,14 @@ pub trait DomainEvent: Serialize + DeserializeOwned + Send + Sync + 'static {
     /// # Errors
     /// [`EncodeError`] if serde can't serialize it, for example a map whose keys are not strings.
     fn encode(&self) -> Result<String, EncodeError> {
-        serde_json::to_string(self).map_err(|source| EncodeError {
-            event_type: Self::NAME,
-            schema_version: Self::VERSION,
-            source,
-        })
+        match serde_json::to_string(self) {
+            Ok(json) => Ok(json),
+            Err(source) => Err(EncodeError {
+                event_type: Self::NAME,
+                schema_version: Self::VERSION,
+                source,
+            }),
+        }
     }
 
     /// Deserializes a payload of the given schema version, and upcasts an older one.
@@ -188,11 +191,21 @@ impl DecodeError {
     /// # Errors
     /// [`DecodeError::Payload`] with the field and the reason. It never contains a value.
     pub fn read_json<E: DomainEvent>(payload: &str) -> Result<E, Self> {
-        InvalidValue::read_json(payload).map_err(|source| Self::Payload {
-            event_type: E::NAME,
-            schema_version: E::VERSION,
-            source,
-        })
+        match InvalidValue::read_json(payload) {
+            Ok(event) => Ok(event),
+            Err(source) => Err(Self::Payload {
+                event_type: E::NAME,
+                schema_version: E::VERSION,
+                source,
+            }),
+        }
+    }
+
+    fn into_reason(self) -> String {
+        match self {
+            Self::Payload { source, .. } => source.to_string(),
+            error => error.to_string(),
+        }
     }
 }
 
@@ -240,13 +253,11 @@ impl<E: DomainEvent> AnyEvent for E {
     }
 
     fn find_loss(&self, payload: &str, deserialize: bool) -> Option<Loss> {
-        let read: Read<E> = |payload| {
-            E::decode(E::VERSION, payload).map_err(|error| match error {
-                DecodeError::Payload { source, .. } => source.to_string(),
-                error => error.to_string(),
-            })
+        let read: Read<E> = |payload| match E::decode(E::VERSION, payload) {
+            Ok(event) => Ok(event),
+            Err(error) => Err(error.into_reason()),
         };
-        Loss::find(self, payload, deserialize.then_some(read))
+        Loss::find(self, payload, if deserialize { Some(read) } else { None })
     }
 
     fn as_any(&self) -> &dyn Any {

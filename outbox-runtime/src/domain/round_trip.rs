@@ -10,7 +10,7 @@ use std::{fmt, mem};
 use serde::Serialize;
 
 use self::path::Path;
-use self::walk::{Finding, walk};
+use self::walk::{Finding, Walk};
 
 mod path;
 #[cfg(test)]
@@ -22,6 +22,9 @@ const MAX_SUSPECTS: usize = 4;
 
 /// Deserializes JSON. The error must not contain a value.
 pub(crate) type Read<T> = fn(&str) -> Result<T, String>;
+
+/// Returns the deserialized copy of a value, and whether both are the same variant.
+type ReadCopy<'a> = &'a dyn Fn() -> Result<(Box<dyn Walk + 'a>, bool), String>;
 
 /// What a round trip through JSON does to a value. It contains paths of fields, and never a value.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -57,8 +60,23 @@ impl fmt::Display for Loss {
 impl Loss {
     /// Checks a value and its JSON. Without `read`, it checks only the numbers.
     pub(crate) fn find<T: Serialize>(value: &T, json: &str, read: Option<Read<T>>) -> Option<Self> {
+        let Some(read) = read else {
+            return Self::find_any(value, json, None);
+        };
+        let read: ReadCopy<'_> = &|| match read(json) {
+            Ok(copy) => {
+                // Variants of an untagged enum can make the same calls.
+                let is_same_variant = mem::discriminant(value) == mem::discriminant(&copy);
+                Ok((Box::new(copy), is_same_variant))
+            }
+            Err(reason) => Err(reason),
+        };
+        Self::find_any(value, json, Some(read))
+    }
+
+    fn find_any(value: &dyn Walk, json: &str, read: Option<ReadCopy<'_>>) -> Option<Self> {
         let not_finite = RefCell::new(None);
-        let hash = walk(value, &|finding, path| {
+        let hash = value.walk(&|finding, path| {
             if finding == Finding::NotFinite {
                 not_finite
                     .borrow_mut()
@@ -69,23 +87,20 @@ impl Loss {
         if let Some(path) = not_finite.into_inner().filter(|_| json.contains("null")) {
             return Some(Self::NotFinite(path));
         }
-        let read = read?;
-        let copy = match catch_unwind(AssertUnwindSafe(|| read(json))) {
+        let (copy, is_same_variant) = match catch_unwind(AssertUnwindSafe(read?)) {
             Ok(Ok(copy)) => copy,
             Ok(Err(reason)) => return Some(Self::Unreadable(explain(value, reason))),
             Err(_) => return Some(Self::Panic),
         };
-        // Variants of an untagged enum can make the same calls.
-        let is_same_variant = mem::discriminant(value) == mem::discriminant(&copy);
-        let is_same = is_same_variant && hash == walk(&copy, &|_, _| {});
-        (!is_same).then(|| Self::Changed(difference(value, &copy)))
+        let is_same = is_same_variant && hash == copy.walk(&|_, _| {});
+        (!is_same).then(|| Self::Changed(difference(value, &*copy)))
     }
 }
 
 /// Adds the fields that can be the cause. serde's error has no field if it has buffered the value.
-fn explain(value: &impl Serialize, reason: String) -> String {
+fn explain(value: &dyn Walk, reason: String) -> String {
     let (too_deep, suspects) = (RefCell::new(None), RefCell::new(Vec::new()));
-    walk(value, &|finding, path| match finding {
+    value.walk(&|finding, path| match finding {
         Finding::TooDeep => {
             too_deep
                 .borrow_mut()
@@ -114,13 +129,13 @@ fn explain(value: &impl Serialize, reason: String) -> String {
 }
 
 /// The path of the innermost field that only one of the values has in this form.
-fn difference<T: Serialize>(value: &T, copy: &T) -> String {
-    let only_in = |one: &T, other: &T| {
+fn difference(value: &dyn Walk, copy: &dyn Walk) -> String {
+    let only_in = |one: &dyn Walk, other: &dyn Walk| {
         let (fields, found) = (RefCell::new(HashSet::new()), RefCell::new(None));
-        walk(other, &|finding, _| {
+        other.walk(&|finding, _| {
             fields.borrow_mut().insert(finding);
         });
-        walk(one, &|finding, path| {
+        one.walk(&|finding, path| {
             if matches!(finding, Finding::Field(_)) && !fields.borrow().contains(&finding) {
                 found.borrow_mut().get_or_insert_with(|| path.to_string());
             }

@@ -18,20 +18,30 @@ use super::{InvalidValue, Segment};
 impl InvalidValue {
     /// Deserializes JSON text.
     pub(crate) fn read_json<T: DeserializeOwned>(json: &str) -> Result<T, Self> {
-        serde_json::from_str(json)
-            .map_err(|error| diagnose::<T>(json).unwrap_or_else(|| Self::at(&error)))
+        match serde_json::from_str(json) {
+            Ok(value) => Ok(value),
+            Err(error) => Err(Self::diagnose(json, &error, |node| {
+                T::deserialize(node).err()
+            })),
+        }
+    }
+
+    /// Returns the error of the second attempt. If that does not fail, it returns the position of the `first` error.
+    fn diagnose(
+        json: &str,
+        first: &serde_json::Error,
+        attempt: fn(Node<'_>) -> Option<Self>,
+    ) -> Self {
+        let value = serde_json::from_str::<Value>(json).ok();
+        value
+            .and_then(|value| attempt(Node(&value)))
+            .unwrap_or_else(|| Self::at(first))
     }
 
     fn at(error: &serde_json::Error) -> Self {
         let (line, column) = (error.line(), error.column());
         Self::new(format!("invalid JSON at line {line}, column {column}"))
     }
-}
-
-/// The error in the JSON text; `None` if the second attempt does not fail.
-fn diagnose<T: DeserializeOwned>(json: &str) -> Option<InvalidValue> {
-    let value: Value = serde_json::from_str(json).ok()?;
-    T::deserialize(Node(&value)).err()
 }
 
 struct Node<'a>(&'a Value);
@@ -82,7 +92,9 @@ impl<'de> Deserializer<'de> for Node<'de> {
     ) -> Result<V::Value, InvalidValue> {
         match self.0 {
             Value::Object(fields) => visitor.visit_map(Fields::new(fields, names)),
-            _ => self.deserialize_any(visitor),
+            Value::Array(items) => visitor.visit_seq(Items(items.iter().enumerate())),
+            // serde_json offers a struct no other value either.
+            _ => Err(InvalidValue::expecting("invalid type", &visitor)),
         }
     }
 
@@ -152,9 +164,15 @@ impl<'de> MapAccess<'de> for Fields<'de> {
         &mut self,
         seed: K,
     ) -> Result<Option<K::Value>, InvalidValue> {
-        self.current = self.rest.next().map(|(key, value)| (key.as_str(), value));
-        let key = self.current.map(|(key, _)| seed.deserialize(Key(key)));
-        key.transpose()
+        let Some((key, value)) = self.rest.next() else {
+            self.current = None;
+            return Ok(None);
+        };
+        self.current = Some((key, value));
+        match seed.deserialize(Key(key)) {
+            Ok(key) => Ok(Some(key)),
+            Err(error) => Err(error),
+        }
     }
 
     fn next_value_seed<V: DeserializeSeed<'de>>(

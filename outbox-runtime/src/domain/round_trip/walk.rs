@@ -27,15 +27,22 @@ pub(super) enum Finding {
 
 type Observer<'a> = &'a dyn Fn(Finding, &Path<'_>);
 
-/// Returns the hash of a value; `None` if its `Serialize` fails.
-pub(super) fn walk(value: &impl Serialize, observe: Observer<'_>) -> Option<u64> {
-    let walker = Walker {
-        observe,
-        path: Path::ROOT,
-        depth: 0,
-        is_key: false,
-    };
-    value.serialize(walker).ok()
+/// A serializable value as a trait object.
+pub(super) trait Walk {
+    /// Returns the hash of the value; `None` if its `Serialize` fails.
+    fn walk(&self, observe: Observer<'_>) -> Option<u64>;
+}
+
+impl<T: Serialize> Walk for T {
+    fn walk(&self, observe: Observer<'_>) -> Option<u64> {
+        let walker = Walker {
+            observe,
+            path: Path::ROOT,
+            depth: 0,
+            is_key: false,
+        };
+        self.serialize(walker).ok()
+    }
 }
 
 #[derive(Clone, Copy)]

@@ -216,6 +216,8 @@ where
     Option<String>: ColumnValue<DB>,
     bool: ColumnValue<DB>,
 {
+    const __LOADS_MAPPED: bool = true;
+
     fn load<'a>(
         connection: &'a mut DB::Connection,
         ids: &'a [ParcelNNId],

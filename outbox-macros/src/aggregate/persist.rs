@@ -111,6 +111,8 @@ fn mapped(
     let defaults = default_fields(&mapping.skipped);
     let write_key = write_key(mapping, runtime);
     quote! {
+        const __LOADS_MAPPED: ::core::primitive::bool = true;
+
         fn load<'a>(
             connection: &'a mut <__DB as #runtime::sqlx::Database>::Connection,
             ids: &'a [Self::Id],

@@ -100,15 +100,16 @@ pub use log::wal::{SlotState, WalSetup, WalStore};
 pub use log::writers::{Snapshot, TransactionId, Writer, Writers};
 pub use mapping::column_types::{ColumnMismatch, ColumnType, ColumnTypes, EnumLabels};
 pub use mapping::persist::{Change, CustomPersistence, Persist, RowLock, Stores};
+pub(crate) use mapping::{
+    AggregateKind, AnyAggregate, BoxedAggregate, EntityWrites, Facts, IdQueries, IdRows,
+    IdStatement, IdValue, LoadedRows, MissedKey, Save, TableFacts, create_statements, downcast,
+    downcast_all, erase_ids, table_of,
+};
 pub use mapping::{
     AggregateRegistration, AggregateRows, AsRow, Child, ChildList, ChildRow, ChildTable, Children,
     Collection, ColumnNames, ColumnRole, CompositeId, Element, GeneratedId, Generates, IdPart,
-    IdQuery, IdSource, LoadedRows, MappingProblem, Node, Nodes, Output, Table, TableMapping,
-    UniqueKey, ValueObject, ValueObjectRow, add_nodes, load_mapped, renamed, require_values,
-};
-pub(crate) use mapping::{
-    EntityWrites, Facts, IdQueries, IdRows, IdStatement, MissedKey, Save, TableFacts,
-    create_statements, table_of,
+    IdQuery, IdSource, MappingProblem, Node, Nodes, Output, Table, TableMapping, UniqueKey,
+    ValueObject, ValueObjectRow, add_nodes, load_mapped, renamed, require_values,
 };
 pub use parking::ParkingStore;
 pub use parking::cause_id::CauseId;

@@ -1,5 +1,6 @@
 use std::borrow::Cow;
 use std::collections::{HashMap, HashSet};
+use std::fmt::Display;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
@@ -8,14 +9,14 @@ use tracing::Span;
 use super::group::Member;
 use crate::clock::Clock;
 use crate::domain::{
-    Aggregate, AggregateRef, AnyEvent, KeyScope, MessageContext, MessageId, SOURCE_TIME_HEADER,
-    Tenants, shard_of,
+    AggregateRef, AnyEvent, KeyScope, MessageContext, MessageId, SOURCE_TIME_HEADER, Tenants,
+    shard_of,
 };
 use crate::service::Service;
 use crate::store::{
-    AnswerRow, Backend, Change, Due, EncodedEvent, EntityWrites, Error, EventRow, Facts, MissedKey,
-    RowWrite, SagaRow, Save, ScheduledRow, SharedColumns, Stores, TableMapping, WriteBatch,
-    WriteStep,
+    AnswerRow, AnyAggregate, Backend, Change, Due, EncodedEvent, EntityWrites, Error, EventRow,
+    Facts, MissedKey, RowWrite, SagaRow, Save, ScheduledRow, SharedColumns, TableMapping,
+    WriteBatch, WriteStep,
 };
 use crate::telemetry::spans::{self, Subject};
 use crate::telemetry::trace_context;
@@ -88,15 +89,15 @@ impl<DB: Backend> Stage<DB> {
     }
 
     /// Whether a change of this aggregate is staged.
-    pub(crate) fn contains<A: Aggregate>(&self, id: &impl ToString) -> bool {
-        !self.rows.is_empty() && self.rows.contains(&(A::TYPE, id.to_string()))
+    pub(crate) fn contains(&self, aggregate_type: &'static str, id: &dyn Display) -> bool {
+        !self.rows.is_empty() && self.rows.contains(&(aggregate_type, id.to_string()))
     }
 
     /// Whether a change of any aggregate of this type is staged.
-    pub(crate) fn contains_any<A: Aggregate>(&self) -> bool {
+    pub(crate) fn contains_any(&self, aggregate_type: &str) -> bool {
         self.rows
             .iter()
-            .any(|(aggregate_type, _)| *aggregate_type == A::TYPE)
+            .any(|(staged, _)| *staged == aggregate_type)
     }
 
     /// Whether a change of any aggregate is staged.
@@ -140,11 +141,11 @@ impl<DB: Backend> Stage<DB> {
     }
 
     /// Records a loaded or saved aggregate, so that unsaved events and a changed id are detected.
-    pub(crate) fn watch<A: Aggregate>(&mut self, aggregate: &mut A, is_saved: bool) {
+    pub(crate) fn watch(&mut self, aggregate: &mut dyn AnyAggregate<DB>, is_saved: bool) {
         let aggregate_id = aggregate.id().to_string();
         aggregate.root_mut().set_stored_id(&aggregate_id);
         self.watched.push(Watched {
-            aggregate_type: A::TYPE,
+            aggregate_type: aggregate.kind().name,
             aggregate_id,
             unsaved: aggregate.root().unsaved(),
             is_saved,
@@ -195,17 +196,14 @@ impl<DB: Backend> Stage<DB> {
     }
 
     /// Stages a change of an aggregate. `expected_version` is the version before the change.
-    pub(crate) fn row<A: Aggregate>(
+    pub(crate) fn row(
         &mut self,
         member: Option<&Member<DB>>,
         facts: &Arc<Facts>,
-        aggregate: &mut A,
+        aggregate: &mut dyn AnyAggregate<DB>,
         change: Change,
         expected_version: i64,
-    ) -> Result<(), Error>
-    where
-        DB: Stores<A>,
-    {
+    ) -> Result<(), Error> {
         let id = aggregate.id().to_string();
         self.entities.save = self.watched.len();
         let mut combined = member.map(|member| (member.writes(), member.number));
@@ -216,13 +214,13 @@ impl<DB: Backend> Stage<DB> {
             batch: &mut self.batch,
             entities: &mut self.entities,
             facts,
-            aggregate_type: A::TYPE,
+            aggregate_type: aggregate.kind().name,
             aggregate_id: &id,
             change,
             expected_version,
         };
         save.stage(aggregate)?;
-        self.rows.insert((A::TYPE, id));
+        self.rows.insert((aggregate.kind().name, id));
         Ok(())
     }
 

@@ -1,3 +1,4 @@
+use std::any::Any;
 use std::cell::{Cell, RefCell};
 use std::collections::HashSet;
 
@@ -6,14 +7,14 @@ use sqlx::error::BoxDynError;
 
 use super::TableMapping;
 use super::child::{Children, Collection};
+use super::erased::{AggregateKind, BoxedAggregate, IdValue, downcast_all, erase_ids};
 use super::node::{Element, RootNode};
 use super::output::Output;
 use super::snapshot::{NO_POSITION, Rows, Snapshot};
 use super::sql::{Layout, Selection, lock, select};
-use super::unique_key::UniqueKey;
-use crate::domain::{Aggregate, AggregateRoot, InvalidValue};
+use crate::domain::{AggregateRoot, InvalidValue};
 use crate::error::error_text::{self, Reason};
-use crate::store::{Backend, Persist, Row, RowLock, SqlResult, Values};
+use crate::store::{Backend, Persist, Row, RowLock, SqlResult, Stores, Values};
 
 /// The row of an aggregate or a child in the result of a load, and the rows below it.
 pub struct AggregateRows<'r, DB: Values> {
@@ -150,39 +151,65 @@ pub fn load_mapped<'a, DB: Backend, A: Persist<DB>>(
     row_lock: RowLock,
 ) -> BoxFuture<'a, SqlResult<Vec<A>>> {
     Box::pin(async move {
-        let Some(table) = A::table() else {
-            return Ok(Vec::new());
-        };
-        let write_id = |index: usize, output: &mut Output<'_, DB>| A::write_id(&ids[index], output);
-        LoadedRows::fetch(connection, table, ids.len(), &write_id, row_lock)
-            .await?
-            .read_all()
+        let (kind, ids) = (<DB as Stores<A>>::__KIND, erase_ids(ids));
+        downcast_all(kind.load_mapped(connection, &ids, row_lock).await?)
     })
 }
 
-/// Loads the aggregates that have the values of a unique key.
-pub(crate) fn load_by_key<'a, DB: Backend, A: Persist<DB>>(
-    connection: &'a mut DB::Connection,
-    key: &'a UniqueKey<A>,
-) -> BoxFuture<'a, SqlResult<Vec<A>>> {
-    Box::pin(async move {
-        let Some(table) = A::table() else {
+impl<DB: Backend> AggregateKind<DB> {
+    /// Loads the aggregates with these ids, in any order. Missing ones are left out.
+    pub(crate) async fn load(
+        &self,
+        connection: &mut DB::Connection,
+        ids: &[&dyn IdValue],
+        row_lock: RowLock,
+    ) -> SqlResult<Vec<BoxedAggregate<DB>>> {
+        match self.own_load {
+            Some(load) => load(connection, ids, row_lock).await,
+            None => self.load_mapped(connection, ids, row_lock).await,
+        }
+    }
+
+    async fn load_mapped(
+        &self,
+        connection: &mut DB::Connection,
+        ids: &[&dyn IdValue],
+        row_lock: RowLock,
+    ) -> SqlResult<Vec<BoxedAggregate<DB>>> {
+        let Some(table) = self.table() else {
+            return Ok(Vec::new());
+        };
+        let write_id =
+            |index: usize, output: &mut Output<'_, DB>| (self.write_id)(ids[index], output);
+        LoadedRows::fetch(connection, table, ids.len(), &write_id, row_lock)
+            .await?
+            .read_all(self)
+    }
+
+    /// Loads the aggregates that have these values in the unique key with this index.
+    pub(crate) async fn load_by_key(
+        &self,
+        connection: &mut DB::Connection,
+        index: usize,
+        values: &(dyn Any + Send + Sync),
+    ) -> SqlResult<Vec<BoxedAggregate<DB>>> {
+        let Some(table) = self.table() else {
             return Ok(Vec::new());
         };
         let mut arguments = DB::Arguments::default();
         let output = &mut Output::Compared(&mut arguments);
-        A::write_key(key.index, &*key.values, output).map_err(sqlx::Error::Encode)?;
-        let sql = select::<DB>(table, Selection::Key(key.index), RowLock::None);
+        (self.write_key)(index, values, output).map_err(sqlx::Error::Encode)?;
+        let sql = select::<DB>(table, Selection::Key(index), RowLock::None);
         let rows = DB::fetch_mapped(connection, sql, arguments).await?;
-        LoadedRows::new(table, rows)?.read_all()
-    })
+        LoadedRows::new(table, rows)?.read_all(self)
+    }
 }
 
 /// Writes the id with this index.
 type WriteId<'a, DB> = &'a (dyn Fn(usize, &mut Output<'_, DB>) -> Result<(), BoxDynError> + Sync);
 
 /// The result of a load. Only reading it needs the type of the aggregate, so several units of work can share it.
-pub struct LoadedRows<DB: Values> {
+pub(crate) struct LoadedRows<DB: Values> {
     table: &'static TableMapping,
     layout: Layout,
     rows: Vec<TaggedRow<DB>>,
@@ -243,16 +270,20 @@ impl<DB: Backend> LoadedRows<DB> {
             .map(|(index, row)| (index, &row.row))
     }
 
-    fn read_all<A: Persist<DB>>(&self) -> SqlResult<Vec<A>> {
+    fn read_all(&self, kind: &AggregateKind<DB>) -> SqlResult<Vec<BoxedAggregate<DB>>> {
         let mut all = Vec::new();
         for (index, _) in self.roots() {
-            all.push(self.read(index)?);
+            all.push(self.read(kind, index)?);
         }
         Ok(all)
     }
 
     /// Creates the aggregate whose own row has this index.
-    pub(super) fn read<A: Persist<DB>>(&self, index: usize) -> SqlResult<A> {
+    pub(crate) fn read(
+        &self,
+        kind: &AggregateKind<DB>,
+        index: usize,
+    ) -> SqlResult<BoxedAggregate<DB>> {
         let (table, own) = (self.table, &self.rows[index]);
         let load = Load {
             table,
@@ -261,26 +292,29 @@ impl<DB: Backend> LoadedRows<DB> {
             snapshot: RefCell::new(Snapshot::empty(table)),
             part: Cell::new(0),
         };
-        let mut aggregate = A::read(&AggregateRows {
+        let mut aggregate = (kind.read)(&AggregateRows {
             load: &load,
             part: 0,
             own,
         })
         .map_err(|error| {
-            let id = A::__read_id(&own.row, 0)
-                .map_or_else(|_| "with an invalid id".to_owned(), |id| id.to_string());
+            let id = (kind.read_id)(&own.row).unwrap_or_else(|_| "with an invalid id".to_owned());
             locate(
                 error,
-                format!("{} {id}, table `{}`", A::TYPE, table.table(load.part.get())),
+                format!(
+                    "{} {id}, table `{}`",
+                    kind.name,
+                    table.table(load.part.get())
+                ),
             )
         })?;
         {
             let stored = &mut load.snapshot.borrow_mut().parts[0];
-            let _ = stored.push(&RootNode(&aggregate), 0, 0);
+            let _ = stored.push(&RootNode(&*aggregate), 0, 0);
             load.keep_json(stored, 0, &own.row);
         }
         let snapshot = load.snapshot.into_inner();
-        Aggregate::root_mut(&mut aggregate).set_snapshot(Box::new(snapshot));
+        aggregate.root_mut().set_snapshot(Box::new(snapshot));
         Ok(aggregate)
     }
 }

@@ -11,6 +11,7 @@
 //! | `table.rs`, `child_table.rs`, `names.rs` | the names of tables and columns |
 //! | `column_types.rs`, `typed_id.rs` | which columns fit a field; newtypes for ids |
 //! | `persist.rs`, `value_object.rs`, `child.rs`, `node.rs` | the traits that generated code implements |
+//! | `erased.rs` | aggregates and ids without their types |
 //! | `output.rs` | receives the values of fields |
 //! | `load.rs` | loads aggregates with their children, in one query |
 //! | `snapshot.rs`, `reload.rs` | the rows as they were loaded or saved |
@@ -30,6 +31,7 @@ mod changes;
 mod child;
 mod child_table;
 pub(super) mod column_types;
+mod erased;
 mod facts;
 mod foreign_keys;
 mod generated_id;
@@ -59,16 +61,18 @@ use std::ops::Range;
 pub use child::{Child, ChildRow, Children, Collection};
 pub use child_table::ChildTable;
 use child_table::Discriminator;
+pub(crate) use erased::{
+    AggregateKind, AnyAggregate, BoxedAggregate, IdValue, downcast, downcast_all, erase_ids,
+};
 pub(crate) use facts::{Facts, KnownFacts, TableFacts};
 pub(crate) use generated_id::table_of;
 pub use generated_id::{GeneratedId, Generates, IdSource};
 pub use id_query::IdQuery;
 pub(crate) use id_query::{IdQueries, IdRows, IdStatement};
-pub(crate) use load::load_by_key;
-pub use load::{AggregateRows, LoadedRows, load_mapped};
+pub(crate) use load::LoadedRows;
+pub use load::{AggregateRows, load_mapped};
 pub(crate) use moves::EntityWrites;
 pub use names::{ColumnNames, ColumnRole, renamed};
-pub(super) use node::RootNode;
 pub use node::{AsRow, ChildList, Element, Node, Nodes, add_nodes};
 pub use output::Output;
 pub use problem::MappingProblem;

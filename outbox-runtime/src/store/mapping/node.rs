@@ -5,9 +5,10 @@ use std::any::Any;
 use sqlx::error::BoxDynError;
 
 use super::child::{Child, ChildRow, Children};
+use super::erased::AnyAggregate;
 use super::load::AggregateRows;
 use super::output::Output;
-use crate::store::{Backend, ColumnTypes, Persist, Values};
+use crate::store::{Backend, ColumnTypes, Values};
 
 /// A value that has a row: an aggregate or a child.
 pub trait Node<'a, DB: Values> {
@@ -104,25 +105,19 @@ impl<DB: Values, C: ChildRow<DB>> Ids<DB> for IdsOf<C> {
     }
 }
 
-pub(in crate::store) struct RootNode<'a, A>(pub(in crate::store) &'a A);
+pub(super) struct RootNode<'a, DB: Backend>(pub(super) &'a dyn AnyAggregate<DB>);
 
-impl<'a, DB: Backend, A: Persist<DB>> Node<'a, DB> for RootNode<'a, A> {
+impl<'a, DB: Backend> Node<'a, DB> for RootNode<'a, DB> {
     fn write_id(&self, output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
-        match output {
-            Output::Arguments(arguments) => self.0.bind_id(arguments),
-            _ => A::write_id(self.0.id(), output),
-        }
+        self.0.add_id(output)
     }
 
     fn write_fields(&self, output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
-        match output {
-            Output::Arguments(arguments) => self.0.bind_others(arguments),
-            _ => self.0.__write_fields(output),
-        }
+        self.0.add_fields(output)
     }
 
     fn add_children(&self, field: usize, nodes: &mut Nodes<'a, DB>) {
-        self.0.__add_children(field, nodes);
+        self.0.add_children(field, nodes);
     }
 }
 

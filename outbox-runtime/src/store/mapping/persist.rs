@@ -4,7 +4,7 @@ use async_trait::async_trait;
 use futures_util::future::{self, BoxFuture};
 use sqlx::error::BoxDynError;
 
-use super::{LoadedRows, Node, Nodes, RootNode, load_by_key};
+use super::{AggregateKind, AnyAggregate, Nodes, downcast_all};
 use crate::domain::Aggregate;
 use crate::store::{
     AggregateRows, Backend, ChildList, ColumnTypes, Output, TableMapping, UniqueKey,
@@ -44,6 +44,10 @@ pub enum RowLock {
     note = "with `persistence = custom`, implement `CustomPersistence<{DB}>`"
 )]
 pub trait Persist<DB: Backend>: Aggregate {
+    /// Whether [`load`](Self::load) only calls `load_mapped`, so that a program need not compile it.
+    #[doc(hidden)]
+    const __LOADS_MAPPED: bool = false;
+
     /// Loads the aggregates with these ids, in any order. Missing ones are left out.
     fn load<'a>(
         connection: &'a mut DB::Connection,
@@ -254,6 +258,12 @@ pub trait CustomPersistence<DB: Backend>: Aggregate {
 /// ```
 pub trait Stores<A: Aggregate>: Backend {
     #[doc(hidden)]
+    const __KIND: &'static AggregateKind<Self>;
+
+    #[doc(hidden)]
+    fn __erase(aggregate: &mut A) -> &mut dyn AnyAggregate<Self>;
+
+    #[doc(hidden)]
     fn load<'a>(
         connection: &'a mut Self::Connection,
         ids: &'a [A::Id],
@@ -279,16 +289,7 @@ pub trait Stores<A: Aggregate>: Backend {
     fn child_list(aggregate: &A, index: usize) -> Option<&dyn ChildList<Self>>;
 
     #[doc(hidden)]
-    fn __node(aggregate: &A) -> Box<dyn Node<'_, Self> + '_>;
-
-    #[doc(hidden)]
     fn __read_id(row: &Self::Row, first: usize) -> Result<A::Id, sqlx::Error>;
-
-    #[doc(hidden)]
-    fn __write_id(id: &A::Id, output: &mut Output<'_, Self>) -> Result<(), BoxDynError>;
-
-    #[doc(hidden)]
-    fn __read(rows: &LoadedRows<Self>, index: usize) -> Result<A, sqlx::Error>;
 
     #[doc(hidden)]
     fn __column_types(types: &mut ColumnTypes<Self>);
@@ -303,6 +304,12 @@ pub trait Stores<A: Aggregate>: Backend {
 }
 
 impl<DB: Backend, A: Persist<DB>> Stores<A> for DB {
+    const __KIND: &'static AggregateKind<DB> = &AggregateKind::of::<A>();
+
+    fn __erase(aggregate: &mut A) -> &mut dyn AnyAggregate<DB> {
+        aggregate
+    }
+
     fn load<'a>(
         connection: &'a mut DB::Connection,
         ids: &'a [A::Id],
@@ -319,7 +326,8 @@ impl<DB: Backend, A: Persist<DB>> Stores<A> for DB {
         connection: &'a mut Self::Connection,
         key: &'a UniqueKey<A>,
     ) -> BoxFuture<'a, Result<Vec<A>, sqlx::Error>> {
-        load_by_key::<DB, A>(connection, key)
+        let found = <DB as Stores<A>>::__KIND.load_by_key(connection, key.index, &*key.values);
+        Box::pin(async move { downcast_all(found.await?) })
     }
 
     fn bind_id(aggregate: &A, arguments: &mut Self::Arguments) -> Result<(), BoxDynError> {
@@ -334,20 +342,8 @@ impl<DB: Backend, A: Persist<DB>> Stores<A> for DB {
         aggregate.child_list(index)
     }
 
-    fn __node(aggregate: &A) -> Box<dyn Node<'_, Self> + '_> {
-        Box::new(RootNode(aggregate))
-    }
-
     fn __read_id(row: &DB::Row, first: usize) -> Result<A::Id, sqlx::Error> {
         A::__read_id(row, first)
-    }
-
-    fn __write_id(id: &A::Id, output: &mut Output<'_, DB>) -> Result<(), BoxDynError> {
-        A::write_id(id, output)
-    }
-
-    fn __read(rows: &LoadedRows<DB>, index: usize) -> Result<A, sqlx::Error> {
-        rows.read(index)
     }
 
     fn __column_types(types: &mut ColumnTypes<DB>) {

@@ -2,23 +2,26 @@
 
 use super::facts::Facts;
 use super::matching::match_rows;
+use super::node::RootNode;
 use super::snapshot::Snapshot;
-use crate::domain::{Aggregate, AggregateRoot};
-use crate::store::{Stores, Values};
+use crate::domain::AggregateRoot;
+use crate::store::{AnyAggregate, Backend, Values};
 
 impl Facts {
     /// Whether a save needs [`add_fingerprints`](Self::add_fingerprints) first.
-    pub(crate) fn lacks_fingerprints<DB: Stores<A>, A: Aggregate>(&self, aggregate: &A) -> bool {
+    pub(crate) fn lacks_fingerprints<DB: Backend>(&self, aggregate: &dyn AnyAggregate<DB>) -> bool {
         let Some(old) = Snapshot::<DB>::of(aggregate.root(), self.mapping) else {
             return false;
         };
         let parts = self.incomplete_parts(old);
         // The save reports errors.
         !parts.is_empty()
-            && Snapshot::take(self.mapping, DB::__node(aggregate)).is_ok_and(|(mut new, _)| {
-                let all = match_rows(self, old, &mut new);
-                all.is_ok_and(|all| parts.iter().any(|part| all[*part].stays.contains(&false)))
-            })
+            && Snapshot::take(self.mapping, Box::new(RootNode(aggregate))).is_ok_and(
+                |(mut new, _)| {
+                    let all = match_rows(self, old, &mut new);
+                    all.is_ok_and(|all| parts.iter().any(|part| all[*part].stays.contains(&false)))
+                },
+            )
     }
 
     /// Copies the fingerprints from a new load. A row that gets none was changed by another program, so its removal is a

@@ -9,17 +9,17 @@ use super::changes::{MAX_CHILDREN, Step, Target, steps};
 use super::facts::Facts;
 use super::matching::match_rows;
 use super::moves::EntityWrites;
-use super::node::{Node, Nodes};
+use super::node::{Node, Nodes, RootNode};
 use super::output::Output;
 use super::problem::MappingProblem;
 use super::snapshot::{NO_POSITION, Snapshot};
 use super::stored_json::StoredJson;
 use super::version::VersionCheck;
-use crate::domain::{Aggregate, AggregateRoot};
+use crate::domain::AggregateRoot;
 use crate::store::commit::row_write::{ChildAction, ChildWrite, WriteStep};
 use crate::store::commit::storable::UnstorableValue;
 use crate::store::commit::write::{Bind, MAX_ARGUMENTS};
-use crate::store::{Backend, Change, CombinedWrites, Error, RowWrite, Stores, WriteBatch};
+use crate::store::{AnyAggregate, Backend, Change, CombinedWrites, Error, RowWrite, WriteBatch};
 
 /// One change of an aggregate.
 pub(crate) struct Save<'a, DB: Backend> {
@@ -45,18 +45,15 @@ struct Sources<'s, 'n, DB: Backend> {
 
 impl<DB: Backend> Save<'_, DB> {
     /// Adds the writes to the batch.
-    pub(crate) fn stage<A: Aggregate>(mut self, aggregate: &mut A) -> Result<(), Error>
-    where
-        DB: Stores<A>,
-    {
+    pub(crate) fn stage(mut self, aggregate: &mut dyn AnyAggregate<DB>) -> Result<(), Error> {
         if let Some(problem) = &self.facts.problem {
             return Err(self.refused(problem.clone()));
         }
         if self.change == Change::Delete && self.facts.mapping.archive.is_none() {
-            return self.delete(&*DB::__node(aggregate), aggregate.root());
+            return self.delete(&RootNode(aggregate), aggregate.root());
         }
         let checks = self.batch.version_checks.len();
-        let snapshot = self.write(DB::__node(aggregate), aggregate.root())?;
+        let snapshot = self.write(Box::new(RootNode(aggregate)), aggregate.root())?;
         aggregate.root_mut().set_snapshot(Box::new(snapshot));
         if let Some(check) = self.batch.version_checks.get(checks) {
             aggregate

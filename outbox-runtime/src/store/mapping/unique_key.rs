@@ -21,7 +21,7 @@ pub struct UniqueKey<A> {
     /// The index among the aggregate's keys.
     pub(crate) index: usize,
     /// A tuple. Only the aggregate's generated code knows its type.
-    pub(super) values: Box<dyn Any + Send + Sync>,
+    pub(crate) values: Box<dyn Any + Send + Sync>,
     aggregate: PhantomData<fn() -> A>,
 }
 

@@ -2,10 +2,11 @@
 
 use std::collections::HashSet;
 
-use super::load::by_id;
+use super::read::by_id;
 use crate::domain::Aggregate;
 use crate::store::{
-    Backend, Error, IdQuery, IdRows, IdStatement, RowLock, SqlResult, Stores, has_word,
+    AggregateKind, Backend, BoxedAggregate, Error, IdQuery, IdRows, IdStatement, IdValue, RowLock,
+    SqlResult, Stores, downcast_all, erase_ids, has_word,
 };
 use crate::unit_of_work::work::UnitOfWork;
 
@@ -88,8 +89,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
                 true => RowLock::ForUpdate,
                 false => RowLock::None,
             };
-            let mut found = self.load_in_order::<A>(&ids, lock).await?;
-            let has_changed = |(index, one): &(usize, A)| {
+            let mut found = self
+                .load_in_order(DB::__KIND, &erase_ids(&ids), lock)
+                .await?;
+            let has_changed = |(index, one): &(usize, BoxedAggregate<DB>)| {
                 versions
                     .get(*index)
                     .copied()
@@ -109,7 +112,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
                     continue;
                 }
             }
-            return Ok(found.into_iter().map(|(_, one)| one).collect());
+            return downcast_all(found.into_iter().map(|(_, one)| one).collect());
         }
         let text = "other transactions keep changing the selected aggregates; retry, or lock them in the query";
         Err(Error::database(SELECTING)(
@@ -118,24 +121,22 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     }
 
     /// Returns each existing aggregate once, with the index of its id.
-    async fn load_in_order<A: Aggregate>(
+    async fn load_in_order(
         &mut self,
-        ids: &[A::Id],
+        kind: &'static AggregateKind<DB>,
+        ids: &[&dyn IdValue],
         lock: RowLock,
-    ) -> Result<Vec<(usize, A)>, Error>
-    where
-        DB: Stores<A>,
-    {
-        let mut found = self.read_ids::<A>(ids, lock).await?;
+    ) -> Result<Vec<(usize, BoxedAggregate<DB>)>, Error> {
+        let mut found = self.read_ids(kind, ids, lock).await?;
         if lock == RowLock::None {
-            self.match_children(&mut found).await?;
+            self.match_children(kind, &mut found).await?;
         }
         let mut rest = by_id(found);
         let mut ordered = Vec::from_iter(ids.iter().map(|id| rest.remove(&id.to_string())));
         for (id, place) in ids.iter().zip(&mut ordered) {
             if place.is_none() && !rest.is_empty() {
                 *place = self
-                    .stored_id::<A>(id, lock)
+                    .stored_id(kind, *id, lock)
                     .await?
                     .and_then(|id| rest.remove(&id));
             }

@@ -4,6 +4,7 @@ mod find_all;
 mod hidden_rows;
 pub(super) mod load;
 mod next_id;
+mod read;
 mod save;
 mod tables;
 pub(super) mod update;

@@ -1,5 +1,7 @@
+use futures_util::future::BoxFuture;
+
 use crate::domain::{Aggregate, CommitFlag};
-use crate::store::{Backend, Change, ConflictMark, Error, Facts, RowLock, Stores};
+use crate::store::{AnyAggregate, Backend, Change, ConflictMark, Error, Facts, RowLock, Stores};
 use crate::telemetry::spans::log_parent;
 use crate::unit_of_work::work::UnitOfWork;
 
@@ -18,15 +20,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     where
         DB: Stores<A>,
     {
-        self.require_current(aggregate).await?;
-        if aggregate.root().version() != 0 || Self::is_loaded(aggregate) {
-            return Err(Error::AlreadyExists {
-                aggregate_type: A::TYPE,
-                aggregate_id: aggregate.id().to_string(),
-            });
-        }
-        Self::warn_about_placeholder_id(aggregate);
-        self.write(aggregate, Change::Insert).await
+        self.save_any(DB::__erase(aggregate), Change::Insert).await
     }
 
     /// Stages the changed columns and children of an aggregate, and the events that it raised.
@@ -50,8 +44,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     where
         DB: Stores<A>,
     {
-        self.require_stored(aggregate).await?;
-        self.write(aggregate, Change::Update).await
+        self.save_any(DB::__erase(aggregate), Change::Update).await
     }
 
     /// Stages the deletion of an aggregate with its children, and the events that it raised.
@@ -67,26 +60,41 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     where
         DB: Stores<A>,
     {
-        self.require_stored(aggregate).await?;
-        self.write(aggregate, Change::Delete).await
+        self.save_any(DB::__erase(aggregate), Change::Delete).await
     }
 
-    async fn write<A: Aggregate>(&mut self, aggregate: &mut A, change: Change) -> Result<(), Error>
-    where
-        DB: Stores<A>,
-    {
-        let aggregate_id = aggregate.id().to_string();
+    pub(crate) fn save_any<'s>(
+        &'s mut self,
+        aggregate: &'s mut dyn AnyAggregate<DB>,
+        change: Change,
+    ) -> BoxFuture<'s, Result<(), Error>> {
+        Box::pin(async move {
+            self.require_current(aggregate).await?;
+            match change {
+                Change::Insert => Self::require_new(aggregate)?,
+                Change::Update | Change::Delete => Self::require_stored(aggregate)?,
+            }
+            self.write(aggregate, change).await
+        })
+    }
+
+    async fn write(
+        &mut self,
+        aggregate: &mut dyn AnyAggregate<DB>,
+        change: Change,
+    ) -> Result<(), Error> {
+        let (kind, aggregate_id) = (aggregate.kind(), aggregate.id().to_string());
         let stored_id = aggregate.root().stored_id();
         if let Some(stored_id) = stored_id.filter(|id| *id != aggregate_id) {
             return Err(Error::IdChanged {
-                aggregate_type: A::TYPE,
+                aggregate_type: kind.name,
                 stored_id: stored_id.to_owned(),
                 aggregate_id,
             });
         }
-        let table = <DB as Stores<A>>::table();
+        let table = kind.table();
         let mapped = table.is_some();
-        if !mapped || self.stage.is_full() || self.stage.contains::<A>(&aggregate_id) {
+        if !mapped || self.stage.is_full() || self.stage.contains(kind.name, &aggregate_id) {
             // A statement can write each row only once, and `CustomPersistence` must see earlier changes.
             self.flush().await?;
         }
@@ -96,10 +104,13 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         };
         if let Some(facts) = facts
             .as_ref()
-            .filter(|facts| facts.lacks_fingerprints::<DB, A>(aggregate))
+            .filter(|facts| facts.lacks_fingerprints(aggregate))
         {
-            let ids = std::slice::from_ref(aggregate.id());
-            if let Some(loaded) = Box::pin(self.load::<A>(ids, RowLock::None)).await?.first() {
+            let ids = [aggregate.id()];
+            if let Some(loaded) = Box::pin(self.load(kind, &ids, RowLock::None))
+                .await?
+                .first()
+            {
                 facts.add_fingerprints::<DB>(aggregate.root_mut(), loaded.root());
             }
         }
@@ -109,12 +120,12 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         {
             Box::pin(self.access.writer(&self.outbox)).await?;
         }
-        self.step.tracker.changed(A::TYPE);
+        self.step.tracker.changed(kind.name);
         let flag = self.flag();
         aggregate.root_mut().depend_on(flag);
         let expected_version = aggregate.root().version();
         for (sequence, event) in aggregate.root_mut().stage() {
-            let owner = (A::TYPE, aggregate_id.clone(), sequence);
+            let owner = (kind.name, aggregate_id.clone(), sequence);
             self.stage.event(event.as_ref(), Some(owner))?;
         }
         self.stage.watch(aggregate, true);
@@ -127,7 +138,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
                 expected_version,
             )?,
             None => {
-                let written = self.write_now(aggregate, change, expected_version).await;
+                let written = Box::pin(self.write_now(aggregate, change, expected_version)).await;
                 written.inspect_err(crate::unit_of_work::forgotten::note_error)?;
             }
         }
@@ -146,19 +157,17 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         })
     }
 
-    async fn write_now<A: Aggregate>(
+    async fn write_now(
         &mut self,
-        aggregate: &A,
+        aggregate: &dyn AnyAggregate<DB>,
         change: Change,
         expected_version: i64,
-    ) -> Result<(), Error>
-    where
-        DB: Stores<A>,
-    {
+    ) -> Result<(), Error> {
         self.check_transaction().await?;
         self.needs_check = true;
         let connection = self.access.writer(&self.outbox).await?;
-        let written = <DB as Stores<A>>::write_now(aggregate, change, expected_version, connection)
+        let written = aggregate
+            .write_now(change, expected_version, connection)
             .await
             .map_err(Error::database("writing an aggregate"))
             .map_err(|error| self.explain(error))?;
@@ -168,7 +177,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         Err(match change {
             Change::Insert => self.not_inserted(aggregate).await?,
             Change::Update | Change::Delete => self.explain(Error::VersionConflict {
-                aggregate_type: A::TYPE,
+                aggregate_type: aggregate.kind().name,
                 aggregate_id: aggregate.id().to_string(),
                 expected_version,
                 mark: ConflictMark,
@@ -177,20 +186,19 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     }
 
     /// Finds out why `CustomPersistence::insert` inserted nothing.
-    async fn not_inserted<A: Aggregate>(&mut self, aggregate: &A) -> Result<Error, Error>
-    where
-        DB: Stores<A>,
-    {
+    async fn not_inserted(&mut self, aggregate: &dyn AnyAggregate<DB>) -> Result<Error, Error> {
         let lock = match self.may_keep_snapshot() {
             true => RowLock::ForUpdate,
             false => RowLock::None,
         };
         let connection = self.access.writer(&self.outbox).await?;
-        let ids = std::slice::from_ref(aggregate.id());
-        let found = <DB as Stores<A>>::load(connection, ids, lock)
+        let ids = [aggregate.id()];
+        let found = aggregate
+            .kind()
+            .load(connection, &ids, lock)
             .await
             .map_err(Error::database("loading an aggregate"))?;
-        let (aggregate_type, aggregate_id) = (A::TYPE, aggregate.id().to_string());
+        let (aggregate_type, aggregate_id) = (aggregate.kind().name, aggregate.id().to_string());
         Ok(match found.is_empty() {
             true => Error::NotInserted {
                 aggregate_type,
@@ -204,47 +212,48 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     }
 
     /// Other frameworks replace an id of 0 when they insert. It is not refused, because a sequence can start at 0.
-    fn warn_about_placeholder_id<A: Aggregate>(aggregate: &A)
-    where
-        DB: Stores<A>,
-    {
-        let table = <DB as Stores<A>>::table();
+    fn warn_about_placeholder_id(aggregate: &dyn AnyAggregate<DB>) {
+        let table = aggregate.kind().table();
         if table.is_some_and(|table| table.root.id_source.is_some())
             && aggregate.id().to_string() == "0"
         {
             tracing::warn!(
                 parent: log_parent(),
                 "a new {} has the id 0, which the database does not replace; take its id from `next_id`",
-                A::TYPE
+                aggregate.kind().name
             );
         }
     }
 
     /// Whether the aggregate comes from its table. Other frameworks begin with version 0, like a new aggregate.
-    fn is_loaded<A: Aggregate>(aggregate: &A) -> bool
-    where
-        DB: Stores<A>,
-    {
-        aggregate.root().stored_id().is_some() && <DB as Stores<A>>::table().is_some()
+    fn is_loaded(aggregate: &dyn AnyAggregate<DB>) -> bool {
+        aggregate.root().stored_id().is_some() && aggregate.kind().table().is_some()
     }
 
-    async fn require_stored<A: Aggregate>(&mut self, aggregate: &A) -> Result<(), Error>
-    where
-        DB: Stores<A>,
-    {
-        self.require_current(aggregate).await?;
+    fn require_new(aggregate: &dyn AnyAggregate<DB>) -> Result<(), Error> {
+        if aggregate.root().version() != 0 || Self::is_loaded(aggregate) {
+            return Err(Error::AlreadyExists {
+                aggregate_type: aggregate.kind().name,
+                aggregate_id: aggregate.id().to_string(),
+            });
+        }
+        Self::warn_about_placeholder_id(aggregate);
+        Ok(())
+    }
+
+    fn require_stored(aggregate: &dyn AnyAggregate<DB>) -> Result<(), Error> {
         if aggregate.root().version() > 0 || Self::is_loaded(aggregate) {
             return Ok(());
         }
         Err(Error::NotStored {
-            aggregate_type: A::TYPE,
+            aggregate_type: aggregate.kind().name,
             aggregate_id: aggregate.id().to_string(),
         })
     }
 
     /// Rejects an aggregate from a transaction that was not committed. Another unit of work may have stored
     /// the same version with other changes.
-    async fn require_current<A: Aggregate>(&mut self, aggregate: &A) -> Result<(), Error> {
+    async fn require_current(&mut self, aggregate: &dyn AnyAggregate<DB>) -> Result<(), Error> {
         if aggregate.root().is_current(&self.flags) {
             return Ok(());
         }
@@ -252,7 +261,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             return Ok(());
         }
         Err(Error::NotCommitted {
-            aggregate_type: A::TYPE,
+            aggregate_type: aggregate.kind().name,
             aggregate_id: aggregate.id().to_string(),
         })
     }

@@ -1,8 +1,9 @@
+use std::fmt::Display;
+
 use super::dropped::JoinMark;
 use super::report::Forgotten;
 use super::scope;
 use super::tasks::{End, Task};
-use crate::domain::Aggregate;
 
 /// Knows whether a unit of work has changes, and reports how it ends.
 ///
@@ -50,13 +51,10 @@ impl Tracker {
         self.has_written
     }
 
-    /// Returns the aggregate that a load by id has found, or records the miss.
-    pub(crate) fn found<A: Aggregate>(&mut self, id: &A::Id, found: Vec<A>) -> Option<A> {
-        if found.is_empty() {
-            self.has_missed = true;
-            scope::note_miss(A::TYPE, id);
-        }
-        found.into_iter().next()
+    /// Records that a load by id has found nothing.
+    pub(crate) fn missed(&mut self, aggregate_type: &'static str, id: &dyn Display) {
+        self.has_missed = true;
+        scope::note_miss(aggregate_type, &id);
     }
 
     pub(crate) fn committed(&mut self) {

@@ -1,6 +1,7 @@
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
+use futures_util::future::BoxFuture;
 use tracing::{Instrument, Span};
 
 use super::access::Link;
@@ -83,11 +84,12 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// See [`UnitOfWork`].
     pub async fn commit(self) -> Result<(), Error> {
         let progress = CommitProgress::default();
-        let commit = self.commit_then(
+        // The trait object keeps the types of all steps out of the caller's future.
+        let commit: BoxFuture<'_, _> = Box::pin(self.commit_then(
             WrittenChanges::default(),
             AfterCommit::ReturnConnection,
             &progress,
-        );
+        ));
         commit.await.map(drop)
     }
 

@@ -1,0 +1,270 @@
+//! The steps of a load. They do not depend on the type of the aggregate.
+
+use std::any::Any;
+use std::collections::HashMap;
+
+use crate::service::dead_connection;
+use crate::store::{
+    AggregateKind, Backend, BoxedAggregate, Cause, Error, IdValue, RowLock, classify,
+};
+use crate::unit_of_work::group::AnyId;
+use crate::unit_of_work::transaction::access::Link;
+use crate::unit_of_work::work::UnitOfWork;
+
+/// Maximum number of ids in a query. Databases limit the number of arguments.
+const IDS_PER_QUERY: usize = 1_000;
+
+const LOADING: &str = "loading an aggregate";
+
+pub(super) enum Wanted<'a> {
+    Ids(&'a [&'a dyn IdValue]),
+    /// The index and the values of a unique key.
+    Key(usize, &'a (dyn Any + Send + Sync)),
+}
+
+impl<DB: Backend> UnitOfWork<'_, DB> {
+    pub(in crate::unit_of_work) async fn load(
+        &mut self,
+        kind: &'static AggregateKind<DB>,
+        ids: &[&dyn IdValue],
+        mut lock: RowLock,
+    ) -> Result<Vec<BoxedAggregate<DB>>, Error> {
+        if self.may_keep_snapshot()
+            && ids
+                .iter()
+                .any(|id| self.stage.has_saved(kind.name, &id.to_string()))
+        {
+            lock = RowLock::ForUpdate;
+        }
+        let found = self.read_ids(kind, ids, lock).await?;
+        if lock == RowLock::ForUpdate || !self.may_be_mixed(kind) {
+            return Ok(found);
+        }
+        Ok(Box::pin(self.read_current(kind, &found))
+            .await?
+            .unwrap_or(found))
+    }
+
+    /// Whether reads without a lock can return rows that are older than those of reads with a lock.
+    pub(super) const fn may_keep_snapshot(&self) -> bool {
+        DB::KEEPS_SNAPSHOT.is_some() && self.is_joined
+    }
+
+    /// A row that the transaction has updated is current, while its children are those of the snapshot. No version check
+    /// detects that.
+    fn may_be_mixed(&self, kind: &'static AggregateKind<DB>) -> bool {
+        self.may_keep_snapshot() && kind.table().is_none_or(|table| !table.children.is_empty())
+    }
+
+    /// Loads aggregates again, with a lock. A lock for a missing id would block the inserts of its neighbours.
+    ///
+    /// Returns `None` if the transaction may not write them, so that it has updated no row.
+    async fn read_current(
+        &mut self,
+        kind: &'static AggregateKind<DB>,
+        found: &[BoxedAggregate<DB>],
+    ) -> Result<Option<Vec<BoxedAggregate<DB>>>, Error> {
+        let ids = Vec::from_iter(found.iter().map(|one| one.id()));
+        match self.read(kind, Wanted::Ids(&ids), RowLock::ForUpdate).await {
+            Err(Error::Database { source, .. })
+                if matches!(
+                    classify(&source).cause,
+                    Cause::ReadOnly | Cause::NoPrivilege
+                ) =>
+            {
+                self.step.finish();
+                Ok(None)
+            }
+            current => current.map(Some),
+        }
+    }
+
+    /// Gives aggregates the children of their version. It keeps that version, because a newer one may not match the
+    /// condition that has selected them.
+    pub(super) async fn match_children(
+        &mut self,
+        kind: &'static AggregateKind<DB>,
+        found: &mut [BoxedAggregate<DB>],
+    ) -> Result<(), Error> {
+        if !self.may_be_mixed(kind) {
+            return Ok(());
+        }
+        let mut current = by_id(
+            Box::pin(self.read_current(kind, found))
+                .await?
+                .unwrap_or_default(),
+        );
+        for one in found {
+            if let Some(current) = current.remove(&one.id().to_string())
+                && current.root().version() == one.root().version()
+            {
+                *one = current;
+            }
+        }
+        Ok(())
+    }
+
+    /// The stored spelling of an id. A collation or a type such as `citext` can make different texts equal.
+    pub(super) async fn stored_id(
+        &mut self,
+        kind: &'static AggregateKind<DB>,
+        id: &dyn IdValue,
+        lock: RowLock,
+    ) -> Result<Option<String>, Error> {
+        let found = Box::pin(self.read(kind, Wanted::Ids(&[id]), lock)).await?;
+        Ok(found.first().map(|one| one.id().to_string()))
+    }
+
+    /// Reads aggregates with their staged changes.
+    pub(super) async fn read_ids(
+        &mut self,
+        kind: &'static AggregateKind<DB>,
+        ids: &[&dyn IdValue],
+        lock: RowLock,
+    ) -> Result<Vec<BoxedAggregate<DB>>, Error> {
+        let mut is_staged = ids.iter().any(|id| self.stage.contains(kind.name, id));
+        loop {
+            if is_staged {
+                self.flush().await?;
+            }
+            let found = self.read(kind, Wanted::Ids(ids), lock).await?;
+            // The stored id can have another spelling.
+            if is_staged
+                || !found
+                    .iter()
+                    .any(|one| self.stage.contains(kind.name, one.id()))
+            {
+                return Ok(found);
+            }
+            is_staged = true;
+        }
+    }
+
+    pub(super) async fn read(
+        &mut self,
+        kind: &'static AggregateKind<DB>,
+        wanted: Wanted<'_>,
+        lock: RowLock,
+    ) -> Result<Vec<BoxedAggregate<DB>>, Error> {
+        self.step.begin()?;
+        let (table, was_exclusive) = (kind.table(), self.access.is_exclusive);
+        let is_plain = matches!(
+            (table, &wanted, lock),
+            (Some(_), Wanted::Ids(_), RowLock::None)
+        );
+        let shared = match (self.access.member(), table, &wanted) {
+            (Some(member), Some(table), Wanted::Ids(ids)) => {
+                member
+                    .load(table, owned_ids(kind, ids), kind.read_id, lock)
+                    .await
+            }
+            _ => None,
+        };
+        let mut found = match shared {
+            Some(shared) => {
+                let mut found = Vec::new();
+                for (rows, index) in shared {
+                    found.push(rows.read(kind, index).map_err(Error::database(LOADING))?);
+                }
+                found
+            }
+            None => self.query(kind, wanted, lock).await?,
+        };
+        if is_plain {
+            self.access.could_share(was_exclusive);
+        }
+        self.access.is_used = true;
+        // In a transaction, a load also returns uncommitted changes of that transaction.
+        let flag = match self.access.in_transaction() {
+            true if self.is_joined => self.joined_flag().await?,
+            true => Some(self.flag()),
+            false => None,
+        };
+        for aggregate in &mut found {
+            if let Some(flag) = &flag {
+                aggregate.root_mut().depend_on(flag.clone());
+            }
+            if let Some(table) = table {
+                self.loaded_rows += table.loaded_rows::<DB>(aggregate.root());
+            }
+            self.stage.watch(&mut **aggregate, false);
+        }
+        self.step.finish();
+        Ok(found)
+    }
+
+    async fn query(
+        &mut self,
+        kind: &'static AggregateKind<DB>,
+        wanted: Wanted<'_>,
+        lock: RowLock,
+    ) -> Result<Vec<BoxedAggregate<DB>>, Error> {
+        if kind.table().is_none() {
+            // `CustomPersistence` runs user code, which can ignore a failed statement.
+            self.needs_check = self.access.in_transaction() || lock == RowLock::ForUpdate;
+        }
+        let turn = match (&mut self.access.link, lock) {
+            (Link::Transaction(transaction), RowLock::ForUpdate) => {
+                transaction.missing_turn(kind.table().map_or(kind.name, |table| &table.root.name))
+            }
+            _ => None,
+        };
+        let lost = self.access.lost(&self.outbox);
+        let connection = match lock {
+            RowLock::None => self.access.reader(&self.outbox).await?,
+            RowLock::ForUpdate => self.access.writer(&self.outbox).await?,
+        };
+        let load = async {
+            if let Some(turn) = turn {
+                Box::pin(DB::take_turn(connection, self.outbox.names(), turn)).await?;
+            }
+            let ids = match wanted {
+                Wanted::Ids(ids) => ids,
+                Wanted::Key(index, values) => {
+                    return kind.load_by_key(connection, index, values).await;
+                }
+            };
+            let mut found = Vec::with_capacity(ids.len());
+            for chunk in ids.chunks(IDS_PER_QUERY) {
+                found.extend(kind.load(connection, chunk, lock).await?);
+            }
+            Ok(found)
+        };
+        let loaded = tokio::select! {
+            biased;
+            loaded = load => loaded,
+            () = lost => Err(dead_connection()),
+        };
+        loaded
+            .map_err(Error::database(LOADING))
+            .inspect_err(|error| {
+                // The user's transaction can be read-only on a healthy server.
+                if !(self.may_keep_snapshot() && error.is_read_only()) {
+                    self.outbox.notice(error);
+                }
+            })
+    }
+}
+
+fn owned_ids<DB: Backend>(
+    kind: &'static AggregateKind<DB>,
+    ids: &[&dyn IdValue],
+) -> Vec<AnyId<DB>> {
+    let mut owned = Vec::with_capacity(ids.len());
+    for &id in ids {
+        let id = id.clone_id();
+        owned.push(AnyId {
+            text: id.to_string(),
+            write: Box::new(move |output| (kind.write_id)(&*id, output)),
+        });
+    }
+    owned
+}
+
+pub(super) fn by_id<DB: Backend>(
+    all: Vec<BoxedAggregate<DB>>,
+) -> HashMap<String, BoxedAggregate<DB>> {
+    all.into_iter()
+        .map(|one| (one.id().to_string(), one))
+        .collect()
+}

@@ -11,6 +11,11 @@ use sections::{DATABASES, statement_for};
 const SUBJECTS: [&str; 6] = ["inbox", "inspect", "log", "parking", "upkeep", "workflows"];
 
 fn main() -> Result<(), Box<dyn Error>> {
+    // For `app/precompiled.rs`.
+    println!("cargo::rustc-check-cfg=cfg(unoptimized)");
+    if env::var_os("OPT_LEVEL").is_some_and(|level| level == "0") {
+        println!("cargo::rustc-cfg=unoptimized");
+    }
     let output = PathBuf::from(env::var_os("OUT_DIR").ok_or("OUT_DIR is not set")?);
     for database in DATABASES {
         // The copy of a removed file would hide that it is missing.

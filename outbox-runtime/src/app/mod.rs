@@ -5,6 +5,8 @@
 mod builder;
 pub(crate) mod checks;
 mod error;
+#[cfg(unoptimized)]
+mod precompiled;
 mod relay_alone;
 mod running;
 mod signal;

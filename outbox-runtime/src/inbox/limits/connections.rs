@@ -212,6 +212,16 @@ impl Connections {
         }
     }
 
+    /// Returns a kept connection to the pool, so that the holder of a permit can acquire one without a transaction.
+    pub(crate) fn return_one(&self) {
+        let kept = lock(&self.kept).pop();
+        if let Some(open) = kept {
+            open.transaction.abandon();
+        }
+        self.return_old();
+        self.return_unused();
+    }
+
     /// Returns the kept connections that are too old. Not each message that waits needs one: it may wait for the slot of
     /// another consumer, or share its commit.
     pub(crate) fn return_old(&self) {

@@ -14,7 +14,7 @@ use super::incidents::RecentCommits;
 use super::keys::KeyedMessage;
 use crate::domain::Message;
 use crate::fault::Point;
-use crate::service::{WriteTransaction, fault_point};
+use crate::service::{WriteTransaction, fault_point, store_write};
 use crate::store::{
     DueLane, Error, FailedRetry, MessageToPark, ParkResult, ParkedFailure, Signal, TakenMessage,
     own_lane,
@@ -49,6 +49,9 @@ impl Parking {
         let context = &self.context;
         fault_point(Point::BeforePark, Error::database(PARKING)).await?;
         let park = async {
+            if let Some(parked) = self.park_for_call(to_park).await? {
+                return Ok(parked);
+            }
             let mut transaction = self.context.connections.begin_checked().await?;
             let parked = self.park_in(&mut transaction, to_park).await?;
             transaction.commit().await?;
@@ -77,6 +80,21 @@ impl Parking {
             }
         }
         Ok(parked)
+    }
+
+    /// Parks a message for its external call with one statement. Returns `None` if it needs a transaction.
+    async fn park_for_call(&self, to_park: MessageToPark<'_>) -> Result<Option<ParkResult>, Error> {
+        let service = &self.context.service;
+        let call = self
+            .keyed(to_park)
+            .and_then(|one| one.handler.registration.after);
+        if call.is_none() || to_park.failure.is_some() || !service.database.has_atomic_operations {
+            return Ok(None);
+        }
+        self.context.connections.return_one();
+        let parked = store_write!(service, PARKING, park_message(to_park))?;
+        // A duplicate needs the checks of its key.
+        Ok((parked != ParkResult::AlreadyHandled).then_some(parked))
     }
 
     /// Parks a message that had no consumer for each of its current consumers, and commits.

@@ -35,6 +35,12 @@ impl RunningLanes {
         self.lanes.get(consumer).map_or(0, HashMap::len)
     }
 
+    /// The consumers with running lanes.
+    pub(super) fn consumers(&self) -> impl Iterator<Item = &str> {
+        let running = self.lanes.iter().filter(|(_, lanes)| !lanes.is_empty());
+        running.map(|(consumer, _)| consumer.as_str())
+    }
+
     pub(super) fn contains(&self, due: &DueLane) -> bool {
         let lanes = self.lanes.get(&due.consumer);
         lanes.is_some_and(|lanes| lanes.contains_key(&due.lane))

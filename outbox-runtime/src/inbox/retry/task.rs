@@ -3,6 +3,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use tokio::sync::{Notify, watch};
+use tokio::time::Instant;
 
 use super::count::ParkedCountTask;
 use super::lane::{LaneRetries, RETRYING};
@@ -21,6 +22,9 @@ const MIN_LANES: usize = 100;
 const MANY_LANES: usize = 500;
 /// The number of lanes among which the newest events are searched.
 const COMPARED_LANES: usize = 10_000;
+/// Time between two queries while each consumer with running lanes has enough of them. Otherwise, each message that is
+/// parked or finished would cause a query, only for the other consumers.
+const BUSY_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Retries parked messages when they are due.
 ///
@@ -40,6 +44,8 @@ pub(crate) struct RetryTask {
     running: RunningLanes,
     /// Maximum number of running lanes of a consumer, at least twice the concurrency.
     max_lanes: usize,
+    /// When the last query ended, and the consumers that had running lanes then.
+    last_query: (Instant, Vec<String>),
 }
 
 #[async_trait]
@@ -63,7 +69,20 @@ impl Task for RetryTask {
         if self.running.collect()? {
             self.recount.notify_one();
         }
-        self.start_due().await
+        let (at, consumers) = &self.last_query;
+        let rest = BUSY_INTERVAL.saturating_sub(at.elapsed());
+        if !rest.is_zero()
+            && !consumers.is_empty()
+            && consumers.iter().all(|one| self.has_enough_lanes(one))
+        {
+            return Ok(rest);
+        }
+        let wait = self.start_due().await?;
+        self.last_query = (
+            Instant::now(),
+            self.running.consumers().map(str::to_owned).collect(),
+        );
+        Ok(wait)
     }
 
     async fn woken(&mut self) {
@@ -103,7 +122,13 @@ impl RetryTask {
             readable: handlers.readable(),
             running: RunningLanes::new(LaneRetries::new(attempts)),
             max_lanes: in_batches.clamp(MIN_LANES, MANY_LANES).max(alone),
+            last_query: (Instant::now(), Vec::new()),
         }
+    }
+
+    /// With more running lanes, some tasks would wait for others.
+    fn has_enough_lanes(&self, consumer: &str) -> bool {
+        self.running.count(consumer) > self.max_lanes / 2
     }
 
     /// Starts to retry the lanes that are due. Returns the time until the next one can be.
@@ -121,8 +146,7 @@ impl RetryTask {
                     with_newest.push(consumer);
                     compared = COMPARED_LANES;
                 }
-                // With more, some tasks wait for others.
-                _ if self.running.count(consumer) > self.max_lanes / 2 => {}
+                _ if self.has_enough_lanes(consumer) => {}
                 _ => consumers.push(consumer),
             }
         }

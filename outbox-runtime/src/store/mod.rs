@@ -146,6 +146,7 @@ pub(crate) use upkeep::settings::{BrokerKind, RetentionRow};
 pub use upkeep::testing::PendingEvent;
 pub use workflows::calls::{CallRow, CallState};
 pub(crate) use workflows::calls::{first_call_key, next_call_key};
+pub use workflows::new_calls::{NewAnswer, NewCall, PeekedMessage};
 pub(crate) use workflows::recurring::{Advance, OVERDUE_AFTER, RecurringRow};
 #[cfg(feature = "recurring")]
 pub(crate) use workflows::recurring::{RecurringEvent, RecurringState};

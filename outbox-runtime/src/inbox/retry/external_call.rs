@@ -8,6 +8,7 @@
 //! | 4. Run the handler, as a retry of the parked message (`lane.rs`). | The message is a duplicate. |
 //!
 //! During the lease, the message is not due. So any instance continues after a crash, as with other retries.
+//! [`make_new`](ExternalCalls::make_new) makes the same commits with fewer statements (`new_calls.rs`).
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -16,6 +17,7 @@ use tokio::time::{Instant, sleep};
 use tracing::{Level, error};
 
 use super::call_request::{CLAIMING, ClaimedCall, FailedRequest, PendingCall, STORING};
+use super::new_calls::NewCalls;
 use crate::error::error_text;
 use crate::handler::{CallRegistration, HandlerError, Lookup, OnUnknown};
 use crate::inbox::admission::{RunGuard, Ticket, Work, crashed};
@@ -23,6 +25,7 @@ use crate::inbox::attempt::{Attempts, check_republished};
 use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
+use crate::inbox::incidents::replay_of;
 use crate::inbox::keys::{KeyedMessage, handled_under_former_keys, key_of_parked};
 use crate::service::WriteTransaction;
 use crate::store::{
@@ -38,6 +41,15 @@ const WITHOUT_CALL: &str = "another release has started an external call for thi
 pub(super) struct ExternalCalls {
     pub(super) context: Arc<Context>,
     pub(super) attempts: Arc<Attempts>,
+    pub(super) shared: NewCalls,
+}
+
+/// The result of [`ExternalCalls::make_new`].
+pub(super) enum FirstRequest {
+    /// The handler can run.
+    Answered { call: &'static str, is_last: bool },
+    /// It was not admitted, or has failed.
+    Stopped,
 }
 
 impl ExternalCalls {
@@ -83,6 +95,56 @@ impl ExternalCalls {
         }))
     }
 
+    /// Whether the first message of a lane probably needs [`make_new`](Self::make_new).
+    pub(super) fn expects_new(&self, lane: &DueLane) -> bool {
+        let handler = self.context.handlers.of_lane(lane);
+        self.context.service.database.has_atomic_operations
+            && lane.is_untried
+            && !lane.has_answer
+            && handler.is_some_and(|one| one.registration.after.is_some())
+    }
+
+    /// Makes the first request for the first message of a lane. Returns `None`, without a request, if the message must
+    /// be taken to find its next step.
+    pub(super) async fn make_new(&self, lane: &DueLane) -> Option<FirstRequest> {
+        let (admission, handlers) = (&self.attempts.admission, &self.context.handlers);
+        let peeked = self.shared.peek(lane).await?;
+        let (taken, metadata) = (&*peeked.first, &peeked.first.message.metadata);
+        let handler = handlers.find(&lane.consumer, metadata)?;
+        let call = handler.registration.after?;
+        // These have further checks in `pending`.
+        if metadata.schedule().is_some()
+            || metadata.republished_for().is_some()
+            || replay_of(metadata).is_some()
+        {
+            return None;
+        }
+        // No request starts while its handler could not run.
+        let ticket = admission.admit(&lane.consumer, None, Work::Ordinary, None);
+        let mut ticket = ticket.await.filter(Ticket::may_run)?;
+        ticket.guard = Some(admission.crashes.begin_unwatched().await);
+        let pending = PendingCall {
+            call,
+            handler,
+            taken,
+            idempotency_key: handler.key(&taken.message).ok()?,
+            tick: None,
+        };
+        drop(ticket);
+        let ticket = admission.admit(&lane.consumer, Some(call.name), Work::Ordinary, None);
+        let Some(ticket) = ticket.await.filter(Ticket::may_run) else {
+            return Some(FirstRequest::Stopped);
+        };
+        let claimed = self.shared.claim(&handlers.group, &pending).await?;
+        Some(match self.send(lane, pending, claimed, ticket).await {
+            true => FirstRequest::Answered {
+                call: call.name,
+                is_last: peeked.is_last,
+            },
+            false => FirstRequest::Stopped,
+        })
+    }
+
     /// Makes one request and stores its result. Returns whether the provider has responded, so that the message can
     /// continue at once.
     pub(super) async fn make(
@@ -91,12 +153,12 @@ impl ExternalCalls {
         pending: PendingCall<'_>,
         work: Work,
     ) -> Result<bool, Error> {
-        let (context, service, name) = (&self.context, &self.context.service, pending.call.name);
+        let (service, name) = (&self.context.service, pending.call.name);
         let admission = &self.attempts.admission;
         let ticket = admission
             .admit(&lane.consumer, Some(name), work, None)
             .await;
-        let Some(mut ticket) = ticket.filter(Ticket::may_run) else {
+        let Some(ticket) = ticket.filter(Ticket::may_run) else {
             return Ok(false);
         };
         // With a stricter isolation level, two instances can conflict.
@@ -104,6 +166,19 @@ impl ExternalCalls {
         let Some(claimed) = service.unless_lost(CLAIMING, claim).await? else {
             return Ok(false);
         };
+        Ok(self.send(lane, pending, claimed, ticket).await)
+    }
+
+    /// Makes the request of a claimed call. Its ticket lasts until the result is stored, so a crash leaves at most the
+    /// call's `concurrency` results unknown.
+    async fn send<'a>(
+        &'a self,
+        lane: &DueLane,
+        pending: PendingCall<'_>,
+        claimed: ClaimedCall,
+        mut ticket: Ticket<'a>,
+    ) -> bool {
+        let (context, service, name) = (&self.context, &self.context.service, pending.call.name);
         let begun = self.begin_request(&pending, &claimed).await;
         let result = match begun.map(|guard| ticket.guard = Some(guard)) {
             // The guard must last until the dead letter is stored.
@@ -137,7 +212,7 @@ impl ExternalCalls {
             sleep(context.options.database_backoff(failures)).await;
         }
         ticket.finish().await;
-        Ok(result.is_ok())
+        result.is_ok()
     }
 
     /// Waits until a request may run.
@@ -179,6 +254,11 @@ impl ExternalCalls {
         if is_claimed {
             (row.state, row.lease) = (CallState::Running, call.lease());
             row.attempts = row.attempts.saturating_add(1);
+        }
+        // The change shows a concurrent `call_answer_new.sql` that the call has another message.
+        let is_joined =
+            row.state == CallState::Running && self.context.service.database.has_atomic_operations;
+        if is_claimed || is_joined {
             store
                 .update_call(connection, &row, None)
                 .await
@@ -238,6 +318,12 @@ impl ExternalCalls {
         claimed: &ClaimedCall,
         lookup: &Lookup<String>,
     ) -> Result<(), Error> {
+        if let (Lookup::Found(answer), 1) = (lookup, claimed.row.attempts)
+            && self.context.service.database.has_atomic_operations
+            && self.shared.store_answer(&claimed.row, answer).await
+        {
+            return Ok(());
+        }
         let mut transaction = self.context.service.begin_write().await?;
         let (connection, store) = (transaction.connection(), self.context.store());
         let row = store.lock_call(connection, claimed.row.id).await;

@@ -5,7 +5,8 @@ use tokio::time::sleep;
 use tracing::debug;
 
 use super::call_request::PendingCall;
-use super::external_call::ExternalCalls;
+use super::external_call::{ExternalCalls, FirstRequest};
+use super::new_calls::{NewCalls, REMOVING};
 use crate::domain::Metadata;
 use crate::inbox::admission::{Probe, Ticket, Work, crashed};
 use crate::inbox::attempt::{Attempts, Item};
@@ -47,7 +48,11 @@ impl LaneRetries {
         Self {
             context: Arc::clone(&context),
             attempts: Arc::clone(&attempts),
-            calls: ExternalCalls { context, attempts },
+            calls: ExternalCalls {
+                shared: NewCalls::new(&context.service),
+                context,
+                attempts,
+            },
         }
     }
 
@@ -66,7 +71,15 @@ impl LaneRetries {
     ) -> Result<(), Error> {
         let (service, admission) = (&self.context.service, &self.attempts.admission);
         let (mut conflicts, mut is_successor) = (0, false);
+        let (mut expects_new, mut request) =
+            (probe.is_none() && self.calls.expects_new(&lane), None);
         loop {
+            if std::mem::take(&mut expects_new) {
+                request = Box::pin(self.calls.make_new(&lane)).await;
+            }
+            if matches!(request, Some(FirstRequest::Stopped)) {
+                return Ok(());
+            }
             let work = probe.as_ref().map_or(Work::Ordinary, |_| Work::Probe);
             let ticket = admission.admit(&lane.consumer, None, work, None).await;
             let Some(mut ticket) = ticket.filter(Ticket::may_run) else {
@@ -103,7 +116,21 @@ impl LaneRetries {
             let is_of_aggregate = || matches!(&taken, TakeResult::Message(one) if one.message.metadata.lane() == lane.lane);
             match next? {
                 Next::Continue if rejoins && is_of_aggregate() => return Ok(()),
-                Next::Continue => (conflicts, probe) = (0, None),
+                Next::Continue => {
+                    if let Some(FirstRequest::Answered {
+                        call,
+                        is_last: true,
+                    }) = request.take()
+                    {
+                        let has_backlog = !admission.slots.of_call(call).has_free_slot();
+                        if Box::pin(self.calls.shared.remove_lane(&lane, has_backlog)).await {
+                            return Ok(());
+                        }
+                    }
+                    expects_new = service.database.has_atomic_operations
+                        && matches!(&taken, TakeResult::Message(one) if one.call_id.is_some());
+                    (conflicts, probe) = (0, None);
+                }
                 Next::Repeat(delay) => sleep(delay).await,
                 // A dead connection does not cancel it, because its answer would be lost.
                 Next::Call(call) => {
@@ -277,7 +304,7 @@ impl LaneRetries {
         let gone = store
             .remove_empty_lanes(connection, consumer, lanes)
             .await
-            .map_err(Error::database("removing a lane of parked messages"))?;
+            .map_err(Error::database(REMOVING))?;
         transaction.commit().await?;
         Ok(gone)
     }

@@ -15,10 +15,11 @@ use crate::domain::Shard;
 use crate::store::{
     Anchor, Applied, Backend, Begin, Capabilities, Claim, ClaimResult, Dialect, DueEvent, DueLane,
     DueRequest, Error, FailedRetry, FindingRow, HealthReport, JournalEntry, LaneRequest, LogRead,
-    LogRequest, MessageToPark, Migration, MovedEvents, Names, NoteRow, OperatorAction, ParkResult,
-    PooledSession, RelayReport, RemovalRequest, RemovalResult, Renewal, Replication, ServerState,
-    Session, ShardLease, ShardSet, Signals, SqlResult, Store, TakeResult, TakenMessage, TypedStore,
-    UsedList, Writers, created_objects, missing_migrations,
+    LogRequest, MessageToPark, Migration, MovedEvents, Names, NewAnswer, NewCall, NoteRow,
+    OperatorAction, ParkResult, PeekedMessage, PooledSession, RelayReport, RemovalRequest,
+    RemovalResult, Renewal, Replication, ServerState, Session, ShardLease, ShardSet, Signals,
+    SqlResult, Store, TakeResult, TakenMessage, TypedStore, UsedList, Writers, created_objects,
+    missing_migrations,
 };
 
 /// The pool and the store of an outbox. It is the only [`Driver`].
@@ -250,6 +251,9 @@ steps! { |connection, store|
     fn park_message(message: MessageToPark<'a>) -> SqlResult<ParkResult>;
     fn due_lanes(request: LaneRequest<'a>) -> SqlResult<Vec<DueLane>>;
     fn take_message(consumer: &'a str, lane: &'a str) -> SqlResult<TakeResult>;
+    fn peek_messages(lanes: &'a [DueLane]) -> SqlResult<Vec<(i64, PeekedMessage)>>;
+    fn claim_new_calls(calls: &'a [NewCall]) -> SqlResult<Vec<(i64, i64)>>;
+    fn answer_new_calls(answers: &'a [NewAnswer]) -> SqlResult<Vec<i64>>;
     fn record_failed_retries(failed: &'a [&'a FailedRetry]) -> SqlResult<usize>;
     fn wait_for_program(consumer: &'a str, lane: &'a str) -> SqlResult<()>
         = store.wait_for_program(connection, consumer, lane);

@@ -25,8 +25,8 @@ use self::requests::{
 };
 use self::summary::MAX_COUNTED;
 use super::{
-    Anchor, Dialect, ParkedSummary, Session, ShardLease, ShardSet, SqlResult, Store, TypedStore,
-    Value,
+    Anchor, Dialect, NewAnswer, NewCall, ParkedSummary, PeekedMessage, Session, ShardLease,
+    ShardSet, SqlResult, Store, TypedStore, Value,
 };
 use crate::domain::Shard;
 
@@ -75,6 +75,34 @@ pub trait ParkingStore: Dialect {
         consumer: &str,
         lane: &str,
     ) -> impl Future<Output = SqlResult<TakeResult>> + Send;
+
+    /// Reads the first messages of those lanes that are due and untried, each with the index of its lane. Only a database
+    /// with atomic operations needs this and the next two steps.
+    fn peek_messages(
+        _connection: &mut Self::Connection,
+        _store: &TypedStore<Self>,
+        _lanes: &[DueLane],
+    ) -> impl Future<Output = SqlResult<Vec<(i64, PeekedMessage)>>> + Send {
+        async { Ok(Vec::new()) }
+    }
+
+    /// Adds and claims calls, and links their messages. Returns the index and the id of each one that it has claimed.
+    fn claim_new_calls(
+        _connection: &mut Self::Connection,
+        _store: &TypedStore<Self>,
+        _calls: &[NewCall],
+    ) -> impl Future<Output = SqlResult<Vec<(i64, i64)>>> + Send {
+        async { Ok(Vec::new()) }
+    }
+
+    /// Stores answers, and makes their messages due. Returns the index of each one that it has stored.
+    fn answer_new_calls(
+        _connection: &mut Self::Connection,
+        _store: &TypedStore<Self>,
+        _answers: &[NewAnswer],
+    ) -> impl Future<Output = SqlResult<Vec<i64>>> + Send {
+        async { Ok(Vec::new()) }
+    }
 
     /// Records failed retries and returns their number. Messages that are no longer the first of their lane, or were
     /// requeued, are left out.

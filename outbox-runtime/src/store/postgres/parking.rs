@@ -5,12 +5,14 @@ use uuid::Uuid;
 use super::relay::{read_columns, read_message};
 use super::restore::require;
 use crate::domain::Shard;
+use crate::store::driver::millis::delay_millis;
 use crate::store::driver::row::decode;
 use crate::store::parking::columns::{ParkedColumns, into_due, into_take_result};
 use crate::store::parking::{ATTEMPTS_KEPT, lane_rows};
 use crate::store::{
-    Anchor, DueEvent, DueLane, DueRequest, FailedRetry, LaneRequest, MessageToPark, ParkResult,
-    ParkedFailure, ParkingStore, ShardLease, SqlResult, TakeResult, TypedStore, Value,
+    Anchor, DueEvent, DueLane, DueRequest, FailedRetry, LaneRequest, MessageToPark, NewAnswer,
+    NewCall, ParkResult, ParkedFailure, ParkingStore, PeekedMessage, ShardLease, SqlResult,
+    TakeResult, TypedStore, Value,
 };
 
 impl ParkingStore for Postgres {
@@ -136,6 +138,70 @@ impl ParkingStore for Postgres {
             Some(row) => into_take_result(decode(row)?, || read_columns(row, 8)),
             None => Ok(TakeResult::Busy),
         }
+    }
+
+    async fn peek_messages(
+        connection: &mut PgConnection,
+        store: &TypedStore<Self>,
+        lanes: &[DueLane],
+    ) -> SqlResult<Vec<(i64, PeekedMessage)>> {
+        let query = store
+            .own
+            .sql
+            .call_peek
+            .query()
+            .bind(Value::texts(lanes.iter().map(|one| &*one.consumer)))
+            .bind(Value::texts(lanes.iter().map(|one| &*one.lane)));
+        let mut peeked = Vec::new();
+        for row in &query.rows::<Postgres>(connection).await? {
+            // An unreadable message is reported when it is taken.
+            if let Ok(TakeResult::Message(first)) =
+                into_take_result(decode(row)?, || read_columns(row, 8))
+            {
+                let is_last = row.try_get(23)?;
+                peeked.push((row.try_get(22)?, PeekedMessage { first, is_last }));
+            }
+        }
+        Ok(peeked)
+    }
+
+    async fn claim_new_calls(
+        connection: &mut PgConnection,
+        store: &TypedStore<Self>,
+        calls: &[NewCall],
+    ) -> SqlResult<Vec<(i64, i64)>> {
+        let rows = || calls.iter().map(|one| &one.row);
+        let query = store
+            .own
+            .sql
+            .call_claim_new
+            .query()
+            .bind(Value::integers(calls.iter().map(|one| one.parked_id)))
+            .bind(Value::Uuids(rows().map(|row| row.message_id).collect()))
+            .bind(Value::texts(rows().map(|row| &*row.name)))
+            .bind(Value::texts(rows().map(|row| &*row.idempotency_key)))
+            .bind(Value::texts(
+                calls.iter().map(|one| one.former_key.as_deref()),
+            ))
+            .bind(Value::Uuids(rows().map(|row| row.key).collect()))
+            .bind(Value::integers(rows().map(|row| delay_millis(row.lease))));
+        query.all(connection).await
+    }
+
+    async fn answer_new_calls(
+        connection: &mut PgConnection,
+        store: &TypedStore<Self>,
+        answers: &[NewAnswer],
+    ) -> SqlResult<Vec<i64>> {
+        let query = store
+            .own
+            .sql
+            .call_answer_new
+            .query()
+            .bind(Value::integers(answers.iter().map(|one| one.call_id)))
+            .bind(Value::Uuids(answers.iter().map(|one| one.key).collect()))
+            .bind(Value::texts(answers.iter().map(|one| &*one.answer)));
+        query.all(connection).await
     }
 
     async fn record_failed_retries(

@@ -1,6 +1,7 @@
 //! Work that outlasts a transaction: external calls, sagas, scheduled and recurring events, and idempotent requests.
 
 pub(super) mod calls;
+pub(super) mod new_calls;
 pub(super) mod recurring;
 pub(super) mod requests;
 pub(super) mod saga_backlog;

@@ -7,3 +7,4 @@ mod operators;
 mod restore;
 mod results;
 mod shop;
+mod statements;

@@ -1,0 +1,30 @@
+//! The arguments and results of the statements that the first requests of external calls share.
+#![cfg_attr(not(feature = "sqlx-postgres"), allow(dead_code))]
+
+use uuid::Uuid;
+
+use crate::store::{CallRow, TakenMessage};
+
+/// The first message of a lane, which was read without a lock.
+pub struct PeekedMessage {
+    pub(crate) first: Box<TakenMessage>,
+    /// Whether no message waited behind it.
+    pub(crate) is_last: bool,
+}
+
+/// A call to add and claim.
+pub struct NewCall {
+    /// Its row after the claim, without the id.
+    pub(crate) row: CallRow,
+    pub(crate) parked_id: i64,
+    /// The key under which another release may have handled the message.
+    pub(crate) former_key: Option<String>,
+}
+
+/// The answer to the first request of a call.
+pub struct NewAnswer {
+    pub(crate) call_id: i64,
+    /// The idempotency key for the provider. After a restore, the id can belong to another call.
+    pub(crate) key: Uuid,
+    pub(crate) answer: String,
+}

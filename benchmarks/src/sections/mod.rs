@@ -11,6 +11,7 @@ mod growth;
 mod import;
 mod inbox;
 mod latency;
+mod mails;
 pub(crate) mod memory;
 mod mysql;
 mod peers;
@@ -55,6 +56,7 @@ const ALL: &[Section] = sections! {
     "groups", "handlers that load and save, with and without `grouped`", groups::run;
     "slices", "slices beside other consumers", slices::run;
     "storage", "the bytes of an event that is stored and handled", storage::run;
+    "mails", "external calls, beside job queues", mails::run;
     "saga", "the steps of sagas", saga::run;
     "console", "the pages of the web console on large tables", console::run;
     "sqlite", "commit, publish and handle on SQLite", sqlite::run;

@@ -1,12 +1,10 @@
 -- Returns the lanes that don't exist.
 
 -- on postgres
--- $1 consumer, $2 lanes.
+-- $1 consumer, $2 lanes. Unlike EXISTS, this subquery can't become a scan of all lanes.
 SELECT given.lane
 FROM unnest($2::text[]) AS given (lane)
-WHERE NOT EXISTS (
-    SELECT FROM outbox_parked_lane AS lane WHERE lane.consumer = $1 AND lane.lane = given.lane
-)
+WHERE (SELECT true FROM outbox_parked_lane AS lane WHERE lane.consumer = $1 AND lane.lane = given.lane) IS NULL
 
 -- on sqlite
 -- ?1 consumer, ?2 [lane, ...].

@@ -1,13 +1,16 @@
 -- on postgres
 -- $1 consumers, $2 lanes, all locked by an earlier statement. Removes those without messages.
+-- Without statistics, EXISTS can read the consumer's whole backlog for each lane.
 DELETE FROM outbox_parked_lane AS lane
 USING unnest($1::text[], $2::text[]) AS given (consumer, lane)
 WHERE lane.consumer = given.consumer
     AND lane.lane = given.lane
-    AND NOT EXISTS (
-        SELECT FROM outbox_parked_message AS parked
-        WHERE parked.consumer = lane.consumer AND parked.lane = lane.lane
-    )
+    AND (
+        SELECT parked.id FROM outbox_parked_message AS parked
+        WHERE parked.consumer = given.consumer AND parked.lane = given.lane
+        ORDER BY parked.id
+        LIMIT 1
+    ) IS NULL
 
 -- on sqlite
 -- ?1 [{"consumer", "lane"}, ...]. Removes those without messages.

@@ -15,14 +15,22 @@ WITH given AS MATERIALIZED (
 due AS MATERIALIZED (
     SELECT given.*, parked.consumer, parked.lane, parked.event_type
     FROM given
-    JOIN outbox_parked_message AS parked ON parked.id = given.id AND parked.message_id = given.message_id
-    JOIN outbox_parked_lane AS lane ON lane.consumer = parked.consumer AND lane.lane = parked.lane
-    WHERE parked.call_id IS NULL
+    CROSS JOIN LATERAL (
+        SELECT consumer, lane, event_type, message_id, call_id FROM outbox_parked_message
+        WHERE id = given.id
+        FOR NO KEY UPDATE SKIP LOCKED
+    ) AS parked
+    CROSS JOIN LATERAL (
+        SELECT attempts, next_attempt_at FROM outbox_parked_lane
+        WHERE consumer = parked.consumer AND lane = parked.lane
+        FOR NO KEY UPDATE SKIP LOCKED
+    ) AS lane
+    WHERE parked.message_id = given.message_id
+        AND parked.call_id IS NULL
         AND lane.attempts = 0
         AND lane.next_attempt_at <= clock_timestamp()
         AND (SELECT true FROM inbox_message WHERE consumer = parked.consumer AND idempotency_key = given.key) IS NULL
         AND (SELECT true FROM inbox_message WHERE consumer = parked.consumer AND idempotency_key = given.former_key) IS NULL
-    FOR NO KEY UPDATE OF lane, parked SKIP LOCKED
 ),
 added AS (
     INSERT INTO inbox_call (

@@ -1,6 +1,9 @@
 -- $1 consumers, $2 lanes. Locks and returns the lanes that are not in use.
 SELECT lane.lane
 FROM unnest($1::text[], $2::text[]) AS given (consumer, lane)
-JOIN outbox_parked_lane AS lane ON lane.consumer = given.consumer AND lane.lane = given.lane
+CROSS JOIN LATERAL (
+    SELECT consumer, lane FROM outbox_parked_lane
+    WHERE consumer = given.consumer AND lane = given.lane
+    FOR UPDATE SKIP LOCKED
+) AS lane
 ORDER BY lane.consumer, lane.lane
-FOR UPDATE OF lane SKIP LOCKED

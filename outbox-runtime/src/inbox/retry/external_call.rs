@@ -50,6 +50,8 @@ pub(super) enum FirstRequest {
     Answered { call: &'static str, is_last: bool },
     /// It was not admitted, or has failed.
     Stopped,
+    /// Another instance was faster.
+    Busy,
 }
 
 impl ExternalCalls {
@@ -135,7 +137,16 @@ impl ExternalCalls {
         let Some(ticket) = ticket.await.filter(Ticket::may_run) else {
             return Some(FirstRequest::Stopped);
         };
-        let claimed = self.shared.claim(&handlers.group, &pending).await?;
+        let Some(claimed) = self.shared.claim(&handlers.group, &pending).await else {
+            drop(ticket);
+            // Instances find the same lanes, so this is frequent, and must not cost a transaction.
+            return self
+                .shared
+                .peek(lane)
+                .await
+                .is_none()
+                .then_some(FirstRequest::Busy);
+        };
         Some(match self.send(lane, pending, claimed, ticket).await {
             true => FirstRequest::Answered {
                 call: call.name,

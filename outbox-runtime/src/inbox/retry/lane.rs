@@ -77,8 +77,10 @@ impl LaneRetries {
             if std::mem::take(&mut expects_new) {
                 request = Box::pin(self.calls.make_new(&lane)).await;
             }
-            if matches!(request, Some(FirstRequest::Stopped)) {
-                return Ok(());
+            match request {
+                Some(FirstRequest::Stopped) => return Ok(()),
+                Some(FirstRequest::Busy) => break,
+                _ => {}
             }
             let work = probe.as_ref().map_or(Work::Ordinary, |_| Work::Probe);
             let ticket = admission.admit(&lane.consumer, None, work, None).await;

@@ -24,6 +24,7 @@ fn every_section_works() {
         "slices beside a consumer",
         "an import into a table",
         "write-ahead log for an event",
+        "send a backlog of mails",
         "a saga step",
         "to the committed effect",
         "with only the database",

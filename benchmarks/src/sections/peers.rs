@@ -92,7 +92,7 @@ impl Setting<'_> {
         );
         let (measured, mut results) = (self.bench.measure_slow(sides).await?, Vec::new());
         for (ours, how, goal) in [
-            (0, "one by one", Goal::AtLeast(2.5)),
+            (0, "default options", Goal::AtLeast(2.5)),
             (1, "grouped", Goal::AtLeast(5.0)),
         ] {
             for (peer, theirs) in others.iter().zip(2..) {

@@ -33,7 +33,7 @@ pub(crate) trait TypedOutbox: Send + Sync {
     ) -> Box<dyn TypedWork>;
     fn fire_timeouts<'a>(&'a self, saga: &'a str, until: i64) -> Step<'a, bool>;
     /// Returns `None` if the database can't combine writes.
-    fn shared_group(&self, pending: &Arc<PendingCommits>) -> Option<Box<dyn TypedGroup>>;
+    fn shared_group(&self) -> Option<Box<dyn TypedGroup>>;
 }
 
 /// The [`Group`] of the handlers that share their commits.
@@ -59,6 +59,7 @@ pub(crate) struct Arguments<'a> {
     /// The lane and the row of a single parked message.
     pub(super) parked: Option<(&'a str, &'a TakenMessage)>,
     pub(super) states: &'a States,
+    pub(super) pending: Option<Arc<PendingCommits>>,
 }
 
 /// A grouped handler with its states.
@@ -75,6 +76,7 @@ impl<DB: Backend> GroupHandler<DB, Failure> for Function<'_> {
             messages: vec![message],
             parked: None,
             states: self.1,
+            pending: None,
         });
         Box::pin(called.map_err(|error| Failure::of_handler(&error)))
     }
@@ -130,12 +132,9 @@ impl<DB: Backend> TypedOutbox for Outbox<DB> {
         Box::pin(fire_timeouts(self, saga, until))
     }
 
-    fn shared_group(&self, pending: &Arc<PendingCommits>) -> Option<Box<dyn TypedGroup>> {
+    fn shared_group(&self) -> Option<Box<dyn TypedGroup>> {
         match DB::ONE_STATEMENT {
-            true => Some(Box::new(Group::for_shared_commits(
-                self,
-                Arc::clone(pending),
-            ))),
+            true => Some(Box::new(Group::for_shared_commits(self))),
             false => None,
         }
     }
@@ -184,6 +183,7 @@ impl<DB: Backend> TypedGroup for Arc<Group<DB>> {
 
 impl<DB: Backend> TypedWork for UnitOfWork<'static, DB> {
     fn call<'a>(&'a mut self, call: Arguments<'a>) -> Step<'a, (), HandlerError> {
+        self.pending = call.pending;
         if let (&[message], Some(entry)) = (&*call.messages, call.handler.entry()) {
             let (consumer, id) = (call.handler.consumer, message.metadata.message_id);
             self.handled = Some(HandledMessage { consumer, id });

@@ -1,9 +1,11 @@
 use std::fmt;
+use std::sync::Arc;
 
 use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::forgotten::Tracker;
+use super::group::PendingCommits;
 use super::outbox::Outbox;
 use super::saga_effects::SagaEffects;
 use super::stage::Stage;
@@ -60,6 +62,8 @@ pub struct UnitOfWork<'a, DB: Backend> {
     pub(super) context: MessageContext,
     /// `None` outside of a handler.
     pub(crate) handled: Option<HandledMessage>,
+    /// The shared commits for which the loads of a handler wait.
+    pub(crate) pending: Option<Arc<PendingCommits>>,
     pub(super) savepoints: Vec<OpenSavepoint>,
     /// The commit sets these flags. There is one for the unit of work and one for each savepoint, because
     /// the changes since a savepoint can be rolled back separately.
@@ -137,6 +141,7 @@ impl<'a, DB: Backend> UnitOfWork<'a, DB> {
             access,
             context,
             handled: None,
+            pending: None,
             savepoints: Vec::new(),
             flags: Vec::new(),
             step: Step::new(tracker),

@@ -1,5 +1,7 @@
 //! Shared commits. A test has one thread, so the handlers that pass the gate together are in one commit.
 
+use std::time::Duration;
+
 use outbox_runtime::fault::Timers;
 use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::{Message, Outbox};
@@ -17,6 +19,14 @@ const TOTAL: &str = "SELECT CAST(sum(total) AS bigint) FROM cart";
 
 fn sharing() -> ConsumerOptions {
     consumer_options().timers(always_sharing(Timers::STOPPED))
+}
+
+/// What another instance stores when it handles a key.
+fn claim_of_other(key: &str) -> String {
+    format!(
+        "INSERT INTO inbox_message (consumer, idempotency_key, message_id, event_type)
+         VALUES ('shared', '{key}', gen_random_uuid(), 'other')"
+    )
 }
 
 /// Has the carts 0 to 7.
@@ -100,6 +110,9 @@ async fn only_settings_that_allow_it_share_a_commit() {
              CREATE TRIGGER t BEFORE UPDATE ON cart FOR EACH ROW EXECUTE FUNCTION f()"
         )
     };
+    let on_partition = trigger("DELETE FROM line")
+        + "; ALTER TABLE cart RENAME TO part; CREATE TABLE cart (LIKE part INCLUDING ALL) PARTITION BY LIST (id);
+           ALTER TABLE cart ATTACH PARTITION part DEFAULT";
     let isolation = "DO $$ BEGIN EXECUTE format(
         'ALTER DATABASE %I SET default_transaction_isolation = %L', current_database(), 'repeatable read'
     ); END $$";
@@ -107,6 +120,7 @@ async fn only_settings_that_allow_it_share_a_commit() {
         ("SELECT 1", sharing(), 10, 1),
         (&trigger("NEW.note := now()"), sharing(), 10, 1),
         (&trigger("DELETE FROM line"), sharing(), 10, 4),
+        (&on_partition, sharing(), 10, 4),
         (isolation, sharing(), 10, 4),
         ("SELECT 1", consumer_options(), 10, 4),
         ("SELECT 1", sharing().batch(1), 10, 4),
@@ -273,10 +287,7 @@ async fn a_key_that_is_handled_during_the_call_has_no_second_effect() {
         let shop = Shop::ordinary(&fixture.outbox, sharing()).await;
         let message = asked([(Add, 0), (Gate, 0), (last, 1)]);
         let key = &message.metadata.aggregate.as_ref().unwrap().aggregate_id;
-        let claim = format!(
-            "INSERT INTO inbox_message (consumer, idempotency_key, message_id, event_type)
-             VALUES ('shared', '{key}', gen_random_uuid(), 'other')"
-        );
+        let claim = claim_of_other(key);
         let interfere = async || {
             shop.wait_for_calls(1).await;
             fixture.run_sql(&claim).await;
@@ -322,13 +333,19 @@ async fn messages_with_one_key_call_the_handler_once() {
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn a_load_waits_for_the_pending_commit_of_its_aggregate() {
-    for (second, conflicts) in [([(Gate, 0), (Add, 0)], 0), ([(Add, 0), (Gate, 0)], 1)] {
+    for (second, conflicts) in [
+        ([Read, Gate, Add], 0),
+        ([Connection, Gate, Add], 0),
+        ([Read, Add, Gate], 1),
+    ] {
         let fixture = database().await;
         let shop = Shop::ordinary(&fixture.outbox, sharing()).await;
         let answer = shop.subscriber.deliver(&asked([(Add, 0), (Gate, 0)]));
         shop.wait_at_gate().await;
-        shop.handle(&[asked(second)], async || shop.open_gate(1).await)
-            .await;
+        shop.handle(&[asked(second.map(|step| (step, 0)))], async || {
+            shop.open_gate(1).await
+        })
+        .await;
         answer.await.unwrap();
         assert_eq!(
             (shop.stop().await, fixture.number(TOTAL).await),
@@ -354,5 +371,31 @@ async fn running_handlers_hold_no_connection_and_commit_during_a_shutdown() {
     assert_eq!(
         (fixture.number(TOTAL).await, fixture.events().await),
         (8, 8)
+    );
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_key_is_checked_again_after_a_long_wait_for_a_slot() {
+    let (fixture, mut timers) = (database().await, always_sharing(Timers::STOPPED));
+    timers.stalled_after = Duration::from_millis(500);
+    let shop = Shop::ordinary(&fixture.outbox, sharing().timers(timers).concurrency(2)).await;
+    let messages = for_carts(3, &[Add, Gate]);
+    let key = &messages[2]
+        .metadata
+        .aggregate
+        .as_ref()
+        .unwrap()
+        .aggregate_id;
+    let handle_elsewhere = async || {
+        shop.wait_for_calls(2).await;
+        fixture.run_sql(&claim_of_other(key)).await;
+        tokio::time::sleep(timers.stalled_after).await;
+        shop.open_gate(0).await;
+    };
+    assert_eq!(shop.handle(&messages, handle_elsewhere).await, 2);
+    assert_eq!(
+        (shop.stop().await, fixture.number(TOTAL).await),
+        ((0, 0), 2)
     );
 }

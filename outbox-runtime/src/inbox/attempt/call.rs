@@ -23,7 +23,9 @@ use crate::inbox::ticks::tick_day;
 use crate::inbox::typed::{Arguments, Function, TypedWork};
 use crate::service::{WriteTransaction, fault_point};
 use crate::store::Error;
-use crate::unit_of_work::{CommitProgress, GroupCall, Notes, WrittenChanges, in_handler, scoped};
+use crate::unit_of_work::{
+    CommitProgress, GroupCall, Notes, PendingCommits, WrittenChanges, in_handler, scoped,
+};
 
 /// Timeout for ending the server process of a cancelled handler.
 const END_TIMEOUT: Duration = Duration::from_secs(10);
@@ -36,6 +38,7 @@ pub(crate) struct HandlerCaller {
     context: Arc<Context>,
     pub(crate) loops: Loops,
     running: RunningHandlers,
+    pending: Option<Arc<PendingCommits>>,
 }
 
 /// A call whose changes are not written yet.
@@ -48,10 +51,11 @@ pub(super) struct Called {
 }
 
 impl HandlerCaller {
-    pub(super) fn new(context: &Arc<Context>) -> Self {
+    pub(super) fn new(context: &Arc<Context>, pending: Option<Arc<PendingCommits>>) -> Self {
         let (health, metrics) = (&context.health, context.service.metrics());
         Self {
             context: Arc::clone(context),
+            pending,
             loops: Loops::new(
                 context.options.loop_threshold,
                 health.clone(),
@@ -147,6 +151,7 @@ impl HandlerCaller {
             messages,
             parked: item.parked,
             states: &context.states,
+            pending: self.pending.clone(),
         });
         let result = run(metadata.message_id, in_handler(running, handler)).await;
         let notes = match result {

@@ -51,13 +51,17 @@ pub(super) struct End<'a> {
 
 impl Attempts {
     pub(crate) fn new(context: &Arc<Context>, admission: Admission) -> Self {
+        let sharing = Sharing::new(context);
         Self {
             context: Arc::clone(context),
             parking: Parking::new(context),
             replays: Arc::new(ReplayCheck::new(context)),
             batching: Batching::new(context, &admission.slots),
-            caller: HandlerCaller::new(context),
-            sharing: Sharing::new(context),
+            caller: HandlerCaller::new(
+                context,
+                sharing.as_ref().map(|all| Arc::clone(&all.pending)),
+            ),
+            sharing,
             admission,
         }
     }

@@ -201,9 +201,10 @@ impl<'a> Dispatch<'a> {
             .guard
             .as_ref()
             .is_some_and(|guard| guard.watched.is_some());
-        let checked = checked
-            .filter(|_| !is_watched)
-            .and_then(|one| one.confirm(handler));
+        let checked = match checked {
+            Some(checked) if !is_watched => checked.confirm(handler).await,
+            _ => None,
+        };
         let result = match checked {
             Some(checked) => attempts.run_shared(ticket, &item, checked).await,
             None => attempts.run(ticket, &mut [item], None).await.map(|()| true),

@@ -81,13 +81,12 @@ pub(crate) struct Checked<'a> {
 impl Sharing {
     /// Returns `None` if no handler can share a commit.
     pub(crate) fn new(context: &Arc<Context>) -> Option<Arc<Self>> {
-        let pending = Arc::default();
         Some(Arc::new(Self {
             context: Arc::clone(context),
             choice: Choice::new(context)?,
             keys: KeysInUse::default(),
-            group: context.typed.shared_group(&pending)?,
-            pending,
+            group: context.typed.shared_group()?,
+            pending: Arc::default(),
             checks: Mutex::default(),
             ready: Mutex::default(),
             has_ready: Notify::new(),
@@ -113,10 +112,7 @@ impl Sharing {
             lane: message.metadata.lane(),
             metadata: message.metadata.clone(),
         });
-        let (answer, is_new) = oneshot::channel();
-        lock(&self.checks).push((Arc::clone(&row), answer));
-        self.group.asked().notify_one();
-        if is_new.await != Ok(true) {
+        if !self.is_new(&row).await {
             self.choice.was_alone(handler);
             return None;
         }
@@ -126,6 +122,14 @@ impl Sharing {
             key: held,
             checked_at: Instant::now(),
         })
+    }
+
+    /// Also `false` if the query fails.
+    async fn is_new(&self, row: &Arc<InboxRow>) -> bool {
+        let (answer, is_new) = oneshot::channel();
+        lock(&self.checks).push((Arc::clone(row), answer));
+        self.group.asked().notify_one();
+        is_new.await == Ok(true)
     }
 
     /// Begins a transaction that waits for no lock, or continues one without statements.
@@ -158,14 +162,13 @@ impl Sharing {
 
 impl Checked<'_> {
     /// Decides again after the wait for a slot, during which another attempt may have handled the key.
-    pub(crate) fn confirm(mut self, handler: Handler) -> Option<Self> {
-        let Sharing {
-            context, choice, ..
-        } = self.sharing;
-        if self.checked_at.elapsed() > context.options.timers.stalled_after {
-            choice.was_alone(handler);
-        }
-        (choice.trusts(handler) && self.key.make_exclusive()).then_some(self)
+    pub(crate) async fn confirm(mut self, handler: Handler) -> Option<Self> {
+        let sharing = self.sharing;
+        let is_recent = self.checked_at.elapsed() < sharing.context.options.timers.stalled_after;
+        let shares = sharing.choice.trusts(handler)
+            && (is_recent || sharing.is_new(&self.row).await)
+            && self.key.make_exclusive();
+        shares.then_some(self)
     }
 }
 

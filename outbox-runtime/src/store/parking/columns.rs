@@ -1,13 +1,14 @@
 //! The columns of parked messages that each database converts in the same way.
 //!
-//! A new column of `outbox_parked_message` needs a migration, and a change in these places:
+//! A new column of `outbox_parked_message` needs a migration, and a change in these places below `store/`:
 //!
 //! | to | Rust | SQL |
 //! |---|---|---|
-//! | park a delivered message | this file, `requests.rs`, `<database>/parking.rs` | `<database>/sql/park_message.sql` |
-//! | park an event of the relay | `mod.rs` | `sql/park_events.sql` |
+//! | park a delivered message | this file, `parking/requests.rs`, `<database>/parking.rs` | `<database>/sql/park_message.sql` |
+//! | park an event of the relay | `parking/mod.rs` | `parking/sql/park_events.sql` |
 //! | retry it | this file, `log/stored_message.rs` | `<database>/sql/parked_take.sql` |
-//! | show it | `dead_letters.rs`, `message.rs` | `sql/parked_list.sql`, `sql/parked_content.sql` |
+//! | make its external call | the indexes of columns in `postgres/parking.rs` | `postgres/sql/call_peek.sql` |
+//! | show it | `parking/dead_letters.rs`, `parking/message.rs` | `parking/sql/parked_list.sql`, `parking/sql/parked_content.sql` |
 //! | archive it in `outbox_discarded_archive` | | `upkeep/sql/retention_discarded.sql` |
 
 use time::OffsetDateTime;

@@ -152,6 +152,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             (table, &wanted, lock),
             (Some(_), Wanted::Ids(_), RowLock::None)
         );
+        if let (Some(pending), Some(table), Wanted::Ids(ids)) = (&self.pending, table, &wanted) {
+            pending.before_load(table, ids).await;
+        }
         let shared = match (self.access.member(), table, &wanted) {
             (Some(member), Some(table), Wanted::Ids(ids)) => {
                 member

@@ -4,7 +4,7 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 
 use tokio::sync::oneshot;
 
-use super::pending::{PendingCommits, RowKey, row_key};
+use super::pending::{RowKey, row_key};
 use super::queries::Queries;
 use crate::lock::lock;
 use crate::service::WriteTransaction;
@@ -33,7 +33,7 @@ pub(super) enum Kind {
     /// The members share a transaction. It has the number of the member that has used a row first.
     Batch(Mutex<HashMap<RowKey, usize>>),
     /// The members have no transaction, and commit with those that end at the same time.
-    SharedCommits(Arc<PendingCommits>),
+    SharedCommits,
 }
 
 /// The link of a unit of work to its group.
@@ -106,23 +106,15 @@ impl<DB: Backend> Member<DB> {
                     .or_insert(self.number)
                     == self.number
             }
-            Kind::SharedCommits(_) => true,
+            Kind::SharedCommits => true,
         }
     }
 
     /// Returns `false` if the group can't load this aggregate for it.
-    pub(super) async fn prepare_load(
-        &self,
-        table: &TableMapping,
-        id: &str,
-        row_lock: RowLock,
-    ) -> bool {
+    pub(super) fn prepare_load(&self, table: &TableMapping, id: &str, row_lock: RowLock) -> bool {
         match &self.group.kind {
             Kind::Batch(_) => self.reserve(table, id),
-            Kind::SharedCommits(pending) => {
-                pending.wait_for(row_key(table, id)).await;
-                row_lock == RowLock::None
-            }
+            Kind::SharedCommits => row_lock == RowLock::None,
         }
     }
 }

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex};
 use tokio::sync::Notify;
 
 use crate::lock::lock;
-use crate::store::TableMapping;
+use crate::store::{IdValue, TableMapping};
 
 /// The hash of a table's name and an id. Two types of aggregates can have the same table. Rows with equal hashes are
 /// kept apart without need, which does no harm.
@@ -50,7 +50,15 @@ impl PendingCommits {
     }
 
     /// A load would get a version that is about to be replaced. The wait is short, because the commit waits for no lock.
-    pub(super) async fn wait_for(&self, row: RowKey) {
+    pub(crate) async fn before_load(&self, table: &TableMapping, ids: &[&dyn IdValue]) {
+        for id in ids {
+            if !lock(&self.rows).is_empty() {
+                self.wait_for(row_key(table, &id.to_string())).await;
+            }
+        }
+    }
+
+    async fn wait_for(&self, row: RowKey) {
         loop {
             let ended = self.ended.notified();
             if !lock(&self.rows).contains(&row) {

@@ -86,10 +86,11 @@ impl<DB: Backend> Member<DB> {
         read_id: ReadId<DB>,
         lock: RowLock,
     ) -> Option<Vec<Found<DB>>> {
-        for id in &ids {
-            self.prepare_load(table, &id.text, lock)
-                .await
-                .then_some(())?;
+        if !ids
+            .iter()
+            .all(|id| self.prepare_load(table, &id.text, lock))
+        {
+            return None;
         }
         self.ask(|open, answer| {
             open.loads.push(Load {

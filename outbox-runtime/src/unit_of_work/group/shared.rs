@@ -5,7 +5,7 @@ use std::sync::Arc;
 use tracing::Span;
 
 use super::member::{Group, Kind, Leaving, write_combined};
-use super::pending::{PendingCommits, RowKey, row_key};
+use super::pending::{RowKey, row_key};
 use crate::domain::MessageContext;
 use crate::service::WriteTransaction;
 use crate::store::{Backend, Error, WriteBatch};
@@ -29,11 +29,8 @@ pub(crate) enum Footprint {
 }
 
 impl<DB: Backend> Group<DB> {
-    pub(crate) fn for_shared_commits(
-        outbox: &Outbox<DB>,
-        pending: Arc<PendingCommits>,
-    ) -> Arc<Self> {
-        Self::new(outbox, Kind::SharedCommits(pending))
+    pub(crate) fn for_shared_commits(outbox: &Outbox<DB>) -> Arc<Self> {
+        Self::new(outbox, Kind::SharedCommits)
     }
 
     /// Begins the unit of work of a new member.

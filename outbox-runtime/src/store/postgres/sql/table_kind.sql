@@ -19,7 +19,9 @@ SELECT relkind IN ('r', 'p') AS has_indexes,
         )))::text
         FROM pg_trigger AS t
         JOIN pg_proc AS own ON own.oid = tgfoid
-        WHERE tgrelid = c.oid AND NOT tgisinternal AND tgenabled <> 'D'
+        -- A partition can have triggers of its own.
+        WHERE tgrelid = ANY (c.oid || ARRAY(SELECT inhrelid FROM pg_inherits WHERE inhparent = c.oid))
+            AND (tgrelid = c.oid OR tgparentid = 0) AND NOT tgisinternal AND tgenabled <> 'D'
     ) AS triggers,
     has_any_column_privilege(c.oid, 'UPDATE')
         AND (NOT relrowsecurity OR EXISTS (SELECT 1 FROM pg_policy WHERE polrelid = c.oid AND polcmd IN ('w', '*')))

@@ -11,7 +11,7 @@ pub(crate) struct Answer {
 }
 
 /// The sections that have the rows.
-pub(crate) const SECTIONS: [&str; 11] = [
+pub(crate) const SECTIONS: [&str; 10] = [
     "commit",
     "relay",
     "import",
@@ -19,7 +19,6 @@ pub(crate) const SECTIONS: [&str; 11] = [
     "inbox",
     "groups",
     "slices",
-    "mails",
     "sqlite",
     "end-to-end",
     "peers",

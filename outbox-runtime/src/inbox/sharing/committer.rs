@@ -128,7 +128,7 @@ impl Sharing {
                 Err(_) if has_begun && part.len() > 1 => {
                     debug!(
                         messages = part.len(),
-                        "a shared commit was rolled back; its halves are tried"
+                        "a shared commit was rolled back; the halves are tried"
                     );
                     failures += 1;
                     parts.push(part.split_off(part.len() / 2));

@@ -15,8 +15,8 @@ use crate::process;
 use crate::report::Outcome;
 use crate::workspace::{Workspace, command};
 
-/// Stands in for rustdoc, and writes the arguments for each package into a file.
-const RECORDER: &str = "#!/bin/sh\nprintf '%s\\n' \"$@\" > \"$0.$CARGO_PKG_NAME\"\n";
+/// Stands in for rustdoc, and writes the folder of each package's build script and its arguments into a file.
+const RECORDER: &str = "#!/bin/sh\nprintf '%s\\n' \"$OUT_DIR\" \"$@\" > \"$0.$CARGO_PKG_NAME\"\n";
 /// Dependencies whose types or global state programs share with our crates. `book/src/versions.md` names them.
 const SHARED: &str = "async-trait axum clap metrics opentelemetry reqwest schemars serde serde_json sqlx time tokio \
                       tracing tracing-opentelemetry uuid";
@@ -94,6 +94,7 @@ fn list(workspace: &Workspace, package: &Package, recorder: &Path) -> Result<Str
     rustdoc.args(recorded.windows(2).filter(is_needed).flatten());
     rustdoc.arg(package.manifest_path.with_file_name("src/lib.rs"));
     rustdoc.args(["--crate-name", &name, "--edition", &package.edition]);
+    rustdoc.envs(recorded.first().map(|folder| ("OUT_DIR", folder)));
     // clap's derive reads it.
     rustdoc.env("CARGO_PKG_VERSION", env!("CARGO_PKG_VERSION"));
     // The JSON format is not stable.

@@ -7,7 +7,7 @@
 //! | | `host.rs`, for `grouped` | `shared.rs`, the default |
 //! |---|---|---|
 //! | members | the messages of one batch | those that run at the moment |
-//! | transaction | one for all, from before their calls | one for those that have ended |
+//! | transaction | one for all, open during their calls | one for those that have ended |
 //! | two change one aggregate | the second leaves | the second waits for the first's commit (`pending.rs`) |
 //! | one that leaves | is cancelled, and called again | continues in a transaction of its own |
 

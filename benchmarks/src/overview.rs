@@ -11,7 +11,7 @@ pub(crate) struct Answer {
 }
 
 /// The sections that have the rows.
-pub(crate) const SECTIONS: [&str; 10] = [
+pub(crate) const SECTIONS: [&str; 11] = [
     "commit",
     "relay",
     "import",
@@ -19,6 +19,7 @@ pub(crate) const SECTIONS: [&str; 10] = [
     "inbox",
     "groups",
     "slices",
+    "mails",
     "sqlite",
     "end-to-end",
     "peers",

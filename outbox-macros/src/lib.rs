@@ -151,6 +151,7 @@ pub fn domain_event(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `archive = "deleted_at"` | `remove` sets this column to the current time, instead of deleting the row. Loads skip such rows. | rows are deleted |
 /// | `rename_all = "camelCase"` | Renames the columns, with the rules of serde. | none |
 /// | `persistence = custom` | You implement `CustomPersistence`. | generated |
+/// | `require_event` | An `add`, a `remove` or a `save` of a change fails unless the aggregate has raised an event. | off |
 /// | `stored_copy` | Generates the method `stored_copy`, which clones the fields without the pending events, for a fake repository. | off |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///

@@ -19,6 +19,7 @@ const SYNTAX: Syntax = Syntax {
         "archive = \"deleted_at\"",
         "rename_all = \"camelCase\"",
         "persistence = custom",
+        "require_event",
         "stored_copy",
         "crate = \"::outbox_runtime\"",
     ],
@@ -119,6 +120,7 @@ pub(super) struct AggregateAttribute {
     pub(super) unique: Vec<Vec<Vec<Ident>>>,
     pub(super) rename_all: String,
     pub(super) custom: bool,
+    pub(super) requires_event: bool,
     pub(super) has_stored_copy: bool,
     pub(super) runtime: RuntimePath,
 }
@@ -146,6 +148,11 @@ impl AggregateAttribute {
                 diagnostics,
             );
         }
+        let requires_event = arguments.flag("require_event", diagnostics);
+        if requires_event.is_some() && arguments.get("events").is_none() {
+            let reason = "needs an event to raise; add `events(...)`";
+            reject_keys(&arguments, &["require_event"], reason, diagnostics);
+        }
         let unique = arguments.all("unique");
         Self {
             table,
@@ -160,6 +167,7 @@ impl AggregateAttribute {
                 .unwrap_or_default(),
             rename_all: read_rule(&arguments, diagnostics),
             custom,
+            requires_event: requires_event.is_some(),
             has_stored_copy: arguments.flag("stored_copy", diagnostics).is_some(),
             runtime: RuntimePath::resolve(string("crate").as_ref(), diagnostics),
         }

@@ -16,6 +16,7 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
         ident,
         type_name,
         root,
+        requires_event,
         ..
     } = aggregate;
     let (id, id_type) = (&aggregate.id.field, aggregate.id.stored_type());
@@ -37,6 +38,7 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
         impl #runtime::Aggregate for #ident {
             type Id = #id_type;
             const TYPE: &'static ::core::primitive::str = #type_name;
+            const __REQUIRES_EVENT: ::core::primitive::bool = #requires_event;
 
             fn id(&self) -> &Self::Id {
                 &self.#id

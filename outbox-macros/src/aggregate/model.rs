@@ -11,6 +11,7 @@ pub(super) struct Aggregate {
     pub(super) ident: Ident,
     pub(super) type_name: String,
     pub(super) events: Vec<Type>,
+    pub(super) requires_event: bool,
     pub(super) id: Column,
     pub(super) root: Ident,
     /// With `stored_copy`, all fields except the root.

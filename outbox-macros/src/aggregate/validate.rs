@@ -53,6 +53,7 @@ pub(super) fn validate(
         .map(|field| field.ident)
         .filter(|&field| field != root.ident);
     Some(Aggregate {
+        requires_event: attribute.requires_event,
         copied: attribute.has_stored_copy.then(|| copied.cloned().collect()),
         ident: item.ident.clone(),
         type_name: attribute

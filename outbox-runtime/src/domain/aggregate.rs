@@ -37,6 +37,10 @@ pub trait Aggregate: Sized + Send + Sync + 'static {
     /// The aggregate's type in envelopes, such as `"Order"`.
     const TYPE: &'static str;
 
+    /// `#[aggregate(require_event)]`. Not public API.
+    #[doc(hidden)]
+    const __REQUIRES_EVENT: bool = false;
+
     /// The id.
     fn id(&self) -> &Self::Id;
 

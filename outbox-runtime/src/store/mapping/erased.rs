@@ -99,6 +99,7 @@ impl<DB: Backend, A: Persist<DB>> AnyAggregate<DB> for A {
 #[doc(hidden)]
 pub struct AggregateKind<DB: Backend> {
     pub(crate) name: &'static str,
+    pub(crate) requires_event: bool,
     table: fn() -> Option<&'static TableMapping>,
     pub(super) read: fn(&AggregateRows<'_, DB>) -> SqlResult<BoxedAggregate<DB>>,
     /// Returns the id in the first columns of a row as a text.
@@ -113,6 +114,7 @@ impl<DB: Backend> AggregateKind<DB> {
     pub(super) const fn of<A: Persist<DB>>() -> Self {
         Self {
             name: A::TYPE,
+            requires_event: A::__REQUIRES_EVENT,
             table: A::table,
             read: |rows| match A::read(rows) {
                 Ok(aggregate) => Ok(Box::new(aggregate)),

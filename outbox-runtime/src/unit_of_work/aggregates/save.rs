@@ -1,7 +1,9 @@
 use futures_util::future::BoxFuture;
 
 use crate::domain::{Aggregate, CommitFlag};
-use crate::store::{AnyAggregate, Backend, Change, ConflictMark, Error, Facts, RowLock, Stores};
+use crate::store::{
+    AnyAggregate, Backend, Change, ConflictMark, Error, Facts, RowLock, RowWrite, Stores,
+};
 use crate::telemetry::spans::log_parent;
 use crate::unit_of_work::work::UnitOfWork;
 
@@ -32,7 +34,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// [`Error::NotStored`] for a new aggregate, [`Error::NotCommitted`] for an aggregate from a transaction
     /// that was not committed, [`Error::IdChanged`] if its id has changed, [`Error::Encode`], [`Error::Key`] or
     /// [`Error::Column`] if a value can't be written, [`Error::Unstorable`] if it could not be read back,
-    /// [`Error::Mapping`] if two children have the same id, or if an entity from another aggregate would lose data.
+    /// [`Error::Mapping`] if two children have the same id, or if an entity from another aggregate would lose data,
+    /// [`Error::MissingEvent`] for a change without an event, with `#[aggregate(require_event)]`.
     ///
     /// A later operation or the commit returns [`Error::VersionConflict`] if another unit of work has changed the
     /// aggregate, [`Error::LoadedTwice`] if this one has saved another copy of it, and [`Error::SeveralRows`] if its id
@@ -120,6 +123,15 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         {
             Box::pin(self.access.writer(&self.outbox)).await?;
         }
+        let must_not_change = kind.requires_event && aggregate.root().pending().next().is_none();
+        let missing_event = || Error::MissingEvent {
+            aggregate_type: kind.name,
+        };
+        // What a custom persistence changes is unknown.
+        if must_not_change && (!mapped || change != Change::Update) {
+            return Err(missing_event());
+        }
+        let earlier_writes = self.stage.batch.rows.len();
         self.step.tracker.changed(kind.name);
         let flag = self.flag();
         aggregate.root_mut().depend_on(flag);
@@ -141,6 +153,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
                 let written = Box::pin(self.write_now(aggregate, change, expected_version)).await;
                 written.inspect_err(crate::unit_of_work::forgotten::note_error)?;
             }
+        }
+        let mut writes = self.stage.batch.rows.iter().skip(earlier_writes);
+        if must_not_change && !writes.all(RowWrite::sets_only_version) {
+            return Err(missing_event());
         }
         self.step.finish();
         if self.is_joined && !mapped {

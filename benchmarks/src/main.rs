@@ -4,6 +4,7 @@
 //! [`measure`] runs the sides of a comparison in turn, and `sections/` contains the comparisons.
 
 mod chart;
+mod crates;
 mod domain;
 mod load;
 mod measure;

@@ -2,9 +2,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
-use anyhow::{Context as _, Result, ensure};
-use tokio::process::Command;
+use anyhow::{Result, ensure};
 
+use crate::crates::{cargo, create, numbered, repeat};
 use crate::measure::{Bench, Comparison, Goal, side};
 
 /// The parts of the measured crate. `by_hand.rs` contains what the attributes expand to, so it has to
@@ -67,16 +67,8 @@ struct Package {
 
 impl Package {
     fn write(parent: &Path, name: &'static str, module: &str, count: usize) -> Result<Self> {
-        let folder = parent.join(name);
-        let workspace = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-        let runtime = workspace.join("outbox-runtime").display().to_string();
-        let manifest = MANIFEST
-            .replace("THE_CRATE", name)
-            .replace("THE_RUNTIME", &runtime);
-        fs::create_dir_all(folder.join("src"))?;
+        let folder = create(parent, name, MANIFEST)?;
         fs::create_dir_all(folder.join("examples"))?;
-        fs::write(folder.join("Cargo.toml"), manifest)?;
-        fs::copy(workspace.join("Cargo.lock"), folder.join("Cargo.lock"))?;
         fs::write(folder.join("src/lib.rs"), repeat(LIBRARY, count))?;
         let describe = repeat(&DESCRIBE.replace("THE_CRATE", name), count);
         fs::write(folder.join("examples/describe.rs"), describe)?;
@@ -95,8 +87,11 @@ impl Package {
 
     async fn describe(&self) -> Result<String> {
         let database = self.folder.join("describe.db").display().to_string();
-        self.cargo(&["run", "--example", "describe", "--", &database])
-            .await
+        cargo(
+            &self.folder,
+            &["run", "--example", "describe", "--", &database],
+        )
+        .await
     }
 
     /// The seconds of a first check, of one after a change in a handler, and of one after a change of an
@@ -106,7 +101,7 @@ impl Package {
             .module
             .replace("event.price_cents + 1", "event.price_cents + 2");
         let event = handler.replace("pub width_mm: i64", "pub width_mm: u32");
-        self.cargo(&["clean", "--package", self.name]).await?;
+        cargo(&self.folder, &["clean", "--package", self.name]).await?;
         Ok([
             self.check(&self.module).await?,
             self.check(&handler).await?,
@@ -117,65 +112,14 @@ impl Package {
     async fn check(&self, module: &str) -> Result<f64> {
         fs::write(self.folder.join("src/parcel00.rs"), module)?;
         let started = Instant::now();
-        self.cargo(&["check", "--lib"]).await?;
+        cargo(&self.folder, &["check", "--lib"]).await?;
         Ok(started.elapsed().as_secs_f64())
     }
-
-    async fn cargo(&self, arguments: &[&str]) -> Result<String> {
-        // Both crates share their compiled dependencies.
-        let program = std::env::current_exe()?;
-        let target = program
-            .parent()
-            .context("no target folder")?
-            .join("bench-compile");
-        let output = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
-            .args(arguments)
-            .current_dir(&self.folder)
-            .env("CARGO_TARGET_DIR", target)
-            .env("CARGO_INCREMENTAL", "1")
-            .env("CARGO_NET_OFFLINE", "true")
-            .env("CARGO_TERM_QUIET", "true")
-            .kill_on_drop(true)
-            .output()
-            .await?;
-        let errors = String::from_utf8_lossy(&output.stderr);
-        // A warning would cost time as well.
-        ensure!(
-            output.status.success() && errors.is_empty(),
-            "cargo {arguments:?}:\n{errors}"
-        );
-        Ok(String::from_utf8(output.stdout)?)
-    }
-}
-
-/// Replaces NN by the number of a module, and MM by that of the next one.
-fn numbered(text: &str, number: usize, count: usize) -> String {
-    let next = (number + 1) % count;
-    text.replace("NN", &format!("{number:02}"))
-        .replace("MM", &format!("{next:02}"))
-}
-
-/// Repeats each line with NN for each module.
-fn repeat(text: &str, count: usize) -> String {
-    let lines = text.lines().flat_map(|line| {
-        let is_repeated = line.contains("NN") && !line.starts_with("//!");
-        let times = if is_repeated { count } else { 1 };
-        (0..times).map(move |number| numbered(line, number, count) + "\n")
-    });
-    lines.collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn lines_with_a_number_are_repeated() {
-        assert_eq!(
-            repeat("a\nmod pNN; // MM\nb", 2),
-            "a\nmod p00; // 01\nmod p01; // 00\nb\n"
-        );
-    }
 
     #[test]
     fn both_modules_can_be_changed() {

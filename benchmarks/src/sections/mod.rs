@@ -4,6 +4,7 @@ mod commit;
 mod compile;
 mod console;
 mod database;
+mod edit_loop;
 mod end_to_end;
 mod failover;
 mod groups;
@@ -69,6 +70,7 @@ const ALL: &[Section] = sections! {
     "growth", "ten times the backlog, aggregates, consumers and inbox rows", growth::sizes;
     "scale-out", "2, 4 and 8 instances with handlers that wait", growth::instances;
     "compile", "check a crate that uses the attributes", compile::run;
+    "edit-loop", "build a service after one changed line", edit_loop::run;
     "failover", "the delay of events while a Kafka node is killed", failover::run;
 };
 

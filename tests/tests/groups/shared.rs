@@ -399,3 +399,20 @@ async fn a_key_is_checked_again_after_a_long_wait_for_a_slot() {
         ((0, 0), 2)
     );
 }
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_message_with_more_than_fifty_events_commits_alone() {
+    for (events, commits) in [(50, 1), (51, 2)] {
+        let fixture = database().await;
+        let shop = Shop::ordinary(&fixture.outbox, sharing()).await;
+        let mut messages = for_carts(4, &[Add, Gate]);
+        messages[3] = asked(std::iter::repeat_n((Read, 3), events).chain([(Gate, 3)]));
+        let calls = shop
+            .handle(&messages, async || shop.open_gate(4).await)
+            .await;
+        assert_eq!((calls, shop.stop().await), (4, (0, 0)));
+        assert_eq!(fixture.number(COMMITS).await - 1, commits);
+        assert_eq!(usize::try_from(fixture.events().await), Ok(events + 3));
+    }
+}

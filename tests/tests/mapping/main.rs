@@ -26,6 +26,7 @@ mod queries;
 mod random_changes;
 mod random_shapes;
 mod references;
+mod required_events;
 mod schemas;
 mod shared_tables;
 mod sibling_keys;

@@ -324,7 +324,7 @@ pub enum Error {
     SavepointClosed,
     /// The schema or the prefix is invalid.
     #[error(transparent)]
-    Names(#[from] super::NamesError),
+    Names(#[from] crate::store::NamesError),
     /// A schema was set on SQLite.
     #[error("SQLite does not support schemas; set a `prefix`, or use a separate database file")]
     NoSchemas,

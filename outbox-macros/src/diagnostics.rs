@@ -1,6 +1,6 @@
 //! Collects the errors of an item, so that all of them are reported at once.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::fmt::Display;
 
 use proc_macro2::TokenStream;
@@ -12,6 +12,7 @@ use quote::ToTokens;
 #[derive(Default)]
 pub(crate) struct Diagnostics {
     errors: RefCell<Vec<syn::Error>>,
+    has_unknown_key: Cell<bool>,
 }
 
 impl Diagnostics {
@@ -23,6 +24,17 @@ impl Diagnostics {
     pub(crate) fn error(&self, tokens: impl ToTokens, message: impl Display) {
         let error = syn::Error::new_spanned(tokens, message);
         self.errors.borrow_mut().push(error);
+    }
+
+    pub(crate) fn note_unknown_key(&self) {
+        self.has_unknown_key.set(true);
+    }
+
+    /// Reports an error that a key would fix, unless an unknown key of the item may be that attempt.
+    pub(crate) fn missing_key(&self, tokens: impl ToTokens, message: impl Display) {
+        if !self.has_unknown_key.get() {
+            self.error(tokens, message);
+        }
     }
 
     pub(crate) fn is_empty(&self) -> bool {

@@ -44,7 +44,12 @@ pub(crate) fn domain_event(item: &Item, runtime: &RuntimePath) -> TokenStream {
 }
 
 /// `Aggregate`, `Raises`, `Persist` and `raise` for a struct.
-pub(crate) fn aggregate(item: &Item, events: &[Type], runtime: &RuntimePath) -> TokenStream {
+pub(crate) fn aggregate(
+    item: &Item,
+    events: &[Type],
+    error: Option<&TokenStream>,
+    runtime: &RuntimePath,
+) -> TokenStream {
     let (ident, generics, fields) = match item {
         Item::Struct(item) => (&item.ident, &item.generics, Some(&item.fields)),
         Item::Enum(item) => (&item.ident, &item.generics, None),
@@ -53,7 +58,7 @@ pub(crate) fn aggregate(item: &Item, events: &[Type], runtime: &RuntimePath) -> 
     if !generics.params.is_empty() {
         return TokenStream::new();
     }
-    let id = id_type(fields, runtime);
+    let id = id_type(fields, error, runtime);
     let generated_id = generated_id(item, "aggregate", runtime);
     quote! {
         #generated_id
@@ -110,6 +115,19 @@ pub(crate) fn aggregate(item: &Item, events: &[Type], runtime: &RuntimePath) -> 
     }
 }
 
+/// The method `stored_copy`.
+pub(crate) fn stored_copy(item: &Item) -> Option<TokenStream> {
+    let ItemStruct { ident, .. } = concrete_struct(item)?;
+    Some(quote! {
+        impl #ident {
+            #[allow(dead_code, missing_docs)]
+            pub fn stored_copy(&self) -> Self {
+                ::core::unreachable!()
+            }
+        }
+    })
+}
+
 /// The functions of an aggregate's unique keys, for any arguments.
 pub(crate) fn unique_keys(
     item: &Item,
@@ -138,11 +156,20 @@ pub(crate) fn unique_keys(
     quote!(impl #ident { #(#functions)* })
 }
 
-/// `GeneratedId` for a struct that has `generated` or `sequence` on a field.
+/// `GeneratedId` for a struct that has `generated` or `sequence` on a field, or another library's name for it.
 fn generated_id(item: &Item, attribute: &str, runtime: &RuntimePath) -> Option<TokenStream> {
     let ItemStruct { ident, fields, .. } = concrete_struct(item)?;
     let is_source = |argument: &Meta| {
-        argument.path().is_ident("generated") || argument.path().is_ident("sequence")
+        [
+            "generated",
+            "sequence",
+            "auto_increment",
+            "autoincrement",
+            "identity",
+            "serial",
+        ]
+        .iter()
+        .any(|key| argument.path().is_ident(key))
     };
     let mut fields = fields.iter();
     let ty = &fields
@@ -243,7 +270,11 @@ pub(crate) fn entity(item: &Item, runtime: &RuntimePath) -> TokenStream {
 }
 
 /// The type of the field that is probably the id, so that code that uses the id still compiles.
-fn id_type(fields: Option<&Fields>, runtime: &RuntimePath) -> TokenStream {
+fn id_type(
+    fields: Option<&Fields>,
+    error: Option<&TokenStream>,
+    runtime: &RuntimePath,
+) -> TokenStream {
     let fields: Vec<&Field> = fields.into_iter().flatten().collect();
     let annotated = fields.iter().find(|field| {
         field.attrs.iter().any(|attribute| {
@@ -256,8 +287,13 @@ fn id_type(fields: Option<&Fields>, runtime: &RuntimePath) -> TokenStream {
         .find(|field| field.ident.as_ref().is_some_and(|ident| ident == "id"));
     match annotated.or(named) {
         Some(field) => field.ty.to_token_stream(),
-        None => quote!(#runtime::String),
+        None => invalid_type(error, runtime),
     }
+}
+
+/// A type that repeats the item's error, so that rustc reports nothing for its uses.
+pub(crate) fn invalid_type(error: Option<&TokenStream>, runtime: &RuntimePath) -> TokenStream {
+    quote!(<() as #runtime::Checked<{ let __error: ::core::primitive::bool = #error; __error }>>::Type)
 }
 
 fn predicates(generics: &Generics) -> TokenStream {

@@ -1,8 +1,7 @@
 //! The attributes of `outbox-runtime`. That crate re-exports them, so do not depend on this one.
 //!
-//! Each attribute has a folder with the same files: `attr.rs` reads the arguments, `validate.rs`
-//! checks the item and returns a model (`model.rs`), and `expand.rs` generates the code. All errors of
-//! an item are reported at once, each on the user's token.
+//! In each attribute's folder, `attr.rs` reads the arguments, `validate.rs` checks the item and returns a model
+//! (`model.rs`), and `expand.rs` generates the code. All errors of an item are reported at once, on the user's tokens.
 
 // The examples need the runtime, so `tests/compile/` runs them.
 #![cfg(not(doctest))]

@@ -4,7 +4,7 @@
 use proc_macro2::TokenStream;
 use syn::{Ident, LitStr, Type};
 
-use crate::attribute::{Arguments, Syntax};
+use crate::attribute::{Arguments, Syntax, hints};
 use crate::diagnostics::Diagnostics;
 use crate::item::{read_rule, reject_keys};
 use crate::runtime_path::RuntimePath;
@@ -23,37 +23,19 @@ const SYNTAX: Syntax = Syntax {
         "stored_copy",
         "crate = \"::outbox_runtime\"",
     ],
-    misplaced: &[
-        ("id", "write `#[aggregate(id)]` on the field"),
-        ("root", "write `#[aggregate(root)]` on the field"),
-        ("json", "write `#[aggregate(json)]` on the field"),
+    misplaced: &[hints::AGGREGATE, hints::TABLE],
+    remedies: &[
         (
-            "children",
-            "write `#[aggregate(children = \"...\")]` on the field",
-        ),
-        ("read_only", "write `#[aggregate(read_only)]` on the field"),
-        ("generated", "write `#[aggregate(generated)]` on the id"),
-        (
-            "sequence",
-            "write `#[aggregate(sequence = \"...\")]` on the id",
-        ),
-        ("skip", "write `#[aggregate(skip)]` on the field"),
-        ("embed", "write `#[aggregate(embed)]` on the field"),
-        (
-            "column",
-            "write `#[aggregate(column = \"...\")]` on the field",
+            "persistence",
+            "write `persistence = custom` for your own SQL, or remove it for generated SQL",
         ),
         (
-            "prefix",
-            "write `#[aggregate(embed, prefix = \"...\")]` on the field",
+            "require_event",
+            "write `require_event` alone, which accepts each event in `events(...)`",
         ),
         (
-            "name",
-            "write `type_name = \"...\"` to set the aggregate's type in envelopes",
-        ),
-        (
-            "version",
-            "the field of type `AggregateRoot` holds the version",
+            "archive",
+            "write a timestamp column, such as `archive = \"deleted_at\"`, or remove `archive` to delete rows",
         ),
     ],
 };
@@ -81,33 +63,12 @@ pub(super) const FIELD_SYNTAX: Syntax = Syntax {
         "archive = \"deleted_at\"",
     ],
     misplaced: &[
-        (
-            "table",
-            "write `#[aggregate(table = \"...\")]` on the struct, or `children = \"...\"` for a table of children",
-        ),
-        (
-            "type_name",
-            "write `#[aggregate(type_name = \"...\")]` on the struct",
-        ),
-        ("events", "write `#[aggregate(events(...))]` on the struct"),
-        (
-            "persistence",
-            "write `#[aggregate(persistence = custom)]` on the struct",
-        ),
-        (
-            "crate",
-            "write `#[aggregate(crate = \"...\")]` on the struct",
-        ),
-        (
-            "unique",
-            "write `#[aggregate(unique(this_field))]` on the struct",
-        ),
-        (
-            "rename_all",
-            "write it on the struct, or `column = \"...\"` for one column",
-        ),
-        ("rename", "write `column = \"...\"` to rename the column"),
+        hints::AGGREGATE_FIELD,
+        hints::FIELD,
+        hints::COLUMN,
+        hints::TABLE,
     ],
+    remedies: hints::FIELD_REMEDIES,
 };
 
 /// The arguments of the attribute on the struct.
@@ -148,9 +109,14 @@ impl AggregateAttribute {
                 diagnostics,
             );
         }
-        let requires_event = arguments.flag("require_event", diagnostics);
-        if requires_event.is_some() && arguments.get("events").is_none() {
-            let reason = "needs an event to raise; add `events(...)`";
+        let requires_event = arguments.flag("require_event");
+        let events = arguments
+            .get("events")
+            .map(|argument| argument.events(diagnostics))
+            .unwrap_or_default();
+        // After an error, the list can be incomplete.
+        if events.is_empty() && diagnostics.is_empty() {
+            let reason = "needs an event to raise; list it in `events(...)`";
             reject_keys(&arguments, &["require_event"], reason, diagnostics);
         }
         let unique = arguments.all("unique");
@@ -161,14 +127,11 @@ impl AggregateAttribute {
                 .filter_map(|argument| argument.fields(diagnostics))
                 .collect(),
             type_name: string("type_name"),
-            events: arguments
-                .get("events")
-                .map(|argument| argument.events(diagnostics))
-                .unwrap_or_default(),
+            events,
             rename_all: read_rule(&arguments, diagnostics),
             custom,
             requires_event: requires_event.is_some(),
-            has_stored_copy: arguments.flag("stored_copy", diagnostics).is_some(),
+            has_stored_copy: arguments.flag("stored_copy").is_some(),
             runtime: RuntimePath::resolve(string("crate").as_ref(), diagnostics),
         }
     }

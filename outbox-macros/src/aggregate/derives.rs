@@ -160,7 +160,12 @@ fn stub(derive: &str, ident: &syn::Ident) -> TokenStream {
 fn remove_foreign_attributes(item: &mut ItemStruct, diagnostics: &Diagnostics) {
     for owner in ["sqlx", "serde"] {
         for argument in arguments_of(&item.attrs, owner) {
-            let remedy = "write `table = \"...\"` in `#[aggregate]`, or `#[aggregate(column = \"...\")]` on each field";
+            let remedy = match &*key(&argument) {
+                "rename_all" => "move `rename_all` into `#[aggregate(...)]`",
+                _ => {
+                    "write `table = \"...\"` in `#[aggregate]`, or `#[aggregate(column = \"...\")]` on each field"
+                }
+            };
             report(owner, &argument, remedy, diagnostics);
         }
         item.attrs

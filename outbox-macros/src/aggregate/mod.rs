@@ -33,18 +33,21 @@ pub(crate) fn aggregate(arguments: TokenStream, tokens: TokenStream) -> TokenStr
     let renames =
         (!attribute.custom).then(|| warn_of_renames(&repaired, "aggregate", &attribute.runtime));
     let bare = without_field_attributes(&repaired, "aggregate");
+    let error = diagnostics.first_error();
     output::assemble(
         quote!(#bare #derives #renames),
         model,
         diagnostics,
         |aggregate| expand::expand(aggregate, &attribute.runtime),
         || {
-            let mut stubs = fallback::aggregate(&item, &attribute.events, &attribute.runtime);
+            let mut stubs =
+                fallback::aggregate(&item, &attribute.events, error.as_ref(), &attribute.runtime);
             stubs.extend(fallback::unique_keys(
                 &item,
                 &attribute.unique,
                 &attribute.runtime,
             ));
+            stubs.extend(fallback::stored_copy(&item).filter(|_| attribute.has_stored_copy));
             stubs
         },
     )

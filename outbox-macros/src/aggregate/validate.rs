@@ -204,8 +204,7 @@ fn find_root<'f, 'a>(
     fields: &'f [AnnotatedField<'a>],
     diagnostics: &Diagnostics,
 ) -> Option<&'f AnnotatedField<'a>> {
-    let is_annotated =
-        |field: &&AnnotatedField<'_>| field.arguments.flag("root", diagnostics).is_some();
+    let is_annotated = |field: &&AnnotatedField<'_>| field.arguments.flag("root").is_some();
     let annotated: Vec<_> = fields.iter().filter(is_annotated).collect();
     let by_type: Vec<_> = fields
         .iter()
@@ -221,7 +220,7 @@ fn find_root<'f, 'a>(
                 &field.field.ty,
                 "the root can't be wrapped in another type; write `AggregateRoot`, and create it with `AggregateRoot::new()`",
             ),
-            None => diagnostics.error(
+            None => diagnostics.missing_key(
                 &item.ident,
                 "missing root; add a field `root: AggregateRoot`",
             ),

@@ -6,6 +6,8 @@
 //! meant, so that the mistake causes no further errors.
 
 mod commas;
+pub(crate) mod hints;
+mod remedy;
 mod suggestion;
 mod value;
 
@@ -13,12 +15,15 @@ use proc_macro2::{Delimiter, Group, Ident, TokenStream, TokenTree};
 use quote::ToTokens;
 
 use crate::diagnostics::Diagnostics;
+use crate::item::snake_case;
 
 pub(crate) use self::commas::split_at_commas;
+pub(crate) use self::suggestion::closest;
 pub(crate) use self::value::paths;
 
 use self::commas::split_arguments;
-use self::suggestion::{closest, ends_with_types};
+use self::hints::Hints;
+use self::suggestion::{ends_with_types, negated};
 
 /// The only key that an attribute can have several times.
 const REPEATABLE: &str = "unique";
@@ -28,8 +33,10 @@ pub(crate) struct Syntax {
     pub(crate) attribute: &'static str,
     /// An example of each key, such as `version = 1`. It begins with the key's name.
     pub(crate) keys: &'static [&'static str],
-    /// Keys that belong elsewhere, each with the correction for the error message.
-    pub(crate) misplaced: &'static [(&'static str, &'static str)],
+    /// Hints for unsupported keys. The first match applies.
+    pub(crate) misplaced: &'static [Hints],
+    /// Remedies for invalid values. A key needs one if its example can be the opposite of what the user wants.
+    pub(crate) remedies: Hints,
 }
 
 /// The valid arguments of an attribute.
@@ -47,6 +54,8 @@ pub(crate) struct Argument {
     pub(crate) key: Ident,
     /// A valid example, for errors.
     example: &'static str,
+    /// The key's entry in [`Syntax::remedies`].
+    remedy: Option<&'static str>,
     /// Whether the user wrote another key, which is already reported.
     is_misspelled: bool,
     value: Value,
@@ -81,10 +90,10 @@ impl Arguments {
     fn read(&mut self, tokens: &TokenStream, syntax: &Syntax, diagnostics: &Diagnostics) {
         let mut rest = tokens.clone().into_iter();
         let Some(TokenTree::Ident(key)) = rest.next() else {
-            diagnostics.error(
-                tokens,
-                format!("expected a key; {}", syntax.supported_keys()),
-            );
+            let hint = syntax
+                .hint(hints::NO_KEY)
+                .map_or_else(|| syntax.supported_keys(), str::to_owned);
+            diagnostics.error(tokens, format!("expected a key; {hint}"));
             self.has_unknown = true;
             return;
         };
@@ -92,6 +101,7 @@ impl Arguments {
             .example(&key.to_string())
             .or_else(|| syntax.example(syntax.report_unknown(&key, tokens, diagnostics)?))
         else {
+            diagnostics.note_unknown_key();
             self.has_unknown = true;
             return;
         };
@@ -106,6 +116,7 @@ impl Arguments {
             diagnostics.error(&key, format!("duplicate key `{key}`; remove one of them"));
             return;
         }
+        let mut is_malformed = false;
         let value = match rest.next() {
             None => Value::None,
             Some(TokenTree::Punct(punct)) if punct.as_char() == '=' => {
@@ -117,17 +128,31 @@ impl Arguments {
                 Value::List(group)
             }
             Some(_) => {
-                diagnostics.error(tokens, format!("invalid `{key}`; write `{example}`"));
-                self.invalid.push(name_of(example));
-                return;
+                is_malformed = true;
+                Value::Assigned(rest.collect())
             }
         };
-        self.arguments.push(Argument {
+        let name = name_of(example);
+        let argument = Argument {
             key,
             example,
+            remedy: hints::find(syntax.remedies, name),
             is_misspelled,
             value,
-        });
+        };
+        if is_malformed {
+            argument.report(tokens, &format!("invalid `{name}`"), diagnostics);
+            self.invalid.push(name);
+            return;
+        }
+        if argument.is_flag() && !matches!(argument.value, Value::None) {
+            argument.report(&argument, &format!("`{name}` takes no value"), diagnostics);
+            if argument.is_off() {
+                self.invalid.push(name);
+                return;
+            }
+        }
+        self.arguments.push(argument);
     }
 
     /// The argument with this key.
@@ -147,16 +172,9 @@ impl Arguments {
         self.get(name).is_none() && !self.invalid.contains(&name) && !self.has_unknown
     }
 
-    /// The key, if it is there. It is an error if it has a value.
-    pub(crate) fn flag(&self, name: &str, diagnostics: &Diagnostics) -> Option<&Ident> {
-        let argument = self.get(name)?;
-        if !matches!(argument.value, Value::None) {
-            diagnostics.error(
-                argument,
-                format!("`{name}` takes no value; write `{name}` alone"),
-            );
-        }
-        Some(&argument.key)
+    /// The key, if it is there.
+    pub(crate) fn flag(&self, name: &str) -> Option<&Ident> {
+        self.get(name).map(|argument| &argument.key)
     }
 }
 
@@ -177,6 +195,12 @@ impl Syntax {
         self.keys.iter().copied().find(|key| name_of(key) == name)
     }
 
+    fn hint(&self, key: &str) -> Option<&'static str> {
+        self.misplaced
+            .iter()
+            .find_map(|list| hints::find(list, key))
+    }
+
     /// Reports the unknown key of an argument, and returns the key that was probably meant.
     fn report_unknown(
         &self,
@@ -184,12 +208,20 @@ impl Syntax {
         argument: &TokenStream,
         diagnostics: &Diagnostics,
     ) -> Option<&'static str> {
-        if let Some((_, hint)) = self.misplaced.iter().find(|(name, _)| key == name) {
+        let typed = key.to_string();
+        if let Some(hint) = self.hint(&snake_case(&typed)) {
             diagnostics.error(key, format!("`{key}` is not allowed here; {hint}"));
             return None;
         }
+        if let Some(flag) = negated(&typed).find(|name| self.keys.contains(name)) {
+            diagnostics.error(
+                key,
+                format!("unknown key `{key}`; remove it, because `{flag}` is off by default"),
+            );
+            return None;
+        }
         let names = self.keys.iter().copied().map(name_of);
-        let suggestion = closest(&key.to_string(), names).or_else(|| {
+        let suggestion = closest(&typed, names).or_else(|| {
             let events = self.example("events").map(name_of);
             events.filter(|_| ends_with_types(argument))
         });
@@ -222,7 +254,8 @@ mod tests {
     const SYNTAX: Syntax = Syntax {
         attribute: "thing",
         keys: &["version = 1", "name = \"...\"", "json", "events(A, B)"],
-        misplaced: &[("id", "write `#[thing(id)]` on a field")],
+        misplaced: &[&[("pk id", "write `#[thing(id)]` on a field")]],
+        remedies: &[],
     };
 
     fn errors(tokens: TokenStream) -> Vec<String> {
@@ -255,7 +288,10 @@ mod tests {
         let errors = errors(quote!(1, json 1, version = 1, version = 2, name::x = "a"));
         assert_eq!(errors.len(), 4);
         assert!(errors[0].starts_with("expected a key"));
-        assert_eq!(errors[1], "invalid `json`; write `json`");
+        assert_eq!(
+            errors[1],
+            "invalid `json`; write `json` alone to turn it on, or remove it"
+        );
         assert_eq!(errors[2], "duplicate key `version`; remove one of them");
         assert_eq!(errors[3], "invalid `name`; write `name = \"...\"`");
     }
@@ -309,7 +345,7 @@ mod tests {
     fn a_flag_takes_no_value() {
         let diagnostics = Diagnostics::new();
         let arguments = Arguments::parse(quote!(json = true), &SYNTAX, &diagnostics);
-        assert!(arguments.flag("json", &diagnostics).is_some());
+        assert!(arguments.flag("json").is_some());
         assert_eq!(
             diagnostics.messages(),
             ["`json` takes no value; write `json` alone"]

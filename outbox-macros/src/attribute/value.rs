@@ -51,16 +51,17 @@ impl Argument {
     /// The duration in a string of this argument.
     pub(crate) fn duration_in(&self, text: &LitStr, diagnostics: &Diagnostics) -> Option<Duration> {
         let duration = parse_duration(&text.value());
-        if duration.is_none() {
-            diagnostics.error(
-text,
-                format!(
-                    "invalid duration `{}`; write an integer from 1 with the unit `ms`, `s`, `m`, `h` or `d`, such as \
-                     `{}`",
-                    text.value(),
-                    self.example
-                ),
+        let problem = format!("invalid duration `{}`", text.value());
+        // "0s" and "never" are attempts to turn the limit off.
+        if !text.value().contains(|c| matches!(c, '1'..='9')) {
+            self.report(text, &problem, diagnostics);
+        } else if duration.is_none() {
+            let units = "`ms`, `s`, `m`, `h` or `d`";
+            let message = format!(
+                "{problem}; write an integer from 1 with the unit {units}, such as `{}`",
+                self.example
             );
+            self.error(text, message, diagnostics);
         }
         duration
     }
@@ -81,13 +82,8 @@ text,
         let (Some(start), Some(end), RangeLimits::Closed(_)) =
             (&range.start, &range.end, &range.limits)
         else {
-            diagnostics.error(
-                range,
-                format!(
-                    "`{}` takes an inclusive range with both bounds; write `{}`",
-                    self.key, self.example
-                ),
-            );
+            let problem = format!("`{}` takes an inclusive range with both bounds", self.key);
+            self.report(range, &problem, diagnostics);
             return None;
         };
         let start = self.version_in(start, diagnostics)?;
@@ -107,26 +103,19 @@ text,
         if let Value::List(group) = &self.value {
             return Some(group.stream());
         }
-        if !self.is_misspelled {
-            diagnostics.error(
-                self,
-                format!("invalid `{}`; write `{}`", self.key, self.example),
-            );
-        }
+        self.report(self, &format!("invalid `{}`", self.key), diagnostics);
         None
     }
 
     /// The types in `key(A, B)`.
     fn types(&self, diagnostics: &Diagnostics) -> Vec<Type> {
-        if !matches!(self.value, Value::List(_)) && !self.is_misspelled {
-            diagnostics.error(
-                self,
-                format!("invalid `{}`; write `{}`", self.key, self.example),
-            );
+        if !matches!(self.value, Value::List(_)) {
+            self.report(self, &format!("invalid `{}`", self.key), diagnostics);
         }
         let list = match &self.value {
             Value::None => TokenStream::new(),
             Value::List(group) => group.stream(),
+            Value::Assigned(_) if self.is_off() => TokenStream::new(),
             Value::Assigned(tokens) => syn::parse2::<Group>(tokens.clone())
                 .map_or_else(|_| tokens.clone(), |group| group.stream()),
         };
@@ -173,12 +162,10 @@ text,
         };
         let parsed = parsed.filter(|fields: &Vec<_>| !fields.is_empty());
         if parsed.is_none() || is_quoted {
-            diagnostics.error(
+            self.report(
                 self,
-                format!(
-                    "`{}` takes names of fields; write `{}`",
-                    self.key, self.example
-                ),
+                &format!("`{}` takes names of fields", self.key),
+                diagnostics,
             );
         }
         parsed
@@ -209,20 +196,20 @@ text,
         diagnostics: &Diagnostics,
         expected: &str,
     ) -> Option<T> {
-        let message = || format!("`{}` takes {expected}; write `{}`", self.key, self.example);
-        match &self.value {
-            Value::Assigned(tokens) if !tokens.is_empty() => {
-                let parsed = syn::parse2::<T>(tokens.clone());
-                if parsed.is_err() {
-                    diagnostics.error(tokens, message());
-                }
-                parsed.ok()
-            }
-            _ => {
-                diagnostics.error(self, message());
-                None
-            }
-        }
+        let tokens = match &self.value {
+            Value::Assigned(tokens) if !tokens.is_empty() => match syn::parse2(tokens.clone()) {
+                Ok(value) => return Some(value),
+                Err(_) => tokens.clone(),
+            },
+            _ => self.to_token_stream(),
+        };
+        let remedy = self.corrected::<T>().unwrap_or_else(|| self.remedy());
+        self.error(
+            tokens,
+            format!("`{}` takes {expected}; {remedy}", self.key),
+            diagnostics,
+        );
+        None
     }
 
     fn version_in(&self, expression: &Expr, diagnostics: &Diagnostics) -> Option<u32> {
@@ -233,9 +220,10 @@ text,
         {
             return check_version(literal, diagnostics);
         }
-        diagnostics.error(
+        self.report(
             expression,
-            format!("`{}` takes integers; write `{}`", self.key, self.example),
+            &format!("`{}` takes integers", self.key),
+            diagnostics,
         );
         None
     }

@@ -3,7 +3,7 @@
 use proc_macro2::TokenStream;
 use syn::{Item, LitStr, Type};
 
-use crate::attribute::{Arguments, Syntax};
+use crate::attribute::{Arguments, Syntax, hints};
 use crate::diagnostics::Diagnostics;
 use crate::item::SerdeDerives;
 use crate::runtime_path::RuntimePath;
@@ -19,17 +19,11 @@ const SYNTAX: Syntax = Syntax {
         "serde = custom",
         "crate = \"::outbox_runtime\"",
     ],
-    misplaced: &[
-        ("table", "all events are stored in the outbox"),
-        (
-            "events",
-            "write `#[aggregate(events(...))]` on the aggregate",
-        ),
-        (
-            "consumer",
-            "write `#[idempotent_handler(consumer = \"...\")]` on the handler",
-        ),
-    ],
+    misplaced: &[hints::EVENT, hints::MESSAGE],
+    remedies: &[(
+        "serde",
+        "write `serde = custom` if you implement serde's traits, or remove it to derive them",
+    )],
 };
 
 /// The arguments of the attribute.
@@ -48,7 +42,7 @@ impl EventAttribute {
     pub(super) fn read(tokens: TokenStream, diagnostics: &Diagnostics) -> Self {
         let arguments = Arguments::parse(tokens, &SYNTAX, diagnostics);
         let string = |key: &str| arguments.get(key)?.string(diagnostics);
-        let unique = arguments.flag("unique_across_tenants", diagnostics);
+        let unique = arguments.flag("unique_across_tenants");
         if let Some(flag) = unique.filter(|_| arguments.is_missing("key")) {
             diagnostics.error(flag, "`unique_across_tenants` describes a business key; add `key = \"..\"`, or remove it");
         }
@@ -63,9 +57,11 @@ impl EventAttribute {
             upcast_from: arguments
                 .get("upcast_from")
                 .and_then(|argument| argument.ty(diagnostics)),
-            custom_serde: arguments
-                .get("serde")
-                .is_some_and(|argument| argument.is_custom(diagnostics)),
+            custom_serde: arguments.get("serde").is_some_and(|argument| {
+                // With these invalid values, a derive would conflict with the user's implementations.
+                argument.is_custom(diagnostics)
+                    || argument.is_one_of(&["custom", "manual", "false", "none"])
+            }),
             runtime: RuntimePath::resolve(string("crate").as_ref(), diagnostics),
         }
     }

@@ -3,6 +3,7 @@
 use quote::{ToTokens, quote};
 use syn::{Fields, Generics, Ident, Item, LitStr};
 
+use crate::attribute::hints;
 use crate::diagnostics::Diagnostics;
 use crate::item::{check_name, check_upcast, head, kind, reject_generics, unraw};
 use crate::template::Template;
@@ -145,6 +146,11 @@ fn key(literal: &LitStr, shape: Option<&Shape<'_>>, diagnostics: &Diagnostics) -
 }
 
 fn unknown_placeholder(name: &str, known: &[String], shape: &Shape<'_>) -> String {
+    if let Some(hint) = hints::find(hints::PLACEHOLDER, name)
+        && !known.iter().any(|field| field.contains(name))
+    {
+        return format!("unknown placeholder `{{{name}}}`; {hint}");
+    }
     let is_enum = shape.variants.iter().any(|(variant, _)| variant.is_some());
     let fields = match is_enum {
         true => "fields that are in every variant",

@@ -2,7 +2,7 @@
 
 use proc_macro2::TokenStream;
 
-use crate::attribute::{Arguments, Syntax};
+use crate::attribute::{Arguments, Syntax, hints};
 use crate::diagnostics::Diagnostics;
 use crate::item::{read_rule, read_runtime};
 use crate::runtime_path::RuntimePath;
@@ -10,30 +10,8 @@ use crate::runtime_path::RuntimePath;
 const SYNTAX: Syntax = Syntax {
     attribute: "entity",
     keys: &["rename_all = \"camelCase\"", "crate = \"::outbox_runtime\""],
-    misplaced: &[
-        (
-            "table",
-            "write `#[aggregate(children = \"...\")]` on the aggregate's field",
-        ),
-        (
-            "parent",
-            "write `#[aggregate(children = \"...\", parent = \"...\")]` on the aggregate's field",
-        ),
-        (
-            "events",
-            "only an aggregate raises events; write `events(...)` in its attribute",
-        ),
-        (
-            "archive",
-            "write it after `children = \"...\"`, on the field that contains the entity",
-        ),
-        ("id", "write `#[entity(id)]` on the field"),
-        ("generated", "write `#[entity(generated)]` on the id"),
-        (
-            "sequence",
-            "write `#[entity(sequence = \"...\")]` on the id",
-        ),
-    ],
+    misplaced: &[hints::ENTITY, hints::TABLE],
+    remedies: &[],
 };
 
 pub(super) const FIELD_SYNTAX: Syntax = Syntax {
@@ -58,16 +36,12 @@ pub(super) const FIELD_SYNTAX: Syntax = Syntax {
         "archive = \"deleted_at\"",
     ],
     misplaced: &[
-        (
-            "root",
-            "only an aggregate has a root; its version also protects the entity",
-        ),
-        (
-            "rename_all",
-            "write it on the struct, or `column = \"...\"` for one column",
-        ),
-        ("rename", "write `column = \"...\"` to rename the column"),
+        hints::ENTITY_FIELD,
+        hints::FIELD,
+        hints::COLUMN,
+        hints::TABLE,
     ],
+    remedies: hints::FIELD_REMEDIES,
 };
 
 /// Reads the attribute on the struct: the path of the runtime, and `rename_all`.

@@ -6,7 +6,7 @@ use proc_macro2::TokenStream;
 use quote::ToTokens;
 use syn::{Expr, LitInt, LitStr};
 
-use crate::attribute::{Argument, Arguments, Syntax};
+use crate::attribute::{Argument, Arguments, Syntax, hints};
 use crate::diagnostics::Diagnostics;
 use crate::item::function::text;
 use crate::runtime_path::RuntimePath;
@@ -23,21 +23,23 @@ const SYNTAX: Syntax = Syntax {
         "handler(key = \"{message_id}\")",
         "crate = \"::outbox_runtime\"",
     ],
-    misplaced: &[
+    misplaced: &[hints::CALL, hints::CONSUMER, hints::MESSAGE],
+    remedies: &[
+        ("on_unknown", CHOICES),
         (
-            "key",
-            "write it in the handler's `#[idempotent_handler]`, or in `handler(..)`",
+            "timeout",
+            "each call needs a time limit, such as `timeout = \"30s\"`",
         ),
         (
-            "consumer",
-            "write it in the handler's `#[idempotent_handler]`, or in `handler(..)`",
+            "concurrency",
+            "each call needs a limit from 1 to 1000, such as `concurrency = 16`",
         ),
     ],
 };
 
 pub(super) const CHOICES: &str = "write `on_unknown = retry(within = \"24h\")` if the provider has idempotency keys, \
                                   `ask(function)` to look the result up, `repeat` if the call may happen twice, or \
-                                  `operator`";
+                                  `operator` to make no second call until an operator decides";
 /// Below the time that consumers have for a shutdown by default.
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(20);
 const DEFAULT_CONCURRENCY: usize = 16;
@@ -108,7 +110,7 @@ fn on_unknown(
                     return Some(OnUnknown::Retry(within));
                 }
                 format!(
-                    "`within` must be more than twice the timeout of {timeout:?}; write a shorter `timeout`"
+                    "`within` must be more than twice the timeout of {timeout:?}; set a shorter one with `timeout = \"...\"`"
                 )
             }
             None => "`retry` needs the time for which the provider remembers its keys; write \

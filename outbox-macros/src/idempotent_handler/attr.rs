@@ -8,7 +8,7 @@ use quote::ToTokens;
 use syn::parse::{Parse, ParseStream};
 use syn::{Ident, LitStr, Path};
 
-use crate::attribute::{Arguments, Syntax};
+use crate::attribute::{Arguments, Syntax, hints};
 use crate::diagnostics::Diagnostics;
 use crate::runtime_path::RuntimePath;
 
@@ -32,20 +32,36 @@ const SYNTAX: Syntax = Syntax {
         "grouped",
         "crate = \"::outbox_runtime\"",
     ],
-    misplaced: &[
+    misplaced: &[hints::HANDLER, hints::CONSUMER, hints::MESSAGE],
+    remedies: &[
         (
-            "event",
-            "write the event as the first argument: `event: Envelope<OrderPaid>`",
+            "key",
+            "write `key = \"{message_id}\"` to handle each message once, or a business key such as `key = \"{event.order_id}\"`",
         ),
-        ("version", "write a range: `versions = 1..=2`"),
+        ("start", hints::START),
         (
-            "batch",
-            "write `grouped` or take `events: &[Envelope<OrderPaid>]`, and set the size with `ConsumerOptions::batch`",
+            "grouped",
+            "write `grouped` alone, and set the size with `ConsumerOptions::batch`",
         ),
-        ("name", "write `consumer = \"...\"` to name the handler"),
         (
-            "state",
-            "write the state as an argument: `State(limits): State<Limits>`",
+            "shared_key",
+            "write `shared_key` alone, and the template in `key`",
+        ),
+        (
+            "timeout",
+            "write `timeout = \"30s\"`, or `timeout = none` for no limit",
+        ),
+        (
+            "expires_after",
+            "write `expires_after = \"10m\"`, or remove it to handle messages of any age",
+        ),
+        (
+            "versions",
+            "write `versions = 1..=2` with your oldest and newest version, or remove it to accept all",
+        ),
+        (
+            "after",
+            "write `after = charge` without quotes; to delay an event, raise it with `uow.raise_after`",
         ),
     ],
 };
@@ -95,12 +111,10 @@ impl HandlerAttribute {
         Self {
             key: string("key"),
             is_key_missing: arguments.is_missing("key"),
-            is_key_shared: arguments.flag("shared_key", diagnostics).is_some(),
-            is_unique_across_tenants: arguments
-                .flag("unique_across_tenants", diagnostics)
-                .is_some(),
-            needs_tenant: arguments.flag("without_tenant", diagnostics).is_none(),
-            grouped: arguments.flag("grouped", diagnostics).cloned(),
+            is_key_shared: arguments.flag("shared_key").is_some(),
+            is_unique_across_tenants: arguments.flag("unique_across_tenants").is_some(),
+            needs_tenant: arguments.flag("without_tenant").is_none(),
+            grouped: arguments.flag("grouped").cloned(),
             consumer: string("consumer"),
             renamed_from: arguments
                 .get("renamed_from")

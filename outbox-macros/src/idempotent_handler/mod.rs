@@ -46,6 +46,11 @@ pub(crate) fn empty_handler(
     if let Some(other) = attribute.after.replace(call.clone().into()) {
         diagnostics.error(other, "this handler follows its own call; remove `after`");
     }
+    if attribute.check.is_none()
+        && let Some(grouped) = attribute.grouped.take()
+    {
+        diagnostics.error(grouped, "an external call is made for one message at a time; remove `grouped`, and set the call's `concurrency` for parallel calls");
+    }
     if std::mem::take(&mut attribute.is_key_missing) {
         diagnostics.error(
             call,

@@ -3,6 +3,7 @@
 use quote::ToTokens;
 use syn::{Item, LitStr};
 
+use crate::attribute::{closest, hints};
 use crate::diagnostics::Diagnostics;
 use crate::item::{check_consumer, head, kind, unraw};
 use crate::template::Template;
@@ -148,6 +149,19 @@ pub(super) fn key(literal: &LitStr, example: &str, diagnostics: &Diagnostics) ->
 }
 
 fn unknown_placeholder(text: &str) -> String {
+    let name = text
+        .trim_start_matches("envelope.")
+        .trim_start_matches("metadata.");
+    let first = name.split('.').next().unwrap_or(name);
+    let hint = match closest(name, ENVELOPE_FIELDS.into_iter()) {
+        Some(field) => Some(format!("did you mean `{{{field}}}`?")),
+        None => hints::find(hints::PLACEHOLDER, first).map(|hint| format!("{hint}.")),
+    };
+    if let Some(hint) = hint {
+        return format!(
+            "unknown placeholder `{{{text}}}`; {hint} Fields of the event start with `event.`"
+        );
+    }
     let known: Vec<_> = ENVELOPE_FIELDS
         .iter()
         .map(|field| format!("`{{{field}}}`"))

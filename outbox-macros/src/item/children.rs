@@ -133,7 +133,7 @@ impl ChildField {
             if let Some(other) = earlier.find(|other| {
                 rows(other) == rows(field) && !other.discriminators.iter().any(is_excluded)
             }) {
-                diagnostics.error(
+                diagnostics.missing_key(
                     &field.field,
                     format!(
                         "the fields `{}` and `{}` have the same rows of the table `{}`; use one field, whose children have a field for their kind, or give each its own `discriminator(kind = \"...\")`",

@@ -54,8 +54,8 @@ impl Column {
         arguments: &Arguments,
         diagnostics: &Diagnostics,
     ) -> Self {
-        let json = arguments.flag("json", diagnostics);
-        let embed = arguments.flag("embed", diagnostics);
+        let json = arguments.flag("json");
+        let embed = arguments.flag("embed");
         if let (Some(_), Some(embed)) = (json, embed) {
             diagnostics.error(
                 embed,
@@ -80,7 +80,7 @@ impl Column {
             let default = (!is_id).then(|| format!("{}_", unraw(&field)));
             (prefix, default.unwrap_or_default())
         } else {
-            if let Some(prefix) = prefix {
+            if let Some(prefix) = prefix.filter(|_| arguments.is_missing("embed")) {
                 diagnostics.error(
                     prefix,
                     "`prefix` works only with `embed`; write `column = \"...\"` to rename one column",
@@ -111,7 +111,7 @@ impl Column {
             explicit,
             own_name,
             kind,
-            role: match arguments.flag("read_only", diagnostics) {
+            role: match arguments.flag("read_only") {
                 _ if is_id => Role::Id,
                 Some(_) => Role::ReadOnly,
                 None => Role::Written,
@@ -129,7 +129,11 @@ pub(crate) fn reject_keys(
 ) -> bool {
     let found = keys.iter().find_map(|key| arguments.get(key));
     if let Some(argument) = found {
-        diagnostics.error(&argument.key, format!("`{}` {reason}", argument.key));
+        argument.error(
+            &argument.key,
+            format!("`{}` {reason}", argument.key),
+            diagnostics,
+        );
     }
     found.is_some()
 }
@@ -157,7 +161,7 @@ pub(crate) fn check_distinct<'a>(
             true => ("column prefix", "prefix"),
             false => ("column", "column"),
         };
-        diagnostics.error(
+        diagnostics.missing_key(
             &column.name_tokens,
             format!(
                 "the fields `{other}` and `{field}` have the same {what} `{name}`; change one with `{argument} = \"...\"`"

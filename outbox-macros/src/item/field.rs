@@ -29,7 +29,7 @@ impl<'a> AnnotatedField<'a> {
         let read = |field: &'a Field| {
             reject_conditional(field, diagnostics);
             let arguments = field_arguments(field, syntax, diagnostics);
-            let flag = |name: &str| arguments.flag(name, diagnostics).cloned();
+            let flag = |name: &str| arguments.flag(name).cloned();
             Some(Self {
                 field,
                 ident: field.ident.as_ref()?,
@@ -50,8 +50,7 @@ impl<'a> AnnotatedField<'a> {
     pub(crate) fn check_arguments(&self, is_id: bool, diagnostics: &Diagnostics) {
         let reject =
             |keys: &[&str], reason| reject_keys(&self.arguments, keys, reason, diagnostics);
-        let has_children = !self.arguments.is_missing("children");
-        if !has_children {
+        if self.arguments.is_missing("children") {
             let _ = reject(
                 &CHILD_KEYS,
                 "works only with `children = \"...\"`; add the name of the children's table",
@@ -71,7 +70,7 @@ impl<'a> AnnotatedField<'a> {
             let reason = "has no effect with `skip`; remove one of them";
             let _ = reject(&COLUMN_KEYS, reason)
                 || reject(&["children", "sequence", "generated"], reason);
-        } else if has_children {
+        } else if self.arguments.get("children").is_some() {
             reject(
                 &[
                     "json",
@@ -83,7 +82,7 @@ impl<'a> AnnotatedField<'a> {
                 ],
                 "has no effect with `children`; remove it, or write it on a field of the child",
             );
-        } else {
+        } else if self.arguments.is_missing("id") {
             reject(
                 &["sequence", "generated"],
                 "works only on the id; write `read_only` for another column that the database fills",
@@ -131,7 +130,7 @@ pub(crate) fn find_id<'f, 'a>(
             );
         }
         Some(_) => {}
-        None => diagnostics.error(
+        None => diagnostics.missing_key(
             &item.ident,
             format!("missing id; name a field `id`, or write `#[{attribute}(id)]` on it"),
         ),

@@ -23,7 +23,7 @@ pub(crate) enum IdSource {
 impl IdSource {
     /// Reads the arguments of the id's field.
     pub(crate) fn read(arguments: &Arguments, diagnostics: &Diagnostics) -> Self {
-        let generated = arguments.flag("generated", diagnostics);
+        let generated = arguments.flag("generated");
         let sequence = arguments.get("sequence");
         let key = generated.or(sequence.map(|argument| &argument.key));
         if let (Some(key), Some(_)) = (key, arguments.get("embed")) {

@@ -5,16 +5,13 @@ use std::time::Duration;
 use proc_macro2::TokenStream;
 use syn::{Attribute, Expr, Ident, LitBool, LitStr, Meta, Type};
 
-use crate::attribute::{Arguments, Syntax};
+use crate::attribute::{Arguments, Syntax, hints};
 use crate::diagnostics::Diagnostics;
 use crate::runtime_path::RuntimePath;
 
 mod keyword {
     syn::custom_keyword!(ignore);
 }
-
-const ON_IMPL: &str = "move it to `#[saga(...)]` on the `impl`";
-const ON_STRUCT: &str = "move it to `#[saga(...)]` on the struct";
 
 const STATE: Syntax = Syntax {
     attribute: "saga",
@@ -26,16 +23,12 @@ const STATE: Syntax = Syntax {
         "crate = \"::outbox_runtime\"",
     ],
     misplaced: &[
-        ("consumer", ON_IMPL),
-        ("correlate", ON_IMPL),
-        ("overdue_after", ON_IMPL),
-        ("after_end", ON_IMPL),
-        ("without_start", ON_IMPL),
-        ("wait_for_start", ON_IMPL),
-        ("restartable", ON_IMPL),
-        ("unique_across_tenants", ON_IMPL),
-        ("without_tenant", ON_IMPL),
+        hints::SAGA_STATE,
+        hints::SAGA,
+        hints::CONSUMER,
+        hints::MESSAGE,
     ],
+    remedies: &[],
 };
 
 const SAGA: Syntax = Syntax {
@@ -53,17 +46,44 @@ const SAGA: Syntax = Syntax {
         "crate = \"::outbox_runtime\"",
     ],
     misplaced: &[
-        ("id", ON_STRUCT),
-        ("events", ON_STRUCT),
-        ("version", ON_STRUCT),
-        ("upcast_from", ON_STRUCT),
+        hints::SAGA_IMPL,
+        hints::SAGA,
+        hints::CONSUMER,
+        hints::MESSAGE,
+    ],
+    remedies: &[
+        (
+            "after_end",
+            "remove it to make events after the end dead letters, write `after_end = ignore` to drop them, or handle them in a method with `#[after_end]`",
+        ),
+        (
+            "without_start",
+            "remove it to make events without a saga dead letters, or write `without_start = ignore` to drop them; a method without `self` starts a saga",
+        ),
+        (
+            "wait_for_start",
+            "write a limit such as `wait_for_start = \"10m\"`, or `none` to drop such events at once",
+        ),
+        (
+            "overdue_after",
+            "write `overdue_after = \"2d\"`, or `overdue_after = none` for no limit",
+        ),
+        (
+            "restartable",
+            "write `restartable = true` if an id may start again after its end, or remove it",
+        ),
+        (
+            "correlate",
+            "write `correlate = order_id`, or an expression on a method: `#[correlate(event.order.id)]`",
+        ),
     ],
 };
 
 const TIMEOUT: Syntax = Syntax {
     attribute: "timeout",
     keys: &["renamed_from = \"old_name\""],
-    misplaced: &[("after", "pass the duration to `saga.schedule`")],
+    misplaced: &[hints::TIMEOUT],
+    remedies: &[],
 };
 
 const DEFAULT_OVERDUE_AFTER: Duration = Duration::from_secs(7 * 24 * 60 * 60);
@@ -123,7 +143,7 @@ impl SagaAttribute {
     pub(super) fn read(tokens: TokenStream, diagnostics: &Diagnostics) -> Self {
         let arguments = Arguments::parse(tokens, &SAGA, diagnostics);
         let string = |key: &str| arguments.get(key)?.string(diagnostics);
-        let without_tenant = arguments.flag("without_tenant", diagnostics);
+        let without_tenant = arguments.flag("without_tenant");
         if let Some(flag) = without_tenant.filter(|_| arguments.is_missing("unique_across_tenants"))
         {
             diagnostics.error(
@@ -154,9 +174,7 @@ impl SagaAttribute {
                 .get("restartable")
                 .and_then(|argument| argument.assigned::<LitBool>(diagnostics, "`true` or `false`"))
                 .is_some_and(|literal| literal.value),
-            is_unique_across_tenants: arguments
-                .flag("unique_across_tenants", diagnostics)
-                .is_some(),
+            is_unique_across_tenants: arguments.flag("unique_across_tenants").is_some(),
             needs_tenant: without_tenant.is_none(),
             runtime: RuntimePath::resolve(string("crate").as_ref(), diagnostics),
         }
@@ -170,7 +188,7 @@ fn ignores_without_start(arguments: &Arguments, diagnostics: &Diagnostics) -> Op
     {
         diagnostics.error(
             &wait.key,
-            "`wait_for_start` requires `without_start = ignore`; add it",
+            "`wait_for_start` requires `without_start = ignore`, which drops the events after that time; add it, or remove `wait_for_start` to make them dead letters after a day",
         );
     }
     let argument = arguments.get("without_start")?;

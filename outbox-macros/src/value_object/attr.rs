@@ -3,7 +3,7 @@
 use proc_macro2::TokenStream;
 use syn::Ident;
 
-use crate::attribute::{Arguments, Syntax};
+use crate::attribute::{Arguments, Syntax, hints};
 use crate::diagnostics::Diagnostics;
 use crate::item::{read_rule, read_runtime, reject_keys};
 use crate::runtime_path::RuntimePath;
@@ -17,24 +17,22 @@ const SYNTAX: Syntax = Syntax {
         "rename_all = \"camelCase\"",
         "crate = \"::outbox_runtime\"",
     ],
-    misplaced: &[
+    misplaced: &[hints::VALUE_OBJECT],
+    remedies: &[
         (
-            "prefix",
-            "write `#[aggregate(embed, prefix = \"...\")]` on the aggregate's field",
+            "stored_as",
+            "write the column's type without quotes: `stored_as = i32` for the discriminant, or `stored_as = String` for the variant's name",
         ),
         (
-            "table",
-            "a value object is stored in the table of its aggregate, or in the one of `#[aggregate(children = \"...\")]`",
+            "children",
+            "write `children` alone here, and `#[aggregate(children = \"...\")]` with the table on the aggregate's field",
         ),
-        ("json", "write `#[value_object(json)]` on a field"),
         (
-            "column",
-            "write `#[value_object(column = \"...\")]` on a field",
+            "id",
+            "write `id` alone if the whole struct is a composite id, or use `#[entity]` for a struct that has an id",
         ),
     ],
 };
-
-const NOT_GENERATED: &str = "the database can't generate a part of a composite id; remove the key, and create the id in your program";
 
 pub(super) const FIELD_SYNTAX: Syntax = Syntax {
     attribute: "value_object",
@@ -44,40 +42,23 @@ pub(super) const FIELD_SYNTAX: Syntax = Syntax {
         "column = \"currency\"",
         "prefix = \"price_\"",
     ],
-    misplaced: &[
-        ("generated", NOT_GENERATED),
-        ("sequence", NOT_GENERATED),
-        ("skip", "all fields of a value object are stored"),
-        (
-            "id",
-            "a value object has no id; write `#[entity]` on the struct",
-        ),
-        (
-            "read_only",
-            "all fields of a value object are written; write it on the field of an aggregate or an entity",
-        ),
-        (
-            "children",
-            "only an aggregate or an entity can have children; write `json` to store a list in one column",
-        ),
-        (
-            "rename_all",
-            "write it on the struct, or `column = \"...\"` for one column",
-        ),
-        ("rename", "write `column = \"...\"` to rename the column"),
-    ],
+    misplaced: &[hints::VALUE_OBJECT_FIELD, hints::COLUMN],
+    remedies: hints::FIELD_REMEDIES,
 };
 
 pub(super) const VARIANT_SYNTAX: Syntax = Syntax {
     attribute: "value_object",
     keys: &["rename = \"on_hold\""],
-    misplaced: &[],
+    misplaced: &[hints::VARIANT],
+    remedies: &[],
 };
 
 /// The arguments of the attribute on the struct.
 pub(super) struct ValueObjectAttribute {
     pub(super) is_id: bool,
     pub(super) wraps_children: bool,
+    /// Whether an invalid key may stand for `children`.
+    pub(super) may_wrap_children: bool,
     /// `String`, or an integer type.
     pub(super) stored_as: Option<Ident>,
     pub(super) rename_all: String,
@@ -92,8 +73,8 @@ impl ValueObjectAttribute {
 
     pub(super) fn read(tokens: TokenStream, diagnostics: &Diagnostics) -> Self {
         let arguments = Arguments::parse(tokens, &SYNTAX, diagnostics);
-        let wraps_children = !arguments.is_missing("children");
-        if arguments.flag("children", diagnostics).is_some() {
+        let wraps_children = arguments.flag("children").is_some();
+        if wraps_children {
             let reason = "has no effect with `children`; remove it";
             reject_keys(
                 &arguments,
@@ -104,8 +85,9 @@ impl ValueObjectAttribute {
         }
         Self {
             wraps_children,
+            may_wrap_children: !arguments.is_missing("children"),
             stored_as: read_stored_as(&arguments, diagnostics),
-            is_id: arguments.flag("id", diagnostics).is_some(),
+            is_id: arguments.flag("id").is_some(),
             rename_all: read_rule(&arguments, diagnostics),
             runtime: read_runtime(&arguments, diagnostics),
         }
@@ -123,7 +105,7 @@ fn read_stored_as(arguments: &Arguments, diagnostics: &Diagnostics) -> Option<Id
     } else if ty != "String" {
         diagnostics.error(
             &ty,
-            format!("an enum can't be stored as `{ty}`; write `i16`, `i32`, `i64` or `String`"),
+            format!("an enum can't be stored as `{ty}`; write `i16`, `i32`, `i64` or `String`, or remove `stored_as` and write `json` on the field"),
         );
         return None;
     }

@@ -34,6 +34,7 @@ pub(crate) fn value_object(arguments: TokenStream, tokens: TokenStream) -> Token
         validate::validate(item, &attribute, &diagnostics)
     });
     let bare = without_field_attributes(&item, "value_object");
+    let error = diagnostics.first_error();
     output::assemble(
         bare.to_token_stream(),
         model,
@@ -50,6 +51,9 @@ pub(crate) fn value_object(arguments: TokenStream, tokens: TokenStream) -> Token
                 validate::needs_column_traits(&item)
                     .map(|ident| one_column::stubs(ident, &attribute.runtime)),
             );
+            if attribute.may_wrap_children {
+                stubs.extend(wrapper::stub(&item, error.as_ref(), &attribute.runtime));
+            }
             stubs
         },
     )

@@ -9,8 +9,8 @@ use crate::diagnostics::Diagnostics;
 use crate::item::{
     alias, declare_checked, error_span, head, reject_generics, without_field_attributes,
 };
-use crate::output;
 use crate::runtime_path::RuntimePath;
+use crate::{fallback, output};
 
 pub(super) fn expand(item: &Item, runtime: &RuntimePath, diagnostics: Diagnostics) -> TokenStream {
     let model = validate(item, &diagnostics);
@@ -80,7 +80,7 @@ fn implement(ident: &Ident, member: &Member, ty: &Type, runtime: &RuntimePath) -
 }
 
 /// The implementation for an item with an error, so that the fields of its type have none.
-fn stub(item: &Item, error: Option<&TokenStream>, runtime: &RuntimePath) -> TokenStream {
+pub(super) fn stub(item: &Item, error: Option<&TokenStream>, runtime: &RuntimePath) -> TokenStream {
     let (Item::Struct(ItemStruct {
         ident, generics, ..
     })
@@ -90,10 +90,11 @@ fn stub(item: &Item, error: Option<&TokenStream>, runtime: &RuntimePath) -> Toke
     else {
         return TokenStream::new();
     };
+    let child = fallback::invalid_type(error, runtime);
     let (parameters, arguments, bounds) = generics.split_for_impl();
     quote! {
         impl #parameters #runtime::Children for #ident #arguments #bounds {
-            type Child = <() as #runtime::Checked<{ let __error: ::core::primitive::bool = #error; __error }>>::Type;
+            type Child = #child;
 
             const COLLECTION: #runtime::Collection = #runtime::Collection::List;
 

@@ -31,7 +31,7 @@ pub trait Returns<T> {
 /// The answer to an external call.
 #[diagnostic::on_unimplemented(
     message = "the answer `{Self}` can't be stored",
-    note = "add `#[derive(serde::Serialize, serde::Deserialize)]` to `{Self}`"
+    note = "add `#[derive(serde::Serialize, serde::Deserialize)]` to `{Self}`; if it is an aggregate, return plain data, and create it in the handler"
 )]
 pub trait StorableAnswer: Sized {
     /// Converts the answer.

@@ -18,7 +18,7 @@ use crate::store::{
 #[diagnostic::on_unimplemented(
     message = "`{Self}` can't be stored in a column on `{DB}`",
     label = "sqlx's `Type`, `Encode` or `Decode` is missing",
-    note = "derive `sqlx::Type`, or write `#[aggregate(json)]`, `embed` or `skip` on the field",
+    note = "a newtype or an enum without data needs `#[value_object]`; for other types, write `#[aggregate(json)]`, `embed` or `skip` on the field",
     note = "code that is generic over the database needs a bound such as `DB: Stores<Order>`"
 )]
 pub trait ColumnValue<DB: Database>:
@@ -36,7 +36,7 @@ impl<DB: Database, T> ColumnValue<DB> for T where
 #[diagnostic::on_unimplemented(
     message = "`{Self}` can't be stored as JSON",
     label = "serde's `Serialize` or `Deserialize` is missing",
-    note = "derive `Serialize` and `Deserialize`"
+    note = "derive `Serialize` and `Deserialize`; if it is an aggregate, store its id instead"
 )]
 pub trait JsonValue: Sized {
     /// Writes the value of a field as JSON.

@@ -11,7 +11,7 @@ use crate::domain::AggregateRoot;
 #[diagnostic::on_unimplemented(
     message = "an aggregate can't be cloned, because each copy would store its events",
     label = "has the unsaved events",
-    note = "remove `Clone` from the derives; load the aggregate again, or clone the fields that you need"
+    note = "remove `Clone` from the derives; load the aggregate again, or add `stored_copy` to `#[aggregate]` for a fake"
 )]
 pub trait ClonedRoot<'a> {
     /// Can't be called.

@@ -27,7 +27,7 @@ use super::unadded::Unadded;
 #[diagnostic::on_unimplemented(
     message = "`{Self}` is not an aggregate",
     label = "not an aggregate",
-    note = "add `#[aggregate(...)]` to the type"
+    note = "use the struct that has `#[aggregate(...)]`, not its id, its child, or an `Option` or a `Vec` of it; or add the attribute"
 )]
 pub trait Aggregate: Sized + Send + Sync + 'static {
     /// The type of the id. Its `Display` is the aggregate id in envelopes and part of the ordering key, so

@@ -8,7 +8,7 @@ use quote::ToTokens;
 use syn::parse::{Parse, ParseStream};
 use syn::{Expr, Ident, LitInt, LitStr, Member};
 
-use crate::attribute::{Argument, Arguments, Syntax};
+use crate::attribute::{Argument, Arguments, Syntax, hints};
 use crate::diagnostics::Diagnostics;
 use crate::item::unraw;
 use crate::template::Template;
@@ -24,7 +24,17 @@ const SYNTAX: Syntax = Syntax {
         "gap = wait",
         "first = 1",
     ],
-    misplaced: &[("expires_after", "write it after `sequence(..)`")],
+    misplaced: &[hints::SEQUENCE],
+    remedies: &[
+        (
+            "late",
+            "write `late = skip` to drop a late message, or `late = dead_letter` to keep it for an operator; remove `sequence(..)` to handle it",
+        ),
+        (
+            "gap",
+            "remove it to allow gaps, or write `gap = wait` to park a message until its predecessor has committed",
+        ),
+    ],
 };
 
 mod keyword {
@@ -180,8 +190,11 @@ fn report_missing(sequence: &Ident, arguments: &Arguments, diagnostics: &Diagnos
             "`first` has no effect without `gap`; add `gap = wait`, or remove `first`",
         ),
     ] {
-        if let Some(argument) = arguments.get(key).filter(|_| arguments.is_missing(needed)) {
-            diagnostics.error(argument, message);
+        if let Some(argument) = arguments.get(key).filter(|_| arguments.is_missing(needed))
+            // Another value has its own error.
+            && (key != "gap" || argument.is_one_of(&["wait"]))
+        {
+            argument.error(argument, message.to_owned(), diagnostics);
         }
     }
 }

@@ -39,7 +39,8 @@ pub enum RowLock {
 /// To store an aggregate with your own SQL, write `#[aggregate(persistence = custom)]` and implement
 /// [`CustomPersistence`].
 #[diagnostic::on_unimplemented(
-    message = "the aggregate `{Self}` can't be stored on `{DB}`",
+    message = "`{Self}` is not an aggregate that `{DB}` can store",
+    note = "use the struct that has `#[aggregate(...)]`, not its id, its child, or an `Option` or a `Vec` of it",
     note = "each field needs sqlx's `Type`, `Encode` and `Decode` on this database, or one of `#[aggregate(json)]`, `embed` and `skip`",
     note = "with `persistence = custom`, implement `CustomPersistence<{DB}>`"
 )]

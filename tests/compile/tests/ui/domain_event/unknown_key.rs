@@ -3,7 +3,7 @@ use outbox_runtime::prelude::*;
 #[domain_event(verison = 1)]
 pub struct Mistyped;
 
-#[domain_event(version = 1, topic = "orders")]
+#[domain_event(version = 1, owner = "orders")]
 pub struct Invented;
 
 fn main() {}

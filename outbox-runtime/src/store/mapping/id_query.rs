@@ -20,28 +20,40 @@ const MAX_PLANS: usize = 256;
 
 /// A query that selects ids of `A`.
 #[diagnostic::on_unimplemented(
-    message = "this is not a query for ids of `{A}`",
-    note = "pass `sqlx::query(..)`, or `sqlx::query_scalar(..)` without a type for its result"
+    message = "`find_all` needs a query that selects ids",
+    label = "not a query for ids",
+    note = "pass `sqlx::query(..)`, or `sqlx::query_scalar(..)` without a type for its result, and don't fetch it",
+    note = "use `get_many` for a list of ids, and `find_by` for a unique key"
 )]
-pub trait IdQuery<DB: Stores<A>, A: Aggregate>: Send {
+pub trait IdQuery<DB: Backend, A>: Send {
     /// The SQL and its arguments.
     fn split(self) -> SqlResult<(String, DB::Arguments)>;
 
     /// Reads the id that begins at the column `first`.
-    fn read(row: &DB::Row, first: usize) -> SqlResult<A::Id>;
+    // On the trait, an unmet bound would also be reported as an invalid query.
+    fn read(row: &DB::Row, first: usize) -> SqlResult<A::Id>
+    where
+        A: Aggregate,
+        DB: Stores<A>;
 }
 
-impl<DB: Stores<A>, A: Aggregate> IdQuery<DB, A> for Query<'_, DB, DB::Arguments> {
+#[diagnostic::do_not_recommend]
+impl<DB: Backend, A> IdQuery<DB, A> for Query<'_, DB, DB::Arguments> {
     fn split(self) -> SqlResult<(String, DB::Arguments)> {
         DB::split_query(self)
     }
 
-    fn read(row: &DB::Row, first: usize) -> SqlResult<A::Id> {
+    fn read(row: &DB::Row, first: usize) -> SqlResult<A::Id>
+    where
+        A: Aggregate,
+        DB: Stores<A>,
+    {
         DB::__read_id(row, first)
     }
 }
 
-impl<DB: Stores<A>, A: Aggregate> IdQuery<DB, A> for QueryScalar<'_, DB, A::Id, DB::Arguments>
+#[diagnostic::do_not_recommend]
+impl<DB: Backend, A: Aggregate> IdQuery<DB, A> for QueryScalar<'_, DB, A::Id, DB::Arguments>
 where
     A::Id: Type<DB> + for<'r> Decode<'r, DB>,
 {
@@ -89,15 +101,13 @@ pub(crate) struct IdRows<DB: Backend> {
 
 impl<DB: Backend> IdRows<DB> {
     /// The distinct ids, each with its version if that is known.
-    pub(crate) fn read<A: Aggregate, Q: IdQuery<DB, A>>(
+    pub(crate) fn read<A: Aggregate>(
         &self,
-    ) -> SqlResult<Vec<(A::Id, Option<i64>)>>
-    where
-        DB: Stores<A>,
-    {
+        read_id: fn(&DB::Row, usize) -> SqlResult<A::Id>,
+    ) -> SqlResult<Vec<(A::Id, Option<i64>)>> {
         let (mut all, mut seen) = (Vec::new(), HashSet::new());
         for row in &self.rows {
-            let id = Q::read(row, self.first)?;
+            let id = read_id(row, self.first)?;
             if seen.insert(id.to_string()) {
                 all.push((
                     id,

@@ -2,6 +2,8 @@
 
 use std::collections::HashSet;
 
+use futures_util::future::BoxFuture;
+
 use super::read::by_id;
 use crate::domain::Aggregate;
 use crate::store::{
@@ -25,6 +27,12 @@ const NEEDS_TRANSACTION: [&str; 7] = [
     "pg_advisory_xact_lock",
     "pg_try_advisory_xact_lock",
 ];
+
+type ReadId<DB, A> = fn(&<DB as sqlx::Database>::Row, usize) -> SqlResult<<A as Aggregate>::Id>;
+
+fn id_reader<DB: Stores<A>, A: Aggregate, Q: IdQuery<DB, A>>(_: &Q) -> ReadId<DB, A> {
+    Q::read
+}
 
 /// Loading aggregates by a query.
 impl<DB: Backend> UnitOfWork<'_, DB> {
@@ -53,24 +61,27 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ///
     /// # Cancel safety
     /// See [`UnitOfWork`].
-    pub async fn find_all<A: Aggregate>(
+    // With an `async fn`, rustc would report an unmet bound again for the future and for its `.await`.
+    pub fn find_all<A: Aggregate>(
         &mut self,
         ids: impl IdQuery<DB, A>,
-    ) -> Result<Vec<A>, Error>
+    ) -> BoxFuture<'_, Result<Vec<A>, Error>>
     where
         DB: Stores<A>,
     {
-        Box::pin(self.load_matching(ids)).await
+        let read_id = id_reader::<DB, A, _>(&ids);
+        Box::pin(self.load_matching::<A>(ids.split(), read_id))
     }
 
-    async fn load_matching<A: Aggregate, Q: IdQuery<DB, A>>(
+    async fn load_matching<A: Aggregate>(
         &mut self,
-        query: Q,
+        query: SqlResult<(String, DB::Arguments)>,
+        read_id: ReadId<DB, A>,
     ) -> Result<Vec<A>, Error>
     where
         DB: Stores<A>,
     {
-        let (sql, arguments) = query.split().map_err(Error::database(SELECTING))?;
+        let (sql, arguments) = query.map_err(Error::database(SELECTING))?;
         if self.stage.has_rows() || NEEDS_TRANSACTION.iter().any(|word| has_word(&sql, word)) {
             self.flush().await?;
         }
@@ -82,7 +93,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         for _ in 0..MAX_ATTEMPTS {
             self.step.begin()?;
             let rows = self.select_ids(&mut statement).await?;
-            let read = rows.read::<A, Q>().map_err(Error::database(SELECTING))?;
+            let read = rows
+                .read::<A>(read_id)
+                .map_err(Error::database(SELECTING))?;
             let (ids, versions): (Vec<_>, Vec<_>) = read.into_iter().unzip();
             self.step.finish();
             let lock = match rows.is_locked && self.may_keep_snapshot() {
@@ -100,7 +113,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
                     .is_some_and(|old| old != one.root().version())
             };
             if found.iter().any(has_changed)
-                && let Some(matching) = self.select_again::<A, Q>(&mut statement, &rows).await?
+                && let Some(matching) = self
+                    .select_again::<A>(&mut statement, &rows, read_id)
+                    .await?
             {
                 found.retain(|one| {
                     !has_changed(one)
@@ -156,10 +171,11 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     }
 
     /// The ids that the query selects after the load; `None` if it locks or changes rows, so that its result stays valid.
-    async fn select_again<A: Aggregate, Q: IdQuery<DB, A>>(
+    async fn select_again<A: Aggregate>(
         &mut self,
         statement: &mut IdStatement<DB>,
         earlier: &IdRows<DB>,
+        read_id: ReadId<DB, A>,
     ) -> Result<Option<HashSet<String>>, Error>
     where
         DB: Stores<A>,
@@ -171,7 +187,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         };
         let select = with_context(statement.run_again(connection, earlier));
         let rows = self.outbox.inner.unless_lost(SELECTING, select).await?;
-        let read = rows.map(|rows| rows.read::<A, Q>()).transpose();
+        let read = rows.map(|rows| rows.read::<A>(read_id)).transpose();
         let read = read.map_err(Error::database(SELECTING))?;
         self.step.finish();
         Ok(read.map(|all| all.iter().map(|(id, _)| id.to_string()).collect()))

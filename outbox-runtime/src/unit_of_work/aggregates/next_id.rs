@@ -1,5 +1,7 @@
 use std::any::TypeId;
 
+use futures_util::future::BoxFuture;
+
 use crate::service::dead_connection;
 use crate::store::{Backend, Error, GeneratedId, Generates, Row, Table, table_of};
 use crate::unit_of_work::work::UnitOfWork;
@@ -36,12 +38,15 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ///
     /// # Cancel safety
     /// See [`UnitOfWork`].
-    pub async fn next_id<T: GeneratedId>(&mut self) -> Result<T::Value, Error>
+    // With an `async fn`, rustc would report an unmet bound three times.
+    pub fn next_id<T: GeneratedId>(&mut self) -> BoxFuture<'_, Result<T::Value, Error>>
     where
         DB: Generates<T>,
     {
-        let id = self.next_ids::<T>(1).await?.pop();
-        id.ok_or_else(|| Error::database(TAKING)(sqlx::Error::RowNotFound))
+        Box::pin(async move {
+            let id = self.take_ids::<T>(1).await?.pop();
+            id.ok_or_else(|| Error::database(TAKING)(sqlx::Error::RowNotFound))
+        })
     }
 
     /// Takes `count` ids like [`next_id`](Self::next_id), with one query.
@@ -51,7 +56,17 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     ///
     /// # Cancel safety
     /// See [`UnitOfWork`].
-    pub async fn next_ids<T: GeneratedId>(&mut self, count: usize) -> Result<Vec<T::Value>, Error>
+    pub fn next_ids<T: GeneratedId>(
+        &mut self,
+        count: usize,
+    ) -> BoxFuture<'_, Result<Vec<T::Value>, Error>>
+    where
+        DB: Generates<T>,
+    {
+        Box::pin(self.take_ids::<T>(count))
+    }
+
+    async fn take_ids<T: GeneratedId>(&mut self, count: usize) -> Result<Vec<T::Value>, Error>
     where
         DB: Generates<T>,
     {

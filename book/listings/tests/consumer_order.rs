@@ -160,3 +160,52 @@ async fn a_refund_with_another_consumer_name_overtakes_its_charge()
     assert_eq!(cents, 12_000);
     Ok(())
 }
+
+mod slow {
+    use outbox_runtime::testing::{TestApp, envelope};
+
+    use super::*;
+
+    type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
+
+    #[ignore = "needs PostgreSQL"]
+    // ANCHOR: explore
+    #[sqlx::test]
+    async fn a_cancelled_booking_is_free(pool: PgPool) -> TestResult {
+        TestApp::explore(async || {
+            // Each run needs an empty database. This one belongs to the test.
+            let reset = "DROP SCHEMA public CASCADE; CREATE SCHEMA public";
+            sqlx::raw_sql(reset).execute(&pool).await?;
+            let app = start(pool.clone()).await?;
+            app.deliver(&envelope(booked("booking-1"))).await?;
+            app.deliver(&envelope(cancelled("booking-1"))).await?;
+            app.handle_all().await?;
+            Ok(app)
+        })
+        .await?;
+        Ok(())
+    }
+    // ANCHOR_END: explore
+
+    async fn start(pool: PgPool) -> TestResult<TestApp<Postgres>> {
+        for sql in [TABLES, "INSERT INTO cards VALUES ('guest-1', 1)"] {
+            sqlx::raw_sql(sql).execute(&pool).await?;
+        }
+        let app = App::new(Outbox::new("payment", pool));
+        Ok(TestApp::start(app.select_consumers(|name| name == "payment.bookings")).await?)
+    }
+
+    fn booked(id: &str) -> RoomBooked {
+        RoomBooked {
+            booking_id: id.to_owned(),
+            guest_id: "guest-1".to_owned(),
+            cents: 900,
+        }
+    }
+
+    fn cancelled(id: &str) -> BookingCancelled {
+        BookingCancelled {
+            booking_id: id.to_owned(),
+        }
+    }
+}

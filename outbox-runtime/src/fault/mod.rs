@@ -34,6 +34,8 @@ mod action;
 mod from_env;
 #[cfg(feature = "fault-points")]
 mod installed;
+#[cfg(feature = "testing")]
+mod plan;
 mod point;
 #[cfg(feature = "testing")]
 mod steps;
@@ -47,6 +49,8 @@ pub use from_env::{ParseFaultError, VARIABLE, install_from_env};
 pub(crate) use installed::at;
 #[cfg(feature = "fault-points")]
 pub use installed::{Installed, install};
+#[cfg(feature = "testing")]
+pub(crate) use plan::{Code, ConsumerName, CrashSite, Plan, ServicePlan};
 pub use point::Point;
 #[cfg(feature = "testing")]
 pub(crate) use steps::{PlannedCrash, step, with_steps};

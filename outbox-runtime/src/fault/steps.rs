@@ -58,7 +58,9 @@ impl Drop for PlannedCrash {
 pub(crate) async fn with_steps<T>(message: Uuid, code: impl Future<Output = T>) -> T {
     let planned = lock(&PLANNED).get(&message).cloned();
     let Some(steps) = planned else {
-        return code.await;
+        let result = code.await;
+        step();
+        return result;
     };
     let code = async {
         let result = code.await;
@@ -75,7 +77,7 @@ pub(crate) fn step() {
         let reached = steps.reached.fetch_add(1, Ordering::SeqCst) + 1;
         reached == steps.crash_at
     });
-    if is_crash.unwrap_or(false) {
+    if super::plan::end_step() || is_crash.unwrap_or(false) {
         // Unlike `panic!`, it prints nothing.
         resume_unwind(Box::new(CRASH));
     }

@@ -53,6 +53,8 @@ pub(crate) struct Shared {
     pub(crate) id_queries: IdQueries,
     pub(crate) clock: Clock,
     pub(crate) test_time: TestTime,
+    #[cfg(feature = "testing")]
+    pub(crate) fault_plan: crate::fault::ServicePlan,
     metrics: Metrics,
     pub(crate) signals: Signals,
     pub(crate) unannounced: Unannounced,
@@ -89,6 +91,8 @@ impl Service {
             policy_checks: std::sync::Mutex::default(),
             id_queries: IdQueries::default(),
             test_time: TestTime::default(),
+            #[cfg(feature = "testing")]
+            fault_plan: crate::fault::ServicePlan::default(),
             signals: Signals::default(),
             unannounced: Unannounced::default(),
             listening: Mutex::default(),

@@ -111,6 +111,8 @@ pub use mapping::{
     IdQuery, IdSource, MappingProblem, Node, Nodes, Output, Table, TableMapping, UniqueKey,
     ValueObject, ValueObjectRow, add_nodes, load_mapped, renamed, require_values,
 };
+#[cfg(feature = "testing")]
+pub(crate) use mapping::{TableDump, dump_tables};
 pub use parking::ParkingStore;
 pub use parking::cause_id::CauseId;
 pub use parking::dead_letters::{DeadLetterStore, ParkedRequest};

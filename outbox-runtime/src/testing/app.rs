@@ -6,6 +6,7 @@ use tokio::time::{Instant, sleep, timeout};
 
 use super::broker::TestBroker;
 use super::error::TestError;
+use super::explore::Run;
 use super::progress::{AttemptsBefore, Progress};
 use crate::app::{App, RunningApp};
 use crate::clock::Clock;
@@ -80,9 +81,10 @@ impl<DB: Backend> TestApp<DB> {
     pub async fn start(app: App<DB>) -> Result<Self, TestError> {
         let strict = Strict::in_runtime();
         let outbox = app.outbox().clone();
-        let broker = TestBroker::new(outbox.inner.service.clone());
-        let (sagas, app) = app.for_tests(broker.clone());
         outbox.migrate().await.map_err(TestError::of)?;
+        let run = Run::join(&outbox.inner).await?;
+        let broker = TestBroker::new(outbox.inner.service.clone(), run);
+        let (sagas, app) = app.for_tests(broker.clone());
         end_declarations(&outbox.inner)
             .await
             .map_err(TestError::of)?;
@@ -132,18 +134,25 @@ impl<DB: Backend> TestApp<DB> {
             },
             payload: event.event.encode().map_err(TestError::of)?,
         };
+        self.deliver_message(&message).await
+    }
+
+    pub(super) async fn deliver_message(&self, message: &Message) -> Result<(), TestError> {
         let deadline = Instant::now() + TIME_LIMIT;
-        while let Err(error) = self.broker.deliver(&message).await {
+        while let Err(error) = self.broker.deliver(message).await {
             if Instant::now() >= deadline {
                 let health = self.running.health().get();
                 return Err(TestError::new(format!(
                     "{} was not handled within {TIME_LIMIT:?}: {error}; the app is {health}",
-                    E::NAME
+                    message.metadata.event_type
                 )));
             }
             sleep(PAUSE).await;
         }
-        Ok(())
+        match &self.broker.run {
+            Some(run) => self.recover(run).await,
+            None => Ok(()),
+        }
     }
 
     /// Waits until all events are published and handled, also those that handlers raise. Scheduled events that are not
@@ -155,6 +164,13 @@ impl<DB: Backend> TestApp<DB> {
     /// [`TestError`] with the last error of each handler, if a message is dead or keeps failing while nothing else is
     /// in progress. After a minute, [`TestError`] with what is left.
     pub async fn handle_all(&self) -> Result<(), TestError> {
+        match &self.broker.run {
+            Some(run) => self.handle_all_in(run).await,
+            None => self.handle_rest().await,
+        }
+    }
+
+    pub(super) async fn handle_rest(&self) -> Result<(), TestError> {
         let deadline = Instant::now() + TIME_LIMIT;
         let mut before = AttemptsBefore::new();
         let sagas = Vec::from_iter(SagaRegistration::all().map(|saga| saga.name));
@@ -226,7 +242,7 @@ impl<DB: Backend> TestApp<DB> {
         }
     }
 
-    async fn make_retries_due(&self) -> Result<(), Error> {
+    pub(super) async fn make_retries_due(&self) -> Result<(), Error> {
         store_write!(self.outbox.inner, "making retries due", make_retries_due())?;
         self.outbox.inner.signals.send(Signal::Parked);
         Ok(())

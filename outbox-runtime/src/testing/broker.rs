@@ -5,6 +5,7 @@ use std::sync::{Arc, Mutex};
 use async_trait::async_trait;
 use uuid::Uuid;
 
+use super::explore::Run;
 use crate::broker::{
     BrokerError, Deliveries, InProcessBroker, PublishError, Publisher, Subscriber, Subscription,
 };
@@ -18,6 +19,8 @@ pub(super) struct TestBroker {
     service: Service,
     broker: InProcessBroker,
     record: Arc<Mutex<Record>>,
+    /// Set during an exploration.
+    pub(super) run: Option<Arc<Run>>,
 }
 
 #[derive(Default)]
@@ -31,11 +34,12 @@ struct Record {
 pub(super) type EventId = (Uuid, Option<String>);
 
 impl TestBroker {
-    pub(super) fn new(service: Service) -> Self {
+    pub(super) fn new(service: Service, run: Option<Arc<Run>>) -> Self {
         Self {
             service,
             broker: InProcessBroker::default(),
             record: Arc::default(),
+            run,
         }
     }
 
@@ -51,6 +55,9 @@ impl TestBroker {
 
     /// Delivers a message, and waits until each consumer has handled or parked it.
     pub(super) async fn deliver(&self, message: &Message) -> Result<(), PublishError> {
+        if let Some(run) = &self.run {
+            run.record(slice::from_ref(message));
+        }
         let results = self.broker.publish(slice::from_ref(message)).await;
         results.into_iter().collect()
     }
@@ -64,6 +71,9 @@ fn id_of(metadata: &Metadata) -> EventId {
 #[async_trait]
 impl Publisher for TestBroker {
     async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
+        if let Some(run) = &self.run {
+            run.record(messages);
+        }
         let by_id = messages.iter().map(|message| {
             let shown = self.service.test_time.shown(message);
             (

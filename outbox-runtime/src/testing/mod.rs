@@ -14,6 +14,7 @@
 //! - [`TestApp::advance`] lets time pass for scheduled and recurring events, timeouts of sagas and retries.
 //!   [`TestApp::start_at`] adds a clock.
 //! - [`crashes`] simulates a crash at each step of a handler and of its external call.
+//! - [`TestApp::explore`] repeats a scenario with delays, duplicates and crashes, and compares the results.
 //! - `sqlite_pool` creates a database in a temporary file. It needs the feature `sqlx-sqlite`. For PostgreSQL, use the pool of
 //!   `#[sqlx::test]`.
 
@@ -22,6 +23,7 @@ mod broker;
 mod crash;
 mod error;
 mod events;
+mod explore;
 mod progress;
 mod saga;
 #[cfg(feature = "sqlx-sqlite")]
@@ -34,6 +36,7 @@ pub use app::TestApp;
 pub use crash::{Crash, crash_point, crashes};
 pub use error::TestError;
 pub use events::{RaisedEvent, envelope, event, given, raised};
+pub use explore::Exploration;
 pub use saga::{Arrival, SagaTest, arrives, passes};
 #[cfg(feature = "sqlx-sqlite")]
 pub use sqlite::sqlite_pool;

@@ -15,7 +15,7 @@ const MAX_QUERIED: u32 = 1_000;
 /// Maximum number of events and of parked messages in an error.
 const MAX_SHOWN: usize = 10;
 /// The number of further failures of a message after which its retries are given up, if nothing else is in progress.
-const RETRIES: u32 = 3;
+pub(super) const RETRIES: u32 = 3;
 
 /// The work that is left.
 pub(super) struct Progress {
@@ -68,10 +68,28 @@ impl Progress {
         self.events.is_empty() && !self.has_more && !self.is_due
     }
 
-    /// Whether a parked message that was not tried yet can run, such as a timeout.
+    /// Leaves out the parked messages of a consumer.
+    pub(super) fn without(mut self, consumer: Option<&str>) -> Self {
+        self.parked
+            .retain(|parked| consumer.is_none() || parked.consumer.as_deref() != consumer);
+        self
+    }
+
+    /// The messages that wait for a retry.
+    pub(super) fn failed(&self) -> AttemptsBefore {
+        let failed = self.parked.iter().filter(|parked| {
+            parked.waits_behind.is_none()
+                && parked.attempts > 0
+                && parked.state != ParkedState::Dead
+        });
+        failed.map(|parked| (parked.id, parked.attempts)).collect()
+    }
+
+    /// Whether a parked message that was not tried since `before` can run, such as a timeout.
     pub(super) async fn has_untried<DB: Backend>(
         &self,
         outbox: &Outbox<DB>,
+        before: &AttemptsBefore,
     ) -> Result<bool, Error> {
         if self.parked.is_empty() {
             return Ok(false);
@@ -84,7 +102,8 @@ impl Progress {
             .map_err(failed)?;
         let now = store.current_time(&mut *connection).await.map_err(failed)?;
         let is_due = |parked: &ParkedMessage| {
-            parked.attempts == 0 && parked.next_attempt_at.is_some_and(|at| at <= now)
+            parked.attempts <= before.get(&parked.id).copied().unwrap_or_default()
+                && parked.next_attempt_at.is_some_and(|at| at <= now)
         };
         let is_paused = |consumer: &String| list.pause_of(list.names.stored(consumer)).is_some();
         let mut first = self

@@ -8,7 +8,7 @@ use tokio::time::{Instant, sleep};
 
 use super::app::{PAUSE, TIME_LIMIT, TestApp};
 use super::error::TestError;
-use super::progress::{Progress, has_saga_backlog, next_due};
+use super::progress::{AttemptsBefore, Progress, has_saga_backlog, next_due};
 use crate::app::App;
 use crate::service::store_read;
 use crate::store::{Backend, Error, Signal, delay_millis, from_millis};
@@ -114,6 +114,13 @@ impl<DB: Backend> TestApp<DB> {
     /// [`TestError`] if the database fails. With a clock, also if a step takes more than a minute, or after 10,000 steps.
     /// Without one, the rest of the time then passes in one step, with a warning.
     pub async fn advance(&self, time: Duration) -> Result<(), TestError> {
+        match &self.broker.run {
+            Some(run) => self.advance_in(run, time).await,
+            None => self.step_through(time).await,
+        }
+    }
+
+    pub(super) async fn step_through(&self, time: Duration) -> Result<(), TestError> {
         let has_clock = self
             .outbox
             .inner
@@ -169,6 +176,9 @@ impl<DB: Backend> TestApp<DB> {
 
     /// Waits until nothing can run before more time passes.
     async fn settle(&self, deadline: Instant) -> Result<(), TestError> {
+        if let Some(run) = &self.broker.run {
+            return self.settle_in(run).await;
+        }
         let sagas = self.running_sagas().await.map_err(TestError::of)?;
         loop {
             self.wake();
@@ -177,7 +187,7 @@ impl<DB: Backend> TestApp<DB> {
             if self.broker.finished().len() == finished.len()
                 && progress.has_only_parked()
                 && !progress
-                    .has_untried(&self.outbox)
+                    .has_untried(&self.outbox, &AttemptsBefore::new())
                     .await
                     .map_err(TestError::of)?
             {
@@ -191,7 +201,7 @@ impl<DB: Backend> TestApp<DB> {
     }
 
     /// The sagas whose timeouts this app handles now.
-    async fn running_sagas(&self) -> Result<Vec<&'static str>, Error> {
+    pub(super) async fn running_sagas(&self) -> Result<Vec<&'static str>, Error> {
         let (service, mut sagas) = (&self.outbox.inner, self.sagas.clone());
         if !sagas.is_empty() {
             let list = store_read!(service, ADVANCING, consumer_list())?;

@@ -11,6 +11,7 @@ mod bad_input;
 mod balanced;
 mod console;
 mod contracts;
+mod explore;
 mod kill_restart;
 mod one_process;
 mod support;

@@ -89,6 +89,8 @@ impl Admission {
         while !stop.is_cancelled() {
             slot = slot.or_else(|| slots.try_slot());
             let pass = self.context.gates.pass(consumer);
+            #[cfg(feature = "testing")]
+            let pass = pass.filter(|_| !self.context.service.fault_plan.holds(consumer));
             let state = State {
                 has_slot: slot.is_some(),
                 has_permit: permit.is_some() || call.is_some(),
@@ -145,6 +147,8 @@ impl Admission {
     /// Whether all parked messages of a consumer would stay, even a probe.
     pub(crate) fn parks_all(&self, consumer: &str) -> bool {
         let is_paused = self.context.consumers().paused.contains(consumer);
+        #[cfg(feature = "testing")]
+        let is_paused = is_paused || self.context.service.fault_plan.holds(consumer);
         let mut state = self.state(consumer, None, is_paused);
         state.is_delayed = false;
         matches!(decide(Work::Probe, state), Decision::Park(_))

@@ -126,8 +126,15 @@ impl HandlerCaller {
                     }
                 }));
             let function = Function(item.handler.registration, &context.states);
+            let group = in_handler(running, work.call_group(function, calls));
+            #[cfg(feature = "testing")]
+            let group = context.service.fault_plan.apply(
+                item.handler.code(None),
+                item.message.metadata.message_id.as_uuid(),
+                group,
+            );
             return Ok(Called {
-                have_left: in_handler(running, work.call_group(function, calls)).await?,
+                have_left: group.await?,
                 work,
                 notes: Notes::default(),
                 effect: Effect::Committed,
@@ -153,7 +160,14 @@ impl HandlerCaller {
             states: &context.states,
             pending: self.pending.clone(),
         });
-        let result = run(metadata.message_id, in_handler(running, handler)).await;
+        let attempt = run(metadata.message_id, in_handler(running, handler));
+        #[cfg(feature = "testing")]
+        let attempt = context.service.fault_plan.apply(
+            item.handler.code(None),
+            metadata.message_id.as_uuid(),
+            attempt,
+        );
+        let result = attempt.await;
         let notes = match result {
             // If the own connection still works, the error comes from a dependency, such as another database.
             Err(mut failure)

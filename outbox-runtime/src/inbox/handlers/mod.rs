@@ -45,6 +45,19 @@ pub(crate) struct Handler {
     pub(crate) tenants: Option<&'static Tenants>,
 }
 
+#[cfg(feature = "testing")]
+impl Handler {
+    /// Names the handler or its external call in a plan of faults.
+    pub(crate) const fn code(self, call: Option<&'static str>) -> crate::fault::Code {
+        let (shown, stored) = (self.name, self.registration.consumer);
+        crate::fault::Code {
+            consumer: crate::fault::ConsumerName { shown, stored },
+            event_type: self.registration.event_type,
+            call,
+        }
+    }
+}
+
 impl Handlers {
     /// Finds the handlers that are linked into the program.
     ///

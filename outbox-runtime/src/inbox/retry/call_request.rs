@@ -116,6 +116,12 @@ impl PendingCall<'_> {
             fault::step();
             function(message, &call, &context.states).await
         });
+        #[cfg(feature = "testing")]
+        let request = context.service.fault_plan.apply(
+            self.handler.code(Some(self.call.name)),
+            message.metadata.message_id.as_uuid(),
+            request,
+        );
         let reason = match timeout(limit, AssertUnwindSafe(request).catch_unwind()).await {
             Ok(Ok(result)) => return result,
             Ok(Err(panic)) => format!("the function panicked: {}", error_text::of_panic(&*panic)),

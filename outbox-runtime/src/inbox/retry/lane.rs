@@ -75,6 +75,8 @@ impl LaneRetries {
             (probe.is_none() && self.calls.expects_new(&lane), None);
         loop {
             if std::mem::take(&mut expects_new) {
+                #[cfg(feature = "testing")]
+                let _running = service.fault_plan.start_call();
                 request = Box::pin(self.calls.make_new(&lane)).await;
             }
             match request {
@@ -136,6 +138,8 @@ impl LaneRetries {
                 Next::Repeat(delay) => sleep(delay).await,
                 // A dead connection does not cancel it, because its answer would be lost.
                 Next::Call(call) => {
+                    #[cfg(feature = "testing")]
+                    let _running = service.fault_plan.start_call();
                     if !Box::pin(self.calls.make(&lane, call, work)).await? {
                         return Ok(());
                     }

@@ -217,6 +217,11 @@ impl RetryTask {
                 self.running.start(lane, Some(probe), false);
             }
         }
+        #[cfg(feature = "testing")]
+        if self.context.service.fault_plan.delays(consumer) {
+            due.sort_by_key(|(_, lane)| lane.time);
+            due.truncate(usize::from(self.running.count(consumer) == 0));
+        }
         due.truncate(self.max_lanes.saturating_sub(self.running.count(consumer)));
         let mut together = Vec::new();
         for (_, lane) in due {

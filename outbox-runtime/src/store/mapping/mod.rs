@@ -80,6 +80,8 @@ pub use registration::AggregateRegistration;
 pub(crate) use save::Save;
 pub(super) use sql::Syntax;
 pub(crate) use sql::create_statements;
+#[cfg(feature = "testing")]
+pub(crate) use sql::dump::{TableDump, dump_tables};
 pub use table::Table;
 pub use unique_key::UniqueKey;
 pub(crate) use unique_key::{DeclaredKey, MissedKey};

@@ -3,6 +3,8 @@
 
 mod children;
 mod create;
+#[cfg(feature = "testing")]
+pub(super) mod dump;
 #[cfg(feature = "sqlx-mysql")]
 mod plain;
 mod select;

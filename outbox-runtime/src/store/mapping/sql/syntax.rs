@@ -6,6 +6,9 @@ pub trait Syntax: Dialect {
     const BIGINT: &'static str;
     /// The type of bytes.
     const BYTES_TYPE: &'static str;
+    /// The target of a cast that gives the text of any value, or its bytes.
+    #[cfg(feature = "testing")]
+    const DUMP_TYPE: &'static str = Self::BYTES_TYPE;
     /// The type of a column for the current time.
     const TIME_TYPE: &'static str;
     /// The clause of a column whose values come from a sequence. Empty without sequences.

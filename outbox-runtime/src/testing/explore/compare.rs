@@ -1,0 +1,261 @@
+//! Compares the results of two runs, whose generated ids differ.
+//!
+//! Leaving out such ids would hide a child under the wrong parent. So at first, each generated id can stand for each one
+//! of its table in the other run. Then only the pairs stay whose rows are equal, until no pair is removed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::outcome::{Outcome, Row, TableKey};
+use super::values::{Mask, uuids};
+
+pub(super) struct Comparison {
+    mask: Mask,
+    /// The id columns whose values differ between runs without a fault.
+    random: BTreeSet<(TableKey, &'static str)>,
+}
+
+/// For each generated id of one run, and each table that has it: the ids of the other run that can stand for it.
+type Pairs<'a> = BTreeMap<&'a str, BTreeMap<&'a TableKey, BTreeSet<&'a str>>>;
+
+impl Comparison {
+    /// Learns from two runs without a fault which ids are generated.
+    pub(super) fn new(first: &Outcome, second: &Outcome) -> Self {
+        let all_uuids = |outcome: &Outcome| {
+            let cells = outcome.tables.values().flatten().flat_map(Row::values);
+            let texts = cells.chain(outcome.observed.values().flatten());
+            BTreeSet::from_iter(texts.flat_map(|text| uuids(text)))
+        };
+        let mut random = BTreeSet::new();
+        for table in first.tables.keys() {
+            for &column in &table.ids {
+                let [a, b] = [first, second].map(|run| {
+                    BTreeSet::from_iter(run.rows(table).iter().map(|row| row.get(column)))
+                });
+                if a != b {
+                    random.insert((table.clone(), column));
+                }
+            }
+        }
+        let mask = Mask::new(&all_uuids(first) & &all_uuids(second));
+        Self { mask, random }
+    }
+
+    /// Describes the first difference.
+    pub(super) fn difference(&self, expected: &Outcome, actual: &Outcome) -> Option<String> {
+        for name in expected.observed.keys().chain(actual.observed.keys()) {
+            let [old, new] = [expected, actual].map(|run| match run.observed.get(name) {
+                Some(values) => self.mask.apply(&values.join(", ")),
+                None => "missing".to_owned(),
+            });
+            if old != new {
+                return Some(format!("`{name}` is {new} instead of {old}"));
+            }
+        }
+        let tables = BTreeSet::from_iter(expected.tables.keys().chain(actual.tables.keys()));
+        for table in &tables {
+            let (old, new) = (expected.rows(table).len(), actual.rows(table).len());
+            if old != new {
+                return Some(with_tenant(
+                    table,
+                    format!("`{}` has {new} row(s) instead of {old}", table.name),
+                ));
+            }
+        }
+        let mut pairs = self.pairs(expected, actual, None);
+        loop {
+            for table in &tables {
+                if let Some(text) =
+                    self.in_table(table, expected.rows(table), actual.rows(table), &pairs)
+                {
+                    return Some(with_tenant(table, text));
+                }
+            }
+            let fewer = self.pairs(expected, actual, Some(&pairs));
+            if fewer == pairs {
+                return None;
+            }
+            pairs = fewer;
+        }
+    }
+
+    /// The ids of the rows that are equal under the pairs `before`, or of all rows.
+    fn pairs<'a>(
+        &self,
+        expected: &'a Outcome,
+        actual: &'a Outcome,
+        before: Option<&Pairs<'_>>,
+    ) -> Pairs<'a> {
+        let mut pairs = Pairs::new();
+        for (table, rows) in &expected.tables {
+            for &column in &table.ids {
+                if !table.has_sequence && !self.random.contains(&(table.clone(), column)) {
+                    continue;
+                }
+                for old in rows {
+                    let Some(id) = old.get(column) else { continue };
+                    let equal = actual.rows(table).iter().filter(|new| {
+                        before.is_none_or(|pairs| self.changed(table, old, new, pairs).is_empty())
+                    });
+                    let ids = equal.filter_map(|new| new.get(column)).map(String::as_str);
+                    pairs
+                        .entry(id)
+                        .or_default()
+                        .entry(table)
+                        .or_default()
+                        .extend(ids);
+                }
+            }
+        }
+        pairs
+    }
+
+    fn changed(
+        &self,
+        table: &TableKey,
+        old: &Row,
+        new: &Row,
+        pairs: &Pairs<'_>,
+    ) -> Vec<&'static str> {
+        let mut columns = table.columns.clone();
+        columns.retain(|column| match (old.get(column), new.get(column)) {
+            (Some(old), Some(new)) => !self.is_equal(old, new, pairs),
+            (old, new) => old != new,
+        });
+        columns
+    }
+
+    fn is_equal(&self, old: &str, new: &str, pairs: &Pairs<'_>) -> bool {
+        match pairs.get(old) {
+            _ if old == new => true,
+            // Unrelated tables have the same numbers, but a random id means the same everywhere.
+            Some(tables) if old.parse::<i64>().is_ok() => {
+                tables.values().any(|ids| ids.contains(new))
+            }
+            Some(tables) => tables.values().all(|ids| ids.contains(new)),
+            None => self.mask.apply(old) == self.mask.apply(new),
+        }
+    }
+
+    /// Compares equally many rows, in any order.
+    fn in_table(
+        &self,
+        table: &TableKey,
+        expected: &[Row],
+        actual: &[Row],
+        pairs: &Pairs<'_>,
+    ) -> Option<String> {
+        if expected == actual {
+            return None;
+        }
+        let equal = Vec::from_iter(expected.iter().map(|old| {
+            let rows = actual.iter().enumerate();
+            Vec::from_iter(rows.filter_map(|(index, new)| {
+                self.changed(table, old, new, pairs)
+                    .is_empty()
+                    .then_some(index)
+            }))
+        }));
+        let (mut partners, mut missing) = (BTreeMap::new(), None);
+        for (index, old) in expected.iter().enumerate() {
+            if !assign(index, &equal, &mut partners, &mut BTreeSet::new()) {
+                missing.get_or_insert(old);
+            }
+        }
+        let old = missing?;
+        let left = actual
+            .iter()
+            .enumerate()
+            .filter(|(index, _)| !partners.contains_key(index));
+        let (columns, new) = left
+            .map(|(_, new)| (self.changed(table, old, new, pairs), new))
+            .min_by_key(|(columns, _)| columns.len())?;
+        let column = columns.first()?;
+        let [old, new] = [old, new].map(|row| {
+            row.get(column)
+                .map_or_else(|| "NULL".to_owned(), |text| self.mask.apply(text))
+        });
+        Some(match old == new {
+            true => format!("`{}.{column}` refers to another row", table.name),
+            false => format!("`{}.{column}` is {new} instead of {old}", table.name),
+        })
+    }
+}
+
+fn with_tenant(table: &TableKey, text: String) -> String {
+    match &table.tenant {
+        Some(tenant) => format!("{text} for the tenant `{tenant}`"),
+        None => text,
+    }
+}
+
+/// Finds a partner for an expected row, and moves others to do so: an augmenting path of a bipartite matching.
+fn assign(
+    row: usize,
+    equal: &[Vec<usize>],
+    partners: &mut BTreeMap<usize, usize>,
+    seen: &mut BTreeSet<usize>,
+) -> bool {
+    for &candidate in equal.get(row).into_iter().flatten() {
+        if seen.insert(candidate)
+            && partners
+                .get(&candidate)
+                .copied()
+                .is_none_or(|other| assign(other, equal, partners, seen))
+        {
+            partners.insert(candidate, row);
+            return true;
+        }
+    }
+    false
+}
+
+#[cfg(test)]
+mod tests {
+    use fastrand::Rng;
+    use uuid::Uuid;
+
+    use super::*;
+
+    /// Three orders with new ids, and a line for each of `owners`.
+    fn orders(random: &mut Rng, has_sequence: bool, owners: &[usize]) -> Outcome {
+        let ids = [(); 3].map(|()| match has_sequence {
+            true => random.u32(..).to_string(),
+            false => Uuid::from_u128(random.u128(..)).to_string(),
+        });
+        let mut outcome = Outcome::default();
+        for (name, column, owners) in [
+            ("orders", "id", &[0, 1, 2][..]),
+            ("lines", "order_id", owners),
+        ] {
+            let row = |(n, &owner): (usize, &usize)| {
+                Row::from([(column, ids[owner].clone()), ("n", n.to_string())])
+            };
+            let mut rows = Vec::from_iter(owners.iter().enumerate().map(row));
+            random.shuffle(&mut rows);
+            let key = TableKey {
+                tenant: None,
+                name: name.to_owned(),
+                columns: vec![column, "n"],
+                ids: vec!["id"],
+                has_sequence,
+            };
+            outcome.tables.insert(key, rows);
+        }
+        outcome
+    }
+
+    #[test]
+    fn generated_ids_only_matter_as_references() {
+        for seed in 0..100 {
+            let mut random = Rng::with_seed(seed);
+            let mut run = |owners: &[usize]| orders(&mut random, seed % 2 == 0, owners);
+            let first = run(&[0, 0, 1]);
+            let comparison = Comparison::new(&first, &run(&[0, 0, 1]));
+            assert_eq!(comparison.difference(&first, &run(&[0, 0, 1])), None);
+            let moved = comparison.difference(&first, &run(&[0, 1, 0])).unwrap();
+            assert!(moved.starts_with("`lines."), "{moved}");
+            let added = comparison.difference(&first, &run(&[0, 0, 1, 1])).unwrap();
+            assert_eq!(added, "`lines` has 4 row(s) instead of 3");
+        }
+    }
+}

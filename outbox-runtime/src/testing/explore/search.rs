@@ -1,0 +1,117 @@
+//! Makes the runs of an exploration, and reports a difference.
+
+use std::io::{Write, stderr};
+use std::panic::AssertUnwindSafe;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::FutureExt;
+use tokio::time::timeout;
+
+use super::Exploration;
+use super::compare::Comparison;
+use super::faults::{self, Fault};
+use super::outcome::Outcome;
+use super::run::Run;
+use crate::error::error_text;
+
+const RUN_TIMEOUT: Duration = Duration::from_secs(300);
+
+const NO_HANDLER: &str = "no handler has run in the scenario, so there is nothing to explore; raise or deliver an event \
+                          that has one, and start the app in the scenario's own task";
+const NO_RESULT: &str = "the scenario leaves no rows of aggregates, so there is nothing to compare; pass its result to \
+                         `TestApp::observe`";
+const NEEDS_RESULT: &str = "check results after the last `handle_all`; where the scenario needs a result earlier, wait \
+                            with `advance(Duration::ZERO)` instead, which lets each consumer catch up";
+const VARIES: &str = "the result differs between equal runs; if the value is random, pass its column to `ignore`; \
+                      otherwise, handlers race, and only the events of one aggregate in one consumer keep their order";
+
+impl Exploration<'_> {
+    pub(super) async fn search(&self) -> Result<usize, String> {
+        let failed = |error| format!("the scenario fails without a fault: {error}");
+        let (plain, first) = self.run(None).await;
+        let first = first.map_err(failed)?;
+        let all = faults::of(&plain, &self.ignored);
+        if all.is_empty() {
+            return Err(NO_HANDLER.to_owned());
+        }
+        if first.is_empty() {
+            return Err(NO_RESULT.to_owned());
+        }
+        let second = self.run(None).await.1.map_err(failed)?;
+        let comparison = Comparison::new(&first, &second);
+        let varying = comparison.difference(&first, &second);
+        // These are reported only if no fault gives a clearer story.
+        let mut unclear =
+            varying.map(|difference| format!("without a fault, {difference}\n{VARIES}"));
+        let mut untestable = None;
+        let (total, mut tested) = (all.len(), 0);
+        for fault in faults::select(all, self.max_faults, self.seed) {
+            // Only a fixed order can explain a race. Other faults would be blamed by chance.
+            if unclear.is_some() && !matches!(fault, Fault::Hold { .. }) {
+                break;
+            }
+            let (run, outcome) = self.run(Some(fault.clone())).await;
+            let story = fault.story(&run);
+            let outcome = match outcome {
+                Ok(outcome) => outcome,
+                Err(error) if run.held().is_some() => {
+                    untestable.get_or_insert(format!(
+                        "if {story}, the scenario can't continue: {error}\n{NEEDS_RESULT}"
+                    ));
+                    continue;
+                }
+                Err(error) => {
+                    return Err(format!(
+                        "if {story}, the scenario fails: {error}\n{}",
+                        fault.remedy()
+                    ));
+                }
+            };
+            let differs = |plain| comparison.difference(plain, &outcome);
+            if let Some(difference) = differs(&first).or_else(|| differs(&second)) {
+                let again = self.run(Some(fault.clone())).await.1;
+                if again.is_ok_and(|again| comparison.difference(&outcome, &again).is_none()) {
+                    return Err(format!("if {story}, {difference}\n{}", fault.remedy()));
+                }
+                unclear.get_or_insert(format!("if {story}, {difference}\n{VARIES}"));
+            } else if run.had_fault() {
+                tested += 1;
+            } else {
+                note(&format!(
+                    "not tested, because the run took another path: {story}"
+                ));
+            }
+        }
+        if let Some(error) = unclear.or(untestable) {
+            return Err(error);
+        }
+        let count = format!("only {tested} of {total} faults were tested");
+        if tested == 0 || total > self.max_faults && self.seed.is_none() {
+            return Err(format!(
+                "{count}; shorten the scenario, increase `max_faults`, or accept a part with `sample(seed)`"
+            ));
+        }
+        if tested < total {
+            note(&count);
+        }
+        Ok(tested)
+    }
+
+    async fn run(&self, fault: Option<Fault>) -> (Arc<Run>, Result<Outcome, String>) {
+        let run = Arc::new(Run::new(fault));
+        let scenario = run.scope((self.scenario)(Arc::clone(&run)));
+        let outcome = match timeout(RUN_TIMEOUT, AssertUnwindSafe(scenario).catch_unwind()).await {
+            Ok(Ok(Ok(outcome))) => Ok(outcome.without(&self.ignored)),
+            Ok(Ok(Err(error))) => Err(error_text::with_causes(&*error)),
+            Ok(Err(panic)) => Err(error_text::of_panic(&*panic).to_owned()),
+            Err(_) => Err(format!("it timed out after {RUN_TIMEOUT:?}")),
+        };
+        (run, outcome)
+    }
+}
+
+/// Unlike `eprintln!`, `cargo test` shows it for a test that passes.
+fn note(text: &str) {
+    let _ = writeln!(stderr(), "explore: {text}");
+}

@@ -1,0 +1,7 @@
+//! `TestApp::explore`. It is a program of its own, because it reads the tables of all aggregates.
+#![allow(missing_docs, clippy::unwrap_used, clippy::panic, unreachable_pub)]
+
+mod hotel;
+mod limits;
+mod mistakes;
+mod tenants;

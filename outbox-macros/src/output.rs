@@ -43,6 +43,26 @@ pub(crate) fn register(runtime: &RuntimePath, registration: TokenStream) -> Toke
     }
 }
 
+/// Registers facts for the service description, if the program has `outbox-contracts`. `facts` gets the item's path.
+pub(crate) fn describe(
+    runtime: &RuntimePath,
+    name: &str,
+    facts: impl FnOnce(TokenStream) -> TokenStream,
+) -> Option<TokenStream> {
+    cfg!(feature = "event-versions").then(|| {
+        let facts = facts(quote!(::core::concat!(::core::module_path!(), "::", #name)));
+        register(runtime, quote!(#runtime::facts::#facts))
+    })
+}
+
+/// An expression of the type `Option`.
+pub(crate) fn option(value: Option<impl quote::ToTokens>) -> TokenStream {
+    match value {
+        Some(value) => quote!(::core::option::Option::Some(#value)),
+        None => quote!(::core::option::Option::None),
+    }
+}
+
 /// The argument `State<#state>`, taken from the `States` in `states`.
 pub(crate) fn state_argument(
     state: &Type,

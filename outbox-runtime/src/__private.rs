@@ -6,6 +6,8 @@ mod columns;
 mod conversions;
 mod databases;
 mod decode;
+#[cfg(feature = "event-versions")]
+pub mod facts;
 mod failure;
 mod fields;
 mod key;
@@ -14,6 +16,8 @@ mod saga;
 mod saga_checks;
 mod sequence;
 mod signature;
+#[cfg(feature = "event-versions")]
+mod trace;
 mod transaction_end;
 
 pub use std::borrow::{Cow, ToOwned};

@@ -5,7 +5,7 @@ use quote::{quote, quote_spanned};
 use syn::spanned::Spanned;
 
 use crate::item::{error_span, unraw};
-use crate::output::register;
+use crate::output::{describe, register};
 use crate::runtime_path::RuntimePath;
 
 use super::model::Aggregate;
@@ -33,6 +33,7 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
     let persist = persist(aggregate, runtime);
     let registration = mapping.map(|_| registration(aggregate, runtime));
     let stored_copy = stored_copy(aggregate, runtime);
+    let facts = facts(aggregate, runtime);
     let code = quote! {
         #[automatically_derived]
         impl #runtime::Aggregate for #ident {
@@ -61,6 +62,7 @@ pub(super) fn expand(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStrea
         #(#raises)*
         #persist
         #registration
+        #facts
     };
     // `raise` is outside of the constant, so that errors name it `Order::raise`.
     quote! {
@@ -113,4 +115,27 @@ fn registration(aggregate: &Aggregate, runtime: &RuntimePath) -> TokenStream {
             }
         },
     )
+}
+
+fn facts(aggregate: &Aggregate, runtime: &RuntimePath) -> Option<TokenStream> {
+    let Aggregate {
+        ident,
+        type_name,
+        events,
+        ..
+    } = aggregate;
+    describe(runtime, &unraw(ident), |path| {
+        quote! {
+            AggregateFacts {
+                path: #path,
+                type_name: #type_name,
+                events: {
+                    #[allow(unused_imports)]
+                    use #runtime::NotAnEvent as _;
+                    &[#(#runtime::DeclaredEvent::<#events>::NAME),*]
+                },
+                id: || #runtime::facts::IdOf::<<#ident as #runtime::Aggregate>::Id>(::core::marker::PhantomData).__id(),
+            }
+        }
+    })
 }

@@ -6,7 +6,7 @@ use syn::Type;
 use syn::spanned::Spanned;
 
 use crate::item::{error_span, unraw};
-use crate::output::register;
+use crate::output::{describe, option, register};
 use crate::runtime_path::RuntimePath;
 use crate::template::{access, fill, member};
 
@@ -31,6 +31,10 @@ pub(super) fn expand(event: &Event, runtime: &RuntimePath) -> TokenStream {
     let keyed = event.key.as_ref().map(|_| register(runtime, keyed));
     let decoder = cfg!(feature = "contracts")
         .then(|| register(runtime, quote!(#runtime::EventDecoder::of::<#ident>())));
+    let facts = describe(runtime, &unraw(ident), |path| {
+        let key = option(event.key.as_ref().map(|key| key.literal.value()));
+        quote!(EventFacts::of::<#ident>(#path, #key, #is_unique))
+    });
     quote! {
         #[automatically_derived]
         impl #runtime::DomainEvent for #ident {
@@ -43,6 +47,7 @@ pub(super) fn expand(event: &Event, runtime: &RuntimePath) -> TokenStream {
         #registration
         #keyed
         #decoder
+        #facts
     }
 }
 

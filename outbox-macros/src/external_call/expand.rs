@@ -9,7 +9,7 @@ use syn::{ExprPath, Type};
 
 use crate::item::function::text;
 use crate::item::{error_span, unraw};
-use crate::output::{register, required_states, state_argument};
+use crate::output::{describe, register, required_states, state_argument};
 use crate::runtime_path::RuntimePath;
 
 use super::model::{ExternalCall, OnUnknown};
@@ -51,6 +51,11 @@ pub(super) fn expand(call: &ExternalCall, runtime: &RuntimePath) -> TokenStream 
         runtime,
         quote!(#runtime::DeclaredCall { function: #function, file: ::core::file!(), line: ::core::line!() }),
     );
+    let facts = describe(
+        runtime,
+        &rust_name,
+        |path| quote!(CallFacts { path: #path, answer: __CODEC.trace }),
+    );
     quote! {
         #declaration
 
@@ -61,6 +66,7 @@ pub(super) fn expand(call: &ExternalCall, runtime: &RuntimePath) -> TokenStream 
         const _: () = {
             const __CODEC: #runtime::AnswerCodec<#answer> = <#answer as #runtime::StorableAnswer>::CODEC;
             #states
+            #facts
 
             impl #runtime::Returns<#answer> for #ident {
                 const CODEC: #runtime::AnswerCodec<#answer> = __CODEC;

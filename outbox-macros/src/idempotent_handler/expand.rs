@@ -8,7 +8,7 @@ use syn::spanned::Spanned;
 use syn::{Generics, Ident, LitStr, Type};
 
 use crate::item::{error_span, unraw};
-use crate::output::{register, required_states, state_argument};
+use crate::output::{describe, option, register, required_states, state_argument};
 use crate::runtime_path::RuntimePath;
 use crate::template::{Template, access, fill};
 
@@ -26,6 +26,7 @@ pub(super) fn expand(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
     let call = call(handler, runtime);
     let assertions = assertions(handler, runtime);
     let registration = registration(handler, runtime);
+    let facts = facts(handler, runtime);
     // Names in this block hide a handler of the same name, so they begin with `__`.
     quote! {
         const _: () = {
@@ -35,8 +36,31 @@ pub(super) fn expand(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
             #call
             #assertions
             #registration
+            #facts
         };
     }
+}
+
+fn facts(handler: &Handler, runtime: &RuntimePath) -> Option<TokenStream> {
+    describe(runtime, &unraw(&handler.ident), |path| {
+        let (consumer, key) = (&handler.consumer, handler.literal.value());
+        let (sequence, waits) = handler
+            .check
+            .as_ref()
+            .and_then(|check| check.facts())
+            .unzip();
+        let (sequence, waits) = (option(sequence), waits.unwrap_or_default());
+        quote! {
+            HandlerFacts {
+                path: #path,
+                line: ::core::line!(),
+                consumer: #consumer,
+                key: #key,
+                sequence: #sequence,
+                waits_for_gaps: #waits,
+            }
+        }
+    })
 }
 
 fn key(handler: &Handler, runtime: &RuntimePath) -> TokenStream {

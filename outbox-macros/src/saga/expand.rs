@@ -9,7 +9,7 @@ use syn::spanned::Spanned;
 
 use crate::item::function::text;
 use crate::item::{checked, error_span, unraw};
-use crate::output::{register, required_states, state_argument};
+use crate::output::{describe, option, register, required_states, state_argument};
 use crate::runtime_path::RuntimePath;
 
 use super::attr::SagaAttribute;
@@ -44,6 +44,7 @@ pub(super) fn expand(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
         runtime,
         quote!(#runtime::saga_timeouts::<__State>(#location)),
     );
+    let facts = facts(saga, attribute);
     quote! {
         #constants
 
@@ -62,6 +63,7 @@ pub(super) fn expand(saga: &Saga, attribute: &SagaAttribute) -> TokenStream {
             #register_saga
             #register_timeouts
             #(#handlers)*
+            #facts
         };
     }
 }
@@ -249,9 +251,22 @@ fn location(name: &str) -> TokenStream {
     )
 }
 
-fn option(value: Option<TokenStream>) -> TokenStream {
-    match value {
-        Some(value) => quote!(::core::option::Option::Some(#value)),
-        None => quote!(::core::option::Option::None),
-    }
+fn facts(saga: &Saga, attribute: &SagaAttribute) -> Option<TokenStream> {
+    let runtime = &attribute.runtime;
+    let steps = saga.events.iter().map(|event| {
+        let field = &attribute.correlate;
+        let expression = event
+            .correlate
+            .as_ref()
+            .map_or_else(|| quote!(event.#field), ToTokens::to_token_stream);
+        // The spaces between tokens depend on the compiler's version.
+        let template = format!("{{{expression}}}").replace(char::is_whitespace, "");
+        let event = checked(&event.ty, "DomainEvent", "VERSION", runtime);
+        quote!(#runtime::facts::StepFacts::of::<__State, #event>(#template))
+    });
+    describe(
+        runtime,
+        &saga.rust_name,
+        |path| quote!(SagaFacts::of::<__State>(#path, &[#(#steps),*])),
+    )
 }

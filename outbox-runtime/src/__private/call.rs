@@ -47,6 +47,8 @@ impl<T: Serialize + DeserializeOwned> StorableAnswer for T {
             Ok(json)
         },
         decode: InvalidValue::read_json,
+        #[cfg(feature = "event-versions")]
+        trace: super::trace::trace::<T>,
     };
 }
 
@@ -54,6 +56,9 @@ impl<T: Serialize + DeserializeOwned> StorableAnswer for T {
 pub struct AnswerCodec<T> {
     encode: fn(&T) -> Result<String, BoxDynError>,
     decode: fn(&str) -> Result<T, InvalidValue>,
+    /// Finds the fields of the answer.
+    #[cfg(feature = "event-versions")]
+    pub trace: super::trace::Trace,
 }
 
 impl<T> AnswerCodec<T> {

@@ -1,4 +1,6 @@
 mod brokers;
+#[cfg(feature = "event-versions")]
+pub(crate) mod facts;
 #[cfg(feature = "recurring")]
 mod recurring;
 mod retention;

@@ -13,6 +13,8 @@ mod signal;
 mod tasks;
 
 pub use builder::App;
+#[cfg(feature = "event-versions")]
+pub(crate) use builder::facts;
 pub use error::AppError;
 pub use running::{AppCounts, RunningApp};
 pub use signal::shutdown_signal;

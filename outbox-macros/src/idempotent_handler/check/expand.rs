@@ -9,18 +9,32 @@ use crate::idempotent_handler::expand::{
     fill_from_message, open_event, optional_duration, reads_event,
 };
 use crate::item::error_span;
+use crate::output::option;
 use crate::runtime_path::RuntimePath;
 
 use super::{Check, EventField, Sequence};
 
 impl Check {
+    /// `of` and `number` as one template, and whether the stream waits for gaps.
+    pub(in crate::idempotent_handler) fn facts(&self) -> Option<(String, bool)> {
+        let sequence = self.sequence.as_ref()?;
+        let number = match &sequence.number {
+            Some(EventField(members)) => quote!(event #(.#members)*).to_string().replace(' ', ""),
+            None => "sequence".to_owned(),
+        };
+        Some((
+            format!("{} #{{{number}}}", sequence.literal.value()),
+            sequence.waits_for_gaps,
+        ))
+    }
+
     /// A reference to a `MessageCheck`. Without the runtime's feature, it is one error.
     pub(in crate::idempotent_handler) fn expand(
         &self,
         event: &Type,
         runtime: &RuntimePath,
     ) -> TokenStream {
-        let sequence = optional(self.sequence.as_ref().map(|one| one.expand(event, runtime)));
+        let sequence = option(self.sequence.as_ref().map(|one| one.expand(event, runtime)));
         let expires_after = optional_duration(self.expires_after);
         let message = format!(
             "`{}` needs the feature `sequences`; add it to the features of `outbox-runtime` in Cargo.toml",
@@ -52,7 +66,7 @@ impl Sequence {
             None => quote!(#runtime::StreamNumber::OfAggregate),
         };
         let without_values = self.stream.without_values();
-        let first = optional(self.first.map(|first| quote!(#first)));
+        let first = option(self.first.map(|first| quote!(#first)));
         quote! {{
             fn __position(
                 message: &#runtime::Message,
@@ -82,12 +96,5 @@ impl EventField {
         let span = error_span(members.last().span());
         let runtime = runtime.at(span);
         quote_spanned!(span=> #runtime::number_of(&event.event #(.#members)*))
-    }
-}
-
-fn optional(value: Option<TokenStream>) -> TokenStream {
-    match value {
-        Some(value) => quote!(::core::option::Option::Some(#value)),
-        None => quote!(::core::option::Option::None),
     }
 }

@@ -1,0 +1,182 @@
+//! What the attributes register only for the service description of `outbox-contracts`.
+#![allow(
+    missing_docs,
+    reason = "the fields have the names of the attributes' arguments"
+)]
+
+use std::fmt::Display;
+use std::marker::PhantomData;
+use std::ops::Deref;
+
+use serde::de::DeserializeOwned;
+
+pub use super::trace::{Expected, Stop, Trace, trace};
+pub use crate::app::facts::{AppFacts, ScheduleFacts, TenantFacts};
+use crate::domain::{DomainEvent, Message};
+use crate::handler::HandlerRegistration;
+use crate::saga::definition::{Method, On, Saga, SagaRegistration};
+use crate::store::TableMapping;
+
+/// Computes a key or an id from a version and a payload.
+pub type KeyOf = fn(u32, &str) -> Option<String>;
+
+pub struct EventFacts {
+    pub path: &'static str,
+    pub name: &'static str,
+    pub versions: (u32, u32),
+    pub key: Option<(&'static str, KeyOf)>,
+    pub is_unique_across_tenants: bool,
+    pub trace: Trace,
+}
+
+impl EventFacts {
+    pub const fn of<E: DomainEvent>(
+        path: &'static str,
+        key: Option<&'static str>,
+        is_unique_across_tenants: bool,
+    ) -> Self {
+        let key_of: KeyOf =
+            |version, payload| E::decode(version, payload).ok()?.business_key().ok()?;
+        Self {
+            path,
+            name: E::NAME,
+            versions: (E::OLDEST_VERSION, E::VERSION),
+            key: match key {
+                Some(template) => Some((template, key_of)),
+                None => None,
+            },
+            is_unique_across_tenants,
+            trace: trace::<E>,
+        }
+    }
+}
+
+pub struct AggregateFacts {
+    pub path: &'static str,
+    pub type_name: &'static str,
+    pub events: &'static [&'static str],
+    pub id: fn() -> Option<(Trace, KeyOf)>,
+}
+
+pub struct HandlerFacts {
+    pub path: &'static str,
+    pub line: u32,
+    pub consumer: &'static str,
+    pub key: &'static str,
+    /// `of` and `number`, as one template.
+    pub sequence: Option<&'static str>,
+    /// Whether `sequence` has `gap = wait`.
+    pub waits_for_gaps: bool,
+}
+
+pub struct CallFacts {
+    pub path: &'static str,
+    pub answer: Trace,
+}
+
+pub struct SagaFacts {
+    pub path: &'static str,
+    pub registration: SagaRegistration,
+    pub state: Trace,
+    pub steps: &'static [StepFacts],
+}
+
+impl SagaFacts {
+    pub const fn of<S: Saga>(path: &'static str, steps: &'static [StepFacts]) -> Self {
+        Self {
+            path,
+            registration: S::REGISTRATION,
+            state: trace::<S>,
+            steps,
+        }
+    }
+}
+
+/// The methods of a saga for one event.
+pub struct StepFacts {
+    pub event: &'static str,
+    pub versions: (u32, u32),
+    pub correlate: (&'static str, KeyOf),
+    pub starts: bool,
+    pub continues: bool,
+    pub after_end: bool,
+}
+
+impl StepFacts {
+    pub const fn of<S: On<E>, E: DomainEvent>(correlate: &'static str) -> Self {
+        let id_of: KeyOf =
+            |version, payload| Some(S::correlate(&E::decode(version, payload).ok()?).to_string());
+        Self {
+            event: E::NAME,
+            versions: (E::OLDEST_VERSION, E::VERSION),
+            correlate: (correlate, id_of),
+            starts: matches!(S::METHOD, Some(Method::Start(_))),
+            continues: matches!(S::METHOD, Some(Method::Step(_))),
+            after_end: S::AFTER_END.is_some(),
+        }
+    }
+}
+
+inventory::collect!(EventFacts);
+inventory::collect!(AggregateFacts);
+inventory::collect!(HandlerFacts);
+inventory::collect!(CallFacts);
+inventory::collect!(SagaFacts);
+
+/// Describes an id that may lack `Deserialize`. Without it, the call of `__id` goes through `Deref`.
+pub struct IdOf<T>(pub PhantomData<T>);
+
+pub struct OpaqueId;
+
+impl<T: DeserializeOwned + Display> IdOf<T> {
+    pub fn __id(&self) -> Option<(Trace, KeyOf)> {
+        Some((trace::<T>, |_, json| {
+            Some(serde_json::from_str::<T>(json).ok()?.to_string())
+        }))
+    }
+}
+
+impl OpaqueId {
+    pub fn __id(&self) -> Option<(Trace, KeyOf)> {
+        None
+    }
+}
+
+impl<T> Deref for IdOf<T> {
+    type Target = OpaqueId;
+
+    fn deref(&self) -> &OpaqueId {
+        &OpaqueId
+    }
+}
+
+/// Each table and column of an aggregate and its children.
+pub fn columns(mapping: &TableMapping) -> Vec<(String, &str)> {
+    let root = mapping.root.columns.all().chain([mapping.version.as_str()]);
+    let mut all = Vec::from_iter(root.map(|column| (mapping.root.to_string(), column)));
+    for child in &mapping.children {
+        let columns = child
+            .table
+            .columns
+            .all()
+            .chain(child.parent.iter().map(String::as_str));
+        all.extend(columns.map(|column| (child.table.to_string(), column)));
+    }
+    all
+}
+
+/// Fills the template of [`HandlerFacts::sequence`].
+#[cfg(feature = "sequences")]
+pub fn stream_position(handler: &HandlerRegistration, message: &Message) -> Option<String> {
+    let position = (handler.sequence()?.position)(message).ok()?;
+    let number = match position.number {
+        super::StreamNumber::OfAggregate => message.metadata.aggregate.as_ref()?.sequence,
+        super::StreamNumber::OfEvent(number) => number?,
+    };
+    Some(format!("{} #{number}", position.stream))
+}
+
+#[cfg(not(feature = "sequences"))]
+pub fn stream_position(_: &HandlerRegistration, _: &Message) -> Option<String> {
+    None
+}

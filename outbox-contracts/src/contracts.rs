@@ -7,6 +7,7 @@ use outbox_runtime::broker::Topics;
 use schemars::JsonSchema;
 
 use crate::asyncapi;
+use crate::description::Description;
 use crate::error::{ContractError, Violation};
 use crate::event::{EventType, encode};
 use crate::files::{self, Update, stem};
@@ -25,6 +26,40 @@ pub enum Mode {
     Write,
 }
 
+impl Mode {
+    pub(crate) fn from_env() -> Result<Self, ContractError> {
+        let variable = |name| {
+            env::var_os(name)
+                .unwrap_or_default()
+                .to_string_lossy()
+                .trim()
+                .to_lowercase()
+        };
+        let is_ci = !matches!(variable("CI").as_str(), "" | "0" | "false");
+        match variable("OUTBOX_CONTRACTS").as_str() {
+            "" | "check" => Ok(Self::Check),
+            "write" if !is_ci => Ok(Self::Write),
+            "write" => Err(ContractError::Setup(
+                "`OUTBOX_CONTRACTS=write` is refused because `CI` is set; write the files on your machine, and commit them"
+                    .to_owned(),
+            )),
+            other => Err(ContractError::Setup(format!(
+                "`OUTBOX_CONTRACTS` must be `write` or `check`, got {other:?}"
+            ))),
+        }
+    }
+
+    pub(crate) fn apply(self, updates: Vec<Update>) -> Result<(), ContractError> {
+        match self {
+            Self::Write => updates.iter().try_for_each(Update::write),
+            Self::Check if updates.is_empty() => Ok(()),
+            Self::Check => Err(ContractError::Outdated(
+                updates.into_iter().map(|one| one.path).collect(),
+            )),
+        }
+    }
+}
+
 /// The events of a service, and the folder with their committed samples and schemas.
 #[derive(Debug)]
 #[must_use = "call `check`"]
@@ -37,6 +72,7 @@ pub struct Contracts {
     ignored: Vec<EventType>,
     /// Why a sample can't be encoded.
     invalid_sample: Option<String>,
+    description: Option<Description>,
 }
 
 /// The files in `publishes/`, by event and version.
@@ -53,6 +89,17 @@ impl Contracts {
             events: Vec::new(),
             ignored: Vec::new(),
             invalid_sample: None,
+            description: None,
+        }
+    }
+
+    /// Starts the contracts with the name, the folder and the modules of a description. The test then checks both.
+    pub fn of(description: Description) -> Self {
+        let contracts = Self::in_folder(&description.app.service, &description.folder);
+        Self {
+            modules: description.modules.clone(),
+            description: Some(description),
+            ..contracts
         }
     }
 
@@ -117,25 +164,7 @@ impl Contracts {
     /// Those of [`run`](Self::run). [`ContractError::Setup`] if the variable has another value, or asks to write while
     /// the variable `CI` is set.
     pub fn check(self) -> Result<(), ContractError> {
-        let variable = |name| {
-            env::var_os(name)
-                .unwrap_or_default()
-                .to_string_lossy()
-                .trim()
-                .to_lowercase()
-        };
-        let is_ci = !matches!(variable("CI").as_str(), "" | "0" | "false");
-        match variable("OUTBOX_CONTRACTS").as_str() {
-            "" | "check" => self.run(Mode::Check),
-            "write" if !is_ci => self.run(Mode::Write),
-            "write" => Err(ContractError::Setup(
-                "`OUTBOX_CONTRACTS=write` is refused because `CI` is set; write the files on your machine, and commit them"
-                    .to_owned(),
-            )),
-            other => Err(ContractError::Setup(format!(
-                "`OUTBOX_CONTRACTS` must be `write` or `check`, got {other:?}"
-            ))),
-        }
+        self.run(Mode::from_env()?)
     }
 
     /// Like [`check`](Self::check), without environment variables.
@@ -143,7 +172,7 @@ impl Contracts {
     /// # Errors
     /// [`ContractError::Broken`] with all violations; no file is then written. [`ContractError::Outdated`] in
     /// [`Mode::Check`]. [`ContractError::File`] for an invalid file. [`ContractError::Setup`] if the test names no
-    /// event, or a sample can't be encoded.
+    /// event, or a sample can't be encoded. After [`of`](Self::of), also those of [`Description::run`].
     pub fn run(mut self, mode: Mode) -> Result<(), ContractError> {
         self.validate()?;
         self.events.sort_by_key(EventType::id);
@@ -164,14 +193,14 @@ impl Contracts {
         if !violations.is_empty() {
             return Err(ContractError::Broken(violations));
         }
-        let updates = self.updates(&registered, &current)?;
-        match mode {
-            Mode::Write => updates.iter().try_for_each(Update::write),
-            Mode::Check if updates.is_empty() => Ok(()),
-            Mode::Check => Err(ContractError::Outdated(
-                updates.into_iter().map(|one| one.path).collect(),
-            )),
-        }
+        let described = self
+            .description
+            .as_ref()
+            .map(Description::update)
+            .transpose()?;
+        let mut updates = self.updates(&registered, &current)?;
+        updates.extend(described.flatten());
+        mode.apply(updates)
     }
 
     #[allow(clippy::indexing_slicing, reason = "the index was just found or added")]

@@ -28,6 +28,13 @@ pub enum ContractError {
     /// The test or `OUTBOX_CONTRACTS` is invalid.
     #[error("{0}")]
     Setup(String),
+    /// The service differs from its [`Description`](crate::Description) in a dangerous way. No file was written.
+    #[error(
+        "the service has dangerous changes:{}\nIf you mean a change, add its `accept` to the `Description`, and run \
+         this test with `OUTBOX_CONTRACTS=write`.",
+        lines(.0)
+    )]
+    Dangerous(Vec<DangerousChange>),
 }
 
 impl fmt::Debug for ContractError {
@@ -107,6 +114,28 @@ impl fmt::Display for Violation {
         };
         let first = format!("{} v{}{field}: {}", self.event, self.version, self.problem);
         write!(f, "{}\n  -> {}", escape(&first), escape(&self.remedy))
+    }
+}
+
+/// A change that can repeat or lose an effect, or that leaves stored data unusable.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct DangerousChange {
+    /// The id for [`Description::accept`](crate::Description::accept).
+    pub id: String,
+    /// What has changed.
+    pub change: String,
+    /// What can happen after a deployment.
+    pub consequence: String,
+    /// What to do.
+    pub remedy: String,
+}
+
+impl fmt::Display for DangerousChange {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "{}\n  {}", escape(&self.change), self.consequence)?;
+        writeln!(f, "  -> {}", escape(&self.remedy))?;
+        write!(f, "  .accept({:?}, \"<why it is safe>\")", self.id)
     }
 }
 

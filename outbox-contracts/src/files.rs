@@ -52,8 +52,8 @@ fn failed(path: &Path, action: &str) -> impl Fn(io::Error) -> ContractError {
     }
 }
 
-/// Reads a file with or without a byte order mark. Returns `None` if it is missing.
-pub(crate) fn read<T: DeserializeOwned>(path: &Path) -> Result<Option<T>, ContractError> {
+/// Returns `None` if the file is missing.
+pub(crate) fn read_text(path: &Path) -> Result<Option<String>, ContractError> {
     let file = match fs::File::open(path) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
         result => result.map_err(failed(path, "read"))?,
@@ -66,11 +66,22 @@ pub(crate) fn read<T: DeserializeOwned>(path: &Path) -> Result<Option<T>, Contra
             format!("exceeds {MAX_BYTES} bytes; use smaller samples"),
         ));
     }
-    let text =
-        str::from_utf8(&bytes).map_err(|_| invalid(path, "is not UTF-8; save it as UTF-8"))?;
+    String::from_utf8(bytes)
+        .map(Some)
+        .map_err(|_| invalid(path, "is not UTF-8; save it as UTF-8"))
+}
+
+/// Reads JSON with or without a byte order mark. Returns `None` if the file is missing.
+pub(crate) fn read<T: DeserializeOwned>(path: &Path) -> Result<Option<T>, ContractError> {
+    let Some(text) = read_text(path)? else {
+        return Ok(None);
+    };
     let parsed = serde_json::from_str(text.trim_start_matches('\u{feff}'));
     parsed.map(Some).map_err(|error| {
-        let remedy = "restore it from version control, or upgrade outbox-contracts if a newer release wrote it";
+        let remedy = match text.lines().any(|line| line.starts_with("<<<<<<<")) {
+            true => "resolve the merge conflict: take the file of the deployed branch, and write it again",
+            false => "restore it from version control, or upgrade outbox-contracts if a newer release wrote it",
+        };
         invalid(path, format!("is invalid: {error}; {remedy}"))
     })
 }
@@ -115,7 +126,7 @@ pub(crate) fn read_all<T: DeserializeOwned>(
 /// The new content of a file.
 pub(crate) struct Update {
     pub(crate) path: PathBuf,
-    text: String,
+    pub(crate) text: String,
 }
 
 impl Update {

@@ -5,6 +5,15 @@ use outbox_runtime::__private::{EventRegistration, HandlerRegistration};
 use crate::error::{ContractError, Rule, Violation};
 use crate::event::EventType;
 
+/// Whether an item is in one of the modules. Without modules, each item is.
+pub(crate) fn is_in(modules: &[String], path: &str) -> bool {
+    let is_below = |module: &String| {
+        path.strip_prefix(module.as_str())
+            .is_some_and(|rest| rest.starts_with("::"))
+    };
+    modules.is_empty() || modules.iter().any(is_below)
+}
+
 pub(crate) struct Registered {
     events: Vec<&'static EventRegistration>,
     handlers: Vec<&'static HandlerRegistration>,
@@ -14,13 +23,7 @@ impl Registered {
     /// Those in `modules`, or all if it is empty.
     pub(crate) fn in_modules(modules: &[String]) -> Result<Self, ContractError> {
         let select = |modules: &[String]| {
-            let is_selected = |path: &str| {
-                let is_below = |module: &String| {
-                    path.strip_prefix(module.as_str())
-                        .is_some_and(|rest| rest.starts_with("::"))
-                };
-                modules.is_empty() || modules.iter().any(is_below)
-            };
+            let is_selected = |path| is_in(modules, path);
             // The timeouts of sagas have a reserved name.
             let handlers =
                 HandlerRegistration::all().filter(|handler| !handler.event_type.starts_with('@'));

@@ -1,5 +1,6 @@
 use std::time::Duration;
 
+use outbox_contracts::Description;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, event, given, raised};
 use shop::mail::Mailer;
@@ -40,3 +41,12 @@ async fn an_order_gets_a_mail_or_is_cancelled(pool: PgPool) -> anyhow::Result<()
     assert_eq!(statuses, ["paid", "cancelled"]);
     Ok(())
 }
+
+// ANCHOR: description
+#[tokio::test]
+async fn no_change_is_dangerous() -> anyhow::Result<()> {
+    let outbox = Outbox::new("shop", PgPool::connect_lazy("postgres://")?);
+    let app = shop::app(&outbox)?;
+    Ok(Description::in_folder(&app, "contracts").check()?)
+}
+// ANCHOR_END: description

@@ -1,4 +1,4 @@
-//! The contracts of the three contexts. After a compatible change, `OUTBOX_CONTRACTS=write` updates their files.
+//! The descriptions, contracts and map of the three contexts. After a harmless change, `OUTBOX_CONTRACTS=write` updates them.
 
 use std::time::Duration;
 
@@ -9,25 +9,33 @@ use order_fulfilment::ordering::{
 };
 use order_fulfilment::payment::{PaymentCaptured, PaymentDeclined, PaymentRefunded};
 use order_fulfilment::{CustomerId, OrderId, Sku};
-use outbox_contracts::{ContractError, Contracts};
+use outbox_contracts::{ContractError, Contracts, Description, ServiceMap};
+use outbox_runtime::prelude::{App, Outbox};
+use sqlx::SqlitePool;
 
 /// Each `consumers/` has links to the `needs.json` of the other contexts. Services in other repositories copy it.
-#[test]
-fn no_change_breaks_an_event() -> Result<(), ContractError> {
+#[tokio::test]
+async fn no_change_breaks_an_event() -> Result<(), ContractError> {
     // With `OUTBOX_CONTRACTS=write`, one context reads what another writes. So they share a test.
     [ordering(), inventory(), payment()]
         .map(Contracts::check)
         .into_iter()
-        .collect()
+        .collect::<Result<(), _>>()?;
+    // ANCHOR: map
+    let folders = ["ordering", "inventory", "payment"].map(|name| format!("contracts/{name}"));
+    ServiceMap::in_file("README.md", folders).check()
+    // ANCHOR_END: map
 }
 
-fn context(name: &str) -> Contracts {
-    Contracts::in_folder(name, format!("contracts/{name}"))
+fn context(name: &str) -> Description {
+    let pool = SqlitePool::connect_lazy("sqlite::memory:").unwrap();
+    let app = App::new(Outbox::new(name, pool));
+    Description::in_folder(&app, format!("contracts/{name}"))
         .in_module(format!("order_fulfilment::{name}"))
 }
 
 fn ordering() -> Contracts {
-    context("ordering")
+    Contracts::of(context("ordering"))
         .publishes(OrderPlaced {
             order_id: order(),
             customer_id: customer(),
@@ -67,7 +75,13 @@ fn ordering() -> Contracts {
 }
 
 fn inventory() -> Contracts {
-    context("inventory")
+    // ANCHOR: raises
+    let description = context("inventory")
+        .consumer_raises::<StockReserved>("inventory.stock")
+        .consumer_raises::<StockRejected>("inventory.stock")
+        .consumer_raises::<StockReleased>("inventory.stock");
+    // ANCHOR_END: raises
+    Contracts::of(description)
         .publishes(StockReserved {
             order_id: order(),
             sku: sku(),
@@ -89,7 +103,11 @@ fn inventory() -> Contracts {
 }
 
 fn payment() -> Contracts {
-    context("payment")
+    let description = context("payment")
+        .consumer_raises::<PaymentCaptured>("payment.account")
+        .consumer_raises::<PaymentDeclined>("payment.account")
+        .consumer_raises::<PaymentRefunded>("payment.account");
+    Contracts::of(description)
         .publishes(PaymentCaptured {
             order_id: order(),
             customer_id: customer(),

@@ -69,6 +69,8 @@ mod slow {
     async fn each_step_compiles_and_runs_up_to_nats() {
         let target = Path::new(env!("CARGO_TARGET_TMPDIR")).join("tutorial");
         let mut terminal = Terminal::new(&target.join("debug"));
+        // A reader may write the service description.
+        terminal.run("export CI=false");
         terminal.run(&format!("export CARGO_TARGET_DIR={target:?}"));
         for page in pages::all() {
             page.write_files(terminal.folder());

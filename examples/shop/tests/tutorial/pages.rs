@@ -30,8 +30,11 @@ impl Page {
 
     pub fn write_files(&self, project: &Path) {
         for manifest in between(&self.text, "```toml\n", "```") {
-            let path = format!("path = '{ROOT}/outbox-runtime'");
-            let manifest = manifest.replace(r#"git = "<URL of this repository>""#, &path);
+            let mut manifest = manifest.to_owned();
+            for name in ["outbox-contracts", "outbox-runtime"] {
+                let git = format!(r#"{name} = {{ git = "<URL of this repository>""#);
+                manifest = manifest.replace(&git, &format!("{name} = {{ path = '{ROOT}/{name}'"));
+            }
             fs::write(project.join("Cargo.toml"), manifest).unwrap();
         }
         for listing in between(&self.text, "<!-- copied from ", "\n```\n") {

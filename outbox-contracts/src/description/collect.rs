@@ -1,0 +1,293 @@
+//! Builds the description from the app and from what the attributes have registered.
+
+use std::collections::BTreeMap;
+use std::slice;
+
+use outbox_runtime::__private::facts::{
+    self, AggregateFacts, CallFacts, EventFacts, HandlerFacts, SagaFacts,
+};
+use outbox_runtime::__private::{
+    AggregateRegistration, CallRegistration, EnumLabels, HandlerRegistration, OnUnknown, inventory,
+};
+
+use super::Description;
+use super::file::{
+    Aggregate, Call, Event, Handler, Names, Saga, Schedule, Service, Tenants, Versions,
+};
+use super::key::{Key, input};
+use super::shape::Shape;
+use crate::error::ContractError;
+use crate::registered::is_in;
+
+impl Description {
+    pub(super) fn collect(&self) -> Result<Service, ContractError> {
+        self.check_linked()?;
+        let app = &self.app;
+        let labels = all::<EnumLabels>().filter(|one| self.has((one.rust_type)()));
+        let mut service = Service {
+            service: app.service.clone(),
+            group: app.group.clone(),
+            table_prefix: app.table_prefix.clone(),
+            tenants: app.tenants.as_ref().map(|tenants| Tenants {
+                header: tenants.header.clone(),
+                default_tenant: tenants.default_tenant.clone(),
+                isolation: tenants.isolation.clone(),
+                separate_keys_except: tenants.separate_keys_except.clone(),
+            }),
+            aggregates: self.aggregates(),
+            labels: labels.map(|one| names(one.labels)).collect(),
+            ..Service::default()
+        };
+        self.add_handlers(&mut service);
+        self.add_declarations(&mut service)?;
+        service.events = self.events(&service);
+        finish_handlers(&mut service);
+        Ok(service)
+    }
+
+    fn has(&self, path: &str) -> bool {
+        is_in(&self.modules, path)
+    }
+
+    /// An empty description would pass for ever.
+    fn check_linked(&self) -> Result<(), ContractError> {
+        let is_empty = |modules: &[String]| {
+            let mut paths = all::<EventFacts>()
+                .map(|one| one.path)
+                .chain(all::<AggregateFacts>().map(|one| one.path))
+                .chain(all::<EnumLabels>().map(|one| (one.rust_type)()))
+                .chain(HandlerRegistration::all().map(|one| one.function));
+            !paths.any(|path| is_in(modules, path))
+        };
+        let place = match self
+            .modules
+            .iter()
+            .find(|module| is_empty(slice::from_ref(module)))
+        {
+            Some(module) => format!("the module `{module}`"),
+            None if is_empty(&[]) => "the test program".to_owned(),
+            None => return Ok(()),
+        };
+        Err(ContractError::Setup(format!(
+            "{place} has no aggregate, event or handler; link your library with `use your_crate as _;`, or move the test \
+             into the program that has them"
+        )))
+    }
+
+    /// Several Rust types can have one type name.
+    fn aggregates(&self) -> BTreeMap<String, Aggregate> {
+        let mut selected = Vec::from_iter(all::<AggregateFacts>().filter(|one| self.has(one.path)));
+        selected.sort_by_key(|one| one.path);
+        let mut aggregates = BTreeMap::<_, Aggregate>::new();
+        for one in selected {
+            let aggregate = aggregates.entry(one.type_name.to_owned()).or_default();
+            aggregate.raises.extend(names(one.events));
+            aggregate.id = (one.id)().and_then(|(trace, display)| {
+                let mut id = Key::of_payload((&Shape::of(trace).sample?, display));
+                id.example = id.compute(1, &id.from);
+                Some(id)
+            });
+            let mapped = AggregateRegistration::all().filter(|mapped| mapped.rust_type == one.path);
+            for (table, column) in mapped.flat_map(|mapped| facts::columns((mapped.table)())) {
+                aggregate
+                    .tables
+                    .entry(table)
+                    .or_default()
+                    .insert(column.to_owned());
+            }
+        }
+        aggregates
+    }
+
+    fn add_handlers(&self, service: &mut Service) {
+        for &one in self
+            .app
+            .handlers
+            .iter()
+            .filter(|one| self.has(one.function))
+        {
+            // The handler of a saga's timeouts has the path of the saga.
+            if let Some(facts) = all::<SagaFacts>().find(|saga| saga.path == one.function) {
+                service.sagas.insert(one.consumer.to_owned(), saga(facts));
+            }
+            let Some(handler) = handler(one) else {
+                continue;
+            };
+            let consumer = service
+                .consumers
+                .entry(one.consumer.to_owned())
+                .or_default();
+            consumer.renamed_from.extend(names(one.renamed_from));
+            consumer.gets_history |= one.start.is_some();
+            consumer.handles.push(handler);
+            service
+                .calls
+                .extend(one.after.map(|after| (after.name.to_owned(), call(after))));
+        }
+    }
+
+    fn add_declarations(&self, service: &mut Service) -> Result<(), ContractError> {
+        for declared in &self.app.schedules {
+            let declared = declared
+                .as_ref()
+                .map_err(|problem| ContractError::Setup(problem.clone()))?;
+            let schedule = Schedule {
+                cron: declared.cron.clone(),
+                raises: declared.event.clone(),
+            };
+            service.schedules.insert(declared.name.clone(), schedule);
+        }
+        for (event, consumer) in &self.raised {
+            let raises = match consumer {
+                None => &mut service.raises,
+                Some(name) => {
+                    let unknown = || {
+                        ContractError::Setup(format!(
+                            "unknown consumer `{name}` in `consumer_raises`; pass the `consumer` of a handler"
+                        ))
+                    };
+                    &mut service.consumers.get_mut(name).ok_or_else(unknown)?.raises
+                }
+            };
+            raises.insert((*event).to_owned());
+        }
+        Ok(())
+    }
+
+    /// The events in the modules, and those from elsewhere that the service raises or handles.
+    fn events(&self, service: &Service) -> BTreeMap<String, Event> {
+        let (own, mut used): (Vec<_>, Vec<_>) =
+            all::<EventFacts>().partition(|one| self.has(one.path));
+        used.retain(|one| {
+            own.iter().all(|own| own.name != one.name)
+                && service
+                    .raised()
+                    .chain(service.handled())
+                    .any(|name| name == one.name)
+        });
+        let mut types = Vec::from_iter(
+            own.into_iter()
+                .chain(used)
+                .map(|one| (one, Shape::of(one.trace))),
+        );
+        // The last type wins: the newest version, and the producer's type over a consumer's copy with fewer fields.
+        types.sort_by_key(|(one, shape)| {
+            (
+                one.versions.1,
+                one.key.is_some(),
+                shape.fields.len(),
+                one.path,
+            )
+        });
+        let mut events = BTreeMap::<_, Event>::new();
+        for (one, shape) in types {
+            let event = events.entry(one.name.to_owned()).or_default();
+            event.versions.insert(one.versions.1, shape);
+            for older in one.versions.0..one.versions.1 {
+                event.versions.entry(older).or_insert_with(Shape::unchecked);
+            }
+            event.unique_across_tenants = one.is_unique_across_tenants;
+            event.imported = !self.has(one.path);
+            event.key = one.key.map(Key::of_payload);
+            if let Some(key) = &mut event.key {
+                key.add_example(event.versions.last_key_value());
+            }
+        }
+        events
+    }
+}
+
+fn all<T: inventory::Collect>() -> impl Iterator<Item = &'static T> {
+    inventory::iter::<T>.into_iter()
+}
+
+fn names(names: &[&str]) -> Names {
+    names.iter().map(|&name| name.to_owned()).collect()
+}
+
+/// Returns `None` for the handlers of a saga.
+fn handler(one: &'static HandlerRegistration) -> Option<Handler> {
+    let facts = all::<HandlerFacts>().find(|facts| {
+        (facts.path, facts.line, facts.consumer) == (one.function, one.line, one.consumer)
+    })?;
+    Some(Handler {
+        event: one.event_type.to_owned(),
+        versions: Versions::new(one.versions),
+        key: Key::of_message(facts.key, one.event_type, move |message| {
+            (one.key)(message).ok()
+        }),
+        sequence: facts.sequence.map(|template| {
+            Key::of_message(template, one.event_type, move |message| {
+                facts::stream_position(one, message)
+            })
+        }),
+        waits_for_gaps: facts.waits_for_gaps,
+        call: one.after.map(|call| call.name.to_owned()),
+        // A key with the message's id never contains the tenant.
+        unique_across_tenants: one.is_unique_across_tenants
+            && (one.template.is_some() || facts.sequence.is_some()),
+        without_tenant: !one.needs_tenant,
+        ..Handler::default()
+    })
+}
+
+fn call(call: &CallRegistration) -> Call {
+    let on_unknown = match call.on_unknown {
+        OnUnknown::Retry(_) => "retry",
+        OnUnknown::Ask(_) => "ask",
+        OnUnknown::Repeat => "repeat",
+        OnUnknown::Operator => "operator",
+    };
+    let facts = all::<CallFacts>().find(|facts| facts.path == call.function);
+    Call {
+        on_unknown: on_unknown.to_owned(),
+        answer: facts
+            .map_or_else(Shape::unchecked, |facts| Shape::of(facts.answer))
+            .fields,
+    }
+}
+
+fn saga(facts: &SagaFacts) -> Saga {
+    let saga = &facts.registration;
+    let handles = facts.steps.iter().map(|step| Handler {
+        event: step.event.to_owned(),
+        versions: Versions::new(step.versions),
+        key: Key::of_payload(step.correlate),
+        unique_across_tenants: saga.is_unique_across_tenants,
+        without_tenant: !saga.needs_tenant,
+        starts: step.starts,
+        continues: step.continues,
+        after_end: step.after_end,
+        ..Handler::default()
+    });
+    Saga {
+        versions: Versions::new(saga.versions),
+        state: Shape::of(facts.state).fields,
+        ignores_after_end: saga.ignores_after_end,
+        handles: handles.collect(),
+        timeouts: saga
+            .timeouts
+            .iter()
+            .map(|&(name, former)| (name.to_owned(), names(former)))
+            .collect(),
+        raises: names(saga.events),
+    }
+}
+
+/// Sorts the handlers, and computes the examples of their keys.
+fn finish_handlers(service: &mut Service) {
+    let of_sagas = service.sagas.values_mut().map(|one| &mut one.handles);
+    for handlers in service
+        .consumers
+        .values_mut()
+        .map(|one| &mut one.handles)
+        .chain(of_sagas)
+    {
+        handlers.sort_by_key(|one| (one.event.clone(), one.versions.newest));
+        for one in handlers {
+            for key in one.sequence.iter_mut().chain([&mut one.key]) {
+                key.add_example(input(&service.events, &one.event, one.versions.newest));
+            }
+        }
+    }
+}

@@ -1,0 +1,222 @@
+//! The content of `service.json`. It has stored names only, so moving or renaming a Rust item does not change it.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::num::ParseIntError;
+use std::ops::Not;
+
+use serde::{Deserialize, Serialize};
+
+use super::key::Key;
+use super::shape::{Fields, Shape};
+use crate::files::Format;
+
+pub(super) const FILE_NAME: &str = "service.json";
+
+pub(super) type Names = BTreeSet<String>;
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Service {
+    pub(super) format: Format,
+    pub(super) service: String,
+    pub(super) group: String,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub(super) table_prefix: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) tenants: Option<Tenants>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) aggregates: BTreeMap<String, Aggregate>,
+    /// The labels of each enum with `#[value_object]`.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(super) labels: BTreeSet<Names>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) consumers: BTreeMap<String, Consumer>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) calls: BTreeMap<String, Call>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) sagas: BTreeMap<String, Saga>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) schedules: BTreeMap<String, Schedule>,
+    #[serde(default, skip_serializing_if = "Names::is_empty")]
+    pub(super) raises: Names,
+    pub(super) events: BTreeMap<String, Event>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) accepted: Vec<Accepted>,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Tenants {
+    pub(super) header: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) default_tenant: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) isolation: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) separate_keys_except: Option<Names>,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Aggregate {
+    /// The `Display` output for a sample.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) id: Option<Key>,
+    /// The columns of each table.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) tables: BTreeMap<String, Names>,
+    #[serde(default, skip_serializing_if = "Names::is_empty")]
+    pub(super) raises: Names,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Consumer {
+    #[serde(default, skip_serializing_if = "Names::is_empty")]
+    pub(super) renamed_from: Names,
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) gets_history: bool,
+    pub(super) handles: Vec<Handler>,
+    #[serde(default, skip_serializing_if = "Names::is_empty")]
+    pub(super) raises: Names,
+}
+
+/// A handler, or the methods of a saga for one event.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Handler {
+    pub(super) event: String,
+    pub(super) versions: Versions,
+    /// The idempotency key, or the id of the saga.
+    pub(super) key: Key,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) sequence: Option<Key>,
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) waits_for_gaps: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) call: Option<String>,
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) unique_across_tenants: bool,
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) without_tenant: bool,
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) starts: bool,
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) continues: bool,
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) after_end: bool,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Call {
+    pub(super) on_unknown: String,
+    #[serde(default, skip_serializing_if = "Fields::is_empty")]
+    pub(super) answer: Fields,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Saga {
+    pub(super) versions: Versions,
+    #[serde(default, skip_serializing_if = "Fields::is_empty")]
+    pub(super) state: Fields,
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) ignores_after_end: bool,
+    pub(super) handles: Vec<Handler>,
+    /// The former names of each timeout.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) timeouts: BTreeMap<String, Names>,
+    #[serde(default, skip_serializing_if = "Names::is_empty")]
+    pub(super) raises: Names,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Schedule {
+    pub(super) cron: String,
+    pub(super) raises: String,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Event {
+    /// Whether its type is outside of the selected modules.
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) imported: bool,
+    /// The business key of the newest version.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) key: Option<Key>,
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) unique_across_tenants: bool,
+    pub(super) versions: BTreeMap<u32, Shape>,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Accepted {
+    pub(super) change: String,
+    pub(super) reason: String,
+}
+
+impl Service {
+    /// The events that an attribute, the app or the test declares as raised.
+    pub(super) fn raised(&self) -> impl Iterator<Item = &String> {
+        let aggregates = self.aggregates.values().flat_map(|one| &one.raises);
+        aggregates
+            .chain(self.consumers.values().flat_map(|one| &one.raises))
+            .chain(self.sagas.values().flat_map(|one| &one.raises))
+            .chain(self.schedules.values().map(|one| &one.raises))
+            .chain(&self.raises)
+    }
+
+    pub(super) fn handled(&self) -> impl Iterator<Item = &String> {
+        let of_sagas = self.sagas.values().flat_map(|one| &one.handles);
+        let of_consumers = self.consumers.values().flat_map(|one| &one.handles);
+        of_consumers.chain(of_sagas).map(|handler| &handler.event)
+    }
+}
+
+/// Written as `2` or `1-2`.
+#[derive(Default, Clone, Copy, Serialize, Deserialize)]
+#[serde(into = "String", try_from = "String")]
+pub(super) struct Versions {
+    pub(super) oldest: u32,
+    pub(super) newest: u32,
+}
+
+impl Versions {
+    pub(super) const fn new((oldest, newest): (u32, u32)) -> Self {
+        Self { oldest, newest }
+    }
+
+    /// The first of these versions that none of `others` has.
+    pub(super) fn first_missing(self, others: &[Self]) -> Option<u32> {
+        let mut version = self.oldest;
+        while let Some(other) = others
+            .iter()
+            .find(|other| (other.oldest..=other.newest).contains(&version))
+        {
+            version = other.newest.checked_add(1)?;
+        }
+        (version <= self.newest).then_some(version)
+    }
+}
+
+impl From<Versions> for String {
+    fn from(Versions { oldest, newest }: Versions) -> Self {
+        match oldest == newest {
+            true => newest.to_string(),
+            false => format!("{oldest}-{newest}"),
+        }
+    }
+}
+
+impl TryFrom<String> for Versions {
+    type Error = ParseIntError;
+
+    fn try_from(text: String) -> Result<Self, ParseIntError> {
+        let (oldest, newest) = text.split_once('-').unwrap_or((&text, &text));
+        Ok(Self::new((oldest.parse()?, newest.parse()?)))
+    }
+}

@@ -1,0 +1,103 @@
+//! Aggregates and their rows.
+
+use super::{Comparison, quoted};
+use crate::description::file::Aggregate;
+use crate::description::key::Key;
+
+const OTHER_ORDER: &str = "New events can overtake older ones, and keys or streams that contain the aggregate no longer match.";
+
+impl Comparison<'_> {
+    pub(super) fn aggregates(&mut self) {
+        for (name, old) in &self.old.aggregates {
+            let subject = format!("aggregate `{name}`");
+            let Some(new) = self.new.aggregates.get(name) else {
+                self.report(
+                    format!("{subject} is renamed or removed"),
+                    OTHER_ORDER,
+                    format!("keep the stored name with `#[aggregate(type_name = {name:?})]`"),
+                );
+                continue;
+            };
+            if let (Some(old), Some(new)) = (&old.id, &new.id) {
+                self.id(&subject, old, new);
+            }
+            self.tables(&subject, old, new);
+            for event in old.raises.difference(&new.raises) {
+                let had_it = |name| {
+                    self.old
+                        .aggregates
+                        .get(name)
+                        .is_some_and(|one| one.raises.contains(event))
+                };
+                let mut others = self.new.aggregates.iter();
+                if let Some((other, _)) =
+                    others.find(|(name, one)| one.raises.contains(event) && !had_it(*name))
+                {
+                    self.report(
+                        format!("{subject}: event `{event}` moves to `{other}`"),
+                        OTHER_ORDER,
+                        format!("give `{other}` an event of its own"),
+                    );
+                }
+            }
+        }
+    }
+
+    fn id(&mut self, subject: &str, old: &Key, new: &Key) {
+        // The field names of a composite id are in its sample, but are not stored.
+        let is_composite = old.from.starts_with('{') && new.from.starts_with('{');
+        let example = new
+            .compute(1, &old.from)
+            .or_else(|| new.example.clone().filter(|_| !is_composite));
+        if let (Some(old), Some(new)) = (&old.example, &example)
+            && old != new
+        {
+            self.report(
+                format!("{subject}: an id looks like `{new}` instead of `{old}`"),
+                OTHER_ORDER,
+                "restore the id's type and its `Display`",
+            );
+        }
+    }
+
+    fn tables(&mut self, subject: &str, old: &Aggregate, new: &Aggregate) {
+        // The tables of custom persistence are unknown.
+        if new.tables.is_empty() {
+            return;
+        }
+        for (table, before) in &old.tables {
+            match new.tables.get(table) {
+                None => self.report(
+                    format!("{subject}: table `{table}` is renamed or removed"),
+                    "Its rows are no longer loaded. If a migration renames it, the old release fails.",
+                    "keep the table, or stop the old release before you migrate its rows",
+                ),
+                Some(after) if !before.is_subset(after) && !after.is_subset(before) => self.report(
+                    format!("{subject}: table `{table}` has {} instead of {}", quoted(after.difference(before)), quoted(before.difference(after))),
+                    "The stored values are no longer loaded. If a migration renames the column, the old release fails.",
+                    "keep the name with `column = \"..\"` on the field, or remove the old column one release later",
+                ),
+                Some(_) => {}
+            }
+        }
+    }
+
+    /// Enums have no stored name. So a changed one is compared with the most similar one that is new.
+    pub(super) fn labels(&mut self) {
+        for old in self.old.labels.difference(&self.new.labels) {
+            let changed = self.new.labels.difference(&self.old.labels);
+            if let Some(new) = changed.min_by_key(|new| old.difference(new).count())
+                && !old.is_subset(new)
+            {
+                self.report(
+                    format!(
+                        "a value object loses the label {}",
+                        quoted(old.difference(new))
+                    ),
+                    "Rows with such a label fail to load.",
+                    "keep the variant, after a rename with `#[value_object(rename = \"..\")]`",
+                );
+            }
+        }
+    }
+}

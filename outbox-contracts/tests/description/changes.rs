@@ -1,0 +1,173 @@
+//! The verdict for each change between two releases.
+
+use outbox_contracts::Mode;
+use outbox_runtime::Tenants;
+use outbox_runtime::inbox::ConsumerOptions;
+use outbox_runtime::prelude::*;
+use outbox_runtime::recurring::Cron;
+use sqlx::Sqlite;
+
+use crate::releases::Sent;
+use crate::{app, dangers, describe, pool};
+
+/// The old release, the new one, and a part of the only finding.
+const DANGEROUS: &[(&str, &str, &str)] = &[
+    (
+        "base",
+        "key_text",
+        "the key changes from `{event.id}:v1` to `{event.id}:v2`",
+    ),
+    ("base", "key_field", "to `{event.cents}:v1`"),
+    ("base", "key_message", "to `{message_id}`"),
+    ("base", "display", "gives `P-"),
+    ("flag_a", "flag_b", "to `{event.b}`"),
+    ("base", "other_consumer", "add `renamed_from = \"book\"`"),
+    ("base", "event", "outbox consumers forget book"),
+    ("base", "renamed_key", "the key changes"),
+    ("two_handlers", "two_consumers", "moves to consumer `mail`"),
+    ("two_handlers", "base", "the handler is removed"),
+    ("two_consumers", "merged", "merges or splits"),
+    ("base", "v2_other_value", "the key changes"),
+    ("base", "v2_only", "version 1 is not handled"),
+    ("base", "v2_unhandled", "version 2 is not handled"),
+    (
+        "key_version",
+        "key_version_v2",
+        "changes `{schema_version}`",
+    ),
+    ("event", "event_name", "name = \"paid\""),
+    ("event", "no_upcast", "loses version 1"),
+    ("event", "required", "required field `tip`"),
+    ("required", "event", "`tip` is renamed or removed"),
+    ("event", "float", "from `i64` to `f64`"),
+    ("text", "with_uuid", "from `string` to `uuid`"),
+    ("lines", "variant", "variant `lines.*.kind.C` is added"),
+    ("variant", "lines", "`lines.*.kind.C` is renamed or removed"),
+    ("keyed", "other_key", "the business key changes"),
+    ("keyed", "event", "the business key `{id}` is removed"),
+    ("no_sample", "no_sample_key", "the business key changes"),
+    ("stream", "stream_of", "to `{aggregate_id} #{sequence}`"),
+    ("stream", "stream_gaps", "#{event.entry}`"),
+    ("stream", "plain", "overwrite newer data"),
+    ("plain", "stream_gaps", "`gap = wait` is added"),
+    ("call", "call_name", "keep `name = \"send\"`"),
+    ("call", "call_answer", "from `i64` to `string`"),
+    ("call_once", "call", "changes to `repeat`"),
+    ("plain", "call", "from none to `send`"),
+    ("event", "call_history", "each past event"),
+    ("order", "order_type", "type_name = \"Order\""),
+    ("order", "order_table", "table `orders` is renamed"),
+    ("order", "order_column", "`sum` instead of `cents`"),
+    ("order", "order_id", "an id looks like"),
+    ("order", "order_split", "moves to `Mail`"),
+    ("labels", "labels_case", "label `Open`, `Paid`"),
+    ("flow", "flow_name", "saga `flow` is renamed"),
+    ("flow", "flow_id", "from `{event.id}` to `{event.entry}`"),
+    ("flow", "flow_field", "`count` is renamed or removed"),
+    ("flow", "flow_no_upcast", "loses version 1"),
+    ("step", "flow_late", "a method is removed"),
+    ("timeout", "timeout_name", "renamed_from = \"late\""),
+    ("timeout_pinned", "timeout_name", "timeout `late`"),
+];
+
+const HARMLESS: &[(&str, &str)] = &[
+    ("base", "rust_names"),
+    ("base", "field_pinned"),
+    ("base", "newtype"),
+    ("base", "fewer_fields"),
+    ("base", "options"),
+    ("base", "unique"),
+    ("base", "renamed"),
+    ("renamed", "other_consumer"),
+    ("base", "two_handlers"),
+    ("base", "two_consumers"),
+    ("base", "v2"),
+    ("key_version", "v2"),
+    ("event", "base"),
+    ("event", "optional"),
+    ("event", "alias"),
+    ("event", "flatten"),
+    ("event", "keyed"),
+    ("keyed", "keyed_v2"),
+    ("plain", "stream"),
+    ("call", "call_once"),
+    ("order", "order_pinned"),
+    ("order", "order_grown"),
+    ("labels", "labels_grown"),
+    ("flow", "flow_options"),
+    ("flow", "flow_v2"),
+    ("flow", "step"),
+    ("flow", "timeout"),
+    ("step", "step_renamed"),
+    ("timeout", "timeout_pinned"),
+];
+
+type Release<'a> = (&'a App<Sqlite>, &'a str);
+
+#[track_caller]
+fn assert_verdict(old: Release<'_>, new: Release<'_>, expected: Option<&str>) {
+    let folder = tempfile::tempdir().unwrap();
+    let run = |(app, release): Release<'_>, mode| describe(app, release, &folder).run(mode);
+    run(old, Mode::Write).unwrap();
+    let found = dangers(run(new, Mode::Write));
+    let is_right = match expected {
+        Some(part) => found.len() == 1 && found[0].to_string().contains(part),
+        None => found.is_empty(),
+    };
+    assert!(is_right, "{} to {}, {expected:?}: {found:#?}", old.1, new.1);
+    run(if found.is_empty() { new } else { old }, Mode::Check).unwrap();
+}
+
+#[tokio::test]
+async fn each_dangerous_change_has_one_finding_and_writes_nothing() {
+    let app = app("shop");
+    for (old, new, part) in DANGEROUS {
+        assert_verdict((&app, old), (&app, new), Some(part));
+    }
+}
+
+#[tokio::test]
+async fn each_harmless_change_is_written() {
+    let app = app("shop");
+    for (old, new) in HARMLESS {
+        assert_verdict((&app, old), (&app, new), None);
+    }
+}
+
+#[tokio::test]
+async fn changes_of_the_app_are_judged() {
+    let shop = || app("shop");
+    let group = |name| app("store").consumer_options(ConsumerOptions::new().group(name));
+    let job = |name, cron| {
+        shop().recurring(
+            name,
+            Cron::new(cron, "UTC").unwrap(),
+            Sent { id: 1, entry: 1 },
+        )
+    };
+    let outbox = || Outbox::builder("shop", pool());
+    let with = |tenants| App::new(outbox().tenants(tenants).build().unwrap());
+    let tenants = || Tenants::header("tenant");
+    let separate = || with(tenants().separate_keys());
+    let except = || with(tenants().separate_keys_except(["blue"]));
+    let prefixed = App::new(outbox().prefix("x_").build().unwrap());
+    for (old, new, expected) in [
+        (shop(), app("store"), Some("group(\"shop\")")),
+        (shop(), group("shop"), None),
+        (shop(), prefixed, Some("to `x_*`")),
+        (shop(), shop().select_consumers(|_| false), Some("`book`")),
+        (shop(), job("a", "@daily"), None),
+        (job("a", "@daily"), job("a", "@hourly"), None),
+        (job("a", "@daily"), job("b", "@daily"), Some("schedule `a`")),
+        (shop(), separate(), Some("separate_keys_except")),
+        (shop(), except(), None),
+        (except(), separate(), Some("from `blue` to none")),
+        (separate(), with(tenants()), Some("from none to all")),
+        (with(tenants()), with(Tenants::header("x")), Some("header")),
+    ] {
+        assert_verdict((&old, "base"), (&new, "base"), expected);
+    }
+    let app = &separate();
+    assert_verdict((app, "base"), (app, "unique"), Some("unique_across"));
+    assert_verdict((app, "no_tenant"), (app, "base"), Some("without_tenant"));
+}

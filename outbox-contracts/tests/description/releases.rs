@@ -1,0 +1,205 @@
+//! Each module is one release of a small service.
+#![allow(dead_code)]
+
+use std::fmt;
+
+use outbox_runtime::prelude::*;
+use serde::{Deserialize, Serialize};
+use sqlx::Sqlite;
+use uuid::Uuid;
+
+typed_id! { pub struct Id(i64); }
+
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Prefixed(i64);
+
+impl fmt::Display for Prefixed {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "P-{}", self.0)
+    }
+}
+
+macro_rules! releases {
+    ($($name:ident { $($items:tt)* })*) => { $(pub mod $name { use super::*; $($items)* })* };
+}
+
+macro_rules! data {
+    ($($item:item)*) => { $(#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)] $item)* };
+}
+
+macro_rules! paid {
+    () => { paid!({ pub id: i64, pub cents: i64 }); };
+    ($fields:tt $($arguments:tt)*) => {
+        #[domain_event(version = 1, name = "paid" $($arguments)*)]
+        pub struct Paid $fields
+    };
+}
+
+macro_rules! paid_v2 {
+    ($source:ident $($arguments:tt)*) => {
+        #[domain_event(version = 2, name = "paid", upcast_from = Paid $($arguments)*)]
+        pub struct PaidV2 { payment: i64 }
+
+        impl From<Paid> for PaidV2 {
+            fn from(old: Paid) -> Self { Self { payment: old.$source } }
+        }
+    };
+}
+
+macro_rules! on {
+    ($event:ty, $consumer:tt, $key:tt $($arguments:tt)*) => { on!(@handle, $event, $consumer, $key $($arguments)*); };
+    (@$function:ident, $event:ty, $consumer:tt, $key:tt $($arguments:tt)*) => {
+        #[idempotent_handler(consumer = $consumer, key = $key $($arguments)*)]
+        async fn $function(_: Envelope<$event>, _: &mut UnitOfWork<'_, Sqlite>) -> Result<()> { Ok(()) }
+    };
+}
+
+/// An event with the handler of `base`.
+macro_rules! base {
+    ($($event:tt)*) => { paid!($($event)*); on!(Paid, "book", "{event.id}:v1"); };
+}
+
+macro_rules! call {
+    ($name:tt -> $answer:ty, $consumer:tt $($arguments:tt)*) => {
+        #[external_call(name = $name, on_unknown = repeat)]
+        async fn send(_: &Sent, _: &Call) -> Result<$answer, CallError> { Ok(Default::default()) }
+        on!(@record, Sent, $consumer, "{message_id}", after = send $($arguments)*);
+    };
+}
+
+macro_rules! order {
+    ($name:ident($($arguments:tt)*) $id:ty, $($fields:tt)*) => {
+        #[aggregate($($arguments)*)]
+        pub struct $name { #[aggregate(id)] id: $id, root: AggregateRoot, $($fields)* }
+    };
+}
+
+macro_rules! flow {
+    (($($state:tt)*) $fields:tt ($($arguments:tt)*) $($methods:tt)*) => {
+        #[saga(id = i64, $($state)*)]
+        #[derive(Default)]
+        pub struct Flow $fields
+
+        #[saga($($arguments)*)]
+        impl Flow {
+            fn start(_: &Sent, _: &mut SagaContext<Self>) -> Self { Self::default() }
+            $($methods)*
+        }
+    };
+    ($($methods:tt)*) => { flow!(() { count: i64 } (consumer = "flow", correlate = id) $($methods)*); };
+}
+
+#[domain_event(version = 1, name = "sent")]
+pub struct Sent {
+    pub id: i64,
+    pub entry: i64,
+}
+
+releases! {
+    base { base!(); }
+    rust_names {
+        pub mod moved {
+            use super::*;
+            on!(@other_name, Received, "book", "{event.id}:v1");
+            #[domain_event(name = "paid", version = 1)]
+            pub struct Received { cents: i64, id: i64 }
+        }
+    }
+    field_pinned { paid!({ #[serde(rename = "id")] payment: i64, cents: i64 }); on!(Paid, "book", "{event.payment}:v1"); }
+    newtype { base!({ id: Id, cents: i64 }); }
+    display { base!({ id: Prefixed, cents: i64 }); }
+    fewer_fields { base!({ id: i64 }); }
+    key_text { paid!(); on!(Paid, "book", "{event.id}:v2"); }
+    key_field { paid!(); on!(Paid, "book", "{event.cents}:v1"); }
+    key_message { paid!(); on!(Paid, "book", "{message_id}"); }
+    flag_a { paid!({ a: bool, b: bool }); on!(Paid, "book", "{event.a}"); }
+    flag_b { paid!({ a: bool, b: bool }); on!(Paid, "book", "{event.b}"); }
+    options { paid!(); on!(Paid, "book", "{event.id}:v1", timeout = "9s", start = oldest); }
+    unique { paid!(); on!(Paid, "book", "{event.id}:v1", unique_across_tenants); }
+    no_tenant { paid!(); on!(Paid, "book", "{event.id}:v1", without_tenant); }
+    other_consumer { paid!(); on!(Paid, "ledger", "{event.id}:v1"); }
+    renamed { paid!(); on!(Paid, "ledger", "{event.id}:v1", renamed_from = "book"); }
+    renamed_key { paid!(); on!(Paid, "ledger", "{event.id}", renamed_from = "book"); }
+    two_handlers { base!(); on!(@second, Sent, "book", "{event.id}"); }
+    two_consumers { base!(); on!(@second, Sent, "mail", "{event.id}"); }
+    merged { base!(); on!(@second, Sent, "book", "{event.id}", renamed_from = "mail"); }
+    v2 { paid!(); paid_v2!(id); on!(PaidV2, "book", "{event.payment}:v1"); }
+    v2_other_value { paid!(); paid_v2!(cents); on!(PaidV2, "book", "{event.payment}:v1"); }
+    v2_only { paid!(); paid_v2!(id); on!(PaidV2, "book", "{event.payment}:v1", versions = 2..=2); }
+    v2_unhandled { base!(); paid_v2!(id); }
+    key_version { paid!(); on!(Paid, "book", "{event.id}:v{schema_version}"); }
+    key_version_v2 { paid!(); paid_v2!(id); on!(PaidV2, "book", "{event.payment}:v{schema_version}"); }
+
+    event { paid!(); }
+    event_name { #[domain_event(version = 1)] pub struct Paid { id: i64, cents: i64 } }
+    no_upcast { #[domain_event(version = 2, name = "paid")] pub struct Paid { id: i64 } }
+    optional { paid!({ id: i64, cents: i64, note: Option<String>, #[serde(default)] tip: i64 }); }
+    required { paid!({ id: i64, cents: i64, tip: i64 }); }
+    float { paid!({ id: i64, cents: f64 }); }
+    alias { paid!({ id: i64, #[serde(alias = "amount")] cents: i64 }); }
+    flatten { data!(struct Money { cents: i64 }); paid!({ id: i64, #[serde(flatten)] money: Money }); }
+    text { paid!({ id: String }); }
+    with_uuid { paid!({ id: Uuid }); }
+    lines { data!(enum Kind { A, B(u8) } struct Line { kind: Kind, parts: Vec<Line> }); paid!({ lines: Vec<Line> }); }
+    variant { data!(enum Kind { A, B(u8), C } struct Line { kind: Kind, parts: Vec<Line> }); paid!({ lines: Vec<Line> }); }
+    keyed { paid!({ id: i64, cents: i64 }, key = "{id}"); }
+    other_key { paid!({ id: i64, cents: i64 }, key = "{id}:{cents}"); }
+    keyed_v2 { paid!(); paid_v2!(id, key = "{payment}"); }
+    no_sample { paid!({ id: i64, mail: outbox_personal_data::Personal<String> }, key = "{id}"); }
+    no_sample_key { paid!({ id: i64, mail: outbox_personal_data::Personal<String> }, key = "{id}:v2"); }
+    formats {
+        paid!({
+            #[serde(with = "time::serde::rfc3339")] at: time::OffsetDateTime,
+            day: chrono::NaiveDate,
+            extra: serde_json::Value,
+            id: Option<Uuid>,
+            price: rust_decimal::Decimal,
+            wait: std::time::Duration,
+        }, key = "{day}:{price}");
+    }
+
+    plain { on!(Sent, "mail", "{message_id}"); }
+    stream { on!(Sent, "mail", "{message_id}", sequence(of = "{event.id}", late = skip)); }
+    stream_of { on!(Sent, "mail", "{message_id}", sequence(of = "{aggregate_id}", late = skip)); }
+    stream_gaps { on!(Sent, "mail", "{message_id}", sequence(of = "{event.id}", number = event.entry, late = skip, gap = wait)); }
+    call { call!("send" -> i64, "mail"); }
+    call_once {
+        #[external_call(name = "send", on_unknown = operator)]
+        async fn post(_: &Sent, _: &Call) -> Result<i64, CallError> { Ok(1) }
+        on!(Sent, "mail", "{message_id}", after = post);
+    }
+    call_name { call!("post" -> i64, "mail"); }
+    call_answer { call!("send" -> String, "mail"); }
+    call_history { paid!(); call!("send" -> i64, "mail", start = beginning); }
+
+    order { order!(Order(table = "orders", events(Sent)) i64, cents: i64); }
+    order_pinned { order!(Sale(table = "orders", type_name = "Order", events(Sent)) Id, #[aggregate(column = "cents")] sum: i64); }
+    order_type { order!(Sale(table = "orders", events(Sent)) i64, cents: i64); }
+    order_table { order!(Order(table = "sales", events(Sent)) i64, cents: i64); }
+    order_column { order!(Order(table = "orders", events(Sent)) i64, sum: i64); }
+    order_id { order!(Order(table = "orders", events(Sent)) Uuid, cents: i64); }
+    order_grown { paid!(); order!(Order(table = "orders", events(Sent, Paid)) i64, cents: i64, tip: i64); }
+    order_split { paid!(); order!(Order(table = "orders", events(Paid)) i64, cents: i64); order!(Mail(table = "mails", events(Sent)) i64,); }
+    labels { #[value_object] pub enum Status { Open, Paid } }
+    labels_grown { #[value_object] pub enum Phase { Open, Sent, #[value_object(rename = "Paid")] Settled } }
+    labels_case { #[value_object(rename_all = "snake_case")] pub enum Status { Open, Paid } }
+
+    flow { flow!(); }
+    flow_name { flow!(() { count: i64 } (consumer = "process", correlate = id)); }
+    flow_id { flow!(() { count: i64 } (consumer = "flow", correlate = entry)); }
+    flow_field { flow!(() {} (consumer = "flow", correlate = id)); }
+    flow_options { flow!(() { count: i64 } (consumer = "flow", correlate = id, overdue_after = "1d", after_end = ignore)); }
+    flow_late { flow!(#[after_end] fn late(&mut self, _: &Paid, _: &mut SagaContext<Self>) {}); paid!(); }
+    flow_no_upcast { flow!((version = 2) {} (consumer = "flow", correlate = id)); }
+    flow_v2 {
+        flow!((version = 2, upcast_from = Old) {} (consumer = "flow", correlate = id));
+        #[saga(id = i64)]
+        pub struct Old { count: i64 }
+        impl From<Old> for Flow { fn from(_: Old) -> Self { Self {} } }
+    }
+    step { paid!(); flow!(fn paid(&mut self, _: &Paid, _: &mut SagaContext<Self>) -> Next { Next::Wait }); }
+    step_renamed { paid!(); flow!(#[correlate(event.id.abs())] fn done(&mut self, _: &Paid, _: &mut SagaContext<Self>) -> Next { Next::Wait }); }
+    timeout { flow!(#[timeout] fn late(&mut self, _: &mut SagaContext<Self>) -> Next { Next::Complete }); }
+    timeout_name { flow!(#[timeout] fn due(&mut self, _: &mut SagaContext<Self>) -> Next { Next::Complete }); }
+    timeout_pinned { flow!(#[timeout(renamed_from = "late")] fn due(&mut self, _: &mut SagaContext<Self>) -> Next { Next::Complete }); }
+}

@@ -63,7 +63,8 @@ pub use crate::store::{
 pub use crate::unit_of_work::UnitOfWork;
 pub use sqlx::error::BoxDynError;
 
-pub use self::call::{AnswerCodec, CallFor, Returns, StorableAnswer};
+#[allow(deprecated)]
+pub use self::call::{AnswerCodec, CALL_IS_NOT_SKIPPED, CallFor, Returns, StorableAnswer};
 pub use self::column_types::{NotStorable, Storable, TypesOn};
 pub use self::columns::{
     AsColumn, ColumnValue, Columns, JsonValue, add_embedded, add_json, add_value, check_column,

@@ -67,9 +67,15 @@ pub(crate) fn empty_handler(
             ::core::result::Result::Ok(())
         }
     };
+    // Not an error, because released programs can have it.
+    let warning = attribute.check.as_ref().map(|check| {
+        let span = crate::item::error_span(check.key.span());
+        let runtime = runtime.at(span);
+        quote::quote_spanned!(span=> const _: () = #runtime::CALL_IS_NOT_SKIPPED;)
+    });
     attribute.runtime = runtime;
     let handler = generate(function, &attribute, diagnostics);
-    quote!(const _: () = { #handler };)
+    quote!(const _: () = { #warning #handler };)
 }
 
 fn generate(mut item: Item, attribute: &HandlerAttribute, diagnostics: Diagnostics) -> TokenStream {

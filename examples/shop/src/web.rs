@@ -3,7 +3,7 @@ use axum::http::StatusCode;
 use axum::routing::post;
 use axum::{Json, Router};
 use outbox_runtime::prelude::*;
-use outbox_runtime::{IdempotencyKey, Once, OnceRequest};
+use outbox_runtime::{IdempotencyKey, IfMatch, Once, OnceRequest};
 use serde::{Deserialize, Serialize};
 use sqlx::Postgres;
 
@@ -46,9 +46,10 @@ async fn pay(
     WebState(outbox): WebState<Outbox<Postgres>>,
     context: MessageContext,
     Path(id): Path<OrderId>,
+    seen: Option<IfMatch>,
 ) -> Result<(StatusCode, &'static str)> {
     let mut uow = outbox.begin(context).await?;
-    let mut order = uow.get::<Order>(&id).await?;
+    let mut order = uow.get_if_match::<Order>(&id, seen).await?;
     if let Err(NotOpen) = order.pay() {
         return Ok((StatusCode::CONFLICT, "the order is not open"));
     }
@@ -62,9 +63,10 @@ struct Listed {
     id: OrderId,
     cents: i64,
     status: String,
+    version: i64,
 }
 
 async fn list(WebState(outbox): WebState<Outbox<Postgres>>) -> Result<Json<Vec<Listed>>> {
-    let newest = sqlx::query_as("SELECT id, cents, status FROM orders ORDER BY id DESC LIMIT 50");
+    let newest = sqlx::query_as("SELECT * FROM orders ORDER BY id DESC LIMIT 50");
     Ok(Json(newest.fetch_all(outbox.pool()).await?))
 }

@@ -1,20 +1,21 @@
 use axum::extract::{FromRequestParts, OptionalFromRequestParts};
 use axum::http::request::Parts;
-use axum::http::{HeaderMap, HeaderValue, StatusCode};
+use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 
 use crate::domain::MessageContext;
-use crate::unit_of_work::IdempotencyKey;
+use crate::unit_of_work::{IdempotencyKey, IfMatch};
 
 const IDEMPOTENCY_KEY: &str = "Idempotency-Key";
+const IF_MATCH: &str = "If-Match";
 const REQUEST_ID: &str = "X-Request-Id";
 const TRACEPARENT: &str = "traceparent";
 const TRACESTATE: &str = "tracestate";
 
 /// A header is missing or invalid. As a response, it is a 400 with this message, which names the header and never
-/// contains its value.
+/// contains its value. A missing `If-Match` is a 428.
 ///
-/// Only the idempotency key causes it. To answer in your own format, extract a `Result`:
+/// Only the idempotency key and `If-Match` cause it. To answer in your own format, extract a `Result`:
 ///
 /// ```
 /// use outbox_runtime::IdempotencyKey;
@@ -44,6 +45,10 @@ enum Problem {
     Length { bytes: usize, limit: usize },
     #[error("is not a valid quoted string; end it with a quote, and escape only `\"` and `\\`")]
     Quotes,
+    #[error("is missing; send the `ETag` of the version that you have changed")]
+    MissingTag,
+    #[error("is invalid; send the `ETag` with its quotes, such as \"7\"")]
+    InvalidTag,
 }
 
 impl Problem {
@@ -64,7 +69,11 @@ impl HeaderError {
 
 impl IntoResponse for HeaderError {
     fn into_response(self) -> Response {
-        (StatusCode::BAD_REQUEST, self.to_string()).into_response()
+        let status = match self.problem {
+            Problem::MissingTag => StatusCode::PRECONDITION_REQUIRED,
+            _ => StatusCode::BAD_REQUEST,
+        };
+        (status, self.to_string()).into_response()
     }
 }
 
@@ -94,6 +103,42 @@ impl<S: Sync> OptionalFromRequestParts<S> for IdempotencyKey {
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Option<Self>, HeaderError> {
         idempotency_key(&parts.headers)
     }
+}
+
+impl<S: Sync> FromRequestParts<S> for IfMatch {
+    type Rejection = HeaderError;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, HeaderError> {
+        if_match(&parts.headers)?.ok_or(Problem::MissingTag.of(IF_MATCH))
+    }
+}
+
+impl<S: Sync> OptionalFromRequestParts<S> for IfMatch {
+    type Rejection = HeaderError;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Option<Self>, HeaderError> {
+        if_match(&parts.headers)
+    }
+}
+
+/// The header `ETag` for a version of an aggregate, as a part of a response. [`IfMatch`] reads it back.
+///
+/// ```
+/// use axum::response::IntoResponse;
+///
+/// let response = (outbox_runtime::axum::etag(7), "the body").into_response();
+/// assert_eq!(response.headers()["etag"], r#""7""#);
+/// ```
+pub fn etag(version: i64) -> [(HeaderName, String); 1] {
+    [(header::ETAG, format!("\"{version}\""))]
+}
+
+/// Several lines of the header are one list.
+fn if_match(headers: &HeaderMap) -> Result<Option<IfMatch>, HeaderError> {
+    let lines = headers.get_all(IF_MATCH).iter();
+    let lines = Vec::from_iter(lines.map(|line| String::from_utf8_lossy(line.as_bytes())));
+    let parse = || IfMatch::parse(&lines.join(",")).ok_or(Problem::InvalidTag.of(IF_MATCH));
+    (!lines.is_empty()).then(parse).transpose()
 }
 
 /// The setters of the context validate the values: they leave out invalid ones.

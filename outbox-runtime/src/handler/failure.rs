@@ -59,6 +59,7 @@ impl Classify for Error {
             | Self::NotStored { .. }
             | Self::SeveralRows { .. }
             | Self::IdChanged { .. }
+            | Self::VersionMismatch { .. }
             | Self::MissingEvent { .. }
             | Self::LoadedTwice { .. }
             | Self::RepeatedId { .. }

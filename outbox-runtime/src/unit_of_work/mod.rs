@@ -28,6 +28,7 @@ mod tenant;
 mod transaction;
 mod work;
 
+pub use aggregates::if_match::IfMatch;
 pub use aggregates::update::ChangeResult;
 pub use events::event_statement::{EventStatement, EventStatementBuilder};
 pub use events::limits::EventLimits;

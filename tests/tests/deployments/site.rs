@@ -128,6 +128,10 @@ impl<DB: SiteDb> Site<DB> {
                 assert!(journal.entries.iter().copied().eq(1..self.commits));
                 journal.entries.insert(self.commits);
             };
+            let outdated = uow.get_if_match::<Journal>(&1, self.commits - 2).await;
+            assert!(
+                matches!(outdated, Err(Error::VersionMismatch { version, .. }) if version == self.commits - 1)
+            );
             uow.update(&1, add).await.unwrap();
             match is_accepted {
                 true => uow.commit(()).await.unwrap(),

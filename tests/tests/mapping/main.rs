@@ -16,6 +16,7 @@ mod equal_columns;
 mod finding;
 mod foreign_tables;
 mod handlers;
+mod if_match;
 mod json_keys;
 mod json_variants;
 mod models;

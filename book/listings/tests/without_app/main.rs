@@ -4,6 +4,7 @@
 mod aggregate;
 mod custom_persistence;
 mod domain_event;
+mod edits;
 mod models;
 mod options;
 mod unit_of_work;

@@ -9,6 +9,7 @@ impl Error {
     /// |---|---|
     /// | 404 | the aggregate does not exist |
     /// | 409 | an id or a unique value is taken, a version conflict, or the same request is still running |
+    /// | 412 | the client has seen another version |
     /// | 413 | an event is too large |
     /// | 422 | an invalid context, idempotency key or scheduled time, or a key that was used with another body |
     /// | 503 | another [transient](Error::is_transient) error |
@@ -42,6 +43,10 @@ impl Error {
             Error::Context(_)
             | Error::TooFarAhead { .. }
             | Error::Once(OnceError::InvalidLength { .. }) => (422, "invalid value"),
+            Error::VersionMismatch { .. } => (
+                412,
+                "it has changed, or If-Match is a weak tag; load it again",
+            ),
             Error::EventTooLarge { .. } => (413, "too large"),
             _ if self.is_transient() => (503, "try again later"),
             _ => (500, "internal error"),

@@ -136,6 +136,15 @@ pub enum Error {
         /// Its current id.
         aggregate_id: String,
     },
+    /// [`get_if_match`](crate::UnitOfWork::get_if_match) found another version than the client has seen.
+    #[error("{aggregate_type} has version {version}, which the client has not seen; load it again")]
+    #[non_exhaustive]
+    VersionMismatch {
+        /// The aggregate's type.
+        aggregate_type: &'static str,
+        /// Its current version.
+        version: i64,
+    },
     /// An aggregate with `require_event` was added, changed or removed without an event.
     #[error(
         "{aggregate_type} has `require_event`; raise an event when you add, change or remove it"

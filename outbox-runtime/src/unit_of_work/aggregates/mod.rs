@@ -2,6 +2,7 @@
 
 mod find_all;
 mod hidden_rows;
+pub(super) mod if_match;
 pub(super) mod load;
 mod next_id;
 mod read;

@@ -1,0 +1,153 @@
+//! Loads that demand the version that a client has seen.
+
+use crate::domain::Aggregate;
+use crate::store::{Backend, Error, Stores};
+use crate::unit_of_work::work::UnitOfWork;
+
+/// The versions of an aggregate that a client accepts, for [`UnitOfWork::get_if_match`].
+///
+/// With the feature `axum`, it is an extractor for the header `If-Match`. The entity tag of version 7 is `"7"`.
+///
+/// ```
+/// use outbox_runtime::IfMatch;
+///
+/// assert_eq!(IfMatch::parse(r#""7""#), Some(IfMatch::from(7)));
+/// ```
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct IfMatch {
+    /// `None` accepts each version.
+    versions: Option<Vec<i64>>,
+}
+
+const BLANKS: [char; 2] = [' ', '\t'];
+
+impl IfMatch {
+    /// Parses the value of the header `If-Match`: `*`, or a list of entity tags. Returns `None` if it is invalid.
+    ///
+    /// As RFC 9110 requires, a weak tag such as `W/"7"` matches no version.
+    pub fn parse(header: &str) -> Option<Self> {
+        if header.trim_matches(BLANKS) == "*" {
+            return Some(Self { versions: None });
+        }
+        let (mut versions, mut rest) = (Vec::new(), header);
+        loop {
+            rest = rest.trim_start_matches([' ', '\t', ',']);
+            if rest.is_empty() {
+                return Some(Self {
+                    versions: Some(versions),
+                });
+            }
+            let weak = rest.strip_prefix("W/");
+            // A tag can contain a comma.
+            let (tag, after) = weak.unwrap_or(rest).strip_prefix('"')?.split_once('"')?;
+            rest = after.trim_start_matches(BLANKS);
+            if !rest.is_empty() && !rest.starts_with(',') {
+                return None;
+            }
+            // Tags are compared as texts, so "07" is not version 7.
+            let is_version = |version: &i64| weak.is_none() && version.to_string() == tag;
+            versions.extend(tag.parse().ok().filter(is_version));
+        }
+    }
+
+    fn accepts(&self, version: i64) -> bool {
+        self.versions
+            .as_ref()
+            .is_none_or(|all| all.contains(&version))
+    }
+}
+
+/// Accepts one version, such as that in a hidden field of a form.
+impl From<i64> for IfMatch {
+    fn from(version: i64) -> Self {
+        Self {
+            versions: Some(vec![version]),
+        }
+    }
+}
+
+/// A request without the header accepts each version.
+impl From<Option<Self>> for IfMatch {
+    fn from(header: Option<Self>) -> Self {
+        header.unwrap_or(Self { versions: None })
+    }
+}
+
+/// Conditional requests.
+impl<DB: Backend> UnitOfWork<'_, DB> {
+    /// Loads an aggregate if it still has the version that the client has seen: an `i64` or an [`IfMatch`].
+    ///
+    /// It locks the row, like [`get_for_update`](Self::get_for_update). So of several requests with one version, the
+    /// first can save, and the others fail here.
+    ///
+    /// # Errors
+    /// [`Error::VersionMismatch`] for another version, which [`retry`](crate::Outbox::retry) does not repeat, and the
+    /// errors of [`get`](Self::get).
+    ///
+    /// # Cancel safety
+    /// See [`UnitOfWork`].
+    pub async fn get_if_match<A: Aggregate>(
+        &mut self,
+        id: &A::Id,
+        seen: impl Into<IfMatch>,
+    ) -> Result<A, Error>
+    where
+        DB: Stores<A>,
+    {
+        let seen = seen.into();
+        let aggregate = self.get_for_update::<A>(id).await?;
+        match aggregate.root().version() {
+            version if seen.accepts(version) => Ok(aggregate),
+            version => Err(Error::VersionMismatch {
+                aggregate_type: A::TYPE,
+                version,
+            }),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_list_accepts_only_the_versions_of_its_strong_tags() {
+        let mut rng = fastrand::Rng::with_seed(9110);
+        for _ in 0..1_000 {
+            let (mut header, mut strong) = (String::new(), Vec::new());
+            for _ in 0..rng.usize(0..5) {
+                let version = rng.i64(0..12);
+                let shapes = [
+                    r#""N""#, r#"W/"N""#, r#""0N""#, r#""+N""#, r#""N,N""#, r#""*""#,
+                ];
+                let shape = rng.usize(0..shapes.len());
+                strong.extend((shape == 0).then_some(version));
+                header += &shapes[shape].replace('N', &version.to_string());
+                header += rng.choice([",", " ,\t", ", ,"]).unwrap();
+            }
+            let parsed = IfMatch::parse(header.trim_end_matches(',')).unwrap();
+            for version in 0..12 {
+                assert_eq!(
+                    parsed.accepts(version),
+                    strong.contains(&version),
+                    "{header}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn an_invalid_header_is_refused() {
+        for header in [
+            "7",
+            r#""7"#,
+            r#""7" "8""#,
+            r#"*, "7""#,
+            r#"w/"7""#,
+            "W/",
+            "'7'",
+        ] {
+            assert_eq!(IfMatch::parse(header), None, "{header}");
+        }
+    }
+}

@@ -1,5 +1,6 @@
 //! Listings whose tests share a program. Each selects its consumers by the start of their names.
 
+mod archives;
 mod commands;
 mod crates;
 mod late_events;
@@ -8,6 +9,7 @@ mod personal_data;
 mod read_models;
 mod recurring;
 mod throughput;
+mod tickets;
 mod webhooks;
 
 use book_listings::postgres;
@@ -26,6 +28,7 @@ async fn outbox() -> TestResult<Outbox<Postgres>> {
         personal_data::TABLES,
         read_models::TABLES,
         throughput::TABLES,
+        tickets::TABLES,
         webhooks::TABLES,
     ] {
         sqlx::raw_sql(tables).execute(&pool).await?;

@@ -845,3 +845,38 @@ tests:
         exp_samples:
           - { labels: '{service="shop", alertname="OutboxConsumerLate"}', value: 1 }
           - { labels: '{service="shop", alertname="OutboxOldBacklog"}', value: 1 }
+
+  - name: reconcile fails, never succeeds or is deleted; not a slow run, a new job or another CronJob
+    interval: 1h
+    input_series:
+      - series: 'kube_cronjob_created{namespace="shop", cronjob="outbox-reconcile"}'
+        values: 0x28
+      - series: 'kube_cronjob_status_last_successful_time{namespace="shop", cronjob="outbox-reconcile"}'
+        values: 0x26 97200x1
+      - series: 'kube_cronjob_created{namespace="never", cronjob="outbox-reconcile-payment"}'
+        values: 0x28
+      - series: 'kube_cronjob_status_last_successful_time{namespace="deleted", cronjob="outbox-reconcile"}'
+        values: 0x3 stale
+      - series: 'kube_cronjob_created{namespace="slow", cronjob="outbox-reconcile"}'
+        values: 0x28
+      - series: 'kube_cronjob_status_last_successful_time{namespace="slow", cronjob="outbox-reconcile"}'
+        values: 0x24 90000x3
+      - series: 'kube_cronjob_created{namespace="new", cronjob="outbox-reconcile"}'
+        values: _x4 14400x24
+      - series: 'kube_cronjob_status_last_successful_time{namespace="shop", cronjob="backup"}'
+        values: 0x28
+    promql_expr_test:
+      - expr: sum by (namespace) (ALERTS{alertname="OutboxReconcileFailed", alertstate="firing"})
+        eval_time: 26h10m
+        exp_samples: []
+      - expr: sum by (namespace) (ALERTS{alertname="OutboxReconcileFailed", alertstate="firing"})
+        eval_time: 26h11m
+        exp_samples:
+          - { labels: '{namespace="shop"}', value: 1 }
+          - { labels: '{namespace="never"}', value: 1 }
+          - { labels: '{namespace="deleted"}', value: 1 }
+      - expr: sum by (namespace) (ALERTS{alertname="OutboxReconcileFailed", alertstate="firing"})
+        eval_time: 27h
+        exp_samples:
+          - { labels: '{namespace="never"}', value: 1 }
+          - { labels: '{namespace="deleted"}', value: 1 }

@@ -246,6 +246,22 @@ groups:
           description: 'Run `outbox reconcile`. The alert ends after an hour, even without a repair.'
           runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#lost-messages'
 
+      # For kubernetes/reconcile.yaml, with kube-state-metrics. A run that finds lost events fails, so the age of the
+      # last success covers findings, errors and a job that no longer runs. A deleted CronJob is reported for 7 days.
+      - alert: OutboxReconcileFailed
+        expr: |
+          time() - (
+            max by (namespace, cronjob) (max_over_time(kube_cronjob_status_last_successful_time{cronjob=~"outbox-reconcile.*"}[7d]))
+              or max by (namespace, cronjob) (max_over_time(kube_cronjob_created{cronjob=~"outbox-reconcile.*"}[7d]))
+          ) > 26 * 3600
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.namespace }}/{{ $labels.cronjob }} has found lost events, fails or no longer runs'
+          description: 'Read the log of its last job. It reports a lost event for only 3 days.'
+          runbook_url: '{{ or $externalLabels.outbox_runbooks "book/src/runbooks.md" }}#reconcile-failed'
+
   - name: outbox-consumers
     rules:
       # Objective: the delay of events. Consumers share their subscription, so the service has one alert for all.

@@ -91,9 +91,9 @@ async fn the_command_accepts_the_variables_of_the_container() {
 
 #[tokio::test]
 async fn each_pod_is_restricted_and_the_command_accepts_its_arguments() {
-    let [relay, console, purge] =
-        ["relay", "console", "purge"].map(|name| read(&format!("deploy/kubernetes/{name}.yaml")));
-    for file in [&relay, &console, &purge] {
+    let [relay, console, purge, reconcile] = ["relay", "console", "purge", "reconcile"]
+        .map(|name| read(&format!("deploy/kubernetes/{name}.yaml")));
+    for file in [&relay, &console, &purge, &reconcile] {
         for line in [
             "runAsNonRoot: true",
             "allowPrivilegeEscalation: false",

@@ -4,6 +4,7 @@ mod alerts;
 #[cfg(feature = "monitoring")]
 mod container;
 mod queries;
+mod reconcile;
 mod slow;
 
 use std::fs;

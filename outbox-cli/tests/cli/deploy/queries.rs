@@ -91,6 +91,10 @@ fn the_rules_work_with_and_without_buckets_and_unit_suffixes() {
     let recommended = with_buckets().with_recommended_naming(true);
     for rendered in [PrometheusBuilder::new(), with_buckets(), recommended].map(Rendered::by) {
         for (name, rule) in rules() {
+            // Its series come from kube-state-metrics.
+            if name == "OutboxReconcileFailed" {
+                continue;
+            }
             let query = between(&rule, "expr:", "labels:")[0];
             assert!(query.contains("outbox_"), "{name}");
             let shown = between(&rule, "$labels.", " ");

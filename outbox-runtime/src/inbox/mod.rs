@@ -10,6 +10,7 @@
 //!
 //! | folder | job |
 //! |---|---|
+//! | `waiting/` | lets a request wait for a consumer; it needs no engine |
 //! | `delays.rs` | stores how long messages wait, for operators |
 //! | `sagas/` | parks a message for each timeout of a saga that is due |
 //! | `retry/` | retries parked messages, and makes their external calls |
@@ -62,8 +63,10 @@ mod source;
 mod subscription;
 mod ticks;
 mod typed;
+mod waiting;
 
 pub use crate::handler::States;
+pub use crate::store::WaitOutcome;
 pub use consumer::Consumer;
 pub use counters::ConsumerCounts;
 pub use error::ConsumerError;
@@ -75,6 +78,7 @@ pub(crate) use sequence::check_sequence_table;
 pub(crate) use source::Source;
 pub(crate) use subscription::{Announcement, SUBSCRIPTION, read_consumer_list, register_program};
 pub(crate) use typed::TypedOutbox;
+pub use waiting::TrackedEvents;
 
 #[doc(hidden)]
 #[allow(deprecated)]

@@ -14,6 +14,7 @@ mod signals;
 mod test_time;
 mod transaction;
 mod unannounced;
+mod waiters;
 mod write_connection;
 
 use std::collections::BTreeMap;
@@ -32,6 +33,8 @@ use self::pool_state::PoolState;
 use self::test_time::TestTime;
 pub(crate) use self::transaction::{AfterCommit, WriteTransaction};
 use self::unannounced::Unannounced;
+pub(crate) use self::waiters::Waiter;
+use self::waiters::Waiters;
 use crate::clock::Clock;
 use crate::domain::{PropagatedHeaders, Tenants};
 use crate::store::{Capabilities, Driver, IdQueries, Names, Signals};
@@ -58,6 +61,7 @@ pub(crate) struct Shared {
     metrics: Metrics,
     pub(crate) signals: Signals,
     pub(crate) unannounced: Unannounced,
+    pub(crate) waiters: std::sync::Mutex<Waiters>,
     /// Held by the task that receives the signals of other processes.
     listening: Mutex<()>,
     /// Set when a lease of another owner has expired. The consumer resets it, and watches for crashes.
@@ -95,6 +99,7 @@ impl Service {
             fault_plan: crate::fault::ServicePlan::default(),
             signals: Signals::default(),
             unannounced: Unannounced::default(),
+            waiters: std::sync::Mutex::default(),
             listening: Mutex::default(),
             saw_crash: AtomicBool::new(false),
             notifier: (notifies && database.has_notifications).then(Notifier::default),

@@ -69,6 +69,8 @@ pub use inbox::claims::{AttemptStep, Claim, ClaimResult, InboxStore};
 pub use inbox::consumer_names::ConsumerNames;
 pub use inbox::consumers::{ConsumerList, HandlerKey, RegisteredHandler};
 pub(crate) use inbox::consumers::{MAX_UNSEEN, MIN_UPTIME, SEEN_INTERVAL};
+pub(crate) use inbox::outcomes::AwaitedMessage;
+pub use inbox::outcomes::WaitOutcome;
 pub use inbox::pauses::PauseRow;
 pub(crate) use inbox::pauses::{FOLLOWS_PAUSES, PauseInstance};
 #[cfg(feature = "sequences")]

@@ -30,6 +30,7 @@ mod work;
 
 pub use aggregates::if_match::IfMatch;
 pub use aggregates::update::ChangeResult;
+pub(crate) use events::copies::CopiedEvents;
 pub use events::event_statement::{EventStatement, EventStatementBuilder};
 pub use events::limits::EventLimits;
 #[cfg(feature = "testing")]

@@ -6,6 +6,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use tracing::Span;
 
+use super::events::copies::Copies;
 use super::group::Member;
 use crate::clock::Clock;
 use crate::domain::{
@@ -54,6 +55,7 @@ pub(crate) struct Stage<DB: Backend> {
     forwarded: Option<usize>,
     /// Whether an event was staged or scheduled. It may be written or rolled back.
     had_events: bool,
+    pub(super) copies: Copies,
     /// The service, if this process has not announced its handlers.
     unannounced: Option<Service>,
 }
@@ -84,6 +86,7 @@ impl<DB: Backend> Stage<DB> {
             early_events: 0,
             forwarded: None,
             had_events: false,
+            copies: Copies::default(),
             unannounced: service.unannounced.is_on().then(|| service.clone()),
         }
     }
@@ -232,7 +235,7 @@ impl<DB: Backend> Stage<DB> {
     ) -> Result<(), Error> {
         let aggregate = aggregate.map(|(kind, id, sequence)| (kind.into(), id, sequence));
         let row = self.event_row(encode(event, &self.scope)?, aggregate);
-        self.batch.events.push(row);
+        self.push(row);
         Ok(())
     }
 
@@ -248,7 +251,7 @@ impl<DB: Backend> Stage<DB> {
         let row = self.event_row(encode(event, &self.scope)?, aggregate);
         self.forwarded = Some(self.events());
         let own_header = source_time.map(|time| (SOURCE_TIME_HEADER, time));
-        self.batch.events.push(EventRow { own_header, ..row });
+        self.push(EventRow { own_header, ..row });
         Ok(())
     }
 
@@ -261,7 +264,7 @@ impl<DB: Backend> Stage<DB> {
     ) -> Result<(), Error> {
         let row = self.event_row(encode(event, &tenants.scope(Some(tenant)))?, None);
         let own_header = Some((tenants.header.as_str(), tenant.to_owned()));
-        self.batch.events.push(EventRow { own_header, ..row });
+        self.push(EventRow { own_header, ..row });
         Ok(())
     }
 
@@ -360,7 +363,7 @@ impl<DB: Backend> Stage<DB> {
                 row.progress.sequence,
             );
             let event = self.event_row(event, Some(source));
-            self.batch.events.push(event);
+            self.push(event);
         }
         let aggregate_type = "saga";
         let bound = self.batch.bind(&|arguments| row.bind::<DB>(arguments));
@@ -382,6 +385,11 @@ impl<DB: Backend> Stage<DB> {
             first_argument,
         });
         Ok(())
+    }
+
+    fn push(&mut self, event: EventRow) {
+        self.copies.add(&event, &self.batch.shared);
+        self.batch.events.push(event);
     }
 
     fn event_row(

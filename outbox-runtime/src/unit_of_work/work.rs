@@ -89,6 +89,7 @@ pub struct UnitOfWork<'a, DB: Backend> {
 pub(super) struct OpenSavepoint {
     pub(super) number: u64,
     pub(super) events: usize,
+    pub(super) copies: usize,
     pub(super) watched: usize,
     pub(super) cancellations: usize,
     pub(super) flags: usize,

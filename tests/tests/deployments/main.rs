@@ -13,6 +13,7 @@ mod database;
 mod days;
 mod in_process;
 mod life;
+mod own_writes;
 mod program;
 mod settings;
 mod site;

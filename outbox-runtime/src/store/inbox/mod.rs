@@ -4,6 +4,7 @@ pub(super) mod claims;
 pub(super) mod consumer_names;
 pub(super) mod consumers;
 mod delays;
+pub(super) mod outcomes;
 pub(super) mod pauses;
 mod replays;
 #[cfg(feature = "sequences")]

@@ -1,5 +1,6 @@
 //! Events beyond `raise`: their headers and limits, and those that are scheduled, forwarded or written by other code.
 
+pub(super) mod copies;
 pub(super) mod event_statement;
 mod forward;
 mod headers;

@@ -49,6 +49,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         self.savepoints.push(OpenSavepoint {
             number,
             events: self.stage.events(),
+            copies: self.stage.copies.count(),
             watched: self.stage.watched(),
             cancellations: self.stage.cancellations(),
             flags: self.flags.len(),
@@ -75,6 +76,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         drop(self.stage.take_rows());
         self.stage
             .truncate(open.events, open.watched, open.cancellations);
+        self.stage.copies.truncate(open.copies);
         self.flags.truncate(open.flags);
         self.savepoints.truncate(index);
         self.run_savepoint("ROLLBACK TO SAVEPOINT", savepoint.0)

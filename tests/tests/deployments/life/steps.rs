@@ -1,6 +1,7 @@
 //! What happens in the life of a service.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
@@ -10,9 +11,11 @@ use outbox_runtime::dead_letters::ParkedFilter;
 use outbox_runtime::operations::Mode;
 use outbox_runtime::retention::{Keep, Retention};
 use outbox_test_support::eventually;
+use tokio::task::JoinSet;
 use uuid::Uuid;
 
 use super::Brokers;
+use crate::own_writes::list::{LIST, place, read_own_write};
 use crate::program::{BILLING, CONSUMERS, SHOP, selection};
 use crate::site::{PREFIXES, Process, Site, SiteDb, note, start, stop};
 
@@ -41,6 +44,8 @@ pub struct Life<DB: SiteDb> {
     /// Oldest first. Between steps, there is a worker.
     instances: Vec<Instance<DB>>,
     paused: BTreeSet<(&'static str, usize)>,
+    /// Requests that wait for the list of orders while the life continues.
+    requests: JoinSet<()>,
 }
 
 impl<DB: SiteDb> Life<DB> {
@@ -55,6 +60,7 @@ impl<DB: SiteDb> Life<DB> {
             release: 0,
             instances: Vec::new(),
             paused: BTreeSet::new(),
+            requests: JoinSet::new(),
         }
     }
 
@@ -93,6 +99,7 @@ impl<DB: SiteDb> Life<DB> {
     pub async fn step(&mut self) {
         let chosen = self.rng.usize(0..self.instances.len());
         let role = self.instances[chosen].role;
+        self.place_and_wait(chosen).await;
         match self.rng.u8(0..if self.has_faults { 10 } else { 4 }) {
             0 => self.burst(chosen, 20).await,
             1 => self.run_job().await,
@@ -138,6 +145,7 @@ impl<DB: SiteDb> Life<DB> {
             self.repair().await;
             !self.site.behind().await.contains("orders")
         });
+        std::mem::take(&mut self.requests).join_all().await;
         self.site.settle().await;
         for app in self.instances.iter().flat_map(|one| &one.apps) {
             eventually!(app.health().get().is_healthy(), "{}", app.health().get());
@@ -170,9 +178,13 @@ impl<DB: SiteDb> Life<DB> {
                 start(self.web_with_other_retention(&process).await).await,
                 start(process.web(BILLING)).await,
             ],
-            Role::Worker => process.workers().await,
+            Role::Worker => tokio::join!(
+                start(self.shop_worker(&process)),
+                start(process.worker(BILLING))
+            )
+            .into(),
             Role::SlowWorker => {
-                let shop = start(process.worker(SHOP)).await;
+                let shop = start(self.shop_worker(&process)).await;
                 tokio::time::sleep(Duration::from_millis(1_200)).await;
                 [shop, start(process.worker(BILLING)).await]
             }
@@ -185,6 +197,25 @@ impl<DB: SiteDb> Life<DB> {
             apps,
             leases,
         });
+    }
+
+    /// A worker that also fills the list of orders.
+    fn shop_worker(&self, process: &Process<DB>) -> App<DB> {
+        let of_release = selection(SHOP, process.release);
+        process
+            .plain_app(SHOP)
+            .select_consumers(move |name| name == LIST || of_release(name))
+            .state(Arc::clone(&self.site.trouble))
+    }
+
+    async fn place_and_wait(&mut self, instance: usize) {
+        let order = self.requests.len() as i64;
+        let events = place(&self.instances[instance].process.outboxes[SHOP], order).await;
+        self.requests.spawn(read_own_write(
+            self.site.operator[SHOP].clone(),
+            events,
+            order,
+        ));
     }
 
     /// The workers say nothing about retention, and each web process would remove all keys at once. A process that has

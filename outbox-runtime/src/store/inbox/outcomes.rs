@@ -1,0 +1,59 @@
+//! Reads whether consumers have finished with messages.
+
+use serde::{Deserialize, Serialize};
+use uuid::Uuid;
+
+use crate::store::{Session, SqlResult, Store, Value};
+
+/// The result of [`Outbox::wait_until_handled`](crate::Outbox::wait_until_handled). None of them undoes the commit.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[must_use = "the consumer's changes are only visible after `Handled`"]
+#[non_exhaustive]
+pub enum WaitOutcome {
+    /// The consumer has handled each event, or skips it as a duplicate, as late or as expired.
+    Handled,
+    /// An event is a dead letter, waits behind one, or was discarded. It can still be handled after a requeue.
+    Failed,
+    /// The timeout has passed first.
+    Pending,
+    /// The unit of work has raised no event for which the consumer has a handler. Scheduled events don't count.
+    NoEvents,
+}
+
+/// A message to look up in the inbox. Answers of requests store it, so its JSON must stay readable.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct AwaitedMessage {
+    /// Finds the inbox row even if the worker's release builds another key.
+    pub(crate) id: Uuid,
+    /// The idempotency key, if the row of another message makes this one a duplicate.
+    pub(crate) key: Option<String>,
+}
+
+impl Store {
+    /// Returns the outcome for each stored name of a consumer and message, with one statement.
+    pub(crate) async fn outcomes(
+        &self,
+        connection: &mut dyn Session,
+        messages: &[(&str, &AwaitedMessage)],
+    ) -> SqlResult<Vec<WaitOutcome>> {
+        let (mut consumers, mut ids, mut keys) = (Vec::new(), Vec::new(), Vec::new());
+        for &(consumer, message) in messages {
+            consumers.push(consumer);
+            ids.push(message.id);
+            // A deserialized key with NUL would fail the statement for all messages.
+            keys.push(message.key.as_deref().filter(|key| !key.contains('\0')));
+        }
+        let query = self.sql.inbox_outcomes.query().bind(Value::Rows(vec![
+            ("consumer", Value::texts(consumers)),
+            ("id", Value::Uuids(ids)),
+            ("key", Value::texts(keys)),
+        ]));
+        let rows: Vec<(bool, bool)> = query.all(connection).await?;
+        let outcome = |row| match row {
+            (true, _) => WaitOutcome::Handled,
+            (false, true) => WaitOutcome::Failed,
+            (false, false) => WaitOutcome::Pending,
+        };
+        Ok(rows.into_iter().map(outcome).collect())
+    }
+}

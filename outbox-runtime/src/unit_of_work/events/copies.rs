@@ -1,0 +1,70 @@
+//! Copies of the events of a unit of work, for a request that waits for a consumer.
+
+use std::sync::{Arc, Mutex};
+
+use time::OffsetDateTime;
+
+use crate::domain::{AggregateRef, Message, Metadata};
+use crate::lock::lock;
+use crate::store::{Backend, EventRow, SharedColumns};
+use crate::unit_of_work::work::UnitOfWork;
+
+/// The messages lack their time and their trace, which no idempotency key can contain.
+pub(crate) type CopiedEvents = Arc<Mutex<Vec<Message>>>;
+
+/// Copies nothing before [`UnitOfWork::copy_events`].
+#[derive(Default)]
+pub(in crate::unit_of_work) struct Copies(Option<CopiedEvents>);
+
+impl Copies {
+    pub(in crate::unit_of_work) fn add(&self, event: &EventRow, shared: &SharedColumns) {
+        if let Some(copies) = &self.0 {
+            lock(copies).push(into_message(event.clone(), shared.clone()));
+        }
+    }
+
+    pub(in crate::unit_of_work) fn count(&self) -> usize {
+        self.0.as_ref().map_or(0, |copies| lock(copies).len())
+    }
+
+    pub(in crate::unit_of_work) fn truncate(&self, count: usize) {
+        if let Some(copies) = &self.0 {
+            lock(copies).truncate(count);
+        }
+    }
+}
+
+impl<DB: Backend> UnitOfWork<'_, DB> {
+    /// Starts to copy events. Returns `None` after the first one, because that may have left the stage.
+    pub(crate) fn copy_events(&mut self) -> Option<CopiedEvents> {
+        (!self.stage.had_events()).then(|| Arc::clone(self.stage.copies.0.get_or_insert_default()))
+    }
+}
+
+fn into_message(event: EventRow, mut shared: SharedColumns) -> Message {
+    if let Some((name, value)) = event.own_header {
+        shared.headers.insert(name.to_owned(), value);
+    }
+    Message {
+        metadata: Metadata {
+            message_id: event.message_id,
+            event_type: event.event_type.into_owned(),
+            schema_version: event.schema_version,
+            aggregate: event
+                .aggregate
+                .map(|(kind, aggregate_id, sequence)| AggregateRef {
+                    aggregate_type: kind.into_owned(),
+                    aggregate_id,
+                    sequence,
+                }),
+            correlation_id: event.correlation_id.unwrap_or(shared.correlation_id),
+            causation_id: shared.causation_id,
+            producer: shared.producer,
+            occurred_at: OffsetDateTime::UNIX_EPOCH,
+            traceparent: None,
+            tracestate: None,
+            headers: shared.headers,
+        },
+        payload: event.payload,
+    }
+}

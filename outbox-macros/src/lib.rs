@@ -301,6 +301,7 @@ pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `sequence(of = "{event.device_id}", late = skip)` | Checks the order of the messages of each stream, see below. Needs the feature `sequences`. | no check |
 /// | `expires_after = "10m"` | Skips a message that is older, by the database's clock. Needs the feature `sequences`. | no limit |
 /// | `after = charge` | An [external call](macro@external_call) that is made first. Its `Answer` can be the third argument. | none |
+/// | `failure_event = failed` | A `fn(Envelope<Event>) -> OtherEvent`. Its event is raised when a message fails without an effect and becomes a dead letter. | none |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
 /// Placeholders of the key: `{message_id}`, `{correlation_id}`, `{causation_id}`,
@@ -365,6 +366,7 @@ pub fn idempotent_handler(arguments: TokenStream, item: TokenStream) -> TokenStr
 /// | `on_unknown = ..` | What happens after a timeout, a crash or `CallError::Unknown`; see below. | required |
 /// | `timeout = "10s"` | The timeout of a request, with the unit `ms`, `s`, `m`, `h` or `d`. After a crash, the call continues when twice this time has passed. | 20 seconds |
 /// | `concurrency = 4` | Maximum number of requests at the same time in each instance, from 1 to 1,000. | 16 |
+/// | `rate_limit = "10/s"` | Maximum rate of the requests of all instances, from `1/d` to `10000/s`; also `300/5m`. The burst is two requests and those of half a second. | no limit |
 /// | `handler(key = "{event.order_id}")` | Generates an empty handler for a call whose answer is `()`, such as an e-mail. It takes the arguments of `#[idempotent_handler]`; the default `consumer` is the call's `name`. | you write a handler with `after` |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
@@ -380,12 +382,8 @@ pub fn idempotent_handler(arguments: TokenStream, item: TokenStream) -> TokenStr
 /// next to the function can have that name.
 #[proc_macro_attribute]
 pub fn external_call(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    expand(
-        "external_call",
-        arguments,
-        item,
-        external_call::external_call,
-    )
+    use external_call::external_call as generate;
+    expand("external_call", arguments, item, generate)
 }
 
 /// Defines a saga: a long-running process over several messages.

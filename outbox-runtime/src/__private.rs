@@ -42,13 +42,13 @@ pub use crate::domain::{
 };
 #[cfg(feature = "event-versions")]
 pub use crate::domain::{Describe, EventVersion, SchemaOf};
-pub use crate::handler::EventDecoder;
 pub use crate::handler::{
     AggregateRegistration, BatchCall, BatchEntry, Call, CallError, CallRegistration,
     EventRegistration, HandlerCall, HandlerEntry, HandlerError, HandlerRegistration, KeyTemplate,
     Lookup, OnUnknown, Request, RequestError, RequestResult, Start, State, StateRequirement,
     States,
 };
+pub use crate::handler::{EventDecoder, FailureEntry, FailureFunction};
 pub use crate::saga::SagaContext;
 pub use crate::saga::definition::{
     AfterEndMethod, Method, Next, On, RaisedBySaga, Saga, SagaRaises, SagaRegistration, SagaState,

@@ -30,6 +30,9 @@ struct Bank(Arc<Mutex<Vec<String>>>);
 
 impl Bank {
     async fn charge(&self, key: &str, cents: i64) -> Result<i64, CallError> {
+        if cents == 0 {
+            return Err(CallError::permanent("status 422"));
+        }
         if cents == 13 {
             return Err(CallError::unknown("status 500"));
         }
@@ -134,7 +137,9 @@ async fn a_debit_and_a_mail_are_sent() -> TestResult {
     let app = App::new(Outbox::new("shop", postgres("external_calls", "").await))
         .state(bank.clone())
         .state(mailer.clone());
-    let app = TestApp::start(app.select_consumers(|name| name != "payment")).await?;
+    let app =
+        TestApp::start(app.select_consumers(|name| name == "debit" || name == "mail.receipt"))
+            .await?;
     for crash in crashes() {
         let order_id = crash.step().into();
         app.deliver_with_crash(&envelope(Ordered { order_id, cents: 5 }), &crash)
@@ -177,5 +182,52 @@ async fn an_operator_settles_a_call() -> TestResult {
     // ANCHOR_END: settle
     app.handle_all().await?;
     assert_eq!(app.published::<Paid>()?[0].receipt, 4711);
+    Ok(())
+}
+
+// ANCHOR: rate
+#[external_call(name = "payment.collect", on_unknown = retry(within = "24h"), rate_limit = "10/s")]
+async fn collect(event: &Ordered, call: &Call, bank: State<Bank>) -> Result<i64, CallError> {
+    bank.charge(call.key(), event.cents).await
+}
+// ANCHOR_END: rate
+
+// ANCHOR: failure
+#[domain_event(version = 1)]
+struct PaymentFailed {
+    order_id: i64,
+}
+
+fn payment_failed(event: Envelope<Ordered>) -> PaymentFailed {
+    let order_id = event.order_id;
+    PaymentFailed { order_id }
+}
+
+#[idempotent_handler(
+    consumer = "collection",
+    key = "{event.order_id}",
+    after = collect,
+    failure_event = payment_failed
+)]
+async fn collected(
+    event: Envelope<Ordered>,
+    uow: &mut UnitOfWork<'_, Postgres>,
+    Answer(receipt): Answer<i64>,
+) -> Result<()> {
+    let order_id = event.order_id;
+    uow.raise(Paid { order_id, receipt })
+}
+// ANCHOR_END: failure
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_rejected_payment_raises_an_event() -> TestResult {
+    let app =
+        App::new(Outbox::new("shop", postgres("external_calls", "").await)).state(Bank::default());
+    let app = TestApp::start(app.select_consumers(|name| name == "collection")).await?;
+    let (order_id, cents) = (7, 0);
+    app.deliver(&envelope(Ordered { order_id, cents })).await?;
+    assert!(app.handle_all().await.is_err());
+    assert_eq!(app.published::<PaymentFailed>()?[0].order_id, 7);
     Ok(())
 }

@@ -243,7 +243,8 @@ mod slow {
             if !has_table {
                 fixture
                     .run_sql("DROP TABLE inbox_delay;
-             DROP TABLE outbox_retention; DROP TABLE outbox_broker; DROP TABLE inbox_source; DROP TABLE outbox_tenancy; DELETE FROM outbox_migration WHERE version >= 17")
+             DROP TABLE outbox_retention; DROP TABLE outbox_broker; DROP TABLE inbox_source; DROP TABLE outbox_tenancy;
+         DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn; DELETE FROM outbox_migration WHERE version >= 17")
                     .await;
             }
             send(&fixture, "p-1", "wait:").await;

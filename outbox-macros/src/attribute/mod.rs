@@ -19,7 +19,7 @@ use crate::item::snake_case;
 
 pub(crate) use self::commas::split_at_commas;
 pub(crate) use self::suggestion::closest;
-pub(crate) use self::value::paths;
+pub(crate) use self::value::{parse_duration, paths};
 
 use self::commas::split_arguments;
 use self::hints::Hints;

@@ -266,7 +266,7 @@ impl Parse for Strings {
 }
 
 /// Parses an integer from 1 with a unit, such as `30s`.
-fn parse_duration(text: &str) -> Option<Duration> {
+pub(crate) fn parse_duration(text: &str) -> Option<Duration> {
     let (number, unit) = text.split_at(text.find(|c: char| !c.is_ascii_digit())?);
     let unit_millis = match unit {
         "ms" => 1,

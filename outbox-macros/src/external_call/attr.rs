@@ -12,6 +12,7 @@ use crate::item::function::text;
 use crate::runtime_path::RuntimePath;
 
 use super::model::OnUnknown;
+use super::rate;
 
 const SYNTAX: Syntax = Syntax {
     attribute: "external_call",
@@ -20,12 +21,14 @@ const SYNTAX: Syntax = Syntax {
         "on_unknown = retry(within = \"24h\")",
         "timeout = \"30s\"",
         "concurrency = 16",
+        "rate_limit = \"10/s\"",
         "handler(key = \"{message_id}\")",
         "crate = \"::outbox_runtime\"",
     ],
     misplaced: &[hints::CALL, hints::CONSUMER, hints::MESSAGE],
     remedies: &[
         ("on_unknown", CHOICES),
+        ("rate_limit", rate::REMEDY),
         (
             "timeout",
             "each call needs a time limit, such as `timeout = \"30s\"`",
@@ -53,6 +56,7 @@ pub(super) struct CallAttribute {
     pub(super) is_on_unknown_missing: bool,
     pub(super) timeout: Option<Duration>,
     pub(super) concurrency: Option<usize>,
+    pub(super) spacing: Option<i64>,
     /// The arguments in `handler(..)`.
     pub(super) handler: Option<TokenStream>,
     pub(super) runtime: RuntimePath,
@@ -80,6 +84,9 @@ impl CallAttribute {
                 Some(argument) => concurrency(argument, diagnostics),
                 None => Some(DEFAULT_CONCURRENCY),
             },
+            spacing: arguments
+                .get("rate_limit")
+                .and_then(|argument| rate::read(argument, diagnostics)),
             handler: arguments
                 .get("handler")
                 .and_then(|argument| argument.list(diagnostics)),

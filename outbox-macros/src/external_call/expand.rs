@@ -26,6 +26,7 @@ pub(super) fn expand(call: &ExternalCall, runtime: &RuntimePath) -> TokenStream 
         ..
     } = call;
     let timeout = duration(call.timeout);
+    let spacing = crate::output::option(call.spacing);
     let states = required_states(&call.states, runtime);
     let send = request(
         call,
@@ -79,6 +80,7 @@ pub(super) fn expand(call: &ExternalCall, runtime: &RuntimePath) -> TokenStream 
                     on_unknown: #runtime::OnUnknown::#on_unknown,
                     timeout: #timeout,
                     concurrency: #concurrency,
+                    spacing: #spacing,
                     send: #send,
                     check_answer: |__json| __CODEC.check(__json),
                     states: __states,

@@ -12,6 +12,8 @@ pub(super) struct ExternalCall {
     pub(super) on_unknown: OnUnknown,
     pub(super) timeout: Duration,
     pub(super) concurrency: usize,
+    /// The microseconds between two requests.
+    pub(super) spacing: Option<i64>,
     pub(super) event: Type,
     /// The types inside `State<...>`, in the order of the arguments.
     pub(super) states: Vec<Type>,

@@ -57,6 +57,7 @@ pub(super) fn validate(
         on_unknown: attribute.on_unknown.clone()?,
         timeout: attribute.timeout?,
         concurrency: attribute.concurrency?,
+        spacing: attribute.spacing,
         event,
         states,
         answer: answer?,

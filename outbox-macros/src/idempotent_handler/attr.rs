@@ -13,6 +13,7 @@ use crate::diagnostics::Diagnostics;
 use crate::runtime_path::RuntimePath;
 
 use super::check::Check;
+use super::failure_event;
 
 const SYNTAX: Syntax = Syntax {
     attribute: "idempotent_handler",
@@ -22,6 +23,7 @@ const SYNTAX: Syntax = Syntax {
         "versions = 1..=2",
         "timeout = \"30s\"",
         "after = charge",
+        "failure_event = failed",
         "renamed_from = \"old-name\"",
         "shared_key",
         "start = beginning",
@@ -39,6 +41,7 @@ const SYNTAX: Syntax = Syntax {
             "write `key = \"{message_id}\"` to handle each message once, or a business key such as `key = \"{event.order_id}\"`",
         ),
         ("start", hints::START),
+        ("failure_event", failure_event::REMEDY),
         (
             "grouped",
             "write `grouped` alone, and set the size with `ConsumerOptions::batch`",
@@ -100,6 +103,7 @@ pub(super) struct HandlerAttribute {
     pub(super) timeout: Option<Duration>,
     pub(super) after: Option<Path>,
     pub(super) is_after_missing: bool,
+    pub(super) failure_event: Option<Path>,
     pub(super) check: Option<Check>,
     pub(super) runtime: RuntimePath,
 }
@@ -135,6 +139,9 @@ impl HandlerAttribute {
                 argument.assigned(diagnostics, "the function of an external call")
             }),
             is_after_missing: arguments.is_missing("after"),
+            failure_event: arguments
+                .get("failure_event")
+                .and_then(|argument| failure_event::read(argument, diagnostics)),
             check: Check::read(&arguments, diagnostics),
             runtime: RuntimePath::resolve(string("crate").as_ref(), diagnostics),
         }

@@ -14,6 +14,7 @@ use crate::template::{Template, access, fill};
 
 use super::after;
 use super::attr::Start;
+use super::failure_event;
 use super::model::{Database, Handler};
 
 pub(super) fn expand(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
@@ -283,6 +284,11 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
         .check
         .iter()
         .map(|check| check.expand(event, runtime));
+    let failure = handler
+        .failure_event
+        .iter()
+        .map(|function| failure_event::expand(function, event, runtime));
+    let others = check.chain(failure);
     let entries = match &signature.database {
         Database::Concrete(database) => {
             let span = error_span(database.span());
@@ -290,16 +296,16 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
             let batch = signature.takes_batch.then(
                 || quote_spanned!(span=> , &#runtime::BatchEntry::<#database> { call: __handle_all }),
             );
-            quote_spanned!(span=> &[&#runtime::HandlerEntry::<#database> { call: __handle } #batch #(, #check)*])
+            quote_spanned!(span=> &[&#runtime::HandlerEntry::<#database> { call: __handle } #batch #(, #others)*])
         }
         Database::Generic(database, generics) => {
             let optional = |entry, call| optional_entry(database, generics, &entry, &call, runtime);
             let one = optional(quote!(HandlerEntry), quote!(__handle));
             if signature.takes_batch {
                 let all = optional(quote!(BatchEntry), quote!(__handle_all));
-                quote!(#runtime::handler_entries!(HandlerEntry = __handle, BatchEntry = __handle_all; #one; #all))
+                quote!(#runtime::handler_entries!(HandlerEntry = __handle, BatchEntry = __handle_all; #one; #all #(; #others)*))
             } else {
-                quote!(#runtime::handler_entries!(HandlerEntry = __handle; #one #(; #check)*))
+                quote!(#runtime::handler_entries!(HandlerEntry = __handle; #one #(; #others)*))
             }
         }
     };

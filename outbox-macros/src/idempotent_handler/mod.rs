@@ -7,6 +7,7 @@ mod body;
 mod bounds;
 mod check;
 mod expand;
+mod failure_event;
 mod function;
 mod model;
 mod signature;

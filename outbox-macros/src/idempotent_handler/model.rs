@@ -31,6 +31,8 @@ pub(super) struct Handler {
     pub(super) timeout: Option<Duration>,
     /// The external call.
     pub(super) after: Option<Path>,
+    /// The function that builds the failure event.
+    pub(super) failure_event: Option<Path>,
     /// The arguments `sequence` and `expires_after`.
     pub(super) check: Option<Check>,
     pub(super) signature: Signature,

@@ -107,6 +107,7 @@ pub(super) fn validate(
         versions: attribute.versions.clone(),
         timeout: attribute.timeout,
         after: attribute.after.clone(),
+        failure_event: attribute.failure_event.clone(),
         check: attribute.check.clone(),
         signature: signature?,
     })

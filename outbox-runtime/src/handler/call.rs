@@ -77,6 +77,8 @@ pub struct CallRegistration {
     pub timeout: Duration,
     /// Maximum number of requests at the same time, in each instance.
     pub concurrency: usize,
+    /// The microseconds between two requests of all instances; `None` without a rate limit.
+    pub spacing: Option<i64>,
     /// Makes the call. Its answer is always [`Lookup::Found`].
     pub send: Request,
     /// Checks that JSON is a valid answer.

@@ -5,6 +5,7 @@ mod call;
 mod call_error;
 mod decoder;
 mod failure;
+mod failure_event;
 mod handled_events;
 mod registration;
 #[cfg(feature = "sequences")]
@@ -20,6 +21,7 @@ pub use call_error::CallError;
 pub use decoder::EventDecoder;
 pub(crate) use failure::Refusal;
 pub use failure::{Classify, FailureKind, HandlerError};
+pub use failure_event::{FailureEntry, FailureEvent, FailureFunction};
 pub(crate) use registration::SagaKey;
 pub use registration::{
     EventRegistration, HandlerCall, HandlerEntry, HandlerRegistration, KeyTemplate, Start,

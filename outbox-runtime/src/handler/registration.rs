@@ -45,8 +45,8 @@ pub struct HandlerRegistration {
     pub decode: fn(u32, &str) -> Result<(), DecodeError>,
     /// Returns the states that the handler needs.
     pub states: fn() -> Vec<StateRequirement>,
-    /// A [`HandlerEntry`] for each database that the handler supports. Also its batch entries, or the check of its
-    /// messages.
+    /// A [`HandlerEntry`] for each database that the handler supports. Also its batch entries, the check of its
+    /// messages, and its failure event.
     pub entries: &'static [&'static (dyn Any + Send + Sync)],
     /// The path of the function.
     pub function: &'static str,

@@ -4,12 +4,13 @@ use tokio::sync::{Notify, OnceCell};
 use tokio_util::sync::CancellationToken;
 
 use super::counters::Counters;
-use super::handlers::{Handlers, KnownConsumers, hash_executable};
+use super::handlers::{Handler, Handlers, KnownConsumers, hash_executable};
 use super::limits::Connections;
 use super::options::ConsumerOptions;
 use super::pause_gates::PauseGates;
+use super::ticks::tick_day;
 use super::typed::TypedOutbox;
-use crate::domain::Metadata;
+use crate::domain::{Message, MessageContext, Metadata, TICK_DAY_HEADER};
 use crate::handler::States;
 use crate::health::HealthHandle;
 use crate::lock::lock;
@@ -39,6 +40,15 @@ pub(super) struct Context {
 impl Context {
     pub(super) fn store(&self) -> &dyn Driver {
         &*self.service.store
+    }
+
+    /// The context of the events that a message causes, without its chain.
+    pub(super) fn cause(&self, handler: Handler, message: &Message) -> MessageContext {
+        let mut cause = self.service.propagated.context_of(&message.metadata);
+        if let Some(day) = tick_day(&message.metadata) {
+            cause.headers.insert(TICK_DAY_HEADER.to_owned(), day);
+        }
+        with_tenant(handler, message, cause)
     }
 
     /// The consumers for which messages are handled or parked.
@@ -85,4 +95,17 @@ impl Context {
             None => false,
         }
     }
+}
+
+pub(super) fn with_tenant(
+    handler: Handler,
+    message: &Message,
+    mut cause: MessageContext,
+) -> MessageContext {
+    if let Some((tenants, tenant)) = handler.tenants.zip(handler.tenant(message)) {
+        cause
+            .headers
+            .insert(tenants.header.clone(), tenant.to_owned());
+    }
+    cause
 }

@@ -17,7 +17,7 @@ use super::delays::DelayTask;
 use super::error::ConsumerError;
 use super::incidents::{AckCheck, CommitCheckTask, ReplayTask};
 use super::pipeline::Pipeline;
-use super::retry::{ParkedCountTask, RetryTask};
+use super::retry::{ParkedCountTask, RetryTask, TurnTask};
 use super::sagas::{SagaBacklog, SagaCountTask, SagaTask};
 use super::source::Source;
 use super::subscription::{
@@ -79,6 +79,9 @@ impl Engine {
         tasks.start(replays.clone());
         if !context.options.has_test_broker {
             tasks.start(DelayTask::new(&context, &pipeline, lag, source));
+        }
+        if let Some(turns) = TurnTask::new(&context) {
+            tasks.start(turns);
         }
         if context.handlers.sagas().next().is_some() {
             let backlog = SagaBacklog::new(&context, lag, source);

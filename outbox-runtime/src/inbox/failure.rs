@@ -35,6 +35,9 @@ pub(crate) struct Failure {
     pub(super) is_of_database: bool,
     /// The response to the commit was lost, so the attempt may have been successful.
     pub(super) is_in_doubt: bool,
+    /// Whether a dead letter with this failure raises its handler's failure event. A refused message raises none: it may
+    /// have been handled before, or can continue without an operator.
+    pub(super) raises_event: bool,
     /// The message waits for the number before it.
     #[cfg(feature = "sequences")]
     pub(super) early: Option<Box<EarlyMessage>>,
@@ -115,6 +118,8 @@ impl Failure {
         );
         Self {
             is_in_doubt,
+            raises_event: !matches!(error, Error::CommitOutcomeUnknown { .. })
+                && !(is_in_doubt && error.is_transient()),
             ..Self::from(error)
         }
     }
@@ -144,6 +149,7 @@ impl Failure {
     pub(super) fn refused(reason: impl Into<String>) -> Self {
         Self {
             cause: FailureCause::Runtime,
+            raises_event: false,
             ..Self::of_handler(&HandlerError::permanent(reason.into()))
         }
     }
@@ -175,6 +181,7 @@ impl Failure {
             cause,
             is_of_database: is_database_failure(error),
             is_in_doubt: false,
+            raises_event: !cause.is_undecodable(),
             #[cfg(feature = "sequences")]
             early: None,
             min_delay: Duration::ZERO,

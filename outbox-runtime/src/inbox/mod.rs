@@ -73,6 +73,7 @@ pub use error::ConsumerError;
 pub(crate) use handlers::{Handlers, Selection};
 pub use options::{ConsumerOptions, OnUnhandled};
 pub(crate) use part::ConsumerPart;
+pub(crate) use retry::check_rate_tables;
 #[cfg(feature = "sequences")]
 pub(crate) use sequence::check_sequence_table;
 pub(crate) use source::Source;

@@ -9,7 +9,7 @@ use tokio::sync::Notify;
 use tracing::Span;
 
 use super::failure::Failure;
-use crate::domain::{HandledMessage, Message, MessageContext};
+use crate::domain::{AnyEvent, HandledMessage, Message, MessageContext};
 use crate::handler::{BatchCall, HandlerCall, HandlerError, HandlerRegistration, States};
 use crate::saga::handlers::fire_timeouts;
 use crate::service::{AfterCommit, Service, WriteTransaction};
@@ -32,6 +32,13 @@ pub(crate) trait TypedOutbox: Send + Sync {
         cause: MessageContext,
     ) -> Box<dyn TypedWork>;
     fn fire_timeouts<'a>(&'a self, saga: &'a str, until: i64) -> Step<'a, bool>;
+    /// After the inner error, the transaction can continue without the event.
+    fn write_event<'a>(
+        &'a self,
+        transaction: &'a mut WriteTransaction,
+        cause: &'a MessageContext,
+        event: &'a dyn AnyEvent,
+    ) -> Step<'a, Result<(), Error>>;
     /// Returns `None` if the database can't combine writes.
     fn shared_group(&self) -> Option<Box<dyn TypedGroup>>;
 }
@@ -130,6 +137,15 @@ impl<DB: Backend> TypedOutbox for Outbox<DB> {
 
     fn fire_timeouts<'a>(&'a self, saga: &'a str, until: i64) -> Step<'a, bool> {
         Box::pin(fire_timeouts(self, saga, until))
+    }
+
+    fn write_event<'a>(
+        &'a self,
+        transaction: &'a mut WriteTransaction,
+        cause: &'a MessageContext,
+        event: &'a dyn AnyEvent,
+    ) -> Step<'a, Result<(), Error>> {
+        Box::pin(self.write_optional_event(transaction, cause, event))
     }
 
     fn shared_group(&self) -> Option<Box<dyn TypedGroup>> {

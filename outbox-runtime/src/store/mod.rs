@@ -142,7 +142,8 @@ pub(crate) use upkeep::migration::RECURRING_MIGRATION;
 pub(crate) use upkeep::migration::SEQUENCES_MIGRATION;
 pub use upkeep::migration::{Applied, Migration, MigrationStore};
 pub(crate) use upkeep::migration::{
-    DELAYS_MIGRATION, REQUESTS_MIGRATION, SUBSCRIPTIONS_MIGRATION, missing_migrations,
+    DELAYS_MIGRATION, RATES_MIGRATION, REQUESTS_MIGRATION, SUBSCRIPTIONS_MIGRATION,
+    missing_migrations,
 };
 pub use upkeep::retention::{RemovalRequest, RemovalResult, RetentionStore, RetentionTable};
 pub(crate) use upkeep::settings::{BrokerKind, RetentionRow};
@@ -151,6 +152,7 @@ pub use upkeep::testing::PendingEvent;
 pub use workflows::calls::{CallRow, CallState};
 pub(crate) use workflows::calls::{first_call_key, next_call_key};
 pub use workflows::new_calls::{NewAnswer, NewCall, PeekedMessage};
+pub(crate) use workflows::rates::RateRequest;
 pub(crate) use workflows::recurring::{Advance, OVERDUE_AFTER, RecurringRow};
 #[cfg(feature = "recurring")]
 pub(crate) use workflows::recurring::{RecurringEvent, RecurringState};

@@ -97,7 +97,7 @@ handlers! {
     mail(Placed, key = "{message_id}", after = send);
     board(Published, key = "{message_id}", sequence(of = "{aggregate_id}", late = dead_letter));
     invoices(Placed, key = "{aggregate_id}:{sequence}", grouped);
-    refunds(Refunded, key = "{message_id}");
+    refunds(Refunded, key = "{message_id}", after = pay_back);
     ratings(Rated, key = "{message_id}");
 }
 
@@ -106,7 +106,19 @@ async fn send(_: &Placed, _: &Call) -> Result<(), CallError> {
     Ok(())
 }
 
-#[idempotent_handler(key = "{message_id}")]
+#[external_call(name = "bank.pay-back", on_unknown = repeat, timeout = "2s", rate_limit = "30/s")]
+async fn pay_back(_: &Refunded, _: &Call) -> Result<(), CallError> {
+    Ok(())
+}
+
+#[domain_event(version = 1)]
+struct Failed {}
+
+fn failed(_: Envelope<Placed>) -> Failed {
+    Failed {}
+}
+
+#[idempotent_handler(key = "{message_id}", failure_event = failed)]
 async fn orders<DB: Backend>(
     event: Envelope<Placed>,
     uow: &mut UnitOfWork<'_, DB>,

@@ -10,4 +10,5 @@
 
 mod external_calls;
 mod failover;
+mod failure_events;
 mod sagas;

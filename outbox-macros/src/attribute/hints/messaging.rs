@@ -64,6 +64,14 @@ pub(crate) const EVENT: Hints = &[
 
 pub(crate) const HANDLER: Hints = &[
     (
+        "on_failure on_fail on_failed on_error on_dead on_dead_letter dead_letter dlq fault fallback",
+        "write `failure_event` with a function that builds the event for a dead letter",
+    ),
+    (
+        "rate_limit rate throttle per_second rps",
+        "write `rate_limit = \"10/s\"` on an `#[external_call]`, outside of `handler(..)`",
+    ),
+    (
         "event events on message",
         "write the event as the first argument: `event: Envelope<OrderPaid>`",
     ),
@@ -142,6 +150,18 @@ pub(crate) const SEQUENCE: Hints = &[
 ];
 
 pub(crate) const CALL: Hints = &[
+    (
+        "failure_event on_failure on_fail on_failed on_error on_dead on_dead_letter dead_letter dlq fault fallback",
+        "write `failure_event` in the handler's `#[idempotent_handler]`, or in `handler(..)`",
+    ),
+    (
+        "rate max_rate limit limiter throttle quota per_second per_minute requests_per_second rps",
+        "write `rate_limit` with the requests of all instances, such as `rate_limit = \"10/s\"`",
+    ),
+    (
+        "burst",
+        "the burst is two requests and those of half a second; choose a `rate_limit` that leaves room for it",
+    ),
     (
         "key consumer versions start shared_key unique_across_tenants without_tenant",
         "write it in the handler's `#[idempotent_handler]`, or in `handler(..)`",

@@ -58,8 +58,15 @@ pub(crate) struct RunGuard<'a> {
     alone: Option<RwLockWriteGuard<'a, ()>>,
     /// The attempt, if it has a row.
     pub(crate) watched: Option<AttemptId>,
+    /// How often the message has begun to run alone, including this time.
+    runs_alone: i32,
+}
+
+impl RunGuard<'_> {
     /// Whether the message must become a dead letter without an attempt.
-    pub(crate) is_crashing: bool,
+    pub(super) const fn is_crashing(&self) -> bool {
+        self.runs_alone > MAX_RUNS_ALONE
+    }
 }
 
 /// Whose row an attempt can find when it begins.
@@ -72,9 +79,11 @@ enum Rivals {
 }
 
 /// The failure of a message that crashes the process.
-pub(crate) fn crashed() -> Failure {
+pub(super) fn crashed(guard: Option<&RunGuard<'_>>) -> Failure {
     Failure {
         cause: FailureCause::Crash,
+        // Building the event can crash too, so it is tried once.
+        raises_event: guard.is_some_and(|guard| guard.runs_alone == MAX_RUNS_ALONE + 1),
         ..Failure::refused(format!(
             "the process crashed again and again, the last {MAX_RUNS_ALONE} times while it handled only this message; \
              look for an abort, a stack overflow, a lack of memory or a kill, and then requeue or discard the message"
@@ -132,7 +141,7 @@ impl CrashWatch {
             shared: Some(shared),
             alone: None,
             watched: None,
-            is_crashing: false,
+            runs_alone: 0,
         }
     }
 
@@ -214,12 +223,12 @@ impl CrashWatch {
         }
         guard.alone = Some(self.running.write().await);
         let runs = self.store_step(AttemptStep::BeginAlone, &attempt).await?;
-        guard.is_crashing = runs > Some(MAX_RUNS_ALONE);
+        guard.runs_alone = runs.unwrap_or_default();
         warn!(
             consumer = self.context.handlers.names.shown(&attempt.0),
             message_id = %attempt.1,
             "an earlier attempt of this message has not ended, probably because its process crashed; {}",
-            if guard.is_crashing { "it becomes a dead letter" } else { "it runs alone" }
+            if guard.is_crashing() { "it becomes a dead letter" } else { "it runs alone" }
         );
         guard.watched = Some(attempt);
         Ok(guard)

@@ -16,8 +16,8 @@ use tokio::time::{sleep_until, timeout};
 use tracing::debug;
 
 pub(crate) use self::circuits::{Call, Candidate, Search};
-use self::crashes::CrashWatch;
-pub(crate) use self::crashes::{RunGuard, crashed};
+pub(crate) use self::crashes::RunGuard;
+use self::crashes::{CrashWatch, crashed};
 pub(crate) use self::decision::Work;
 use self::decision::{Decision, State, Wait, decide};
 pub(crate) use self::reports::Probe;
@@ -194,7 +194,12 @@ impl Ticket<'_> {
 
     /// Whether the message must become a dead letter without an attempt.
     pub(crate) fn is_crashing(&self) -> bool {
-        self.guard.as_ref().is_some_and(|guard| guard.is_crashing)
+        self.guard.as_ref().is_some_and(RunGuard::is_crashing)
+    }
+
+    /// The failure of a message that [is crashing](Self::is_crashing).
+    pub(crate) fn crashed(&self) -> Failure {
+        crashed(self.guard.as_ref())
     }
 
     /// Records that one of several handlers has ended.

@@ -10,16 +10,15 @@ use super::claim::{Item, Row};
 use super::loops::Loops;
 use super::republished::check_republished;
 use super::running_handlers::RunningHandlers;
-use crate::domain::{CHAIN_HEADER, Message, MessageContext, MessageId, TICK_DAY_HEADER};
+use crate::domain::{CHAIN_HEADER, Message, MessageContext, MessageId};
 use crate::error::error_text;
 use crate::fault::{self, Point};
 use crate::handler::HandlerError;
-use crate::inbox::context::Context;
+use crate::inbox::context::{Context, with_tenant};
 use crate::inbox::effect::Effect;
 use crate::inbox::failure::{Failure, FailureCause};
 #[cfg(feature = "sequences")]
 use crate::inbox::sequence;
-use crate::inbox::ticks::tick_day;
 use crate::inbox::typed::{Arguments, Function, TypedWork};
 use crate::service::{WriteTransaction, fault_point};
 use crate::store::Error;
@@ -88,7 +87,7 @@ impl HandlerCaller {
         let cause = match *messages {
             [message] => self.cause(item, message),
             // The headers of one message must not apply to the others. Only the tenant is the same.
-            _ => with_tenant(item, MessageContext::new()),
+            _ => with_tenant(item.handler, item.message, MessageContext::new()),
         };
         #[cfg(feature = "sequences")]
         {
@@ -204,14 +203,11 @@ impl HandlerCaller {
     /// The context of the events that a message causes. Those of all attempts have the same trace.
     pub(super) fn cause(&self, item: &Item<'_>, message: &Message) -> MessageContext {
         let metadata = &message.metadata;
-        let mut cause = self.context.service.propagated.context_of(metadata);
+        let mut cause = self.context.cause(item.handler, message);
         if let Some(chain) = self.loops.extend(item.handler.name, metadata) {
             cause.headers.insert(CHAIN_HEADER.to_owned(), chain);
         }
-        if let Some(day) = tick_day(metadata) {
-            cause.headers.insert(TICK_DAY_HEADER.to_owned(), day);
-        }
-        with_tenant(item, cause)
+        cause
     }
 
     /// Runs the call for a number of messages, and cancels it at its timeout. `process` is that of its transaction.
@@ -269,15 +265,6 @@ impl HandlerCaller {
             .health
             .log(Level::WARN, "ending connections", text);
     }
-}
-
-fn with_tenant(item: &Item<'_>, mut cause: MessageContext) -> MessageContext {
-    if let Some((tenants, tenant)) = item.handler.tenants.zip(item.handler.tenant(item.message)) {
-        cause
-            .headers
-            .insert(tenants.header.clone(), tenant.to_owned());
-    }
-    cause
 }
 
 /// Runs the user's function, and returns what its units of work have noted.

@@ -1,6 +1,7 @@
 //! Stores messages that can't be handled now. `decision.rs` has the rules, and `retry/` continues with the messages.
 
 mod decision;
+mod failure_event;
 
 use std::sync::Arc;
 
@@ -8,6 +9,7 @@ pub(crate) use self::decision::{AfterFailure, EarlierAttempts, dead};
 use tracing::Level;
 
 use self::decision::{Verdict, needs_own_lane, next_lane, verdict};
+use self::failure_event::DeadLetter;
 use super::context::Context;
 use super::failure::Failure;
 use super::incidents::RecentCommits;
@@ -16,8 +18,8 @@ use crate::domain::Message;
 use crate::fault::Point;
 use crate::service::{WriteTransaction, fault_point, store_write};
 use crate::store::{
-    DueLane, Error, FailedRetry, MessageToPark, ParkResult, ParkedFailure, Signal, TakenMessage,
-    own_lane,
+    CallState, DueLane, Error, FailedRetry, MessageToPark, ParkResult, ParkedFailure, Signal,
+    TakenMessage, own_lane,
 };
 
 const PARKING: &str = "parking a message";
@@ -36,6 +38,12 @@ pub(crate) enum StoredFailure {
     MessageGone,
 }
 
+impl StoredFailure {
+    fn is_dead(self, failed: &FailedRetry) -> bool {
+        self == Self::Stored && failed.failure.retry_after.is_none()
+    }
+}
+
 impl Parking {
     pub(crate) fn new(context: &Arc<Context>) -> Self {
         Self {
@@ -45,7 +53,11 @@ impl Parking {
     }
 
     /// Parks a message in its own transaction, and wakes the programs that can continue it.
-    pub(crate) async fn park(&self, to_park: MessageToPark<'_>) -> Result<ParkResult, Error> {
+    pub(crate) async fn park(
+        &self,
+        to_park: MessageToPark<'_>,
+        failure: Option<&Failure>,
+    ) -> Result<ParkResult, Error> {
         let context = &self.context;
         fault_point(Point::BeforePark, Error::database(PARKING)).await?;
         let park = async {
@@ -54,7 +66,16 @@ impl Parking {
             }
             let mut transaction = self.context.connections.begin_checked().await?;
             let parked = self.park_in(&mut transaction, to_park).await?;
-            transaction.commit().await?;
+            // Behind other messages, it is tried again.
+            let is_dead = parked == ParkResult::First
+                && to_park.failure.is_some_and(|one| one.retry_after.is_none());
+            let dead = failure.filter(|_| is_dead).map(|failure| DeadLetter {
+                consumer: to_park.consumer,
+                message: to_park.message,
+                failure,
+                call: None,
+            });
+            self.commit(transaction, dead).await?;
             Ok(parked)
         };
         let parked = context.service.unless_lost(PARKING, Box::pin(park)).await?;
@@ -228,20 +249,25 @@ impl Parking {
                 .await
                 .map(|()| StoredFailure::MessageGone);
         }
-        transaction.commit().await?;
+        let dead = dead_letter(lane, taken, failure, None);
+        self.commit(transaction, stored.is_dead(&failed).then_some(dead))
+            .await?;
         Ok(self.report_failure(stored, lane, taken, &failed))
     }
 
-    /// Like [`store_failure`](Self::store_failure), as the end of the caller's transaction.
+    /// Like [`store_failure`](Self::store_failure), as the end of the transaction that has locked the message's call.
     pub(crate) async fn commit_failure(
         &self,
         mut transaction: WriteTransaction,
         lane: &DueLane,
         taken: &TakenMessage,
-        failed: &FailedRetry,
+        (failure, failed): (&Failure, &FailedRetry),
+        call: CallState,
     ) -> Result<StoredFailure, Error> {
         let stored = self.record_failure(&mut transaction, failed).await?;
-        transaction.commit().await?;
+        let dead = dead_letter(lane, taken, failure, Some(call));
+        self.commit(transaction, stored.is_dead(failed).then_some(dead))
+            .await?;
         Ok(self.report_failure(stored, lane, taken, failed))
     }
 
@@ -295,6 +321,20 @@ impl Parking {
         let (cause, id) = (&failure.cause, message.metadata.message_id);
         let text = format!("{topic}: {cause} (message {id}); see `outbox messages list`");
         context.health.log(Level::ERROR, &topic, text);
+    }
+}
+
+fn dead_letter<'a>(
+    lane: &'a DueLane,
+    taken: &'a TakenMessage,
+    failure: &'a Failure,
+    call: Option<CallState>,
+) -> DeadLetter<'a> {
+    DeadLetter {
+        consumer: &lane.consumer,
+        message: &taken.message,
+        failure,
+        call,
     }
 }
 

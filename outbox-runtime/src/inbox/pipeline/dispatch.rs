@@ -10,7 +10,7 @@ use super::recipients::Recipient;
 use crate::domain::Message;
 use crate::error::error_text;
 use crate::health::Problems;
-use crate::inbox::admission::{Ticket, Work, crashed};
+use crate::inbox::admission::{Ticket, Work};
 use crate::inbox::attempt::Attempts;
 use crate::inbox::failure::{Failure, FailureCause};
 use crate::inbox::handlers::Handler;
@@ -163,11 +163,11 @@ impl<'a> Dispatch<'a> {
             Recipient::Own(handler) => *handler,
             Recipient::OfOtherProgram(consumer) => {
                 let to_park = MessageToPark::for_other_program(consumer, message);
-                return self.park(to_park, EarlierAttempts::default()).await;
+                return self.park(to_park, None, EarlierAttempts::default()).await;
             }
             Recipient::Missing(failure) => {
                 let to_park = MessageToPark::failed("", None, message, failure);
-                return self.park(to_park, EarlierAttempts::default()).await;
+                return self.park(to_park, None, EarlierAttempts::default()).await;
             }
         };
         let (consumer, id) = (handler.registration.consumer, message.metadata.message_id);
@@ -184,17 +184,20 @@ impl<'a> Dispatch<'a> {
             }
         }
         if ticket.is_crashing() {
+            let failure = ticket.crashed();
             let parked = attempts
                 .parking
-                .apply_retry_policy(consumer, &crashed(), None)
+                .apply_retry_policy(consumer, &failure, None)
                 .await;
             let to_park = MessageToPark::failed(consumer, None, message, &parked);
-            return self.park(to_park, EarlierAttempts::default()).await;
+            return self
+                .park(to_park, Some(&failure), EarlierAttempts::default())
+                .await;
         }
         if !ticket.may_run() {
             let key = handler.key(message).ok();
             let to_park = MessageToPark::untried(consumer, key.as_deref(), message);
-            return self.park(to_park, *earlier).await;
+            return self.park(to_park, None, *earlier).await;
         }
         let item = self.received.item(handler, None, earlier.is_in_doubt);
         let is_watched = ticket
@@ -237,7 +240,7 @@ impl<'a> Dispatch<'a> {
             lane: lane.as_deref(),
             ..MessageToPark::failed(consumer, key.as_deref(), message, &parked)
         };
-        match self.park(to_park, *earlier).await {
+        match self.park(to_park, Some(&failure), *earlier).await {
             Outcome::NotParked(reason) => {
                 Outcome::NotParked(format!("{}; {reason}", failure.reason))
             }
@@ -246,9 +249,14 @@ impl<'a> Dispatch<'a> {
     }
 
     /// Parks a message. If it turns out to be handled, `earlier` shows whether an attempt in doubt has done that.
-    async fn park(&self, to_park: MessageToPark<'_>, earlier: EarlierAttempts) -> Outcome {
+    async fn park(
+        &self,
+        to_park: MessageToPark<'_>,
+        failure: Option<&Failure>,
+        earlier: EarlierAttempts,
+    ) -> Outcome {
         let counters = &self.attempts.context.counters;
-        match Box::pin(self.attempts.parking.park(to_park)).await {
+        match Box::pin(self.attempts.parking.park(to_park, failure)).await {
             Ok(ParkResult::First | ParkResult::Behind) => {}
             Ok(ParkResult::AlreadyHandled) if earlier.is_in_doubt => counters.handled(),
             Ok(ParkResult::AlreadyHandled | ParkResult::AlreadyParked) => {

@@ -18,9 +18,10 @@ use tracing::{Level, error};
 
 use super::call_request::{CLAIMING, ClaimedCall, FailedRequest, PendingCall, STORING};
 use super::new_calls::NewCalls;
+use super::rate::RateLimits;
 use crate::error::error_text;
 use crate::handler::{CallRegistration, HandlerError, Lookup, OnUnknown};
-use crate::inbox::admission::{RunGuard, Ticket, Work, crashed};
+use crate::inbox::admission::{RunGuard, Ticket, Work};
 use crate::inbox::attempt::{Attempts, check_republished};
 use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
@@ -42,6 +43,7 @@ pub(super) struct ExternalCalls {
     pub(super) context: Arc<Context>,
     pub(super) attempts: Arc<Attempts>,
     pub(super) shared: NewCalls,
+    pub(super) rates: RateLimits,
 }
 
 /// The result of [`ExternalCalls::make_new`].
@@ -103,7 +105,9 @@ impl ExternalCalls {
         self.context.service.database.has_atomic_operations
             && lane.is_untried
             && !lane.has_answer
-            && handler.is_some_and(|one| one.registration.after.is_some())
+            && handler
+                .and_then(|one| one.registration.after)
+                .is_some_and(|call| call.spacing.is_none())
     }
 
     /// Makes the first request for the first message of a lane. Returns `None`, without a request, if the message must
@@ -113,7 +117,10 @@ impl ExternalCalls {
         let peeked = self.shared.peek(lane).await?;
         let (taken, metadata) = (&*peeked.first, &peeked.first.message.metadata);
         let handler = handlers.find(&lane.consumer, metadata)?;
-        let call = handler.registration.after?;
+        let call = handler
+            .registration
+            .after
+            .filter(|call| call.spacing.is_none())?;
         // These have further checks in `pending`.
         if metadata.schedule().is_some()
             || metadata.republished_for().is_some()
@@ -193,10 +200,13 @@ impl ExternalCalls {
         let begun = self.begin_request(&pending, &claimed).await;
         let result = match begun.map(|guard| ticket.guard = Some(guard)) {
             // The guard must last until the dead letter is stored.
-            Ok(()) if ticket.is_crashing() => Err(FailedRequest::not_sent(crashed())),
+            Ok(()) if ticket.is_crashing() => Err(FailedRequest::not_sent(ticket.crashed())),
             Ok(()) => {
                 let result = pending.request(context, &ticket, &claimed).await;
-                ticket.end_guard().await;
+                // Building a failure event can crash too.
+                if result.is_ok() || pending.handler.registration.failure_event().is_none() {
+                    ticket.end_guard().await;
+                }
                 result
             }
             Err(error) => Err(FailedRequest::not_sent(error.into())),
@@ -253,6 +263,9 @@ impl ExternalCalls {
         pending: &PendingCall<'_>,
     ) -> Result<Option<ClaimedCall>, Error> {
         let PendingCall { call, taken, .. } = *pending;
+        let Some(_permit) = self.rates.permit(call).await else {
+            return Ok(None);
+        };
         let mut transaction = self.context.service.begin_own().await?;
         let (connection, store) = (transaction.connection(), self.context.store());
         let claimed_at = Instant::now();
@@ -262,6 +275,7 @@ impl ExternalCalls {
         let is_due = (was_unknown || row.state == CallState::NotSent) && row.lease.is_zero();
         let refusal = needs_operator(call, &row).filter(|_| is_due);
         let is_claimed = is_due && refusal.is_none();
+        let unclaimed = row.clone();
         if is_claimed {
             (row.state, row.lease) = (CallState::Running, call.lease());
             row.attempts = row.attempts.saturating_add(1);
@@ -289,10 +303,17 @@ impl ExternalCalls {
                 .await;
             self.attempts
                 .parking
-                .commit_failure(transaction, lane, taken, &failed)
+                .commit_failure(transaction, lane, taken, (&failure, &failed), row.state)
                 .await?;
             return Ok(None);
         }
+        // It comes last, because all instances wait for its lock.
+        let is_claimed = is_claimed
+            && self
+                .rates
+                .admit(connection, lane, pending, &unclaimed)
+                .await
+                .map_err(Error::database(CLAIMING))?;
         transaction.commit().await?;
         Ok(is_claimed.then_some(ClaimedCall {
             row,
@@ -428,7 +449,13 @@ impl ExternalCalls {
             .map_err(Error::database(STORING))?;
         self.attempts
             .parking
-            .commit_failure(transaction, lane, pending.taken, &failed)
+            .commit_failure(
+                transaction,
+                lane,
+                pending.taken,
+                (&request.failure, &failed),
+                row.state,
+            )
             .await
             .map(drop)
     }

@@ -7,8 +7,9 @@ use tracing::debug;
 use super::call_request::PendingCall;
 use super::external_call::{ExternalCalls, FirstRequest};
 use super::new_calls::{NewCalls, REMOVING};
+use super::rate::RateLimits;
 use crate::domain::Metadata;
-use crate::inbox::admission::{Probe, Ticket, Work, crashed};
+use crate::inbox::admission::{Probe, Ticket, Work};
 use crate::inbox::attempt::{Attempts, Item};
 use crate::inbox::context::Context;
 use crate::inbox::failure::{Failure, is_undecoded};
@@ -49,6 +50,7 @@ impl LaneRetries {
             context: Arc::clone(&context),
             attempts: Arc::clone(&attempts),
             calls: ExternalCalls {
+                rates: RateLimits::new(&context),
                 shared: NewCalls::new(&context.service),
                 context,
                 attempts,
@@ -168,7 +170,9 @@ impl LaneRetries {
         );
         if ticket.is_crashing() {
             transaction.rollback().await?;
-            parking.store_failure(lane, taken, &crashed()).await?;
+            parking
+                .store_failure(lane, taken, &ticket.crashed())
+                .await?;
             return Ok(Next::Stop);
         }
         if context.is_release(taken.failed_release.as_deref()).await {

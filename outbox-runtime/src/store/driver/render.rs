@@ -1,5 +1,5 @@
 /// The tables and other objects of an outbox. SQL files contain these names without schema and prefix.
-const OBJECTS: [&str; 48] = [
+const OBJECTS: [&str; 50] = [
     "outbox_migration",
     "outbox_lease",
     "outbox_lease_ended",
@@ -26,6 +26,8 @@ const OBJECTS: [&str; 48] = [
     "inbox_message",
     "inbox_attempt",
     "inbox_call",
+    "inbox_rate",
+    "inbox_rate_turn",
     "inbox_saga",
     "inbox_sequence",
     "inbox_group",

@@ -7,7 +7,10 @@ use uuid::Uuid;
 
 use crate::store::driver::millis::{delay_millis, from_millis};
 use crate::store::upkeep::migration::DELAYS_MIGRATION;
-use crate::store::{ConsumerList, Session, SqlResult, Store, Value, own_lane};
+use crate::store::{ConsumerList, RATES_MIGRATION, Session, SqlResult, Store, Value, own_lane};
+
+/// A longer delay is checked for a rate limit. So a consumer that keeps up costs no further statements.
+const RATE_CHECK_MILLIS: i64 = 10_000;
 
 /// Delays. Consumers have their stored names.
 impl Store {
@@ -77,8 +80,21 @@ impl Store {
             return Ok(Duration::ZERO);
         }
         let (name, lane_prefix) = (list.names.shown(consumer), own_lane(""));
-        let query = self.sql.delay_parked.query().bind(consumer).bind(name);
-        let millis: Option<i64> = query.bind(&lane_prefix).one(connection).await?;
+        let query = || {
+            self.sql
+                .delay_parked
+                .query()
+                .bind(consumer)
+                .bind(name)
+                .bind(&lane_prefix)
+        };
+        let mut millis: Option<i64> = query().bind(false).one(connection).await?;
+        if millis > Some(RATE_CHECK_MILLIS)
+            && self.newest_migration(connection).await? >= RATES_MIGRATION
+            && self.has_turns(connection, consumer).await?
+        {
+            millis = query().bind(true).one(connection).await?;
+        }
         Ok(from_millis(millis.unwrap_or_default()))
     }
 

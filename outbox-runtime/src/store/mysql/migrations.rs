@@ -28,6 +28,7 @@ impl MigrationStore for MySql {
         (17, "delays", include_str!("migrations/0017_delays.sql")),
         (18, "settings", include_str!("migrations/0018_settings.sql")),
         (19, "tenancy", include_str!("migrations/0019_tenancy.sql")),
+        (21, "rates", include_str!("migrations/0021_rates.sql")),
     ];
 
     /// That format never existed here.

@@ -32,6 +32,7 @@ impl MigrationStore for Sqlite {
         (17, "delays", include_str!("migrations/0017_delays.sql")),
         (18, "settings", include_str!("migrations/0018_settings.sql")),
         (19, "tenancy", include_str!("migrations/0019_tenancy.sql")),
+        (21, "rates", include_str!("migrations/0021_rates.sql")),
     ];
 
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade_format_1.sql");

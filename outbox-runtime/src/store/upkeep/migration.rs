@@ -31,6 +31,9 @@ pub(crate) const SETTINGS_MIGRATION: i64 = 18;
 /// The migration with which operators see tenants.
 pub(crate) const TENANCY_MIGRATION: i64 = 19;
 
+/// The migration that only external calls with `rate_limit` need.
+pub(crate) const RATES_MIGRATION: i64 = 21;
+
 /// A migration of the outbox tables.
 ///
 /// Apply migrations with `Outbox::migrate`, or add their SQL to your own migrations. Each one records itself in
@@ -222,7 +225,8 @@ impl<DB: MigrationStore> TypedStore<DB> {
             | RECURRING_MIGRATION
             | DELAYS_MIGRATION
             | SETTINGS_MIGRATION
-            | TENANCY_MIGRATION => false,
+            | TENANCY_MIGRATION
+            | RATES_MIGRATION => false,
             _ => true,
         };
         let mut versions = DB::MIGRATIONS.iter().map(|one| one.0);

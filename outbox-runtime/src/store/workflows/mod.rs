@@ -2,6 +2,7 @@
 
 pub(super) mod calls;
 pub(super) mod new_calls;
+pub(super) mod rates;
 pub(super) mod recurring;
 pub(super) mod requests;
 pub(super) mod saga_backlog;

@@ -6,6 +6,7 @@ mod forward;
 mod headers;
 mod joined_event;
 pub(super) mod limits;
+mod optional_event;
 #[cfg(feature = "recurring")]
 mod recurring;
 mod schedule;

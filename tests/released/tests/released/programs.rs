@@ -97,7 +97,8 @@ async fn the_second_program_drains_its_database<DB: TestDatabase>() {
             "16 from 1",
             "17 from 1",
             "18 from 1",
-            "19 from 1"
+            "19 from 1",
+            "21 from 1"
         ]
     );
 }

@@ -16,6 +16,12 @@ use outbox_tests::Fixture;
 use self::steps::Life;
 use crate::site::{Site, SiteDb};
 
+/// Each dead letter of `orders` has one event, and is still dead or was requeued.
+const MISSING_FAILURE_EVENTS: &str = "SELECT
+    (SELECT count(*) FROM outbox_parked WHERE consumer = 'orders' AND state = 'dead')
+    + (SELECT count(*) FROM outbox_operator_note WHERE consumer = 'orders' AND action = 'requeue')
+    - (SELECT count(*) FROM outbox_message WHERE event_type = 'Failed')";
+
 /// Opens the broker of a process. `None` is the database broker.
 type Brokers = Box<dyn Fn() -> Option<Arc<dyn Broker>>>;
 
@@ -39,6 +45,11 @@ async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64) {
         .wrapping_mul(1_000)
         .wrapping_add(number);
     println!("life {number}");
+    let observer = Fixture {
+        pool: fixture.pool.clone(),
+        outbox: fixture.outbox.clone(),
+        url: fixture.url.clone(),
+    };
     let mut life = Life::new(
         Site::new(fixture).await,
         brokers,
@@ -50,6 +61,7 @@ async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64) {
         life.run_without_broker().await;
         for _ in 0..4 {
             life.step().await;
+            assert_eq!(observer.number(MISSING_FAILURE_EVENTS).await, 0);
         }
     }
     life.end().await;

@@ -4,6 +4,7 @@ mod deployments;
 mod kills;
 mod limits;
 mod operators;
+mod rates;
 mod restore;
 mod results;
 mod shop;

@@ -71,7 +71,7 @@ impl Provider {
         (book.requests.len(), book.charges.len())
     }
 
-    async fn charge(&self, key: &str, knows_keys: bool) -> Result<f64, CallError> {
+    pub async fn charge(&self, key: &str, knows_keys: bool) -> Result<f64, CallError> {
         let (behaviour, receipt) = {
             let mut book = self.book();
             book.requests.push(key.to_owned());
@@ -115,7 +115,7 @@ impl Book {
     }
 }
 
-async fn find(
+pub async fn find(
     _: &ChargeWanted,
     call: &Call,
     provider: State<Provider>,

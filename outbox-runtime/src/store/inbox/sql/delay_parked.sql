@@ -1,6 +1,7 @@
 -- $1 the stored name of a consumer, $2 its current name, $3 the prefix of a saga's own lane. Returns how many
 -- milliseconds its oldest parked message has waited, or NULL. It reads up to 1,000 lanes of each kind: those that are due
--- first, that have failed first, and that wait for a program.
+-- first, that have failed first, and that wait for a program. With $4, the time before a lane was due counts only if it
+-- has failed, because it was the wait for a rate limit.
 
 -- on postgres
 WITH candidate AS (
@@ -29,7 +30,7 @@ operator AS MATERIALIZED (
 SELECT (extract(epoch FROM statement_timestamp() - min(least(
     coalesce(lane.failing_since, statement_timestamp()),
     greatest(coalesce(lane.next_attempt_at, head.parked_at), operator.resumed_at),
-    greatest(head.parked_at, operator.acted_at)
+    CASE WHEN $4 THEN statement_timestamp() ELSE greatest(head.parked_at, operator.acted_at) END
 ))) * 1000)::bigint
 FROM operator
 CROSS JOIN candidate AS lane
@@ -78,7 +79,7 @@ operator AS MATERIALIZED (
 SELECT CAST(unixepoch('subsec') * 1000 AS INTEGER) - min(min(
     coalesce(lane.failing_since, CAST(unixepoch('subsec') * 1000 AS INTEGER)),
     max(coalesce(lane.next_attempt_at, head.parked_at), operator.resumed_at),
-    max(head.parked_at, operator.acted_at)
+    CASE WHEN ?4 THEN CAST(unixepoch('subsec') * 1000 AS INTEGER) ELSE max(head.parked_at, operator.acted_at) END
 ))
 FROM operator
 CROSS JOIN candidate AS lane
@@ -128,7 +129,7 @@ operator AS (
 SELECT timestampdiff(MICROSECOND, min(least(
     coalesce(lane.failing_since, utc_timestamp(6)),
     greatest(coalesce(lane.next_attempt_at, head.parked_at), operator.resumed_at),
-    greatest(head.parked_at, operator.acted_at)
+    CASE WHEN ?4 THEN utc_timestamp(6) ELSE greatest(head.parked_at, operator.acted_at) END
 )), utc_timestamp(6)) DIV 1000
 FROM operator
 CROSS JOIN candidate AS lane

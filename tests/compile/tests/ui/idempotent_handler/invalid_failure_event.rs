@@ -1,0 +1,42 @@
+use outbox_runtime::prelude::*;
+
+#[domain_event(version = 1)]
+struct Ordered {}
+
+#[domain_event(version = 1)]
+struct Failed {}
+
+fn by_reference(_: &Ordered) -> Failed {
+    Failed {}
+}
+
+fn text(_: Envelope<Ordered>) -> String {
+    String::new()
+}
+
+#[idempotent_handler(key = "{message_id}", failure_event = Failed)]
+async fn a_type(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
+    Ok(())
+}
+
+#[idempotent_handler(key = "{message_id}", on_failure = failed)]
+async fn guessed(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
+    Ok(())
+}
+
+#[idempotent_handler(key = "{message_id}", rate_limit = "10/s")]
+async fn misplaced(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
+    Ok(())
+}
+
+#[idempotent_handler(key = "{message_id}", failure_event = by_reference)]
+async fn argument(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
+    Ok(())
+}
+
+#[idempotent_handler(key = "{message_id}", failure_event = text)]
+async fn result(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
+    Ok(())
+}
+
+fn main() {}

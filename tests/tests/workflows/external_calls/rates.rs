@@ -1,0 +1,226 @@
+//! Rate limits. At one request in an hour, only the test adds tokens.
+
+use std::time::Duration;
+
+use outbox_runtime::Tenants;
+use outbox_runtime::app::RunningApp;
+use outbox_runtime::dead_letters::{Note, ParkedFilter};
+use outbox_runtime::prelude::*;
+use outbox_runtime::retry::RetryPolicy;
+use outbox_test_support::eventually;
+use outbox_tests::{Fixture, TestDatabase, consumer_options, on_each_database, quick};
+
+use super::shop::Behaviour::*;
+use super::shop::*;
+
+on_each_database!(
+    #[ci(all)]
+    instances_and_tenants_share_a_rate_and_waiting_is_not_a_problem,
+    #[ci(all)]
+    a_higher_rate_applies_to_waiting_calls,
+    retries_and_lookups_need_a_token,
+    the_test_kit_does_not_wait,
+    only_a_rate_needs_the_migration,
+);
+
+#[external_call(name = "limited", on_unknown = ask(find), timeout = "10m", rate_limit = "1/h")]
+async fn limited(
+    _: &ChargeWanted,
+    call: &Call,
+    provider: State<Provider>,
+) -> Result<f64, CallError> {
+    provider.charge(call.key(), false).await
+}
+
+#[idempotent_handler(consumer = "limited", key = "{message_id}", after = limited)]
+async fn paid<DB: Backend>(_: Envelope<ChargeWanted>, _: &mut UnitOfWork<'_, DB>) -> Result<()> {
+    Ok(())
+}
+
+#[domain_event(version = 1)]
+struct Greeted {}
+
+#[external_call(name = "unlimited", on_unknown = repeat, handler(consumer = "limited", key = "{message_id}"))]
+async fn greet(_: &Greeted, _: &Call) -> Result<(), CallError> {
+    Ok(())
+}
+
+const HANDLED: &str = "SELECT count(*) FROM inbox_message";
+const TURNS: &str = "SELECT count(*) FROM inbox_rate_turn";
+
+async fn instance<DB: TestDatabase>(fixture: &Fixture<DB>, provider: &Provider) -> RunningApp {
+    let outbox = Outbox::builder("test", fixture.pool.clone()).tenants(Tenants::header("tenant"));
+    let app = App::new(outbox.build().unwrap())
+        .state(provider.clone())
+        .without_table_check::<outbox_tests::bank::Account>()
+        .select_consumers(|name| name == "limited")
+        .broker(InProcessBroker::new())
+        .relay_options(quick())
+        .consumer_options(consumer_options().retry(RetryPolicy::new().max_age(HOUR / 2)));
+    app.start().await.unwrap()
+}
+
+async fn raise<DB: TestDatabase>(fixture: &Fixture<DB>, tenant: &str, event: impl DomainEvent) {
+    let mut uow = fixture
+        .outbox
+        .begin(MessageContext::new().header("tenant", tenant))
+        .await
+        .unwrap();
+    uow.raise(event).unwrap();
+    uow.commit().await.unwrap();
+}
+
+async fn order<DB: TestDatabase>(fixture: &Fixture<DB>, orders: i64) {
+    for order in 0..orders {
+        raise(fixture, &format!("t{order}"), ChargeWanted { order }).await;
+    }
+}
+
+/// Waits until these are all parked messages, and each waits for the rate.
+async fn wait_for_queue<DB: TestDatabase>(fixture: &Fixture<DB>, length: usize) {
+    eventually!({
+        let page = fixture
+            .outbox
+            .dead_letters()
+            .list(&ParkedFilter::new().parked(), None, 100)
+            .await
+            .unwrap();
+        let later = Some(fixture.outbox.now() + HOUR / 2);
+        page.messages.len() == length && page.messages.iter().all(|one| one.next_attempt_at > later)
+    });
+}
+
+async fn findings<DB: TestDatabase>(fixture: &Fixture<DB>) -> Vec<String> {
+    let findings = fixture.outbox.status().await.unwrap().findings(HOUR);
+    findings.into_iter().map(|one| one.problem).collect()
+}
+
+async fn instances_and_tenants_share_a_rate_and_waiting_is_not_a_problem<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let provider = Provider::default();
+    let instances = [
+        instance(&fixture, &provider).await,
+        instance(&fixture, &provider).await,
+    ];
+    order(&fixture, 10).await;
+    wait_for_queue(&fixture, 9).await;
+    raise(&fixture, "t0", Greeted {}).await;
+    fixture.wait_for(HANDLED, 2).await;
+    assert_eq!(provider.counts(), (1, 1));
+    fixture.age_parked(5 * HOUR).await;
+    eventually!(
+        findings(&fixture).await.is_empty(),
+        "{:?}",
+        findings(&fixture).await
+    );
+    for instance in instances {
+        instance.shutdown().await.unwrap();
+    }
+
+    // All turns pass during an outage.
+    fixture.make_due().await;
+    fixture.run_sql("UPDATE inbox_rate SET token_at = 0").await;
+    let problems = findings(&fixture).await.join("\n");
+    assert!(
+        problems.contains("9 message(s) wait for an instance") && problems.contains(" late"),
+        "{problems}"
+    );
+    let running = instance(&fixture, &provider).await;
+    wait_for_queue(&fixture, 7).await;
+    assert_eq!(provider.counts(), (3, 3));
+    assert_eq!(
+        fixture
+            .number("SELECT count(*) FROM outbox_parked_attempt")
+            .await,
+        0
+    );
+    running.shutdown().await.unwrap();
+
+    let note = Note::new("ada", "a wrong mailing").unwrap();
+    fixture
+        .outbox
+        .dead_letters()
+        .discard(ParkedFilter::new().parked(), note)
+        .finish()
+        .await
+        .unwrap();
+    let _running = instance(&fixture, &provider).await;
+    fixture.wait_for(TURNS, 0).await;
+}
+
+async fn a_higher_rate_applies_to_waiting_calls<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let provider = Provider::default();
+    let old = instance(&fixture, &provider).await;
+    order(&fixture, 3).await;
+    wait_for_queue(&fixture, 2).await;
+    old.shutdown().await.unwrap();
+    fixture
+        .run_sql("UPDATE inbox_rate_turn SET spacing = spacing * 2")
+        .await;
+    let _new = instance(&fixture, &provider).await;
+    wait_for_queue(&fixture, 1).await;
+    assert_eq!(provider.counts(), (2, 2));
+}
+
+async fn retries_and_lookups_need_a_token<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let provider = Provider::with([Refuse, LoseAnswer]);
+    let _running = instance(&fixture, &provider).await;
+    order(&fixture, 1).await;
+    wait_for_queue(&fixture, 1).await;
+    assert_eq!(provider.counts(), (1, 0));
+    let page = fixture
+        .outbox
+        .dead_letters()
+        .list(&ParkedFilter::new().parked(), None, 1)
+        .await
+        .unwrap();
+    let waiting = &page.messages[0];
+    assert_eq!(waiting.attempts, 1);
+    assert!(
+        waiting.next_attempt_at.unwrap()
+            < waiting.failing_since.unwrap() + Duration::from_secs(600)
+    );
+
+    fixture.make_due().await;
+    fixture
+        .wait_for("SELECT count(*) FROM outbox_parked_attempt", 2)
+        .await;
+    fixture
+        .run_sql("UPDATE inbox_call SET lease_until = NULL")
+        .await;
+    fixture.make_due().await;
+    wait_for_queue(&fixture, 1).await;
+    assert_eq!(provider.book().lookups, 0);
+
+    fixture
+        .run_sql("UPDATE inbox_rate SET token_at = token_at - 3600000000")
+        .await;
+    fixture.make_due().await;
+    fixture.wait_for(HANDLED, 1).await;
+    assert_eq!(provider.book().lookups, 1);
+    assert_eq!(provider.counts(), (2, 1));
+}
+
+async fn the_test_kit_does_not_wait<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let provider = Provider::default();
+    let app = start(&fixture, &["limited"], &provider).await;
+    order(&fixture, 4).await;
+    app.handle_all().await.unwrap();
+    assert_eq!(provider.counts(), (5, 5));
+}
+
+async fn only_a_rate_needs_the_migration<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let undo = "DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn; DELETE FROM outbox_migration WHERE version >= 21";
+    fixture.run_sql(undo).await;
+    let start = |consumers| {
+        app(&fixture, consumers, &Provider::default())
+            .broker(InProcessBroker::new())
+            .start()
+    };
+    let error = start(&["limited"]).await.unwrap_err().to_string();
+    assert!(error.contains("migration"), "{error}");
+    order(&fixture, 3).await;
+    let _running = start(&["repeat"]).await.unwrap();
+    fixture.wait_for(HANDLED, 3).await;
+}

@@ -223,6 +223,7 @@ fn handler(one: &'static HandlerRegistration) -> Option<Handler> {
         }),
         waits_for_gaps: facts.waits_for_gaps,
         call: one.after.map(|call| call.name.to_owned()),
+        failure_event: one.failure_event().map(|event| event.name().to_owned()),
         // A key with the message's id never contains the tenant.
         unique_across_tenants: one.is_unique_across_tenants
             && (one.template.is_some() || facts.sequence.is_some()),

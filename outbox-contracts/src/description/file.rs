@@ -95,6 +95,8 @@ pub(super) struct Handler {
     pub(super) waits_for_gaps: bool,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) call: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) failure_event: Option<String>,
     #[serde(default, skip_serializing_if = "Not::not")]
     pub(super) unique_across_tenants: bool,
     #[serde(default, skip_serializing_if = "Not::not")]
@@ -163,7 +165,9 @@ impl Service {
     /// The events that an attribute, the app or the test declares as raised.
     pub(super) fn raised(&self) -> impl Iterator<Item = &String> {
         let aggregates = self.aggregates.values().flat_map(|one| &one.raises);
+        let handlers = self.consumers.values().flat_map(|one| &one.handles);
         aggregates
+            .chain(handlers.flat_map(|one| &one.failure_event))
             .chain(self.consumers.values().flat_map(|one| &one.raises))
             .chain(self.sagas.values().flat_map(|one| &one.raises))
             .chain(self.schedules.values().map(|one| &one.raises))

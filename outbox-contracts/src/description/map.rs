@@ -230,6 +230,7 @@ impl Chart {
             };
             let event = self.id("event", &handler.event);
             self.add(format!("{event} -->{label} {id}"));
+            self.raises(id, "-->|fails|", &handler.failure_event);
         }
     }
 }

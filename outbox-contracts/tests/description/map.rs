@@ -57,3 +57,16 @@ async fn the_text_around_the_map_is_kept() {
     assert!(text.starts_with(head) && text.ends_with(tail), "{text}");
     assert_eq!(text.matches('\n').count(), text.matches("\r\n").count());
 }
+
+#[tokio::test]
+async fn a_consumer_raises_its_failure_event() {
+    let folder = tempdir().unwrap();
+    let file = folder.path().join("map.md");
+    shop("failing", &folder).run(Mode::Write).unwrap();
+    ServiceMap::in_file(&file, [folder.path()])
+        .run(Mode::Write)
+        .unwrap();
+    let map = fs::read_to_string(&file).unwrap();
+    assert!(map.contains("consumer_mail -->|fails| event_paid"), "{map}");
+    assert!(map.contains("\"paid<br>no handler"), "{map}");
+}

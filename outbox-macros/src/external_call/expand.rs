@@ -9,7 +9,7 @@ use syn::{ExprPath, Type};
 
 use crate::item::function::text;
 use crate::item::{error_span, unraw};
-use crate::output::{describe, register, required_states, state_argument};
+use crate::output::{describe, option, register, required_states, state_argument};
 use crate::runtime_path::RuntimePath;
 
 use super::model::{ExternalCall, OnUnknown};
@@ -26,7 +26,7 @@ pub(super) fn expand(call: &ExternalCall, runtime: &RuntimePath) -> TokenStream 
         ..
     } = call;
     let timeout = duration(call.timeout);
-    let spacing = crate::output::option(call.spacing);
+    let spacing = option(call.spacing);
     let states = required_states(&call.states, runtime);
     let send = request(
         call,

@@ -118,8 +118,11 @@ impl Failure {
         );
         Self {
             is_in_doubt,
-            raises_event: !matches!(error, Error::CommitOutcomeUnknown { .. })
-                && !(is_in_doubt && error.is_transient()),
+            raises_event: match error {
+                Error::CommitOutcomeUnknown { .. } => false,
+                Error::Database { .. } => !error.is_transient(),
+                _ => true,
+            },
             ..Self::from(error)
         }
     }

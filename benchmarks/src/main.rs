@@ -20,7 +20,7 @@ use std::time::Instant;
 use anyhow::{Result, ensure};
 use clap::Parser as _;
 
-use crate::measure::{Bench, Scale, print};
+use crate::measure::{Bench, Scale, print, print_without};
 
 /// Measures outbox-runtime against hand-written code and other crates.
 #[derive(Debug, clap::Parser)]
@@ -30,7 +30,7 @@ struct Cli {
     #[arg(long, value_name = "SECTION")]
     only: Vec<String>,
 
-    /// Run only the rows of the book. With `--page`, also write its chart and this README
+    /// Run only the rows of the book. With `--page`, also write its chart, its goals and this README
     #[arg(long, value_name = "README", conflicts_with = "only")]
     overview: Option<PathBuf>,
 
@@ -127,18 +127,28 @@ async fn main() -> Result<()> {
     if let Some(file) = cli.compare {
         page::compare(&file, &rows)?;
     }
-    if let Some(file) = cli.page {
-        page::write(
-            &file,
-            &format!("{} {goals}\n\n{tables}", page::origin(&bench)?),
-        )?;
-        if let Some(readme) = cli.overview {
+    let origin = page::origin(&bench)?;
+    match (cli.page, cli.overview) {
+        (Some(file), Some(readme)) => {
+            page::write(&file, page::RESULTS, &format!("{origin}\n\n{tables}"))?;
             std::fs::write(
                 file.with_file_name("images/performance.svg"),
                 chart::svg(&answers),
             )?;
-            page::write(&readme, &overview::headlines(&all))?;
+            page::write(&readme, page::RESULTS, &overview::headlines(&all))?;
+            let table = print_without(&rows, &["ratio", "spread", "ours"]);
+            page::write(
+                &readme.with_file_name("benchmarks/RESULTS.md"),
+                page::GOALS,
+                &format!("{goals}\n\n{table}"),
+            )?;
         }
+        (Some(file), None) => page::write(
+            &file,
+            page::RESULTS,
+            &format!("{origin} {goals}\n\n{tables}"),
+        )?,
+        (None, _) => {}
     }
     Ok(())
 }

@@ -314,9 +314,12 @@ fn median(values: &[f64]) -> f64 {
 
 /// The comparisons as a Markdown table.
 pub(crate) fn print(comparisons: &[Comparison]) -> Table {
-    let mut table = Table::new();
-    table.load_style(presets::ASCII_MARKDOWN);
-    table.set_header([
+    print_without(comparisons, &[])
+}
+
+/// The same without the columns that have these headers.
+pub(crate) fn print_without(comparisons: &[Comparison], hidden: &[&str]) -> Table {
+    const HEADERS: [&str; 7] = [
         "what",
         "compared with",
         "ratio",
@@ -324,10 +327,19 @@ pub(crate) fn print(comparisons: &[Comparison]) -> Table {
         "goal",
         "",
         "ours",
-    ]);
+    ];
+    let shown = |cells: [String; 7]| {
+        let cells = cells.into_iter().zip(HEADERS);
+        Vec::from_iter(
+            cells.filter_map(|(cell, header)| (!hidden.contains(&header)).then_some(cell)),
+        )
+    };
+    let mut table = Table::new();
+    table.load_style(presets::ASCII_MARKDOWN);
+    table.set_header(shown(HEADERS.map(str::to_owned)));
     for comparison in comparisons {
         let (low, high) = comparison.spread;
-        table.add_row([
+        table.add_row(shown([
             comparison.what.clone(),
             comparison.against.clone(),
             format!("{:.2}", comparison.ratio),
@@ -347,7 +359,7 @@ pub(crate) fn print(comparisons: &[Comparison]) -> Table {
                 comparison.ours,
                 comparison.unit
             ),
-        ]);
+        ]));
     }
     table
 }

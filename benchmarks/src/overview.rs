@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use crate::measure::{Comparison, print};
+use crate::measure::{Comparison, print_without};
 
 /// A question with its rows.
 pub(crate) struct Answer {
@@ -55,9 +55,13 @@ fn select(all: &[Comparison], line: &str) -> Option<Comparison> {
 
 /// A heading and a table for each question.
 pub(crate) fn tables(answers: &[Answer]) -> String {
-    let tables = answers
-        .iter()
-        .map(|answer| format!("### {}\n\n{}", answer.question, print(&answer.rows)));
+    let tables = answers.iter().map(|answer| {
+        format!(
+            "### {}\n\n{}",
+            answer.question,
+            print_without(&answer.rows, &["goal", ""])
+        )
+    });
     Vec::from_iter(tables).join("\n\n")
 }
 
@@ -68,7 +72,7 @@ pub(crate) fn headlines(all: &[Comparison]) -> String {
     for row in lines.filter_map(|line| select(all, line)) {
         let _ = write!(
             table,
-            "\n| {} | {} | {:.1} |",
+            "\n| {} | {} | {:.2} |",
             row.what, row.against, row.ratio
         );
     }
@@ -86,7 +90,7 @@ mod tests {
             let what = "from the outbox to a saved aggregate, grouped".to_owned();
             Comparison::new(what, peer.to_owned(), "", Goal::More, &[8.0], &[rate]).unwrap()
         });
-        assert!(headlines(&all).ends_with("| fast | 2.0 |"));
+        assert!(headlines(&all).ends_with("| fast | 2.00 |"));
         assert_eq!(answers(&all).len(), 1);
         assert!(!tables(&answers(&all)).contains("slow"));
     }

@@ -8,7 +8,8 @@ use anyhow::{Context as _, Result, ensure};
 
 use crate::measure::{Bench, Comparison, Scale};
 
-const START: &str = "<!-- written by cargo xtask bench -->\n";
+pub(crate) const GOALS: &str = "<!-- goals, written by cargo xtask bench -->\n";
+pub(crate) const RESULTS: &str = "<!-- written by cargo xtask bench -->\n";
 const END: &str = "<!-- end of the results -->";
 
 /// A sentence with the command and the machine.
@@ -36,9 +37,9 @@ pub(crate) fn origin(bench: &Bench) -> Result<String> {
     ))
 }
 
-/// Replaces the results in a page.
-pub(crate) fn write(file: &Path, results: &str) -> Result<()> {
-    let page = replace(&fs::read_to_string(file)?, results);
+/// Replaces the part of a page that begins with the mark `start`.
+pub(crate) fn write(file: &Path, start: &str, results: &str) -> Result<()> {
+    let page = replace(&fs::read_to_string(file)?, start, results);
     Ok(fs::write(
         file,
         page.context("the page has no marks for the results")?,
@@ -70,7 +71,7 @@ pub(crate) fn compare(file: &Path, comparisons: &[Comparison]) -> Result<()> {
 
 /// The number of comparisons that the page has, and a line for each that fell.
 fn falls(page: &str, comparisons: &[Comparison]) -> (usize, Vec<String>) {
-    let results = page.split_once(START).map_or("", |(_, rest)| rest);
+    let results = page.split_once(RESULTS).map_or("", |(_, rest)| rest);
     let results = results.split(END).next().unwrap_or_default();
     let compare = |line: &str| {
         let cells = Vec::from_iter(line.split('|').map(str::trim));
@@ -86,10 +87,10 @@ fn falls(page: &str, comparisons: &[Comparison]) -> (usize, Vec<String>) {
     (rows.len(), rows.into_iter().flatten().collect())
 }
 
-fn replace(page: &str, results: &str) -> Option<String> {
-    let (before, rest) = page.split_once(START)?;
+fn replace(page: &str, start: &str, results: &str) -> Option<String> {
+    let (before, rest) = page.split_once(start)?;
     let (_, after) = rest.split_once(END)?;
-    Some(format!("{before}{START}{results}\n\n{END}{after}"))
+    Some(format!("{before}{start}{results}\n\n{END}{after}"))
 }
 
 #[cfg(test)]
@@ -114,7 +115,7 @@ mod tests {
             ("shorter", time, [5.0; 3]),
         ];
         let before = cases.map(|(what, goal, _)| row(what, goal, [9.0, 10.0, 11.0]));
-        let page = format!("{START}{}\n{END}", print(&before));
+        let page = format!("{RESULTS}{}\n{END}", print(&before));
         let mut run = Vec::from(cases.map(|(what, goal, ours)| row(what, goal, ours)));
         run.push(row("new", rate, [1.0; 3]));
         let expected = [
@@ -128,10 +129,10 @@ mod tests {
     #[test]
     fn only_the_results_of_the_book_are_replaced() {
         let page = include_str!("../../book/src/performance.md");
-        let written = replace(page, "| new |").unwrap();
+        let written = replace(page, RESULTS, "| new |").unwrap();
         assert!(page.contains("| compared with") && !written.contains("| compared with"));
-        assert!(written.contains(&format!("{START}| new |\n\n{END}")));
+        assert!(written.contains(&format!("{RESULTS}| new |\n\n{END}")));
         assert!(written.contains("## Method") && written.contains("## Summary"));
-        assert_eq!(replace(&written, "| new |").unwrap(), written);
+        assert_eq!(replace(&written, RESULTS, "| new |").unwrap(), written);
     }
 }

@@ -2,6 +2,35 @@
 //!
 //! sqlx checks types only when it decodes a value. So without this check, a field could be written to a column from
 //! which it can never be loaded.
+//!
+//! The app does not start if:
+//!
+//! - a table, a column or a sequence is missing
+//! - a column's type does not fit its field
+//! - two fields have the same column
+//! - an optional value object or a variant has a `NOT NULL` column
+//! - an enum type lacks a label of its `#[value_object]` or of a `discriminator`
+//! - a generated column of a child has a field without `read_only`, or an id without `generated`
+//! - the column of `archive` is not a nullable time, or that of `position` not an integer
+//! - a composite id, a `unique(..)` or the target of a `parent` has no unique index
+//! - a unique index on `position` includes archived rows
+//!
+//! It logs a warning if:
+//!
+//! - an id of one column has no unique index
+//! - a generated column of the aggregate's own table lacks `read_only` or `generated`
+//! - a `NOT NULL` column has neither a written field nor a default, so that inserts fail
+//! - the `parent` and the id of an entity have no unique index
+//! - the `parent` columns have no index, so that a load can read the whole table once for each aggregate
+//! - `references` names a written field, and no foreign key keeps the children attached when it changes
+//! - the index of a `unique(..)` includes archived rows. Add `WHERE deleted_at IS NULL`
+//! - the index of a `unique(..)` has an expression, such as `lower(email)`, which `find_by` does not use
+//! - the index of a `unique(..)` is partial, so that `find_by` can return a row outside of it. A condition on the
+//!   column of `archive` is fine
+//! - one `parent` column refers to two tables, without a `discriminator` for each
+//! - the aggregate's table is a view on which `add` fails: each view on SQLite, one that is not updatable, or one with
+//!   an `INSTEAD OF INSERT` trigger
+//! - a foreign key to the aggregate's own child must be deferred
 
 mod keys;
 

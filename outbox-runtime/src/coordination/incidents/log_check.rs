@@ -3,6 +3,14 @@
 //! A failover or the restore of a whole database takes positions and events back together, so the positions stay true.
 //! They become false if only the outbox or its sequence goes back. Rows can be deleted at any time, so a missing row
 //! proves nothing. A row that was not there when the position was stored does.
+//!
+//! Two cases are missed:
+//!
+//! - A running relay can miss a restore, and skip events, if two things coincide. It has stored no position since the
+//!   backup. And before its next read, the last tick or scheduled event that it has read is raised again with exactly
+//!   its former log id.
+//! - A sequence that goes back and forward again while no relay runs can go unnoticed, if the new events get ids that a
+//!   `DELETE` or a jump of the sequence has left free. Ids that retention has freed are noticed.
 
 use std::time::Duration;
 

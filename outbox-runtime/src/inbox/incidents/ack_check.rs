@@ -4,6 +4,11 @@
 //! whichever are running: the database was restored, or another database has read the group.
 //!
 //! Only messages after the stored marks (`replay_tracker.rs`) and after the last check are read from the broker.
+//!
+//! The check reads a sample, on Redis and Kafka from the newest 1,024 messages of a partition. It misses messages that
+//! the broker has removed, those whose keys retention may have removed, and those of handlers that the backup or the
+//! program lacks. If the broker fails, the consumer logs a warning and continues. On SQLite and after the restore of a
+//! snapshot, a lost commit that has only parked a message can go unreported.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

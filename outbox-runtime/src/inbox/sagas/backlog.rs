@@ -8,6 +8,10 @@
 //! 3. The parked messages, for each saga (`saga_ready.sql`).
 //!
 //! Later messages don't move a checkpoint, so steady traffic delays no timeout.
+//!
+//! Without a backlog, the check delays a timeout by about a second, also under steady traffic. With several instances
+//! that get no notifications, as on SQLite, it adds up to a third of `lease`. If the broker reports unread messages
+//! after a start or a backlog, a timeout waits up to 30 s for the next one.
 
 use std::collections::HashMap;
 use std::num::NonZeroU16;

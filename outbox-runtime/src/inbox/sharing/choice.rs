@@ -2,6 +2,19 @@
 //!
 //! A handler shares only after it has committed a change that could have been shared. So one with its own SQL, or with
 //! effects only outside of the database, always claims its key before it is called.
+//!
+//! A message shares its commit if all of this holds:
+//!
+//! - **There is a backlog**: messages of at least three times as many aggregates as `concurrency`.
+//! - **The handler is simple.** It loads at most 50 rows by id, changes the own rows of at most eight aggregates, and
+//!   raises at most 50 events with 64 KiB in total. It removes nothing, and its tables have no trigger that runs a
+//!   statement. A trigger for the version needs `WHEN (NEW.version = OLD.version)`.
+//! - **Its earlier messages were simple too.** For each one that was not, has failed or was a duplicate, four more get
+//!   their own transaction. For each one that a shared commit had to leave out, 64 do.
+//! - **The message needs no other check.** That excludes parked, replayed and republished messages, ticks, sagas,
+//!   `after`, `sequence` and `expires_after`.
+//! - **The settings allow it**: PostgreSQL at `READ COMMITTED`, no `batch`, a `concurrency` above 1, a pool of at least
+//!   `concurrency` + 3, and no database setting for tenants.
 
 use std::collections::BTreeMap;
 use std::ptr;

@@ -141,6 +141,14 @@ pub trait Persist<DB: Backend>: Aggregate {
 /// All methods run in the transaction of the unit of work. They must store `self.root().version()` and
 /// check it as described below. Otherwise, concurrent units of work overwrite each other's changes.
 ///
+/// Implement `CustomPersistence` for each database that you use. On SQLite, ignore the `RowLock`, because the
+/// transaction is the lock.
+///
+/// If `load` needs several statements, read the version first and last, and start again if it has changed. Create the
+/// root with `AggregateRoot::at_version`.
+///
+/// Such an aggregate is written when it is saved, so its commit takes more than one statement.
+///
 /// ```
 /// # #[cfg(feature = "sqlx-sqlite")]
 /// # mod example {

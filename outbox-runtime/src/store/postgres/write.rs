@@ -1,3 +1,18 @@
+//! Writes a commit, usually with one statement.
+//!
+//! It is a transaction of several statements if:
+//!
+//! - it has more than 200 aggregates
+//! - a child moves to the `position` of another one, and a unique index has that column
+//! - it inserts, updates or deletes more than 256 children in one list
+//! - it adds an aggregate or an entity whose children have `references` or row-level security
+//! - it deletes an aggregate or an entity whose children have triggers
+//! - it adds an entity that has both `archive` and children
+//! - a trigger can change the version, unless it has `WHEN (NEW.version = OLD.version)`
+//!
+//! If you save a new value in a list without `position`, and later remove a value from that list in the same copy of
+//! the aggregate, that save loads the aggregate again.
+
 use std::ops::Range;
 use std::ptr;
 

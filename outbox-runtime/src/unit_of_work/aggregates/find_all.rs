@@ -48,6 +48,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// The query sees the staged changes. With `FOR UPDATE` or `FOR SHARE`, it begins the transaction, and its locks last
     /// until the commit.
     ///
+    /// On PostgreSQL, the query runs as a subquery, which also reads the versions. The first use of each SQL text tests
+    /// that with up to six statements, so bind your values. For `UPDATE .. RETURNING`, the test leaves one error in the
+    /// server's log, and the query runs unchanged.
+    ///
     /// ```
     /// # use outbox_runtime::prelude::*;
     /// # #[aggregate] pub struct Order { id: i64, root: AggregateRoot }

@@ -17,6 +17,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     /// program that inserts with `AUTO_INCREMENT` can take the same one. The commit then fails with
     /// [`Error::KeyConflict`], which [`retry`](crate::unit_of_work::Outbox::retry) and handlers repeat.
     ///
+    /// Code that is generic over its database needs the bound `DB: outbox_runtime::Generates<Order>`. On SQLite, ids
+    /// come from `sqlite_sequence`.
+    ///
     /// ```
     /// # use outbox_runtime::prelude::*;
     /// #[aggregate(table = "orders")]

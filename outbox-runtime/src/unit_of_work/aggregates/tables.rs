@@ -16,6 +16,8 @@ impl<DB: Backend> Outbox<DB> {
     /// Copy them into a migration, or run them in a test. The runtime never changes your tables. The text is empty with
     /// `persistence = custom`.
     ///
+    /// A table that several aggregates share is in the result of each, without a foreign key. Create it once.
+    ///
     /// ```
     /// # use outbox_runtime::prelude::*;
     /// # #[aggregate] pub struct Order { id: i64, root: AggregateRoot }

@@ -8,6 +8,15 @@
 //! - `dropped.rs`: the commit of a joined transaction is refused.
 //! - `tracker.rs`: the part of a unit of work that informs them.
 //! - `report.rs`: the log lines.
+//!
+//! | dropped | where | level |
+//! |---|---|---|
+//! | a new aggregate with events, or a unit of work with changes | in a handler or in `retry`, if the result is `Ok` | warning |
+//! | a new aggregate with events | in a task whose last unit of work committed without it | warning; info if the aggregate is older than that unit of work, and other changes were committed |
+//! | a joined unit of work with staged changes | before `Outbox::commit` | the commit fails |
+//! | a unit of work with changes | elsewhere, because an early return looks the same | info |
+//!
+//! Nothing is logged after a panic, a failed write or a rollback.
 
 mod dropped;
 mod report;

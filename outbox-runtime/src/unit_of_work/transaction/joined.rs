@@ -22,6 +22,16 @@ impl<DB: Backend> Outbox<DB> {
     /// returns `Ok` even if an earlier statement has failed and nothing is stored. On SQLite, begin the
     /// transaction with `pool.begin_with("BEGIN IMMEDIATE")`.
     ///
+    /// On MySQL, the transaction may read an old snapshot, so these rules apply:
+    ///
+    /// | step | what it does |
+    /// |---|---|
+    /// | load an aggregate with children | locks its rows until the transaction ends. Otherwise, a row that you have updated would have the older children of the snapshot |
+    /// | load with `CustomPersistence` | calls `load` again with `RowLock::ForUpdate`. Use `FOR UPDATE` in all of its queries then |
+    /// | load another aggregate, `find_by`, `find_all` | returns the version of the snapshot. If a newer one exists, the save fails with `VersionConflict` |
+    /// | `get_for_update`, `find_all` with `FOR UPDATE` | returns the newest version, and also finds aggregates that are newer than the snapshot |
+    /// | raise, schedule or cancel an event with a business key | also reads the committed keys, on a second connection. If the pool has no idle one, the outbox opens one more |
+    ///
     /// ```
     /// # use outbox_runtime::prelude::*;
     /// # #[domain_event(version = 1)] pub struct OrderPaid { pub order_id: i64 }

@@ -18,9 +18,9 @@ use super::run_result::RunResult;
 use super::standby::Replication;
 use super::test_env::Requirement;
 
-/// A fault. The book's page `proof.md` describes it for each database.
+/// A fault. `tests/FAULTS.md` describes it for each database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the book describes each fault")]
+#[allow(missing_docs, reason = "FAULTS.md describes each fault")]
 pub enum Fault {
     KilledAtRandom,
     KilledAt(Point),

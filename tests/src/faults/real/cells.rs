@@ -7,9 +7,9 @@ use crate::faults::cells::{killed, load};
 use crate::faults::test_env::Requirement;
 use crate::faults::{FaultDb, FaultRun, NotExercised, OnProgress, RunResult, Settings};
 
-/// A fault with a real broker. The book's page `proof.md` describes it.
+/// A fault with a real broker. `tests/FAULTS.md` describes it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the book describes each fault")]
+#[allow(missing_docs, reason = "FAULTS.md describes each fault")]
 pub enum BrokerFault {
     KilledAtRandom,
     KilledAt(Point),

@@ -1,7 +1,7 @@
 //! The names of version 0.1.0. All items are deprecated and hidden from the documentation.
 //!
 //! Other modules export the types under their old paths. Fields and methods of traits can't be defined here, so they
-//! are in their structs and traits. `book/src/upgrading.md` lists what could not be kept.
+//! are in their structs and traits. `UPGRADING.md` lists what could not be kept.
 #![allow(deprecated, missing_docs)]
 
 mod adapters;

@@ -1,6 +1,13 @@
 //! Detects and stores incidents. `operator/incidents/` lists and resolves them.
 //!
 //! `log_check.rs` detects reused ids, and `replay.rs` marks the messages of a replay.
+//!
+//! Some rows of `outbox_incident` are not incidents:
+//!
+//! - `stream ...` has how far each partition is acknowledged, and `replay ...` has the decisions about replays.
+//! - `checked ...` has where the last check for lost commits ended.
+//! - `reader ...` has since when the inbox reads at a broker.
+//! - `address` has where the database was.
 
 pub(crate) mod log_check;
 pub(crate) mod replay;

@@ -24,7 +24,7 @@ const PACKAGES: [&str; 6] = [
 /// The source of the runtime in the quick start.
 const SOURCE: &str = r#"git = "<URL of this repository>""#;
 
-/// The releases, each with the changes to its examples and listings that `book/src/upgrading.md` requires.
+/// The releases, each with the changes to its examples and listings that `UPGRADING.md` requires.
 const RELEASES: [(&str, &[[&str; 3]]); 4] = [
     (
         "35444fc",

@@ -53,7 +53,7 @@ fn beside_debezium(outbox: Outbox<Postgres>, kafka: KafkaBroker) -> App<Postgres
 fn replicated(url: &str) -> Result<NatsBroker, ConfigError> {
     let broker = NatsBroker::new(url, BrokerOptions::new())?
         .replicas(3)?
-        .keep(Duration::from_secs(30 * 24 * 60 * 60));
+        .keep(Duration::from_secs(14 * 24 * 60 * 60));
     Ok(broker)
 }
 // ANCHOR_END: one

@@ -86,6 +86,22 @@ use super::{BoxError, ConfigError};
 ///   the subscription, and the next one creates the topic again. A topic that was created again is read
 ///   from its start.
 ///
+/// # Defaults
+///
+/// The adapter has its own defaults for these settings of librdkafka:
+///
+/// | option | default | meaning |
+/// |---|---|---|
+/// | `session.timeout.ms` | 10 s; 45 s if the broker rejects that | how long the partitions of a killed member wait |
+/// | `heartbeat.interval.ms` | 1 s | interval of heartbeats; together with `socket.timeout.ms` less than `session.timeout.ms` |
+/// | `socket.timeout.ms` | 6 s | timeout of a request; then its connection counts as lost. Increase it for a very slow network |
+/// | `max.poll.interval.ms` | 30 s, at least `session.timeout.ms` | how long a rebalance waits for a member |
+/// | `max.partition.fetch.bytes` | 256 KiB | size of a fetch per partition; larger messages are fetched alone |
+/// | `queued.max.messages.kbytes` | 16 MiB | buffer of librdkafka per member |
+/// | `fetch.queue.backoff.ms` | 20 ms | pause while that buffer is full. librdkafka's default limits a member to one buffer per second |
+/// | `topic.metadata.refresh.interval.ms` | 30 s for consumers, 10 s for producers | interval of the search for new partitions and topics |
+/// | `linger.ms` | 1 ms | how long to collect messages for a request |
+///
 /// # Limits
 /// - A message may have 1 MB, unless `message.max.bytes` is set. The topic has its own limit.
 /// - The partitions of a killed member move after `session.timeout.ms`. Default: 10 s.

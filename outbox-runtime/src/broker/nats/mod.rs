@@ -48,6 +48,9 @@ const LONGEST_ACK_WAIT: Duration = Duration::from_secs(24 * 60 * 60);
 ///   [`max_bytes`](Self::max_bytes) sets one. In a cluster, it has three [replicas](Self::replicas).
 ///   The subject of a message is `outbox.events.<partition>.<event type>.<aggregate id>`, so other
 ///   clients can filter by each part.
+/// - **Names.** Characters that a subject can't contain are encoded as `=` and two hexadecimal digits: the
+///   aggregate `a.b` is `a=2Eb`. Dots in an event type stay. A consumer is named
+///   `<group>-<partition>-<generation>-<nonce>`.
 /// - **Publishing.** The stream confirms each message before the next one of its aggregate is sent.
 ///   If the stream has `allow_atomic`, many messages of one aggregate are sent as an atomic batch instead.
 ///   The server drops a duplicate, which it recognises by the header `Nats-Msg-Id`, within the stream's

@@ -51,6 +51,13 @@ const UNROUTABLE_AFTER: Duration = Duration::from_secs(60);
 ///   an exchange, so [`RawMessage::position`](super::RawMessage::position) is the property `message-id`
 ///   of the publisher. Without that property, each delivery of a foreign message has another position,
 ///   so the mapping should set the event's id.
+/// - **Properties and routing keys that are not UTF-8**, such as a binary correlation id, are read as hex; from 128
+///   bytes, as the hex of their SHA-256. A message with such a header name is a dead letter, whose header
+///   `outbox-invalid-headers` has the table in base64.
+/// - **Memory and disk alarms** stop publishers until the alarm ends. Consumers have their own connection and
+///   continue.
+/// - **Names** of queues and exchanges are percent-encoded. A group or event type above 80 bytes is shortened and
+///   gets a hash.
 /// - **New groups** get the messages that are published after their queues were declared. `App`
 ///   subscribes before its relay starts. With several services, start the consumers first.
 /// - **Limits.** A routing key has at most 255 bytes, so an event type has at most 249. The headers must

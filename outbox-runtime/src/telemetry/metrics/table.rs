@@ -178,21 +178,16 @@ mod tests {
 
     fn markdown() -> String {
         let mut text =
-            String::from("| name | type | unit | labels | meaning |\n|---|---|---|---|---|\n");
+            String::from("| name, type, and labels other than `service` | meaning |\n|---|---|\n");
         for metric in METRICS {
-            let labels: Vec<_> = metric
-                .labels
-                .iter()
-                .map(|label| format!("`{label}`"))
-                .collect();
-            let (kind, unit) = (format!("{:?}", metric.kind), format!("{:?}", metric.unit));
+            assert_eq!(metric.labels[0], "service", "{}", metric.name);
+            let mut details = vec![format!("{:?}", metric.kind).to_lowercase()];
+            details.extend(metric.labels[1..].iter().map(|label| format!("`{label}`")));
             writeln!(
                 text,
-                "| `{}` | {} | {} | {} | {} |",
+                "| `{}`<br>{} | {} |",
                 metric.name,
-                kind.to_lowercase(),
-                unit.to_lowercase(),
-                labels.join(", "),
+                details.join(", "),
                 metric.meaning
             )
             .unwrap();

@@ -54,7 +54,6 @@ async fn house() -> Result<Outbox<Postgres>, Box<dyn std::error::Error>> {
 #[ignore = "needs PostgreSQL"]
 async fn dead_letters_are_listed_and_shown() -> TestResult {
     let dead_letters = house().await?.dead_letters();
-    // ANCHOR: list
     let filter = ParkedFilter::new() // dead messages
         .event_type("LampSwitched")
         .newer_than(Duration::from_secs(24 * 3600))
@@ -75,10 +74,8 @@ async fn dead_letters_are_listed_and_shown() -> TestResult {
             break;
         }
     }
-    // ANCHOR_END: list
     let page = dead_letters.list(&filter, None, 10).await?;
     assert_eq!(page.messages.len(), 3);
-    // ANCHOR: show
     let id: ParkedId = "1".parse()?;
     if let Some(details) = dead_letters.show(id).await? {
         println!("{}", details.content.payload); // byte for byte
@@ -97,14 +94,12 @@ async fn dead_letters_are_listed_and_shown() -> TestResult {
             );
         }
     }
-    // ANCHOR_END: show
     let details = dead_letters.show(id).await?.ok_or("no message")?;
     assert_eq!(details.content.payload, r#"{"on":true}"#);
     assert_eq!(details.failed_attempts.len(), 1);
     Ok(())
 }
 
-// ANCHOR: requeue
 async fn retry_lamps(dead_letters: &DeadLetters<Postgres>) -> Result<u64, DeadLetterError> {
     let lamps = ParkedFilter::new().event_type("LampSwitched");
     let plan = dead_letters.dry_run(OperatorAction::Requeue, lamps.clone());
@@ -119,9 +114,7 @@ async fn retry_lamps(dead_letters: &DeadLetters<Postgres>) -> Result<u64, DeadLe
     }
     Ok(total)
 }
-// ANCHOR_END: requeue
 
-// ANCHOR: discard
 async fn give_up(dead_letters: &DeadLetters<Postgres>) -> Result<u64, DeadLetterError> {
     let ids = [1, 2, 99].map(ParkedId::new);
     let note = Note::new("ada", "test data, agreed with the lamp team")?;
@@ -137,7 +130,6 @@ async fn give_up(dead_letters: &DeadLetters<Postgres>) -> Result<u64, DeadLetter
         .count(&ParkedFilter::new().states([ParkedState::Discarded]))
         .await
 }
-// ANCHOR_END: discard
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
@@ -153,10 +145,8 @@ async fn dead_letters_are_requeued_and_discarded() -> TestResult {
 #[ignore = "needs PostgreSQL"]
 async fn a_removed_consumer_is_forgotten() -> TestResult {
     let outbox = house().await?;
-    // ANCHOR: forget
     let note = Note::new("ada", "removed in release 1.4")?;
     let had_consumer = outbox.forget_consumer("house.count-lamps", note).await?;
-    // ANCHOR_END: forget
     assert!(!had_consumer);
     Ok(())
 }

@@ -48,14 +48,12 @@ async fn place_order(
 }
 // ANCHOR_END: request
 
-// ANCHOR: by_hand
 /// Continues the trace of a request.
 fn context_of(traceparent: &str, tracestate: &str) -> MessageContext {
     MessageContext::new()
         .traceparent(traceparent)
         .tracestate(tracestate)
 }
-// ANCHOR_END: by_hand
 
 #[derive(Debug, Clone, Default)]
 struct Kept(Arc<Mutex<Vec<SpanData>>>);

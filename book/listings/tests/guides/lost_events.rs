@@ -22,7 +22,6 @@ async fn count_lamps(
     Ok(())
 }
 
-// ANCHOR: republish
 async fn repeat_yesterday(
     outbox: &Outbox<Postgres>,
     note: &Note, // Note::new("ada", "the stream was full, incident 4711")?
@@ -35,7 +34,6 @@ async fn repeat_yesterday(
     println!("dry run: {}", lost.dry_run().await?); // 745 republished, 0 refused
     lost.finish(note).await
 }
-// ANCHOR_END: republish
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
@@ -50,9 +48,7 @@ async fn lost_events_are_republished() -> TestResult {
     }
     let note = Note::new("ada", "the stream was full, incident 4711")?;
     assert_eq!(repeat_yesterday(&outbox, &note).await?.events, 3);
-    // ANCHOR: other_service
     let lost = outbox.republish("meter.count").of_other_service("meters");
     println!("{}", lost.finish(&note).await?);
-    // ANCHOR_END: other_service
     Ok(())
 }

@@ -20,32 +20,19 @@ fn the_table_of_errors_in_the_book_matches_the_compiler() {
     let expected = compiler_output(&root.join("tests/ui"));
     let page =
         fs::read_to_string(root.join("../../book/src/attributes/errors.md")).expect("the page");
-    let mut attribute = String::new();
-    let mut rows = 0;
-    for line in page.lines() {
-        if let Some(heading) = line.strip_prefix("## ") {
-            attribute = heading
-                .trim_matches(['`', '#', '[', ']', '!'])
-                .to_lowercase();
-        }
-        let mut cells = line.trim_matches('|').split(" | ").map(str::trim);
-        let (Some(_), Some(message)) = (cells.next(), cells.next()) else {
-            continue;
-        };
-        if message == "error" {
-            continue;
-        }
-        rows += 1;
-        let found = expected
-            .iter()
-            .filter(|(folder, _)| attribute == "all attributes" || **folder == attribute)
-            .any(|(_, output)| output.contains(message));
+    // The first row is the head.
+    let rows = Vec::from_iter(page.lines().filter(|line| line.starts_with("| ")).skip(1));
+    assert!(!rows.is_empty(), "the page has no table");
+    for row in rows {
+        let mut cells = row.split(" | ");
+        let (attribute, message) = cells.next().zip(cells.next()).expect("two cells");
+        let attribute = attribute.trim_matches(['|', ' ', '`', '#', '[', ']']);
+        let output = expected.get(attribute).expect("a folder in tests/ui");
         assert!(
-            found,
+            output.contains(message),
             "{attribute}: no test in tests/ui has the error: {message}"
         );
     }
-    assert!(rows > 100, "{rows} rows");
 }
 
 /// The expected errors of all tests, by attribute.

@@ -27,7 +27,7 @@ pub(crate) enum Task {
     Tidy,
     /// Compares the API, the flags and the routes with the lists of what is released
     Lists(ListsOptions),
-    /// Builds the book and checks its listings and links
+    /// Builds the book and checks its listings, links and length
     Book(BookOptions),
     /// Runs the fault matrix: each fault on each database and broker, and counts lost and duplicated messages
     Faults(FaultsOptions),
@@ -39,6 +39,11 @@ pub(crate) enum Task {
     Demo(DemoOptions),
     /// Starts test servers and runs a command with their addresses, or waits for Ctrl-C
     Servers(ServersOptions),
+    /// Copies the example shop into a new project, as the start of your own service
+    New {
+        /// A new folder outside of the repository, such as ../my-shop
+        folder: PathBuf,
+    },
 }
 
 /// How to handle missing servers and tools.

@@ -46,6 +46,7 @@ fn run(task: Task) -> anyhow::Result<bool> {
         Task::Soak(options) => steps::faults::soak(&workspace, &options),
         Task::Bench(options) => steps::bench::run(&workspace, &options),
         Task::Demo(options) => steps::demo::run(&workspace, &options),
+        Task::New { folder } => steps::new::run(&workspace, &folder),
         Task::Servers(options) => steps::servers::run(&workspace, &options),
     }
 }

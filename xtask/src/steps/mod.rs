@@ -5,6 +5,7 @@ pub(crate) mod book;
 pub(crate) mod ci;
 pub(crate) mod demo;
 pub(crate) mod faults;
+pub(crate) mod new;
 pub(crate) mod servers;
 pub(crate) mod test;
 

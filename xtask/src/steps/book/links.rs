@@ -28,11 +28,12 @@ pub(super) fn check(pages: &[PathBuf]) -> Result<Vec<String>> {
     Ok(errors)
 }
 
-/// All places below `folder` to which others can link, as `page#heading`.
+/// All places below `folder` to which others can link, as `page` and `page#heading`. A redirect is a page too.
 pub(super) fn targets(folder: &Path, pages: &[PathBuf]) -> Result<BTreeSet<String>> {
     let mut targets = BTreeSet::new();
     for page in pages.iter().filter(|page| is_written(page)) {
         let (name, text) = (page.strip_prefix(folder)?.display(), super::read(page)?);
+        targets.insert(name.to_string());
         targets.extend(
             attributes(content(&text), "id")
                 .iter()

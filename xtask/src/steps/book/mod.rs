@@ -1,20 +1,27 @@
-//! `cargo xtask book`: copies code into the pages, builds the book and checks its listings and links.
+//! `cargo xtask book`: copies code into the pages, builds the book and checks its listings, links and length.
 
+mod arguments;
 mod links;
 mod listings;
+mod published;
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result, bail};
-use outbox_test_support::released;
 
 use crate::cli::{BookOptions, Policy};
 use crate::install::MDBOOK;
 use crate::process;
 use crate::report::{Outcome, Report};
+use crate::tidy::list_files;
 use crate::workspace::Workspace;
+
+const ASSISTANTS: &str = "book/src/assistants.md";
+
+/// The maximum number of words in a folder or a page, as `wc -w` counts them.
+const MAX_WORDS: [(&str, usize); 2] = [("book/src", 85_000), (ASSISTANTS, 2_000)];
 
 /// Runs the task; returns whether the book has no errors.
 pub(crate) fn run(workspace: &Workspace, options: &BookOptions) -> Result<bool> {
@@ -32,7 +39,7 @@ pub(super) fn step(workspace: &Workspace, policy: Policy, report: &mut Report) -
     check(workspace, policy, false, report)
 }
 
-/// `extends` adds new headings to the list of those that must stay.
+/// `extends` adds new pages and linked headings to the list of those that must stay.
 fn check(workspace: &Workspace, policy: Policy, extends: bool, report: &mut Report) -> Result<()> {
     report.step("code in the book's pages", || {
         let mut errors = copy_code(workspace, false)?;
@@ -44,6 +51,11 @@ fn check(workspace: &Workspace, policy: Policy, extends: bool, report: &mut Repo
         }
         Ok(outcome(&errors, &chapters))
     })?;
+    for (path, limit) in MAX_WORDS {
+        report.step(&format!("length of {path}"), || {
+            check_length(workspace, path, limit)
+        })?;
+    }
     report.step("book", || {
         let mdbook = match MDBOOK.locate(workspace, policy) {
             Ok(mdbook) => mdbook,
@@ -54,22 +66,48 @@ fn check(workspace: &Workspace, policy: Policy, extends: bool, report: &mut Repo
         let pages = files(&book.join("book"), "html")?;
         errors.extend(links::check(&pages)?);
         let targets = links::targets(&book.join("book"), &pages)?;
-        if let Err(error) = released::check("book", &targets, extends) {
-            errors.push(error.replace("xtask lists", "xtask book"));
-        }
+        errors.extend(published::check(&workspace.root, &targets, extends)?);
+        write_llms_txt(&workspace.root)?;
         Ok(outcome(&errors, &pages))
     })?;
     Ok(())
 }
 
-/// Copies the current code into the pages and the README, or reports those that are out of date.
+fn check_length(workspace: &Workspace, path: &str, limit: usize) -> Result<Outcome> {
+    let mut words = 0;
+    for chapter in chapters(workspace)? {
+        if chapter.starts_with(workspace.root.join(path)) {
+            words += read(&chapter)?.split_whitespace().count();
+        }
+    }
+    Ok(match words <= limit {
+        true => Outcome::Passed(format!("{words} of {limit} words")),
+        false => Outcome::Failed(format!("{words} words; cut it to {limit}")),
+    })
+}
+
+/// Adds `llms.txt` to the built book: the page for coding assistants, and links to all pages.
+fn write_llms_txt(root: &Path) -> Result<()> {
+    let page = read(&root.join(ASSISTANTS))?;
+    let summary = read(&root.join("book/src/SUMMARY.md"))?.replace(".md)", ".html)");
+    let lines = (page.lines().filter(|line| !line.starts_with("<!--")))
+        .chain(["", "## The book", ""])
+        .chain(summary.lines().filter(|line| line.contains(".html)")));
+    let text = Vec::from_iter(lines).join("\n") + "\n";
+    fs::write(root.join("book/book/llms.txt"), text).context("cannot write llms.txt")
+}
+
+/// Copies the current code into all Markdown files, or reports those that are out of date.
 fn copy_code(workspace: &Workspace, write: bool) -> Result<Vec<String>> {
-    let mut pages = chapters(workspace)?;
-    pages.push(workspace.root.join("README.md"));
+    let files = list_files(&workspace.root)?;
+    let pages = (files.iter().filter(|file| file.ends_with(".md")))
+        .map(|file| workspace.root.join(file))
+        .filter(|page| page.is_file() && !page.is_symlink());
     let mut errors = Vec::new();
     for page in pages {
         let text = read(&page)?;
-        let error = match listings::copy(&workspace.root, &text) {
+        let copy = listings::copy(&workspace.root, &text);
+        let error = match copy.and_then(|copy| arguments::copy(&workspace.root, &copy)) {
             Ok(copy) if copy == text => continue,
             Ok(copy) if write => {
                 fs::write(&page, copy)?;

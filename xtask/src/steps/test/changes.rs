@@ -55,6 +55,10 @@ const RULES: &[(&[&str], &[Part])] = &[
     (&["^tests/compile/"], &[Macros]),
     (&["^benchmarks/", "/migrations/"], &[Benchmarks]),
     (&["Cargo.toml"], &[Features, Users]),
+    (
+        &["^examples/shop/", "/assistants", "/tutorial/index.md"],
+        &[Users],
+    ),
     (&["^tests/released/", "/deprecated/"], &[Releases]),
     (&["^drivers/", "^examples/layered/"], &[Drivers]),
 ];

@@ -9,6 +9,7 @@ use anyhow::{Context, Result, ensure};
 
 use crate::process;
 use crate::report::{Outcome, Report};
+use crate::steps::new::{FOR_ASSISTANTS, SHOP, SOURCE, Template};
 use crate::tidy::list_files;
 use crate::workspace::Workspace;
 
@@ -21,8 +22,6 @@ const PACKAGES: [&str; 6] = [
     "outbox-personal-data",
     "outbox-contracts",
 ];
-/// The source of the runtime in the quick start.
-const SOURCE: &str = r#"git = "<URL of this repository>""#;
 
 /// The releases, each with the changes to its examples and listings that `UPGRADING.md` requires.
 const RELEASES: [(&str, &[[&str; 3]]); 4] = [
@@ -57,6 +56,10 @@ pub(super) fn steps(workspace: &Workspace, report: &mut Report) -> Result<()> {
     })?;
     report.step("the quick start's program, from git", || {
         user.run_quick_start(&format!("git = {:?}", user.url()), "")
+    })?;
+    report.step("a copy of the shop", || user.build(&SHOP, "shop"))?;
+    report.step("the service of the page for assistants", || {
+        user.build(&FOR_ASSISTANTS, "service")
     })?;
     report.step(
         "the packages, and the quick start's program with them",
@@ -192,6 +195,13 @@ impl User<'_> {
         succeed(shell.current_dir(project))
     }
 
+    /// Creates a project as `cargo xtask new` does, and builds it with its tests.
+    fn build(&self, template: &Template, name: &str) -> Result<Outcome> {
+        let project = self.folder(name);
+        template.copy(&self.folder("repository"), &project)?;
+        succeed(self.cargo(&project).args(["build", "--all-targets"]))
+    }
+
     fn package(&self) -> Result<Outcome> {
         forget_unpacked_packages()?;
         let mut cargo = self.cargo(&self.folder("repository"));
@@ -214,6 +224,10 @@ impl User<'_> {
             ensure!(readme.is_file(), "{name} has no README");
         }
         let [macros, runtime, ..] = PACKAGES.map(|name| self.folder(&format!("{name}-{VERSION}")));
+        ensure!(
+            runtime.join("ASSISTANTS.md").is_file(),
+            "outbox-runtime has no ASSISTANTS.md"
+        );
         let patch = format!("[patch.crates-io]\noutbox-macros = {{ path = {macros:?} }}\n");
         self.run_quick_start(&format!("path = {runtime:?}"), &patch)
     }

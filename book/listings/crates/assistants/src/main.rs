@@ -1,0 +1,54 @@
+mod handlers;
+mod order;
+#[cfg(test)]
+mod tests;
+
+use outbox_runtime::broker::DatabaseBroker;
+use outbox_runtime::prelude::*;
+use sqlx::{PgPool, Postgres};
+use uuid::Uuid;
+
+use crate::handlers::Mailer;
+use crate::order::{NotOpen, Order};
+
+// `retry` needs a type that implements `std::error::Error`, so not `anyhow::Error`.
+#[derive(Debug, thiserror::Error)]
+enum PayError {
+    #[error(transparent)]
+    Store(#[from] Error),
+    #[error(transparent)]
+    NotOpen(#[from] NotOpen),
+}
+
+async fn place(outbox: &Outbox<Postgres>, email: &str, cents: i64) -> Result<Uuid> {
+    let mut order = Order::new(email, cents);
+    let mut uow = outbox.begin(MessageContext::new()).await?;
+    uow.add(&mut order).await?;
+    uow.commit().await?;
+    Ok(order.id)
+}
+
+async fn pay(outbox: &Outbox<Postgres>, id: Uuid) -> Result<(), PayError> {
+    let mut uow = outbox.begin(MessageContext::new()).await?;
+    // Loads, changes and saves. If the closure returns `()`, write one `?`.
+    uow.update(&id, |order: &mut Order| order.pay()).await??;
+    uow.commit().await?;
+    Ok(())
+}
+
+#[tokio::main]
+async fn main() -> anyhow::Result<()> {
+    tracing_subscriber::fmt::init();
+    let pool = PgPool::connect(&std::env::var("DATABASE_URL")?).await?;
+    let outbox = Outbox::new("shop", pool); // cheap to clone
+    outbox.migrate().await?;
+    sqlx::migrate!().run(outbox.pool()).await?;
+
+    // In a real service, your endpoints make these two calls.
+    let id = place(&outbox, "ada@example.com", 900).await?;
+    outbox.retry(|| pay(&outbox, id)).await?;
+
+    let broker = DatabaseBroker::new(&outbox);
+    let app = App::new(outbox).broker(broker).state(Mailer::default());
+    Ok(app.run().await?) // until Ctrl-C or SIGTERM
+}

@@ -20,14 +20,27 @@ struct Order {
     root: AggregateRoot, // the version and the raised events
 }
 
+async fn place(outbox: &Outbox<Sqlite>, mut order: Order) -> Result<()> {
+    let order_id = order.id.clone();
+    order.raise(OrderPlaced { order_id });
+    let mut uow = outbox.begin(MessageContext::new()).await?;
+    uow.add(&mut order).await?;
+    uow.commit().await?; // stores the order and its event in one transaction
+    Ok(())
+}
+
 #[idempotent_handler(consumer = "confirm-order", key = "{event.order_id}")]
 async fn confirm(event: Envelope<OrderPlaced>, uow: &mut UnitOfWork<'_, Sqlite>) -> Result<()> {
-    let mut order = uow.get::<Order>(&event.order_id).await?;
-    order.confirmed = true;
-    println!("{} is confirmed", order.id);
-    uow.save(&mut order).await
+    uow.update(&event.order_id, Order::confirm).await // commits once for each key
 }
 // ANCHOR_END: attributes
+
+impl Order {
+    fn confirm(&mut self) {
+        self.confirmed = true;
+        println!("{} is confirmed", self.id);
+    }
+}
 
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn std::error::Error>> {
@@ -40,18 +53,15 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
     let outbox = Outbox::new("shop", pool);
     outbox.migrate().await?; // creates the outbox and inbox tables
 
-    let id = std::env::args().nth(1).unwrap_or("order-1".to_owned());
-    let mut uow = outbox.begin(MessageContext::new()).await?;
-    if uow.find::<Order>(&id).await?.is_none() {
-        let mut order = Order {
-            id: id.clone(),
-            confirmed: false,
-            root: AggregateRoot::new(),
-        };
-        order.raise(OrderPlaced { order_id: id });
-        uow.add(&mut order).await?;
+    let order = Order {
+        id: std::env::args().nth(1).unwrap_or("order-1".to_owned()),
+        confirmed: false,
+        root: AggregateRoot::new(),
+    };
+    match place(&outbox, order).await {
+        Err(Error::AlreadyExists { .. }) => {} // an earlier run has placed it
+        result => result?,
     }
-    uow.commit().await?; // stores the order and its event in one transaction
 
     // Reads the event from the outbox and runs the handler, until Ctrl-C.
     let broker = DatabaseBroker::new(&outbox);

@@ -6,9 +6,7 @@ use std::time::Duration;
 
 use book_listings::postgres;
 use outbox_runtime::Message;
-use outbox_runtime::app::AppError;
-use outbox_runtime::backoff::Backoff;
-use outbox_runtime::broker::{DatabaseBroker, PublishError, Publisher, publish_in_lanes};
+use outbox_runtime::broker::{PublishError, Publisher, publish_in_lanes};
 use outbox_runtime::inbox::{ConsumerOptions, OnUnhandled};
 use outbox_runtime::prelude::*;
 use outbox_runtime::relay::RelayOptions;
@@ -36,6 +34,8 @@ async fn count_lamps(
 }
 
 // ANCHOR: service
+use outbox_runtime::{app::AppError, broker::DatabaseBroker};
+
 async fn serve(outbox: Outbox<Postgres>, seen: Seen) -> Result<(), AppError> {
     App::new(outbox.clone())
         .broker(DatabaseBroker::new(&outbox))
@@ -118,6 +118,9 @@ async fn options_are_set_on_the_app() -> Result<(), Box<dyn std::error::Error>> 
 #[tokio::test]
 async fn retries_are_a_policy() -> Result<(), Box<dyn std::error::Error>> {
     // ANCHOR: retry
+    use outbox_runtime::retry::{OnDead, RetryPolicy};
+    use outbox_runtime::{backoff::Backoff, inbox::ConsumerOptions};
+
     let backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(300));
     let patient = RetryPolicy::new()
         .max_age(Duration::from_secs(3 * 24 * 3600))

@@ -6,7 +6,7 @@ use book_listings::postgres;
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::prelude::*;
 use outbox_runtime::saga::{SagaAction, SagaFilter};
-use outbox_runtime::testing::{SagaTest, TestApp, arrives, envelope, event, passes};
+use outbox_runtime::testing::{TestApp, envelope};
 use sqlx::Postgres;
 
 type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
@@ -83,6 +83,8 @@ impl Fulfilment {
 // ANCHOR_END: saga
 
 // ANCHOR: test
+use outbox_runtime::testing::{SagaTest, arrives, event, passes};
+
 #[test]
 fn a_paid_order_is_either_shipped_or_refunded() {
     let (mut test, order, cents) = (SagaTest::<Fulfilment>::new(), 17, 500);

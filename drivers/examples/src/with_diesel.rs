@@ -40,7 +40,7 @@ pub async fn add_item(
                 .build()?;
             let insert = diesel::sql_query(events.sql()).bind::<Text, _>(events.parameter());
             insert.execute(transaction).await?;
-            Ok::<_, BoxError>(())
+            Ok::<_, Box<dyn std::error::Error + Send + Sync>>(())
         })
         .await?;
     outbox.wake();

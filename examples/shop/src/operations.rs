@@ -18,7 +18,8 @@ pub fn collect_metrics() -> Result<PrometheusHandle, BuildError> {
 // ANCHOR_END: recorder
 
 // ANCHOR: routes
-/// The routes for operators. The responses contain host names and error texts, so do not make them public.
+/// The routes for operators. The responses contain host names and error texts,
+/// so do not make them public.
 pub fn router(health: HealthHandle, metrics: PrometheusHandle) -> Router {
     health_router(health)
         .route("/metrics", get(show_metrics))

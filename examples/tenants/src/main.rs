@@ -67,10 +67,7 @@ async fn place(outbox: &Outbox<Postgres>, tenant: &str, number: i64, cents: i64)
 
 // ANCHOR: handler
 #[idempotent_handler(consumer = "invoices.issue", key = "{event.number}")]
-async fn issue(
-    event: Envelope<OrderPlaced>,
-    uow: &mut UnitOfWork<'_, Postgres>,
-) -> Result<(), BoxError> {
+async fn issue(event: Envelope<OrderPlaced>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     sqlx::query("INSERT INTO invoices (order_number, cents) VALUES ($1, $2)")
         .bind(event.number)
         .bind(event.cents)
@@ -82,10 +79,7 @@ async fn issue(
 
 // ANCHOR: job
 #[idempotent_handler(consumer = "days.end", key = "{message_id}", without_tenant)]
-async fn end_day(
-    tick: Envelope<DayEnded>,
-    uow: &mut UnitOfWork<'_, Postgres>,
-) -> Result<(), BoxError> {
+async fn end_day(tick: Envelope<DayEnded>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     let query = sqlx::query_scalar("SELECT name FROM tenants");
     let tenants: Vec<String> = query.fetch_all(uow.connection().await?).await?;
     for tenant in tenants {

@@ -26,6 +26,17 @@ use crate::files::{self, Update};
 ///
 /// The file lists aggregates, events, consumers, keys, external calls, sagas and schedules. The test does not see the
 /// bodies of functions, SQL or the broker's options.
+///
+/// | subject | dangerous |
+/// |---|---|
+/// | each one below | it is removed, or renamed without `renamed_from` |
+/// | consumer | another key or `sequence`; a removed or moved handler; a version without a handler |
+/// | external call | an incompatible answer; a change to `on_unknown = repeat`; a call that is added to an existing handler, or has `start` |
+/// | saga, timeout | another correlation; a removed method; an incompatible state without `upcast_from` |
+/// | event | another business key; incompatible fields; a removed version |
+/// | aggregate | another table, column, id format or enum label; an event that moves to another aggregate |
+/// | schedule | nothing else |
+/// | consumer group | another schema or prefix of the outbox; tenants whose header or keys change |
 #[derive(Debug)]
 #[must_use = "call `check`"]
 pub struct Description {

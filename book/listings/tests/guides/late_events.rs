@@ -53,7 +53,10 @@ async fn show(event: Envelope<DeviceSwitched>, uow: &mut UnitOfWork<'_, Postgres
 #[idempotent_handler(
     consumer = "statement.print",
     key = "{event.account_id}:{event.entry}",
-    sequence(of = "{event.account_id}", number = event.entry, first = 1, gap = wait, late = dead_letter)
+    sequence(
+        of = "{event.account_id}", number = event.entry,
+        first = 1, gap = wait, late = dead_letter
+    )
 )]
 async fn print(event: Envelope<EntryBooked>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     uow.raise(EntryPrinted { entry: event.entry })

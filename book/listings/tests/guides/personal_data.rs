@@ -6,12 +6,11 @@ use outbox_personal_data::{
     KeyStore, MasterKeys, Personal, PersonalDataError, SubjectKey, SubjectKeys, test_keys,
 };
 use outbox_runtime::Tenants;
-use outbox_runtime::dead_letters::Note;
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope, event, raised};
 use sqlx::Postgres;
 
-use crate::{BoxError, TestResult, outbox};
+use crate::{TestResult, outbox};
 
 pub const TABLES: &str = "
     CREATE TABLE members (id TEXT PRIMARY KEY, email TEXT NOT NULL, version BIGINT NOT NULL);
@@ -100,6 +99,8 @@ async fn welcome(
 // ANCHOR_END: decrypt
 
 // ANCHOR: erase
+use outbox_runtime::dead_letters::Note;
+
 /// The member raises it, like any other event.
 #[domain_event(version = 1, name = "member.erased")]
 pub struct MemberErased {
@@ -125,7 +126,7 @@ async fn add_to_search(
     event: Envelope<MemberJoined>,
     uow: &mut UnitOfWork<'_, Postgres>,
     keys: State<SubjectKeys>,
-) -> Result<(), BoxError> {
+) -> anyhow::Result<()> {
     if let Some(email) = keys.decrypt(&event.email).await? {
         let sql = "INSERT INTO member_search VALUES ($1, $2) ON CONFLICT DO NOTHING";
         let insert = sqlx::query(sql).bind(&event.member_id).bind(email.expose());
@@ -157,6 +158,8 @@ async fn a_member_is_welcomed_and_erased_and_the_master_key_is_rotated() -> Test
     let master_key_file = &folder.path().join("master.key");
     std::fs::write(master_key_file, format!("{OLD}\n"))?;
     // ANCHOR: setup
+    use outbox_personal_data::{KeyStore, MasterKeys, SubjectKeys};
+
     let masters = MasterKeys::from_file(master_key_file)?; // or `from_env`
     let store = KeyStore::migrate(key_store_url, masters).await?;
     let keys = SubjectKeys::new(store);

@@ -10,7 +10,7 @@ use outbox_runtime::testing::envelope;
 use outbox_test_support::eventually;
 use sqlx::Postgres;
 
-use crate::{BoxError, TestResult, outbox, start};
+use crate::{TestResult, outbox, start};
 
 pub const TABLES: &str = concat!(
     "CREATE TABLE accounts (id BIGINT PRIMARY KEY, version BIGINT NOT NULL);
@@ -43,18 +43,17 @@ pub struct Account {
 async fn list_deposit(
     event: Envelope<Deposited>,
     uow: &mut UnitOfWork<'_, Postgres>,
-) -> Result<(), BoxError> {
+) -> Result<()> {
     let query = sqlx::query("INSERT INTO account_list_v1 VALUES ($1)").bind(event.cents);
     query.execute(uow.connection().await?).await?;
     Ok(())
 }
 
 // ANCHOR: handlers
+use anyhow::Context;
+
 #[idempotent_handler(consumer = "account-list.v2", key = "{message_id}")]
-async fn add_deposit(
-    event: Envelope<Deposited>,
-    uow: &mut UnitOfWork<'_, Postgres>,
-) -> Result<(), BoxError> {
+async fn add_deposit(event: Envelope<Deposited>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     let sql = "INSERT INTO account_list_v2 AS list (account_id, cents) VALUES ($1, $2)
                ON CONFLICT (account_id) DO UPDATE SET cents = list.cents + $2";
     let query = sqlx::query(sql).bind(event.account_id).bind(event.cents);
@@ -66,8 +65,8 @@ async fn add_deposit(
 async fn set_name(
     event: Envelope<Renamed>,
     uow: &mut UnitOfWork<'_, Postgres>,
-) -> Result<(), BoxError> {
-    let account = event.metadata.aggregate.as_ref().ok_or("no aggregate")?;
+) -> anyhow::Result<()> {
+    let account = event.metadata.aggregate.as_ref().context("no aggregate")?;
     let sql =
         "INSERT INTO account_list_v2 AS list (account_id, name, name_sequence) VALUES ($1, $2, $3)
                ON CONFLICT (account_id) DO UPDATE SET name = $2, name_sequence = $3
@@ -81,10 +80,7 @@ async fn set_name(
 
 // ANCHOR: start
 #[idempotent_handler(consumer = "account-names.v1", key = "{message_id}", start = beginning)]
-async fn list_name(
-    event: Envelope<Renamed>,
-    uow: &mut UnitOfWork<'_, Postgres>,
-) -> Result<(), BoxError> {
+async fn list_name(event: Envelope<Renamed>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     let sql = "INSERT INTO account_names (account_id, name) VALUES ($1, $2)
                ON CONFLICT (account_id) DO UPDATE SET name = $2";
     let query = sqlx::query(sql).bind(event.account_id).bind(&event.name);
@@ -98,7 +94,7 @@ async fn list_name(
 async fn add_to_balances(
     events: &[Envelope<Deposited>],
     uow: &mut UnitOfWork<'_, Postgres>,
-) -> Result<(), BoxError> {
+) -> Result<()> {
     let sql = "INSERT INTO account_list_v2 AS list (account_id, cents)
                SELECT id, sum(cents) FROM unnest($1::bigint[], $2::bigint[]) AS deposit (id, cents)
                GROUP BY id ORDER BY id
@@ -112,7 +108,7 @@ async fn add_to_balances(
 // ANCHOR_END: arrays
 
 // ANCHOR: rebuild
-async fn rebuild(outbox: &Outbox<Postgres>) -> Result<(), BoxError> {
+async fn rebuild(outbox: &Outbox<Postgres>) -> anyhow::Result<()> {
     let note = Note::new("ada", "fill account_list_v2")?;
     let history = outbox.republish("account-list.v2").allow_repeated_effects();
     println!("{}", history.finish(&note).await?);
@@ -120,7 +116,7 @@ async fn rebuild(outbox: &Outbox<Postgres>) -> Result<(), BoxError> {
 }
 
 /// The number of events that the consumer has not handled yet.
-async fn missing(outbox: &Outbox<Postgres>) -> Result<u64, BoxError> {
+async fn missing(outbox: &Outbox<Postgres>) -> anyhow::Result<u64> {
     let history = outbox.republish("account-list.v2").allow_repeated_effects();
     let report = history.dry_run().await?;
     Ok(report.events - report.duplicates)
@@ -167,7 +163,7 @@ async fn a_new_consumer_rebuilds_the_list_while_events_arrive() -> TestResult {
         for _ in 0..5 {
             change(&outbox, 2, "during").await?;
         }
-        TestResult::Ok(())
+        anyhow::Ok(())
     };
     tokio::try_join!(rebuild(&outbox), traffic)?;
     app.handle_all().await?;

@@ -3,20 +3,21 @@
 use std::time::Duration;
 
 use outbox_runtime::prelude::*;
-use outbox_runtime::recurring::{Cron, Missed};
 use outbox_runtime::testing::{TestApp, envelope};
 use sqlx::Postgres;
 use time::{Date, Month};
 
-use crate::{BoxError, TestResult, outbox};
+use crate::{TestResult, outbox};
 
 const DAY: Duration = Duration::from_secs(24 * 3600);
 
 // ANCHOR: declare
+use outbox_runtime::recurring::{Cron, Missed};
+
 #[domain_event(version = 1)]
 pub struct DayEnded {}
 
-fn app(outbox: Outbox<Postgres>) -> Result<App<Postgres>, BoxError> {
+fn app(outbox: Outbox<Postgres>) -> anyhow::Result<App<Postgres>> {
     let nightly = Cron::new("30 2 * * *", "Europe/Berlin")?.missed(Missed::All);
     Ok(App::new(outbox).recurring("end-day", nightly, DayEnded {}))
 }
@@ -33,7 +34,7 @@ pub struct RenewalDue {
 async fn start_renewals(
     tick: Envelope<DayEnded>,
     uow: &mut UnitOfWork<'_, Postgres>,
-) -> Result<(), BoxError> {
+) -> Result<()> {
     let day = tick.metadata.local_time()?.date();
     let query = sqlx::query_scalar("SELECT id FROM subscriptions WHERE renews_on = $1").bind(day);
     let due: Vec<i64> = query.fetch_all(uow.connection().await?).await?;
@@ -67,7 +68,7 @@ async fn subscribe(
     uow: &mut UnitOfWork<'_, Postgres>,
     customer: i64,
     zone: &str,
-) -> Result<(), BoxError> {
+) -> anyhow::Result<()> {
     let weekly = Cron::new("0 8 * * MON", zone)?;
     Ok(uow.raise_every(ReportDue { customer }, weekly).await?)
 }

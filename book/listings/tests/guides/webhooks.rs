@@ -4,19 +4,16 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use axum::http::{HeaderMap, StatusCode, Uri};
-use base64::prelude::{BASE64_STANDARD, Engine};
-use hmac::{Hmac, KeyInit, Mac};
 use outbox_runtime::prelude::*;
 use outbox_runtime::testing::{TestApp, envelope};
 use reqwest::redirect::Policy;
 use serde_json::json;
-use sha2::Sha256;
 use sqlx::{PgPool, Postgres};
 use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 use tokio::net::TcpListener;
 
-use crate::{BoxError, TestResult, outbox};
+use crate::{TestResult, outbox};
 
 pub const TABLES: &str = "CREATE TABLE endpoints (
     id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, url TEXT NOT NULL, secret BYTEA NOT NULL,
@@ -42,7 +39,7 @@ pub struct WebhookDue {
 async fn fan_out(
     event: Envelope<InvoicePaid>,
     uow: &mut UnitOfWork<'_, Postgres>,
-) -> Result<(), BoxError> {
+) -> anyhow::Result<()> {
     let body = json!({
         "type": "invoice.paid",
         "timestamp": event.metadata.occurred_at.format(&Rfc3339)?,
@@ -74,6 +71,10 @@ async fn enqueue(uow: &mut UnitOfWork<'_, Postgres>, webhook: WebhookDue) -> Res
 // ANCHOR_END: fan_out
 
 // ANCHOR: sign
+use base64::prelude::{BASE64_STANDARD, Engine};
+use hmac::{Hmac, KeyInit, Mac};
+use sha2::Sha256;
+
 fn sign(secret: &[u8], id: &str, timestamp: i64, body: &str) -> String {
     let mut mac = Hmac::<Sha256>::new_from_slice(secret).expect("HMAC takes any key length");
     mac.update(format!("{id}.{timestamp}.{body}").as_bytes());
@@ -136,7 +137,7 @@ async fn sent(
     event: Envelope<WebhookDue>,
     uow: &mut UnitOfWork<'_, Postgres>,
     Answer(outcome): Answer<Outcome>,
-) -> Result<(), BoxError> {
+) -> Result<()> {
     let mut webhook = event.event;
     if matches!(outcome, Outcome::TimedOut) {
         let query = sqlx::query("UPDATE endpoints SET paused_until = $1 + 60 WHERE id = $2");

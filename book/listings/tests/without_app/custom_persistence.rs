@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 
 use book_listings::postgres;
 use outbox_runtime::prelude::*;
-use outbox_runtime::{CustomPersistence, RowLock};
-use sqlx::types::Json;
 use sqlx::{PgConnection, Postgres};
 
 // ANCHOR: custom
+use outbox_runtime::{CustomPersistence, RowLock};
+use sqlx::types::Json;
+
 #[aggregate(persistence = custom)]
 pub struct Basket {
     id: i64,
@@ -66,6 +67,7 @@ impl CustomPersistence<Postgres> for Basket {
         Ok(query.execute(db).await?.rows_affected() == 1)
     }
 }
+// ANCHOR_END: custom
 
 impl Basket {
     async fn write_lines(&self, db: &mut PgConnection) -> sqlx::Result<()> {
@@ -78,7 +80,6 @@ impl Basket {
         Ok(())
     }
 }
-// ANCHOR_END: custom
 
 const TABLES: &str = "
     CREATE TABLE basket (id BIGINT PRIMARY KEY, version BIGINT NOT NULL);

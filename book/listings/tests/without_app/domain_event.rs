@@ -89,14 +89,6 @@ pub struct CustomerRegisteredV2 {
     pub last_name: String,
 }
 
-/// The third release adds the language.
-#[domain_event(version = 3, name = "customer.registered", upcast_from = CustomerRegisteredV2)]
-pub struct CustomerRegistered {
-    pub first_name: String,
-    pub last_name: String,
-    pub language: String,
-}
-
 impl From<CustomerRegisteredV1> for CustomerRegisteredV2 {
     fn from(old: CustomerRegisteredV1) -> Self {
         let (first, last) = old.name.split_once(' ').unwrap_or(("", &old.name));
@@ -105,6 +97,15 @@ impl From<CustomerRegisteredV1> for CustomerRegisteredV2 {
             last_name: last.to_owned(),
         }
     }
+}
+// ANCHOR_END: upcast
+
+/// The third release adds the language.
+#[domain_event(version = 3, name = "customer.registered", upcast_from = CustomerRegisteredV2)]
+pub struct CustomerRegistered {
+    pub first_name: String,
+    pub last_name: String,
+    pub language: String,
 }
 
 impl From<CustomerRegisteredV2> for CustomerRegistered {
@@ -116,7 +117,6 @@ impl From<CustomerRegisteredV2> for CustomerRegistered {
         }
     }
 }
-// ANCHOR_END: upcast
 
 // ANCHOR: decode
 #[test]

@@ -21,11 +21,15 @@ pub fn all() -> Vec<Page> {
 }
 
 impl Page {
-    /// Each command with its expected output.
+    /// Each command with its expected output. After a `\`, the command continues on the next line.
     pub fn commands(&self) -> impl Iterator<Item = (&str, &str)> {
         between(&self.text, "```console", "\n```")
             .flat_map(|block| block.split("\n$ ").skip(1))
-            .map(|command| command.split_once('\n').unwrap_or((command, "")))
+            .map(|text| {
+                let mut ends = text.match_indices('\n').map(|(at, _)| at);
+                let end = ends.find(|&at| !text[..at].ends_with('\\'));
+                end.map_or((text, ""), |at| (&text[..at], &text[at + 1..]))
+            })
     }
 
     pub fn write_files(&self, project: &Path) {

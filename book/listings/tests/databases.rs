@@ -168,12 +168,10 @@ async fn a_schema_holds_the_tables_on_postgres() -> Result<(), Box<dyn StdError>
     let pool = postgres("schema", "").await;
     let messaging = format!("messaging_{}", std::process::id());
     let messaging = messaging.as_str();
-    // ANCHOR: schema
     let outbox = Outbox::builder("house", pool.clone())
         .schema(messaging)
         .build()?;
     outbox.migrate().await?; // creates the schema too
-    // ANCHOR_END: schema
     switch(&outbox).await?;
     foreign_writer(&pool, messaging).await
 }

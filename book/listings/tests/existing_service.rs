@@ -141,7 +141,6 @@ pub struct CustomerMoved {
     pub city: String,
 }
 
-// ANCHOR: customer
 #[aggregate(table = "customers", events(CustomerMoved))]
 pub struct Customer {
     id: CustomerId, // typed_id! { pub struct CustomerId(Uuid); }
@@ -175,7 +174,6 @@ async fn change_city<DB: Stores<Customer>>(
     uow.commit().await?;
     Ok(())
 }
-// ANCHOR_END: customer
 
 /// The service creates the keys itself, so it can add the aggregate.
 async fn register<DB: Stores<Customer>>(outbox: &Outbox<DB>) -> Result<CustomerId> {

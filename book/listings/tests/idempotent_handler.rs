@@ -70,13 +70,11 @@ impl Classify for ReserveError {
 }
 // ANCHOR_END: errors
 
-// ANCHOR: state
 /// The application's state: any type that is `Clone + Send + Sync`.
 #[derive(Clone)]
 pub struct Limits {
     per_order: i64,
 }
-// ANCHOR_END: state
 
 // ANCHOR: handler
 #[idempotent_handler(

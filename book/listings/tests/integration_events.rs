@@ -39,7 +39,6 @@ impl Buyer {
     }
 }
 
-// ANCHOR: private
 /// A plain struct. It is not a `#[domain_event]`, so `raise` does not compile with it.
 struct CardPresented {
     number: String,
@@ -70,7 +69,6 @@ async fn start_order(
     uow.add(&mut order).await?;
     uow.commit().await // both aggregates and `OrderStarted`, or nothing
 }
-// ANCHOR_END: private
 
 // ANCHOR: forward
 /// The contract with other services.
@@ -95,13 +93,11 @@ struct TenantCreated {
 #[domain_event(version = 1)]
 struct TrialStarted {}
 
-// ANCHOR: set_header
 #[idempotent_handler(consumer = "trials.start", key = "{event.tenant}")]
 async fn trial(event: Envelope<TenantCreated>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     uow.set_header("tenant", &event.tenant)?;
     uow.raise(TrialStarted {})
 }
-// ANCHOR_END: set_header
 
 async fn start() -> TestResult<(TestApp<Postgres>, PgPool)> {
     let pool = postgres("integration_events", TABLES).await;

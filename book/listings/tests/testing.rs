@@ -143,7 +143,6 @@ async fn switched(outbox: &Outbox<Postgres>, id: &str) -> Result<i64> {
     Ok(meter.switched)
 }
 
-// ANCHOR: domain
 #[test]
 fn a_lamp_is_switched_off_once() {
     let mut lamp = Lamp::new("kitchen");
@@ -159,7 +158,6 @@ fn a_lamp_is_switched_off_once() {
     };
     assert_eq!(raised(&lamp), [event(switched_off)]);
 }
-// ANCHOR_END: domain
 
 // ANCHOR: contract
 #[test]
@@ -211,7 +209,6 @@ async fn the_meter_counts_on_postgres(pool: PgPool) -> TestResult {
 // ANCHOR_END: postgres
 
 #[ignore = "needs PostgreSQL"]
-// ANCHOR: deliver
 #[sqlx::test]
 async fn events_can_arrive_twice_and_too_early(pool: PgPool) -> TestResult {
     let app = start(pool, &Phone::default()).await?;
@@ -229,10 +226,8 @@ async fn events_can_arrive_twice_and_too_early(pool: PgPool) -> TestResult {
     assert_eq!(switched(app.outbox(), "kitchen").await?, 2);
     Ok(())
 }
-// ANCHOR_END: deliver
 
 #[ignore = "needs PostgreSQL"]
-// ANCHOR: failure
 #[sqlx::test]
 async fn an_unknown_lamp_is_reported(pool: PgPool) -> TestResult {
     let app = start(pool, &Phone::default()).await?;
@@ -245,10 +240,8 @@ async fn an_unknown_lamp_is_reported(pool: PgPool) -> TestResult {
     assert!(error.contains("Lamp attic does not exist"));
     Ok(())
 }
-// ANCHOR_END: failure
 
 #[ignore = "needs PostgreSQL"]
-// ANCHOR: time
 #[sqlx::test]
 async fn a_reminder_comes_after_an_hour(pool: PgPool) -> TestResult {
     let phone = Phone::default();
@@ -262,7 +255,6 @@ async fn a_reminder_comes_after_an_hour(pool: PgPool) -> TestResult {
     assert_eq!(phone.messages(), 1);
     Ok(())
 }
-// ANCHOR_END: time
 
 #[ignore = "needs PostgreSQL"]
 // ANCHOR: crash

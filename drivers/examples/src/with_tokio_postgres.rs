@@ -12,7 +12,6 @@ pub async fn add_item(
     id: i64,
     cents: i64,
 ) -> Result<(), BoxError> {
-    // ANCHOR: change
     let transaction = client.transaction().await?;
     let update = "UPDATE orders SET cents = cents + $2, version = version + 1
         WHERE id = $1 RETURNING version";
@@ -26,6 +25,5 @@ pub async fn add_item(
     transaction.execute(sql, &[&parameter]).await?;
     transaction.commit().await?;
     outbox.wake();
-    // ANCHOR_END: change
     Ok(())
 }

@@ -6,7 +6,6 @@ pub struct PointsAwarded {
     pub points: i64,
 }
 
-// ANCHOR: member
 #[aggregate(table = "members", events(PointsAwarded), stored_copy)]
 #[derive(Debug, PartialEq)]
 pub struct Member {
@@ -14,7 +13,6 @@ pub struct Member {
     points: i64,
     root: AggregateRoot,
 }
-// ANCHOR_END: member
 
 impl Member {
     pub fn new(id: i64, points: i64) -> Self {

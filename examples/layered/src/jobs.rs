@@ -68,7 +68,6 @@ impl Mailer {
     }
 }
 
-// ANCHOR: move
 pub async fn move_jobs(outbox: &Outbox<Postgres>) -> Result<()> {
     loop {
         let mut tx = outbox.pool().begin().await?;
@@ -95,4 +94,3 @@ pub async fn move_jobs(outbox: &Outbox<Postgres>) -> Result<()> {
         outbox.commit(tx).await?;
     }
 }
-// ANCHOR_END: move

@@ -29,11 +29,9 @@ async fn main() -> anyhow::Result<()> {
             .configure(layered::web::routes)
     };
     let server = HttpServer::new(web).bind(var("WEB").unwrap_or("127.0.0.1:3000".into()))?;
-    // ANCHOR: run
     let server = tokio::spawn(server.run());
     let app = App::new(outbox.clone()).broker(DatabaseBroker::new(&outbox));
     app.state(Mailer).run().await?; // until Ctrl-C or SIGTERM
     server.await??;
-    // ANCHOR_END: run
     Ok(())
 }

@@ -25,7 +25,6 @@ fn authenticated_user(http: &HttpRequest) -> Result<&str> {
     header(http, "X-User").ok_or(ErrorUnauthorized("sign in"))
 }
 
-// ANCHOR: request
 async fn bonus(
     outbox: Data<Outbox<Postgres>>,
     id: Path<i64>,
@@ -44,9 +43,7 @@ async fn bonus(
     };
     award.await.map(Json).map_err(response)
 }
-// ANCHOR_END: request
 
-// ANCHOR: helpers
 fn header<'a>(http: &'a HttpRequest, name: &str) -> Option<&'a str> {
     http.headers().get(name)?.to_str().ok()
 }
@@ -65,4 +62,3 @@ fn response(error: anyhow::Error) -> actix_web::Error {
     }
     InternalError::new(status.to_string(), status).into()
 }
-// ANCHOR_END: helpers

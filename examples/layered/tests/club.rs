@@ -95,7 +95,6 @@ async fn a_transaction_of_sqlx_0_8_raises_and_schedules(pool: PgPool) -> Result<
         let insert = sqlx::query_scalar("INSERT INTO members DEFAULT VALUES RETURNING id");
         let member = insert.fetch_one(&mut *tx).await?;
         let trial_ends = chrono::Utc::now() + 14 * DAY;
-        // ANCHOR: statement
         let events = outbox
             .statement(MessageContext::new())
             .raise(SignedUp { member })
@@ -105,7 +104,6 @@ async fn a_transaction_of_sqlx_0_8_raises_and_schedules(pool: PgPool) -> Result<
         insert.execute(&mut *tx).await?;
         tx.commit().await?;
         outbox.wake();
-        // ANCHOR_END: statement
         pool.close().await;
     }
     assert_eq!(after(&app, 13).await?, [(10, true)]);

@@ -83,7 +83,6 @@ impl<DB: ShopDb> Shop<DB> {
         Ok(app.publisher(broker).without_consumers())
     }
 
-    // ANCHOR: add_item
     /// Adds an item to an order, and publishes the event.
     pub async fn add_item(&self, mode: Mode, order_id: &str, cents: i64) -> Result<()> {
         let event = ItemAdded::new(order_id, cents); // one `event_id` for both streams
@@ -105,7 +104,6 @@ impl<DB: ShopDb> Shop<DB> {
         }
         Ok(outbox.commit(transaction).await?)
     }
-    // ANCHOR_END: add_item
 
     /// Publishes directly. Returns the position in the stream.
     pub async fn publish(&self, body: impl Into<Vec<u8>>) -> Result<u64> {

@@ -6,7 +6,6 @@ use sqlx::Postgres;
 use crate::billing::InvoiceIssued;
 use crate::order::{Order, OrderId};
 
-// ANCHOR: call
 #[external_call(name = "mail.invoice", on_unknown = repeat, handler(key = "{event.order_id}"))]
 async fn send_invoice(
     event: &InvoiceIssued,
@@ -24,7 +23,6 @@ async fn address(outbox: &Outbox<Postgres>, id: OrderId) -> Result<String> {
     let mut uow = outbox.begin(MessageContext::new()).await?;
     Ok(uow.get::<Order>(&id).await?.email)
 }
-// ANCHOR_END: call
 
 /// Writes each mail to a file in this folder.
 #[derive(Clone)]

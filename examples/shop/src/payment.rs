@@ -18,7 +18,6 @@ pub struct Payment {}
 
 #[saga(consumer = "payment", correlate = order_id, after_end = ignore, without_start = ignore)]
 impl Payment {
-    // ANCHOR: state
     fn placed(
         _: &OrderPlaced,
         saga: &mut SagaContext<Self>,
@@ -27,7 +26,6 @@ impl Payment {
         saga.schedule(Self::NOT_PAID, time.0);
         Self {}
     }
-    // ANCHOR_END: state
 
     fn paid(&mut self, _: &OrderPaid, _: &mut SagaContext<Self>) -> Next {
         Next::Complete

@@ -45,7 +45,6 @@ struct ClosingDue {
     day: String,
 }
 
-// ANCHOR: request
 async fn place(outbox: &Outbox<Postgres>, tenant: &str, number: i64, cents: i64) -> Result<()> {
     let mut uow = outbox
         .begin(MessageContext::new().header("tenant", tenant))
@@ -63,9 +62,7 @@ async fn place(outbox: &Outbox<Postgres>, tenant: &str, number: i64, cents: i64)
     uow.add(&mut order).await?;
     uow.commit().await
 }
-// ANCHOR_END: request
 
-// ANCHOR: handler
 #[idempotent_handler(consumer = "invoices.issue", key = "{event.number}")]
 async fn issue(event: Envelope<OrderPlaced>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     sqlx::query("INSERT INTO invoices (order_number, cents) VALUES ($1, $2)")
@@ -75,7 +72,6 @@ async fn issue(event: Envelope<OrderPlaced>, uow: &mut UnitOfWork<'_, Postgres>)
         .await?;
     Ok(())
 }
-// ANCHOR_END: handler
 
 // ANCHOR: job
 #[idempotent_handler(consumer = "days.end", key = "{message_id}", without_tenant)]

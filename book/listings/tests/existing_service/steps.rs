@@ -1,12 +1,10 @@
 // The steps of the tutorial on one database: `Db` is `sqlx::Sqlite` or `sqlx::Postgres`.
 
-// ANCHOR: migrate
 async fn migrate(outbox: &Outbox<Db>) -> Result<(), Box<dyn StdError>> {
     outbox.migrate().await?; // first, because your own triggers can write into its tables
     MIGRATIONS.run(outbox.pool()).await?; // static MIGRATIONS: Migrator = sqlx::migrate!();
     Ok(())
 }
-// ANCHOR_END: migrate
 
 // ANCHOR: pay
 async fn pay(pool: &Pool<Db>, outbox: &Outbox<Db>, id: i64) -> Result<(), ShopError> {

@@ -32,12 +32,10 @@ async fn ship(event: Envelope<ShipOrder>, uow: &mut UnitOfWork<'_, Postgres>) ->
 // ANCHOR_END: receiver
 
 async fn send(outbox: &Outbox<Postgres>, order_id: i64, grams: i64) -> Result<()> {
-    // ANCHOR: send
     let context = MessageContext::new().correlation_id(format!("order-{order_id}"));
     let mut uow = outbox.begin(context).await?;
     uow.raise(ShipOrder { order_id, grams })?;
     uow.commit().await?;
-    // ANCHOR_END: send
     Ok(())
 }
 

@@ -47,7 +47,6 @@ async fn start_renewals(
 }
 // ANCHOR_END: job
 
-// ANCHOR: item
 #[idempotent_handler(consumer = "renewals.renew", key = "{event.subscription}:{event.day}")]
 async fn renew(event: Envelope<RenewalDue>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     sqlx::query("UPDATE subscriptions SET renews_on = renews_on + 7 WHERE id = $1")
@@ -56,7 +55,6 @@ async fn renew(event: Envelope<RenewalDue>, uow: &mut UnitOfWork<'_, Postgres>) 
         .await?;
     Ok(())
 }
-// ANCHOR_END: item
 
 // ANCHOR: report
 #[domain_event(version = 1, key = "{customer}")]

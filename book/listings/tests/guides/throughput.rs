@@ -28,14 +28,12 @@ impl Wallet {
     }
 }
 
-// ANCHOR: grouped
 #[idempotent_handler(consumer = "wallets.credit", key = "{message_id}", grouped)]
 async fn credit(event: Envelope<RefundGranted>, uow: &mut UnitOfWork<'_, Postgres>) -> Result<()> {
     let mut wallet = uow.get::<Wallet>(&event.wallet_id).await?;
     wallet.credit(event.cents);
     uow.save(&mut wallet).await
 }
-// ANCHOR_END: grouped
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]

@@ -7,12 +7,10 @@ use sqlx::{PgPool, Postgres};
 
 type TestResult = Result<(), Box<dyn std::error::Error>>;
 
-// ANCHOR: id
 typed_id! {
     /// The id of an order.
     pub struct OrderId(i64);
 }
-// ANCHOR_END: id
 
 #[domain_event(version = 1)]
 pub struct OrderPlaced {
@@ -118,7 +116,6 @@ where
     };
     let items = vec![item("rug"), item("lamp"), item("bulb")];
 
-    // ANCHOR: store
     let mut uow = outbox.begin(MessageContext::new()).await?;
     let id = uow.next_id::<Order>().await?;
     let mut order = Order::place(id.clone(), address, items);
@@ -129,7 +126,6 @@ where
     uow.update(&id, |order: &mut Order| order.remove_item("lamp"))
         .await??;
     uow.commit().await?; // deletes one item, and stores ItemRemoved
-    // ANCHOR_END: store
 
     // ANCHOR: remove
     let mut uow = outbox.begin(MessageContext::new()).await?;

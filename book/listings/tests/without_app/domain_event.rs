@@ -30,13 +30,11 @@ pub struct OrderShipped {
 }
 // ANCHOR_END: name
 
-// ANCHOR: other_service
 /// An event of the ordering service, with the fields that this service needs.
 #[domain_event(version = 1, name = "ordering.order-placed")]
 pub struct PlacedOrder {
     pub order_id: String,
 }
-// ANCHOR_END: other_service
 
 #[test]
 fn other_fields_are_ignored() -> Result<(), DecodeError> {

@@ -21,10 +21,8 @@ pub enum Visibility {
 }
 // ANCHOR_END: integers
 
-// ANCHOR: newtype
 #[value_object(children)]
 pub struct Comments(Vec<Comment>);
-// ANCHOR_END: newtype
 
 // ANCHOR: shared
 #[aggregate]

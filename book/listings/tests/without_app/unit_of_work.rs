@@ -79,7 +79,6 @@ async fn transfer<DB: Stores<Account>>(
 }
 // ANCHOR_END: transfer
 
-// ANCHOR: retry
 async fn transfer_with_retry<DB: Stores<Account>>(
     outbox: &Outbox<DB>,
     from: i64,
@@ -88,7 +87,6 @@ async fn transfer_with_retry<DB: Stores<Account>>(
 ) -> Result<(), TransferError> {
     outbox.retry(|| transfer(outbox, from, to, cents)).await
 }
-// ANCHOR_END: retry
 
 const TABLES: &str = "
     CREATE TABLE accounts (id bigint PRIMARY KEY, balance_cents bigint NOT NULL, version bigint NOT NULL);
@@ -161,7 +159,6 @@ async fn count(pool: &PgPool, what: &'static str) -> i64 {
 async fn own_sql_shares_the_transaction() -> Result<(), Box<dyn std::error::Error>> {
     let outbox = bank().await?;
     let id = AccountId::from(1);
-    // ANCHOR: own_sql
     let mut uow = outbox.begin(MessageContext::new()).await?;
     uow.update(&id, |account: &mut Account| account.change(-500))
         .await??;
@@ -170,7 +167,6 @@ async fn own_sql_shares_the_transaction() -> Result<(), Box<dyn std::error::Erro
         .execute(&mut *uow.connection().await?)
         .await?;
     uow.commit().await?; // the account, the event and the note
-    // ANCHOR_END: own_sql
     assert_eq!(count(outbox.pool(), "SELECT count(*) FROM audit").await, 1);
     Ok(())
 }
@@ -207,13 +203,11 @@ async fn a_savepoint_rolls_back_a_part() -> Result<(), Box<dyn std::error::Error
 #[ignore = "needs PostgreSQL"]
 async fn an_event_needs_no_aggregate() -> Result<(), Error> {
     let outbox = bank().await?;
-    // ANCHOR: raise
     let mut uow = outbox.begin(MessageContext::new()).await?;
     uow.raise(DayClosed {
         day: "2026-02-24".to_owned(),
     })?;
     uow.commit().await?;
-    // ANCHOR_END: raise
     assert_eq!(
         count(outbox.pool(), "SELECT count(*) FROM outbox_message").await,
         1
@@ -281,13 +275,11 @@ async fn an_event_is_scheduled_and_cancelled() -> Result<(), Error> {
         // ANCHOR_END: schedule
         assert_eq!(count(outbox.pool(), rows).await, 1);
     }
-    // ANCHOR: cancel
     let mut uow = outbox.begin(MessageContext::new()).await?;
     let account_id = AccountId::from(1);
     let reminder = ReminderDue { account_id };
     let in_time = uow.cancel_scheduled_event(&reminder).await?;
     uow.commit().await?;
-    // ANCHOR_END: cancel
     assert!(in_time);
     assert_eq!(count(outbox.pool(), rows).await, 0);
     Ok(())

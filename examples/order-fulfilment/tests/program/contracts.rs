@@ -75,12 +75,10 @@ fn ordering() -> Contracts {
 }
 
 fn inventory() -> Contracts {
-    // ANCHOR: raises
     let description = context("inventory")
         .consumer_raises::<StockReserved>("inventory.stock")
         .consumer_raises::<StockRejected>("inventory.stock")
         .consumer_raises::<StockReleased>("inventory.stock");
-    // ANCHOR_END: raises
     Contracts::of(description)
         .publishes(StockReserved {
             order_id: order(),

@@ -27,8 +27,9 @@ impl Page {
             .flat_map(|block| block.split("\n$ ").skip(1))
             .map(|text| {
                 let mut ends = text.match_indices('\n').map(|(at, _)| at);
-                let end = ends.find(|&at| !text[..at].ends_with('\\'));
-                end.map_or((text, ""), |at| (&text[..at], &text[at + 1..]))
+                let end = ends.find(|&at| !text.split_at(at).0.ends_with('\\'));
+                let (command, output) = text.split_at(end.unwrap_or(text.len()));
+                (command, output.strip_prefix('\n').unwrap_or(output))
             })
     }
 

@@ -1,6 +1,5 @@
 //! The rules of orders, without a database.
 
-// ANCHOR: domain
 use outbox_runtime::prelude::*;
 
 #[domain_event(version = 1, name = "orders.order-paid")]
@@ -30,7 +29,6 @@ impl Order {
         Ok(())
     }
 }
-// ANCHOR_END: domain
 
 /// An event of the payment service.
 #[domain_event(version = 1, name = "payments.payment-received")]

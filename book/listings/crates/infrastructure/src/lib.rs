@@ -1,6 +1,5 @@
 //! The handlers of orders.
 
-// ANCHOR: infrastructure
 use orders_domain::{Order, PaymentReceived, WrongAmount};
 use outbox_runtime::prelude::*;
 use sqlx::Postgres;
@@ -30,4 +29,3 @@ impl Classify for PayError {
         }
     }
 }
-// ANCHOR_END: infrastructure

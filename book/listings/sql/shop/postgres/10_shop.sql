@@ -1,5 +1,4 @@
 -- The tables of a shop, before it uses outbox-runtime.
--- ANCHOR: shop
 CREATE TABLE customers (
     id      uuid    PRIMARY KEY,
     city    text    NOT NULL,
@@ -12,7 +11,6 @@ CREATE TABLE orders (
     status      text   NOT NULL DEFAULT 'placed',
     total_cents bigint NOT NULL
 );
--- ANCHOR_END: shop
 
 -- ANCHOR: outbox
 CREATE TABLE order_event (

@@ -6,15 +6,17 @@ use sqlx::{PgPool, Postgres};
 use time::OffsetDateTime;
 
 use super::{ADA, BOB, DAY, TicketEdited, edit, outbox_with, redeliver};
-use crate::{BoxError, TestResult};
+use crate::TestResult;
 
 // ANCHOR: record
+use anyhow::Context;
+
 #[idempotent_handler(consumer = "ticket-history", key = "{message_id}")]
 async fn record_edit(
     event: Envelope<TicketEdited>,
     uow: &mut UnitOfWork<'_, Postgres>,
-) -> Result<(), BoxError> {
-    let ticket = event.metadata.aggregate.as_ref().ok_or("no aggregate")?;
+) -> anyhow::Result<()> {
+    let ticket = event.metadata.aggregate.as_ref().context("no aggregate")?;
     let sql = "INSERT INTO ticket_history VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING";
     sqlx::query(sql)
         .bind(event.customer_id)
@@ -29,7 +31,6 @@ async fn record_edit(
 }
 // ANCHOR_END: record
 
-// ANCHOR: query
 #[derive(sqlx::FromRow)]
 struct Entry {
     sequence: i64,
@@ -46,7 +47,6 @@ async fn history(pool: &PgPool, customer: i64, ticket: i64, before: i64) -> Resu
     let query = sqlx::query_as(sql).bind(customer).bind(ticket).bind(before);
     Ok(query.fetch_all(pool).await?)
 }
-// ANCHOR_END: query
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]

@@ -26,7 +26,7 @@ async fn updates(
     Sse::new(signals.take_until(sleep(Duration::from_secs(300)))).keep_alive(KeepAlive::new())
 }
 
-async fn poll(pool: &PgPool, browsers: &Browsers) -> Result<(), BoxError> {
+async fn poll(pool: &PgPool, browsers: &Browsers) -> anyhow::Result<()> {
     browsers.lock().await.retain(|_, it| !it.is_closed());
     let ids: Vec<i64> = browsers.lock().await.keys().copied().collect();
     let sql = "SELECT customer_id, counter FROM changes WHERE customer_id = ANY ($1)";
@@ -59,7 +59,7 @@ use outbox_runtime::prelude::*;
 use sqlx::{PgPool, Postgres};
 
 use super::{ADA, BOB, DAY, TicketEdited, edit, outbox_with, redeliver};
-use crate::{BoxError, TestResult, start};
+use crate::{TestResult, start};
 
 const SIGNAL: &str = "data: changed\n\n";
 

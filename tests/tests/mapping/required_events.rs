@@ -14,6 +14,7 @@ on_each_database!(
 struct Edited {}
 
 #[value_object]
+#[derive(PartialEq)]
 struct Remark {
     body: String,
 }

@@ -59,12 +59,10 @@ fn replicated(url: &str) -> Result<NatsBroker, ConfigError> {
 // ANCHOR_END: one
 
 fn kafka() -> Result<KafkaBroker, ConfigError> {
-    // ANCHOR: kafka
     let url = "kafka://kafka-1:9092,kafka-2:9092";
     let broker = KafkaBroker::new(url, BrokerOptions::new())?
         .set("compression.type", "lz4")?
         .set("session.timeout.ms", "6000")?;
-    // ANCHOR_END: kafka
     Ok(broker)
 }
 

@@ -119,10 +119,8 @@ async fn own_migrations_and_ours_run_in_either_order() -> Result<(), Box<dyn Std
 async fn a_database_without_tables_is_recognised() -> Result<(), Box<dyn StdError>> {
     let pool = postgres("databases", "").await;
     let outbox = Outbox::new("house", pool);
-    // ANCHOR: check
     let answer = outbox.check_migrations().await;
     assert!(matches!(answer, Err(Error::NotMigrated { found: 0, .. })));
-    // ANCHOR_END: check
     Ok(())
 }
 

@@ -115,7 +115,6 @@ async fn start(pool: PgPool, bank: &Bank) -> TestResult<TestApp<Postgres>> {
 }
 
 #[ignore = "needs PostgreSQL"]
-// ANCHOR: crash
 #[sqlx::test]
 async fn a_crash_charges_no_order_twice(pool: PgPool) -> TestResult {
     let bank = Bank::default();
@@ -128,7 +127,6 @@ async fn a_crash_charges_no_order_twice(pool: PgPool) -> TestResult {
     }
     Ok(())
 }
-// ANCHOR_END: crash
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
@@ -170,7 +168,6 @@ async fn an_operator_settles_a_call() -> TestResult {
         .await?;
     assert!(app.handle_all().await.is_err());
     let (outbox, id) = (app.outbox(), 1);
-    // ANCHOR: settle
     let calls = outbox.external_calls();
     for call in calls.list(None, 100).await? {
         println!("{} {}: key {}", call.id, call.idempotency_key, call.key);
@@ -179,7 +176,6 @@ async fn an_operator_settles_a_call() -> TestResult {
     println!("{:?}", calls.dry_run(id, &settlement).await?);
     let note = Note::new("ada", "the bank's dashboard shows receipt 4711")?;
     calls.settle(id, &settlement, note).await?;
-    // ANCHOR_END: settle
     app.handle_all().await?;
     assert_eq!(app.published::<Paid>()?[0].receipt, 4711);
     Ok(())

@@ -98,7 +98,6 @@ async fn reserve_stock(
 }
 // ANCHOR_END: handler
 
-// ANCHOR: generic
 /// An order has one for each product.
 #[aggregate(table = "reservations")]
 pub struct Reservation {
@@ -122,9 +121,7 @@ async fn book_reservation<DB: Stores<Reservation>>(
     };
     uow.add(&mut reservation).await
 }
-// ANCHOR_END: generic
 
-// ANCHOR: versions
 #[domain_event(version = 1, name = "delivery.arrived")]
 pub struct DeliveryArrivedV1 {
     sku: Sku,
@@ -152,7 +149,6 @@ async fn fill_shelf(
 ) -> Result<(), Error> {
     fill(uow, &event.sku, event.quantity).await
 }
-// ANCHOR_END: versions
 
 async fn fill(uow: &mut UnitOfWork<'_, Postgres>, sku: &Sku, pieces: i64) -> Result<(), Error> {
     let mut stock = uow.get::<Stock>(sku).await?;

@@ -64,7 +64,6 @@ async fn house() -> Result<Outbox<Postgres>, Error> {
 #[ignore = "needs PostgreSQL"]
 async fn a_missing_state_is_reported_with_its_location() -> Result<(), Error> {
     let outbox = house().await?;
-    // ANCHOR: startup
     let answer = App::new(outbox.clone())
         .broker(DatabaseBroker::new(&outbox))
         .run() // `.state(Seen::default())` was forgotten
@@ -75,7 +74,6 @@ async fn a_missing_state_is_reported_with_its_location() -> Result<(), Error> {
     for problem in &problems {
         println!("{problem}"); // file:line: what is wrong, and what to do
     }
-    // ANCHOR_END: startup
     assert_eq!(problems.len(), 1);
     assert!(problems[0].to_string().contains("tests/running.rs:"));
     Ok(())

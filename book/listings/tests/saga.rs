@@ -128,7 +128,6 @@ impl Reminders {
         Self { sent: 0 }
     }
 
-    // ANCHOR: renamed
     #[timeout(renamed_from = "unpaid")]
     fn remind(&mut self, saga: &mut SagaContext<Self>) -> Next {
         self.sent += 1;
@@ -137,7 +136,6 @@ impl Reminders {
         saga.schedule(Self::REMIND, WEEK);
         Next::Wait
     }
-    // ANCHOR_END: renamed
 }
 
 async fn start() -> TestResult<TestApp<Postgres>> {
@@ -170,7 +168,6 @@ async fn an_operator_compensates_a_saga() -> TestResult {
     app.deliver(&envelope(PaymentReceived { order })).await?;
     app.advance(WEEK).await?;
     let outbox = app.outbox();
-    // ANCHOR: operators
     let sagas = outbox.sagas();
     for saga in sagas.list(&SagaFilter::new().overdue(), None, 100).await? {
         for entry in sagas.show(&saga.saga, &saga.id).await?.history {
@@ -182,7 +179,6 @@ async fn an_operator_compensates_a_saga() -> TestResult {
     assert_eq!(report.raised, ["RefundWanted", "StockReturnWanted"]);
     let note = Note::new("ada", "the carrier does not deliver to this address")?;
     sagas.apply(name, "17", &action, note).await?;
-    // ANCHOR_END: operators
     app.handle_all().await?;
     assert_eq!(app.published::<RefundWanted>()?.len(), 1);
     Ok(())

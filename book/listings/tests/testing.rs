@@ -78,7 +78,6 @@ async fn plan_reminder(
     Ok(())
 }
 
-// ANCHOR: fake
 /// Stands for a service that sends messages to a phone. It ignores an id that it knows.
 #[derive(Clone, Default)]
 struct Phone(Arc<Mutex<BTreeMap<String, String>>>);
@@ -107,7 +106,6 @@ async fn send_reminder(
     lamp.switch(false);
     uow.save(&mut lamp).await
 }
-// ANCHOR_END: fake
 
 const HOUR: Duration = Duration::from_secs(3600);
 
@@ -159,7 +157,6 @@ fn a_lamp_is_switched_off_once() {
     assert_eq!(raised(&lamp), [event(switched_off)]);
 }
 
-// ANCHOR: contract
 #[test]
 fn the_payload_is_what_others_rely_on() -> TestResult {
     let event = LampSwitched {
@@ -171,7 +168,6 @@ fn the_payload_is_what_others_rely_on() -> TestResult {
     assert_eq!(LampSwitched::decode(1, payload)?, event);
     Ok(())
 }
-// ANCHOR_END: contract
 
 #[ignore = "needs PostgreSQL"]
 // ANCHOR: app
@@ -195,7 +191,6 @@ async fn start(
 // ANCHOR_END: app
 
 #[ignore = "needs PostgreSQL"]
-// ANCHOR: postgres
 #[sqlx::test]
 async fn the_meter_counts_on_postgres(pool: PgPool) -> TestResult {
     sqlx::raw_sql(TABLES).execute(&pool).await?;
@@ -206,7 +201,6 @@ async fn the_meter_counts_on_postgres(pool: PgPool) -> TestResult {
     assert_eq!(switched(app.outbox(), "kitchen").await?, 1);
     Ok(())
 }
-// ANCHOR_END: postgres
 
 #[ignore = "needs PostgreSQL"]
 #[sqlx::test]

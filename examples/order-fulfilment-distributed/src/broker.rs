@@ -91,7 +91,6 @@ fn open(
     options: BrokerOptions,
     instance: Option<&str>,
 ) -> anyhow::Result<Arc<dyn Broker>> {
-    // ANCHOR: open
     match scheme {
         // RabbitMQ does not store events without a consumer, so the health reports them. These have none on purpose.
         #[cfg(feature = "rabbitmq")]
@@ -119,7 +118,6 @@ fn open(
             Ok(outbox_runtime::broker::open(url, options)?)
         }
     }
-    // ANCHOR_END: open
 }
 
 /// The URL without user, password and parameters, which can be secret.

@@ -83,7 +83,6 @@ async fn start(
                 Duration::from_millis(100),
                 Duration::from_secs(2),
             ));
-        // ANCHOR: app
         let app = App::new(outbox)
             .publisher(broker.broker.clone())
             .relay_options(relaying)
@@ -96,7 +95,6 @@ async fn start(
             .shutdown_deadline(DEADLINE)
             .start()
             .await?;
-        // ANCHOR_END: app
         relays.push(ServiceRelay { context, row, app });
     }
     Ok(relays)

@@ -5,7 +5,6 @@ use outbox_runtime::broker::{
 };
 use serde_json::{Map, Value};
 
-// ANCHOR: streams
 /// Where the service publishes directly.
 pub const DIRECT_STREAM: &str = "shop-direct";
 /// Where the relay publishes, in shadow mode and after the switch.
@@ -37,7 +36,6 @@ fn convert(raw: &RawMessage) -> Result<Option<ForeignEvent>, BoxError> {
     let event = ForeignEvent::new(event_type, Value::Object(fields).to_string());
     Ok(Some(event.aggregate("Order", order_id)))
 }
-// ANCHOR_END: streams
 
 // ANCHOR: source
 /// The streams that a consumer reads.

@@ -69,9 +69,7 @@ async fn retention_removes_old_keys<DB: BankDb>(fixture: Fixture<DB>) {
     let at_least = Retention::new().requests(Keep::for_age(DAY).at_least(4));
     let cleaner = Cleaner::new(outbox.clone(), at_least.archive()).unwrap();
     assert_eq!(cleaner.clean_once().await.unwrap().requests, 2);
-    // ANCHOR: retention
     let retention = Retention::for_age(30 * DAY).requests(Keep::for_age(DAY));
-    // ANCHOR_END: retention
     let cleaner = Cleaner::new(outbox.clone(), retention.chunk(2).pause(Duration::ZERO)).unwrap();
     assert_eq!(cleaner.preview().await.unwrap().requests, 3);
     assert_eq!(cleaner.clean_once().await.unwrap().requests, 3);

@@ -78,7 +78,6 @@ async fn the_latest_state_wins() -> TestResult {
     let table = "CREATE TABLE board (device_id TEXT PRIMARY KEY, is_on BOOLEAN NOT NULL)";
     sqlx::raw_sql(table).execute(outbox.pool()).await?;
     let app = start(&outbox, "board.").await?;
-    // ANCHOR: test
     let switched = |is_on, sequence| {
         let device_id = "lamp".to_owned();
         let mut event = envelope(DeviceSwitched { device_id, is_on });
@@ -93,7 +92,6 @@ async fn the_latest_state_wins() -> TestResult {
     app.deliver(&off).await?;
     app.deliver(&on).await?; // skipped
     app.handle_all().await?;
-    // ANCHOR_END: test
     let is_on = sqlx::query_scalar::<_, bool>("SELECT is_on FROM board");
     assert!(!is_on.fetch_one(outbox.pool()).await?);
     Ok(())

@@ -120,7 +120,6 @@ async fn destroy_key(
 }
 // ANCHOR_END: erase
 
-// ANCHOR: copies
 #[idempotent_handler(consumer = "members.search", key = "{message_id}")]
 async fn add_to_search(
     event: Envelope<MemberJoined>,
@@ -145,7 +144,6 @@ async fn remove_from_search(
     delete.execute(uow.connection().await?).await?;
     Ok(())
 }
-// ANCHOR_END: copies
 
 const OLD: &str = "8f2c1be07a5d4396c1e8d20b6f47a9135e0cb7d482f61a39d7054ec2b98a6f10";
 const NEW: &str = "d14a07f3928be56c03b7a1e94d2f68c5b0e39a7156fd842c1b6e90a3f7c25d48";
@@ -190,7 +188,6 @@ async fn a_member_is_welcomed_and_erased_and_the_master_key_is_rotated() -> Test
     assert_eq!(mailer.0.lock().unwrap().len(), 2);
 
     std::fs::write(master_key_file, format!("{NEW}\n{OLD}\n"))?;
-    // ANCHOR: rotate
     let masters = MasterKeys::from_file(master_key_file)?; // the new key, then the old one
     let store = KeyStore::connect(key_store_url, masters).await?;
     println!("rewrapped {} keys", store.rotate().await?);
@@ -198,7 +195,6 @@ async fn a_member_is_welcomed_and_erased_and_the_master_key_is_rotated() -> Test
         let (id, keys, is_unused) = (&master.id, master.keys, master.is_unused());
         println!("{id}: {keys} keys; can be removed: {is_unused}");
     }
-    // ANCHOR_END: rotate
     assert!(store.usage().await?[1].is_unused());
     Ok(())
 }
@@ -228,7 +224,6 @@ async fn a_member_of_one_tenant_is_erased() -> TestResult {
     Ok(())
 }
 
-// ANCHOR: test
 #[test]
 fn joining_raises_an_event() -> TestResult {
     let key = test_keys!().of("member-1")?;
@@ -240,4 +235,3 @@ fn joining_raises_an_event() -> TestResult {
     assert_eq!(raised(&member), [event(joined)]);
     Ok(())
 }
-// ANCHOR_END: test

@@ -49,7 +49,6 @@ async fn list_deposit(
     Ok(())
 }
 
-// ANCHOR: handlers
 use anyhow::Context;
 
 #[idempotent_handler(consumer = "account-list.v2", key = "{message_id}")]
@@ -76,7 +75,6 @@ async fn set_name(
     query.execute(uow.connection().await?).await?;
     Ok(())
 }
-// ANCHOR_END: handlers
 
 // ANCHOR: start
 #[idempotent_handler(consumer = "account-names.v1", key = "{message_id}", start = beginning)]
@@ -107,7 +105,6 @@ async fn add_to_balances(
 }
 // ANCHOR_END: arrays
 
-// ANCHOR: rebuild
 async fn rebuild(outbox: &Outbox<Postgres>) -> anyhow::Result<()> {
     let note = Note::new("ada", "fill account_list_v2")?;
     let history = outbox.republish("account-list.v2").allow_repeated_effects();
@@ -121,7 +118,6 @@ async fn missing(outbox: &Outbox<Postgres>) -> anyhow::Result<u64> {
     let report = history.dry_run().await?;
     Ok(report.events - report.duplicates)
 }
-// ANCHOR_END: rebuild
 
 /// Deposits a cent, and renames the account.
 async fn change(outbox: &Outbox<Postgres>, account_id: i64, name: &str) -> Result<()> {

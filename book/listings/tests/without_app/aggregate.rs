@@ -50,14 +50,12 @@ pub struct Address {
 }
 // ANCHOR_END: order
 
-// ANCHOR: status
 #[derive(Debug, Clone, Copy, PartialEq, sqlx::Type)]
 #[sqlx(type_name = "text", rename_all = "lowercase")]
 pub enum OrderStatus {
     Placed,
     Shipped,
 }
-// ANCHOR_END: status
 
 #[derive(Debug, thiserror::Error)]
 pub enum OrderError {
@@ -127,12 +125,10 @@ where
         .await??;
     uow.commit().await?; // deletes one item, and stores ItemRemoved
 
-    // ANCHOR: remove
     let mut uow = outbox.begin(MessageContext::new()).await?;
     let mut order = uow.get::<Order>(&id).await?;
     uow.remove(&mut order).await?;
     uow.commit().await?;
-    // ANCHOR_END: remove
     let skus: Vec<&str> = order.items.iter().map(|item| item.sku.as_str()).collect();
     assert_eq!(skus, ["bulb", "rug"]);
     assert_eq!(order.ship_to.city, "York");
@@ -206,7 +202,6 @@ pub struct InvoiceLine {
     cents: i64,
 }
 
-// ANCHOR: buyer
 #[aggregate(table = "buyers", unique(login))]
 pub struct Buyer {
     #[aggregate(generated)]
@@ -229,7 +224,6 @@ async fn find_or_create(outbox: &Outbox<Postgres>, login: &str) -> Result<i64> {
     uow.commit().await?;
     Ok(buyer.id)
 }
-// ANCHOR_END: buyer
 
 #[aggregate(table = "parcels")]
 pub struct Parcel {

@@ -5,23 +5,19 @@ use outbox_runtime::prelude::*;
 use outbox_runtime::{DecodeError, Error};
 use serde::Deserialize;
 
-// ANCHOR: plain
 #[domain_event(version = 1)]
 #[derive(Debug, Clone, PartialEq)]
 pub struct OrderPlaced {
     pub order_id: String,
     pub total_cents: i64,
 }
-// ANCHOR_END: plain
 
-// ANCHOR: constants
 #[test]
 fn name_and_version_are_constants() {
     assert_eq!(OrderPlaced::NAME, "OrderPlaced");
     assert_eq!(OrderPlaced::VERSION, 1);
     assert_eq!(OrderShipped::NAME, "shipping.order-shipped");
 }
-// ANCHOR_END: constants
 
 // ANCHOR: name
 #[domain_event(version = 1, name = "shipping.order-shipped")]
@@ -43,15 +39,12 @@ fn other_fields_are_ignored() -> Result<(), DecodeError> {
     Ok(())
 }
 
-// ANCHOR: enum
 #[domain_event(version = 1, name = "payment.answered", key = "{order_id}:answered")]
 pub enum PaymentAnswered {
     Captured { order_id: String, cents: i64 },
     Declined { order_id: String, reason: String },
 }
-// ANCHOR_END: enum
 
-// ANCHOR: serde
 /// Its payload has names in camel case.
 #[domain_event(version = 1)]
 #[derive(serde::Serialize, Deserialize)]
@@ -61,7 +54,6 @@ pub struct AddressChanged {
     #[serde(default)]
     pub house_number: Option<String>,
 }
-// ANCHOR_END: serde
 
 #[test]
 fn serde_attributes_count() {
@@ -116,7 +108,6 @@ impl From<CustomerRegisteredV2> for CustomerRegistered {
     }
 }
 
-// ANCHOR: decode
 #[test]
 fn an_event_of_the_first_release_is_read_by_the_third() -> Result<(), DecodeError> {
     assert_eq!(CustomerRegistered::OLDEST_VERSION, 1);
@@ -137,7 +128,6 @@ fn a_version_from_the_future_is_refused() {
         Err(DecodeError::UnreadableVersion { newest: 3, .. })
     ));
 }
-// ANCHOR_END: decode
 
 // ANCHOR: key
 /// An order is paid once, even if the payment is reported twice.
@@ -155,7 +145,6 @@ async fn a_business_key_is_stored_once() -> Result<(), Error> {
     let outbox = Outbox::new("payment", pool);
     outbox.migrate().await?;
 
-    // ANCHOR: duplicate
     for attempt in 1..=2 {
         let mut uow = outbox.begin(MessageContext::new()).await?;
         uow.raise(OrderPaid {
@@ -174,6 +163,5 @@ async fn a_business_key_is_stored_once() -> Result<(), Error> {
             Err(other) => return Err(other),
         }
     }
-    // ANCHOR_END: duplicate
     Ok(())
 }

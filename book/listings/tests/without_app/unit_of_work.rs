@@ -242,13 +242,11 @@ async fn a_unit_of_work_joins_a_transaction() -> Result<(), Box<dyn std::error::
 #[ignore = "needs PostgreSQL"]
 async fn an_unsaved_event_is_never_lost() -> Result<(), Box<dyn std::error::Error>> {
     let outbox = bank().await?;
-    // ANCHOR: unsaved
     let mut uow = outbox.begin(MessageContext::new()).await?;
     let mut account = uow.get::<Account>(&AccountId::from(1)).await?;
     account.change(-500)?;
     let answer = uow.commit().await; // `save` was forgotten
     assert!(matches!(answer, Err(Error::UnsavedEvents { count: 1, .. })));
-    // ANCHOR_END: unsaved
     Ok(())
 }
 

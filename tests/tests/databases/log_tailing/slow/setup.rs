@@ -15,14 +15,12 @@ fn restart(server: &mut Server) {
     });
 }
 
-// ANCHOR: url
 fn relay_options(replication_url: &str) -> RelayOptions {
     let wal = WalOptions::new()
         .url(replication_url)
         .publication("shipping_wake");
     RelayOptions::new().wake_from_wal(wal)
 }
-// ANCHOR_END: url
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL"]

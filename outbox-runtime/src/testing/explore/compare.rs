@@ -169,7 +169,8 @@ impl Comparison {
         let (columns, new) = left
             .map(|(_, new)| (self.changed(table, old, new, pairs), new))
             .min_by_key(|(columns, _)| columns.len())?;
-        let column = columns.first()?;
+        // A value explains more than a generated id.
+        let column = columns.iter().min_by_key(|one| table.ids.contains(one))?;
         let [old, new] = [old, new].map(|row| {
             row.get(column)
                 .map_or_else(|| "NULL".to_owned(), |text| self.mask.apply(text))

@@ -1,7 +1,7 @@
 //! The faults of one run of `TestApp::explore`, and the record of the steps that the user's code has reached.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::atomic::{AtomicU32, Ordering};
+use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 
 use tokio::task::futures::TaskLocalFuture;
@@ -51,14 +51,15 @@ pub(crate) struct Plan {
     pub(crate) active: BTreeSet<ConsumerName>,
     /// The messages that have reached each step.
     pub(crate) reached: BTreeMap<(Code, u32), BTreeSet<Uuid>>,
-    /// The message of a running external call is not due, so the tables alone would show an idle service.
-    pub(crate) started_calls: u64,
-    pub(crate) ended_calls: u64,
 }
 
-/// The plan of a service. It has none outside of an exploration.
+/// The plan of a service during an exploration, and its running external calls.
 #[derive(Default)]
-pub(crate) struct ServicePlan(Mutex<Option<Arc<Mutex<Plan>>>>);
+pub(crate) struct ServicePlan {
+    plan: Mutex<Option<Arc<Mutex<Plan>>>>,
+    started_calls: AtomicU64,
+    ended_calls: AtomicU64,
+}
 
 pub(crate) struct Attempt {
     plan: Arc<Mutex<Plan>>,
@@ -68,17 +69,17 @@ pub(crate) struct Attempt {
 }
 
 /// Counts an external call as running until it is dropped.
-pub(crate) struct CallGuard(Arc<Mutex<Plan>>);
+pub(crate) struct CallGuard<'a>(&'a ServicePlan);
 
-impl Drop for CallGuard {
+impl Drop for CallGuard<'_> {
     fn drop(&mut self) {
-        lock(&self.0).ended_calls += 1;
+        self.0.ended_calls.fetch_add(1, Ordering::SeqCst);
     }
 }
 
 impl ServicePlan {
     pub(crate) fn set(&self, plan: Option<Arc<Mutex<Plan>>>) {
-        *lock(&self.0) = plan;
+        *lock(&self.plan) = plan;
     }
 
     pub(crate) fn delays(&self, stored: &str) -> bool {
@@ -96,7 +97,7 @@ impl ServicePlan {
         message: Uuid,
         attempt: F,
     ) -> TaskLocalFuture<Option<Box<Attempt>>, F> {
-        let (plan, steps) = (lock(&self.0).clone(), AtomicU32::new(0));
+        let (plan, steps) = (lock(&self.plan).clone(), AtomicU32::new(0));
         ATTEMPT.scope(
             plan.map(|plan| {
                 Box::new(Attempt {
@@ -110,14 +111,22 @@ impl ServicePlan {
         )
     }
 
-    pub(crate) fn start_call(&self) -> Option<CallGuard> {
-        let plan = lock(&self.0).clone()?;
-        lock(&plan).started_calls += 1;
-        Some(CallGuard(plan))
+    pub(crate) fn start_call(&self) -> CallGuard<'_> {
+        self.started_calls.fetch_add(1, Ordering::SeqCst);
+        CallGuard(self)
+    }
+
+    /// The result returns whether a call has been running since now. The message of a running call is not due, so the
+    /// tables alone would show an idle service.
+    pub(crate) fn watch_calls(&self) -> impl Fn() -> bool {
+        let ended = self.ended_calls.load(Ordering::SeqCst);
+        move || self.started_calls.load(Ordering::SeqCst) != ended
     }
 
     fn has(&self, test: impl FnOnce(&Plan) -> bool) -> bool {
-        lock(&self.0).as_ref().is_some_and(|plan| test(&lock(plan)))
+        lock(&self.plan)
+            .as_ref()
+            .is_some_and(|plan| test(&lock(plan)))
     }
 }
 

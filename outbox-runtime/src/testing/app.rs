@@ -176,6 +176,7 @@ impl<DB: Backend> TestApp<DB> {
         let sagas = Vec::from_iter(SagaRegistration::all().map(|saga| saga.name));
         loop {
             self.wake();
+            let had_calls = self.outbox.inner.fault_plan.watch_calls();
             let finished = self.broker.finished();
             let progress = Progress::query(&self.outbox, &finished, &sagas).await?;
             // The handler of an event that was finished during the queries can have parked it after the first one.
@@ -189,7 +190,13 @@ impl<DB: Backend> TestApp<DB> {
             if !progress.has_only_parked() {
                 before.clear();
             } else if progress.is_stuck(&mut before) {
-                return Err(progress.error("some events can't be handled:"));
+                // The reactions to a failure event come after its dead letter.
+                let has_untried = progress
+                    .has_untried(&self.outbox, &AttemptsBefore::new())
+                    .await;
+                if is_current && !had_calls() && !has_untried.map_err(TestError::of)? {
+                    return Err(progress.error("some events can't be handled:"));
+                }
             } else if let Err(error) = self.make_retries_due().await {
                 let reason = format!("can't retry parked messages: {}", TestError::of(error));
                 return Err(progress.error(&reason));

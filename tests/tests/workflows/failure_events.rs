@@ -18,6 +18,7 @@ on_each_database!(
     a_business_key_makes_the_event_unique,
     only_a_call_without_an_effect_has_failed,
     a_loop_ends,
+    handle_all_makes_the_other_calls_before_it_reports_a_dead_letter,
 );
 
 const DEAD: &str = "SELECT count(*) FROM outbox_parked WHERE state = 'dead'";
@@ -210,6 +211,19 @@ async fn only_a_call_without_an_effect_has_failed<DB: TestDatabase>(fixture: Fix
     assert!(
         matches!(*faults, [Permanent, Transient] | [Transient, Permanent]),
         "{faults:?}"
+    );
+}
+
+async fn handle_all_makes_the_other_calls_before_it_reports_a_dead_letter<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let mut faults = [Nothing; 61];
+    faults[0] = Permanent;
+    let app = start(&fixture, &["called"], &faults).await;
+    app.handle_all().await.unwrap_err();
+    assert_eq!(
+        fixture.number("SELECT count(*) FROM inbox_message").await,
+        60
     );
 }
 

@@ -117,14 +117,14 @@ impl<DB: Backend> TestApp<DB> {
         sagas.retain(|&saga| Some(saga) != held);
         loop {
             self.wake();
-            let ended_calls = lock(&run.plan).ended_calls;
+            let had_calls = self.outbox.inner.fault_plan.watch_calls();
             let finished = self.broker.finished();
             let progress = Progress::query(&self.outbox, &finished, &sagas)
                 .await?
                 .without(held);
             if self.broker.finished().len() == finished.len()
                 && progress.has_only_parked()
-                && lock(&run.plan).started_calls == ended_calls
+                && !had_calls()
                 && !progress
                     .has_untried(&self.outbox, before)
                     .await

@@ -15,7 +15,7 @@ CREATE TABLE IF NOT EXISTS inbox_rate_turn (
     name VARCHAR(200) NOT NULL,
     spacing BIGINT NOT NULL,
     turn_at BIGINT NOT NULL,
-    INDEX (name, spacing, turn_at)
+    KEY (name, spacing, turn_at)
 ) ENGINE InnoDB ROW_FORMAT DYNAMIC CHARACTER SET utf8mb4
 /*!80000 COLLATE utf8mb4_0900_bin */ /*M! COLLATE utf8mb4_nopad_bin */;
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::slice;
 
 use outbox_runtime::__private::facts::{
-    self, AggregateFacts, CallFacts, EventFacts, HandlerFacts, SagaFacts,
+    self, AggregateFacts, CallFacts, ColumnFacts, EventFacts, HandlerFacts, SagaFacts,
 };
 use outbox_runtime::__private::{
     AggregateRegistration, CallRegistration, EnumLabels, HandlerRegistration, OnUnknown, inventory,
@@ -15,7 +15,7 @@ use super::file::{
     Aggregate, Call, Event, Handler, Names, Saga, Schedule, Service, Tenants, Versions,
 };
 use super::key::{Key, input};
-use super::shape::Shape;
+use super::shape::{Field, Fields, OBJECT, Shape, UNCHECKED, escaped};
 use crate::error::ContractError;
 use crate::registered::is_in;
 
@@ -23,7 +23,7 @@ impl Description {
     pub(super) fn collect(&self) -> Result<Service, ContractError> {
         self.check_linked()?;
         let app = &self.app;
-        let labels = all::<EnumLabels>().filter(|one| self.has((one.rust_type)()));
+        let enums = self.enums();
         let mut service = Service {
             service: app.service.clone(),
             group: app.group.clone(),
@@ -35,7 +35,8 @@ impl Description {
                 separate_keys_except: tenants.separate_keys_except.clone(),
             }),
             aggregates: self.aggregates(),
-            labels: labels.map(|one| names(one.labels)).collect(),
+            labels: enums.keys().cloned().collect(),
+            enums,
             ..Service::default()
         };
         self.add_handlers(&mut service);
@@ -74,6 +75,22 @@ impl Description {
         )))
     }
 
+    fn enums(&self) -> BTreeMap<Names, Names> {
+        let mut enums = BTreeMap::<_, Names>::new();
+        for one in all::<EnumLabels>().filter(|one| self.has((one.rust_type)())) {
+            let name = (one.rust_type)().rsplit("::").next().unwrap_or_default();
+            // An enum with data registers a generated type.
+            let with_data = name
+                .strip_prefix("__")
+                .and_then(|name| name.strip_suffix("Label"));
+            enums
+                .entry(names(one.labels))
+                .or_default()
+                .insert(with_data.unwrap_or(name).to_owned());
+        }
+        enums
+    }
+
     /// Several Rust types can have one type name.
     fn aggregates(&self) -> BTreeMap<String, Aggregate> {
         let mut selected = Vec::from_iter(all::<AggregateFacts>().filter(|one| self.has(one.path)));
@@ -83,17 +100,19 @@ impl Description {
             let aggregate = aggregates.entry(one.type_name.to_owned()).or_default();
             aggregate.raises.extend(names(one.events));
             aggregate.id = (one.id)().and_then(|(trace, display)| {
-                let mut id = Key::of_payload((&Shape::of(trace).sample?, display));
-                id.example = id.compute(1, &id.from);
+                let shape = Shape::of(trace);
+                let mut id = Key::of_payload((shape.sample.as_ref()?, display));
+                id.add_example(Some((&1, &shape)));
                 Some(id)
             });
             let mapped = AggregateRegistration::all().filter(|mapped| mapped.rust_type == one.path);
-            for (table, column) in mapped.flat_map(|mapped| facts::columns((mapped.table)())) {
+            for column in mapped.flat_map(self.app.columns) {
+                let fields = column_fields(&column);
                 aggregate
                     .tables
-                    .entry(table)
+                    .entry(column.table)
                     .or_default()
-                    .insert(column.to_owned());
+                    .extend(fields);
             }
         }
         aggregates
@@ -203,6 +222,25 @@ fn all<T: inventory::Collect>() -> impl Iterator<Item = &'static T> {
 
 fn names(names: &[&str]) -> Names {
     names.iter().map(|&name| name.to_owned()).collect()
+}
+
+fn column_fields(column: &ColumnFacts) -> Fields {
+    let (mut content, kind) = match column.json {
+        Some(trace) => (Shape::of(trace).fields, OBJECT),
+        None => (
+            Fields::new(),
+            column.sql_type.as_deref().unwrap_or(UNCHECKED),
+        ),
+    };
+    let mut own = content
+        .remove("")
+        .unwrap_or_else(|| Field::from(kind.to_owned()));
+    own.is_nullable |= column.is_nullable;
+    let name = escaped(column.name);
+    let content = content
+        .into_iter()
+        .map(|(path, field)| (format!("{name}.{path}"), field));
+    content.chain([(name.clone(), own)]).collect()
 }
 
 /// Returns `None` for the handlers of a saga.

@@ -29,6 +29,9 @@ pub(super) struct Service {
     /// The labels of each enum with `#[value_object]`.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub(super) labels: BTreeSet<Names>,
+    /// The Rust names of those enums, for findings.
+    #[serde(skip)]
+    pub(super) enums: BTreeMap<Names, Names>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(super) consumers: BTreeMap<String, Consumer>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -62,9 +65,9 @@ pub(super) struct Aggregate {
     /// The `Display` output for a sample.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) id: Option<Key>,
-    /// The columns of each table.
+    /// The columns of each table, with their SQL types or the fields of their JSON.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub(super) tables: BTreeMap<String, Names>,
+    pub(super) tables: BTreeMap<String, Fields>,
     #[serde(default, skip_serializing_if = "Names::is_empty")]
     pub(super) raises: Names,
 }

@@ -8,7 +8,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use outbox_runtime::__private::Message;
 use outbox_runtime::__private::facts::KeyOf;
 use serde::{Deserialize, Serialize};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::file::Event;
 use super::shape::Shape;
@@ -32,6 +32,9 @@ pub(super) struct Key {
     pub(super) from: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) example: Option<String>,
+    /// For each enum that affects the key: its JSON pointer in the sample, and the key for each variant.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    variants: BTreeMap<String, BTreeMap<String, String>>,
     /// `None` if the key was read from a file.
     #[serde(skip)]
     compute: Option<Compute>,
@@ -41,8 +44,8 @@ impl Key {
     pub(super) fn of_payload((template, compute): (&str, KeyOf)) -> Self {
         Self {
             from: template.to_owned(),
-            example: None,
             compute: Some(Box::new(compute)),
+            ..Self::default()
         }
     }
 
@@ -54,8 +57,8 @@ impl Key {
         let compute = move |version, payload: &str| compute(&message(event, version, payload)?);
         Self {
             from: template.to_owned(),
-            example: None,
             compute: Some(Box::new(compute)),
+            ..Self::default()
         }
     }
 
@@ -72,6 +75,33 @@ impl Key {
 
     pub(super) fn add_example(&mut self, input: Input<'_>) {
         self.example = self.example_for(input);
+        let Some((&version, shape)) = input else {
+            return;
+        };
+        for (pointer, variants) in &shape.variants {
+            let keys = BTreeMap::from_iter(variants.iter().filter_map(|variant| {
+                let payload = replaced(shape.sample.as_ref()?, pointer, variant)?;
+                Some((variant.clone(), self.compute(version, &payload)?))
+            }));
+            if keys.values().any(|key| Some(key) != self.example.as_ref()) {
+                self.variants.insert(pointer.clone(), keys);
+            }
+        }
+    }
+
+    /// The committed key and the new one, for the first variant where they differ.
+    pub(super) fn changed_variant(
+        &self,
+        new: &Self,
+        version: u32,
+        sample: &str,
+    ) -> Option<(&String, String)> {
+        self.variants.iter().find_map(|(pointer, keys)| {
+            keys.iter().find_map(|(variant, before)| {
+                let after = new.compute(version, &replaced(sample, pointer, variant)?)?;
+                (*before != after).then_some((before, after))
+            })
+        })
     }
 
     /// Says how `new` differs from this committed key, whose example comes from `input`.
@@ -79,12 +109,13 @@ impl Key {
         let Some(new) = new else {
             return Some(format!("`{}` is removed", self.from));
         };
-        match (&self.example, new.example_for(input)) {
-            (Some(before), Some(after)) if self.from == new.from => (*before != after)
+        let changed = input.and_then(|(version, shape)| {
+            self.changed_variant(new, *version, shape.sample.as_ref()?)
+        });
+        match changed.or_else(|| self.example.as_ref().zip(new.example_for(input))) {
+            Some((before, after)) if self.from == new.from => (*before != after)
                 .then(|| format!("`{}` gives `{after}` instead of `{before}`", self.from)),
-            (Some(before), Some(after)) if *before == after && !self.swaps_fields(new, input) => {
-                None
-            }
+            Some((before, after)) if *before == after && !self.swaps_fields(new, input) => None,
             _ => (self.from != new.from)
                 .then(|| format!("changes from `{}` to `{}`", self.from, new.from)),
         }
@@ -99,6 +130,12 @@ impl Key {
         let mut parts = self.from.split(['{', '}']).zip(new.from.split(['{', '}']));
         parts.any(|(old, new)| old != new && is_field(old) && is_field(new))
     }
+}
+
+fn replaced(sample: &str, pointer: &str, part: &str) -> Option<String> {
+    let mut sample: Value = serde_json::from_str(sample).ok()?;
+    *sample.pointer_mut(pointer)? = serde_json::from_str(part).ok()?;
+    Some(sample.to_string())
 }
 
 /// Committed examples contain these values, so they must never change.

@@ -1,6 +1,6 @@
 //! The service description.
 //!
-//! `collect.rs` builds the model of `file.rs` from the registrations. `shape.rs` finds the fields of a type and a sample,
+//! `collect.rs` builds the model of `file.rs` from the registrations. `shape/` finds the fields of a type and a sample,
 //! from which `key.rs` computes an example of each key. `rules/` compares two models, and `map.rs` draws several.
 
 mod collect;
@@ -34,7 +34,7 @@ use crate::files::{self, Update};
 /// | external call | an incompatible answer; a change to `on_unknown = repeat`; a call that is added to an existing handler, or has `start` |
 /// | saga, timeout | another correlation; a removed method; an incompatible state without `upcast_from` |
 /// | event | another business key; incompatible fields; a removed version |
-/// | aggregate | another table, column, id format or enum label; an event that moves to another aggregate |
+/// | aggregate | another table, column, column type, id format or enum label; incompatible JSON in a column; an event that moves to another aggregate |
 /// | schedule | nothing else |
 /// | consumer group | another schema or prefix of the outbox; tenants whose header or keys change |
 #[derive(Debug)]

@@ -10,7 +10,7 @@ use sqlx::Sqlite;
 use crate::releases::Sent;
 use crate::{app, dangers, describe, pool};
 
-/// The old release, the new one, and a part of the only finding.
+/// The old release, the new one, and a part of each finding, with ` & ` between them.
 const DANGEROUS: &[(&str, &str, &str)] = &[
     (
         "base",
@@ -40,6 +40,18 @@ const DANGEROUS: &[(&str, &str, &str)] = &[
     ("event", "required", "required field `tip`"),
     ("required", "event", "`tip` is renamed or removed"),
     ("event", "float", "from `i64` to `f64`"),
+    ("event", "narrow", "-> restore the type; or"),
+    ("flatten", "flatten_field", "`cents` is renamed & `sum`"),
+    ("tag", "tag_field", "`method.kind.Card.last4` is & digits"),
+    ("tag", "tag_name", "`method.kind` is & `method.type`"),
+    ("tag", "tag_variant", "variant `method.kind.Gift`"),
+    ("tag", "tag_display", "gives `P-"),
+    ("tag_grown", "tag", "from `i64` to `i32`"),
+    ("tag_nested", "tag_nested_type", "banks.*.kind.B` changes"),
+    ("content", "content_type", "`method.t.Card.c.last4`"),
+    ("level", "level_a", "`x:v1` instead of `a:v1`"),
+    ("level", "level_b", "`x:v1` instead of `b:v1`"),
+    ("level", "level_c", "`x:v1` instead of `c:v1`"),
     ("text", "with_uuid", "from `string` to `uuid`"),
     ("lines", "variant", "variant `lines.*.kind.C` is added"),
     ("variant", "lines", "`lines.*.kind.C` is renamed or removed"),
@@ -58,9 +70,16 @@ const DANGEROUS: &[(&str, &str, &str)] = &[
     ("order", "order_type", "type_name = \"Order\""),
     ("order", "order_table", "table `orders` is renamed"),
     ("order", "order_column", "`sum` instead of `cents`"),
-    ("order", "order_id", "an id looks like"),
+    ("order", "order_id", "an id looks like & `id` changes"),
+    ("order_text", "order", "from `TEXT` to `INTEGER`"),
+    ("order_null", "order", "from `INTEGER or null`"),
+    ("prefs", "prefs_field", "`prefs.lang` is & `prefs.language`"),
     ("order", "order_split", "moves to `Mail`"),
-    ("labels", "labels_case", "label `Open`, `Paid`"),
+    (
+        "labels",
+        "labels_case",
+        "`Status` loses the label `Open`, `Paid`",
+    ),
     ("flow", "flow_name", "saga `flow` is renamed"),
     ("flow", "flow_id", "from `{event.id}` to `{event.entry}`"),
     ("flow", "flow_field", "`count` is renamed or removed"),
@@ -87,12 +106,20 @@ const HARMLESS: &[(&str, &str)] = &[
     ("event", "optional"),
     ("event", "alias"),
     ("event", "flatten"),
+    ("flatten", "event"),
+    ("optional", "flatten_optional"),
+    ("narrow", "event"),
+    ("tag", "tag_grown"),
+    ("tag", "tag_open"),
     ("event", "keyed"),
     ("keyed", "keyed_v2"),
     ("plain", "stream"),
     ("call", "call_once"),
     ("order", "order_pinned"),
     ("order", "order_grown"),
+    ("order_narrow", "order"),
+    ("order", "order_null"),
+    ("prefs", "prefs_grown"),
     ("labels", "labels_grown"),
     ("flow", "flow_options"),
     ("flow", "flow_v2"),
@@ -110,16 +137,18 @@ fn assert_verdict(old: Release<'_>, new: Release<'_>, expected: Option<&str>) {
     let run = |(app, release): Release<'_>, mode| describe(app, release, &folder).run(mode);
     run(old, Mode::Write).unwrap();
     let found = dangers(run(new, Mode::Write));
-    let is_right = match expected {
-        Some(part) => found.len() == 1 && found[0].to_string().contains(part),
-        None => found.is_empty(),
-    };
+    let parts = Vec::from_iter(expected.iter().flat_map(|parts| parts.split(" & ")));
+    let is_right = found.len() == parts.len()
+        && found
+            .iter()
+            .zip(parts)
+            .all(|(one, part)| one.to_string().contains(part));
     assert!(is_right, "{} to {}, {expected:?}: {found:#?}", old.1, new.1);
     run(if found.is_empty() { new } else { old }, Mode::Check).unwrap();
 }
 
 #[tokio::test]
-async fn each_dangerous_change_has_one_finding_and_writes_nothing() {
+async fn each_dangerous_change_has_its_findings_and_writes_nothing() {
     let app = app("shop");
     for (old, new, part) in DANGEROUS {
         assert_verdict((&app, old), (&app, new), Some(part));

@@ -97,7 +97,7 @@ async fn line_ends_are_ignored_and_a_damaged_file_is_kept() {
 #[tokio::test]
 async fn no_random_edit_passes_or_panics() {
     let mut rng = outbox_test_support::rng();
-    for release in ["v2", "lines", "step", "order", "call"] {
+    for release in ["v2", "lines", "step", "order", "call", "level"] {
         let folder = written(release);
         let valid = text(&folder).into_bytes();
         for _ in 0..100 {

@@ -89,6 +89,34 @@ macro_rules! flow {
     ($($methods:tt)*) => { flow!(() { count: i64 } (consumer = "flow", correlate = id) $($methods)*); };
 }
 
+/// An event with a tagged enum, whose variant `Card` has these fields.
+macro_rules! method {
+    (($($serde:tt)*) $card:tt $($variants:tt)*) => { method!(i64, ($($serde)*) $card $($variants)*); };
+    ($id:ident, ($($serde:tt)*) $card:tt $($variants:tt)*) => {
+        data!(#[serde($($serde)*)] enum Method { Cash, Card $card, Split { parts: Vec<Method> }, $($variants)* });
+        paid!({ id: $id, method: Method }, key = "{id}");
+    };
+}
+
+/// An event whose key has an enum with this `Display`.
+macro_rules! level {
+    ($($text:literal)*) => {
+        data!(enum Level { A, B, C });
+        impl fmt::Display for Level {
+            fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result { f.write_str([$($text),*][self.clone() as usize]) }
+        }
+        base!({ id: Level });
+    };
+}
+
+macro_rules! row {
+    ($($fields:tt)*) => { order!(Order(table = "orders", events(Sent)) i64, $($fields)*); };
+}
+
+macro_rules! prefs {
+    ($($fields:tt)*) => { data!(pub struct Prefs { $($fields)* }); row!(#[aggregate(json)] prefs: Prefs); };
+}
+
 #[domain_event(version = 1, name = "sent")]
 pub struct Sent {
     pub id: i64,
@@ -138,6 +166,24 @@ releases! {
     float { paid!({ id: i64, cents: f64 }); }
     alias { paid!({ id: i64, #[serde(alias = "amount")] cents: i64 }); }
     flatten { data!(struct Money { cents: i64 }); paid!({ id: i64, #[serde(flatten)] money: Money }); }
+    flatten_field { data!(struct Money { sum: i64 }); paid!({ id: i64, #[serde(flatten)] money: Money }); }
+    flatten_optional { data!(struct Money { cents: i64, note: Option<String> }); paid!({ id: i64, #[serde(flatten)] money: Money, #[serde(default)] tip: i64 }); }
+    narrow { paid!({ id: i64, cents: i32 }); }
+    tag { method!((tag = "kind") { last4: String, fee: i32 }); }
+    tag_grown { method!((tag = "kind") { fee: i64, last4: String, note: Option<String> }); }
+    tag_field { method!((tag = "kind") { digits: String, fee: i32 }); }
+    tag_name { method!((tag = "type") { last4: String, fee: i32 }); }
+    tag_variant { method!((tag = "kind") { last4: String, fee: i32 } Gift); }
+    tag_open { method!((tag = "kind") { last4: String, fee: i32 } #[serde(other)] Other); }
+    tag_display { method!(Prefixed, (tag = "kind") { last4: String, fee: i32 }); }
+    tag_nested { data!(enum Kind { A, B(u8) } struct Bank { id: Uuid, kind: Kind }); method!((tag = "kind") { banks: Vec<Bank>, id: bool }); }
+    tag_nested_type { data!(enum Kind { A, B(f64) } struct Bank { id: Uuid, kind: Kind }); method!((tag = "kind") { banks: Vec<Bank>, id: bool }); }
+    content { method!((tag = "t", content = "c") { last4: String }); }
+    content_type { method!((tag = "t", content = "c") { last4: u16 }); }
+    level { level!("a" "b" "c"); }
+    level_a { level!("x" "b" "c"); }
+    level_b { level!("a" "x" "c"); }
+    level_c { level!("a" "b" "x"); }
     text { paid!({ id: String }); }
     with_uuid { paid!({ id: Uuid }); }
     lines { data!(enum Kind { A, B(u8) } struct Line { kind: Kind, parts: Vec<Line> }); paid!({ lines: Vec<Line> }); }
@@ -181,6 +227,12 @@ releases! {
     order_id { order!(Order(table = "orders", events(Sent)) Uuid, cents: i64); }
     order_grown { paid!(); order!(Order(table = "orders", events(Sent, Paid)) i64, cents: i64, tip: i64); }
     order_split { paid!(); order!(Order(table = "orders", events(Paid)) i64, cents: i64); order!(Mail(table = "mails", events(Sent)) i64,); }
+    order_text { row!(cents: String); }
+    order_narrow { row!(cents: i32); }
+    order_null { row!(cents: Option<i64>); }
+    prefs { prefs!(lang: String); }
+    prefs_field { prefs!(language: String); }
+    prefs_grown { prefs!(lang: Option<String>, #[serde(default)] sms: bool); }
     labels { #[value_object] pub enum Status { Open, Paid } }
     labels_grown { #[value_object] pub enum Phase { Open, Sent, #[value_object(rename = "Paid")] Settled } }
     labels_case { #[value_object(rename_all = "snake_case")] pub enum Status { Open, Paid } }

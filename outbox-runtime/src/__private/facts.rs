@@ -9,13 +9,14 @@ use std::marker::PhantomData;
 use std::ops::Deref;
 
 use serde::de::DeserializeOwned;
+use sqlx::TypeInfo;
 
-pub use super::trace::{Expected, Stop, Trace, trace};
+pub use super::trace::{Expected, LAST, Stop, Trace, trace};
 pub use crate::app::facts::{AppFacts, ScheduleFacts, TenantFacts};
 use crate::domain::{DomainEvent, Message};
 use crate::handler::HandlerRegistration;
 use crate::saga::definition::{Method, On, Saga, SagaRegistration};
-use crate::store::TableMapping;
+use crate::store::{AggregateRegistration, Backend, ColumnTypes};
 
 /// Computes a key or an id from a version and a payload.
 pub type KeyOf = fn(u32, &str) -> Option<String>;
@@ -150,19 +151,38 @@ impl<T> Deref for IdOf<T> {
     }
 }
 
-/// Each table and column of an aggregate and its children.
-pub fn columns(mapping: &TableMapping) -> Vec<(String, &str)> {
-    let root = mapping.root.columns.all().chain([mapping.version.as_str()]);
-    let mut all = Vec::from_iter(root.map(|column| (mapping.root.to_string(), column)));
-    for child in &mapping.children {
-        let columns = child
-            .table
-            .columns
-            .all()
-            .chain(child.parent.iter().map(String::as_str));
-        all.extend(columns.map(|column| (child.table.to_string(), column)));
+pub struct ColumnFacts {
+    pub table: String,
+    pub name: &'static str,
+    /// `None` for a reference to the parent, and if the database can't store the aggregate.
+    pub sql_type: Option<String>,
+    pub is_nullable: bool,
+    pub json: Option<Trace>,
+}
+
+/// Each column of an aggregate and its children.
+pub(crate) fn columns<DB: Backend>(aggregate: &AggregateRegistration) -> Vec<ColumnFacts> {
+    let mapping = (aggregate.table)();
+    let mut types = ColumnTypes::<DB>::default();
+    (aggregate.column_types)(&mut types);
+    let mut types = types.all().iter();
+    let mut all = Vec::new();
+    for name in mapping.root.columns.all().chain([mapping.version.as_str()]) {
+        all.push((&mapping.root, name, types.next()));
     }
-    all
+    for child in &mapping.children {
+        let table = &child.table;
+        all.extend(table.columns.all().map(|name| (table, name, types.next())));
+        all.extend(child.parent.iter().map(|name| (table, name.as_str(), None)));
+    }
+    Vec::from_iter(all.into_iter().map(|(table, name, found)| ColumnFacts {
+        table: table.to_string(),
+        name,
+        sql_type: found.map(|found| found.written.name().to_owned()),
+        is_nullable: found.is_some_and(|found| found.is_option())
+            || table.columns.optional.iter().any(|one| one == name),
+        json: found.and_then(|found| found.json),
+    }))
 }
 
 /// Fills the template of [`HandlerFacts::sequence`].

@@ -12,6 +12,9 @@ use serde_json::Value;
 /// Deserializes one type. It is [`trace`] without the type.
 pub type Trace = fn(&Value) -> Result<(), Stop>;
 
+/// A prefix of field names that the deserializer removes. It lets an object have a field twice, after all others.
+pub const LAST: char = char::MAX;
+
 /// Deserializes `T` up to the first `null`.
 pub fn trace<T: DeserializeOwned>(input: &Value) -> Result<(), Stop> {
     T::deserialize(Tracer(input)).map(drop)
@@ -44,10 +47,12 @@ pub enum Expected {
     Tuple(usize),
     /// A struct, with a unique name and its fields.
     Struct(&'static str, &'static [&'static str]),
-    /// An externally tagged enum, with a unique name and its variants.
+    /// An enum, with a unique name and its variants. The name is empty if the input has an unknown variant.
     Enum(&'static str, &'static [&'static str]),
     /// This field, which the input lacks.
     Field(&'static str),
+    /// Each field only once. The type has accepted the first value of a repeated field.
+    NoDuplicate,
     /// The type does not say, or has rejected the input.
     Other,
 }
@@ -74,6 +79,14 @@ impl de::Error for Stop {
         Self::new(Expected::Other)
     }
 
+    fn unknown_variant(_: &str, names: &'static [&'static str]) -> Self {
+        Self::new(Expected::Enum("", names))
+    }
+
+    fn duplicate_field(_: &'static str) -> Self {
+        Self::new(Expected::NoDuplicate)
+    }
+
     fn missing_field(field: &'static str) -> Self {
         Self::new(Expected::Field(field))
     }
@@ -87,7 +100,10 @@ impl Tracer<'_> {
         match self.0 {
             Value::Null => Err(Stop::new(expected)),
             Value::Bool(value) => visitor.visit_bool(*value),
-            Value::Number(number) => visitor.visit_u64(number.as_u64().unwrap_or_default()),
+            Value::Number(number) => match number.as_u64() {
+                Some(integer) => visitor.visit_u64(integer),
+                None => visitor.visit_f64(number.as_f64().unwrap_or_default()),
+            },
             Value::String(text) => visitor.visit_str(text),
             Value::Array(items) => visitor.visit_seq(Items(items.iter())),
             Value::Object(fields) => visitor.visit_map(Fields(fields.iter(), &Value::Null)),
@@ -135,7 +151,10 @@ impl<'de> Deserializer<'de> for Tracer<'_> {
 
     // This method and the next one avoid `visit`, which would compile all methods of each struct's visitors.
     fn deserialize_identifier<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Stop> {
-        visitor.visit_str(self.0.as_str().unwrap_or_default())
+        match self.0.as_u64() {
+            Some(index) => visitor.visit_u64(index),
+            None => visitor.visit_str(self.0.as_str().unwrap_or_default()),
+        }
     }
 
     fn deserialize_struct<V: Visitor<'de>>(
@@ -209,7 +228,8 @@ impl<'de> de::MapAccess<'de> for Fields<'_> {
             return Ok(None);
         };
         self.1 = value;
-        Ok(Some(seed.deserialize(Tracer(&name.as_str().into()))?))
+        let name = name.trim_start_matches(LAST);
+        Ok(Some(seed.deserialize(Tracer(&name.into()))?))
     }
 
     fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, Stop> {

@@ -1,8 +1,10 @@
 //! Aggregates and their rows.
 
+use super::fields::{Readers, children, compare};
 use super::{Comparison, quoted};
-use crate::description::file::Aggregate;
+use crate::description::file::{Aggregate, Names};
 use crate::description::key::Key;
+use crate::description::shape::{Fields, UNCHECKED};
 
 const OTHER_ORDER: &str = "New events can overtake older ones, and keys or streams that contain the aggregate no longer match.";
 
@@ -49,8 +51,9 @@ impl Comparison<'_> {
         let example = new
             .compute(1, &old.from)
             .or_else(|| new.example.clone().filter(|_| !is_composite));
-        if let (Some(old), Some(new)) = (&old.example, &example)
-            && old != new
+        let changed = old.changed_variant(new, 1, &old.from);
+        if let Some((old, new)) = changed.or(old.example.as_ref().zip(example))
+            && *old != new
         {
             self.report(
                 format!("{subject}: an id looks like `{new}` instead of `{old}`"),
@@ -72,17 +75,42 @@ impl Comparison<'_> {
                     "Its rows are no longer loaded. If a migration renames it, the old release fails.",
                     "keep the table, or stop the old release before you migrate its rows",
                 ),
-                Some(after) if !before.is_subset(after) && !after.is_subset(before) => self.report(
-                    format!("{subject}: table `{table}` has {} instead of {}", quoted(after.difference(before)), quoted(before.difference(after))),
-                    "The stored values are no longer loaded. If a migration renames the column, the old release fails.",
-                    "keep the name with `column = \"..\"` on the field, or remove the old column one release later",
-                ),
-                Some(_) => {}
+                Some(after) => self.columns(&format!("{subject}: table `{table}`"), before, after),
             }
         }
     }
 
+    fn columns(&mut self, subject: &str, old: &Fields, new: &Fields) {
+        let [before, after] = [old, new]
+            .map(|table| Names::from_iter(children(table, "").map(|(name, _)| name.clone())));
+        if !before.is_subset(&after) && !after.is_subset(&before) {
+            let (added, removed) = (after.difference(&before), before.difference(&after));
+            self.report(
+                format!("{subject} has {} instead of {}", quoted(added), quoted(removed)),
+                "The stored values are no longer loaded. If a migration renames the column, the old release fails.",
+                "keep the name with `column = \"..\"` on the field, or remove the old column one release later",
+            );
+        }
+        let mut changes = Vec::new();
+        for name in &before {
+            let is_known =
+                |table: &Fields| table.get(name).is_some_and(|one| one.kind != UNCHECKED);
+            if is_known(old) && is_known(new) {
+                compare(old, new, name, Readers::Own, &mut changes);
+            }
+        }
+        for (change, remedy) in changes {
+            self.report(
+                format!("{subject}: {change}"),
+                "Stored rows fail to load, or lose a value.",
+                format!("{remedy}; or migrate the values to a new column"),
+            );
+        }
+    }
+
     /// Enums have no stored name. So a changed one is compared with the most similar one that is new.
+    ///
+    /// An added label passes, like a variant in a JSON column or a saga's state: no other service reads it.
     pub(super) fn labels(&mut self) {
         for old in self.old.labels.difference(&self.new.labels) {
             let changed = self.new.labels.difference(&self.old.labels);
@@ -91,7 +119,8 @@ impl Comparison<'_> {
             {
                 self.report(
                     format!(
-                        "a value object loses the label {}",
+                        "value object {} loses the label {}",
+                        quoted(self.new.enums.get(new).into_iter().flatten()),
                         quoted(old.difference(new))
                     ),
                     "Rows with such a label fail to load.",

@@ -1,6 +1,6 @@
 //! Consumers, their handlers and their external calls.
 
-use super::events::{KEEP_JSON, Readers, field_changes};
+use super::fields::{Readers, field_changes};
 use super::{Comparison, quoted};
 use crate::description::file::{Consumer, Handler, Service};
 use crate::description::key::input;
@@ -26,11 +26,11 @@ impl Comparison<'_> {
                     format!("keep `{}`", old.on_unknown),
                 );
             }
-            for change in field_changes(&old.answer, &new.answer, Readers::Own) {
+            for (change, remedy) in field_changes(&old.answer, &new.answer, Readers::Own) {
                 self.report(
                     format!("the answer of external call `{name}`: {change}"),
                     "A stored answer can't be decoded for its handler.",
-                    KEEP_JSON,
+                    remedy,
                 );
             }
         }

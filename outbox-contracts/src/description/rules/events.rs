@@ -1,19 +1,8 @@
-//! Events, and the fields of all stored JSON.
+//! Events and their versions.
 
 use super::Comparison;
+use super::fields::{Readers, field_changes, new_version};
 use crate::description::file::Event;
-use crate::description::shape::{ENUM, Field, Fields, OBJECT, OPEN_ENUM, UNCHECKED};
-
-/// Who reads the JSON of a type.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Readers {
-    /// Older releases and other services, which know no added variant.
-    Others,
-    /// A saga, which rejects unknown fields.
-    Saga,
-    /// This service, which can ignore a field.
-    Own,
-}
 
 impl Comparison<'_> {
     pub(super) fn events(&mut self) {
@@ -68,84 +57,13 @@ impl Comparison<'_> {
             } else {
                 Readers::Others
             };
-            for change in field_changes(&shape.fields, &current.fields, readers) {
+            for (change, remedy) in field_changes(&shape.fields, &current.fields, readers) {
                 self.report(
                     format!("event `{name}` v{version}: {change}"),
                     "One release can't decode the payloads of the other, or loses a value.",
-                    new_version(*newest),
+                    new_version(remedy, *newest),
                 );
             }
         }
     }
-}
-
-pub(super) const KEEP_JSON: &str =
-    "keep the JSON compatible, as with `#[serde(rename)]` or `#[serde(default)]`";
-
-pub(super) fn new_version(current: u32) -> String {
-    format!(
-        "{KEEP_JSON}; or make the change in `version = {}`, with `upcast_from`",
-        current.saturating_add(1)
-    )
-}
-
-pub(super) fn field_changes(old: &Fields, new: &Fields, readers: Readers) -> Vec<String> {
-    let mut changes = Vec::new();
-    compare(old, new, "", readers, &mut changes);
-    changes
-}
-
-/// Compares a path that both types have, and its content.
-fn compare(old: &Fields, new: &Fields, path: &str, readers: Readers, changes: &mut Vec<String>) {
-    let root = Field::from(OBJECT.to_owned());
-    let (before, after) = (
-        old.get(path).unwrap_or(&root),
-        new.get(path).unwrap_or(&root),
-    );
-    if !is_compatible(before, after, readers) {
-        let name = if path.is_empty() {
-            "the type".to_owned()
-        } else {
-            format!("`{path}`")
-        };
-        return changes.push(format!("{name} changes from `{before}` to `{after}`"));
-    }
-    if before.kind == UNCHECKED || after.kind == UNCHECKED {
-        return;
-    }
-    let added = Vec::from_iter(children(new, path).filter(|(child, _)| !old.contains_key(*child)));
-    let can_drop = readers == Readers::Own && before.kind == OBJECT && added.is_empty();
-    for (child, _) in children(old, path) {
-        if new.contains_key(child) {
-            compare(old, new, child, readers, changes);
-        } else if !can_drop {
-            changes.push(format!("`{child}` is renamed or removed"));
-        }
-    }
-    for (child, field) in added {
-        if before.kind == OBJECT && !field.is_optional {
-            changes.push(format!("the required field `{child}` is added"));
-        } else if before.kind == ENUM && after.kind == ENUM && readers == Readers::Others {
-            changes.push(format!("the variant `{child}` is added"));
-        }
-    }
-}
-
-fn is_compatible(old: &Field, new: &Field, readers: Readers) -> bool {
-    let has_kind = match (old.kind.as_str(), new.kind.as_str()) {
-        (ENUM, OPEN_ENUM) | (OBJECT, UNCHECKED) | (UNCHECKED, OBJECT) => true,
-        (old, new) => old == new,
-    };
-    let has_nulls =
-        old.is_nullable == new.is_nullable || (new.is_nullable && readers == Readers::Own);
-    has_kind && has_nulls && (new.is_optional || !old.is_optional)
-}
-
-fn children<'a>(
-    fields: &'a Fields,
-    parent: &'a str,
-) -> impl Iterator<Item = (&'a String, &'a Field)> {
-    fields.iter().filter(move |(path, _)| {
-        !path.is_empty() && path.rsplit_once('.').unwrap_or_default().0 == parent
-    })
 }

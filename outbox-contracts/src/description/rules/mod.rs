@@ -3,6 +3,7 @@
 mod aggregates;
 mod consumers;
 mod events;
+mod fields;
 mod sagas;
 mod service;
 

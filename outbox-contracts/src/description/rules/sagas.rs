@@ -1,7 +1,7 @@
 //! Sagas, whose runs outlive a release.
 
 use super::Comparison;
-use super::events::{Readers, field_changes, new_version};
+use super::fields::{Readers, field_changes, new_version};
 use crate::description::file::Saga;
 use crate::description::key::input;
 
@@ -35,11 +35,11 @@ impl Comparison<'_> {
             );
         }
         if old.versions.newest == new.versions.newest {
-            for change in field_changes(&old.state, &new.state, Readers::Saga) {
+            for (change, remedy) in field_changes(&old.state, &new.state, Readers::Saga) {
                 self.report(
                     format!("the state of {subject}: {change}"),
                     UNREADABLE,
-                    new_version(new.versions.newest),
+                    new_version(remedy, new.versions.newest),
                 );
             }
         }

@@ -4,9 +4,10 @@
 use std::collections::BTreeSet;
 
 use super::App;
+use crate::__private::facts::{ColumnFacts, columns};
 use crate::domain::Isolation;
 use crate::handler::HandlerRegistration;
-use crate::store::Backend;
+use crate::store::{AggregateRegistration, Backend};
 
 #[derive(Debug)]
 pub struct AppFacts {
@@ -15,6 +16,8 @@ pub struct AppFacts {
     /// The schema and the prefix of the runtime's tables.
     pub table_prefix: String,
     pub tenants: Option<TenantFacts>,
+    /// Returns the columns with their types on the app's database.
+    pub columns: fn(&AggregateRegistration) -> Vec<ColumnFacts>,
     /// The selected handlers.
     pub handlers: Vec<&'static HandlerRegistration>,
     /// The schedules, or their problems.
@@ -64,6 +67,7 @@ impl AppFacts {
                 }),
                 separate_keys_except: tenants.with_plain_keys.clone(),
             }),
+            columns: columns::<DB>,
             handlers: HandlerRegistration::all()
                 .filter(|one| (setup.selection)(one))
                 .collect(),

@@ -2,6 +2,7 @@ use std::any::type_name;
 
 use sqlx::{Database, Type, TypeInfo};
 
+use crate::__private::JsonValue;
 use crate::store::{Children, Element, ValueObjectRow, Values};
 
 /// The Rust type of a column's values.
@@ -11,6 +12,9 @@ pub struct ColumnType<DB: Database> {
     /// The database type as which the values are written.
     pub(crate) written: DB::TypeInfo,
     can_decode: fn(&DB::TypeInfo) -> bool,
+    /// The content of a JSON column, for the service description.
+    #[cfg(feature = "event-versions")]
+    pub(crate) json: Option<crate::__private::facts::Trace>,
 }
 
 impl<DB: Database> ColumnType<DB> {
@@ -20,6 +24,8 @@ impl<DB: Database> ColumnType<DB> {
             rust_type: type_name::<T>(),
             written: T::type_info(),
             can_decode: T::compatible,
+            #[cfg(feature = "event-versions")]
+            json: None,
         }
     }
 
@@ -125,10 +131,12 @@ impl<DB: Values> ColumnTypes<DB> {
     }
 
     /// Adds a JSON column.
-    pub fn json<T>(&mut self) {
+    pub fn json<T: JsonValue>(&mut self) {
         let rust_type = type_name::<T>();
         self.types.push(ColumnType {
             rust_type,
+            #[cfg(feature = "event-versions")]
+            json: T::__TRACE,
             ..DB::json_type()
         });
     }

@@ -1,22 +1,27 @@
 //! The fields of a type and a sample of it, from its `Deserialize` alone.
 
+mod buffered;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use outbox_runtime::__private::facts::{Expected, Stop, Trace};
+use outbox_runtime::__private::facts::{Expected, LAST, Stop, Trace};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
 use super::stable_hash;
 
 const MAX_DEPTH: usize = 8;
+const UNKNOWN_VARIANT: &str = "an unknown variant";
 
 pub(super) const OBJECT: &str = "object";
+/// An object that reveals only its required fields: it has `flatten` or `tag`, or is inside of such a type.
+pub(super) const PARTIAL: &str = "partial object";
 pub(super) const ENUM: &str = "enum";
 /// An enum with `#[serde(other)]`.
 pub(super) const OPEN_ENUM: &str = "open enum";
-/// A type that does not reveal its content, such as a map, an untagged enum or a struct with `flatten`.
+/// A type that does not reveal its content, such as a map or an untagged enum.
 pub(super) const UNCHECKED: &str = "unchecked";
 
 /// The fields and variants by their path, such as `lines.*.sku`. The empty path is the whole value, unless it is a struct.
@@ -29,6 +34,9 @@ pub(super) struct Shape {
     /// JSON in one line. `None` if the type rejects all generated values.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) sample: Option<String>,
+    /// A sample of each variant, by the JSON pointer of its enum.
+    #[serde(skip)]
+    pub(super) variants: BTreeMap<String, Vec<String>>,
 }
 
 /// Written as `i64` or `optional string or null`.
@@ -72,16 +80,19 @@ impl Shape {
         let mut walk = Walk {
             trace,
             path: Vec::new(),
+            names: Vec::new(),
+            variants: BTreeMap::new(),
             outer: Vec::new(),
             fields: Fields::new(),
         };
-        let sample = walk.value().map(|mut sample| {
-            sample.sort_all_objects();
-            sample.to_string()
-        });
+        let sample = walk.value().map(one_line);
         let mut fields = walk.fields;
         fields.retain(|path, field| !path.is_empty() || field.kind != OBJECT || field.is_nullable);
-        Self { fields, sample }
+        Self {
+            fields,
+            sample,
+            variants: walk.variants,
+        }
     }
 
     /// A version that only a hand-written `decode` knows.
@@ -89,14 +100,58 @@ impl Shape {
         Self {
             fields: [(String::new(), UNCHECKED.to_owned().into())].into(),
             sample: None,
+            variants: BTreeMap::new(),
+        }
+    }
+}
+
+fn one_line(mut sample: Value) -> String {
+    sample.sort_all_objects();
+    sample.to_string()
+}
+
+/// A name as one part of a path in [`Fields`].
+pub(super) fn escaped(name: &str) -> String {
+    name.replace('.', "%2E")
+}
+
+enum Step {
+    Item,
+    Variant(&'static str),
+    Field(&'static str),
+    /// A field of a [`PARTIAL`] object, and the fields that the type demands before it.
+    Buffered(&'static str, Map<String, Value>),
+}
+
+impl Step {
+    fn name(&self) -> Option<&'static str> {
+        match *self {
+            Self::Item => None,
+            Self::Variant(name) | Self::Field(name) | Self::Buffered(name, _) => Some(name),
+        }
+    }
+
+    fn around(&self, inner: Value) -> Value {
+        match self {
+            Self::Item => json!([inner]),
+            Self::Variant(name) | Self::Field(name) => json!({ *name: inner }),
+            Self::Buffered(name, before) => {
+                let mut object = before.clone();
+                object.insert(format!("{LAST}{name}"), inner.clone());
+                object.insert(format!("{LAST}{LAST}{name}"), inner);
+                object.into()
+            }
         }
     }
 }
 
 struct Walk {
     trace: Trace,
-    /// The fields and variants that lead to the current value. `None` is an item of a list.
-    path: Vec<Option<&'static str>>,
+    /// The objects and lists around the current value.
+    path: Vec<Step>,
+    /// The current path in `fields`. Unlike `path`, it has tags and their values.
+    names: Vec<&'static str>,
+    variants: BTreeMap<String, Vec<String>>,
     /// The types along `path`, to end recursion.
     outer: Vec<Expected>,
     fields: Fields,
@@ -105,13 +160,15 @@ struct Walk {
 impl Walk {
     /// Gives the type a value at the current path. Returns `None` if it accepts it there.
     fn offer(&self, value: Value) -> Option<Stop> {
-        let input = self.path.iter().rfold(value, |inner, step| match *step {
-            Some(name) => json!({ name: inner }),
-            None => json!([inner]),
-        });
+        let input = self
+            .path
+            .iter()
+            .rfold(value, |inner, step| step.around(inner));
         let depth = self.path.len();
         match catch_unwind(AssertUnwindSafe(|| (self.trace)(&input))) {
-            Ok(result) => result.err().filter(|stop| stop.depth >= depth),
+            Ok(result) => result
+                .err()
+                .filter(|stop| stop.depth >= depth || self.is_rejected_in_buffer(stop)),
             Err(_) => Some(Stop {
                 expected: Expected::Other,
                 depth,
@@ -127,19 +184,21 @@ impl Walk {
     }
 
     fn name(&self, child: Option<&str>) -> String {
-        let steps = self
-            .path
-            .iter()
-            .map(|step| step.unwrap_or("*"))
-            .chain(child);
-        Vec::from_iter(steps.map(|step| step.replace('.', "%2E"))).join(".")
+        let names = self.names.iter().copied().chain(child);
+        Vec::from_iter(names.map(escaped)).join(".")
     }
 
-    fn child(&mut self, step: Option<&'static str>) -> Option<Value> {
+    fn inside<T>(&mut self, step: Step, visit: impl FnOnce(&mut Self) -> T) -> T {
+        self.names.push(step.name().unwrap_or("*"));
         self.path.push(step);
-        let sample = self.value();
+        let result = visit(self);
         self.path.pop();
-        sample
+        self.names.pop();
+        result
+    }
+
+    fn record(&mut self, child: Option<&str>, kind: &str) {
+        self.fields.insert(self.name(child), kind.to_owned().into());
     }
 
     /// Records the current value and its content. Returns a sample, which depends on the path so that fields differ.
@@ -149,7 +208,12 @@ impl Walk {
             .map_or((Expected::Other, false), |stop| {
                 (stop.expected, stop.is_nullable)
             });
-        let is_recursive = expected != Expected::List && self.outer.contains(&expected);
+        let expected = match expected {
+            Expected::Other => self.guess(),
+            known => known,
+        };
+        let is_recursive = matches!(expected, Expected::Struct(..) | Expected::Enum(..))
+            && self.outer.contains(&expected);
         let seed = stable_hash(&self.name(None));
         let scalars = [
             json!(100 + seed % 900),
@@ -164,7 +228,7 @@ impl Walk {
             Expected::Unit => ("unit", None),
             Expected::Text => self.text(seed).unwrap_or(("restricted string", None)),
             Expected::List => {
-                let items = Value::from_iter(self.child(None));
+                let items = Value::from_iter(self.inside(Step::Item, Self::value));
                 ("list", self.first_accepted([items]))
             }
             Expected::Tuple(length) => {
@@ -172,9 +236,13 @@ impl Walk {
                     .map(|item| vec![item; length].into());
                 ("tuple", self.first_accepted(tuples))
             }
+            Expected::Struct(_, &[tag, content]) if self.is_adjacently_tagged(tag, content) => {
+                self.partial(Map::new(), Some(tag))
+            }
+            Expected::Field(_) => self.partial(Map::new(), None),
             Expected::Struct(_, names) => (OBJECT, self.object(&names.iter().copied().collect())),
-            Expected::Enum(_, names) => self.variants(&names.iter().copied().collect(), seed),
-            Expected::Field(_) | Expected::Other => match self.first_accepted([json!({})]) {
+            Expected::Enum(_, names) => self.variants(&names.iter().copied().collect()),
+            Expected::NoDuplicate | Expected::Other => match self.first_accepted([json!({})]) {
                 Some(map) => (UNCHECKED, Some(map)),
                 None => self
                     .text(seed)
@@ -220,7 +288,7 @@ impl Walk {
     fn object(&mut self, names: &BTreeSet<&'static str>) -> Option<Value> {
         let samples = names
             .iter()
-            .filter_map(|&name| Some((name, self.child(Some(name))?)));
+            .filter_map(|&name| Some((name, self.inside(Step::Field(name), Self::value)?)));
         let mut samples: BTreeMap<_, _> = samples.collect();
         let required = self.required(&mut samples);
         for name in names {
@@ -253,24 +321,28 @@ impl Walk {
         Some(object)
     }
 
-    fn variants(
-        &mut self,
-        names: &BTreeSet<&'static str>,
-        seed: u32,
-    ) -> (&'static str, Option<Value>) {
+    fn variants(&mut self, names: &BTreeSet<&'static str>) -> (&'static str, Option<Value>) {
         let mut samples = Vec::new();
         for &name in names {
-            samples.push(
-                self.child(Some(name))
-                    .map_or(json!(name), |data| json!({ name: data })),
-            );
+            if self.offer(json!(name)).is_none() {
+                self.record(Some(name), "unit");
+                samples.push(json!(name));
+            } else if let Some(data) = self.inside(Step::Variant(name), Self::value) {
+                samples.push(json!({ name: data }));
+            }
         }
-        let first = (seed as usize).checked_rem(samples.len());
-        samples.rotate_left(first.unwrap_or_default());
-        let is_open = self.offer(json!("an unknown variant")).is_none();
-        (
-            if is_open { OPEN_ENUM } else { ENUM },
-            self.first_accepted(samples),
-        )
+        let is_open = self.offer(json!(UNKNOWN_VARIANT)).is_none();
+        (if is_open { OPEN_ENUM } else { ENUM }, self.choose(samples))
+    }
+
+    /// Records the samples of an enum's variants, and returns one.
+    fn choose(&mut self, mut samples: Vec<Value>) -> Option<Value> {
+        let steps = self.path.iter().map(|step| step.name().unwrap_or("0"));
+        let pointer = steps.map(|step| format!("/{}", step.replace('~', "~0").replace('/', "~1")));
+        let recorded = self.variants.entry(pointer.collect()).or_default();
+        recorded.extend(samples.iter().cloned().map(one_line));
+        let first = (stable_hash(&self.name(None)) as usize).checked_rem(samples.len())?;
+        samples.rotate_left(first);
+        self.first_accepted(samples)
     }
 }

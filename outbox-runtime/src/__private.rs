@@ -16,8 +16,6 @@ mod saga;
 mod saga_checks;
 mod sequence;
 mod signature;
-#[cfg(feature = "event-versions")]
-mod trace;
 mod transaction_end;
 
 pub use std::borrow::{Cow, ToOwned};

@@ -48,7 +48,7 @@ impl<T: Serialize + DeserializeOwned> StorableAnswer for T {
         },
         decode: InvalidValue::read_json,
         #[cfg(feature = "event-versions")]
-        trace: super::trace::trace::<T>,
+        trace: super::facts::trace::<T>,
     };
 }
 
@@ -58,7 +58,7 @@ pub struct AnswerCodec<T> {
     decode: fn(&str) -> Result<T, InvalidValue>,
     /// Finds the fields of the answer.
     #[cfg(feature = "event-versions")]
-    pub trace: super::trace::Trace,
+    pub trace: super::facts::Trace,
 }
 
 impl<T> AnswerCodec<T> {

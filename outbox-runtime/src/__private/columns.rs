@@ -39,10 +39,6 @@ impl<DB: Database, T> ColumnValue<DB> for T where
     note = "derive `Serialize` and `Deserialize`; if it is an aggregate, store its id instead"
 )]
 pub trait JsonValue: Sized {
-    /// Finds the fields, for the service description.
-    #[cfg(feature = "event-versions")]
-    const __TRACE: Option<crate::__private::facts::Trace> = None;
-
     /// Writes the value of a field as JSON.
     ///
     /// # Errors
@@ -69,10 +65,6 @@ pub trait JsonValue: Sized {
 
 #[diagnostic::do_not_recommend]
 impl<T: Serialize + DeserializeOwned> JsonValue for T {
-    #[cfg(feature = "event-versions")]
-    const __TRACE: Option<crate::__private::facts::Trace> =
-        Some(crate::__private::facts::trace::<T>);
-
     fn to_json(&self, field: &'static str) -> Result<Box<RawValue>, BoxDynError> {
         let json = serde_json::value::to_raw_value(self)?;
         storable::check("the field", field, self, json.get())?;

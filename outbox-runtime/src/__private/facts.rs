@@ -11,11 +11,11 @@ use std::ops::Deref;
 use serde::de::DeserializeOwned;
 use sqlx::TypeInfo;
 
-pub use super::trace::{Expected, LAST, Stop, Trace, trace};
 pub use crate::app::facts::{AppFacts, ScheduleFacts, TenantFacts};
 use crate::domain::{DomainEvent, Message};
 use crate::handler::HandlerRegistration;
 use crate::saga::definition::{Method, On, Saga, SagaRegistration};
+pub use crate::store::trace::{Expected, LAST, Stop, Trace, trace};
 use crate::store::{AggregateRegistration, Backend, ColumnTypes};
 
 /// Computes a key or an id from a version and a payload.

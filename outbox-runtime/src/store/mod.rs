@@ -102,6 +102,8 @@ pub use log::wal::{SlotState, WalSetup, WalStore};
 pub use log::writers::{Snapshot, TransactionId, Writer, Writers};
 pub use mapping::column_types::{ColumnMismatch, ColumnType, ColumnTypes, EnumLabels};
 pub use mapping::persist::{Change, CustomPersistence, Persist, RowLock, Stores};
+#[cfg(feature = "event-versions")]
+pub(crate) use mapping::trace;
 pub(crate) use mapping::{
     AggregateKind, AnyAggregate, BoxedAggregate, EntityWrites, Facts, IdQueries, IdRows,
     IdStatement, IdValue, LoadedRows, MissedKey, Save, TableFacts, create_statements, downcast,

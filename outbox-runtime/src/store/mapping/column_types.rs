@@ -1,8 +1,8 @@
 use std::any::type_name;
 
+use serde::de::DeserializeOwned;
 use sqlx::{Database, Type, TypeInfo};
 
-use crate::__private::JsonValue;
 use crate::store::{Children, Element, ValueObjectRow, Values};
 
 /// The Rust type of a column's values.
@@ -14,7 +14,7 @@ pub struct ColumnType<DB: Database> {
     can_decode: fn(&DB::TypeInfo) -> bool,
     /// The content of a JSON column, for the service description.
     #[cfg(feature = "event-versions")]
-    pub(crate) json: Option<crate::__private::facts::Trace>,
+    pub(crate) json: Option<super::trace::Trace>,
 }
 
 impl<DB: Database> ColumnType<DB> {
@@ -131,12 +131,12 @@ impl<DB: Values> ColumnTypes<DB> {
     }
 
     /// Adds a JSON column.
-    pub fn json<T: JsonValue>(&mut self) {
+    pub fn json<T: DeserializeOwned>(&mut self) {
         let rust_type = type_name::<T>();
         self.types.push(ColumnType {
             rust_type,
             #[cfg(feature = "event-versions")]
-            json: T::__TRACE,
+            json: Some(super::trace::trace::<T>),
             ..DB::json_type()
         });
     }

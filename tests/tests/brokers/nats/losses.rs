@@ -1,6 +1,7 @@
 //! Streams that lose their end, or are purged or created again.
 
 use std::fs;
+use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -52,6 +53,16 @@ impl PowerCut {
             copy(&self.synced, &self.messages);
         });
     }
+
+    /// The events that the group must get. The server writes acknowledgements to its disk after it has confirmed them,
+    /// so a restart can also bring back the events 1 to 3.
+    async fn expected(&self, new: RangeInclusive<i64>) -> Vec<i64> {
+        let stream = stream(&self.env).await;
+        let consumers: Vec<_> = stream.consumers().try_collect().await.unwrap();
+        let acknowledged = i64::try_from(consumers[0].ack_floor.stream_sequence).unwrap();
+        println!("the server has kept {acknowledged} acknowledgements");
+        (acknowledged + 1..=3).chain(new).collect()
+    }
 }
 
 fn restart(env: &mut Env, while_down: impl FnOnce()) {
@@ -89,9 +100,9 @@ async fn a_running_service_skips_nothing_after_the_stream_lost_its_end() {
         drop(cut.read(&broker).await);
         cut.lose_end();
         publish(&open(&cut.env), "1", 7..=last).await;
+        let expected = cut.expected(7..=last).await;
         let mut deliveries = subscribe(&broker).await;
-        let new = Vec::from_iter(7..=last);
-        assert_eq!(take_until(&mut deliveries, last).await, new);
+        assert_eq!(take_until(&mut deliveries, last).await, expected);
         assert_eq!(deliveries.take_gaps().len(), 1);
     }
 }
@@ -150,8 +161,9 @@ async fn a_lost_end_that_the_group_has_not_read_is_a_gap() {
         sent.unwrap().await.unwrap();
     }
     publish(&broker, "1", 7..=8).await;
+    let expected = cut.expected(7..=8).await;
     let mut deliveries = subscribe(&broker).await;
-    assert_eq!(take_until(&mut deliveries, 8).await, [7, 8]);
+    assert_eq!(take_until(&mut deliveries, 8).await, expected);
     assert_eq!(deliveries.take_gaps().len(), 1);
 }
 

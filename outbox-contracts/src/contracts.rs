@@ -1,5 +1,6 @@
 use std::collections::BTreeMap;
 use std::env;
+use std::panic::AssertUnwindSafe;
 use std::path::PathBuf;
 
 use outbox_runtime::DomainEvent;
@@ -72,7 +73,8 @@ pub struct Contracts {
     ignored: Vec<EventType>,
     /// Why a sample can't be encoded.
     invalid_sample: Option<String>,
-    description: Option<Description>,
+    /// It refers to registrations, which never change.
+    description: Option<AssertUnwindSafe<Description>>,
 }
 
 /// The files in `publishes/`, by event and version.
@@ -98,7 +100,7 @@ impl Contracts {
         let contracts = Self::in_folder(&description.app.service, &description.folder);
         Self {
             modules: description.modules.clone(),
-            description: Some(description),
+            description: Some(AssertUnwindSafe(description)),
             ..contracts
         }
     }
@@ -195,7 +197,7 @@ impl Contracts {
         }
         let described = self
             .description
-            .as_ref()
+            .as_deref()
             .map(Description::update)
             .transpose()?;
         let mut updates = self.updates(&registered, &current)?;

@@ -52,7 +52,16 @@ async fn answers_that_wait_share_a_commit() {
     let (fixture, provider) = (postgres().await, Provider::default());
     let gate = provider.gate.write().await;
     let app = start_requests(&fixture, &provider, 20).await;
+    // Without the lock, the first answer can be stored before the second one arrives.
+    let mut other = fixture.pool.begin().await.unwrap();
+    let lock = sqlx::query("LOCK inbox_call IN SHARE MODE");
+    lock.execute(&mut *other).await.unwrap();
     drop(gate);
+    let waiting = "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'relation'";
+    eventually!(fixture.number(waiting).await >= 2);
+    other.rollback().await.unwrap();
+    // `handle_all` locks the lanes of running calls, and the answer of a locked lane commits alone.
+    fixture.wait_for(HANDLED, 20).await;
     assert_eq!(receipts(&app).await.len(), 20);
     // The first answer waits for no other.
     let commits = "SELECT count(DISTINCT xmin::text) FROM inbox_call";

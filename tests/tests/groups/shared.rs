@@ -416,3 +416,23 @@ async fn a_message_with_more_than_fifty_events_commits_alone() {
         assert_eq!(usize::try_from(fixture.events().await), Ok(events + 3));
     }
 }
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn messages_commit_alone_if_their_shared_write_hangs() {
+    let (fixture, mut timers) = (database().await, always_sharing(Timers::STOPPED));
+    timers.stalled_after = Duration::from_millis(200);
+    // Only a shared commit has this lock timeout.
+    let hang = "ALTER TABLE cart ADD CHECK (
+        CASE WHEN current_setting('lock_timeout') = '10ms' THEN pg_sleep(600) IS NOT NULL END
+    )";
+    fixture.run_sql(hang).await;
+    let shop = Shop::ordinary(&fixture.outbox, sharing().timers(timers)).await;
+    let release = async || {
+        shop.open_gate(4).await;
+        fixture.wait_for(TOTAL, 4).await;
+    };
+    assert_eq!(shop.handle(&for_carts(4, &[Add, Gate]), release).await, 4);
+    assert_eq!((shop.stop().await, fixture.events().await), ((0, 0), 4));
+    assert_eq!(fixture.number(COMMITS).await - 1, 4);
+}

@@ -1,7 +1,7 @@
 //! A message that has failed without an effect raises its handler's failure event.
 
 use outbox_runtime::Tenants;
-use outbox_runtime::dead_letters::ParkedFilter;
+use outbox_runtime::dead_letters::{Note, ParkedFilter};
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::RetryPolicy;
 use outbox_runtime::testing::{TestApp, envelope};
@@ -18,6 +18,7 @@ on_each_database!(
     a_business_key_makes_the_event_unique,
     only_a_call_without_an_effect_has_failed,
     a_loop_ends,
+    a_saga_compensates_and_no_compensation_overtakes_its_dead_request,
     handle_all_makes_the_other_calls_before_it_reports_a_dead_letter,
 );
 
@@ -234,6 +235,101 @@ async fn a_loop_ends<DB: TestDatabase>(fixture: Fixture<DB>) {
         (fixture.number(DEAD).await, fixture.number(RAISED).await),
         (4, 3)
     );
+}
+
+#[domain_event(version = 1)]
+struct TripBooked {
+    trip: i64,
+}
+
+#[domain_event(version = 1)]
+struct SeatWanted {
+    trip: i64,
+}
+
+#[domain_event(version = 1)]
+struct SeatFailed {
+    trip: i64,
+}
+
+#[domain_event(version = 1)]
+struct TripCancelled {
+    trip: i64,
+}
+
+#[saga(id = i64, events(SeatWanted, TripCancelled))]
+struct Trip;
+
+#[saga(consumer = "trip", correlate = trip)]
+impl Trip {
+    fn booked(_: &TripBooked, saga: &mut SagaContext<Self>) -> Self {
+        let trip = saga.id();
+        saga.raise_with_undo(SeatWanted { trip }, TripCancelled { trip });
+        Self
+    }
+
+    fn refused(&mut self, _: &SeatFailed, saga: &mut SagaContext<Self>) -> Next {
+        saga.compensate();
+        Next::Complete
+    }
+}
+
+fn seat_failed(event: Envelope<SeatWanted>) -> SeatFailed {
+    SeatFailed { trip: event.trip }
+}
+
+#[idempotent_handler(consumer = "seats", key = "{message_id}", failure_event = seat_failed)]
+async fn reserve_seat<DB: Backend>(
+    _: Envelope<SeatWanted>,
+    _: &mut UnitOfWork<'_, DB>,
+) -> Result<(), HandlerError> {
+    Err(HandlerError::permanent("sold out"))
+}
+
+#[idempotent_handler(consumer = "seats", key = "{message_id}")]
+async fn release_seat<DB: Backend>(
+    _: Envelope<TripCancelled>,
+    _: &mut UnitOfWork<'_, DB>,
+) -> Result<()> {
+    Ok(())
+}
+
+#[idempotent_handler(consumer = "rooms", key = "{message_id}")]
+async fn release_room<DB: Backend>(
+    _: Envelope<TripCancelled>,
+    _: &mut UnitOfWork<'_, DB>,
+) -> Result<()> {
+    Ok(())
+}
+
+async fn a_saga_compensates_and_no_compensation_overtakes_its_dead_request<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let rooms = "SELECT count(*) FROM inbox_message WHERE consumer = 'rooms'";
+    let seats = "SELECT count(*) FROM inbox_message WHERE consumer = 'seats'";
+    let app = start(&fixture, &["trip", "seats", "rooms"], &[]).await;
+    let booked = of_tenant(TripBooked { trip: 7 });
+    app.deliver(&booked).await.unwrap();
+    app.handle_all().await.unwrap_err();
+
+    let cancelled = app.published::<TripCancelled>().unwrap();
+    assert_eq!(Vec::from_iter(cancelled.iter().map(|one| one.trip)), [7]);
+    let metadata = &cancelled[0].metadata;
+    assert_eq!(metadata.correlation_id, booked.metadata.correlation_id);
+    assert_eq!(metadata.headers["tenant"], "blue");
+    assert_eq!(fixture.number(rooms).await, 1);
+    assert_eq!(fixture.number(seats).await, 0);
+
+    let note = Note::new("ada", "the trip is cancelled").unwrap();
+    fixture
+        .outbox
+        .dead_letters()
+        .discard(ParkedFilter::new().consumer("seats"), note)
+        .finish()
+        .await
+        .unwrap();
+    app.handle_all().await.unwrap();
+    assert_eq!(fixture.number(seats).await, 1);
 }
 
 fn of_tenant<E: DomainEvent>(event: E) -> Envelope<E> {

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use outbox_runtime::Tenants;
 use outbox_runtime::app::RunningApp;
+use outbox_runtime::backoff::Backoff;
 use outbox_runtime::dead_letters::{Note, ParkedFilter};
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::RetryPolicy;
@@ -21,6 +22,7 @@ on_each_database!(
     retries_and_lookups_need_a_token,
     the_test_kit_does_not_wait,
     only_a_rate_needs_the_migration,
+    a_late_consumer_reads_turns_only_if_it_may_have_a_rate,
 );
 
 #[external_call(name = "limited", on_unknown = ask(find), timeout = "10m", rate_limit = "1/h")]
@@ -223,4 +225,33 @@ async fn only_a_rate_needs_the_migration<DB: TestDatabase>(fixture: Fixture<DB>)
     order(&fixture, 3).await;
     let _running = start(&["repeat"]).await.unwrap();
     fixture.wait_for(HANDLED, 3).await;
+}
+
+async fn a_late_consumer_reads_turns_only_if_it_may_have_a_rate<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let policy = RetryPolicy::new().backoff(Backoff::new(HOUR, HOUR));
+    let running = app(&fixture, &["repeat"], &Provider::with([Refuse]))
+        .broker(InProcessBroker::new())
+        .relay_options(quick())
+        .consumer_options(consumer_options().retry(policy))
+        .start()
+        .await
+        .unwrap();
+    order(&fixture, 1).await;
+    fixture
+        .wait_for("SELECT count(*) FROM outbox_parked_attempt", 1)
+        .await;
+    running.shutdown().await.unwrap();
+    fixture.make_due().await;
+
+    // Each read of the turns fails.
+    fixture.run_sql("DROP TABLE inbox_rate_turn").await;
+    let problems = findings(&fixture).await.join("\n");
+    assert!(problems.contains(" late"), "{problems}");
+
+    // The handler of another program may have a rate.
+    let unlink = "UPDATE inbox_consumer SET event_type = 'Unlinked' WHERE consumer = 'repeat' AND event_type NOT LIKE '@%'";
+    fixture.run_sql(unlink).await;
+    fixture.outbox.status().await.unwrap_err();
 }

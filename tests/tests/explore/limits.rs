@@ -1,5 +1,7 @@
 //! An incomplete exploration fails, unless the test accepts it.
 
+use outbox_runtime::inbox::ConsumerOptions;
+use outbox_runtime::retry::RetryPolicy;
 use outbox_runtime::testing::TestApp;
 use sqlx::Sqlite;
 
@@ -29,6 +31,19 @@ async fn only_a_sample_can_end_at_the_bound() {
     fails_with(bounded(1), "only 1 of 5 faults were tested").await;
     fails_with(bounded(0).sample(7), "only 0 of 5 faults were tested").await;
     assert_eq!(bounded(1).sample(7).await.unwrap(), 1);
+}
+
+/// The dead letter has the same cause as the log.
+#[tokio::test]
+async fn a_simulated_crash_is_not_reported_as_a_panic() {
+    let exploration = TestApp::<Sqlite>::explore(async || {
+        let options = ConsumerOptions::new().retry(RetryPolicy::new().max_attempts(1));
+        let app = app(new_outbox().await, "receipt").consumer_options(options);
+        pay(TestApp::start(app).await?).await
+    });
+    let error = exploration.await.unwrap_err().to_string();
+    assert!(error.contains("a test simulates a crash here"), "{error}");
+    assert!(!error.contains("panicked"), "{error}");
 }
 
 mod slow {

@@ -15,7 +15,7 @@ use crate::notes::Note;
 
 const PAGE: &str = include_str!("../../../book/src/attributes/mapping.md");
 
-/// The rows of the table that both databases support, each with its column.
+/// The rows of the table that all databases support, each with its column.
 const COMMON: [(&str, &str); 18] = [
     ("`bool`", "flag"),
     ("`i16`", "small"),
@@ -35,6 +35,11 @@ const COMMON: [(&str, &str); 18] = [
     ("enum with `type_name = \"order_state\"`", "in_enum"),
     ("any type with `json`", "counts"),
     ("the version", "version"),
+];
+
+const NOT_ON_POSTGRES: [(&str, &str); 2] = [
+    ("`u32`", "natural_number"),
+    ("`uuid::fmt::Hyphenated`", "text_token"),
 ];
 
 #[derive(Debug, PartialEq, sqlx::Type)]
@@ -87,6 +92,7 @@ pub struct PostgresSample {
     root: AggregateRoot,
 }
 
+/// MySQL supports the same types.
 #[aggregate(table = "samples")]
 pub struct SqliteSample {
     id: i64,
@@ -133,7 +139,7 @@ fn cells(database: &str) -> Vec<(&'static str, &'static str)> {
 }
 
 /// Returns `CREATE TABLE` statements that together contain each column type of a database. `own` are the rows that
-/// only this database supports.
+/// another database refuses.
 fn tables(database: &str, own: &[(&'static str, &'static str)]) -> Vec<String> {
     let mut columns = Vec::new();
     for (name, cell) in cells(database).into_iter().filter(|row| row.1 != "refused") {
@@ -203,26 +209,39 @@ async fn each_documented_type_is_stored_on_postgres() {
 
 #[tokio::test]
 async fn each_documented_type_is_stored_on_sqlite() {
-    let own = [
-        ("`u32`", "natural_number"),
-        ("`uuid::fmt::Hyphenated`", "text_token"),
-    ];
-    let text_token = Uuid::from_u128(7).hyphenated();
-    for table in tables("SQLite", &own) {
-        let fixture = outbox_tests::sqlite().await;
-        fixture.run_sql(&table).await;
-        let sample = SqliteSample {
-            id: 1,
-            common: common(),
-            natural_number: u32::MAX,
-            text_token,
-            root: AggregateRoot::new(),
-        };
-        let loaded = round_trip::<_, _, PostgresSample>(&fixture, sample).await;
-        assert_eq!(loaded.common, common(), "{table}");
-        assert_eq!(loaded.natural_number, u32::MAX, "{table}");
-        assert_eq!(loaded.text_token, text_token, "{table}");
+    for table in tables("SQLite", &NOT_ON_POSTGRES) {
+        assert_stored(&outbox_tests::sqlite().await, &table).await;
     }
+}
+
+#[cfg(feature = "mysql")]
+#[tokio::test]
+#[ignore = "needs MySQL"]
+async fn each_documented_type_is_stored_on_mysql() {
+    for table in tables("MySQL", &NOT_ON_POSTGRES) {
+        // With an engine, the fixture does not translate the types.
+        let table = table.replace("ENUM", "ENUM('Placed')") + " ENGINE InnoDB";
+        assert_stored(&outbox_tests::mysql().await, &table).await;
+    }
+}
+
+async fn assert_stored<DB: TestDatabase + Stores<SqliteSample>>(
+    fixture: &Fixture<DB>,
+    table: &str,
+) {
+    fixture.run_sql(table).await;
+    let text_token = Uuid::from_u128(7).hyphenated();
+    let sample = SqliteSample {
+        id: 1,
+        common: common(),
+        natural_number: u32::MAX,
+        text_token,
+        root: AggregateRoot::new(),
+    };
+    let loaded = round_trip::<_, _, PostgresSample>(fixture, sample).await;
+    assert_eq!(loaded.common, common(), "{table}");
+    assert_eq!(loaded.natural_number, u32::MAX, "{table}");
+    assert_eq!(loaded.text_token, text_token, "{table}");
 }
 
 /// `IS_SUPPORTED` is the inherent constant if `T` is a column type of `DB`, and otherwise that of [`Unsupported`].
@@ -259,4 +278,6 @@ fn the_types_that_are_documented_as_refused_are_unsupported() {
     }
     assert_refused!("PostgreSQL", Postgres);
     assert_refused!("SQLite", Sqlite);
+    #[cfg(feature = "mysql")]
+    assert_refused!("MySQL", sqlx::MySql);
 }

@@ -22,7 +22,6 @@ struct NewOrder {
     cents: u32,
 }
 
-// ANCHOR: handler
 async fn place(
     WebState(outbox): WebState<Outbox<Postgres>>,
     context: MessageContext,
@@ -40,7 +39,6 @@ async fn place(
         }
     }
 }
-// ANCHOR_END: handler
 
 async fn pay(
     WebState(outbox): WebState<Outbox<Postgres>>,

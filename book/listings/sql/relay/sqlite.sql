@@ -1,4 +1,3 @@
--- ANCHOR: trigger
 CREATE TABLE parcels (id TEXT PRIMARY KEY, status TEXT NOT NULL);
 
 CREATE TRIGGER parcel_moved AFTER UPDATE ON parcels WHEN NEW.status <> OLD.status
@@ -6,4 +5,3 @@ BEGIN
     INSERT INTO outbox_message (event_type, aggregate_type, aggregate_id, correlation_id, producer, payload)
     VALUES ('ParcelMoved', 'Parcel', NEW.id, NEW.id, 'shipping', json_object('status', NEW.status));
 END;
--- ANCHOR_END: trigger

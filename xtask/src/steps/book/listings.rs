@@ -5,7 +5,7 @@ use std::path::Path;
 use anyhow::{Context, Result};
 
 /// The beginning of a comment directly above a listing or a table. It names the source, and the anchor if only a part
-/// is copied: `<!-- copied from examples/shop/src/web.rs#handler -->`.
+/// is copied: `<!-- copied from examples/shop/src/main.rs#both -->`.
 const MARKER: &str = "<!-- copied from ";
 
 /// Returns the page with the current text of all sources.

@@ -98,7 +98,7 @@ metrics! {
     PENDING: Gauge of Count, "outbox_relay_pending_messages" [],
         "Sampled: messages in the outbox that are neither published nor parked, counted up to the relay's limit";
     OLDEST_PENDING: Gauge of Seconds, "outbox_relay_oldest_pending_age_seconds" [],
-        "Sampled: age of the oldest pending message by the database's clock; 0 if there is none";
+        "Sampled: age of the oldest pending message by the database's clock; 0 without a backlog";
     WATERMARK_LAG: Gauge of Count, "outbox_relay_watermark_lag" [],
         "Sampled: difference between the newest id in the outbox and the lowest stored position; it grows while a transaction that has written events stays open";
     RELAY_PARKED_ROWS: Gauge of Count, "outbox_relay_parked_messages" ["state"],
@@ -144,7 +144,7 @@ metrics! {
     UNSETTLED_CALLS: Gauge of Count, "outbox_call_unsettled" ["call" "state"],
         "External calls of all instances that may have been sent and have no answer, counted up to 1,000 in total; state: running, unknown";
     OLDEST_CALL: Gauge of Seconds, "outbox_call_oldest_unsettled_age_seconds" ["call"],
-        "Time since the first request of the oldest unsettled external call; 0 if there is none";
+        "Time since the first request of the oldest unsettled external call; 0 if all are settled";
     RUNNING_SAGAS: Gauge of Count, "outbox_saga_running" ["saga"],
         "Running sagas of all instances, counted up to 10,000";
     OVERDUE_SAGAS: Gauge of Count, "outbox_saga_overdue" ["saga"],
@@ -156,7 +156,7 @@ metrics! {
     REMOVED: Counter of Count, "outbox_retention_removed_total" ["table"],
         "Rows that retention has deleted or archived; table: outbox, journal, inbox, calls, sagas, requests, discarded, notes";
     OLDEST_DEAD: Gauge of Seconds, "outbox_oldest_dead_letter_age_seconds" [],
-        "Sampled: time since the oldest dead letter of the relay or a consumer failed for the last time, among the 1,000 that were parked first; 0 if there is none";
+        "Sampled: time since the oldest dead letter of the relay or a consumer failed for the last time, among the 1,000 that were parked first; 0 without dead letters";
     UNREAD: Gauge of Count, "outbox_inbox_unread_messages" [],
         "Sampled: messages that wait at the broker for the service's consumer group, if the broker reports the number";
     CONSUMER_DELAY: Gauge of Seconds, "outbox_inbox_delay_seconds" ["consumer"],

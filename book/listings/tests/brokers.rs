@@ -7,10 +7,7 @@ use std::time::Duration;
 
 use book_listings::postgres;
 use outbox_runtime::HandlerError;
-use outbox_runtime::broker::{
-    BrokerOptions, ConfigError, ForeignEvent, ForeignTopic, KafkaBroker, NatsBroker, QueueType,
-    RabbitMqBroker, RedisBroker, Topics, open,
-};
+use outbox_runtime::broker::{KafkaBroker, RabbitMqBroker, RedisBroker};
 use outbox_runtime::prelude::*;
 use outbox_test_support::eventually;
 use sqlx::{PgPool, Postgres};
@@ -34,6 +31,8 @@ async fn count_doors(
 }
 
 // ANCHOR: open
+use outbox_runtime::broker::{BrokerOptions, ConfigError, open};
+
 /// The URL starts with database://, nats://, kafka://, amqp:// or redis://.
 fn app(outbox: Outbox<Postgres>, broker_url: &str) -> Result<App<Postgres>, ConfigError> {
     let broker = open(broker_url, BrokerOptions::new())?;
@@ -50,6 +49,8 @@ fn beside_debezium(outbox: Outbox<Postgres>, kafka: KafkaBroker) -> App<Postgres
 // ANCHOR_END: debezium
 
 // ANCHOR: one
+use outbox_runtime::broker::NatsBroker;
+
 fn replicated(url: &str) -> Result<NatsBroker, ConfigError> {
     let broker = NatsBroker::new(url, BrokerOptions::new())?
         .replicas(3)?
@@ -68,6 +69,8 @@ fn kafka() -> Result<KafkaBroker, ConfigError> {
 
 fn rabbitmq() -> Result<RabbitMqBroker, ConfigError> {
     // ANCHOR: rabbitmq
+    use outbox_runtime::broker::{BrokerOptions, QueueType, RabbitMqBroker};
+
     let url = "amqp://user:password@rabbit-1:5672,rabbit-2:5672/shop?heartbeat=10";
     let broker = RabbitMqBroker::new(url, BrokerOptions::new())?.queue_type(QueueType::Quorum);
     // ANCHOR_END: rabbitmq
@@ -76,6 +79,8 @@ fn rabbitmq() -> Result<RabbitMqBroker, ConfigError> {
 
 fn redis() -> Result<RedisBroker, ConfigError> {
     // ANCHOR: redis
+    use outbox_runtime::broker::{BrokerOptions, RedisBroker};
+
     let week = Duration::from_secs(7 * 24 * 60 * 60);
     let broker = RedisBroker::new("redis://127.0.0.1:6379", BrokerOptions::new())?.keep(week);
     // ANCHOR_END: redis
@@ -83,6 +88,8 @@ fn redis() -> Result<RedisBroker, ConfigError> {
 }
 
 // ANCHOR: topics
+use outbox_runtime::broker::Topics;
+
 fn options() -> Result<BrokerOptions, ConfigError> {
     let topics = Topics::new("shop")?
         .topic("InvoiceSent", "billing")?
@@ -92,6 +99,8 @@ fn options() -> Result<BrokerOptions, ConfigError> {
 // ANCHOR_END: topics
 
 // ANCHOR: foreign
+use outbox_runtime::broker::{ForeignEvent, ForeignTopic};
+
 /// The doors' controllers publish texts such as `open 17`.
 fn doors(stream: &str) -> ForeignTopic {
     ForeignTopic::mapped(stream, |raw| {

@@ -195,13 +195,15 @@ async fn foreign_writer(pool: &PgPool, schema: &str) -> Result<(), Box<dyn StdEr
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn finished_rows_are_removed() -> Result<(), Box<dyn std::error::Error>> {
-    use outbox_runtime::retention::{Cleaner, Keep, Removed, Retention};
+    use outbox_runtime::retention::{Cleaner, Removed};
     use std::time::Duration;
 
     let pool = postgres("databases", "").await;
     let outbox = Outbox::new("shop", pool);
     outbox.migrate().await?;
     // ANCHOR: retention
+    use outbox_runtime::retention::{Keep, Retention};
+
     let day = Duration::from_secs(24 * 3600);
     let retention = Retention::for_age(30 * day)
         .outbox(Keep::for_age(7 * day).at_least(10_000))

@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use outbox_runtime::Tenants;
 use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::operations::Mode;
@@ -117,6 +116,8 @@ async fn main() -> Result<(), BoxError> {
         .execute(&pool)
         .await?;
     // ANCHOR: declare
+    use outbox_runtime::Tenants;
+
     let tenants = Tenants::header("tenant")
         .setting("app.tenant")
         .separate_keys();

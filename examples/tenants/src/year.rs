@@ -5,6 +5,7 @@ mod database;
 
 use std::time::SystemTime;
 
+use outbox_runtime::Tenants;
 use outbox_runtime::testing::TestApp;
 
 use super::*;

@@ -33,6 +33,8 @@ async fn an_app_publishes_the_rows_of_a_trigger_and_leaves_no_slot() {
     let app = app(&fixture.outbox).publisher(publisher.clone());
     let hour = Duration::from_secs(3_600);
     // ANCHOR: option
+    use outbox_runtime::relay::{RelayOptions, WalOptions};
+
     let options = RelayOptions::new().wake_from_wal(WalOptions::new());
     // ANCHOR_END: option
     let options = options.timers(outbox_runtime::fault::Timers::STOPPED);

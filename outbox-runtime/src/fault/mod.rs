@@ -53,7 +53,7 @@ pub use installed::{Installed, install};
 pub(crate) use plan::{Code, ConsumerName, CrashSite, Plan, ServicePlan};
 pub use point::Point;
 #[cfg(feature = "testing")]
-pub(crate) use steps::{PlannedCrash, step, with_steps};
+pub(crate) use steps::{PlannedCrash, SimulatedCrash, step, with_steps};
 pub use timers::Timers;
 
 #[cfg(feature = "fault-points")]

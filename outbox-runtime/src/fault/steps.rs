@@ -7,8 +7,10 @@ use uuid::Uuid;
 
 use crate::lock::lock;
 
-/// The text of a simulated crash in logs and parked messages.
-const CRASH: &str = "a test simulates a crash here";
+/// The payload with which a simulated crash unwinds. Its type distinguishes it from a panic in the user's code.
+#[derive(Debug, thiserror::Error)]
+#[error("a test simulates a crash here")]
+pub(crate) struct SimulatedCrash;
 
 /// The planned crashes, by the id of the message.
 static PLANNED: Mutex<BTreeMap<Uuid, Arc<Steps>>> = Mutex::new(BTreeMap::new());
@@ -79,7 +81,7 @@ pub(crate) fn step() {
     });
     if super::plan::end_step() || is_crash.unwrap_or(false) {
         // Unlike `panic!`, it prints nothing.
-        resume_unwind(Box::new(CRASH));
+        resume_unwind(Box::new(SimulatedCrash));
     }
 }
 

@@ -139,6 +139,10 @@ impl Failure {
     }
 
     pub(super) fn of_panic(panic: &(dyn Any + Send)) -> Self {
+        #[cfg(feature = "testing")]
+        if let Some(crash) = panic.downcast_ref::<crate::fault::SimulatedCrash>() {
+            return Self::of_handler(&HandlerError::transient(crash.to_string()));
+        }
         let message = error_text::of_panic(panic);
         let reason = format!("the handler panicked: {message}");
         Self::of_handler(&HandlerError::transient(reason))

@@ -124,6 +124,10 @@ impl PendingCall<'_> {
         );
         let reason = match timeout(limit, AssertUnwindSafe(request).catch_unwind()).await {
             Ok(Ok(result)) => return result,
+            #[cfg(feature = "testing")]
+            Ok(Err(panic)) if panic.is::<fault::SimulatedCrash>() => {
+                fault::SimulatedCrash.to_string()
+            }
             Ok(Err(panic)) => format!("the function panicked: {}", error_text::of_panic(&*panic)),
             Err(_) => format!("it timed out after {limit:?}"),
         };

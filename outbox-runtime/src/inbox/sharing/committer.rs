@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use tokio::sync::oneshot;
 use tokio::time::timeout;
-use tracing::debug;
+use tracing::{Level, debug};
 
 use super::{InboxRow, MAX_IDLE, Open, SHARING, Sharing};
 use crate::inbox::typed::TypedWork;
@@ -114,18 +114,18 @@ impl Sharing {
         let (mut parts, mut failures) = (vec![members], 0);
         while let Some(mut part) = parts.pop() {
             part.retain(|one| !one.answer.is_closed());
-            let mut has_begun = false;
+            let mut can_halve = false;
             let result = match part.is_empty() || failures >= MAX_FAILURES {
                 true => Err(Error::MustRollBack),
                 false => {
-                    self.guarded(self.commit_part(&mut part, kept, &mut has_begun))
+                    self.guarded(self.commit_part(&mut part, kept, &mut can_halve))
                         .await
                 }
             };
             let outcome = match result {
                 Ok(()) => Outcome::Committed,
                 Err(Error::CommitOutcomeUnknown { .. }) => Outcome::Unknown,
-                Err(_) if has_begun && part.len() > 1 => {
+                Err(_) if can_halve && part.len() > 1 => {
                     debug!(
                         messages = part.len(),
                         "a shared commit was rolled back; the halves are tried"
@@ -146,17 +146,20 @@ impl Sharing {
         &self,
         members: &mut Vec<Ready>,
         kept: &mut Option<Open>,
-        has_begun: &mut bool,
+        can_halve: &mut bool,
     ) -> Result<(), Error> {
         let (service, store) = (&self.context.service, self.context.store());
         let (mut transaction, connected_at) = self.begin(kept.take()).await?;
-        *has_begun = true;
+        let mut server_process = None;
+        *can_halve = true;
         let write = async {
             let claims = Vec::from_iter(members.iter().map(|one| one.row.claim(&one.row.key)));
-            let mut results = store
-                .claim_all(transaction.connection(), &claims)
-                .await?
-                .into_iter();
+            let results = store.claim_all(transaction.connection(), &claims).await?;
+            server_process = results.iter().find_map(|result| match result {
+                ClaimResult::First { process } => *process,
+                _ => None,
+            });
+            let mut results = results.into_iter();
             let unclaimed = members.extract_if(.., |_| {
                 !matches!(results.next(), Some(ClaimResult::First { .. }))
             });
@@ -164,7 +167,20 @@ impl Sharing {
             let units = members.iter_mut().map(|one| &mut *one.work).collect();
             self.group.write(&mut transaction, units).await
         };
-        match write.await {
+        let Ok(result) = self.in_time(write).await else {
+            // Each half could take as long.
+            *can_halve = false;
+            let text = "a shared commit timed out; its messages are committed one by one";
+            self.context
+                .health
+                .log(Level::WARN, SHARING, text.to_owned());
+            // It holds the locks of all members. The transaction still owns the connection.
+            if let Some(process) = server_process {
+                drop(self.in_time(service.store.end_process(process)).await);
+            }
+            return Err(Error::MustRollBack);
+        };
+        match result {
             Ok(written) => {
                 let after = match self.context.connections.may_keep(connected_at) {
                     true => AfterCommit::BeginNext,

@@ -20,7 +20,7 @@ use std::time::Duration;
 use futures_util::FutureExt;
 use tokio::sync::{Notify, oneshot};
 use tokio::task::JoinSet;
-use tokio::time::Instant;
+use tokio::time::{Instant, timeout};
 
 use self::choice::Choice;
 pub(crate) use self::committer::Outcome;
@@ -132,17 +132,27 @@ impl Sharing {
         is_new.await == Ok(true)
     }
 
+    /// Limits a step of reader or committer, for which all messages wait. Default: 10 s.
+    async fn in_time<T>(&self, step: impl Future<Output = T>) -> Result<T, Error> {
+        let limit = self.context.options.timers.stalled_after.saturating_mul(10);
+        timeout(limit, step).await.map_err(|_| Error::MustRollBack)
+    }
+
     /// Begins a transaction that waits for no lock, or continues one without statements.
     async fn begin(&self, kept: Option<Open>) -> Result<Open, Error> {
         let (mut transaction, connected_at) = match kept {
             Some(kept) => kept,
-            None => (self.context.service.begin_write().await?, Instant::now()),
+            None => {
+                let begun = self.in_time(self.context.service.begin_write()).await?;
+                (begun?, Instant::now())
+            }
         };
         let is_fit = self
             .context
             .store()
             .limit_lock_waits(transaction.connection(), MAX_LOCK_WAIT);
-        if !is_fit.await.map_err(Error::database(SHARING))? {
+        let is_fit = self.in_time(is_fit).await?;
+        if !is_fit.map_err(Error::database(SHARING))? {
             // A handler may rely on the snapshot of a higher isolation level.
             self.choice.end();
             return Err(Error::MustRollBack);

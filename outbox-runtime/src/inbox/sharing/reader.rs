@@ -44,7 +44,8 @@ impl Sharing {
                     .context
                     .store()
                     .commit_and_begin(open.0.connection(), false);
-                let is_begun = ended.await.map_err(Error::database(SHARING))?;
+                let ended = self.in_time(ended).await?;
+                let is_begun = ended.map_err(Error::database(SHARING))?;
                 (open, begun_at) = (self.begin(is_begun.then_some(open)).await?, Instant::now());
             }
             if timeout(MAX_IDLE, self.group.asked().notified())

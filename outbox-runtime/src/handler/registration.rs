@@ -7,7 +7,7 @@ use super::call::CallRegistration;
 use super::failure::HandlerError;
 use super::state::{StateRequirement, States};
 use crate::domain::{DecodeError, KeyScope, Message, Tenants, has_no_values};
-use crate::store::Backend;
+use crate::store::{Backend, ConsumerList};
 use crate::unit_of_work::UnitOfWork;
 
 /// A handler in the program. `#[idempotent_handler]` registers it, and `App` finds it at startup.
@@ -145,6 +145,17 @@ impl HandlerRegistration {
     /// All handlers in the program.
     pub fn all() -> impl Iterator<Item = &'static Self> {
         inventory::iter::<Self>.into_iter()
+    }
+
+    /// Whether the consumer with this stored name has a call with a rate limit, or a handler that is not linked.
+    pub(crate) fn may_have_rate_limit(list: &ConsumerList, consumer: &str) -> bool {
+        let name = list.names.shown(consumer);
+        let linked = Vec::from_iter(Self::all().filter(|one| one.consumer == name));
+        let is_linked = |event_type: &str| linked.iter().any(|one| one.event_type == event_type);
+        let mut calls = linked.iter().filter_map(|one| one.after);
+        let mut listed = list.current().filter(|one| one.key.consumer == consumer);
+        calls.any(|call| call.spacing.is_some())
+            || listed.any(|one| !is_linked(&one.key.event_type))
     }
 
     /// The handler's entry for the database `DB`, if it supports it.

@@ -16,6 +16,7 @@ use super::source::Source;
 use super::subscription::SubscriptionLag;
 use crate::clock::Clock;
 use crate::error::error_text;
+use crate::handler::HandlerRegistration;
 use crate::service::{store_read, store_write};
 use crate::store::{DELAYS_MIGRATION, Error};
 use crate::task::Task;
@@ -101,8 +102,9 @@ impl DelayTask {
             }
             let list = store.consumer_list(&mut *connection).await?;
             for consumer in parked.into_iter().filter_map(|one| one.consumer) {
+                let may_have_rate = HandlerRegistration::may_have_rate_limit(&list, &consumer);
                 let delay = store
-                    .parked_delay(&mut *connection, &list, &consumer)
+                    .parked_delay(&mut *connection, &list, &consumer, may_have_rate)
                     .await?;
                 if delay >= INTERVAL {
                     samples.entry(consumer).or_default().1 = delay;

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use super::{ConsumerStatus, HandlerState, Status};
+use crate::handler::HandlerRegistration;
 use crate::store::{
     ConsumerList, Driver, Probe, Role, Session, SqlResult, delay_millis, from_millis,
     millis_of_time,
@@ -78,7 +79,9 @@ impl Status {
             let mut delay = at_broker.get(name).copied().unwrap_or_default();
             consumer.delay_at_broker = delay;
             if consumer.parked.total > 0 {
-                delay = delay.max(store.parked_delay(connection, list, name).await?);
+                let may_have_rate = HandlerRegistration::may_have_rate_limit(list, name);
+                let parked = store.parked_delay(connection, list, name, may_have_rate);
+                delay = delay.max(parked.await?);
             }
             if !is_running && consumer.state() == Some(HandlerState::Missing) {
                 let absence = read_absence(store, connection, consumer, now).await?;

@@ -75,6 +75,7 @@ impl Store {
         connection: &mut dyn Session,
         list: &ConsumerList,
         consumer: &str,
+        may_have_rate: bool,
     ) -> SqlResult<Duration> {
         if list.pause_of(consumer).is_some() {
             return Ok(Duration::ZERO);
@@ -89,7 +90,8 @@ impl Store {
                 .bind(&lane_prefix)
         };
         let mut millis: Option<i64> = query().bind(false).one(connection).await?;
-        if millis > Some(RATE_CHECK_MILLIS)
+        if may_have_rate
+            && millis > Some(RATE_CHECK_MILLIS)
             && self.newest_migration(connection).await? >= RATES_MIGRATION
             && self.has_turns(connection, consumer).await?
         {

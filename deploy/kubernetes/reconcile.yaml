@@ -25,6 +25,7 @@ spec:
               args: ["outbox", "reconcile", "--since=3d", "--grace=1h"]
               envFrom:
                 # The service's configuration. OUTBOX_DATABASE adds the databases of the services whose events it handles.
+                # Their consumers are checked too. Link their handlers, or a duplicate that they skip fails the job.
                 - secretRef: { name: outbox-reconcile }
               securityContext:
                 runAsNonRoot: true

@@ -245,6 +245,38 @@ mod tests {
         outcome
     }
 
+    /// A loan with a new id, a fee of `cents` with the same id, and an unrelated fee.
+    fn fees(random: &mut Rng, cents: &str) -> Outcome {
+        let [loan, other] = [(); 2].map(|()| Uuid::from_u128(random.u128(..)));
+        let row = |id: Uuid, cents: &str| {
+            Row::from([("id", id.to_string()), ("cents", cents.to_owned())])
+        };
+        let mut outcome = Outcome::default();
+        for (name, rows) in [
+            ("loans", vec![row(loan, "1")]),
+            ("fees", vec![row(loan, cents), row(other, "900")]),
+        ] {
+            let key = TableKey {
+                tenant: None,
+                name: name.to_owned(),
+                columns: vec!["id", "cents"],
+                ids: vec!["id"],
+                has_sequence: false,
+            };
+            outcome.tables.insert(key, rows);
+        }
+        outcome
+    }
+
+    /// The unrelated fee matches the changed one, so the remaining rows differ in both columns.
+    #[test]
+    fn a_changed_value_is_named_before_a_generated_id() {
+        let mut random = Rng::with_seed(1);
+        let [first, second, changed] = ["0", "0", "900"].map(|cents| fees(&mut random, cents));
+        let difference = Comparison::new(&first, &second).difference(&first, &changed);
+        assert_eq!(difference.unwrap(), "`fees.cents` is 900 instead of 0");
+    }
+
     #[test]
     fn generated_ids_only_matter_as_references() {
         for seed in 0..100 {

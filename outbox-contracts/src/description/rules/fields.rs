@@ -26,7 +26,7 @@ const WIDENINGS: &[&[&str]] = &[
 /// What has changed, and the remedy.
 type Change = (String, &'static str);
 
-/// Who reads the JSON of a type.
+/// The readers of a type's JSON, which decide whether a change is compatible.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Readers {
     /// Older releases and other services, which know no added variant.

@@ -58,7 +58,10 @@ impl<DB: Backend> TestApp<DB> {
     ///
     /// It can't find a result that is wrong in every run, a mistake that needs two faults, a race inside of a consumer,
     /// a timeout that overtakes a slow consumer, or a key with a random value of the payload. Other tables, the state of
-    /// sagas, published events and fakes are compared only if you observe them.
+    /// sagas, published events and fakes are compared only if you observe them. Also observe small counts: a number that
+    /// equals an id from the database can be mistaken for a reference, which hides its change.
+    ///
+    /// A dead letter fails the run, and a crash counts as a failed attempt. So the retry policy must allow a second one.
     ///
     /// ```rust,standalone_crate
     /// use outbox_runtime::prelude::*;

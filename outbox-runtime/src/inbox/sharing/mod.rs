@@ -132,7 +132,7 @@ impl Sharing {
         is_new.await == Ok(true)
     }
 
-    /// Limits a step of reader or committer, for which all messages wait. Default: 10 s.
+    /// Limits a step of the reader or the committer to 10 s, because all messages wait for it.
     async fn in_time<T>(&self, step: impl Future<Output = T>) -> Result<T, Error> {
         let limit = self.context.options.timers.stalled_after.saturating_mul(10);
         timeout(limit, step).await.map_err(|_| Error::MustRollBack)

@@ -186,7 +186,7 @@ fn code() -> impl Iterator<Item = String> {
 fn each_remedy_in_a_file_that_degrades_the_health_is_found() {
     /// The beginnings of clauses that are not remedies.
     const OTHERS: &str =
-        "{|`|all |an |and |events |if the producer|other |reading |restarting |the |this ";
+        "{|`|all |an |and |events |if the producer|its |other |reading |restarting |the |this ";
     let is_other = |clause: &str| {
         clause.is_empty() || OTHERS.split('|').any(|start| clause.starts_with(start))
     };

@@ -18,7 +18,7 @@ async fn chromium_shows_each_route_for_each_role_as_text_and_on_a_phone() {
         *longest = longest.clone().max((page.html.len(), link));
     }
     routes.retain(|name, _| !name.contains('.'));
-    assert_eq!(routes.len(), 24);
+    assert_eq!(routes.len(), 25);
 
     let mut backgrounds = Vec::new();
     for (width, scheme) in [(1200, "light"), (360, "dark")] {

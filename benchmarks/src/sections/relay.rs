@@ -255,7 +255,7 @@ pub(crate) async fn snapshot(bench: &Bench) -> Result<Vec<Comparison>> {
 /// Makes the next relay start at the first event.
 pub(crate) async fn reset_positions(pool: &PgPool) -> Result<()> {
     let reset = "UPDATE outbox_shard SET position = 0, owner = NULL;
-                 TRUNCATE outbox_journal, outbox_start, outbox_subscription; DELETE FROM outbox_lease";
+                 TRUNCATE outbox_journal, outbox_start, outbox_subscription, outbox_broker; DELETE FROM outbox_lease";
     script(pool, reset).await?;
     script(pool, "VACUUM outbox_shard").await?;
     script(pool, "CHECKPOINT").await

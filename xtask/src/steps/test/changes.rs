@@ -6,8 +6,8 @@ use std::process::Command;
 use clap::ValueEnum;
 
 use super::Part::{
-    self, Benchmarks, Brokers, Core, Current, Drivers, Faults, Features, Macros, Mariadb, Mysql,
-    Releases, Users,
+    self, Benchmarks, Brokers, Core, Current, Drivers, Faults, Features, Macros, Mariadb,
+    MariadbFaults, Mysql, MysqlFaults, Releases, Users,
 };
 use crate::process;
 
@@ -21,8 +21,14 @@ const RULES: &[(&[&str], &[Part])] = &[
         &[Core],
     ),
     (&["^tests/", "^.config/", "^Cargo."], &[Core]),
-    (&["runtime/src/store/", "runtime/build"], &[Faults, Mariadb]),
-    (&["runtime/src/unit_of_work/"], &[Faults, Mariadb, Drivers]),
+    (
+        &["runtime/src/store/", "runtime/build"],
+        &[Faults, Mariadb, MariadbFaults],
+    ),
+    (
+        &["runtime/src/unit_of_work/"],
+        &[Faults, Mariadb, MariadbFaults, Drivers],
+    ),
     (
         &[
             "runtime/src/relay/",
@@ -50,7 +56,10 @@ const RULES: &[(&[&str], &[Part])] = &[
         &[Current],
     ),
     // A statement has the SQL of all databases in one file.
-    (&["mysql", "/sql/"], &[Mariadb, Mysql]),
+    (
+        &["mysql", "/sql/"],
+        &[Mariadb, MariadbFaults, Mysql, MysqlFaults],
+    ),
     (&["^outbox-macros/", "/__private"], &[Macros, Releases]),
     (&["^tests/compile/"], &[Macros]),
     (&["^benchmarks/", "/migrations/"], &[Benchmarks]),
@@ -134,7 +143,7 @@ mod tests {
             ),
             (
                 "outbox-runtime/src/store/log/sql/a.sql",
-                "core,faults,mariadb,mysql",
+                "core,faults,mariadb,mariadb-faults,mysql,mysql-faults",
             ),
             (
                 "drivers/examples/a.rs drivers/b.rs servers/c.rs",

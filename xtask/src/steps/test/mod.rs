@@ -85,9 +85,9 @@ pub(super) fn steps(
     let (policy, everything) = (options.policy, options.filter.is_empty());
     let seed = seed(options.full)?;
     let has_core = everything && (!options.full || options.runs(Part::Core));
-    let has_mysql = options.runs(Part::Mariadb) || options.runs(Part::Mysql);
+    let has_mysql = mysql::is_needed(options.parts());
     let tests = match options.full {
-        // Without a name, only the parts `mariadb` and `mysql` run their tests.
+        // Without a name, only the parts of MariaDB and MySQL run their tests.
         true if everything => parts::tests_of(options.parts())
             .map(|tests| format!("({tests}) and not ({})", mysql::TESTS)),
         true => parts::tests_of(options.parts()),
@@ -118,11 +118,14 @@ pub(super) fn steps(
         check_docs_and_api(workspace, options, seed, report)?;
     }
     if has_mysql {
-        let mut tests = nextest(workspace, options, "run")?;
-        tests.env(SEED, seed.to_string()).args(&options.filter);
-        // The name can belong to a test of another part.
-        tests.args((options.parts().len() > 1).then_some("--no-tests=pass"));
-        mysql::steps(workspace, options, &mut tests, report)?;
+        let tests = || {
+            let mut tests = nextest(workspace, options, "run")?;
+            tests.env(SEED, seed.to_string()).args(&options.filter);
+            // The name can belong to a test of another part.
+            tests.args((options.parts().len() > 1).then_some("--no-tests=pass"));
+            Ok(tests)
+        };
+        mysql::steps(workspace, options, tests, report)?;
     }
     if !everything {
         return Ok(());
@@ -134,7 +137,9 @@ pub(super) fn steps(
             | Part::Macros
             | Part::Benchmarks
             | Part::Mariadb
-            | Part::Mysql => {}
+            | Part::MariadbFaults
+            | Part::Mysql
+            | Part::MysqlFaults => {}
             Part::Brokers => {
                 let brokers = [&[Kind::Postgres][..], &Kind::BROKERS].concat();
                 demo::steps(workspace, policy, &brokers, seed, report)?;

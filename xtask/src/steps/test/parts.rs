@@ -12,10 +12,14 @@ pub(crate) enum Part {
     Brokers,
     /// NATS, RabbitMQ and Redis in their current versions
     Current,
-    /// All tests of the feature `mysql`, on MariaDB
+    /// The tests of the feature `mysql` on MariaDB, except those of `mariadb-faults`
     Mariadb,
-    /// The same tests on MySQL
+    /// The tests of `faults` on MariaDB
+    MariadbFaults,
+    /// The tests of `mariadb` on MySQL
     Mysql,
+    /// The tests of `faults` on MySQL
+    MysqlFaults,
     /// The compile errors of the attributes
     Macros,
     /// Each benchmark, with little data
@@ -30,9 +34,11 @@ pub(crate) enum Part {
     Drivers,
 }
 
+pub(super) const FAULTS: &str = "binary(=faults) or binary(=deployments)";
+
 /// Tests as filters of nextest. All others belong to [`Part::Core`], so that no test is without a part.
 const TESTS: [(Part, &str); 4] = [
-    (Part::Faults, "binary(=faults) or binary(=deployments)"),
+    (Part::Faults, FAULTS),
     (Part::Brokers, "binary(=brokers) or binary(=life)"),
     (Part::Macros, "package(=outbox-compile-tests)"),
     (Part::Benchmarks, "package(=outbox-benchmarks)"),

@@ -78,7 +78,7 @@ statements! {
     recurring_unmark request_claim request_read saga_add saga_count saga_due saga_find saga_history saga_hold
     saga_instances saga_key_taken saga_kinds saga_lane saga_list saga_lock saga_note saga_parked saga_ready
     saga_try_lock saga_undos saga_unpublished saga_wake scheduled_exists scheduled_next
-    rate_lock rate_update rate_wait turn_add turn_exists turn_find turn_last turn_remove turn_wake
+    rate_lock rate_update rate_wait turn_add turn_exists turn_find turn_gap turn_last turn_next turn_remove turn_wake
 }
 
 pub(in crate::store) use {include_statements, statements};

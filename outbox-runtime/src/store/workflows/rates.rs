@@ -1,3 +1,5 @@
+use std::ops::Range;
+
 use crate::store::{DueLane, Session, SqlResult, Store};
 
 /// A parked message whose call has a rate limit.
@@ -106,6 +108,33 @@ impl Store {
     /// Removes the turns of messages that are no longer parked.
     pub(crate) async fn remove_turns(&self, connection: &mut dyn Session) -> SqlResult<()> {
         let query = self.sql.turn_remove.query();
+        query.run(connection).await
+    }
+
+    /// The time from now to the next turn that was given at this rate.
+    pub(crate) async fn until_next_turn(
+        &self,
+        connection: &mut dyn Session,
+        name: &str,
+        spacing: i64,
+    ) -> SqlResult<Option<Range<i64>>> {
+        let query = self.sql.turn_next.query().bind(name).bind(spacing);
+        let next: Option<(i64, i64)> = query.optional(connection).await?;
+        Ok(next.map(|(turn_at, now)| now..turn_at))
+    }
+
+    /// Stores the length of a gap as the spacing of the turns behind it. It locks the bucket, so that no claim adds a
+    /// turn behind them.
+    pub(crate) async fn record_gap(
+        &self,
+        connection: &mut dyn Session,
+        name: &str,
+        spacing: i64,
+        gap: &Range<i64>,
+    ) -> SqlResult<()> {
+        self.lock_rate(connection, name).await?;
+        let query = self.sql.turn_gap.query().bind(name).bind(spacing);
+        let query = query.bind(gap.end).bind(gap.end - gap.start);
         query.run(connection).await
     }
 

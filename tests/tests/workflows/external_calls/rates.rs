@@ -5,7 +5,7 @@ use std::time::Duration;
 use outbox_runtime::Tenants;
 use outbox_runtime::app::RunningApp;
 use outbox_runtime::backoff::Backoff;
-use outbox_runtime::dead_letters::{Note, ParkedFilter};
+use outbox_runtime::dead_letters::{Note, ParkedFilter, ParkedMessage};
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::RetryPolicy;
 use outbox_test_support::eventually;
@@ -19,6 +19,8 @@ on_each_database!(
     instances_and_tenants_share_a_rate_and_waiting_is_not_a_problem,
     #[ci(all)]
     a_higher_rate_applies_to_waiting_calls,
+    #[ci(all)]
+    no_call_waits_for_the_turns_of_discarded_messages,
     retries_and_lookups_need_a_token,
     the_test_kit_does_not_wait,
     only_a_rate_needs_the_migration,
@@ -78,18 +80,29 @@ async fn order<DB: TestDatabase>(fixture: &Fixture<DB>, orders: i64) {
     }
 }
 
+/// The parked messages, in the order of their turns.
+async fn queue<DB: TestDatabase>(fixture: &Fixture<DB>) -> Vec<ParkedMessage> {
+    let (letters, parked) = (fixture.outbox.dead_letters(), ParkedFilter::new().parked());
+    let mut messages = letters.list(&parked, None, 100).await.unwrap().messages;
+    messages.sort_by_key(|one| one.next_attempt_at);
+    messages
+}
+
 /// Waits until these are all parked messages, and each waits for the rate.
 async fn wait_for_queue<DB: TestDatabase>(fixture: &Fixture<DB>, length: usize) {
     eventually!({
-        let page = fixture
-            .outbox
-            .dead_letters()
-            .list(&ParkedFilter::new().parked(), None, 100)
-            .await
-            .unwrap();
+        let messages = queue(fixture).await;
         let later = Some(fixture.outbox.now() + HOUR / 2);
-        page.messages.len() == length && page.messages.iter().all(|one| one.next_attempt_at > later)
+        messages.len() == length && messages.iter().all(|one| one.next_attempt_at > later)
     });
+}
+
+async fn discard<DB: TestDatabase>(fixture: &Fixture<DB>, messages: &[ParkedMessage]) {
+    let letters = fixture.outbox.dead_letters();
+    for message in messages {
+        let note = Note::new("ada", "a wrong mailing").unwrap();
+        letters.discard(message.id, note).finish().await.unwrap();
+    }
 }
 
 async fn findings<DB: TestDatabase>(fixture: &Fixture<DB>) -> Vec<String> {
@@ -165,19 +178,39 @@ async fn a_higher_rate_applies_to_waiting_calls<DB: TestDatabase>(fixture: Fixtu
     assert_eq!(provider.counts(), (2, 2));
 }
 
+async fn no_call_waits_for_the_turns_of_discarded_messages<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let provider = Provider::default();
+    let running = instance(&fixture, &provider).await;
+    order(&fixture, 8).await;
+    wait_for_queue(&fixture, 7).await;
+    running.shutdown().await.unwrap();
+    let before = queue(&fixture).await;
+
+    // A queue without a gap keeps its turns.
+    discard(&fixture, &before[6..]).await;
+    let running = instance(&fixture, &provider).await;
+    fixture.wait_for(TURNS, 6).await;
+    running.shutdown().await.unwrap();
+    let turns = |all: &[ParkedMessage]| Vec::from_iter(all.iter().map(|one| one.next_attempt_at));
+    assert_eq!(turns(&queue(&fixture).await), turns(&before[..6]));
+
+    // The other two have their turns in five and six hours, and the bucket has one token.
+    discard(&fixture, &before[..4]).await;
+    let _running = instance(&fixture, &provider).await;
+    wait_for_queue(&fixture, 1).await;
+    raise(&fixture, "t0", ChargeWanted { order: 8 }).await;
+    wait_for_queue(&fixture, 2).await;
+    assert!(queue(&fixture).await[1].next_attempt_at < before[3].next_attempt_at);
+    assert_eq!(provider.counts(), (2, 2));
+}
+
 async fn retries_and_lookups_need_a_token<DB: TestDatabase>(fixture: Fixture<DB>) {
     let provider = Provider::with([Refuse, LoseAnswer]);
     let _running = instance(&fixture, &provider).await;
     order(&fixture, 1).await;
     wait_for_queue(&fixture, 1).await;
     assert_eq!(provider.counts(), (1, 0));
-    let page = fixture
-        .outbox
-        .dead_letters()
-        .list(&ParkedFilter::new().parked(), None, 1)
-        .await
-        .unwrap();
-    let waiting = &page.messages[0];
+    let waiting = &queue(&fixture).await[0];
     assert_eq!(waiting.attempts, 1);
     assert!(
         waiting.next_attempt_at.unwrap()

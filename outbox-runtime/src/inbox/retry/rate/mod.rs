@@ -18,13 +18,16 @@ use super::call_request::PendingCall;
 use crate::handler::CallRegistration;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handlers;
-use crate::service::{Service, store_write};
+use crate::service::{Service, store_read, store_write};
 use crate::store::{CallRow, CallState, DueLane, Error, RATES_MIGRATION, RateRequest, Session};
 use crate::task::Task;
+use crate::unit_of_work::retry;
 
 /// Maximum number of claims of one call in this instance. More would hold connections while they wait for the bucket.
 const MAX_CLAIMS: usize = 2;
 const REVIEW_INTERVAL: Duration = Duration::from_secs(60);
+/// The microseconds without a turn that are tolerated. Closing a gap costs a transaction for each message behind it.
+const MAX_GAP: i64 = 60_000_000;
 const REVIEWING: &str = "reviewing the calls that wait for a rate limit";
 
 /// Applies the rate limits.
@@ -111,6 +114,22 @@ impl TurnTask {
     pub(crate) fn new(context: &Arc<Context>) -> Option<Self> {
         limits(context).next().map(|_| Self(Arc::clone(context)))
     }
+
+    /// Discarded messages leave a gap in the queue, which lowers the rate of the turns behind it. Once that rate is
+    /// stored, their messages queue again, as after a release with a higher rate.
+    async fn check_gap(&self, name: &str, spacing: i64) -> Result<(), Error> {
+        let service = &self.0.service;
+        let wait = store_read!(service, REVIEWING, until_next_turn(name, spacing))?;
+        // The first turn of a queue can be two spacings away.
+        let Some(gap) = wait.filter(|wait| wait.end - wait.start > 2 * spacing + MAX_GAP) else {
+            return Ok(());
+        };
+        let mut transaction = service.begin_own().await?;
+        let (connection, store) = (transaction.connection(), self.0.store());
+        let recorded = store.record_gap(connection, name, spacing, &gap).await;
+        recorded.map_err(Error::database(REVIEWING))?;
+        transaction.commit().await
+    }
 }
 
 #[async_trait]
@@ -123,6 +142,8 @@ impl Task for TurnTask {
         let context = &self.0;
         store_write!(context.service, REVIEWING, remove_turns())?;
         for (name, spacing) in BTreeMap::from_iter(limits(context)) {
+            // With a stricter isolation level, it can conflict with a claim.
+            retry(|| self.check_gap(name, spacing)).await?;
             store_write!(context.service, REVIEWING, wake_slower_turns(name, spacing))?;
         }
         context.parked.notify_one();

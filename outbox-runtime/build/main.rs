@@ -1,4 +1,5 @@
-//! Splits each file in `src/store/<subject>/sql/` into one for each database. A program includes only those of its own.
+//! Splits each file in `src/store/<subject>/sql/` into one for each database, and adds the files in
+//! `src/store/<database>/sql/`. A program includes only those of its own databases.
 
 mod sections;
 
@@ -8,7 +9,15 @@ use std::{env, fs};
 
 use sections::{DATABASES, statement_for};
 
-const SUBJECTS: [&str; 6] = ["inbox", "inspect", "log", "parking", "upkeep", "workflows"];
+const SUBJECTS: [&str; 7] = [
+    "commit",
+    "inbox",
+    "inspect",
+    "log",
+    "parking",
+    "upkeep",
+    "workflows",
+];
 
 fn main() -> Result<(), Box<dyn Error>> {
     // For `app/precompiled.rs`.
@@ -25,8 +34,8 @@ fn main() -> Result<(), Box<dyn Error>> {
         }
         fs::create_dir(folder)?;
     }
-    for subject in SUBJECTS {
-        let folder = format!("src/store/{subject}/sql");
+    for owner in SUBJECTS.into_iter().chain(DATABASES) {
+        let folder = format!("src/store/{owner}/sql");
         println!("cargo::rerun-if-changed={folder}");
         for entry in fs::read_dir(folder)? {
             let entry = entry?;
@@ -38,12 +47,17 @@ fn main() -> Result<(), Box<dyn Error>> {
             let file = fs::read_to_string(&path)?;
             for database in DATABASES {
                 let copy = output.join(database).join(&name);
-                let statement = match copy.exists() {
-                    true => Err("another subject has a file with this name; rename one".to_owned()),
+                let statement = match DATABASES.contains(&owner) {
+                    true => Ok((owner == database).then(|| file.clone())),
                     false => statement_for(database, &file),
                 };
                 match statement {
-                    Ok(statement) => fs::write(copy, statement)?,
+                    Ok(None) => {}
+                    Ok(Some(_)) if copy.exists() => println!(
+                        "cargo::error={}: another folder has a file with this name; rename one",
+                        path.display()
+                    ),
+                    Ok(Some(statement)) => fs::write(copy, statement)?,
                     Err(problem) => println!("cargo::error={}: {problem}", path.display()),
                 }
             }

@@ -20,11 +20,12 @@ pub(crate) fn postgres_statements() -> Vec<(String, String)> {
             let path = file.unwrap().path();
             let text = fs::read_to_string(&path).unwrap();
             let sql = match folder.file_name().to_str().unwrap() {
-                "postgres" => text,
-                "sqlite" | "mysql" | "mapping" => continue,
+                "postgres" => Some(text),
+                "sqlite" | "mysql" | "mapping" => None,
                 _ => statement_for("postgres", &text).unwrap(),
             };
-            all.push((path.file_stem().unwrap().to_str().unwrap().to_owned(), sql));
+            let name = path.file_stem().unwrap().to_str().unwrap();
+            all.extend(sql.map(|sql| (name.to_owned(), sql)));
         }
     }
     all
@@ -38,7 +39,7 @@ fn each_database_gets_its_section_in_any_order_and_with_any_line_ends() {
         for end in ["\n", "\r\n"] {
             let file = format!("-- $1 id.\n\n{first}\n{second}").replace('\n', end);
             assert_eq!(
-                DATABASES.map(|database| statement_for(database, &file).unwrap()),
+                DATABASES.map(|database| statement_for(database, &file).unwrap().unwrap()),
                 [
                     "-- $1 id.\n-- on time\nSELECT $1, $12, '$.a'\n",
                     "-- ?1 id.\n-- on time\nSELECT ?1, ?12, '$.a'\n",
@@ -50,12 +51,24 @@ fn each_database_gets_its_section_in_any_order_and_with_any_line_ends() {
 }
 
 #[test]
+fn a_database_that_does_not_need_a_statement_gets_none() {
+    let file = "-- $1 id.\n\n-- not on postgres\n\n-- on sqlite, mysql\nSELECT ?1\n";
+    let sql = Some("-- ?1 id.\nSELECT ?1\n".to_owned());
+    assert_eq!(
+        DATABASES.map(|database| statement_for(database, file).unwrap()),
+        [None, sql.clone(), sql]
+    );
+}
+
+#[test]
 fn a_missing_repeated_or_empty_section_is_an_error() {
     for file in [
         "-- on postgres\nSELECT 1",
         "-- on postgres\nSELECT 1\n-- on mariadb\nSELECT 2",
         "-- on mysql\nSELECT 1\n-- on sqlite, mysql\nSELECT 2",
         "-- on mysql\n-- later\n-- on sqlite\nSELECT 2",
+        "-- not on postgres\n-- on sqlite\nSELECT 1",
+        "-- not on mysql\n-- on mysql\nSELECT 1",
         "SELECT 1\n-- on mysql\nSELECT 2",
     ] {
         assert!(

@@ -3,8 +3,8 @@
 
 use super::query::Statement;
 
-/// Declares a struct with a [`Statement`] for each name, and a macro that creates it from the files in a folder. So a
-/// missing file is a compile error.
+/// Declares a struct with a [`Statement`] for each name, and a macro that creates it from the files that the build
+/// script has written for a database. So a missing file is a compile error.
 macro_rules! statements {
     ($(#[$attribute:meta])* $visibility:vis struct $type:ident, $include:ident; $($(#[$cfg:meta])* $name:ident)*) => {
         $(#[$attribute])*
@@ -14,9 +14,9 @@ macro_rules! statements {
 
         #[allow(unused_macros, reason = "a build can have no database")]
         macro_rules! $include {
-            ($names:expr, $folder:expr) => {
+            ($names:expr, $database:literal) => {
                 $type {
-                    $($(#[$cfg])* $name: Statement::new($names, Self::QUOTE, include_str!(concat!($folder, "/", stringify!($name), ".sql"))),)*
+                    $($(#[$cfg])* $name: Statement::new($names, Self::QUOTE, include_str!(concat!(env!("OUT_DIR"), "/", $database, "/", stringify!($name), ".sql"))),)*
                 }
             };
         }

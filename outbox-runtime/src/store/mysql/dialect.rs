@@ -20,7 +20,7 @@ use crate::store::{
 };
 
 statements! {
-    /// The statements that only the code in this folder runs.
+    /// The statements that the code in this folder runs, from its own `sql/` or that of a subject.
     pub struct OwnStatements, include_own;
     inbox_claim inbox_claim_all insert_events insert_json_events insert_json_scheduled
     insert_scheduled keys_scheduled keys_stored
@@ -97,13 +97,10 @@ impl Dialect for MySql {
         TypedStore {
             shared: Store {
                 reader_grants: reader_grants(names),
-                ..Store::new(
-                    names,
-                    include_statements!(names, concat!(env!("OUT_DIR"), "/mysql")),
-                )
+                ..Store::new(names, include_statements!(names, "mysql"))
             },
             own: Own {
-                sql: include_own!(names, "sql"),
+                sql: include_own!(names, "mysql"),
                 counters: Counters::default(),
                 modes: Modes::default(),
                 second: SecondConnection::default(),

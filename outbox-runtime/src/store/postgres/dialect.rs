@@ -17,7 +17,7 @@ use crate::store::{
 };
 
 statements! {
-    /// The statements that only the code in this folder runs.
+    /// The statements that the code in this folder runs, from its own `sql/` or that of a subject.
     pub(super) struct OwnStatements, include_own;
     call_answer_new call_claim_new call_peek
     inbox_claim inbox_claim_all inbox_new inbox_unclaimed insert_events insert_keyed_events insert_rescheduled
@@ -61,13 +61,10 @@ impl Dialect for Postgres {
         TypedStore {
             shared: Store {
                 reader_grants: reader_grants(names),
-                ..Store::new(
-                    names,
-                    include_statements!(names, concat!(env!("OUT_DIR"), "/postgres")),
-                )
+                ..Store::new(names, include_statements!(names, "postgres"))
             },
             own: Own {
-                sql: include_own!(names, "sql"),
+                sql: include_own!(names, "postgres"),
                 commits: CommitStatements::default(),
             },
         }

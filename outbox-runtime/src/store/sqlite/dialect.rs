@@ -20,7 +20,7 @@ use crate::store::{
 };
 
 statements! {
-    /// The statements that only the code in this folder runs.
+    /// The statements that the code in this folder runs, from its own `sql/` or that of a subject.
     pub struct OwnStatements, include_own;
     inbox_claim inbox_lane insert_events insert_json_events insert_json_scheduled
     insert_scheduled keys_scheduled keys_stored lease_others
@@ -63,11 +63,8 @@ impl Dialect for Sqlite {
 
     fn new_store(names: &Names) -> TypedStore<Self> {
         TypedStore {
-            shared: Store::new(
-                names,
-                include_statements!(names, concat!(env!("OUT_DIR"), "/sqlite")),
-            ),
-            own: include_own!(names, "sql"),
+            shared: Store::new(names, include_statements!(names, "sqlite")),
+            own: include_own!(names, "sqlite"),
         }
     }
 

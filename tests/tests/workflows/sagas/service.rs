@@ -3,15 +3,17 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures_util::future::join_all;
+use futures_util::stream::{FuturesUnordered, StreamExt};
 use outbox_runtime::Message;
 use outbox_runtime::dead_letters::Note;
 use outbox_runtime::fault::Timers;
 use outbox_runtime::inbox::{Consumer, ConsumerOptions};
 use outbox_runtime::prelude::*;
 use outbox_runtime::saga::SagaStatus;
+use outbox_test_support::PATIENCE;
 use outbox_tests::{DeliveryOutcome, Fixture, MockSubscriber, TestDatabase, message};
 use tokio::task::JoinHandle;
+use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
 pub const PARKED: &str = "SELECT count(*) FROM outbox_parked_message WHERE lane IS NOT NULL";
@@ -72,12 +74,16 @@ impl<DB: Backend> Service<DB> {
         self.deliver_all([message]).await;
     }
 
+    /// Each answer has its own time limit, so that only a hang fails, however many messages there are.
     pub async fn deliver_all(&self, messages: impl IntoIterator<Item = Message>) {
         let outcomes = messages
             .into_iter()
             .map(|message| self.broker.deliver(&message));
-        let outcomes = tokio::time::timeout(outbox_test_support::PATIENCE, join_all(outcomes));
-        for outcome in outcomes.await.expect("the consumer answers") {
+        let mut outcomes = FuturesUnordered::from_iter(outcomes);
+        while let Some(outcome) = timeout(PATIENCE, outcomes.next())
+            .await
+            .expect("the consumer answers")
+        {
             assert_eq!(outcome.unwrap(), DeliveryOutcome::Acknowledged);
         }
     }

@@ -436,3 +436,80 @@ async fn messages_commit_alone_if_their_shared_write_hangs() {
     assert_eq!((shop.stop().await, fixture.events().await), ((0, 0), 4));
     assert_eq!(fixture.number(COMMITS).await - 1, 4);
 }
+
+/// So a handler that queries through the pool sees what the one before it has saved.
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn a_consumer_with_one_slot_commits_each_message_before_the_next_call() {
+    for (options, pool) in [(sharing(), 5), (sharing().concurrency(2), 10)] {
+        let fixture = database().await;
+        let pool = PgPoolOptions::new().max_connections(pool);
+        let outbox = Outbox::new("test", pool.connect(&fixture.url).await.unwrap());
+        let shop = Shop::start_with(&outbox, options, |name| ["shared", "idle"].contains(&name));
+        shop.alone(&asked([(Receipt, "")])).await;
+        let one_by_one = async || {
+            for earlier in 0..8 {
+                shop.wait_at_gate().await;
+                assert_eq!(fixture.number(TOTAL).await, earlier);
+                shop.calls.gate.add_permits(1);
+            }
+        };
+        let calls = shop.handle(&for_carts(8, &[Add, Gate]), one_by_one).await;
+        assert_eq!((calls, shop.stop().await), (8, (0, 0)));
+        assert_eq!(fixture.number(COMMITS).await - 1, 8);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs PostgreSQL"]
+async fn a_handler_can_block_on_its_unit_of_work() {
+    for (step, events) in [(BlockingConnection, 8), (BlockingRead, 16)] {
+        let fixture = database().await;
+        let shop = Shop::ordinary(&fixture.outbox, sharing()).await;
+        let release = async || {
+            shop.open_gate(8).await;
+            fixture.wait_for(TOTAL, 8).await;
+        };
+        let calls = shop
+            .handle(&for_carts(8, &[Gate, step, Add]), release)
+            .await;
+        assert_eq!((calls, shop.stop().await), (8, (0, 0)));
+        assert_eq!(fixture.events().await, events);
+    }
+}
+
+/// The handler can't be cancelled, and ignores the error of its connection.
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs PostgreSQL"]
+async fn a_blocking_handler_whose_key_is_taken_has_no_effect() {
+    let fixture = database().await;
+    let shop = Shop::ordinary(&fixture.outbox, sharing()).await;
+    let message = asked([(Add, 0), (Gate, 0), (BlockingConnection, 0)]);
+    let claim = claim_of_other(&message.metadata.aggregate.as_ref().unwrap().aggregate_id);
+    let interfere = async || {
+        shop.wait_for_calls(1).await;
+        fixture.run_sql(&claim).await;
+        shop.open_gate(0).await;
+        eventually!(shop.running.consumer.counts().duplicates == 1);
+    };
+    assert_eq!(shop.handle(&[message], interfere).await, 1);
+    assert_eq!(shop.stop().await, (0, 0));
+    assert_eq!(
+        (fixture.number(TOTAL).await, fixture.events().await),
+        (0, 0)
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs PostgreSQL"]
+async fn a_grouped_handler_that_blocks_on_its_unit_of_work_runs_alone() {
+    for (step, events) in [(BlockingConnection, 8), (BlockingRead, 16)] {
+        let fixture = database().await;
+        let shop = Shop::start(&fixture.outbox);
+        let messages = for_carts(8, &[step, Add]);
+        let together = shop.together(&messages);
+        let (calls, ()) = tokio::join!(together, fixture.wait_for(TOTAL, 8));
+        assert_eq!((calls, shop.stop().await), (16, (0, 0)));
+        assert_eq!(fixture.events().await, events);
+    }
+}

@@ -66,6 +66,9 @@ pub enum Step {
     Schedule,
     Receipt,
     Connection,
+    /// Blocks the task while it waits for the connection, or for the cart.
+    BlockingConnection,
+    BlockingRead,
     /// Locks a mutex until the handler ends.
     Mutex,
     /// Waits for the test.
@@ -108,6 +111,8 @@ async fn play<DB: ShopDb>(
                 .await?;
             }
             Step::Connection => drop(uow.connection().await),
+            Step::BlockingConnection => drop(blocking(uow.connection())),
+            Step::BlockingRead => blocking(change(uow, Step::Read, id))?,
             Step::Mutex => guards.push(calls.mutex.lock().await),
             Step::Gate => {
                 calls.at_gate.add_permits(1);
@@ -121,6 +126,17 @@ async fn play<DB: ShopDb>(
     }
     calls.ended.lock().unwrap().push(event.metadata.message_id);
     Ok(())
+}
+
+/// A second consumer, which takes a part of the permits from the first.
+#[idempotent_handler(consumer = "idle", key = "{message_id}")]
+async fn idle<DB: ShopDb>(_: Envelope<Seen>, _: &mut UnitOfWork<'_, DB>) -> Result<()> {
+    Ok(())
+}
+
+/// As a library without async does it when it calls back. It needs a runtime with several threads.
+fn blocking<T>(future: impl Future<Output = T>) -> T {
+    tokio::task::block_in_place(|| tokio::runtime::Handle::current().block_on(future))
 }
 
 async fn change<DB: ShopDb>(uow: &mut UnitOfWork<'_, DB>, step: Step, id: &String) -> Result<()> {
@@ -199,8 +215,9 @@ impl<DB: ShopDb> Shop<DB> {
             .concurrency(1)
             .batch(1_000)
             .prefetch(1_000);
-        let is_grouped =
-            |name: &str| name == "play" || DB::NAME == "PostgreSQL" && name != "shared";
+        let is_grouped = |name: &str| {
+            name == "play" || DB::NAME == "PostgreSQL" && !["shared", "idle"].contains(&name)
+        };
         Self::start_with(outbox, without_periodic_statements(options), is_grouped)
     }
 

@@ -45,7 +45,7 @@ pub(crate) trait TypedOutbox: Send + Sync {
 
 /// The [`Group`] of the handlers that share their commits.
 pub(crate) trait TypedGroup: Send + Sync {
-    fn begin(&self, cause: MessageContext) -> (Box<dyn TypedWork>, Leaving);
+    fn begin(&self, cause: MessageContext, leaving: Leaving) -> Box<dyn TypedWork>;
     fn asked(&self) -> &Notify;
     fn waiting(&self) -> usize;
     fn answer<'a>(&'a self, transaction: &'a mut WriteTransaction) -> Step<'a, ()>;
@@ -157,9 +157,8 @@ impl<DB: Backend> TypedOutbox for Outbox<DB> {
 }
 
 impl<DB: Backend> TypedGroup for Arc<Group<DB>> {
-    fn begin(&self, cause: MessageContext) -> (Box<dyn TypedWork>, Leaving) {
-        let (unit, leaving) = Group::begin(self, cause);
-        (unit, leaving)
+    fn begin(&self, cause: MessageContext, leaving: Leaving) -> Box<dyn TypedWork> {
+        Group::begin(self, cause, leaving)
     }
 
     fn asked(&self) -> &Notify {

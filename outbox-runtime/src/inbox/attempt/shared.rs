@@ -1,27 +1,27 @@
 //! The attempt of a message that shares its commit: call the handler first, and claim with the commit.
 //!
 //! Whenever its unit of work asks for a transaction of its own, the message is claimed in a new one. If that shows a
-//! duplicate or a parked lane, the handler is cancelled.
+//! duplicate or a parked lane, the handler is cancelled, and an ordinary attempt follows.
 
-use std::future::pending;
-use std::slice;
-use std::sync::OnceLock;
+use std::sync::Arc;
 
+use tokio::sync::oneshot;
 use tokio::time::Instant;
 use tracing::Instrument;
 
 use super::call::Called;
-use super::claim::{Item, claim};
+use super::claim::Item;
 use super::early_commit::OpenClaims;
 use super::record::Attempt;
 use super::steps::{Attempts, End};
 use crate::fault::Point;
 use crate::inbox::admission::{Ticket, Work};
+use crate::inbox::context::Context;
 use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
-use crate::inbox::sharing::{Checked, Outcome};
+use crate::inbox::sharing::{Checked, InboxRow, Outcome};
 use crate::service::{WriteTransaction, fault_point};
-use crate::store::Error;
+use crate::store::{ClaimResult, Error};
 use crate::unit_of_work::{CommitProgress, Footprint, Leaving, WrittenChanges};
 
 /// The transaction of a message, which begins when its unit of work asks for it.
@@ -29,16 +29,16 @@ struct LateTransaction<'a> {
     attempts: &'a Attempts,
     item: &'a Item<'a>,
     progress: &'a CommitProgress,
-    leaving: Leaving,
-    /// Its server process.
-    process: OnceLock<i32>,
+    row: Arc<InboxRow>,
+    /// Receives why the transaction has not begun.
+    refusal: oneshot::Receiver<Stop>,
 }
 
 /// Why an attempt ends without the commit of its handler.
 enum Stop {
     Failed(Failure),
-    /// The late claim has had this effect.
-    Unclaimed(Effect),
+    /// The late claim has had this result.
+    Unclaimed(ClaimResult),
     /// It needs a transaction, but its consumer may not run now.
     NotAdmitted,
 }
@@ -58,18 +58,22 @@ impl Attempts {
         checked: Checked<'_>,
     ) -> Result<bool, Failure> {
         let (mut attempt, mut is_in_doubt) = (Attempt::begin(item, Instant::now()), false);
+        let sharing = checked.sharing;
         let steps = Box::pin(self.shared_steps(ticket, item, checked, &mut is_in_doubt));
-        let effect = match self.guarded(steps, attempt.span.clone()).await {
-            Ok(()) => Ok(Effect::Committed),
-            Err(Stop::Unclaimed(Effect::Duplicate)) if is_in_doubt => Ok(Effect::Committed),
-            Err(Stop::Unclaimed(effect)) => Ok(effect),
+        let result = match self.guarded(steps, attempt.span.clone()).await {
+            Ok(()) => Ok(()),
+            Err(Stop::Unclaimed(ClaimResult::Duplicate)) if is_in_doubt => Ok(()),
+            Err(Stop::Unclaimed(_)) => {
+                sharing.choice.was_alone(item.handler);
+                return Ok(false);
+            }
             Err(Stop::NotAdmitted) => return Ok(false),
             Err(Stop::Failed(mut failure)) => {
                 failure.is_in_doubt |= is_in_doubt;
                 Err(failure)
             }
         };
-        let result = effect.map(|effect| attempt.effect = effect);
+        attempt.effect = Effect::Committed;
         self.record(ticket, &[attempt], result).map(|()| true)
     }
 
@@ -83,14 +87,16 @@ impl Attempts {
         let (sharing, handler) = (checked.sharing, item.handler);
         self.context.connections.return_old();
         fault_point(Point::BeforeHandle, Error::database("handling a message")).await?;
-        let (work, leaving) = sharing.group.begin(self.caller.cause(item, item.message));
+        let (leaving, refusal) = leaving(Arc::clone(&self.context), Arc::clone(&checked.row));
+        let cause = self.caller.cause(item, item.message);
+        let work = sharing.group.begin(cause, leaving);
         let progress = &CommitProgress::default();
         let mut own = LateTransaction {
             attempts: self,
             item,
             progress,
-            leaving,
-            process: OnceLock::new(),
+            row: Arc::clone(&checked.row),
+            refusal,
         };
         let mut called = own
             .run(Box::pin(self.caller.call_with(
@@ -150,22 +156,15 @@ impl LateTransaction<'_> {
             .await
     }
 
-    /// Runs a step of the unit of work under the handler's timeout, and begins the transaction if it asks.
+    /// Runs a step of the unit of work under the handler's timeout, and cancels it if it gets no transaction.
     async fn run<T>(&mut self, step: impl Future<Output = Result<T, Failure>>) -> Result<T, Stop> {
-        let (attempts, item, process) = (self.attempts, self.item, &self.process);
-        let serve = async {
-            if !self.leaving.is_terminated()
-                && let Ok(request) = (&mut self.leaving).await
-            {
-                drop(request.send(Box::pin(attempts.claim_late(item, process)).await?));
-            }
-            pending().await
-        };
+        let (attempts, item, refusal) = (self.attempts, self.item, &mut self.refusal);
         let both = std::pin::pin!(async {
             tokio::select! {
                 biased;
-                result = step => Ok(result?),
-                stop = serve => stop,
+                // A handler that blocks can't be cancelled, so its result may follow a refusal.
+                result = step => refusal.try_recv().map_or_else(|_| Ok(result?), Err),
+                Ok(stop) = &mut *refusal, if !refusal.is_terminated() => Err(stop),
             }
         });
         let (connections, consumer) = (
@@ -178,37 +177,41 @@ impl LateTransaction<'_> {
             .note_if_slow(connections, consumer, both);
         attempts
             .caller
-            .limit_time(both, (item, 1), || process.get().copied(), self.progress)
+            .limit_time(
+                both,
+                (item, 1),
+                || self.row.process.get().copied(),
+                self.progress,
+            )
             .await
     }
 }
 
-impl Attempts {
-    async fn claim_late(
-        &self,
-        item: &Item<'_>,
-        process: &OnceLock<i32>,
-    ) -> Result<WriteTransaction, Stop> {
-        let expects_duplicates = &self.admission.crashes.expects_duplicates;
-        let claimed = claim(
-            &self.context,
-            slice::from_ref(item),
-            None,
-            None,
-            expects_duplicates,
-        )
-        .await?;
-        let mut claimed = claimed.ok_or(Stop::Unclaimed(Effect::Duplicate))?;
-        for row in &claimed.rows {
-            let effect = self.verify(&mut claimed.transaction, row, &[]).await?;
-            if effect != Effect::Committed {
-                claimed.transaction.commit().await?;
-                return Err(Stop::Unclaimed(effect));
-            }
-            if let Some(number) = row.process() {
-                let _ = process.set(number);
-            }
+/// What the unit of work runs to get its transaction, and the receiver of the reason if it gets none.
+fn leaving(context: Arc<Context>, row: Arc<InboxRow>) -> (Leaving, oneshot::Receiver<Stop>) {
+    let (refuse, refusal) = oneshot::channel();
+    let leaving: Leaving = Box::new(move || {
+        Box::pin(async move {
+            let claimed = claim_late(&context, &row).await;
+            claimed.map_err(|stop| drop(refuse.send(stop))).ok()
+        })
+    });
+    (leaving, refusal)
+}
+
+async fn claim_late(context: &Context, row: &InboxRow) -> Result<WriteTransaction, Stop> {
+    let mut transaction = context.connections.begin_checked().await?;
+    let claim = context
+        .store()
+        .claim(transaction.connection(), row.claim(&row.key));
+    match claim
+        .await
+        .inspect_err(|error| context.service.notice(error))?
+    {
+        ClaimResult::First { process } => {
+            let _ = process.map(|number| row.process.set(number));
+            Ok(transaction)
         }
-        Ok(claimed.transaction)
+        result => Err(Stop::Unclaimed(result)),
     }
 }

@@ -312,7 +312,7 @@ impl Attempts {
 
     /// Returns `Committed` if the handler must be called. A message with a new key is still a duplicate if it was handled
     /// under a former key, if an operator has dropped its replay, or if it is another service's tick.
-    pub(super) async fn verify(
+    async fn verify(
         &self,
         transaction: &mut WriteTransaction,
         row: &Row<'_>,

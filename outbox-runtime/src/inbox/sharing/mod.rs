@@ -14,7 +14,7 @@ mod keys;
 mod reader;
 
 use std::panic::AssertUnwindSafe;
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, OnceLock};
 use std::time::Duration;
 
 use futures_util::FutureExt;
@@ -68,6 +68,8 @@ pub(crate) struct InboxRow {
     former_key: Option<String>,
     lane: String,
     metadata: Metadata,
+    /// The server process of its own transaction, if it has needed one.
+    pub(crate) process: OnceLock<i32>,
 }
 
 /// A message that was neither handled nor behind a parked one.
@@ -111,6 +113,7 @@ impl Sharing {
             key,
             lane: message.metadata.lane(),
             metadata: message.metadata.clone(),
+            process: OnceLock::new(),
         });
         if !self.is_new(&row).await {
             self.choice.was_alone(handler);
@@ -183,7 +186,7 @@ impl Checked<'_> {
 }
 
 impl InboxRow {
-    fn claim<'a>(&'a self, key: &'a str) -> Claim<'a> {
+    pub(crate) fn claim<'a>(&'a self, key: &'a str) -> Claim<'a> {
         Claim {
             consumer: self.consumer,
             idempotency_key: key,

@@ -4,16 +4,19 @@
 //! events. An aggregate belongs to the first member that loads or saves it. So no member depends on another one, and the
 //! result is that of any order. Nothing is written of a member that leaves. The caller runs it again after the group.
 
+use std::future::poll_fn;
 use std::mem;
 use std::pin::pin;
-use std::sync::Mutex;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
-use futures_util::TryStreamExt;
-use futures_util::future::BoxFuture;
+use futures_util::future::{BoxFuture, ready};
 use futures_util::stream::FuturesUnordered;
+use futures_util::{FutureExt, TryStreamExt};
+use tokio::sync::oneshot;
 use tracing::{Instrument, Span};
 
-use super::member::{Group, Kind, Leaving, write_combined};
+use super::member::{Group, Host, Kind, Leaving, write_combined};
 use crate::domain::{Message, MessageContext};
 use crate::fault;
 use crate::store::{Backend, Cause, Error};
@@ -45,7 +48,8 @@ impl<DB: Backend> UnitOfWork<'static, DB> {
         handler: &impl GroupHandler<DB, E>,
     ) -> Result<Vec<bool>, E> {
         self.step.begin()?;
-        let group = Group::new(&self.outbox, Kind::Batch(Mutex::default()));
+        let host = Arc::<Host>::default();
+        let group = Group::new(&self.outbox, Kind::Batch(Arc::clone(&host)));
         // The batch itself has asked for the lock timeout, so that is no sign of a blocked pool.
         let notice = |error: Error| {
             if !error.has_cause(Cause::LockTimeout) {
@@ -55,11 +59,21 @@ impl<DB: Backend> UnitOfWork<'static, DB> {
         };
         let mut have_left = vec![true; calls.len()];
         let members = calls.into_iter().map(|call| {
-            let (unit, leaving) = group.begin(call.cause);
-            unit.run_as_member(leaving, call.message, handler)
+            let (leaves, has_left) = oneshot::channel();
+            let leaving: Leaving = Box::new(move || {
+                let _ = leaves.send(());
+                Box::pin(ready(None))
+            });
+            group
+                .begin(call.cause, leaving)
+                .run_as_member(has_left, call.message, handler)
                 .instrument(call.span)
         });
-        let members = FuturesUnordered::from_iter(members).try_collect::<Vec<_>>();
+        let mut members = FuturesUnordered::from_iter(members).try_collect::<Vec<_>>();
+        let members = poll_fn(|task| {
+            host.polls.fetch_add(1, Ordering::Relaxed);
+            members.poll_unpin(task)
+        });
         self.access.writer(&group.outbox).await?;
         let Link::Transaction(transaction) = &mut self.access.link else {
             return Err(Error::MustRollBack.into());
@@ -104,7 +118,7 @@ impl<DB: Backend> UnitOfWork<'static, DB> {
     /// Returns it with its number, or `None` if it leaves.
     async fn run_as_member<E: From<Error>>(
         mut self: Box<Self>,
-        mut leaving: Leaving,
+        mut leaving: oneshot::Receiver<()>,
         message: &Message,
         handler: &impl GroupHandler<DB, E>,
     ) -> Result<Option<(usize, Box<Self>)>, E> {

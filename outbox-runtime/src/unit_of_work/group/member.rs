@@ -1,8 +1,9 @@
 use std::collections::HashMap;
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 
-use tokio::sync::oneshot;
+use futures_util::future::BoxFuture;
+use tokio::task::yield_now;
 
 use super::pending::{RowKey, row_key};
 use super::queries::Queries;
@@ -16,24 +17,37 @@ const MAX_COLLECTED: usize = 1_024;
 
 type Writes<DB> = Arc<Mutex<CombinedWrites<DB>>>;
 
-/// Receives the request of a member for a transaction of its own.
-pub(crate) type Leaving = oneshot::Receiver<oneshot::Sender<WriteTransaction>>;
+/// Begins the transaction of a member that leaves, or has its handler cancelled. The member runs it, because its handler
+/// may block the task.
+pub(crate) type Leaving =
+    Box<dyn FnOnce() -> BoxFuture<'static, Option<WriteTransaction>> + Send + Sync>;
 
 /// What the members of a group share.
 pub(crate) struct Group<DB: Backend> {
     pub(super) outbox: Outbox<DB>,
     pub(super) queries: Queries<DB>,
-    kind: Kind,
+    pub(super) kind: Kind,
     joined: AtomicUsize,
     /// Collects the writes of the members that save next.
     writes: Mutex<Option<Writes<DB>>>,
 }
 
 pub(super) enum Kind {
-    /// The members share a transaction. It has the number of the member that has used a row first.
-    Batch(Mutex<HashMap<RowKey, usize>>),
+    /// The members have one transaction and one task.
+    Batch(Arc<Host>),
     /// The members have no transaction, and commit with those that end at the same time.
     SharedCommits,
+}
+
+/// What the members of a batch know about the task that runs them.
+#[derive(Default)]
+pub(super) struct Host {
+    /// The number of the member that has used a row first.
+    owners: Mutex<HashMap<RowKey, usize>>,
+    /// How often the task has polled its members.
+    pub(super) polls: AtomicUsize,
+    /// Whether a member has blocked the task while it waited for an answer.
+    pub(super) is_blocked: AtomicBool,
 }
 
 /// The link of a unit of work to its group.
@@ -41,7 +55,7 @@ pub(crate) struct Member<DB: Backend> {
     pub(super) group: Arc<Group<DB>>,
     pub(crate) number: usize,
     writes: OnceLock<Writes<DB>>,
-    leaving: Option<oneshot::Sender<oneshot::Sender<WriteTransaction>>>,
+    leaving: Option<Leaving>,
 }
 
 impl<DB: Backend> Group<DB> {
@@ -55,19 +69,17 @@ impl<DB: Backend> Group<DB> {
         })
     }
 
-    pub(super) fn add_member(self: &Arc<Self>) -> (Member<DB>, Leaving) {
-        let (leaving, receiver) = oneshot::channel();
+    pub(super) fn add_member(self: &Arc<Self>, leaving: Leaving) -> Member<DB> {
         let number = self.joined.fetch_add(1, Ordering::Relaxed);
         if number.is_multiple_of(MAX_COLLECTED) {
             self.end_collection();
         }
-        let member = Member {
+        Member {
             group: Arc::clone(self),
             number,
             writes: OnceLock::new(),
             leaving: Some(leaving),
-        };
-        (member, receiver)
+        }
     }
 
     /// Members that have not saved yet get other statements than those that have.
@@ -85,23 +97,22 @@ impl<DB: Backend> Member<DB> {
         }))
     }
 
-    /// Asks for a transaction of its own. If it gets none, its handler is cancelled, which could ignore an error.
+    /// Begins a transaction of its own. Without one, its handler is cancelled, because it could ignore an error. Only one
+    /// that blocks its task gets the error.
     pub(crate) async fn leave(&mut self) -> Result<WriteTransaction, Error> {
-        let (request, transaction) = oneshot::channel();
-        drop(
-            self.leaving
-                .take()
-                .ok_or(Error::MustRollBack)?
-                .send(request),
-        );
-        transaction.await.map_err(|_| Error::MustRollBack)
+        let begin = self.leaving.take().ok_or(Error::MustRollBack)?;
+        if let Some(transaction) = begin().await {
+            return Ok(transaction);
+        }
+        yield_now().await;
+        Err(Error::MustRollBack)
     }
 
     /// Returns `false` if another member has this aggregate.
     pub(crate) fn reserve(&self, table: &TableMapping, id: &str) -> bool {
         match &self.group.kind {
-            Kind::Batch(owners) => {
-                *lock(owners)
+            Kind::Batch(host) => {
+                *lock(&host.owners)
                     .entry(row_key(table, id))
                     .or_insert(self.number)
                     == self.number

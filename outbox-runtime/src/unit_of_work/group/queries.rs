@@ -3,14 +3,17 @@
 //! A member that gets no answer leaves its group, and runs the query itself.
 
 use std::collections::HashMap;
+use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 use std::{mem, ptr};
 
 use sqlx::error::BoxDynError;
 use tokio::sync::{Notify, oneshot};
 use tokio::task::coop::unconstrained;
+use tokio::time::timeout;
 
-use super::member::{Group, Member};
+use super::member::{Group, Host, Kind, Member};
 use crate::lock::lock;
 use crate::service::WriteTransaction;
 use crate::store::{
@@ -19,6 +22,8 @@ use crate::store::{
 
 /// Maximum number of ids in a statement. It is a power of two.
 const MAX_IDS: usize = 512;
+/// Interval at which a member of a batch checks whether it blocks the task that must answer it.
+const BLOCK_CHECK: Duration = Duration::from_millis(100);
 
 /// The id of an aggregate, without its type.
 pub(crate) struct AnyId<DB: Backend> {
@@ -131,7 +136,25 @@ impl<DB: Backend> Member<DB> {
         add(&mut lock(&self.group.queries.open), sender);
         self.group.queries.asked.notify_one();
         // Otherwise, Tokio would pause a large group in the middle, and its next query would be divided.
-        unconstrained(answer).await.ok()
+        match &self.group.kind {
+            Kind::Batch(host) => unconstrained(Box::pin(host.unless_blocked(answer))).await,
+            Kind::SharedCommits => unconstrained(answer).await.ok(),
+        }
+    }
+}
+
+impl Host {
+    /// A member that wakes without a poll of the host is run by a `block_on` of its handler, and would wait for ever.
+    async fn unless_blocked<A>(&self, mut answer: oneshot::Receiver<A>) -> Option<A> {
+        while !self.is_blocked.load(Ordering::Relaxed) {
+            let polls = self.polls.load(Ordering::Relaxed);
+            if let Ok(answer) = timeout(BLOCK_CHECK, &mut answer).await {
+                return answer.ok();
+            }
+            let is_blocked = self.polls.load(Ordering::Relaxed) == polls;
+            self.is_blocked.fetch_or(is_blocked, Ordering::Relaxed);
+        }
+        None
     }
 }
 

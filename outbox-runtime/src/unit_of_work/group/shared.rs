@@ -37,16 +37,10 @@ impl<DB: Backend> Group<DB> {
     pub(crate) fn begin(
         self: &Arc<Self>,
         cause: MessageContext,
-    ) -> (Box<UnitOfWork<'static, DB>>, Leaving) {
-        let (member, leaving) = self.add_member();
-        (
-            Box::new(UnitOfWork::new(
-                self.outbox.clone(),
-                Link::Group(member),
-                cause,
-            )),
-            leaving,
-        )
+        leaving: Leaving,
+    ) -> Box<UnitOfWork<'static, DB>> {
+        let link = Link::Group(self.add_member(leaving));
+        Box::new(UnitOfWork::new(self.outbox.clone(), link, cause))
     }
 
     /// Writes what members have staged. They keep it, so that they can be written again after a rollback.

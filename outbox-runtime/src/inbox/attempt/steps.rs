@@ -51,7 +51,7 @@ pub(super) struct End<'a> {
 
 impl Attempts {
     pub(crate) fn new(context: &Arc<Context>, admission: Admission) -> Self {
-        let sharing = Sharing::new(context);
+        let sharing = Sharing::new(context, &admission.slots);
         Self {
             context: Arc::clone(context),
             parking: Parking::new(context),

@@ -93,6 +93,11 @@ impl AllSlots {
         }
     }
 
+    /// The number of handlers of one consumer that can run at the same time.
+    pub(crate) fn for_each_consumer(&self) -> usize {
+        self.slots.unwrap_or(self.without_consumer.concurrency)
+    }
+
     /// How many batches can hang while another consumer must continue; `None` if there is no other one.
     pub(crate) fn hanging_batches(&self) -> Option<usize> {
         self.slots

@@ -13,8 +13,8 @@
 //!   their own transaction. For each one that a shared commit had to leave out, 64 do.
 //! - **The message needs no other check.** That excludes parked, replayed and republished messages, ticks, sagas,
 //!   `after`, `sequence` and `expires_after`.
-//! - **The settings allow it**: PostgreSQL at `READ COMMITTED`, no `batch`, a `concurrency` above 1, a pool of at least
-//!   `concurrency` + 3, and no database setting for tenants.
+//! - **The settings allow it**: PostgreSQL at `READ COMMITTED`, no `batch`, several slots for each consumer, a pool of at
+//!   least `concurrency` + 3, and no database setting for tenants.
 
 use std::collections::BTreeMap;
 use std::ptr;
@@ -28,7 +28,7 @@ use crate::domain::Metadata;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
 use crate::inbox::incidents::replay_of;
-use crate::inbox::limits::count_down;
+use crate::inbox::limits::{AllSlots, count_down};
 use crate::lock::lock;
 use crate::unit_of_work::Footprint;
 
@@ -54,7 +54,7 @@ pub(crate) struct Choice {
 }
 
 impl Choice {
-    pub(super) fn new(context: &Context) -> Option<Self> {
+    pub(super) fn new(context: &Context, slots: &AllSlots) -> Option<Self> {
         let (options, concurrency) = (&context.options, context.connections.concurrency);
         let has_setting = context
             .service
@@ -63,7 +63,7 @@ impl Choice {
         let is_possible = options.batch.is_none()
             && !options.has_test_broker
             && !has_setting
-            && concurrency > 1
+            && slots.for_each_consumer() > 1
             && concurrency.saturating_add(SPARE_CONNECTIONS)
                 <= context.store().max_connections() as usize;
         let handlers = context

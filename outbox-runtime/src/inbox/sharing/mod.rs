@@ -29,6 +29,7 @@ pub(crate) use self::keys::{HeldKey, KeysInUse};
 use super::context::Context;
 use super::handlers::Handler;
 use super::keys::KeyedMessage;
+use super::limits::AllSlots;
 use super::typed::TypedGroup;
 use crate::domain::{Message, Metadata};
 use crate::lock::lock;
@@ -82,10 +83,10 @@ pub(crate) struct Checked<'a> {
 
 impl Sharing {
     /// Returns `None` if no handler can share a commit.
-    pub(crate) fn new(context: &Arc<Context>) -> Option<Arc<Self>> {
+    pub(crate) fn new(context: &Arc<Context>, slots: &AllSlots) -> Option<Arc<Self>> {
         Some(Arc::new(Self {
             context: Arc::clone(context),
-            choice: Choice::new(context)?,
+            choice: Choice::new(context, slots)?,
             keys: KeysInUse::default(),
             group: context.typed.shared_group()?,
             pending: Arc::default(),

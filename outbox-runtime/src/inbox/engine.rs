@@ -15,9 +15,10 @@ use super::attempt::Attempts;
 use super::context::Context;
 use super::delays::DelayTask;
 use super::error::ConsumerError;
+use super::external_calls::TurnTask;
 use super::incidents::{AckCheck, CommitCheckTask, ReplayTask};
 use super::pipeline::Pipeline;
-use super::retry::{ParkedCountTask, RetryTask, TurnTask};
+use super::retry::{ParkedCountTask, RetryTask};
 use super::sagas::{SagaBacklog, SagaCountTask, SagaTask};
 use super::source::Source;
 use super::subscription::{

@@ -13,7 +13,8 @@
 //! | `waiting/` | lets a request wait for a consumer; it needs no engine |
 //! | `delays.rs` | stores how long messages wait, for operators |
 //! | `sagas/` | parks a message for each timeout of a saga that is due |
-//! | `retry/` | retries parked messages, and makes their external calls |
+//! | `retry/` | retries parked messages |
+//! | `external_calls/` | makes the call that a handler needs before it runs |
 //! | `subscription/` | receives messages while the instance has its lease |
 //! | `pipeline/` | takes a message from its delivery to its acknowledgement |
 //! | `attempt/` | one transaction: claim the message, call the handler, commit, record the result |
@@ -41,6 +42,7 @@ mod delays;
 mod effect;
 mod engine;
 mod error;
+mod external_calls;
 mod failure;
 #[cfg(test)]
 mod fixtures;
@@ -70,10 +72,10 @@ pub use crate::store::WaitOutcome;
 pub use consumer::Consumer;
 pub use counters::ConsumerCounts;
 pub use error::ConsumerError;
+pub(crate) use external_calls::check_rate_tables;
 pub(crate) use handlers::{Handlers, Selection};
 pub use options::{ConsumerOptions, OnUnhandled};
 pub(crate) use part::ConsumerPart;
-pub(crate) use retry::check_rate_tables;
 #[cfg(feature = "sequences")]
 pub(crate) use sequence::check_sequence_table;
 pub(crate) use source::Source;

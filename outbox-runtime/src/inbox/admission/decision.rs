@@ -12,7 +12,7 @@
 //! | parked | an earlier parked message of its aggregate | `attempt/steps.rs` |
 //! | parked | its retry, another release, or an operator | `parking/decision.rs` |
 //! | parked | its turn as a probe, or untried messages after an outage | `admission/circuits.rs` |
-//! | parked | its turn under the rate limit of its call | `retry/rate/` |
+//! | parked | its turn under the rate limit of its call | `external_calls/rate/` |
 //! | parked | the number before it, or its saga | `sequence/mod.rs`, `saga/handlers.rs` |
 
 /// What wants to run.

@@ -5,10 +5,10 @@ use async_trait::async_trait;
 use tokio::sync::Notify;
 use tokio::time::sleep;
 
-use super::call_health::report_calls;
 use super::parked_health::ParkedHealth;
 use crate::health::Problems;
 use crate::inbox::context::Context;
+use crate::inbox::external_calls::report_calls;
 use crate::inbox::handlers::linked_consumer_names;
 use crate::store::Error;
 use crate::task::{REPORT_TIMEOUT, Task};

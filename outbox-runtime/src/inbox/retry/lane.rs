@@ -4,14 +4,11 @@ use std::time::Duration;
 use tokio::time::sleep;
 use tracing::debug;
 
-use super::call_request::PendingCall;
-use super::external_call::{ExternalCalls, FirstRequest};
-use super::new_calls::{NewCalls, REMOVING};
-use super::rate::RateLimits;
 use crate::domain::Metadata;
 use crate::inbox::admission::{Probe, Ticket, Work};
 use crate::inbox::attempt::{Attempts, Item};
 use crate::inbox::context::Context;
+use crate::inbox::external_calls::{ExternalCalls, FirstRequest, PendingCall, REMOVING};
 use crate::inbox::failure::{Failure, is_undecoded};
 use crate::inbox::parking::StoredFailure;
 use crate::service::WriteTransaction;
@@ -45,16 +42,10 @@ enum Next<'a> {
 
 impl LaneRetries {
     pub(super) fn new(attempts: &Arc<Attempts>) -> Self {
-        let (context, attempts) = (Arc::clone(&attempts.context), Arc::clone(attempts));
         Self {
-            context: Arc::clone(&context),
-            attempts: Arc::clone(&attempts),
-            calls: ExternalCalls {
-                rates: RateLimits::new(&context),
-                shared: NewCalls::new(&context.service),
-                context,
-                attempts,
-            },
+            context: Arc::clone(&attempts.context),
+            attempts: Arc::clone(attempts),
+            calls: ExternalCalls::new(attempts),
         }
     }
 

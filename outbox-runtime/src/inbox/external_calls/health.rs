@@ -12,7 +12,7 @@ const MAX_COUNTED: i64 = 1_000;
 const MAX_HEALTHY_AGE: Duration = Duration::from_secs(300);
 
 /// Reports the unsettled external calls of all instances to the metrics and the health.
-pub(super) async fn report_calls(context: &Context, problems: &Problems) -> Result<(), Error> {
+pub(crate) async fn report_calls(context: &Context, problems: &Problems) -> Result<(), Error> {
     if context.handlers.calls().next().is_none() {
         return Ok(());
     }

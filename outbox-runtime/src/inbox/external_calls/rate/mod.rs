@@ -14,7 +14,7 @@ use async_trait::async_trait;
 use tokio::sync::{Semaphore, SemaphorePermit};
 
 use self::bucket::Bucket;
-use super::call_request::PendingCall;
+use super::request::PendingCall;
 use crate::handler::CallRegistration;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handlers;

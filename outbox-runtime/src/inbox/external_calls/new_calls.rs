@@ -8,8 +8,8 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-use super::call_request::{CLAIMING, ClaimedCall, PendingCall, STORING};
-use super::shared_step::SharedStep;
+use super::combined_step::SharedStep;
+use super::request::{CLAIMING, ClaimedCall, PendingCall, STORING};
 use crate::inbox::keys::KeyedMessage;
 use crate::service::{Service, store_read, store_write};
 use crate::store::{
@@ -20,9 +20,9 @@ use crate::store::{
 const REMOVAL_DELAY: Duration = Duration::from_millis(100);
 
 const READING: &str = "reading parked messages";
-pub(super) const REMOVING: &str = "removing a lane of parked messages";
+pub(crate) const REMOVING: &str = "removing a lane of parked messages";
 
-pub(super) struct NewCalls {
+pub(crate) struct NewCalls {
     service: Service,
     reads: SharedStep<DueLane, PeekedMessage>,
     claims: SharedStep<NewCall, (i64, Instant)>,
@@ -123,7 +123,7 @@ impl NewCalls {
     }
 
     /// Removes a lane if it is empty. Returns whether it is certainly gone.
-    pub(super) async fn remove_lane(&self, lane: &DueLane, has_backlog: bool) -> bool {
+    pub(crate) async fn remove_lane(&self, lane: &DueLane, has_backlog: bool) -> bool {
         let linger = if has_backlog {
             REMOVAL_DELAY
         } else {

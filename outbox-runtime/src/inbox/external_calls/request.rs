@@ -23,7 +23,7 @@ pub(super) const CLAIMING: &str = "claiming an external call";
 pub(super) const STORING: &str = "storing the result of an external call";
 
 /// A parked message whose handler needs an answer.
-pub(super) struct PendingCall<'a> {
+pub(crate) struct PendingCall<'a> {
     pub(super) call: &'static CallRegistration,
     pub(super) handler: Handler,
     pub(super) taken: &'a TakenMessage,

@@ -5,7 +5,7 @@
 //! | 1. Park the message (`pipeline/dispatch.rs`). | The call was not sent. |
 //! | 2. [`claim_call`](ExternalCalls::claim_call) stores the key and a lease. | The result is unknown: `on_unknown` applies. |
 //! | 3. [`request`](PendingCall::request) runs without a connection. Its result is stored. | The handler runs. |
-//! | 4. Run the handler, as a retry of the parked message (`lane.rs`). | The message is a duplicate. |
+//! | 4. Run the handler, as a retry of the parked message (`retry/lane.rs`). | The message is a duplicate. |
 //!
 //! During the lease, the message is not due. So any instance continues after a crash, as with other retries.
 //! [`make_new`](ExternalCalls::make_new) makes the same commits with fewer statements (`new_calls.rs`).
@@ -16,9 +16,9 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep};
 use tracing::{Level, error};
 
-use super::call_request::{CLAIMING, ClaimedCall, FailedRequest, PendingCall, STORING};
 use super::new_calls::NewCalls;
 use super::rate::RateLimits;
+use super::request::{CLAIMING, ClaimedCall, FailedRequest, PendingCall, STORING};
 use crate::error::error_text;
 use crate::handler::{CallRegistration, HandlerError, Lookup, OnUnknown};
 use crate::inbox::admission::{RunGuard, Ticket, Work};
@@ -39,15 +39,15 @@ const WITHOUT_CALL: &str = "another release has started an external call for thi
                             release has no `after`; deploy a release with the call, or discard the message";
 
 /// Claims external calls, and stores their results.
-pub(super) struct ExternalCalls {
-    pub(super) context: Arc<Context>,
-    pub(super) attempts: Arc<Attempts>,
-    pub(super) shared: NewCalls,
-    pub(super) rates: RateLimits,
+pub(crate) struct ExternalCalls {
+    context: Arc<Context>,
+    attempts: Arc<Attempts>,
+    pub(crate) shared: NewCalls,
+    rates: RateLimits,
 }
 
 /// The result of [`ExternalCalls::make_new`].
-pub(super) enum FirstRequest {
+pub(crate) enum FirstRequest {
     /// The handler can run.
     Answered { call: &'static str, is_last: bool },
     /// It was not admitted, or has failed.
@@ -57,8 +57,17 @@ pub(super) enum FirstRequest {
 }
 
 impl ExternalCalls {
+    pub(crate) fn new(attempts: &Arc<Attempts>) -> Self {
+        Self {
+            context: Arc::clone(&attempts.context),
+            attempts: Arc::clone(attempts),
+            shared: NewCalls::new(&attempts.context.service),
+            rates: RateLimits::new(&attempts.context),
+        }
+    }
+
     /// Returns the call that must be made before the handler can run, if any.
-    pub(super) async fn pending<'a>(
+    pub(crate) async fn pending<'a>(
         &self,
         transaction: &mut WriteTransaction,
         handler: Handler,
@@ -100,7 +109,7 @@ impl ExternalCalls {
     }
 
     /// Whether the first message of a lane probably needs [`make_new`](Self::make_new).
-    pub(super) fn expects_new(&self, lane: &DueLane) -> bool {
+    pub(crate) fn expects_new(&self, lane: &DueLane) -> bool {
         let handler = self.context.handlers.of_lane(lane);
         self.context.service.database.has_atomic_operations
             && lane.is_untried
@@ -112,7 +121,7 @@ impl ExternalCalls {
 
     /// Makes the first request for the first message of a lane. Returns `None`, without a request, if the message must
     /// be taken to find its next step.
-    pub(super) async fn make_new(&self, lane: &DueLane) -> Option<FirstRequest> {
+    pub(crate) async fn make_new(&self, lane: &DueLane) -> Option<FirstRequest> {
         let (admission, handlers) = (&self.attempts.admission, &self.context.handlers);
         let peeked = self.shared.peek(lane).await?;
         let (taken, metadata) = (&*peeked.first, &peeked.first.message.metadata);
@@ -165,7 +174,7 @@ impl ExternalCalls {
 
     /// Makes one request and stores its result. Returns whether the provider has responded, so that the message can
     /// continue at once.
-    pub(super) async fn make(
+    pub(crate) async fn make(
         &self,
         lane: &DueLane,
         pending: PendingCall<'_>,

@@ -8,7 +8,6 @@ use super::handlers::{Handler, Handlers, KnownConsumers, hash_executable};
 use super::limits::Connections;
 use super::options::ConsumerOptions;
 use super::pause_gates::PauseGates;
-use super::ticks::tick_day;
 use super::typed::TypedOutbox;
 use crate::domain::{Message, MessageContext, Metadata, TICK_DAY_HEADER};
 use crate::handler::States;
@@ -108,4 +107,14 @@ pub(super) fn with_tenant(
             .insert(tenants.header.clone(), tenant.to_owned());
     }
     cause
+}
+
+/// The local day of a tick, or of the tick from which an event follows.
+fn tick_day(metadata: &Metadata) -> Option<String> {
+    let Some(planned_at) = metadata.planned_at() else {
+        return metadata.headers.get(TICK_DAY_HEADER).cloned();
+    };
+    #[cfg(feature = "recurring")]
+    let planned_at = metadata.local_time().unwrap_or(planned_at);
+    Some(planned_at.date().to_string())
 }

@@ -64,7 +64,7 @@ impl Engine {
         );
         let attempts = Arc::new(Attempts::new(&context, admission));
         let pipeline = Arc::new(Pipeline::new(&attempts, &tasks));
-        let replays = ReplayTask::new(&context, &attempts.replays);
+        let replays = ReplayTask::new(&context, &attempts.prechecks.replays);
         let commits = Arc::clone(&attempts.parking.commits);
         let acks = Arc::new(AckCheck::new(&context));
         let commit_check = CommitCheckTask::new(&context, commits, source, &acks, &replays.tracker);

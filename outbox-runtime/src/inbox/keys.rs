@@ -4,18 +4,19 @@
 //!   again for new events. But another system may also send the same event again with a new message id. Only an
 //!   operator can tell, so the second message becomes a dead letter. After a requeue of that dead letter, it is handled
 //!   under a key of its own. A requeue for another cause does not count.
-//! - **Ambiguous keys** are a mistake: keys without a value, and one key for two event types.
+//! - **Ambiguous keys** are a mistake: keys without a value, one key for two event types, and one for two days of a job.
 
+use tracing::Level;
 use uuid::Uuid;
 
 use super::context::Context;
 use super::failure::Failure;
 use super::handlers::Handler;
-use crate::domain::Message;
+use crate::domain::{Message, Metadata};
 use crate::error::error_text;
 use crate::service::WriteTransaction;
 use crate::store::stored_texts::REUSED_KEY;
-use crate::store::{Claim, Error, TakenMessage};
+use crate::store::{Claim, Error, Session, TakenMessage};
 use crate::telemetry::spans::log_parent;
 
 const CHECKING: &str = "checking an idempotency key";
@@ -127,6 +128,42 @@ impl<'a> KeyedMessage<'a> {
         context.health.degrade(&part, reason);
         Ok(())
     }
+
+    /// Whether the message follows from a tick, and one of another day can have its key.
+    pub(super) fn lacks_tick_day(self) -> bool {
+        let template = self.handler.registration.template;
+        template.is_some_and(|key| !key.is_shared) && self.message.metadata.lacks_tick_day(self.key)
+    }
+
+    /// Warns about such a duplicate, unless it is a redelivery. The health stays, because a job may mean to repeat its
+    /// events until one is handled.
+    pub(super) async fn report_repeated_key(
+        self,
+        context: &Context,
+        connection: &mut dyn Session,
+    ) -> Result<(), Error> {
+        let found = context.store().is_key_reused(connection, self.claim(None));
+        if found.await.map_err(Error::database(CHECKING))? {
+            let Metadata {
+                event_type,
+                message_id,
+                ..
+            } = &self.message.metadata;
+            let text = format!(
+                "consumer `{}` has dropped a new {event_type} of a recurring job, because an earlier event had its key; put \
+                 the day into the event and the key, or add `shared_key` to the handler if you mean it (message {message_id})",
+                self.handler.name
+            );
+            self.warn(context, "keys of jobs", text);
+        }
+        Ok(())
+    }
+
+    /// Each consumer has its own topic, because the log takes texts that differ in a name for one cause.
+    pub(super) fn warn(self, context: &Context, subject: &str, text: String) {
+        let topic = format!("{subject} in {}", self.handler.name);
+        context.health.log(Level::WARN, &topic, text);
+    }
 }
 
 /// The ids of those messages of one consumer that another release has handled under a former key. It needs at most one
@@ -134,7 +171,7 @@ impl<'a> KeyedMessage<'a> {
 pub(super) async fn handled_under_former_keys(
     context: &Context,
     transaction: &mut WriteTransaction,
-    messages: impl Iterator<Item = KeyedMessage<'_>>,
+    messages: &[KeyedMessage<'_>],
 ) -> Result<Vec<Uuid>, Error> {
     let (mut consumer, mut keys, mut ids) = ("", Vec::new(), Vec::new());
     for keyed in messages {

@@ -19,6 +19,7 @@
 //! | `pipeline/` | takes a message from its delivery to its acknowledgement |
 //! | `attempt/` | one transaction: claim the message, call the handler, commit, record the result |
 //! | `sharing/` | loads and commits for many attempts together |
+//! | `prechecks/` | all checks between a new key and the user's code |
 //! | `admission/` | decides whether a message runs, waits or is parked |
 //! | `parking/` | stores a message that can't be handled now, and decides when it is retried |
 //! | `sequence/` | checks whether a message is late, early or expired |
@@ -56,6 +57,7 @@ mod parking;
 mod part;
 mod pause_gates;
 mod pipeline;
+mod prechecks;
 mod retry;
 mod sagas;
 #[cfg(feature = "sequences")]
@@ -63,7 +65,6 @@ mod sequence;
 mod sharing;
 mod source;
 mod subscription;
-mod ticks;
 mod typed;
 mod waiting;
 

@@ -1,4 +1,3 @@
-use std::borrow::Cow;
 use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
@@ -8,7 +7,6 @@ use tracing::{Level, Span};
 
 use super::claim::{Item, Row};
 use super::loops::Loops;
-use super::republished::check_republished;
 use super::running_handlers::RunningHandlers;
 use crate::domain::{CHAIN_HEADER, Message, MessageContext, MessageId};
 use crate::error::error_text;
@@ -76,14 +74,8 @@ impl HandlerCaller {
         written: &mut WrittenChanges,
     ) -> Result<Called, Failure> {
         let (context, item) = (&*self.context, first.item);
-        let mut completed = Vec::new();
         fault_point(Point::BeforeHandle, Error::database("handling a message")).await?;
-        for row in [first].iter().chain(more) {
-            check_republished(context, &mut transaction, row.keyed()).await?;
-            let tick = row.keyed().complete_tick(context, &mut transaction).await?;
-            completed.push(tick.map_or(Cow::Borrowed(row.item.message), Cow::Owned));
-        }
-        let mut messages: Vec<&Message> = completed.iter().map(Cow::as_ref).collect();
+        let mut messages = Vec::from_iter([first].iter().chain(more).map(|row| row.message()));
         let cause = match *messages {
             [message] => self.cause(item, message),
             // The headers of one message must not apply to the others. Only the tenant is the same.

@@ -75,10 +75,16 @@ pub(super) struct Row<'a> {
     lane: Option<String>,
     pub(super) result: ClaimResult,
     pub(super) token: i64,
+    /// What its handler gets instead of the item's message.
+    pub(super) replacement: Option<Box<Message>>,
     _held: Option<HeldKey<'a>>,
 }
 
 impl Row<'_> {
+    pub(super) fn message(&self) -> &Message {
+        self.replacement.as_deref().unwrap_or(self.item.message)
+    }
+
     pub(super) fn keyed(&self) -> KeyedMessage<'_> {
         KeyedMessage::new(self.item.handler, self.item.message, &self.key)
     }
@@ -96,6 +102,10 @@ impl Row<'_> {
             ClaimResult::First { process } => process,
             _ => None,
         }
+    }
+
+    pub(super) const fn is_new(&self) -> bool {
+        matches!(self.result, ClaimResult::First { .. })
     }
 
     fn is_duplicate(&self) -> bool {
@@ -134,6 +144,7 @@ pub(super) async fn claim<'a>(
             lane,
             result: ClaimResult::Duplicate,
             token: RandomState::new().hash_one(()).cast_signed(),
+            replacement: None,
         });
     }
     if let Some(mut transaction) = taken_in {

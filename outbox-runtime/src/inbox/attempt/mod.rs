@@ -1,6 +1,7 @@
 //! An attempt handles one message or a batch for one consumer, in one transaction. `steps.rs` has its steps:
 //!
-//! 1. **Claim.** Insert the inbox rows, which show whether a message is a duplicate (`claim.rs`).
+//! 1. **Claim.** Insert the inbox rows, which show whether a message is a duplicate (`claim.rs`). New ones pass
+//!    `inbox/prechecks/`.
 //! 2. **Call** each handler in this transaction, and cancel it at its timeout (`call.rs`).
 //! 3. **Commit** the inbox rows, the handlers' changes and their events.
 //! 4. **Record** the result in the spans, the log, the metrics and the circuit (`record.rs`).
@@ -17,11 +18,9 @@ mod claim;
 mod early_commit;
 mod loops;
 mod record;
-mod republished;
 mod running_handlers;
 mod shared;
 mod steps;
 
 pub(crate) use self::claim::Item;
-pub(crate) use self::republished::check_republished;
 pub(crate) use self::steps::Attempts;

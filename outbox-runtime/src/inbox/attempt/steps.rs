@@ -6,7 +6,6 @@ use std::time::Duration;
 use futures_util::FutureExt;
 use tokio::time::Instant;
 use tracing::{Instrument, Span};
-use uuid::Uuid;
 
 use super::batching::{Batching, sort};
 use super::call::{Called, HandlerCaller};
@@ -19,8 +18,8 @@ use crate::inbox::context::Context;
 use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
 use crate::inbox::incidents::ReplayCheck;
-use crate::inbox::keys::handled_under_former_keys;
 use crate::inbox::parking::Parking;
+use crate::inbox::prechecks::{Prechecks, Verdict};
 use crate::inbox::sharing::Sharing;
 use crate::service::{AfterCommit, WriteTransaction, dead_connection};
 use crate::store::{ClaimResult, Error, MessageToPark, ParkResult};
@@ -35,7 +34,7 @@ pub(crate) struct Attempts {
     pub(crate) context: Arc<Context>,
     pub(crate) admission: Admission,
     pub(crate) parking: Parking,
-    pub(crate) replays: Arc<ReplayCheck>,
+    pub(crate) prechecks: Prechecks,
     pub(crate) batching: Batching,
     pub(crate) caller: HandlerCaller,
     pub(crate) sharing: Option<Arc<Sharing>>,
@@ -55,7 +54,10 @@ impl Attempts {
         Self {
             context: Arc::clone(context),
             parking: Parking::new(context),
-            replays: Arc::new(ReplayCheck::new(context)),
+            prechecks: Prechecks {
+                context: Arc::clone(context),
+                replays: Arc::new(ReplayCheck::new(context)),
+            },
             batching: Batching::new(context, &admission.slots),
             caller: HandlerCaller::new(
                 context,
@@ -170,13 +172,14 @@ impl Attempts {
     ) -> Result<(), Failure> {
         let expects_duplicates = &self.admission.crashes.expects_duplicates;
         let keys = self.sharing.as_ref().map(|sharing| &sharing.keys);
-        let Some(claimed) = claim(&self.context, items, taken_in, keys, expects_duplicates).await?
+        let Some(mut claimed) =
+            claim(&self.context, items, taken_in, keys, expects_duplicates).await?
         else {
             return Ok(());
         };
         let mut transaction = claimed.transaction;
         let calls = self
-            .verify_all(&mut transaction, &claimed.rows, attempts, open)
+            .verify(&mut transaction, &mut claimed.rows, attempts, open)
             .await?;
         let is_batch = items.len() > 1;
         if let Some(item) = items
@@ -202,24 +205,45 @@ impl Attempts {
     }
 
     /// Returns the calls for those of the claimed messages that need their handler.
-    async fn verify_all<'a, 'b>(
+    async fn verify<'a, 'b: 'a, 'r: 'a>(
         &'a self,
         transaction: &mut WriteTransaction,
-        rows: &'a [Row<'a>],
+        rows: &'a mut [Row<'r>],
         attempts: &'a mut [Attempt<'b>],
         open: &mut OpenClaims,
     ) -> Result<Calls<'a, 'b>, Failure> {
         let (context, mut calls) = (&*self.context, Calls::new(&self.batching));
-        let handled =
-            handled_under_former_keys(context, transaction, rows.iter().map(Row::keyed)).await?;
-        for (index, (row, attempt)) in rows.iter().zip(attempts).enumerate() {
-            attempt.effect = self.verify(transaction, row, &handled).await?;
-            if attempt.effect == Effect::Committed {
-                calls.add(row, attempt);
-                if context.service.database.commits_implicitly {
-                    open.add(index, row);
+        let new = Vec::from_iter(rows.iter().filter(|row| row.is_new()).map(Row::keyed));
+        let mut verdicts = self.prechecks.run(transaction, &new).await?.into_iter();
+        for (index, (row, attempt)) in rows.iter_mut().zip(attempts).enumerate() {
+            let (consumer, key) = (row.item.handler.registration.consumer, row.keyed().key);
+            if row.result == ClaimResult::LaneParked {
+                let to_park = MessageToPark::untried(consumer, Some(key), row.item.message);
+                let parked = Box::pin(self.parking.park_in(transaction, to_park)).await?;
+                if matches!(parked, ParkResult::First | ParkResult::Behind) {
+                    attempt.effect = Effect::Parked;
                 }
             }
+            match row.is_new().then(|| verdicts.next()).flatten() {
+                Some(Verdict::Run) => {}
+                Some(Verdict::RunAs(message)) => row.replacement = Some(message),
+                Some(Verdict::Duplicate) | None => continue,
+                Some(Verdict::Dropped) => {
+                    let unclaimed =
+                        context
+                            .store()
+                            .unclaim(transaction.connection(), consumer, key);
+                    Box::pin(unclaimed)
+                        .await
+                        .map_err(Error::database("dropping a message"))?;
+                    continue;
+                }
+            }
+            attempt.effect = Effect::Committed;
+            if context.service.database.commits_implicitly {
+                open.add(index, row);
+            }
+            calls.add(row, attempt);
         }
         Ok(calls)
     }
@@ -308,33 +332,5 @@ impl Attempts {
             connections.keep(next, connected_at);
         }
         Ok(())
-    }
-
-    /// Returns `Committed` if the handler must be called. A message with a new key is still a duplicate if it was handled
-    /// under a former key, if an operator has dropped its replay, or if it is another service's tick.
-    async fn verify(
-        &self,
-        transaction: &mut WriteTransaction,
-        row: &Row<'_>,
-        handled: &[Uuid],
-    ) -> Result<Effect, Failure> {
-        let keyed = row.keyed();
-        if row.result == ClaimResult::LaneParked {
-            let consumer = keyed.handler.registration.consumer;
-            let to_park = MessageToPark::untried(consumer, Some(keyed.key), keyed.message);
-            let parked = Box::pin(self.parking.park_in(transaction, to_park)).await?;
-            return Ok(match parked {
-                ParkResult::First | ParkResult::Behind => Effect::Parked,
-                ParkResult::AlreadyParked | ParkResult::AlreadyHandled => Effect::Duplicate,
-            });
-        }
-        let is_duplicate = row.result == ClaimResult::Duplicate
-            || handled.contains(&keyed.message.metadata.message_id.as_uuid())
-            || self.replays.unclaim_if_dropped(transaction, keyed).await?
-            || keyed.is_foreign_tick(&self.context, transaction).await?;
-        Ok(match is_duplicate {
-            true => Effect::Duplicate,
-            false => Effect::Committed,
-        })
     }
 }

@@ -28,8 +28,8 @@ pub(crate) struct PendingCall<'a> {
     pub(super) handler: Handler,
     pub(super) taken: &'a TakenMessage,
     pub(super) idempotency_key: String,
-    /// Replaces the message of a tick that lacks its schedule.
-    pub(super) tick: Option<Box<Message>>,
+    /// What the function gets instead of the parked message.
+    pub(super) replacement: Option<Box<Message>>,
 }
 
 /// A call that this instance has claimed.
@@ -98,7 +98,7 @@ impl PendingCall<'_> {
     /// Runs the user's function: the call, or the one that asks for its result.
     async fn run_function(&self, context: &Context, claimed: &ClaimedCall) -> RequestResult {
         let limit = self.call.timeout;
-        let message = self.tick.as_deref().unwrap_or(&self.taken.message);
+        let message = self.replacement.as_deref().unwrap_or(&self.taken.message);
         if claimed.claimed_at.elapsed() >= limit {
             // The request could outlast the lease.
             let reason = format!("{CLAIMING} took longer than its `timeout` of {limit:?}");

@@ -22,12 +22,12 @@ use super::request::{CLAIMING, ClaimedCall, FailedRequest, PendingCall, STORING}
 use crate::error::error_text;
 use crate::handler::{CallRegistration, HandlerError, Lookup, OnUnknown};
 use crate::inbox::admission::{RunGuard, Ticket, Work};
-use crate::inbox::attempt::{Attempts, check_republished};
+use crate::inbox::attempt::Attempts;
 use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
-use crate::inbox::incidents::replay_of;
-use crate::inbox::keys::{KeyedMessage, handled_under_former_keys, key_of_parked};
+use crate::inbox::keys::{KeyedMessage, key_of_parked};
+use crate::inbox::prechecks::{Verdict, needs_prechecks};
 use crate::service::WriteTransaction;
 use crate::store::{
     CallRow, CallState, DueLane, Error, Session, Signal, TakenMessage, first_call_key,
@@ -88,19 +88,18 @@ impl ExternalCalls {
         let keyed = KeyedMessage::new(handler, &taken.message, &idempotency_key);
         let claim = keyed.claim(None);
         let (is_handled, _) = store.is_handled(transaction.connection(), claim).await?;
-        if is_handled
-            || !handled_under_former_keys(context, transaction, [keyed].into_iter())
-                .await?
-                .is_empty()
-            || self.attempts.replays.is_dropped(transaction, keyed).await?
-            || keyed.is_foreign_tick(context, transaction).await?
-        {
+        if is_handled {
             return Ok(None);
         }
-        check_republished(context, transaction, keyed).await?;
-        let tick = keyed.complete_tick(context, transaction).await?;
+        let mut verdicts = self.attempts.prechecks.run(transaction, &[keyed]).await?;
+        let replacement = match verdicts.pop() {
+            Some(Verdict::Run) => None,
+            Some(Verdict::RunAs(message)) => Some(message),
+            // The attempt gets the same verdict, and finishes the message.
+            Some(Verdict::Duplicate | Verdict::Dropped) | None => return Ok(None),
+        };
         Ok(Some(PendingCall {
-            tick: tick.map(Box::new),
+            replacement,
             call,
             handler,
             taken,
@@ -130,11 +129,7 @@ impl ExternalCalls {
             .registration
             .after
             .filter(|call| call.spacing.is_none())?;
-        // These have further checks in `pending`.
-        if metadata.schedule().is_some()
-            || metadata.republished_for().is_some()
-            || replay_of(metadata).is_some()
-        {
+        if needs_prechecks(metadata) {
             return None;
         }
         // No request starts while its handler could not run.
@@ -146,7 +141,7 @@ impl ExternalCalls {
             handler,
             taken,
             idempotency_key: handler.key(&taken.message).ok()?,
-            tick: None,
+            replacement: None,
         };
         drop(ticket);
         let ticket = admission.admit(&lane.consumer, Some(call.name), Work::Ordinary, None);

@@ -41,22 +41,6 @@ impl ReplayCheck {
         }
     }
 
-    /// Like [`is_dropped`](Self::is_dropped), after the claim. A dropped message leaves no key in the inbox.
-    pub(crate) async fn unclaim_if_dropped(
-        &self,
-        transaction: &mut WriteTransaction,
-        keyed: KeyedMessage<'_>,
-    ) -> Result<bool, Failure> {
-        if !self.is_dropped(transaction, keyed).await? {
-            return Ok(false);
-        }
-        let (consumer, store) = (keyed.handler.registration.consumer, self.context.store());
-        let unclaimed = store.unclaim(transaction.connection(), consumer, keyed.key);
-        let unclaimed = Box::pin(unclaimed).await;
-        unclaimed.map_err(Error::database(CHECKING))?;
-        Ok(true)
-    }
-
     /// Whether an operator has dropped a message whose key is not in the inbox. Fails if it needs a decision.
     pub(crate) async fn is_dropped(
         &self,
@@ -69,7 +53,7 @@ impl ReplayCheck {
         };
         let (connection, store) = (transaction.connection(), self.context.store());
         let state = store.replay_state(connection, consumer, &metadata.event_type, replay.0);
-        let (removed_until, decision) = Box::pin(state).await.map_err(Error::database(CHECKING))?;
+        let (removed_until, decision) = state.await.map_err(Error::database(CHECKING))?;
         if removed_until.is_none_or(|until| until.saturating_add(CLOCK_SKEW) < published_at) {
             return Ok(false);
         }

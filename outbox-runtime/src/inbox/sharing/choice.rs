@@ -27,8 +27,8 @@ use tokio::time::Instant;
 use crate::domain::Metadata;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
-use crate::inbox::incidents::replay_of;
 use crate::inbox::limits::{AllSlots, count_down};
+use crate::inbox::prechecks::needs_prechecks;
 use crate::lock::lock;
 use crate::unit_of_work::Footprint;
 
@@ -79,18 +79,13 @@ impl Choice {
         })
     }
 
-    /// Ticks, replays and republished events have checks that need the transaction.
     pub(crate) fn allows(
         &self,
         handler: Handler,
         metadata: &Metadata,
         open_lanes: impl FnOnce() -> usize,
     ) -> bool {
-        self.trusts(handler)
-            && metadata.schedule().is_none()
-            && metadata.republished_for().is_none()
-            && replay_of(metadata).is_none()
-            && self.has_backlog(open_lanes())
+        self.trusts(handler) && !needs_prechecks(metadata) && self.has_backlog(open_lanes())
     }
 
     pub(super) fn trusts(&self, handler: Handler) -> bool {

@@ -1,13 +1,11 @@
-//! The rules for the ticks of schedules, and for the events that follow from them.
+//! The checks for the ticks of schedules.
 
-use tracing::Level;
-
-use super::context::Context;
-use super::keys::KeyedMessage;
-use crate::domain::{Message, Metadata, SCHEDULE_HEADER, TICK_DAY_HEADER};
+use crate::domain::{Message, SCHEDULE_HEADER};
 use crate::error::error_text;
+use crate::inbox::context::Context;
+use crate::inbox::keys::KeyedMessage;
 use crate::service::WriteTransaction;
-use crate::store::{Error, Session};
+use crate::store::Error;
 
 const CHECKING: &str = "reading the schedule of a tick";
 
@@ -28,7 +26,7 @@ impl KeyedMessage<'_> {
         let found = context
             .store()
             .rival_schedule(transaction.connection(), schedule, tick);
-        let Some(is_running) = Box::pin(found).await.map_err(Error::database(CHECKING))? else {
+        let Some(is_running) = found.await.map_err(Error::database(CHECKING))? else {
             return Ok(false);
         };
         // A stopped schedule may have moved to the other service.
@@ -57,7 +55,7 @@ impl KeyedMessage<'_> {
         self,
         context: &Context,
         transaction: &mut WriteTransaction,
-    ) -> Result<Option<Message>, Error> {
+    ) -> Result<Option<Box<Message>>, Error> {
         let tick = &self.message.metadata;
         let Some(schedule) = tick.schedule() else {
             return Ok(None);
@@ -69,9 +67,9 @@ impl KeyedMessage<'_> {
         let found = context
             .store()
             .calendar_of_tick(transaction.connection(), schedule, tick);
-        let calendar = Box::pin(found).await.map_err(Error::database(CHECKING))?;
+        let calendar = found.await.map_err(Error::database(CHECKING))?;
         Ok(calendar.map(|(zone, expression)| {
-            let mut completed = self.message.clone();
+            let mut completed = Box::new(self.message.clone());
             let headers = &mut completed.metadata.headers;
             headers.insert(SCHEDULE_HEADER.to_owned(), format!("{zone} {expression}"));
             completed
@@ -90,53 +88,4 @@ impl KeyedMessage<'_> {
             self.warn(context, "jobs of tenants", text);
         }
     }
-
-    /// Whether the message follows from a tick, and one of another day can have its key.
-    pub(super) fn lacks_tick_day(self) -> bool {
-        let template = self.handler.registration.template;
-        template.is_some_and(|key| !key.is_shared) && self.message.metadata.lacks_tick_day(self.key)
-    }
-
-    /// Warns about such a duplicate, unless it is a redelivery. The health stays, because a job may mean to repeat its
-    /// events until one is handled.
-    pub(super) async fn report_repeated_key(
-        self,
-        context: &Context,
-        connection: &mut dyn Session,
-    ) -> Result<(), Error> {
-        let found = context.store().is_key_reused(connection, self.claim(None));
-        if found
-            .await
-            .map_err(Error::database("checking an idempotency key"))?
-        {
-            let Metadata {
-                event_type,
-                message_id,
-                ..
-            } = &self.message.metadata;
-            let text = format!(
-                "consumer `{}` has dropped a new {event_type} of a recurring job, because an earlier event had its key; put \
-                 the day into the event and the key, or add `shared_key` to the handler if you mean it (message {message_id})",
-                self.handler.name
-            );
-            self.warn(context, "keys of jobs", text);
-        }
-        Ok(())
-    }
-
-    /// Each consumer has its own topic, because the log takes texts that differ in a name for one cause.
-    fn warn(self, context: &Context, subject: &str, text: String) {
-        let topic = format!("{subject} in {}", self.handler.name);
-        context.health.log(Level::WARN, &topic, text);
-    }
-}
-
-/// The local day of a tick, or of the tick from which an event follows.
-pub(super) fn tick_day(metadata: &Metadata) -> Option<String> {
-    let Some(planned_at) = metadata.planned_at() else {
-        return metadata.headers.get(TICK_DAY_HEADER).cloned();
-    };
-    #[cfg(feature = "recurring")]
-    let planned_at = metadata.local_time().unwrap_or(planned_at);
-    Some(planned_at.date().to_string())
 }

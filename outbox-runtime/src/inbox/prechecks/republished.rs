@@ -14,13 +14,13 @@ const DISCARDED: &str = "an operator has discarded this event; discard it again,
 /// Refuses a republished event that an operator has discarded or whose inbox key may have been removed, unless the
 /// operator allowed a repeated effect. Only the database of the consumer knows this: retention continues while the
 /// event is on its way, and the operator may have republished it in another service.
-pub(crate) async fn check_republished(
+pub(super) async fn check_republished(
     context: &Context,
     transaction: &mut WriteTransaction,
     keyed: KeyedMessage<'_>,
 ) -> Result<(), Failure> {
     let (consumer, metadata) = (keyed.handler.registration.consumer, &keyed.message.metadata);
-    if metadata.republished_for().is_none() || metadata.allows_repeated_effects() {
+    if metadata.allows_repeated_effects() {
         return Ok(());
     }
     let (connection, store) = (transaction.connection(), context.store());

@@ -5,9 +5,12 @@ use crate::handler::HandlerRegistration;
 use crate::lock::lock;
 use crate::store::ConsumerNames;
 use crate::telemetry::metrics::{
-    BATCH_MESSAGES, DUPLICATES, EXPIRED, HANDLER_DURATION, HANDLER_RETRIES, INBOX_DEAD,
+    BATCH_MESSAGES, DUPLICATES, EXPIRED, HANDLED, HANDLER_DURATION, HANDLER_RETRIES, INBOX_DEAD,
     INBOX_PARKED, LATE, Metric, Metrics, UNHANDLED, UNREADABLE,
 };
+
+/// The way of a message that turns out to be handled by an attempt whose response was lost.
+pub(super) const IN_DOUBT: &str = "unknown";
 
 /// Counters of a [`Consumer`](super::Consumer) since its start.
 ///
@@ -77,8 +80,10 @@ impl Counters {
         *lock(&self.counts)
     }
 
-    pub(super) fn handled(&self) {
+    pub(super) fn handled(&self, consumer: &str, way: &str) {
         lock(&self.counts).handled += 1;
+        let labels = [("consumer", self.names.shown(consumer)), ("way", way)];
+        self.metrics.add(&HANDLED, &labels, 1);
     }
 
     pub(super) fn duplicate(&self, consumer: &str) {

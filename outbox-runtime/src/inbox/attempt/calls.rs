@@ -9,6 +9,7 @@ use super::batching::Batching;
 use super::call::Called;
 use super::claim::{Item, Row};
 use super::record::Attempt;
+use super::way::Way;
 
 type Entry<'a, 'b> = (&'a Row<'a>, &'a mut Attempt<'b>);
 
@@ -67,17 +68,22 @@ impl<'a, 'b> Calls<'a, 'b> {
     /// Records the effect, and adds a call for each message that has left its group.
     pub(super) fn finish(&mut self, call: Call<'a, 'b>, called: &Called) {
         call.first.1.effect = called.effect;
-        call.first.1.footprint = called.work.footprint();
+        call.first.1.footprint = Some(called.work.footprint());
         if !called.have_left.is_empty() {
             self.batching
                 .record_group(call.first.0.item.handler, &called.have_left);
         }
-        let all = [call.first]
-            .into_iter()
-            .chain(call.more)
-            .zip(&called.have_left);
-        self.waiting
-            .extend(all.filter_map(|(entry, has_left)| has_left.then(|| Call::alone(entry))));
+        let way = match call.first.0.item.handler.registration.is_grouped {
+            _ if call.more.is_empty() => return,
+            true => Way::GROUPED,
+            false => Way::SLICE,
+        };
+        for (index, entry) in [call.first].into_iter().chain(call.more).enumerate() {
+            match called.have_left.get(index) {
+                Some(true) => self.waiting.push_back(Call::alone(entry)),
+                _ => entry.1.way = way,
+            }
+        }
     }
 }
 

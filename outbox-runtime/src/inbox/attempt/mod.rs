@@ -10,6 +10,7 @@
 //!
 //! `batching.rs` decides which messages can share an attempt, and `calls.rs` which share a call. `loops.rs` finds
 //! handlers that trigger themselves. `early_commit.rs` repairs an attempt whose handler has committed its inbox row.
+//! `way.rs` names all ways in which a handler can run.
 
 mod batching;
 mod call;
@@ -21,6 +22,7 @@ mod record;
 mod running_handlers;
 mod shared;
 mod steps;
+mod way;
 
 pub(crate) use self::claim::Item;
 pub(crate) use self::steps::Attempts;

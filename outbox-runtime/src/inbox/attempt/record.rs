@@ -2,6 +2,7 @@ use tokio::time::Instant;
 use tracing::{Level, Span, debug};
 
 use super::claim::Item;
+use super::way::Way;
 use crate::error::error_text;
 use crate::inbox::admission::Ticket;
 use crate::inbox::context::Context;
@@ -19,18 +20,20 @@ pub(super) struct Attempt<'a> {
     pub(super) span: Span,
     /// What the message has when the transaction commits.
     pub(super) effect: Effect,
-    /// What its handler has needed from its own transaction.
-    pub(super) footprint: Footprint,
+    /// What its handler has needed, if it was called in its own transaction.
+    pub(super) footprint: Option<Footprint>,
+    pub(super) way: Way,
     started_at: Instant,
 }
 
 impl<'a> Attempt<'a> {
-    pub(super) fn begin(item: &'a Item<'a>, started_at: Instant) -> Self {
+    pub(super) fn begin(item: &'a Item<'a>, way: Way, started_at: Instant) -> Self {
         Self {
             item,
             span: spans::handle(&item.message.metadata, item.handler.name, item.attempt()),
             effect: Effect::Duplicate,
-            footprint: Footprint::ReadOnly,
+            footprint: None,
+            way,
             started_at,
         }
     }
@@ -69,7 +72,7 @@ impl<'a> Attempt<'a> {
             Effect::Duplicate if !item.is_in_doubt => counters.duplicate(consumer),
             // The attempt in doubt was successful.
             Effect::Committed | Effect::Duplicate => {
-                counters.handled();
+                counters.handled(consumer, self.way.0);
                 if let Some(published_at) = item.published_at {
                     let event_type = handler.registration.event_type;
                     let labels = [("consumer", handler.name), ("event_type", event_type)];

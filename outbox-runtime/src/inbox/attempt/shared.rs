@@ -14,6 +14,7 @@ use super::claim::Item;
 use super::early_commit::OpenClaims;
 use super::record::Attempt;
 use super::steps::{Attempts, End};
+use super::way::Way;
 use crate::fault::Point;
 use crate::inbox::admission::{Ticket, Work};
 use crate::inbox::context::Context;
@@ -57,10 +58,15 @@ impl Attempts {
         item: &Item<'_>,
         checked: Checked<'_>,
     ) -> Result<bool, Failure> {
-        let (mut attempt, mut is_in_doubt) = (Attempt::begin(item, Instant::now()), false);
-        let sharing = checked.sharing;
-        let steps = Box::pin(self.shared_steps(ticket, item, checked, &mut is_in_doubt));
-        let result = match self.guarded(steps, attempt.span.clone()).await {
+        let mut attempt = Attempt::begin(item, Way::LEFT_SHARED, Instant::now());
+        let (sharing, mut outcome) = (checked.sharing, Outcome::Refused);
+        let steps = Box::pin(self.shared_steps(ticket, item, checked, &mut outcome));
+        let result = self.guarded(steps, attempt.span.clone()).await;
+        let is_in_doubt = outcome == Outcome::Unknown;
+        if outcome == Outcome::Committed || is_in_doubt && result.is_err() {
+            attempt.way = Way::SHARED;
+        }
+        let result = match result {
             Ok(()) => Ok(()),
             Err(Stop::Unclaimed(ClaimResult::Duplicate)) if is_in_doubt => Ok(()),
             Err(Stop::Unclaimed(_)) => {
@@ -82,7 +88,7 @@ impl Attempts {
         ticket: &mut Ticket<'a>,
         item: &Item<'_>,
         checked: Checked<'_>,
-        is_in_doubt: &mut bool,
+        outcome: &mut Outcome,
     ) -> Result<(), Stop> {
         let (sharing, handler) = (checked.sharing, item.handler);
         self.context.connections.return_old();
@@ -105,7 +111,7 @@ impl Attempts {
                 vec![item.message],
             )))
             .await?;
-        if called.work.footprint() == Footprint::Exclusive {
+        if let Footprint::Exclusive(_) = called.work.footprint() {
             sharing.choice.was_alone(handler);
             return Box::pin(own.commit(called)).await;
         }
@@ -115,18 +121,16 @@ impl Attempts {
         };
         ticket.free_slot();
         let start = Instant::now();
-        let (work, outcome) = sharing
+        (called.work, *outcome) = sharing
             .commit(&checked.row, called.work, changed)
             .instrument(span)
             .await?;
-        called.work = work;
-        if outcome == Outcome::Committed {
+        if *outcome == Outcome::Committed {
             self.context
                 .service
                 .record_commit("committed", start.elapsed());
             return Ok(());
         }
-        *is_in_doubt = outcome == Outcome::Unknown;
         sharing.choice.was_refused(handler);
         // Those that have the permits may wait for its key or its guard.
         drop(checked);

@@ -13,6 +13,7 @@ use super::calls::Calls;
 use super::claim::{Item, Row, claim};
 use super::early_commit::OpenClaims;
 use super::record::Attempt;
+use super::way::Way;
 use crate::inbox::admission::{Admission, Ticket};
 use crate::inbox::context::Context;
 use crate::inbox::effect::Effect;
@@ -83,7 +84,7 @@ impl Attempts {
         let items = &*items;
         let mut attempts: Vec<_> = items
             .iter()
-            .map(|item| Attempt::begin(item, start))
+            .map(|item| Attempt::begin(item, Way::of(item, items.len()), start))
             .collect();
         let span = match &*attempts {
             [only] => only.span.clone(),
@@ -138,9 +139,11 @@ impl Attempts {
                 .reset(first.item.handler.registration.consumer);
         }
         if let (Some(sharing), [only]) = (&self.sharing, attempts) {
-            match &result {
-                Ok(()) => sharing.choice.committed(only.item.handler, only.footprint),
-                Err(_) => sharing.choice.was_alone(only.item.handler),
+            let (choice, handler) = (&sharing.choice, only.item.handler);
+            match (&result, only.footprint) {
+                (Ok(()), Some(footprint)) => choice.committed(handler, footprint),
+                (Ok(()), None) => {}
+                (Err(failure), _) => choice.failed(handler, failure.cause.is_conflict()),
             }
         }
         match (&mut result, attempts) {

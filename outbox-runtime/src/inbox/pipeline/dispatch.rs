@@ -12,12 +12,13 @@ use crate::error::error_text;
 use crate::health::Problems;
 use crate::inbox::admission::{Ticket, Work};
 use crate::inbox::attempt::Attempts;
+use crate::inbox::counters::IN_DOUBT;
 use crate::inbox::failure::{Failure, FailureCause};
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::KeyedMessage;
 use crate::inbox::limits::Permit;
 use crate::inbox::parking::{AfterFailure, EarlierAttempts};
-use crate::inbox::sharing::{Checked, Sharing};
+use crate::inbox::sharing::{Candidate, Checked, Sharing};
 use crate::store::{Error, MessageToPark, ParkResult, own_lane};
 
 pub(super) struct Dispatch<'a> {
@@ -119,12 +120,15 @@ impl<'a> Dispatch<'a> {
         earlier: EarlierAttempts,
     ) -> Option<&'a Sharing> {
         let (sharing, received) = (self.attempts.sharing.as_deref()?, self.received);
+        let candidate = Candidate {
+            metadata: &received.message.metadata,
+            is_first_attempt: earlier.is_empty(),
+            is_near_delivery_limit: received.is_near_delivery_limit,
+            is_watched: self.attempts.admission.crashes.is_watching(),
+        };
         let shares = sharing
             .choice
-            .allows(handler()?, &received.message.metadata, || self.lanes.len())
-            && earlier.is_empty()
-            && !received.is_near_delivery_limit
-            && !self.attempts.admission.crashes.is_watching();
+            .allows(handler()?, &candidate, || self.lanes.len());
         shares.then_some(sharing)
     }
 
@@ -258,7 +262,9 @@ impl<'a> Dispatch<'a> {
         let counters = &self.attempts.context.counters;
         match Box::pin(self.attempts.parking.park(to_park, failure)).await {
             Ok(ParkResult::First | ParkResult::Behind) => {}
-            Ok(ParkResult::AlreadyHandled) if earlier.is_in_doubt => counters.handled(),
+            Ok(ParkResult::AlreadyHandled) if earlier.is_in_doubt => {
+                counters.handled(to_park.consumer, IN_DOUBT)
+            }
             Ok(ParkResult::AlreadyHandled | ParkResult::AlreadyParked) => {
                 counters.duplicate(to_park.consumer);
                 // A failed check must not keep a duplicate from being acknowledged.

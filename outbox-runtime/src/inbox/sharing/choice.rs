@@ -5,37 +5,31 @@
 //!
 //! A message shares its commit if all of this holds:
 //!
-//! - **There is a backlog**: messages of at least three times as many aggregates as `concurrency`.
-//! - **The handler is simple.** It loads at most 50 rows by id, changes the own rows of at most eight aggregates, and
-//!   raises at most 50 events with 64 KiB in total. It removes nothing, and its tables have no trigger that runs a
-//!   statement. A trigger for the version needs `WHEN (NEW.version = OLD.version)`.
-//! - **Its earlier messages were simple too.** For each one that was not, has failed or was a duplicate, four more get
-//!   their own transaction. For each one that a shared commit had to leave out, 64 do.
-//! - **The message needs no other check.** That excludes parked, replayed and republished messages, ticks, sagas,
-//!   `after`, `sequence` and `expires_after`.
-//! - **The settings allow it**: PostgreSQL at `READ COMMITTED`, no `batch`, several slots for each consumer, a pool of at
-//!   least `concurrency` + 3, and no database setting for tenants.
+//! - **Settings and attribute allow it** (`obstacles.rs`), and the database runs at `READ COMMITTED`.
+//! - **The message is ordinary, and there is a backlog** ([`Choice::allows`]).
+//! - **The handler's work is simple** ([`Footprint`]), and was so for its earlier messages. For each one that was not, has
+//!   failed or was a duplicate, four more get their own transaction. For each one that a shared commit had to leave out,
+//!   64 do.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ptr;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
 use tokio::time::Instant;
+use tracing::{info, warn};
 
+use super::obstacles::{BACKLOG_LANES, Obstacle, Settings, decide};
 use crate::domain::Metadata;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
 use crate::inbox::limits::{AllSlots, count_down};
 use crate::inbox::prechecks::needs_prechecks;
 use crate::lock::lock;
+use crate::telemetry::spans::log_parent;
 use crate::unit_of_work::Footprint;
 
-/// The connections of reader and committer, and one for all other tasks.
-const SPARE_CONNECTIONS: usize = 3;
-/// A backlog has this number of lanes for each permit. With fewer, transactions side by side need fewer round trips.
-const BACKLOG_LANES: usize = 3;
 /// A backlog lasts this much longer, because each shared commit closes many lanes at once.
 const BACKLOG_LINGERS: Duration = Duration::from_millis(100);
 /// The debt for a message that could not share. So a handler stops if that applies to more than a fifth.
@@ -44,36 +38,74 @@ const DEBT_ALONE: usize = 4;
 const DEBT_REFUSED: usize = 64;
 const MAX_DEBT: usize = 1_024;
 
+const NOT_SHARED: &str = "handlers share no commits";
+const READ_ONLY: &str =
+    "it has saved and raised nothing, so its effect may be outside of the database";
+const CONFLICT: &str = "another message or request has changed the same aggregate";
+const REFUSED: &str = "its writes have met a lock, a newer version or an error";
+
 pub(crate) struct Choice {
     /// For each handler that may share, by the address of its registration: the number of shareable changes that it must
     /// first commit alone.
     debts: BTreeMap<usize, AtomicUsize>,
+    /// The handlers and reasons that are in the log.
+    logged: Mutex<BTreeSet<(usize, &'static str)>>,
     backlog_lanes: usize,
     backlog_until: Mutex<Instant>,
     has_ended: AtomicBool,
 }
 
+/// A delivered message before an attempt.
+pub(crate) struct Candidate<'a> {
+    pub(crate) metadata: &'a Metadata,
+    pub(crate) is_first_attempt: bool,
+    pub(crate) is_near_delivery_limit: bool,
+    /// Whether attempts are recorded after a crash.
+    pub(crate) is_watched: bool,
+}
+
 impl Choice {
-    pub(super) fn new(context: &Context, slots: &AllSlots) -> Option<Self> {
-        let (options, concurrency) = (&context.options, context.connections.concurrency);
-        let has_setting = context
-            .service
-            .tenants
-            .is_some_and(|all| all.setting_for(None).is_some());
-        let is_possible = options.batch.is_none()
-            && !options.has_test_broker
-            && !has_setting
-            && slots.for_each_consumer() > 1
-            && concurrency.saturating_add(SPARE_CONNECTIONS)
-                <= context.store().max_connections() as usize;
-        let handlers = context
-            .handlers
-            .all()
-            .filter(|&one| is_possible && is_ordinary(one));
-        let debts = BTreeMap::from_iter(handlers.map(|one| (address(one), AtomicUsize::new(1))));
+    /// Decides for each handler, and logs that. Returns `None` if none may share.
+    pub(super) fn new(context: &Context, slots: &AllSlots, combines_writes: bool) -> Option<Self> {
+        let (options, tenants) = (&context.options, context.service.tenants);
+        let settings = Settings {
+            combines_writes,
+            has_test_broker: options.has_test_broker,
+            has_tenant_setting: tenants.is_some_and(|all| all.setting_for(None).is_some()),
+            batch: options.batch,
+            concurrency: context.connections.concurrency,
+            slots: slots.for_each_consumer(),
+            prefetch: options.prefetch,
+            pool: context.store().max_connections() as usize,
+        };
+        let (mut debts, mut decided) = (BTreeMap::new(), BTreeMap::<_, BTreeSet<_>>::new());
+        for handler in context.handlers.all() {
+            let obstacle = decide(settings, own_obstacle(handler));
+            decided
+                .entry(obstacle)
+                .or_default()
+                .insert(handler.registration.function);
+            debts.extend(
+                obstacle
+                    .is_none()
+                    .then(|| (address(handler), AtomicUsize::new(1))),
+            );
+        }
+        for (obstacle, functions) in decided {
+            let handlers = Vec::from_iter(functions).join(", ");
+            match obstacle {
+                None => info!(handlers, "handlers share their commits under a backlog"),
+                // Nobody sets these in order to end sharing.
+                Some(why @ (Obstacle::Pool(..) | Obstacle::Prefetch(..))) => {
+                    warn!(handlers, "{NOT_SHARED}: {why}")
+                }
+                Some(why) => info!(handlers, "{NOT_SHARED}: {why}"),
+            }
+        }
         (!debts.is_empty()).then(|| Self {
             debts,
-            backlog_lanes: concurrency.saturating_mul(BACKLOG_LANES),
+            logged: Mutex::default(),
+            backlog_lanes: settings.concurrency.saturating_mul(BACKLOG_LANES),
             backlog_until: Mutex::new(Instant::now() + options.timers.backlog_margin),
             has_ended: AtomicBool::new(false),
         })
@@ -82,10 +114,15 @@ impl Choice {
     pub(crate) fn allows(
         &self,
         handler: Handler,
-        metadata: &Metadata,
+        message: &Candidate<'_>,
         open_lanes: impl FnOnce() -> usize,
     ) -> bool {
-        self.trusts(handler) && !needs_prechecks(metadata) && self.has_backlog(open_lanes())
+        self.trusts(handler)
+            && !needs_prechecks(message.metadata)
+            && self.has_backlog(open_lanes())
+            && message.is_first_attempt
+            && !message.is_near_delivery_limit
+            && !message.is_watched
     }
 
     pub(super) fn trusts(&self, handler: Handler) -> bool {
@@ -106,18 +143,38 @@ impl Choice {
     pub(crate) fn committed(&self, handler: Handler, footprint: Footprint) {
         match (footprint, self.debts.get(&address(handler))) {
             (Footprint::Shareable, Some(debt)) => drop(count_down(debt)),
-            (Footprint::Exclusive, _) => self.was_alone(handler),
+            (Footprint::ReadOnly, Some(_)) if !self.trusts(handler) => self.log(handler, READ_ONLY),
+            (Footprint::Exclusive(reason), Some(_)) => {
+                self.log(handler, reason);
+                self.was_alone(handler);
+            }
             _ => {}
         }
     }
 
-    /// Records a message for which sharing is of no use, such as one with a version conflict.
+    pub(crate) fn failed(&self, handler: Handler, is_conflict: bool) {
+        if is_conflict && self.debts.contains_key(&address(handler)) {
+            self.log(handler, CONFLICT);
+        }
+        self.was_alone(handler);
+    }
+
+    /// Records a message for which sharing is of no use, such as a duplicate.
     pub(crate) fn was_alone(&self, handler: Handler) {
         self.add_debt(handler, DEBT_ALONE);
     }
 
     pub(crate) fn was_refused(&self, handler: Handler) {
+        self.log(handler, REFUSED);
         self.add_debt(handler, DEBT_REFUSED);
+    }
+
+    /// Logs each reason of a handler once.
+    fn log(&self, handler: Handler, reason: &'static str) {
+        if lock(&self.logged).insert((address(handler), reason)) {
+            let (function, consumer) = (handler.registration.function, handler.name);
+            info!(parent: log_parent(), consumer, "{function} can't share the commit of a message: {reason}");
+        }
     }
 
     fn add_debt(&self, handler: Handler, more: usize) {
@@ -130,19 +187,23 @@ impl Choice {
 
     /// No handler shares any more.
     pub(super) fn end(&self) {
-        self.has_ended.store(true, Ordering::Relaxed);
+        if !self.has_ended.swap(true, Ordering::Relaxed) {
+            info!("{NOT_SHARED}: the isolation level of the database is above READ COMMITTED");
+        }
     }
 }
 
-fn is_ordinary(handler: Handler) -> bool {
+/// The obstacle in the attribute of a handler.
+fn own_obstacle(handler: Handler) -> Option<Obstacle> {
     let registration = handler.registration;
-    #[cfg(feature = "sequences")]
-    if registration.check().is_some() {
-        return false;
-    }
-    !handler.shares_statements()
-        && registration.after.is_none()
-        && registration.saga_key().is_none()
+    let all = [
+        registration.after.map(|_| Obstacle::ExternalCall),
+        registration.saga_key().map(|_| Obstacle::Saga),
+        handler.shares_statements().then_some(Obstacle::Batches),
+        #[cfg(feature = "sequences")]
+        registration.check().map(|_| Obstacle::Sequence),
+    ];
+    all.into_iter().flatten().next()
 }
 
 fn address(handler: Handler) -> usize {

@@ -11,6 +11,7 @@
 mod choice;
 mod committer;
 mod keys;
+mod obstacles;
 mod reader;
 
 use std::panic::AssertUnwindSafe;
@@ -22,6 +23,7 @@ use tokio::sync::{Notify, oneshot};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, timeout};
 
+pub(crate) use self::choice::Candidate;
 use self::choice::Choice;
 pub(crate) use self::committer::Outcome;
 use self::committer::Ready;
@@ -84,11 +86,12 @@ pub(crate) struct Checked<'a> {
 impl Sharing {
     /// Returns `None` if no handler can share a commit.
     pub(crate) fn new(context: &Arc<Context>, slots: &AllSlots) -> Option<Arc<Self>> {
+        let group = context.typed.shared_group();
         Some(Arc::new(Self {
             context: Arc::clone(context),
-            choice: Choice::new(context, slots)?,
+            choice: Choice::new(context, slots, group.is_some())?,
             keys: KeysInUse::default(),
-            group: context.typed.shared_group()?,
+            group: group?,
             pending: Arc::default(),
             checks: Mutex::default(),
             ready: Mutex::default(),

@@ -105,6 +105,8 @@ metrics! {
         "Sampled: parked messages of the relay, counted up to 1,000; state: retrying, waiting, dead";
     HANDLER_DURATION: Histogram of Seconds, "outbox_inbox_handler_duration_seconds" ["consumer" "event_type" "outcome"],
         "Duration of an attempt to handle a message, including its transaction; outcome: committed, duplicate, parked (behind another message, or early), late, expired, version_conflict, transient, permanent. A panic is transient. In a batch, it is the duration of the whole batch. Batches that are rolled back are not counted";
+    HANDLED: Counter of Count, "outbox_inbox_handled_total" ["consumer" "way"],
+        "Messages whose handler has committed; way: alone, shared, left_shared (began to share, and needed its own transaction), batch, grouped, slice, parked_alone, parked_batch, external_call, unknown (the response to the commit was lost)";
     RUNNING_HANDLERS: Gauge of Count, "outbox_inbox_running_handlers" ["consumer"],
         "Handlers that are running in this instance";
     INBOX_CIRCUIT_STATE: Gauge of Count, "outbox_inbox_circuit_state" ["consumer"],

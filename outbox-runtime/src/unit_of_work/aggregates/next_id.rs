@@ -82,7 +82,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             return Ok(Vec::new());
         }
         self.step.begin()?;
-        let was_exclusive = self.access.is_exclusive;
+        let was_exclusive = self.access.exclusive;
         let rows = self.query_ids(table, DB::id_type(), count).await?;
         self.access.could_share(was_exclusive);
         self.access.is_used = true;

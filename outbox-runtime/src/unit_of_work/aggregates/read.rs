@@ -7,7 +7,7 @@ use crate::service::dead_connection;
 use crate::store::{
     AggregateKind, Backend, BoxedAggregate, Cause, Error, IdValue, RowLock, classify,
 };
-use crate::unit_of_work::group::AnyId;
+use crate::unit_of_work::group::{AnyId, LOCKS};
 use crate::unit_of_work::transaction::access::Link;
 use crate::unit_of_work::work::UnitOfWork;
 
@@ -147,7 +147,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         lock: RowLock,
     ) -> Result<Vec<BoxedAggregate<DB>>, Error> {
         self.step.begin()?;
-        let (table, was_exclusive) = (kind.table(), self.access.is_exclusive);
+        let (table, was_exclusive) = (kind.table(), self.access.exclusive);
+        self.access.exclusive = was_exclusive.or((lock == RowLock::ForUpdate).then_some(LOCKS));
         let is_plain = matches!(
             (table, &wanted, lock),
             (Some(_), Wanted::Ids(_), RowLock::None)

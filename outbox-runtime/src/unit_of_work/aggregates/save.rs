@@ -5,6 +5,7 @@ use crate::store::{
     AnyAggregate, Backend, Change, ConflictMark, Error, Facts, RowLock, RowWrite, Stores,
 };
 use crate::telemetry::spans::log_parent;
+use crate::unit_of_work::group::HAS_TRIGGER;
 use crate::unit_of_work::work::UnitOfWork;
 
 /// Saving aggregates.
@@ -167,7 +168,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
 
     /// A group loads before it writes, so another member could overwrite what a trigger changes.
     fn must_leave_group(&mut self, facts: &Facts, aggregate_id: &str) -> bool {
-        self.access.is_exclusive |= facts.has_side_effects;
+        self.access.exclusive =
+            (self.access.exclusive).or(facts.has_side_effects.then_some(HAS_TRIGGER));
         self.access.member().is_some_and(|member| {
             facts.has_side_effects || !member.reserve(facts.mapping, aggregate_id)
         })

@@ -50,7 +50,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             return Ok(facts);
         }
         let (outbox, is_joined) = (&self.outbox, self.is_joined);
-        let was_exclusive = self.access.is_exclusive;
+        let was_exclusive = self.access.exclusive;
         let mut temporary = Access::new(Link::Idle);
         let access = match self.access.link {
             Link::Idle if !self.access.in_transaction() => &mut temporary,

@@ -22,3 +22,4 @@ pub(crate) use self::member::{Group, Leaving, Member};
 pub(crate) use self::pending::{PendingCommits, PendingRows};
 pub(super) use self::queries::AnyId;
 pub(crate) use self::shared::Footprint;
+pub(super) use self::shared::{HAS_TRIGGER, LOCKS, USES_CONNECTION};

@@ -24,9 +24,18 @@ pub(crate) enum Footprint {
     ReadOnly,
     /// Also a few changes and events that can be combined with those of others.
     Shareable,
-    /// A transaction of its own.
-    Exclusive,
+    /// A transaction of its own, for this reason.
+    Exclusive(&'static str),
 }
+
+pub(crate) const USES_CONNECTION: &str = "it needs the connection, such as for its own SQL, `find_by` or `find_all`; \
+    load by id and save, or take a slice of events and write them with one statement";
+pub(crate) const LOCKS: &str =
+    "it loads with a lock; use `get` instead of `get_for_update`, or add `grouped`";
+pub(crate) const HAS_TRIGGER: &str = "it saves to a table whose trigger runs a statement";
+const LARGE: &str = "it loads more than 50 rows, or raises more than 50 events or 64 KiB";
+const NOT_COMBINABLE: &str =
+    "it changes children, removes an aggregate or saves more than eight; add `grouped`";
 
 impl<DB: Backend> Group<DB> {
     pub(crate) fn for_shared_commits(outbox: &Outbox<DB>) -> Arc<Self> {
@@ -82,12 +91,12 @@ impl<DB: Backend> UnitOfWork<'static, DB> {
         };
         let is_small = self.loaded_rows.max(events().count()) <= MAX_ROWS
             && events().map(|event| event.payload.len()).sum::<usize>() <= MAX_PAYLOAD_BYTES;
-        match batch.is_empty() {
-            _ if self.access.is_exclusive || !is_small || !batch.is_combinable() => {
-                Footprint::Exclusive
-            }
-            true => Footprint::ReadOnly,
-            false => Footprint::Shareable,
+        match self.access.exclusive {
+            Some(reason) => Footprint::Exclusive(reason),
+            None if !is_small => Footprint::Exclusive(LARGE),
+            None if !batch.is_combinable() => Footprint::Exclusive(NOT_COMBINABLE),
+            None if batch.is_empty() => Footprint::ReadOnly,
+            None => Footprint::Shareable,
         }
     }
 

@@ -2,7 +2,7 @@ use crate::domain::Tenants;
 use crate::service::{Connection, WriteTransaction};
 use crate::store::{Backend, Begin, Error};
 use crate::unit_of_work::forgotten::note_connection;
-use crate::unit_of_work::group::Member;
+use crate::unit_of_work::group::{Member, USES_CONNECTION};
 use crate::unit_of_work::outbox::Outbox;
 
 /// The access of a unit of work to the database.
@@ -12,8 +12,8 @@ pub(crate) struct Access<'a, DB: Backend> {
     setting: Option<(&'static str, Option<String>)>,
     /// Whether the unit of work has asked for the connection.
     pub(in crate::unit_of_work) is_used: bool,
-    /// Whether it has needed the connection for something that a group can't do for its members.
-    pub(in crate::unit_of_work) is_exclusive: bool,
+    /// The first thing that it has needed, and that a group can't do for its members.
+    pub(in crate::unit_of_work) exclusive: Option<&'static str>,
     has_left: bool,
     /// The kind of transaction that it begins.
     pub(in crate::unit_of_work) begin: Begin,
@@ -39,7 +39,7 @@ impl<'a, DB: Backend> Access<'a, DB> {
             link,
             setting: None,
             is_used: false,
-            is_exclusive: false,
+            exclusive: None,
             has_left: false,
             begin: Begin::Work,
         }
@@ -70,9 +70,11 @@ impl<'a, DB: Backend> Access<'a, DB> {
         }
     }
 
-    /// Records that a group could have answered its last query. `was_exclusive` is the state before it.
-    pub(in crate::unit_of_work) const fn could_share(&mut self, was_exclusive: bool) {
-        self.is_exclusive = was_exclusive || self.has_left;
+    /// Records that a group could have answered its last query. `before` is the value of `exclusive` before it.
+    pub(in crate::unit_of_work) const fn could_share(&mut self, before: Option<&'static str>) {
+        if !self.has_left {
+            self.exclusive = before;
+        }
     }
 
     /// A connection for reading.
@@ -137,7 +139,7 @@ impl<'a, DB: Backend> Access<'a, DB> {
     }
 
     fn connection(&mut self) -> Result<&mut DB::Connection, Error> {
-        (self.is_used, self.is_exclusive) = (true, true);
+        (self.is_used, self.exclusive) = (true, self.exclusive.or(Some(USES_CONNECTION)));
         match &mut self.link {
             Link::Idle | Link::Group(_) => Err(Error::MustRollBack),
             Link::Reading(connection) => Ok(connection.typed::<DB>()?),

@@ -102,7 +102,6 @@ async fn options_are_set_on_the_app() -> Result<(), Box<dyn std::error::Error>> 
         .relay_options(RelayOptions::default().lease(Duration::from_secs(30)))
         .consumer_options(
             ConsumerOptions::default()
-                .concurrency(8)
                 .retry(patient)
                 .retry_of("house.count-lamps", patient.on_dead(OnDead::Continue))
                 .on_unhandled(OnUnhandled::Park),

@@ -7,3 +7,4 @@ mod on_a_server;
 mod results;
 mod shared;
 mod shop;
+mod ways;

@@ -17,7 +17,7 @@ use crate::shop::{Shop, asked, create_tables, for_carts};
 const COMMITS: &str = "SELECT count(DISTINCT CAST(xmin AS text)) FROM inbox_message";
 const TOTAL: &str = "SELECT CAST(sum(total) AS bigint) FROM cart";
 
-fn sharing() -> ConsumerOptions {
+pub fn sharing() -> ConsumerOptions {
     consumer_options().timers(always_sharing(Timers::STOPPED))
 }
 
@@ -30,7 +30,7 @@ fn claim_of_other(key: &str) -> String {
 }
 
 /// Has the carts 0 to 7.
-async fn database() -> Fixture<Postgres> {
+pub async fn database() -> Fixture<Postgres> {
     let fixture = postgres().await;
     create_tables(&fixture).await;
     fixture.run_sql("INSERT INTO cart (id, total, history, version) SELECT n, 0, '[]', 1 FROM generate_series(0, 7) AS n").await;
@@ -39,14 +39,14 @@ async fn database() -> Fixture<Postgres> {
 
 impl Shop<Postgres> {
     /// Its handler has committed one change alone, after which it can share.
-    async fn ordinary(outbox: &Outbox<Postgres>, options: ConsumerOptions) -> Self {
+    pub async fn ordinary(outbox: &Outbox<Postgres>, options: ConsumerOptions) -> Self {
         let shop = Self::start_with(outbox, options, |name| name == "shared");
         shop.alone(&asked([(Receipt, "")])).await;
         shop
     }
 
     /// Returns the number of calls.
-    async fn handle(&self, messages: &[Message], during: impl AsyncFnOnce()) -> usize {
+    pub async fn handle(&self, messages: &[Message], during: impl AsyncFnOnce()) -> usize {
         *self.calls.started.lock().unwrap() = 0;
         let answers = Vec::from_iter(messages.iter().map(|one| self.subscriber.deliver(one)));
         during().await;
@@ -56,14 +56,14 @@ impl Shop<Postgres> {
         *self.calls.started.lock().unwrap()
     }
 
-    async fn wait_for_calls(&self, count: usize) {
+    pub async fn wait_for_calls(&self, count: usize) {
         for _ in 0..count {
             self.wait_at_gate().await;
         }
     }
 
     /// Opens the gate when `count` handlers have reached it.
-    async fn open_gate(&self, count: usize) {
+    pub async fn open_gate(&self, count: usize) {
         self.wait_for_calls(count).await;
         self.calls.gate.add_permits(100);
     }

@@ -95,7 +95,7 @@ impl<DB: Backend> App<DB> {
     pub fn new(outbox: Outbox<DB>) -> Self {
         let health = HealthHandle::new();
         health.make_unready(APP, "the app has not started yet");
-        outbox.inner.unannounced.turn_off();
+        outbox.inner.unannounced.disable();
         let setup = Setup {
             service: outbox.inner.service.clone(),
             typed: Arc::new(outbox.clone()),

@@ -156,10 +156,10 @@ impl Lease {
 /// the same number. `all` is their total number.
 ///
 /// The older instances own one more if necessary. So the shares add up to the total, and reserved shards stay free.
-pub(crate) fn fair_share(all: u16, renewal: &Renewal) -> usize {
+pub(crate) fn fair_portion(all: u16, renewal: &Renewal) -> usize {
     let younger = renewal.others.saturating_sub(renewal.older);
-    let shared = usize::from(all).saturating_sub(renewal.reserved);
-    (shared + younger) / (renewal.others + 1)
+    let divided = usize::from(all).saturating_sub(renewal.reserved);
+    (divided + younger) / (renewal.others + 1)
 }
 
 #[cfg(test)]
@@ -167,21 +167,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn shares_add_up_to_the_total() {
+    fn portions_add_up_to_the_total() {
         for instances in 1..=70 {
             for reserved in [0, 1, 3] {
-                let shares = (0..instances).map(|older| {
+                let portions = (0..instances).map(|older| {
                     let renewal = Renewal {
                         others: instances - 1,
                         older,
                         reserved,
                         ..Renewal::default()
                     };
-                    fair_share(64, &renewal)
+                    fair_portion(64, &renewal)
                 });
-                let shares: Vec<usize> = shares.collect();
-                assert_eq!(shares.iter().sum::<usize>(), 64 - reserved);
-                assert!(shares[0] - shares[instances - 1] <= 1);
+                let portions: Vec<usize> = portions.collect();
+                assert_eq!(portions.iter().sum::<usize>(), 64 - reserved);
+                assert!(portions[0] - portions[instances - 1] <= 1);
             }
         }
     }

@@ -72,7 +72,7 @@ impl Partition {
 
     /// Leaves the shared cursor while it holds half of the memory, so that the other partitions continue. It must not be
     /// called during a read. Returns whether it has returned, and must catch up.
-    pub(super) fn share_memory(
+    pub(super) fn divide_memory(
         &mut self,
         cursors: &mut Cursors,
         most: Memory,

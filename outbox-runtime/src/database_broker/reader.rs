@@ -173,7 +173,7 @@ impl Reader {
         }
         let is_alone = self.partitions.len() == 1;
         for partition in self.partitions.values_mut() {
-            if partition.share_memory(&mut self.log.cursors, LIMITS.held, is_alone) {
+            if partition.divide_memory(&mut self.log.cursors, LIMITS.held, is_alone) {
                 self.log.read_soon();
             }
         }

@@ -112,7 +112,7 @@ impl CommitFlag {
     }
 
     /// Whether an aggregate still holds the flag.
-    pub(crate) fn is_shared(&self) -> bool {
+    pub(crate) fn has_other_holder(&self) -> bool {
         Arc::strong_count(&self.0) > 1
     }
 

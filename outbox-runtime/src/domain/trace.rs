@@ -37,14 +37,14 @@ impl<'a> TraceContext<'a> {
 pub(crate) fn is_traceparent(text: &str) -> bool {
     let bytes = text.as_bytes();
     let is_printable = |byte: &u8| matches!(byte, b' '..=b'~');
-    let (Some(shared), true) = (
+    let (Some(known), true) = (
         bytes.get(..TRACEPARENT_BYTES),
         bytes.len() <= MAX_TRACEPARENT_BYTES && bytes.iter().all(is_printable),
     ) else {
         return false;
     };
     let more = bytes.get(TRACEPARENT_BYTES);
-    let mut fields = shared.split(|&byte| byte == b'-');
+    let mut fields = known.split(|&byte| byte == b'-');
     let mut field = |length| {
         let field = fields.next()?;
         let is_hex = field.iter().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'));

@@ -138,7 +138,7 @@ impl<DB: Backend> Consumer<DB> {
 impl<DB: Backend> fmt::Debug for Consumer<DB> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Consumer")
-            .field("outbox", self.part.typed.shared())
+            .field("outbox", self.part.typed.untyped())
             .field("options", &self.part.options)
             .finish_non_exhaustive()
     }

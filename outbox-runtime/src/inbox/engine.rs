@@ -151,10 +151,10 @@ impl Engine {
         let (begin, mut begun) = mpsc::channel(1);
         let mut readers = FuturesUnordered::new();
         {
-            let mut sharing = pin!(lease.run(&begin, &finished));
+            let mut leasing = pin!(lease.run(&begin, &finished));
             loop {
                 tokio::select! {
-                    () = &mut sharing => break,
+                    () = &mut leasing => break,
                     Some(owned) = begun.recv() => readers.push(self.read_partition(owned, &finished)),
                     Some(()) = readers.next() => {}
                 }

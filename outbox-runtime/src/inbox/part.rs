@@ -46,10 +46,10 @@ pub(crate) struct ConsumerPart {
 impl ConsumerPart {
     /// Creates a consumer for all handlers in the program, with the default options.
     pub(crate) fn new(typed: Arc<dyn TypedOutbox>, subscriber: Arc<dyn Subscriber>) -> Self {
-        typed.shared().unannounced.turn_off();
+        typed.untyped().unannounced.disable();
         Self {
-            counters: Counters::new(typed.shared().metrics().clone()),
-            source: Source::new(DatabaseBroker::bind(subscriber, typed.shared())),
+            counters: Counters::new(typed.untyped().metrics().clone()),
+            source: Source::new(DatabaseBroker::bind(subscriber, typed.untyped())),
             typed,
             states: Arc::default(),
             selection: Box::new(|_| true),
@@ -71,7 +71,7 @@ impl ConsumerPart {
         Box::pin(async {
             tokio::select! {
                 result = self.run_unwatched(stop) => result,
-                () = self.typed.shared().watch_connections_later(self.options.lease / 6) => Ok(()),
+                () = self.typed.untyped().watch_connections_later(self.options.lease / 6) => Ok(()),
                 () = self.health.log_summaries() => Ok(()),
             }
         })
@@ -81,7 +81,7 @@ impl ConsumerPart {
         self.options
             .check()
             .map_err(|error| ConsumerError::Startup(vec![Problem::new(error.to_string())]))?;
-        let group = self.options.group_of(self.typed.shared().name());
+        let group = self.options.group_of(self.typed.untyped().name());
         let handlers = Handlers::collect(&*self.typed, group, &self.selection, &self.states)
             .map_err(ConsumerError::Startup)?;
         if handlers.is_empty() {
@@ -110,7 +110,7 @@ impl ConsumerPart {
         handlers: &Handlers,
         stop: &CancellationToken,
     ) -> Result<Option<(Handlers, ConsumerList)>, ConsumerError> {
-        let (service, mut failures) = (self.typed.shared(), 0);
+        let (service, mut failures) = (self.typed.untyped(), 0);
         loop {
             let registered = async {
                 service.store.check_migrations().await?;
@@ -145,7 +145,7 @@ impl ConsumerPart {
     }
 
     fn context(&self, handlers: Handlers, list: &ConsumerList, stop: CancellationToken) -> Context {
-        let service = self.typed.shared();
+        let service = self.typed.untyped();
         Context {
             service: service.clone(),
             typed: Arc::clone(&self.typed),

@@ -23,7 +23,7 @@ type Step<'a, T, E = Error> = BoxFuture<'a, Result<T, E>>;
 
 /// An [`Outbox`] of any database.
 pub(crate) trait TypedOutbox: Send + Sync {
-    fn shared(&self) -> &Service;
+    fn untyped(&self) -> &Service;
     fn supports(&self, handler: &HandlerRegistration) -> bool;
     fn takes_slices(&self, handler: &HandlerRegistration) -> bool;
     fn begin_work(
@@ -115,7 +115,7 @@ pub(crate) trait TypedWork: Any + Send {
 }
 
 impl<DB: Backend> TypedOutbox for Outbox<DB> {
-    fn shared(&self) -> &Service {
+    fn untyped(&self) -> &Service {
         &self.inner
     }
 

@@ -408,6 +408,6 @@ impl LogReader {
 /// The number of rows to scan, so that about `limit` of them belong to these shards. The database does not send the
 /// rows of other shards.
 fn widened(limit: usize, shards: usize) -> usize {
-    let share = usize::from(SHARDS).checked_div(shards).unwrap_or(1);
-    limit.saturating_mul(share.min(MAX_WIDENING))
+    let portion = usize::from(SHARDS).checked_div(shards).unwrap_or(1);
+    limit.saturating_mul(portion.min(MAX_WIDENING))
 }

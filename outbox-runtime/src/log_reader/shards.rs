@@ -106,7 +106,7 @@ impl Shards {
 
     /// Keeps `share` shards, and drains the others, starting with those that have the fewest unfinished events, and then
     /// those that had the fewest owners. So a relay that tries one shard at a time gets different ones.
-    pub(crate) fn drain_surplus(&mut self, share: usize) {
+    pub(crate) fn drain_surplus(&mut self, portion: usize) {
         let mut by_work: Vec<_> = self
             .owned
             .iter()
@@ -116,7 +116,7 @@ impl Shards {
             })
             .collect();
         by_work.sort_unstable();
-        let surplus = by_work.len().saturating_sub(share);
+        let surplus = by_work.len().saturating_sub(portion);
         for (rank, (.., shard)) in by_work.into_iter().enumerate() {
             if let Some(owned) = self.owned.get_mut(&shard) {
                 owned.draining = rank < surplus;

@@ -238,7 +238,7 @@ impl Engine {
         }
         let started = self.start_shards(&changes).await;
         if started.is_ok() {
-            self.shards.drain_surplus(changes.share);
+            self.shards.drain_surplus(changes.portion);
             let metrics = self.context.service.metrics();
             metrics.set(&LEASED_SHARDS, &[], self.shards.len() as f64);
             if !self.leases.plan.waits_for_others {

@@ -8,7 +8,7 @@ use super::context::Context;
 use super::shard_limit::{Acceptance, ShardLimit};
 use super::source::in_process::{Plan, Subscribers, UPDATING};
 use crate::coordination::broker::{BrokerRecord, COMPARING};
-use crate::coordination::lease::{Lease, fair_share};
+use crate::coordination::lease::{Lease, fair_portion};
 use crate::domain::{SHARDS, Shard};
 use crate::log_reader::{PeriodicTask, Shards};
 use crate::service::{store_read, store_write};
@@ -47,7 +47,7 @@ pub(super) struct LeaseChanges {
     /// Shards that this relay did not have before.
     pub(super) new: Vec<ShardLease>,
     /// The number of shards to keep, so that all relays own about the same number.
-    pub(super) share: usize,
+    pub(super) portion: usize,
     /// From when the duration of the lease counts.
     renewed_at: Instant,
     next_end: Option<Duration>,
@@ -142,12 +142,12 @@ impl Leases {
             context.service.signal(Signal::Released);
         }
         // This is the limit that the others know. So they claim the shards that this relay releases.
-        let share = match self.lease.report.max_shards {
+        let portion = match self.lease.report.max_shards {
             Some(most) => usize::from(most),
-            None => fair_share(SHARDS, &renewal),
+            None => fair_portion(SHARDS, &renewal),
         };
         let is_changed = self.update_limit(context, acceptance, &renewal);
-        let claim = self.claim_share(context, shards, renewal, share, renewed_at);
+        let claim = self.claim_portion(context, shards, renewal, portion, renewed_at);
         let mut changes = claim.await?;
         if is_changed {
             // Report it at once.
@@ -247,12 +247,12 @@ impl Leases {
     }
 
     /// Claims free shards up to this relay's share, unless it has lost shards. Returns all changes since the last renewal.
-    async fn claim_share(
+    async fn claim_portion(
         &self,
         context: &Context,
         shards: &Shards,
         renewal: Renewal,
-        share: usize,
+        portion: usize,
         renewed_at: Instant,
     ) -> Result<LeaseChanges, Error> {
         let lost = shards.lost(&renewal.shards);
@@ -263,7 +263,7 @@ impl Leases {
             // Claims nothing now: if the claim failed, the caller would not learn about the lost shards and would
             // continue to publish from them. The next renewal follows at once and claims others.
             next_end = Some(Duration::ZERO);
-        } else if let wanted @ 1.. = share.saturating_sub(new.len()) {
+        } else if let wanted @ 1.. = portion.saturating_sub(new.len()) {
             let claim = self.claim(context, wanted);
             new.extend(self.lease.in_time("claiming shards", claim).await?);
             // A relay that stands by does not count, and may still be releasing its shards.
@@ -272,13 +272,13 @@ impl Leases {
         }
         if lost.is_empty() {
             self.lease
-                .log_wait(share.saturating_sub(new.len()), "shards", next_end);
+                .log_wait(portion.saturating_sub(new.len()), "shards", next_end);
         }
         new.retain(|lease| shards.epoch(lease.shard) != Some(lease.epoch));
         Ok(LeaseChanges {
             lost,
             new,
-            share,
+            portion,
             renewed_at,
             next_end,
         })

@@ -42,9 +42,9 @@ use crate::telemetry::metrics::Metrics;
 
 /// The tables, connections and signals of a service. Clones share them.
 #[derive(Clone)]
-pub(crate) struct Service(Arc<Shared>);
+pub(crate) struct Service(Arc<ServiceState>);
 
-pub(crate) struct Shared {
+pub(crate) struct ServiceState {
     name: String,
     pub(crate) store: Arc<dyn Driver>,
     pub(crate) database: Capabilities,
@@ -83,7 +83,7 @@ impl Service {
         notifies: bool,
     ) -> Self {
         let database = store.capabilities();
-        Self(Arc::new(Shared {
+        Self(Arc::new(ServiceState {
             metrics: Metrics::new(&name, &clock),
             name,
             store,
@@ -138,9 +138,9 @@ impl Service {
 }
 
 impl Deref for Service {
-    type Target = Shared;
+    type Target = ServiceState;
 
-    fn deref(&self) -> &Shared {
+    fn deref(&self) -> &ServiceState {
         &self.0
     }
 }

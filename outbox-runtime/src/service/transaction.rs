@@ -27,9 +27,9 @@ pub(crate) struct WriteTransaction {
     permit: Option<OwnedSemaphorePermit>,
     /// Whether a unit of work may have set its tenant.
     pub(crate) has_setting: bool,
-    /// A batch of grouped handlers must take one turn before it locks a row: that of the first table that its consumer
-    /// has ever locked. With a turn for each table, two batches would wait for each other.
-    pub(crate) turn: Option<Arc<OnceLock<&'static str>>>,
+    /// A batch of grouped handlers must take one batch lock before it locks a row: that of the first table that its consumer
+    /// has ever locked. With one for each table, two batches would wait for each other.
+    pub(crate) batch_lock: Option<Arc<OnceLock<&'static str>>>,
 }
 
 impl WriteTransaction {
@@ -37,9 +37,9 @@ impl WriteTransaction {
         &mut *self.transaction
     }
 
-    /// The turn to take before it locks a row of this table, unless it has one or needs none.
-    pub(crate) fn missing_turn(&mut self, table: &'static str) -> Option<&'static str> {
-        Some(*self.turn.take()?.get_or_init(|| table))
+    /// The batch lock to take before it locks a row of this table, unless it has one or needs none.
+    pub(crate) fn missing_batch_lock(&mut self, table: &'static str) -> Option<&'static str> {
+        Some(*self.batch_lock.take()?.get_or_init(|| table))
     }
 
     /// The generation of its connection in the pool.
@@ -71,7 +71,7 @@ impl WriteTransaction {
         fault_point(Point::BeforeCommit, Error::committing).await?;
         self.require_open()?;
         if after == AfterCommit::BeginNext {
-            self.turn = None;
+            self.batch_lock = None;
             let is_begun = store
                 .commit_and_begin(&mut *self.transaction, checked)
                 .await;
@@ -135,7 +135,7 @@ impl Service {
             transaction: transaction.await?,
             permit,
             has_setting: false,
-            turn: None,
+            batch_lock: None,
         })
     }
 

@@ -24,7 +24,7 @@ pub(crate) struct Unannounced {
 
 impl Unannounced {
     /// The process has selected its handlers.
-    pub(crate) fn turn_off(&self) {
+    pub(crate) fn disable(&self) {
         self.is_off.store(true, Ordering::Relaxed);
     }
 

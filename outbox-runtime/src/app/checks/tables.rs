@@ -96,7 +96,7 @@ pub(in crate::app) async fn check_aggregate_tables<DB: Backend>(
             .read::<DB>(connection, check.mapping);
         let facts = facts.await.map_err(failed)?;
         check.run(connection, &facts).await.map_err(failed)?;
-        check.check_shared_tables(&aggregates, &facts);
+        check.check_common_tables(&aggregates, &facts);
     }
     Ok(problems)
 }

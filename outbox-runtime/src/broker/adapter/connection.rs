@@ -7,7 +7,7 @@ use crate::lock::lock;
 
 /// A connection that all callers share. It is opened at its first use, and replaced after a
 /// failure.
-pub(crate) struct SharedConnection<C>(Arc<Inner<C>>);
+pub(crate) struct LazyConnection<C>(Arc<Inner<C>>);
 
 struct Inner<C> {
     connect: Box<dyn Fn() -> Attempt<C> + Send + Sync>,
@@ -18,7 +18,7 @@ struct Inner<C> {
 /// A connection that is being opened, is open, or could not be opened.
 type Attempt<C> = Shared<BoxFuture<'static, Result<Arc<C>, String>>>;
 
-impl<C: Send + Sync + 'static> SharedConnection<C> {
+impl<C: Send + Sync + 'static> LazyConnection<C> {
     /// `broker` is the broker's name for errors. A connection that is no longer usable is replaced.
     pub(crate) fn new<F, E>(
         broker: &'static str,
@@ -73,14 +73,14 @@ impl<C: Send + Sync + 'static> SharedConnection<C> {
     }
 }
 
-impl<C> Clone for SharedConnection<C> {
+impl<C> Clone for LazyConnection<C> {
     fn clone(&self) -> Self {
         Self(Arc::clone(&self.0))
     }
 }
 
 /// Prints no content, because it may contain credentials.
-impl<C> fmt::Debug for SharedConnection<C> {
+impl<C> fmt::Debug for LazyConnection<C> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("SharedConnection(..)")
     }

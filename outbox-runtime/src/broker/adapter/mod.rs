@@ -2,7 +2,7 @@
 //!
 //! All parse their URL with [`BrokerUrl`]. NATS, RabbitMQ and Redis also have these parts in common:
 //!
-//! - A [`SharedConnection`] is opened at its first use, and replaced after a failure.
+//! - A [`LazyConnection`] is opened at its first use, and replaced after a failure.
 //! - A subscription is a [`TopicReader`] with a stream of deliveries for each [`Source`]. It retries sources that
 //!   can't be opened. If a message is not acknowledged, [`Redelivery`] ends the subscription, and the next one starts
 //!   there.
@@ -19,7 +19,7 @@ mod topic_reader;
 mod unreadable;
 mod url;
 
-pub(crate) use connection::SharedConnection;
+pub(crate) use connection::LazyConnection;
 pub(crate) use names::name_part;
 pub(crate) use removals::{Gaps, RemovalWarnings};
 pub(crate) use root_certificate::RootCertificate;

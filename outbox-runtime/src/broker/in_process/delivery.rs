@@ -4,7 +4,7 @@ use async_trait::async_trait;
 use time::OffsetDateTime;
 use tokio::sync::{mpsc, oneshot};
 
-use super::Shared;
+use super::Inner;
 use crate::broker::ack_handle::AckHandle;
 use crate::broker::{BrokerError, Deliveries, Delivery};
 use crate::clock::Clock;
@@ -36,7 +36,7 @@ impl QueuedMessage {
 pub(super) struct Queue {
     pub(super) messages: mpsc::Receiver<QueuedMessage>,
     pub(super) group: String,
-    pub(super) broker: Weak<Shared>,
+    pub(super) broker: Weak<Inner>,
 }
 
 impl Drop for Queue {

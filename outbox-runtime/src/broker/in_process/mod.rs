@@ -57,13 +57,13 @@ const LONGEST_CONFIRM: Duration = Duration::from_secs(24 * 60 * 60);
 #[derive(Debug, Clone)]
 #[must_use]
 pub struct InProcessBroker {
-    shared: Arc<Shared>,
+    inner: Arc<Inner>,
     capacity: usize,
     confirm_within: Duration,
 }
 
 #[derive(Debug, Default)]
-struct Shared {
+struct Inner {
     groups: Mutex<Groups>,
     unconfirmed: Mutex<Unconfirmed>,
     /// The outboxes whose relays publish here: the address of the database, and the table.
@@ -77,7 +77,7 @@ impl InProcessBroker {
     /// A broker without groups.
     pub fn new() -> Self {
         Self {
-            shared: Arc::default(),
+            inner: Arc::default(),
             capacity: DEFAULT_CAPACITY,
             confirm_within: DEFAULT_CONFIRM_WITHIN,
         }
@@ -111,9 +111,7 @@ impl InProcessBroker {
 
     /// Marks a group that relays must store.
     pub(crate) fn add_inbox(&self, group: &str) {
-        lock(&self.shared.groups)
-            .with_inbox
-            .insert(group.to_owned());
+        lock(&self.inner.groups).with_inbox.insert(group.to_owned());
     }
 
     /// Notes that another process has the consumers of a group, which may never have run.
@@ -122,28 +120,28 @@ impl InProcessBroker {
     }
 
     pub(crate) fn add_source(&self, source: (String, String)) {
-        lock(&self.shared.sources).insert(source);
+        lock(&self.inner.sources).insert(source);
     }
 
     pub(crate) fn sources(&self) -> BTreeSet<(String, String)> {
-        lock(&self.shared.sources).clone()
+        lock(&self.inner.sources).clone()
     }
 
     pub(crate) fn expect_app(&self) -> StartingApp {
-        lock(&self.shared.groups).expect_app()
+        lock(&self.inner.groups).expect_app()
     }
 
     pub(crate) fn presence(&self, grace: Duration) -> Presence {
-        lock(&self.shared.groups).presence(grace)
+        lock(&self.inner.groups).presence(grace)
     }
 
     pub(crate) fn changes(&self) -> watch::Receiver<()> {
-        self.shared.changes.subscribe()
+        self.inner.changes.subscribe()
     }
 
     fn change(&self, change: impl FnOnce(&mut Groups)) {
-        change(&mut lock(&self.shared.groups));
-        self.shared.changes.send_replace(());
+        change(&mut lock(&self.inner.groups));
+        self.inner.changes.send_replace(());
     }
 }
 
@@ -166,7 +164,7 @@ impl Subscriber for InProcessBroker {
             let joined = groups.by_name.entry(group.clone()).or_default();
             joined.join(subscription.event_types, sender);
         });
-        let broker = Arc::downgrade(&self.shared);
+        let broker = Arc::downgrade(&self.inner);
         Ok(Box::new(Queue {
             messages,
             group,

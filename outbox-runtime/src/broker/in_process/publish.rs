@@ -53,7 +53,7 @@ impl Publisher for InProcessBroker {
     /// Publishes the messages of an ordering key one after another, and the keys concurrently.
     async fn publish(&self, messages: &[Message]) -> Vec<Result<(), PublishError>> {
         if IN_RELAY.try_with(|()| ()).is_ok() {
-            self.shared.wrapper_warning.get_or_init(|| {
+            self.inner.wrapper_warning.get_or_init(|| {
                 tracing::warn!(
                     "the relay publishes to the in-process broker through another publisher, so consumer groups \
                      that have not subscribed in this process lose events; pass the broker itself to the app"
@@ -76,7 +76,7 @@ impl InProcessBroker {
         stored: Option<&StoredGroups>,
     ) -> Vec<Result<(), PublishError>> {
         let start = Instant::now();
-        lock(&self.shared.unconfirmed).retain(|_, one| start - one.last_call < KEEP_UNCONFIRMED);
+        lock(&self.inner.unconfirmed).retain(|_, one| start - one.last_call < KEEP_UNCONFIRMED);
         let publish = |message| self.publish_one(message, stored, start);
         publish_in_lanes(messages, self.confirm_within, publish).await
     }
@@ -87,7 +87,7 @@ impl InProcessBroker {
         stored: Option<&StoredGroups>,
         start: Instant,
     ) -> Result<(), PublishError> {
-        let routed = lock(&self.shared.groups).route(message, stored);
+        let routed = lock(&self.inner.groups).route(message, stored);
         match routed {
             Ok(recipients) => self.confirm(message, recipients, start).await,
             Err(Obstacle::Starting) => {
@@ -116,7 +116,7 @@ impl InProcessBroker {
             metadata.message_id,
             metadata.republish_run().map(str::to_owned),
         );
-        let (first_call, mut earlier, limit) = match lock(&self.shared.unconfirmed).remove(&id) {
+        let (first_call, mut earlier, limit) = match lock(&self.inner.unconfirmed).remove(&id) {
             Some(earlier) => (
                 earlier.first_call,
                 earlier.by_group,
@@ -141,7 +141,7 @@ impl InProcessBroker {
             by_group,
         };
         let error = self.explain_timeout(&receipts);
-        lock(&self.shared.unconfirmed).insert(id, receipts);
+        lock(&self.inner.unconfirmed).insert(id, receipts);
         Err(error)
     }
 
@@ -164,7 +164,7 @@ impl InProcessBroker {
         };
         let sent_by = Instant::now();
         let is_acknowledged = acknowledged.await.is_ok();
-        let mut groups = lock(&self.shared.groups);
+        let mut groups = lock(&self.inner.groups);
         let group = groups.by_name.get_mut(&name);
         if !is_acknowledged {
             return Err(
@@ -185,7 +185,7 @@ impl InProcessBroker {
 
     /// A timeout is a failure only if a group acknowledges no other messages either.
     fn explain_timeout(&self, receipts: &Receipts) -> PublishError {
-        let groups = lock(&self.shared.groups);
+        let groups = lock(&self.inner.groups);
         for (name, receipt) in &receipts.by_group {
             let limit = match groups.with_inbox.contains(name) {
                 true => self.confirm_within + HANDLER_TIME,

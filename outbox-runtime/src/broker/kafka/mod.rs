@@ -112,12 +112,12 @@ use super::{BoxError, ConfigError};
 #[derive(Clone)]
 pub struct KafkaBroker {
     settings: Arc<Settings>,
-    shared: Arc<Shared>,
+    inner: Arc<Inner>,
 }
 
 /// The state that all clones share.
 #[derive(Default)]
-struct Shared {
+struct Inner {
     producers: Producers,
     rejected_sizes: RejectedSizes,
     lost_ends: LostEnds,
@@ -146,7 +146,7 @@ impl KafkaBroker {
         };
         Ok(Self {
             settings: Arc::new(settings),
-            shared: Arc::default(),
+            inner: Arc::default(),
         })
     }
 
@@ -210,7 +210,7 @@ impl KafkaBroker {
 
     /// The settings, for a change that does not affect other clones.
     fn changed(&mut self) -> &mut Settings {
-        self.shared = Arc::default();
+        self.inner = Arc::default();
         Arc::make_mut(&mut self.settings)
     }
 }

@@ -34,11 +34,7 @@ pub(super) async fn publish(
     let options = &broker.settings.options;
     let deadline = Instant::now() + 2 * options.confirm_within;
     let topics = Topics::prepare(broker, messages, deadline).await;
-    let producer = match broker
-        .shared
-        .producers
-        .get(&broker.settings, Batching::Many)
-    {
+    let producer = match broker.inner.producers.get(&broker.settings, Batching::Many) {
         Ok(producer) => producer,
         Err(error) => {
             let failed = |_| Err(PublishError::transient(error.clone()));
@@ -77,7 +73,7 @@ pub(super) async fn publish(
     let mut sent = publish_in_lanes(&rest, start_within, send)
         .await
         .into_iter();
-    broker.shared.lost_ends.mark(&call.producer, deadline).await;
+    broker.inner.lost_ends.mark(&call.producer, deadline).await;
     let results = results.into_iter();
     results
         .map(|result| result.or_else(|| sent.next()))
@@ -107,8 +103,8 @@ impl<'a> PublishCall<'a> {
     /// their aggregate.
     async fn send(&mut self, messages: Vec<(usize, &'a Message)>) -> Vec<(usize, &'a Message)> {
         let options = &self.broker.settings.options;
-        let rejected_sizes = &self.broker.shared.rejected_sizes;
-        let (lost_ends, topics) = (&self.broker.shared.lost_ends, self.topics);
+        let rejected_sizes = &self.broker.inner.rejected_sizes;
+        let (lost_ends, topics) = (&self.broker.inner.lost_ends, self.topics);
         let producer = Arc::clone(&self.producer);
         let known_keys = &producer.known_keys;
         let sent_at = Instant::now();
@@ -160,7 +156,7 @@ impl<'a> PublishCall<'a> {
         }
         known_keys.extend(stored, sent_at);
         if producer.is_broken() {
-            self.broker.shared.producers.replace(&producer);
+            self.broker.inner.producers.replace(&producer);
         }
         waiting
     }
@@ -199,7 +195,7 @@ async fn send_alone(
     topics: &Topics,
     deadline: Instant,
 ) -> Result<(), PublishError> {
-    let (settings, shared) = (&broker.settings, &broker.shared);
+    let (settings, inner) = (&broker.settings, &broker.inner);
     let mut may_declare = settings.declares();
     loop {
         if Instant::now() >= deadline {
@@ -207,14 +203,14 @@ async fn send_alone(
         }
         let record = topics.record(message, &settings.options)?;
         let (topic, size) = (record.topic, record.body.len());
-        let producer = shared.producers.get(settings, Batching::Alone);
+        let producer = inner.producers.get(settings, Batching::Alone);
         let producer = producer.map_err(PublishError::transient)?;
         let confirm_by = deadline.min(broker.confirm_by(&producer));
         let sent_at = Instant::now();
         let error = match producer.send(record, confirm_by).await {
             Some(Ok(delivery)) => {
-                shared.lost_ends.confirm(topic, &delivery, sent_at);
-                shared.rejected_sizes.remove(topic, size);
+                inner.lost_ends.confirm(topic, &delivery, sent_at);
+                inner.rejected_sizes.remove(topic, size);
                 return Ok(());
             }
             Some(Err(error)) => error,
@@ -222,18 +218,18 @@ async fn send_alone(
         };
         let failure = Failure::of(&error);
         if matches!(failure, Failure::NoTopic) {
-            shared.lost_ends.forget(topic);
+            inner.lost_ends.forget(topic);
         }
         // A producer rarely checks for a missing topic, so creating the topic needs a new producer. In
         // all other cases a new producer would only delay the other topics.
         let creates_topic = matches!(failure, Failure::NoTopic) && settings.declares();
         if producer.is_broken() || creates_topic {
-            shared.producers.replace(&producer);
+            inner.producers.replace(&producer);
         }
         match failure {
             Failure::NoTopic if may_declare => {
                 may_declare = false;
-                shared.topology.forget(topic);
+                inner.topology.forget(topic);
                 let ensured = broker.ensure(topic, deadline).await;
                 ensured.map_err(PublishError::transient)?;
             }
@@ -242,14 +238,14 @@ async fn send_alone(
                 return Err(PublishError::destination_missing(text));
             }
             Failure::Rejected => {
-                shared.rejected_sizes.insert(topic, size);
+                inner.rejected_sizes.insert(topic, size);
                 return Err(PublishError::permanent(format!(
                     "{error}, for a message of {size} bytes to {topic}; if it is too large, make it \
                      smaller, or raise `message.max.bytes` here and `max.message.bytes` of the topic"
                 )));
             }
             Failure::Forbidden => {
-                shared.rejected_sizes.insert(topic, 0);
+                inner.rejected_sizes.insert(topic, 0);
                 return Err(PublishError::transient(format!(
                     "{error}: the user may not write to {topic}; grant the permission"
                 )));
@@ -301,17 +297,17 @@ impl Topics {
 impl KafkaBroker {
     /// Creates the topic if it is missing, unless that is disabled. Fails at the deadline.
     pub(super) async fn ensure(&self, topic: &str, deadline: Instant) -> Result<(), String> {
-        let (settings, shared) = (&self.settings, &self.shared);
+        let (settings, inner) = (&self.settings, &self.inner);
         let limit = settings.options.confirm_within;
         let answer_by = deadline.min(Instant::now() + limit);
-        match timeout_at(answer_by, shared.topology.ensure(topic, settings)).await {
+        match timeout_at(answer_by, inner.topology.ensure(topic, settings)).await {
             Ok(is_created) => {
                 if is_created? {
-                    shared.producers.replace_all();
+                    inner.producers.replace_all();
                 }
                 Ok(())
             }
-            Err(_) if shared.topology.is_missing(topic) => Err(format!(
+            Err(_) if inner.topology.is_missing(topic) => Err(format!(
                 "Kafka has no topic {topic}; it will be created within a second"
             )),
             Err(_) => {
@@ -347,7 +343,7 @@ impl KafkaBroker {
     fn unconfirmed(&self, producer: &Arc<Producer>) -> PublishError {
         let limit = self.settings.options.confirm_within;
         if Instant::now() >= producer.starts_at + limit {
-            self.shared.producers.replace(producer);
+            self.inner.producers.replace(producer);
         }
         let text =
             format!("Kafka did not confirm the message in time (`confirm_within`: {limit:?})");

@@ -50,7 +50,7 @@ pub(super) async fn subscribe(
         .map(|topic| options.topics.full_name(topic, '.'))
         .collect();
     let unreadable = prepare(broker, &own).await?;
-    broker.shared.retention.start(&broker.settings, &own);
+    broker.inner.retention.start(&broker.settings, &own);
     // No `await` from here on, so a cancelled call leaves no member in the group.
     join(broker, subscription, label, own, unreadable)
 }
@@ -61,11 +61,11 @@ pub(super) async fn subscribe(
 /// The reason if the broker does not answer, or if no topic can be read.
 async fn prepare(broker: &KafkaBroker, own: &[String]) -> Result<UnreadableTopics, BoxError> {
     let unreadable = UnreadableTopics::default();
-    let (settings, shared) = (&broker.settings, &broker.shared);
+    let (settings, inner) = (&broker.settings, &broker.inner);
     if settings.declares() {
         let deadline = Instant::now() + 2 * settings.options.confirm_within;
         try_join_all(own.iter().map(|topic| {
-            shared.topology.forget(topic);
+            inner.topology.forget(topic);
             broker.ensure(topic, deadline)
         }))
         .await?;
@@ -118,7 +118,7 @@ fn join(
     let options = &broker.settings.options;
     // A service has another group in another namespace.
     let group = options.topics.full_name(&subscription.group, '.');
-    let needs_long_session = Arc::clone(&broker.shared.needs_long_session);
+    let needs_long_session = Arc::clone(&broker.inner.needs_long_session);
     let chosen = broker.settings.config.settings.get("session.timeout.ms");
     let session = match chosen.and_then(|millis| millis.parse().ok()) {
         Some(millis) => millis,

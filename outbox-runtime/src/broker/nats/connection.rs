@@ -11,7 +11,7 @@ use tracing::{info, warn};
 
 use super::client_errors::ClientErrors;
 use super::login::Login;
-use crate::broker::adapter::{BrokerUrl, SharedConnection, UrlFormat};
+use crate::broker::adapter::{BrokerUrl, LazyConnection, UrlFormat};
 use crate::broker::options::ClientCertificate;
 use crate::broker::{BoxError, BrokerOptions, ConfigError};
 
@@ -168,9 +168,9 @@ fn lacks_greeting(error: &ConnectError) -> bool {
 }
 
 /// The connection that publishers and consumers share.
-pub(super) fn connect(settings: &Settings) -> SharedConnection<Connection> {
+pub(super) fn connect(settings: &Settings) -> LazyConnection<Connection> {
     let settings = settings.clone();
-    SharedConnection::new("NATS", move || settings.clone().connect(), |_| true)
+    LazyConnection::new("NATS", move || settings.clone().connect(), |_| true)
 }
 
 async fn log(event: Event) {

@@ -32,7 +32,7 @@ use self::connection::{Connection, Settings, connect};
 use self::consumer::LastReaders;
 use self::creation::StreamCreator;
 use self::gaps::LastSent;
-use super::adapter::{RemovalWarnings, SharedConnection};
+use super::adapter::{LazyConnection, RemovalWarnings};
 use super::options::check_range;
 use super::{BoxError, BrokerOptions, ConfigError};
 
@@ -82,7 +82,7 @@ pub struct NatsBroker {
     /// Set by the deprecated `duplicate_window`. Zero: the server's default.
     pub(crate) duplicate_window: Duration,
     settings: Settings,
-    connection: SharedConnection<Connection>,
+    connection: LazyConnection<Connection>,
     creator: Arc<StreamCreator>,
     last_sent: Arc<LastSent>,
     /// Streams with other names than ours that may receive our messages.

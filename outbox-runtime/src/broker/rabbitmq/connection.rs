@@ -18,7 +18,7 @@ use super::failure::Failure;
 use super::settings::Settings;
 use super::socket::{self, Socket};
 use super::unroutable::UnroutableEvents;
-use crate::broker::adapter::SharedConnection;
+use crate::broker::adapter::LazyConnection;
 use crate::lock::lock;
 
 /// How many messages are published at the same time, each on its own channel.
@@ -51,7 +51,7 @@ pub(super) struct Connection {
 #[derive(Debug)]
 pub(super) struct ConsumingConnections {
     settings: Arc<Settings>,
-    all: Mutex<Vec<SharedConnection<Connection>>>,
+    all: Mutex<Vec<LazyConnection<Connection>>>,
 }
 
 impl ConsumingConnections {
@@ -79,7 +79,7 @@ impl ConsumingConnections {
     }
 
     async fn get(&self, index: usize) -> Result<Arc<Connection>, Failure> {
-        let shared = {
+        let held = {
             let mut all = lock(&self.all);
             let known = all.get(index).cloned();
             known.unwrap_or_else(|| {
@@ -88,7 +88,7 @@ impl ConsumingConnections {
                 new
             })
         };
-        shared.get().await.map_err(Failure::Unreachable)
+        held.get().await.map_err(Failure::Unreachable)
     }
 }
 
@@ -96,13 +96,10 @@ impl ConsumingConnections {
 ///
 /// Publishing and consuming have their own: RabbitMQ blocks the connection of a publisher that is too
 /// fast, which must not delay acknowledgements.
-pub(super) fn connect(
-    settings: &Arc<Settings>,
-    name: &'static str,
-) -> SharedConnection<Connection> {
+pub(super) fn connect(settings: &Arc<Settings>, name: &'static str) -> LazyConnection<Connection> {
     let settings = Arc::clone(settings);
     let connect = move || connect_to_any(Arc::clone(&settings), name);
-    SharedConnection::new("RabbitMQ", connect, |it| it.connection.status().connected())
+    LazyConnection::new("RabbitMQ", connect, |it| it.connection.status().connected())
 }
 
 async fn connect_to_any(

@@ -21,7 +21,7 @@ use std::time::Duration;
 
 use self::connection::{Connection, ConsumingConnections, connect};
 use self::settings::Settings;
-use super::adapter::SharedConnection;
+use super::adapter::LazyConnection;
 use super::{BrokerOptions, ConfigError};
 
 /// The default of RabbitMQ 3.
@@ -81,7 +81,7 @@ pub struct RabbitMqBroker {
     /// Set by the deprecated `unroutable`: whether events without a queue are published or dead.
     pub(crate) accepts_unroutable: Option<bool>,
     max_message_bytes: usize,
-    publishing: SharedConnection<Connection>,
+    publishing: LazyConnection<Connection>,
     consuming: Arc<ConsumingConnections>,
 }
 

@@ -49,8 +49,8 @@ pub(super) async fn subscribe(
     // unacknowledged messages before the next reader gets a message.
     let mut topics = TopicReader::new((guard, permit));
     let sources = broker.options.sources(&subscription);
-    let share = broker.options.prefetch / sources.len().max(1);
-    let prefetch = u16::try_from(share).unwrap_or(u16::MAX).max(1);
+    let portion = broker.options.prefetch / sources.len().max(1);
+    let prefetch = u16::try_from(portion).unwrap_or(u16::MAX).max(1);
     let limited = channel.basic_qos(prefetch, BasicQosOptions::default());
     limited.await?;
     let reader = Arc::new(Reader {

@@ -13,7 +13,7 @@ use super::discovery::discover;
 use super::failure::Failure;
 use super::layout::{Layout, Mode};
 use super::settings::Settings;
-use crate::broker::adapter::{Host, SharedConnection};
+use crate::broker::adapter::{Host, LazyConnection};
 use crate::lock::lock;
 
 /// A connection with the state that its users need.
@@ -39,11 +39,11 @@ impl Pooled for Connection {
 /// Connects to the primaries. After any connection has failed, it finds them again.
 pub(super) struct Pool<C> {
     settings: Arc<Settings>,
-    discovered: SharedConnection<Discovered>,
+    discovered: LazyConnection<Discovered>,
     latest: Arc<Mutex<Option<Arc<Layout>>>>,
     is_outdated: Arc<AtomicBool>,
     /// By host and port.
-    connections: Mutex<HashMap<String, SharedConnection<C>>>,
+    connections: Mutex<HashMap<String, LazyConnection<C>>>,
 }
 
 struct Discovered {
@@ -55,11 +55,11 @@ struct Discovered {
 impl<C: Pooled> Pool<C> {
     pub(super) fn new(settings: &Arc<Settings>) -> Self {
         let is_outdated = Arc::new(AtomicBool::new(false));
-        let shared = (Arc::clone(settings), Arc::clone(&is_outdated));
+        let held = (Arc::clone(settings), Arc::clone(&is_outdated));
         let latest = Arc::new(Mutex::new(None));
         let former = Arc::clone(&latest);
         let discover = move || {
-            let (settings, is_outdated) = shared.clone();
+            let (settings, is_outdated) = held.clone();
             let former = Arc::clone(&former);
             async move {
                 is_outdated.store(false, Ordering::Relaxed);
@@ -74,7 +74,7 @@ impl<C: Pooled> Pool<C> {
         let is_current = |it: &Discovered| !it.is_outdated.load(Ordering::Relaxed);
         Self {
             settings: Arc::clone(settings),
-            discovered: SharedConnection::new("Redis", discover, is_current),
+            discovered: LazyConnection::new("Redis", discover, is_current),
             latest,
             is_outdated,
             connections: Mutex::default(),
@@ -112,21 +112,21 @@ impl<C: Pooled> Pool<C> {
     }
 
     pub(super) async fn of_host(&self, host: &Host) -> Result<Arc<C>, Failure> {
-        let shared = lock(&self.connections)
+        let held = lock(&self.connections)
             .entry(host.to_string())
             .or_insert_with(|| self.connect(host))
             .clone();
-        shared.get().await.map_err(Failure::new)
+        held.get().await.map_err(Failure::new)
     }
 
-    fn connect(&self, host: &Host) -> SharedConnection<C> {
-        let shared = (
+    fn connect(&self, host: &Host) -> LazyConnection<C> {
+        let held = (
             Arc::clone(&self.settings),
             host.clone(),
             Arc::clone(&self.is_outdated),
         );
         let connect = move || {
-            let (settings, host, is_outdated) = shared.clone();
+            let (settings, host, is_outdated) = held.clone();
             async move {
                 let failed = Arc::clone(&is_outdated);
                 let opened =
@@ -140,7 +140,7 @@ impl<C: Pooled> Pool<C> {
                 Ok::<_, Failure>(prepared)
             }
         };
-        SharedConnection::new("Redis", connect, |it: &C| it.connection().is_usable())
+        LazyConnection::new("Redis", connect, |it: &C| it.connection().is_usable())
     }
 }
 

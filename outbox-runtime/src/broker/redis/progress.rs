@@ -8,14 +8,14 @@ use super::failure::Failure;
 use crate::broker::adapter::UnreadableTopics;
 use crate::lock::lock;
 
-pub(super) type SharedProgress = Arc<Mutex<Progress>>;
+pub(super) type ProgressHandle = Arc<Mutex<Progress>>;
 
 /// The progress by stream and group.
 #[derive(Default)]
-pub(super) struct AllProgress(Mutex<HashMap<(String, String), SharedProgress>>);
+pub(super) struct AllProgress(Mutex<HashMap<(String, String), ProgressHandle>>);
 
 impl AllProgress {
-    pub(super) fn of(&self, stream: &str, group: &str) -> SharedProgress {
+    pub(super) fn of(&self, stream: &str, group: &str) -> ProgressHandle {
         let mut all = lock(&self.0);
         let progress = all.entry((stream.to_owned(), group.to_owned()));
         Arc::clone(progress.or_default())

@@ -14,7 +14,7 @@ use super::entry::{Entry, EntryId, lost_entry, offset_of, view};
 use super::failover::wait_for_failover;
 use super::failure::Failure;
 use super::layout::Mode;
-use super::progress::{SharedProgress, Step};
+use super::progress::{ProgressHandle, Step};
 use super::scripts::{READ, TAKE_OVER, script_call};
 use crate::broker::adapter::{
     Gaps, Redelivery, Source, TopicReader, TopicStream, UnreadableTopics,
@@ -68,7 +68,7 @@ struct Group {
     /// For reading and acknowledging.
     connection: Arc<Connection>,
     timeout: Duration,
-    progress: SharedProgress,
+    progress: ProgressHandle,
 }
 
 /// A stream that is read.
@@ -172,14 +172,14 @@ impl Reader {
         deliveries: Sender,
     ) {
         let mut tasks = FuturesUnordered::new();
-        let mut shared: Option<mpsc::UnboundedSender<OpenStream>> = None;
+        let mut common: Option<mpsc::UnboundedSender<OpenStream>> = None;
         let failure = loop {
             let stream = tokio::select! {
                 Some(stream) = opened.recv() => stream,
                 Some(failure) = tasks.next() => break failure,
                 else => break None,
             };
-            let reading = shared.clone().unwrap_or_else(|| {
+            let reading = common.clone().unwrap_or_else(|| {
                 let (reading, streams) = mpsc::unbounded_channel();
                 let ended = self.read_all(streams, &deliveries);
                 tasks.push(ended.map(|Err(failure)| failure).boxed());
@@ -187,7 +187,7 @@ impl Reader {
                     let connection = Arc::clone(&stream.group.connection);
                     let failover = wait_for_failover(&self.broker, connection);
                     tasks.push(failover.map(Some).boxed());
-                    shared = Some(reading.clone());
+                    common = Some(reading.clone());
                 }
                 reading
             });

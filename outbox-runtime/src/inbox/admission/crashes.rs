@@ -54,7 +54,7 @@ pub(crate) struct CrashWatch {
 
 /// The right to run the user's code. End it with [`CrashWatch::end`].
 pub(crate) struct RunGuard<'a> {
-    shared: Option<RwLockReadGuard<'a, ()>>,
+    unwatched: Option<RwLockReadGuard<'a, ()>>,
     alone: Option<RwLockWriteGuard<'a, ()>>,
     /// The attempt, if it has a row.
     pub(crate) watched: Option<AttemptId>,
@@ -129,8 +129,8 @@ impl CrashWatch {
 
     /// Waits until no message runs alone.
     pub(crate) async fn begin_unwatched(&self) -> RunGuard<'_> {
-        let shared = match self.running.try_read() {
-            Ok(shared) => shared,
+        let unwatched = match self.running.try_read() {
+            Ok(unwatched) => unwatched,
             Err(_) => {
                 // On SQLite, a kept transaction would block the attempts that are running.
                 self.context.connections.return_kept();
@@ -138,7 +138,7 @@ impl CrashWatch {
             }
         };
         RunGuard {
-            shared: Some(shared),
+            unwatched: Some(unwatched),
             alone: None,
             watched: None,
             runs_alone: 0,
@@ -214,7 +214,7 @@ impl CrashWatch {
             guard.watched = Some(attempt);
             return Ok(guard);
         }
-        guard.shared = None;
+        guard.unwatched = None;
         self.context.connections.return_kept();
         if begun.is_none() && rivals == Rivals::OtherInstances {
             lock(&self.own_rows).remove(&attempt);

@@ -1,4 +1,4 @@
-//! Which messages share a transaction, whether they are delivered or parked.
+//! Which messages are in one transaction, whether they are delivered or parked.
 //!
 //! If anything in a batch fails, all of it is rolled back, and each message is handled alone. So parked messages,
 //! counters and retries are the same as without batches. A batch does not wait for more messages.
@@ -31,7 +31,7 @@ pub(crate) struct Batching {
     option: Option<usize>,
     /// The consumers with batches.
     sizes: BTreeMap<&'static str, Mutex<BatchSize>>,
-    turns: BTreeMap<&'static str, Arc<OnceLock<&'static str>>>,
+    batch_locks: BTreeMap<&'static str, Arc<OnceLock<&'static str>>>,
 }
 
 /// Handlers that leave their group run twice. So while most of them do, groups are tried less and less often.
@@ -63,7 +63,7 @@ impl Batching {
             pauses: Mutex::default(),
             option: options.batch,
             sizes: BTreeMap::new(),
-            turns: BTreeMap::new(),
+            batch_locks: BTreeMap::new(),
         };
         let handlers = context
             .handlers
@@ -72,7 +72,7 @@ impl Batching {
         let sizes =
             handlers.map(|one| (one.registration.consumer, Mutex::new(BatchSize::new(size))));
         batching.sizes = sizes.collect();
-        batching.turns = batching
+        batching.batch_locks = batching
             .consumers()
             .map(|name| (name, Arc::default()))
             .collect();
@@ -89,7 +89,7 @@ impl Batching {
     pub(crate) fn applies_to(&self, handler: Handler) -> bool {
         let is_wanted = self
             .option
-            .map_or(handler.shares_statements(), |size| size > 1);
+            .map_or(handler.combines_statements(), |size| size > 1);
         is_wanted && handler.registration.after.is_none()
     }
 
@@ -106,9 +106,9 @@ impl Batching {
             .map_or(1, |size| lock(size).current)
     }
 
-    /// The table whose turn the batches of a consumer take.
-    pub(super) fn turn(&self, consumer: &str) -> Option<Arc<OnceLock<&'static str>>> {
-        self.turns.get(consumer).cloned()
+    /// The table whose batch lock the batches of a consumer take.
+    pub(super) fn batch_lock(&self, consumer: &str) -> Option<Arc<OnceLock<&'static str>>> {
+        self.batch_locks.get(consumer).cloned()
     }
 
     /// Whether the next batch has groups.

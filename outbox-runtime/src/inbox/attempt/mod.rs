@@ -8,7 +8,7 @@
 //!
 //! Under a backlog, `shared.rs` calls first, and claims with a commit that other messages share.
 //!
-//! `batching.rs` decides which messages can share an attempt, and `calls.rs` which share a call. `loops.rs` finds
+//! `batching.rs` decides which messages are in one attempt, and `calls.rs` which are in one call. `loops.rs` finds
 //! handlers that trigger themselves. `early_commit.rs` repairs an attempt whose handler has committed its inbox row.
 //! `way.rs` names all ways in which a handler can run.
 

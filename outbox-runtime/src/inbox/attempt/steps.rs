@@ -189,7 +189,7 @@ impl Attempts {
             .iter()
             .find(|item| is_batch && item.handler.registration.is_grouped)
         {
-            transaction.turn = self.batching.turn(item.handler.registration.consumer);
+            transaction.batch_lock = self.batching.batch_lock(item.handler.registration.consumer);
             let limited = self
                 .context
                 .store()

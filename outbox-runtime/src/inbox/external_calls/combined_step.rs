@@ -22,12 +22,12 @@ type Member<I, O> = (I, oneshot::Sender<O>);
 type Others<I, O> = mpsc::Receiver<Member<I, O>>;
 
 /// The first task of a batch runs it. Others join while it waits for the batch before.
-pub(super) struct SharedStep<I, O> {
+pub(super) struct CombinedStep<I, O> {
     open: Mutex<mpsc::Sender<Member<I, O>>>,
     running: Semaphore,
 }
 
-impl<I, O> SharedStep<I, O> {
+impl<I, O> CombinedStep<I, O> {
     pub(super) fn new() -> Self {
         Self {
             open: Mutex::new(mpsc::channel(1).0),
@@ -67,7 +67,7 @@ impl<I, O> SharedStep<I, O> {
                 let reason = error_text::of_error(error);
                 debug!(
                     reason,
-                    "a shared statement failed; its messages continue one by one"
+                    "a combined statement failed; its messages continue one by one"
                 );
             });
             for (index, output) in outputs.ok()? {
@@ -98,7 +98,7 @@ mod tests {
 
     /// Returns the input and the size of its batch, which takes `millis`. Input 2 has no result.
     async fn run(
-        step: &SharedStep<u8, (u8, usize)>,
+        step: &CombinedStep<u8, (u8, usize)>,
         input: u8,
         millis: u64,
     ) -> Option<(u8, usize)> {
@@ -112,7 +112,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn the_first_task_runs_at_once_and_the_waiting_ones_together() {
-        let (step, start) = (SharedStep::new(), Instant::now());
+        let (step, start) = (CombinedStep::new(), Instant::now());
         let results = join_all((0..4).map(|input| run(&step, input, 10))).await;
         assert_eq!(results, [Some((0, 1)), Some((1, 3)), None, Some((3, 3))]);
         assert_eq!(start.elapsed(), Duration::from_millis(20));
@@ -120,7 +120,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_batch_that_hangs_does_not_stop_the_next_one() {
-        let step = SharedStep::new();
+        let step = CombinedStep::new();
         let next = timeout(2 * MAX_WAIT, run(&step, 1, 10));
         assert_eq!(
             tokio::join!(run(&step, 0, 60_000), next).1,

@@ -1,6 +1,6 @@
 //! The steps of an external call in the usual case: the first request for a message that has not failed.
 //!
-//! Lanes that wait for the same step share its statement. It skips locked rows and runs no code of the user. A lane that
+//! Lanes that wait for the same step have one statement. It skips locked rows and runs no code of the user. A lane that
 //! it leaves out, or whose statement fails, does the step in a transaction of its own, which covers all cases.
 
 use std::collections::BTreeSet;
@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-use super::combined_step::SharedStep;
+use super::combined_step::CombinedStep;
 use super::request::{CLAIMING, ClaimedCall, PendingCall, STORING};
 use crate::inbox::keys::KeyedMessage;
 use crate::service::{Service, store_read, store_write};
@@ -24,20 +24,20 @@ pub(crate) const REMOVING: &str = "removing a lane of parked messages";
 
 pub(crate) struct NewCalls {
     service: Service,
-    reads: SharedStep<DueLane, PeekedMessage>,
-    claims: SharedStep<NewCall, (i64, Instant)>,
-    answers: SharedStep<NewAnswer, ()>,
-    removals: SharedStep<DueLane, ()>,
+    reads: CombinedStep<DueLane, PeekedMessage>,
+    claims: CombinedStep<NewCall, (i64, Instant)>,
+    answers: CombinedStep<NewAnswer, ()>,
+    removals: CombinedStep<DueLane, ()>,
 }
 
 impl NewCalls {
     pub(super) fn new(service: &Service) -> Self {
         Self {
             service: service.clone(),
-            reads: SharedStep::new(),
-            claims: SharedStep::new(),
-            answers: SharedStep::new(),
-            removals: SharedStep::new(),
+            reads: CombinedStep::new(),
+            claims: CombinedStep::new(),
+            answers: CombinedStep::new(),
+            removals: CombinedStep::new(),
         }
     }
 

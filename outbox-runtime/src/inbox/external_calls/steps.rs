@@ -42,7 +42,7 @@ const WITHOUT_CALL: &str = "another release has started an external call for thi
 pub(crate) struct ExternalCalls {
     context: Arc<Context>,
     attempts: Arc<Attempts>,
-    pub(crate) shared: NewCalls,
+    pub(crate) new_calls: NewCalls,
     rates: RateLimits,
 }
 
@@ -61,7 +61,7 @@ impl ExternalCalls {
         Self {
             context: Arc::clone(&attempts.context),
             attempts: Arc::clone(attempts),
-            shared: NewCalls::new(&attempts.context.service),
+            new_calls: NewCalls::new(&attempts.context.service),
             rates: RateLimits::new(&attempts.context),
         }
     }
@@ -122,7 +122,7 @@ impl ExternalCalls {
     /// be taken to find its next step.
     pub(crate) async fn make_new(&self, lane: &DueLane) -> Option<FirstRequest> {
         let (admission, handlers) = (&self.attempts.admission, &self.context.handlers);
-        let peeked = self.shared.peek(lane).await?;
+        let peeked = self.new_calls.peek(lane).await?;
         let (taken, metadata) = (&*peeked.first, &peeked.first.message.metadata);
         let handler = handlers.find(&lane.consumer, metadata)?;
         let call = handler
@@ -148,11 +148,11 @@ impl ExternalCalls {
         let Some(ticket) = ticket.await.filter(Ticket::may_run) else {
             return Some(FirstRequest::Stopped);
         };
-        let Some(claimed) = self.shared.claim(&handlers.group, &pending).await else {
+        let Some(claimed) = self.new_calls.claim(&handlers.group, &pending).await else {
             drop(ticket);
             // Instances find the same lanes, so this is frequent, and must not cost a transaction.
             return self
-                .shared
+                .new_calls
                 .peek(lane)
                 .await
                 .is_none()
@@ -356,7 +356,7 @@ impl ExternalCalls {
     ) -> Result<(), Error> {
         if let (Lookup::Found(answer), 1) = (lookup, claimed.row.attempts)
             && self.context.service.database.has_atomic_operations
-            && self.shared.store_answer(&claimed.row, answer).await
+            && self.new_calls.store_answer(&claimed.row, answer).await
         {
             return Ok(());
         }

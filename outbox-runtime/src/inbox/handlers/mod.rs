@@ -83,12 +83,12 @@ impl Handlers {
             problems.extend(missing.map(|state| missing_state(registration, state)));
             for other in wanted.iter().take(n) {
                 problems.extend(overlap(registration, other));
-                problems.extend(shared_call_name(registration, other));
+                problems.extend(same_call_name(registration, other));
             }
             if !typed.supports(registration) {
                 problems.push(wrong_database(
                     registration,
-                    typed.shared().store.database_name(),
+                    typed.untyped().store.database_name(),
                 ));
             }
             let handlers = by_event.entry(registration.event_type).or_default();
@@ -96,12 +96,12 @@ impl Handlers {
                 name: registration.consumer,
                 registration,
                 takes_slices: typed.takes_slices(registration),
-                tenants: typed.shared().tenants,
+                tenants: typed.untyped().tenants,
             });
         }
         // A message that one consumer has handled alone joins no batch any more.
         for handlers in by_event.values_mut() {
-            handlers.sort_by_key(|handler| !handler.shares_statements());
+            handlers.sort_by_key(|handler| !handler.combines_statements());
         }
         if problems.is_empty() {
             Ok(Self {
@@ -273,7 +273,7 @@ fn names(handlers: impl Iterator<Item = &'static HandlerRegistration>) -> Vec<&'
 
 impl Handler {
     /// Whether a larger batch needs no more statements.
-    pub(crate) const fn shares_statements(self) -> bool {
+    pub(crate) const fn combines_statements(self) -> bool {
         self.takes_slices || self.registration.is_grouped
     }
 
@@ -348,7 +348,7 @@ fn same_key(one: &HandlerRegistration, other: &HandlerRegistration) -> Option<Pr
 
 /// Returns a problem if the calls of two handlers have one name, because one could get the answer to the other. Only
 /// handlers for different versions of an event can share it.
-fn shared_call_name(one: &HandlerRegistration, other: &HandlerRegistration) -> Option<Problem> {
+fn same_call_name(one: &HandlerRegistration, other: &HandlerRegistration) -> Option<Problem> {
     let (call, other_call) = one.after.zip(other.after)?;
     let is_other_version = one.consumer == other.consumer && one.event_type == other.event_type;
     if call.name != other_call.name || is_other_version {

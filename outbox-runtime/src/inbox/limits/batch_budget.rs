@@ -4,11 +4,11 @@ use crate::lock::lock;
 
 /// Limits the messages in all running batches. Even if they hang, a quarter of `prefetch` is left for other consumers.
 ///
-/// Each batch has a small share of its own, so that a hanging consumer fills its slots and is found to be stalled. The
+/// Each batch has a small part of its own, so that a hanging consumer fills its slots and is found to be stalled. The
 /// rest goes to the batches that ask first. So a few fast batches are full, although many slow ones can run.
 pub(crate) struct BatchBudget {
     own: usize,
-    shared: usize,
+    lendable: usize,
     lent: Mutex<usize>,
 }
 
@@ -25,16 +25,16 @@ impl BatchBudget {
         let own = hanging
             .map_or(prefetch, |batches| (all / batches).div_ceil(4))
             .max(1);
-        let shared = hanging.map_or(0, |batches| all.saturating_sub(own.saturating_mul(batches)));
+        let lendable = hanging.map_or(0, |batches| all.saturating_sub(own.saturating_mul(batches)));
         Self {
             own,
-            shared,
+            lendable,
             lent: Mutex::new(0),
         }
     }
 
     pub(crate) const fn largest(&self) -> usize {
-        self.own + self.shared
+        self.own + self.lendable
     }
 
     /// The maximum size of a batch that starts now.

@@ -33,7 +33,7 @@ pub(super) struct BatchQueue {
     workers: TaskTracker,
     max_workers: usize,
     /// The worker that starts the next batch holds it.
-    turn: tokio::sync::Mutex<()>,
+    starting: tokio::sync::Mutex<()>,
     /// When the running batches have started.
     running: Mutex<Vec<Instant>>,
     ended: Notify,
@@ -42,7 +42,7 @@ pub(super) struct BatchQueue {
 pub(super) struct Waiting {
     pub(super) lane: OpenLane,
     /// Whether its handler takes slices or is grouped.
-    pub(super) shares_statements: bool,
+    pub(super) combines_statements: bool,
     /// A consumer without batches that gets the message afterwards.
     pub(super) follower: Option<&'static str>,
     /// It counts as waiting for a permit.
@@ -63,7 +63,7 @@ impl BatchQueue {
             lanes: Mutex::default(),
             workers: TaskTracker::new(),
             max_workers,
-            turn: tokio::sync::Mutex::default(),
+            starting: tokio::sync::Mutex::default(),
             running: Mutex::default(),
             ended: Notify::new(),
         }
@@ -77,18 +77,18 @@ impl BatchQueue {
     }
 
     /// Waits until the next batch should start. The caller keeps the guard until it has taken the batch.
-    pub(super) async fn wait_for_turn(&self, attempts: &Attempts) -> MutexGuard<'_, ()> {
-        let (turn, since) = (self.turn.lock().await, Instant::now());
+    pub(super) async fn wait_for_start(&self, attempts: &Attempts) -> MutexGuard<'_, ()> {
+        let (starting, since) = (self.starting.lock().await, Instant::now());
         while since.elapsed() < MAX_DELAY && self.gives_way(attempts) {
             let _ = timeout(CHECK_INTERVAL, self.ended.notified()).await;
         }
-        turn
+        starting
     }
 
     fn gives_way(&self, attempts: &Attempts) -> bool {
         let (lanes, size) = (lock(&self.lanes), attempts.batching.size(self.consumer));
         let ready = lanes.len().min(attempts.batching.budget.free());
-        if ready >= size || lanes.is_empty() || !lanes.iter().all(|one| one.shares_statements) {
+        if ready >= size || lanes.is_empty() || !lanes.iter().all(|one| one.combines_statements) {
             return false;
         }
         let is_busy = |consumer| {

@@ -6,7 +6,7 @@
 //! 3. Each of them handles or parks it (`dispatch.rs`). Those that could do neither try again.
 //! 4. It is acknowledged at the broker, and the next message of its lane starts.
 //!
-//! If batches are on, messages first share a transaction for each of their handlers, one after another. So a consumer that
+//! If batches are on, messages first have one transaction for each of their handlers, one after another. So a consumer that
 //! hangs or fails does not hold up the batches of others.
 
 mod batch_queue;
@@ -114,7 +114,7 @@ impl Pipeline {
             .find(|&one| !self.attempts.batching.applies_to(one));
         let waiting = Waiting {
             lane,
-            shares_statements: handler.is_some_and(Handler::shares_statements),
+            combines_statements: handler.is_some_and(Handler::combines_statements),
             follower: follower.map(|one| one.registration.consumer),
             _token: self.context.connections.register_waiting(),
         };
@@ -195,14 +195,14 @@ impl Pipeline {
     async fn run_batches(self: Arc<Self>, queue: Arc<BatchQueue>, mut worker: TaskTrackerToken) {
         let (admission, consumer) = (&self.attempts.admission, queue.consumer);
         loop {
-            let turn = queue.wait_for_turn(&self.attempts).await;
+            let starting = queue.wait_for_start(&self.attempts).await;
             let Some(ticket) = admission.admit(consumer, None, Work::Ordinary, None).await else {
                 break;
             };
             let Some((token, lanes, _running)) = queue.take(worker, &self.attempts) else {
                 return;
             };
-            drop(turn);
+            drop(starting);
             worker = token;
             match ticket.may_run() {
                 // The future is large.

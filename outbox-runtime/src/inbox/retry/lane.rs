@@ -121,7 +121,7 @@ impl LaneRetries {
                     }) = request.take()
                     {
                         let has_backlog = !admission.slots.of_call(call).has_free_slot();
-                        if Box::pin(self.calls.shared.remove_lane(&lane, has_backlog)).await {
+                        if Box::pin(self.calls.new_calls.remove_lane(&lane, has_backlog)).await {
                             return Ok(());
                         }
                     }

@@ -32,7 +32,7 @@ use crate::unit_of_work::WrittenChanges;
 const CHECKING: &str = "checking the sequence of a message";
 
 /// The result of the check of a sequence.
-enum Turn {
+enum Number {
     /// The stream has advanced to the message, at this time of the database.
     Taken(OffsetDateTime),
     /// The attempt commits without the handler.
@@ -55,9 +55,9 @@ pub(super) async fn check(
         // An expired message advances its stream too. Otherwise, it would leave a gap.
         let now = match &check.sequence {
             Some(rule) => {
-                match take_turn(context, connection, written, keyed, rule, parked_in).await? {
-                    Turn::Taken(now) => now,
-                    Turn::Refused(effect) => return Ok(Some(effect)),
+                match take_number(context, connection, written, keyed, rule, parked_in).await? {
+                    Number::Taken(now) => now,
+                    Number::Refused(effect) => return Ok(Some(effect)),
                 }
             }
             None => {
@@ -76,14 +76,14 @@ pub(super) async fn check(
     checked.await
 }
 
-async fn take_turn(
+async fn take_number(
     context: &Context,
     connection: &mut dyn Session,
     written: &mut WrittenChanges,
     keyed: KeyedMessage<'_>,
     rule: &SequenceRule,
     parked_in: Option<&str>,
-) -> Result<Turn, Failure> {
+) -> Result<Number, Failure> {
     let position = Position::of(rule, keyed.handler, keyed.message)?;
     let (numbered, number) = (position.numbered(rule), position.number);
     let key = StreamKey {
@@ -99,14 +99,14 @@ async fn take_turn(
                 written.wake_retries();
             }
         }
-        return Ok(Turn::Taken(advanced.now));
+        return Ok(Number::Taken(advanced.now));
     }
     let row = store.lock_stream(connection, key).await;
     let row = row.map_err(Error::database(CHECKING))?.unwrap_or_default();
     let obstacle = Obstacle::of(numbered, &row);
     let reason = obstacle.describe(number);
     match obstacle {
-        Obstacle::Late { .. } if rule.skips_late => Ok(Turn::Refused(Effect::Late)),
+        Obstacle::Late { .. } if rule.skips_late => Ok(Number::Refused(Effect::Late)),
         Obstacle::Late { .. } => Err(Failure {
             cause: FailureCause::Ended,
             ..Failure::refused(reason)
@@ -125,7 +125,7 @@ async fn take_turn(
         Obstacle::Early { .. } => {
             let parked = park_early(context, connection, keyed, (key, number), reason).await;
             let effect = parked.map_err(Error::database("parking an early message"))?;
-            Ok(Turn::Refused(effect))
+            Ok(Number::Refused(effect))
         }
     }
 }

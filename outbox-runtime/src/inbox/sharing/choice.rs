@@ -199,7 +199,7 @@ fn own_obstacle(handler: Handler) -> Option<Obstacle> {
     let all = [
         registration.after.map(|_| Obstacle::ExternalCall),
         registration.saga_key().map(|_| Obstacle::Saga),
-        handler.shares_statements().then_some(Obstacle::Batches),
+        handler.combines_statements().then_some(Obstacle::Batches),
         #[cfg(feature = "sequences")]
         registration.check().map(|_| Obstacle::Sequence),
     ];

@@ -50,7 +50,7 @@ impl<DB: Backend> Outbox<DB> {
     /// # Cancel safety
     /// A cancelled call has announced all handlers or none, and can be repeated.
     pub async fn announce_handlers(&self, wanted: impl Fn(&str) -> bool) -> Result<(), Error> {
-        self.inner.unannounced.turn_off();
+        self.inner.unannounced.disable();
         let handlers = Announcement::new(|one| one.entry::<DB>().is_some() && wanted(one.consumer));
         let announce = async {
             handlers

@@ -301,10 +301,10 @@ mod tests {
             (240, 5_000),
         ] {
             let mut position = Position::new(0);
-            for turn in 0..5_000 {
+            for round in 0..5_000 {
                 // Two partitions take turns, and one of them is up to date.
-                let now = turn * interval;
-                position.receive(now, now - lag * (turn % 2));
+                let now = round * interval;
+                position.receive(now, now - lag * (round % 2));
                 let until = position.received_until(now);
                 assert!(until <= now - lag, "{interval} {lag} {now}: {until}");
                 let least = now - lag - 2 * (QUIET + interval);

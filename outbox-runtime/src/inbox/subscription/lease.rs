@@ -15,7 +15,7 @@ use super::lag::SubscriptionLag;
 use super::partitions::{OwnedPartition, Partitions, RENEWING};
 use super::reader::report_subscribed;
 use super::registration::Registration;
-use crate::coordination::lease::{Lease, fair_share};
+use crate::coordination::lease::{Lease, fair_portion};
 use crate::error::error_text;
 use crate::inbox::context::Context;
 use crate::store::{Error, Role, Signal};
@@ -187,14 +187,14 @@ impl<'a> InstanceLease<'a> {
         }
         let follow = self.registration.follow(renewal.consumer_list);
         self.lease.in_time(RENEWING, follow).await?;
-        let share = fair_share(self.partitions.all, &renewal);
+        let portion = fair_portion(self.partitions.all, &renewal);
         let mut owned = std::mem::take(&mut renewal.partitions);
-        if let wanted @ 1.. = share.saturating_sub(owned.len()) {
+        if let wanted @ 1.. = portion.saturating_sub(owned.len()) {
             let claim = self.partitions.claim(&self.lease, wanted);
             owned.extend(self.lease.in_time(RENEWING, claim).await?);
         }
         self.lease.log_wait(
-            share.saturating_sub(owned.len()),
+            portion.saturating_sub(owned.len()),
             "partitions",
             renewal.next_end,
         );
@@ -216,7 +216,7 @@ impl<'a> InstanceLease<'a> {
             // Other instances have all partitions. This one can still handle requests.
             report_subscribed(&self.context.health);
         }
-        self.partitions.start_reading(owned, share, begin).await;
+        self.partitions.start_reading(owned, portion, begin).await;
         Ok(())
     }
 }

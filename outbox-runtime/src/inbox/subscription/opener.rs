@@ -57,7 +57,7 @@ impl Opener {
         subscription: &Subscription,
         histories: Histories,
     ) -> Result<(Box<dyn Deliveries>, bool), String> {
-        let (subscribing, is_shared) = match self.source.positions() {
+        let (subscribing, has_later_readers) = match self.source.positions() {
             GroupStorage::Database(broker) => {
                 let subscribing = self.read_outboxes(broker, subscription.clone(), histories);
                 (subscribing.boxed(), false)
@@ -66,7 +66,7 @@ impl Opener {
                 let admitted = self.ownership.admit(broker, subscription).await;
                 let admitted = admitted.map_err(|error| of_error(&error))?;
                 let subscribing = broker.subscribe_as(subscription.clone(), Some(admitted.label));
-                (subscribing, admitted.is_shared)
+                (subscribing, admitted.has_later_readers)
             }
             _ => (
                 self.source.subscriber.subscribe(subscription.clone()),
@@ -75,7 +75,10 @@ impl Opener {
         };
         let limit = self.limit;
         match timeout(limit, subscribing).await {
-            Ok(subscribed) => Ok((subscribed.map_err(|error| of_error(&error))?, is_shared)),
+            Ok(subscribed) => Ok((
+                subscribed.map_err(|error| of_error(&error))?,
+                has_later_readers,
+            )),
             Err(_) => Err(format!(
                 "the broker did not answer the subscription within {limit:?}"
             )),
@@ -118,13 +121,13 @@ impl Opener {
     pub(super) async fn check(
         &self,
         subscription: &Subscription,
-        is_shared: bool,
+        has_later_readers: bool,
     ) -> Result<(), String> {
         let Some(broker) = self.source.inspector() else {
             return Ok(());
         };
         // The subscription of a leased partition has replaced the former reader.
-        if is_shared && subscription.partition.is_none() {
+        if has_later_readers && subscription.partition.is_none() {
             let alone = self.ownership.wait_until_alone(broker, subscription).await;
             alone.map_err(|error| of_error(&error))?;
         }

@@ -48,7 +48,7 @@ pub(super) enum OwnershipError {
 pub(super) struct GroupAccess {
     pub(super) label: InboxLabel,
     /// Whether a later inbox still has active readers.
-    pub(super) is_shared: bool,
+    pub(super) has_later_readers: bool,
 }
 
 /// Decides whether this inbox may read its consumer group.
@@ -122,7 +122,7 @@ impl GroupOwnership {
         subscription: &Subscription,
     ) -> Result<(), OwnershipError> {
         let start = Instant::now();
-        while self.admit(broker, subscription).await?.is_shared {
+        while self.admit(broker, subscription).await?.has_later_readers {
             if start.elapsed() >= self.context.options.broker_timeout {
                 return Err(OwnershipError::Joined(subscription.group.clone()));
             }
@@ -137,7 +137,7 @@ impl GroupOwnership {
         broker: &dyn GroupInspector,
         subscription: &Subscription,
     ) -> Result<(), OwnershipError> {
-        match self.admit(broker, subscription).await?.is_shared {
+        match self.admit(broker, subscription).await?.has_later_readers {
             true => Err(OwnershipError::Joined(subscription.group.clone())),
             false => Ok(()),
         }
@@ -188,10 +188,13 @@ impl GroupOwnership {
                  namespace or group"
             );
         }
-        let is_shared = readers
+        let has_later_readers = readers
             .iter()
             .any(|it| matches!(it, GroupReader::Active(_)));
-        Ok(GroupAccess { label, is_shared })
+        Ok(GroupAccess {
+            label,
+            has_later_readers,
+        })
     }
 
     /// Also returns whether the inbox has never read at this broker.

@@ -131,7 +131,7 @@ impl<'a> Partitions<'a> {
     pub(super) async fn start_reading(
         &mut self,
         partitions: Vec<u16>,
-        share: usize,
+        portion: usize,
         begin: &mpsc::Sender<OwnedPartition>,
     ) {
         for partition in partitions {
@@ -149,7 +149,7 @@ impl<'a> Partitions<'a> {
             }
         }
         // The highest numbers, because claims start with the lowest.
-        for owned in self.owned.values().skip(share) {
+        for owned in self.owned.values().skip(portion) {
             owned.stop.cancel();
         }
     }

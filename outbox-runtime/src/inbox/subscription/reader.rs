@@ -80,7 +80,7 @@ impl Subscriptions {
     ) -> SubscriptionReader<'_> {
         SubscriptionReader {
             context: &self.context,
-            shared: self,
+            all: self,
             partition,
             stop,
             in_progress: TaskTracker::new(),
@@ -92,7 +92,7 @@ impl Subscriptions {
 /// Receives the messages of a subscription. Subscribes again when it fails, and when the event types change.
 pub(crate) struct SubscriptionReader<'a> {
     context: &'a Context,
-    shared: &'a Subscriptions,
+    all: &'a Subscriptions,
     /// The partition to read; `None` if the broker assigns partitions.
     partition: Option<u16>,
     /// Stops the reader.
@@ -131,7 +131,7 @@ impl SubscriptionReader<'_> {
             None => SUBSCRIPTION.to_owned(),
         };
         let mut failures = 0;
-        let mut filter = self.shared.filter.observe();
+        let mut filter = self.all.filter.observe();
         // Until the next subscription is open, the broker can lose events of new types. So the former event types count
         // as in use.
         let mut former = Vec::new();
@@ -150,7 +150,7 @@ impl SubscriptionReader<'_> {
                 }
                 Ended::EventTypesChanged => {
                     // Without event types, the lease has expired, and the subscription must end now.
-                    if deliveries.is_some() && self.shared.filter.is_set() {
+                    if deliveries.is_some() && self.all.filter.is_set() {
                         self.finish_in_progress().await;
                     }
                 }
@@ -223,7 +223,7 @@ impl SubscriptionReader<'_> {
             event_types: wanted.event_types,
             partition: self.partition,
         };
-        let opener = &self.shared.opener;
+        let opener = &self.all.opener;
         let subscribed = tokio::select! {
             biased;
             ended = &mut interrupted => return (ended, None),
@@ -253,7 +253,7 @@ impl SubscriptionReader<'_> {
             never = self.confirm_silence(&subscription) => match never {},
         };
         self.lag.reset();
-        self.shared.lost.report(deliveries.take_gaps());
+        self.all.lost.report(deliveries.take_gaps());
         (ended, Some(deliveries))
     }
 
@@ -265,7 +265,7 @@ impl SubscriptionReader<'_> {
         part: &str,
         failures: &mut u32,
     ) -> Ended {
-        let prefetch = &self.shared.prefetch;
+        let prefetch = &self.all.prefetch;
         let since = Instant::now();
         let mut ticks = interval(HEALTH_INTERVAL);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -287,12 +287,12 @@ impl SubscriptionReader<'_> {
             }
             let delivery = match next {
                 Ok(Some(delivery)) => delivery,
-                Ok(None) if self.shared.source.is_end_a_renewal() => return Ended::Renewed,
+                Ok(None) if self.all.source.is_end_a_renewal() => return Ended::Renewed,
                 Ok(None) => return Ended::Failed("the broker ended the subscription".to_owned()),
                 Err(error) => return Ended::Failed(error_text::of_error(&error)),
             };
             *failures = 0;
-            let delivery = self.shared.replays.track(delivery, self.partition).await;
+            let delivery = self.all.replays.track(delivery, self.partition).await;
             let event_type = &delivery.message.metadata.event_type;
             let is_for_saga = self.context.consumers().is_for_saga(event_type);
             let audience = delivery.answer.__audience();
@@ -311,7 +311,7 @@ impl SubscriptionReader<'_> {
             let Some(slot) = slot.await else {
                 return Ended::Failed("the consumer receives no more messages".to_owned());
             };
-            self.shared
+            self.all
                 .pipeline
                 .receive(delivery, slot, self.in_progress.token());
         }
@@ -330,7 +330,7 @@ impl SubscriptionReader<'_> {
             };
             let unfinished = self.in_progress.len() as u64;
             if (silence.is_behind || unfinished > 0) && silence.duration < MAX_HELD_BACK {
-                let unread = self.shared.source.subscriber.unread(subscription);
+                let unread = self.all.source.subscriber.unread(subscription);
                 let is_drained = match timeout(MAX_HELD_BACK - silence.duration, unread).await {
                     // Some brokers count the unacknowledged messages.
                     Ok(Ok(unread)) => unread.is_none_or(|count| count == 0 || count == unfinished),
@@ -356,7 +356,7 @@ impl SubscriptionReader<'_> {
             tokio::select! {
                 biased;
                 _ = ticks.tick() => {
-                    self.shared.lost.report(deliveries.take_gaps());
+                    self.all.lost.report(deliveries.take_gaps());
                     let problem = deliveries.problem();
                     self.lag.set_problem(problem.is_some());
                     match problem {

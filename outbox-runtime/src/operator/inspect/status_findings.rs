@@ -127,7 +127,7 @@ impl Status {
         };
         let (name, delay) = (&consumer.name, duration(consumer.delay));
         let mut problem = format!("{name} is {delay} late");
-        if let Some(cause) = self.shared_backlog(consumer, max_age) {
+        if let Some(cause) = self.backlog_of_other(consumer, max_age) {
             problem = format!("{problem}, {cause}");
             remedy = "if a job has raised these events, see `recurring.md#many-items` in the book; otherwise, start more \
                       instances or speed up the handlers"
@@ -140,7 +140,7 @@ impl Status {
     ///
     /// The broker delivers the oldest messages first, so the handled ones are a sample of the backlog. Consumers of the
     /// same event have similar rates, and are named together.
-    fn shared_backlog(&self, consumer: &ConsumerStatus, max_age: Duration) -> Option<String> {
+    fn backlog_of_other(&self, consumer: &ConsumerStatus, max_age: Duration) -> Option<String> {
         let is_late = |one: &ConsumerStatus| one.delay_at_broker > max_age;
         let is_active = |one: &ConsumerStatus| {
             one.paused.is_none() && one.state() == Some(HandlerState::Running)

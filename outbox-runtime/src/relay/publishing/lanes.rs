@@ -155,7 +155,7 @@ impl<K: Hash + Eq + Clone, T: ByteSize> Lanes<K, T> {
         // Spread the keys over the calls, and the items of a call over its keys, because a publisher may have to wait
         // for each item before it sends the next one of the key.
         let keys = self.ready.len().div_ceil(quota.calls.max(1)).max(1);
-        let share = quota.items.div_ceil(keys);
+        let portion = quota.items.div_ceil(keys);
         while left > 0
             && let Some(key) = self.ready.pop_front()
         {
@@ -172,7 +172,7 @@ impl<K: Hash + Eq + Clone, T: ByteSize> Lanes<K, T> {
             let most = if lane.attempts > 0 {
                 1
             } else {
-                share.min(left)
+                portion.min(left)
             };
             let mut count = 0;
             let mut bytes = 0;

@@ -43,7 +43,7 @@ impl Store {
 
 /// A store with what only its database has.
 pub struct TypedStore<DB: Dialect> {
-    pub(in crate::store) shared: Store,
+    pub(in crate::store) untyped: Store,
     pub(in crate::store) own: DB::Own,
 }
 
@@ -51,7 +51,7 @@ impl<DB: Dialect> Deref for TypedStore<DB> {
     type Target = Store;
 
     fn deref(&self) -> &Store {
-        &self.shared
+        &self.untyped
     }
 }
 

@@ -174,8 +174,8 @@ pub trait TransactionStore: Database {
         async { Ok(false) }
     }
 
-    /// Waits until no other batch has the turn of this table. A batch locks rows in no order, so two would deadlock.
-    fn take_turn(
+    /// Waits until no other batch has the batch lock of this table. A batch locks rows in no order, so two would deadlock.
+    fn take_batch_lock(
         _connection: &mut Self::Connection,
         _names: &Names,
         _table: &str,

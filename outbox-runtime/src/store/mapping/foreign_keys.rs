@@ -41,11 +41,11 @@ impl ForeignKeys {
             }
         }
         let mut order = Vec::new();
-        let has_shared_table = mapping
+        let has_common_table = mapping
             .children
             .iter()
             .any(|child| !child.discriminators.is_empty());
-        if has_shared_table || all.iter().any(|key| key.from > 0) {
+        if has_common_table || all.iter().any(|key| key.from > 0) {
             for part in 1..needs.len() {
                 add_after_needed(part, &needs, &mut order);
             }

@@ -81,9 +81,9 @@ pub(crate) fn table_of(
     let all = AggregateRegistration::all().flat_map(|aggregate| (aggregate.table)().tables());
     let mut tables = all.filter(|table| table.rust_type == rust_type);
     let first = tables.next().ok_or(MappingProblem::NoTable)?;
-    let is_shared = has_sequences && matches!(first.id_source, Some(IdSource::Sequence(_)));
+    let is_common = has_sequences && matches!(first.id_source, Some(IdSource::Sequence(_)));
     let is_same = |other: &Table| (&other.schema, &other.name) == (&first.schema, &first.name);
-    match is_shared || tables.all(is_same) {
+    match is_common || tables.all(is_same) {
         true => Ok(first),
         false => Err(MappingProblem::NoTable),
     }

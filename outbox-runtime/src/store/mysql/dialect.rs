@@ -95,7 +95,7 @@ impl Dialect for MySql {
 
     fn new_store(names: &Names) -> TypedStore<Self> {
         TypedStore {
-            shared: Store {
+            untyped: Store {
                 reader_grants: reader_grants(names),
                 ..Store::new(names, include_statements!(names, "mysql"))
             },

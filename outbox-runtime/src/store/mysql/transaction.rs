@@ -168,12 +168,12 @@ impl TransactionStore for MySql {
             .await
     }
 
-    async fn take_turn(
+    async fn take_batch_lock(
         connection: &mut MySqlConnection,
         names: &Names,
         table: &str,
     ) -> SqlResult<()> {
-        let sql = names.render_quoted(Self::QUOTE, include_str!("sql/batch_turn.sql"));
+        let sql = names.render_quoted(Self::QUOTE, include_str!("sql/batch_lock.sql"));
         Bound::new(&sql, &[table.into()], &[])?
             .query()
             .execute(connection)

@@ -56,8 +56,12 @@ impl TransactionStore for Postgres {
         query.bind(limit.as_secs_f64()).fetch_one(connection).await
     }
 
-    async fn take_turn(connection: &mut PgConnection, _: &Names, table: &str) -> SqlResult<()> {
-        let query = sqlx::query(include_str!("sql/batch_turn.sql"));
+    async fn take_batch_lock(
+        connection: &mut PgConnection,
+        _: &Names,
+        table: &str,
+    ) -> SqlResult<()> {
+        let query = sqlx::query(include_str!("sql/batch_lock.sql"));
         query.bind(table).execute(connection).await.map(drop)
     }
 

@@ -241,7 +241,7 @@ impl<'a> Columns<'a> {
             of_one_unit,
             units().map(|unit| unit.causation_id.as_deref()),
         )?;
-        self.add_shared("producer", shared.producer.as_str())?;
+        self.add_common("producer", shared.producer.as_str())?;
         let of_one_trace = of_one_unit || units().all(|unit| unit.traceparent.is_none());
         self.add(
             "traceparent",
@@ -267,26 +267,26 @@ impl<'a> Columns<'a> {
     fn add<'q, T>(
         &mut self,
         column: &'static str,
-        is_shared: bool,
+        is_common: bool,
         mut values: impl Iterator<Item = T>,
     ) -> Result<(), BoxDynError>
     where
         T: PgHasArrayType + Encode<'q, Postgres> + Type<Postgres> + 'q,
         Vec<T>: Encode<'q, Postgres> + Type<Postgres>,
     {
-        match is_shared {
+        match is_common {
             true => values
                 .next()
-                .map_or(Ok(()), |value| self.add_shared(column, value)),
+                .map_or(Ok(()), |value| self.add_common(column, value)),
             false => {
                 self.shape.arrays |= 1 << self.bound;
-                self.add_shared(column, values.collect::<Vec<_>>())
+                self.add_common(column, values.collect::<Vec<_>>())
             }
         }
     }
 
     /// Adds a column as one argument.
-    fn add_shared<'q, T>(&mut self, column: &'static str, value: T) -> Result<(), BoxDynError>
+    fn add_common<'q, T>(&mut self, column: &'static str, value: T) -> Result<(), BoxDynError>
     where
         T: Encode<'q, Postgres> + Type<Postgres> + 'q,
     {

@@ -63,7 +63,7 @@ impl Dialect for Sqlite {
 
     fn new_store(names: &Names) -> TypedStore<Self> {
         TypedStore {
-            shared: Store::new(names, include_statements!(names, "sqlite")),
+            untyped: Store::new(names, include_statements!(names, "sqlite")),
             own: include_own!(names, "sqlite"),
         }
     }

@@ -156,7 +156,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         if let (Some(pending), Some(table), Wanted::Ids(ids)) = (&self.pending, table, &wanted) {
             pending.before_load(table, ids).await;
         }
-        let shared = match (self.access.member(), table, &wanted) {
+        let answered = match (self.access.member(), table, &wanted) {
             (Some(member), Some(table), Wanted::Ids(ids)) => {
                 member
                     .load(table, owned_ids(kind, ids), kind.read_id, lock)
@@ -164,10 +164,10 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             }
             _ => None,
         };
-        let mut found = match shared {
-            Some(shared) => {
+        let mut found = match answered {
+            Some(answered) => {
                 let mut found = Vec::new();
-                for (rows, index) in shared {
+                for (rows, index) in answered {
                     found.push(rows.read(kind, index).map_err(Error::database(LOADING))?);
                 }
                 found
@@ -207,10 +207,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             // `CustomPersistence` runs user code, which can ignore a failed statement.
             self.needs_check = self.access.in_transaction() || lock == RowLock::ForUpdate;
         }
-        let turn = match (&mut self.access.link, lock) {
-            (Link::Transaction(transaction), RowLock::ForUpdate) => {
-                transaction.missing_turn(kind.table().map_or(kind.name, |table| &table.root.name))
-            }
+        let batch_lock = match (&mut self.access.link, lock) {
+            (Link::Transaction(transaction), RowLock::ForUpdate) => transaction
+                .missing_batch_lock(kind.table().map_or(kind.name, |table| &table.root.name)),
             _ => None,
         };
         let lost = self.access.lost(&self.outbox);
@@ -219,8 +218,13 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             RowLock::ForUpdate => self.access.writer(&self.outbox).await?,
         };
         let load = async {
-            if let Some(turn) = turn {
-                Box::pin(DB::take_turn(connection, self.outbox.names(), turn)).await?;
+            if let Some(batch_lock) = batch_lock {
+                Box::pin(DB::take_batch_lock(
+                    connection,
+                    self.outbox.names(),
+                    batch_lock,
+                ))
+                .await?;
             }
             let ids = match wanted {
                 Wanted::Ids(ids) => ids,

@@ -179,11 +179,12 @@ impl<DB: Backend> Group<DB> {
     pub(crate) async fn answer(&self, transaction: &mut WriteTransaction) -> Result<(), Error> {
         let mut open = mem::take(&mut *lock(&self.queries.open));
         let locked = open.loads.iter().find(|one| one.lock == RowLock::ForUpdate);
-        let turn = locked.and_then(|one| transaction.missing_turn(&one.table.root.name));
+        let batch_lock =
+            locked.and_then(|one| transaction.missing_batch_lock(&one.table.root.name));
         let (connection, inner) = (transaction.connection().typed::<DB>()?, &self.outbox.inner);
         let answer = async {
-            if let Some(turn) = turn {
-                DB::take_turn(connection, self.outbox.names(), turn).await?;
+            if let Some(batch_lock) = batch_lock {
+                DB::take_batch_lock(connection, self.outbox.names(), batch_lock).await?;
             }
             while let Some(&Load { table, lock, .. }) = open.loads.first() {
                 let same = Vec::from_iter(

@@ -12,7 +12,7 @@ impl JoinedUnits {
     pub(in crate::unit_of_work) fn add(&self, number: i64, flags: Vec<CommitFlag>) {
         let mut units = lock(&self.0);
         // Transactions that did not end with `Outbox::commit` leave their units of work here.
-        units.retain(|_, flags| flags.iter().any(CommitFlag::is_shared));
+        units.retain(|_, flags| flags.iter().any(CommitFlag::has_other_holder));
         units.insert(number, flags);
     }
 

@@ -240,7 +240,7 @@ impl<DB: Backend> Check<'_, DB> {
     }
 
     /// Warns about children whose foreign key refers to two tables. That works only if their ids never overlap.
-    pub(super) fn check_shared_tables(&self, all: &[&AggregateRegistration], facts: &Facts) {
+    pub(super) fn check_common_tables(&self, all: &[&AggregateRegistration], facts: &Facts) {
         for (child, facts) in self.mapping.children.iter().zip(facts.parts.iter().skip(1)) {
             let owner = self.mapping.table(child.owner).to_string();
             let other_owner = |aggregate: &&AggregateRegistration| {

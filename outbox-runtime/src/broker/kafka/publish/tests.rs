@@ -46,7 +46,7 @@ fn message(aggregate_id: &str, bytes: usize) -> Message {
 #[tokio::test(start_paused = true)]
 async fn all_steps_of_a_call_share_one_deadline() {
     let broker = unreachable_broker();
-    broker.shared.rejected_sizes.insert("outbox.events", 100);
+    broker.inner.rejected_sizes.insert("outbox.events", 100);
     let began = Instant::now();
     let messages = [message("small", 1), message("large", 100)];
     let results = publish(&broker, &messages).await;
@@ -63,7 +63,7 @@ async fn all_steps_of_a_call_share_one_deadline() {
 async fn a_producer_is_not_replaced_before_it_could_start() {
     let broker = unreachable_broker();
     let producer = || {
-        let producers = &broker.shared.producers;
+        let producers = &broker.inner.producers;
         producers.get(&broker.settings, Batching::Many).unwrap()
     };
     let first = producer();

@@ -377,6 +377,7 @@ impl<DB: Backend> Stage<DB> {
             columns: table.others.iter().map(|_| true).collect(),
             facts: None,
             count: 1,
+            loaded_children: None,
             table,
             aggregate_type,
             aggregate_id: row.key,

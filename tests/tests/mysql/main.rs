@@ -27,6 +27,7 @@ fn app_with_products<DB: Backend>(outbox: &Outbox<DB>) -> App<DB> {
         .without_table_check::<bounds::Voucher>()
         .without_table_check::<defaults::Cart>()
         .without_table_check::<defaults::Member>()
+        .without_table_check::<joined::Tour>()
         .broker(InProcessBroker::new())
 }
 

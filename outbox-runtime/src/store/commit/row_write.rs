@@ -19,6 +19,12 @@ pub struct RowWrite {
         allow(dead_code, reason = "the SQL checks it")
     )]
     pub(crate) count: usize,
+    /// The digest of the children at the load, if they can be older than the version.
+    #[cfg_attr(
+        not(feature = "sqlx-mysql"),
+        allow(dead_code, reason = "other databases load one snapshot")
+    )]
+    pub(crate) loaded_children: Option<u64>,
     /// The tables.
     pub table: &'static TableMapping,
     /// The aggregate's type, for errors.

@@ -1,6 +1,7 @@
 use std::any::Any;
 use std::cell::{Cell, RefCell};
 use std::collections::HashSet;
+use std::hash::{DefaultHasher, Hash, Hasher};
 
 use futures_util::future::BoxFuture;
 use sqlx::error::BoxDynError;
@@ -47,6 +48,24 @@ struct TaggedRow<DB: Values> {
     tag: usize,
     rank: i64,
     row: DB::Row,
+}
+
+impl<DB: Values> TaggedRow<DB> {
+    /// Its children in `part`, among the sorted `rows` of the query.
+    fn children<'r>(
+        &self,
+        own_part: usize,
+        part: usize,
+        layout: &Layout,
+        rows: &'r [Self],
+    ) -> SqlResult<&'r [Self]> {
+        let number = match layout.number.filter(|_| own_part > 0) {
+            Some(column) => read_tag::<DB>(&self.row, column)?,
+            None => self.tag,
+        };
+        let before = |tag| rows.partition_point(|row| row.tag < tag);
+        Ok(&rows[before(number + part)..before(number + part + 1)])
+    }
 }
 
 impl<'r, DB: Values> AggregateRows<'r, DB> {
@@ -109,15 +128,7 @@ impl<'r, DB: Values> AggregateRows<'r, DB> {
             .fields_of(self.part)
             .nth(field)
             .ok_or(sqlx::Error::RowNotFound)?;
-        let number = match layout.number.filter(|_| self.part > 0) {
-            Some(column) => read_tag::<DB>(&self.own.row, column)?,
-            None => self.own.tag,
-        };
-        let before = |tag| rows.partition_point(|row| row.tag < tag);
-        Ok((
-            part,
-            &rows[before(number + part)..before(number + part + 1)],
-        ))
+        Ok((part, self.own.children(self.part, part, layout, rows)?))
     }
 
     /// Fails unless the rows that a field has dropped equal others, because the next save would delete them.
@@ -313,9 +324,46 @@ impl<DB: Backend> LoadedRows<DB> {
             let _ = stored.push(&RootNode(&*aggregate), 0, 0);
             load.keep_json(stored, 0, &own.row);
         }
-        let snapshot = load.snapshot.into_inner();
+        let mut snapshot = load.snapshot.into_inner();
+        if DB::KEEPS_SNAPSHOT.is_some() && !table.children.is_empty() {
+            snapshot.digest = Some(self.digest_below(0, own)?);
+        }
         aggregate.root_mut().set_snapshot(Box::new(snapshot));
         Ok(aggregate)
+    }
+
+    /// A hash of all rows below `own`, in any order. It uses the stored bytes, because a field such as a `HashSet` has
+    /// another encoding after each load.
+    fn digest_below(&self, own_part: usize, own: &TaggedRow<DB>) -> SqlResult<u64> {
+        let mut sum = 0_u64;
+        for part in self.table.fields_of(own_part) {
+            let child = self.table.child(part);
+            for one in own.children(own_part, part, &self.layout, &self.rows)? {
+                let (mut hasher, position) =
+                    (DefaultHasher::new(), child.position.map(|_| one.rank));
+                (part, position, self.digest_below(part, one)?).hash(&mut hasher);
+                for column in (self.layout.first[part]..).take(child.table.columns.all().count()) {
+                    let bytes = (!one.row.is_null(column)?).then(|| one.row.bytes(column));
+                    bytes.transpose()?.hash(&mut hasher);
+                }
+                sum = sum.wrapping_add(hasher.finish());
+            }
+        }
+        Ok(sum)
+    }
+
+    /// Queries the digest of one aggregate's children; `None` if the aggregate does not exist.
+    #[cfg(feature = "sqlx-mysql")]
+    pub(in crate::store) async fn fetch_digest(
+        connection: &mut DB::Connection,
+        table: &'static TableMapping,
+        id: DB::Arguments,
+        row_lock: RowLock,
+    ) -> SqlResult<Option<u64>> {
+        let sql = select::<DB>(table, Selection::Ids(1), row_lock);
+        let loaded = Self::new(table, DB::fetch_mapped(connection, sql, id).await?)?;
+        let root = loaded.rows.first();
+        root.map(|root| loaded.digest_below(0, root)).transpose()
     }
 }
 
@@ -326,6 +374,14 @@ impl TableMapping {
             .into_iter()
             .flat_map(|all| &all.parts);
         parts.map(|part| part.rows.len()).sum()
+    }
+
+    /// Makes the next save compare the loaded children with the newest ones (`mysql/mixed_snapshot.rs`).
+    pub(crate) fn check_children_at_save<DB: Backend>(&self, root: &mut AggregateRoot) {
+        let snapshot = root.snapshot_mut().filter(|_| !self.children.is_empty());
+        if let Some(snapshot) = snapshot.and_then(|any| any.downcast_mut::<Snapshot<DB>>()) {
+            snapshot.may_be_mixed = true;
+        }
     }
 }
 

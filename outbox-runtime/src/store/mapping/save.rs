@@ -49,6 +49,18 @@ impl<DB: Backend> Save<'_, DB> {
         if let Some(problem) = &self.facts.problem {
             return Err(self.refused(problem.clone()));
         }
+        let old = Snapshot::<DB>::of(aggregate.root(), self.facts.mapping);
+        let loaded_children = old.and_then(|old| old.digest.filter(|_| old.may_be_mixed));
+        let first = self.batch.rows.len();
+        self.add_writes(aggregate)?;
+        if let Some(root) = self.batch.rows.get_mut(first) {
+            root.loaded_children = loaded_children;
+        }
+        Ok(())
+    }
+
+    /// The first write is for the aggregate's own row.
+    fn add_writes(&mut self, aggregate: &mut dyn AnyAggregate<DB>) -> Result<(), Error> {
         if self.change == Change::Delete && self.facts.mapping.archive.is_none() {
             return self.delete(&RootNode(aggregate), aggregate.root());
         }
@@ -329,6 +341,7 @@ impl<DB: Backend> Save<'_, DB> {
             step,
             columns: columns.into(),
             count,
+            loaded_children: None,
             table: self.facts.mapping,
             facts: Some(Arc::clone(self.facts)),
             aggregate_type: self.aggregate_type,

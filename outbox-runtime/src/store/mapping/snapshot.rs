@@ -22,6 +22,10 @@ const USUAL_BYTES: usize = 64;
 pub(super) struct Snapshot<DB: Values> {
     mapping: &'static TableMapping,
     pub(super) parts: Vec<Rows<DB>>,
+    /// The digest of the children at a load, on a database with `Syntax::KEEPS_SNAPSHOT`.
+    pub(super) digest: Option<u64>,
+    /// Whether the children can be older than the aggregate's own row.
+    pub(super) may_be_mixed: bool,
 }
 
 /// The rows of one table, sorted by their owners.
@@ -57,6 +61,8 @@ impl<DB: Values> Snapshot<DB> {
         Self {
             mapping,
             parts: mapping.tables().map(rows).collect(),
+            digest: None,
+            may_be_mixed: false,
         }
     }
 

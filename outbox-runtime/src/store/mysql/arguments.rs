@@ -75,6 +75,15 @@ impl Records {
             .ok_or_else(|| sqlx::Error::Encode(NO_RECORDS.into()))
     }
 
+    /// The arguments with `count` records from the index `first`.
+    pub(super) fn part(&self, first: usize, count: usize) -> SqlResult<MySqlArguments> {
+        let mut arguments = MySqlArguments::default();
+        for (ty, bytes) in self.0.iter().skip(first).take(count) {
+            add_record(&mut arguments, ty, bytes).map_err(sqlx::Error::Encode)?;
+        }
+        Ok(arguments)
+    }
+
     /// Replaces each `$1` outside of quoted names. `#1` is the same for an integer that must not be 0.
     pub(super) fn bind(&self, sql: &str) -> SqlResult<Bound> {
         let (mut bound, mut is_quoted) = (Bound::default(), false);

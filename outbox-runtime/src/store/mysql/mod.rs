@@ -13,6 +13,7 @@ mod events;
 mod inbox;
 mod lease;
 mod migrations;
+mod mixed_snapshot;
 mod parking;
 mod placeholders;
 mod reading;

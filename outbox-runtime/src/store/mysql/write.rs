@@ -2,6 +2,7 @@ use sqlx::mysql::{MySql, MySqlConnection, MySqlRow, MySqlTypeInfo};
 
 use super::arguments::Records;
 use super::dialect::{DUPLICATE_KEY, error_number};
+use super::mixed_snapshot::has_old_children;
 use super::truncation::Truncation;
 use super::{counters, events};
 use crate::store::commit::row_write::lock_order;
@@ -38,6 +39,10 @@ impl WriteStore for MySql {
             }
         }
         for (row, records) in batch.rows.iter().zip(&records) {
+            let is_old = has_old_children(connection, row, records, batch.is_joined).await;
+            if is_old.map_err(Error::database(WRITING))? {
+                return Err(row.refused());
+            }
             let written = match row.step {
                 WriteStep::Insert => insert(connection, store, row, records, truncation).await,
                 WriteStep::Lock => count_rows(connection, records, &row.sql::<Self>("true")).await,

@@ -146,11 +146,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         ids: &[&dyn IdValue],
         lock: RowLock,
     ) -> Result<Vec<(usize, BoxedAggregate<DB>)>, Error> {
-        let mut found = self.read_ids(kind, ids, lock).await?;
-        if lock == RowLock::None {
-            self.match_children(kind, &mut found).await?;
-        }
-        let mut rest = by_id(found);
+        let mut rest = by_id(self.load(kind, ids, lock).await?);
         let mut ordered = Vec::from_iter(ids.iter().map(|id| rest.remove(&id.to_string())));
         for (id, place) in ids.iter().zip(&mut ordered) {
             if place.is_none() && !rest.is_empty() {

@@ -187,7 +187,11 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             let mut found = self
                 .read(kind, Wanted::Key(index, values), RowLock::None)
                 .await?;
-            self.match_children(kind, &mut found).await?;
+            if let [one] = &*found
+                && self.is_ahead_of_snapshot(kind, one.id())
+            {
+                found = Box::pin(self.load(kind, &[one.id()], RowLock::ForUpdate)).await?;
+            }
             let table = kind.table();
             let key = table.and_then(|table| {
                 Some(MissedKey {

@@ -4,9 +4,7 @@ use std::any::Any;
 use std::collections::HashMap;
 
 use crate::service::dead_connection;
-use crate::store::{
-    AggregateKind, Backend, BoxedAggregate, Cause, Error, IdValue, RowLock, classify,
-};
+use crate::store::{AggregateKind, Backend, BoxedAggregate, Error, IdValue, RowLock};
 use crate::unit_of_work::group::{AnyId, LOCKS};
 use crate::unit_of_work::transaction::access::Link;
 use crate::unit_of_work::work::UnitOfWork;
@@ -27,22 +25,16 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         &mut self,
         kind: &'static AggregateKind<DB>,
         ids: &[&dyn IdValue],
-        mut lock: RowLock,
+        lock: RowLock,
     ) -> Result<Vec<BoxedAggregate<DB>>, Error> {
-        if self.may_keep_snapshot()
-            && ids
-                .iter()
-                .any(|id| self.stage.has_saved(kind.name, &id.to_string()))
-        {
-            lock = RowLock::ForUpdate;
+        let is_saved = |id: &&dyn IdValue| self.is_ahead_of_snapshot(kind, *id);
+        if lock == RowLock::ForUpdate || !ids.iter().any(is_saved) {
+            return self.read_ids(kind, ids, lock).await;
         }
-        let found = self.read_ids(kind, ids, lock).await?;
-        if lock == RowLock::ForUpdate || !self.may_be_mixed(kind) {
-            return Ok(found);
-        }
-        Ok(Box::pin(self.read_current(kind, &found))
-            .await?
-            .unwrap_or(found))
+        let (saved, others): (Vec<_>, Vec<_>) = ids.iter().copied().partition(is_saved);
+        let mut found = Box::pin(self.read_ids(kind, &saved, RowLock::ForUpdate)).await?;
+        found.extend(Box::pin(self.read_ids(kind, &others, lock)).await?);
+        Ok(found)
     }
 
     /// Whether reads without a lock can return rows that are older than those of reads with a lock.
@@ -50,58 +42,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         DB::KEEPS_SNAPSHOT.is_some() && self.is_joined
     }
 
-    /// A row that the transaction has updated is current, while its children are those of the snapshot. No version check
-    /// detects that.
-    fn may_be_mixed(&self, kind: &'static AggregateKind<DB>) -> bool {
-        self.may_keep_snapshot() && kind.table().is_none_or(|table| !table.children.is_empty())
-    }
-
-    /// Loads aggregates again, with a lock. A lock for a missing id would block the inserts of its neighbours.
-    ///
-    /// Returns `None` if the transaction may not write them, so that it has updated no row.
-    async fn read_current(
-        &mut self,
-        kind: &'static AggregateKind<DB>,
-        found: &[BoxedAggregate<DB>],
-    ) -> Result<Option<Vec<BoxedAggregate<DB>>>, Error> {
-        let ids = Vec::from_iter(found.iter().map(|one| one.id()));
-        match self.read(kind, Wanted::Ids(&ids), RowLock::ForUpdate).await {
-            Err(Error::Database { source, .. })
-                if matches!(
-                    classify(&source).cause,
-                    Cause::ReadOnly | Cause::NoPrivilege
-                ) =>
-            {
-                self.step.finish();
-                Ok(None)
-            }
-            current => current.map(Some),
-        }
-    }
-
-    /// Gives aggregates the children of their version. It keeps that version, because a newer one may not match the
-    /// condition that has selected them.
-    pub(super) async fn match_children(
-        &mut self,
-        kind: &'static AggregateKind<DB>,
-        found: &mut [BoxedAggregate<DB>],
-    ) -> Result<(), Error> {
-        if !self.may_be_mixed(kind) {
-            return Ok(());
-        }
-        let mut current = by_id(
-            Box::pin(self.read_current(kind, found))
-                .await?
-                .unwrap_or_default(),
-        );
-        for one in found {
-            if let Some(current) = current.remove(&one.id().to_string())
-                && current.root().version() == one.root().version()
-            {
-                *one = current;
-            }
-        }
-        Ok(())
+    /// Whether only a locking read is sure to see the children of a saved aggregate. The save has its lock already.
+    pub(super) fn is_ahead_of_snapshot(&self, kind: &AggregateKind<DB>, id: &dyn IdValue) -> bool {
+        self.may_keep_snapshot() && self.stage.has_saved(kind.name, &id.to_string())
     }
 
     /// The stored spelling of an id. A collation or a type such as `citext` can make different texts equal.
@@ -116,7 +59,7 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
     }
 
     /// Reads aggregates with their staged changes.
-    pub(super) async fn read_ids(
+    async fn read_ids(
         &mut self,
         kind: &'static AggregateKind<DB>,
         ids: &[&dyn IdValue],
@@ -190,6 +133,9 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             }
             if let Some(table) = table {
                 self.loaded_rows += table.loaded_rows::<DB>(aggregate.root());
+                if lock == RowLock::None && self.may_keep_snapshot() {
+                    table.check_children_at_save::<DB>(aggregate.root_mut());
+                }
             }
             self.stage.watch(&mut **aggregate, false);
         }

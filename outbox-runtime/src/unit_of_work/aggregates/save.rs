@@ -110,11 +110,8 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
             .as_ref()
             .filter(|facts| facts.lacks_fingerprints(aggregate))
         {
-            let ids = [aggregate.id()];
-            if let Some(loaded) = Box::pin(self.load(kind, &ids, RowLock::None))
-                .await?
-                .first()
-            {
+            let (ids, lock) = ([aggregate.id()], self.lock_for_newest());
+            if let Some(loaded) = Box::pin(self.load(kind, &ids, lock)).await?.first() {
                 facts.add_fingerprints::<DB>(aggregate.root_mut(), loaded.root());
             }
         }
@@ -203,12 +200,17 @@ impl<DB: Backend> UnitOfWork<'_, DB> {
         })
     }
 
-    /// Finds out why `CustomPersistence::insert` inserted nothing.
-    async fn not_inserted(&mut self, aggregate: &dyn AnyAggregate<DB>) -> Result<Error, Error> {
-        let lock = match self.may_keep_snapshot() {
+    /// The lock with which a load returns the newest rows.
+    const fn lock_for_newest(&self) -> RowLock {
+        match self.may_keep_snapshot() {
             true => RowLock::ForUpdate,
             false => RowLock::None,
-        };
+        }
+    }
+
+    /// Finds out why `CustomPersistence::insert` inserted nothing.
+    async fn not_inserted(&mut self, aggregate: &dyn AnyAggregate<DB>) -> Result<Error, Error> {
+        let lock = self.lock_for_newest();
         let connection = self.access.writer(&self.outbox).await?;
         let ids = [aggregate.id()];
         let found = aggregate

@@ -26,9 +26,9 @@ impl<DB: Backend> Outbox<DB> {
     ///
     /// | step | what it does |
     /// |---|---|
-    /// | load an aggregate with children | locks its rows until the transaction ends. Otherwise, a row that you have updated would have the older children of the snapshot |
-    /// | load with `CustomPersistence` | calls `load` again with `RowLock::ForUpdate`. Use `FOR UPDATE` in all of its queries then |
-    /// | load another aggregate, `find_by`, `find_all` | returns the version of the snapshot. If a newer one exists, the save fails with `VersionConflict` |
+    /// | `get`, `get_many`, `find_by`, `find_all` | takes no lock, and returns the version of the snapshot. If a newer one exists, the save fails with `VersionConflict` |
+    /// | load after your own SQL has updated the aggregate's row | returns the newest row with the children of the snapshot. If they are out of date, the save fails with `VersionConflict`. A `CustomPersistence` has no such check, so load it with `get_for_update`, and use `FOR UPDATE` in all of its queries |
+    /// | save an aggregate with children | reads its children again, and locks them until the transaction ends |
     /// | `get_for_update`, `find_all` with `FOR UPDATE` | returns the newest version, and also finds aggregates that are newer than the snapshot |
     /// | raise, schedule or cancel an event with a business key | also reads the committed keys, on a second connection. If the pool has no idle one, the outbox opens one more |
     ///

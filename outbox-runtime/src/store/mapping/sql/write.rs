@@ -121,7 +121,7 @@ impl RowWrite {
     }
 
     /// The number of arguments before the aggregate's id.
-    fn before_id(&self) -> usize {
+    pub(in crate::store) fn before_id(&self) -> usize {
         match self.step {
             WriteStep::Update | WriteStep::Archive => {
                 self.first_argument + self.written(0).count() + 1

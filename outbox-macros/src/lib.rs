@@ -32,7 +32,8 @@ fn expand(
     item: TokenStream,
     generate: fn(Tokens, Tokens) -> Tokens,
 ) -> TokenStream {
-    item::expand_once(name, arguments.into(), item.into(), generate).into()
+    let expand = |item| item::expand_once(name, arguments.into(), item, generate);
+    item::with_allowed_lints(item.into(), expand).into()
 }
 
 /// Defines a domain event: a fact that other parts of the system can react to.
@@ -329,7 +330,8 @@ pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// The envelope, the unit of work and the result can be type aliases. The runtime commits after `Ok(())`.
 #[proc_macro_attribute]
 pub fn idempotent_handler(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    idempotent_handler::idempotent_handler(arguments.into(), item.into()).into()
+    let expand = |item| idempotent_handler::idempotent_handler(arguments.into(), item);
+    item::with_allowed_lints(item.into(), expand).into()
 }
 
 /// Defines a call of another system, such as a payment provider, that must not happen twice.

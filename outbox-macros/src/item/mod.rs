@@ -12,6 +12,7 @@ mod field_check;
 mod foreign_attributes;
 pub(crate) mod function;
 mod id_source;
+mod lints;
 mod names;
 mod rename_all;
 mod repeated;
@@ -37,6 +38,7 @@ pub(crate) use foreign_attributes::{
     without_field_attributes,
 };
 pub(crate) use id_source::IdSource;
+pub(crate) use lints::with_allowed_lints;
 pub(crate) use names::{
     check_consumer, check_identifier, check_name, check_qualified, name_hash, snake_case, unraw,
 };

@@ -19,5 +19,6 @@ mod events;
 mod field_checks;
 mod handlers;
 mod hygiene;
+mod lints;
 mod storage;
 mod wire_names;

@@ -171,6 +171,12 @@ impl Feed {
             audience: fewer.map_or_else(|| Arc::clone(audience), Arc::new),
         };
         let mut delivery = Delivery::new(*event.message, answer);
+        // The commit publishes an event. Old events that are read on purpose would count as delayed.
+        let metadata = &delivery.message.metadata;
+        let is_old =
+            matches!(**audience, Audience::History(_)) || metadata.republished_for().is_some();
+        delivery.published_at =
+            (!is_old && event.decode_error.is_none()).then_some(metadata.occurred_at);
         delivery.decode_error = event.decode_error;
         Some(delivery)
     }

@@ -12,7 +12,7 @@
 //!   clock of the relay's machine.
 //! - The delay until a message is handled begins with
 //!   [`Delivery::published_at`](crate::broker::Delivery::published_at), by the clock of the broker or the relay.
-//!   It ends by the clock of the consumer's machine.
+//!   With `DatabaseBroker`, that is `occurred_at`. It ends by the clock of the consumer's machine.
 //!
 //! Negative delays are recorded as 0.
 //!

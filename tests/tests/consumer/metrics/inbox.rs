@@ -287,8 +287,8 @@ async fn notify(event: &NoticeWanted, _: &Call) -> Result<(), CallError> {
 }
 
 #[domain_event(version = 1)]
-struct NoticeWanted {
-    is_lost: bool,
+pub struct NoticeWanted {
+    pub is_lost: bool,
 }
 
 #[idempotent_handler(consumer = "notify", key = "{message_id}", after = notify)]
@@ -332,8 +332,8 @@ pub async fn external_calls<DB: TestDatabase + Stores<Account>>(fixture: Fixture
 }
 
 #[domain_event(version = 1)]
-struct TrialBegan {
-    seconds: u64,
+pub struct TrialBegan {
+    pub seconds: u64,
 }
 
 #[saga(id = u64)]

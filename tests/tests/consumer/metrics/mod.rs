@@ -2,6 +2,7 @@
 //!
 //! Each test has a recorder of its own, which is its thread's: so all that a test does runs on one.
 
+mod database_broker;
 mod inbox;
 mod recording;
 mod relay;

@@ -102,6 +102,15 @@ impl Figures {
         }
     }
 
+    /// Whether the metric with this full name has a value.
+    pub fn has(&self, name: &str) -> bool {
+        let start = format!("{name}{{");
+        let histograms = self.histograms.iter().filter(|(_, all)| !all.is_empty());
+        let keys = self.counters.keys().chain(self.gauges.keys());
+        keys.chain(histograms.map(|(key, _)| key))
+            .any(|key| key.starts_with(&start))
+    }
+
     /// A counter: its name without `outbox_`, and its labels as `a=b,c=d`.
     pub fn count(&self, name: &str, labels: &str) -> u64 {
         let count = self.counters.get(&full(name, labels));

@@ -34,6 +34,12 @@ impl Release {
         postgres: include_str!("../released/56cfeb96/postgres.sql"),
     };
 
+    /// Version 0.1.19.
+    pub const FORMAT_5: Self = Self {
+        sqlite: include_str!("../released/47008b59/sqlite.sql"),
+        postgres: include_str!("../released/47008b59/postgres.sql"),
+    };
+
     /// Restores a copy, and does not migrate it.
     pub async fn restore<DB: TestDatabase>(self) -> Fixture<DB> {
         self.restore_as(&Names::default()).await

@@ -12,7 +12,7 @@ use sqlx::{Postgres, Sqlite};
 use crate::command::{command, outbox};
 
 /// Each line has a command, a colon, and the paths in its JSON for the release's SQLite database.
-const FIELDS: [(Release, &str); 3] = [
+const FIELDS: [(Release, &str); 4] = [
     (
         Release::FORMAT_2,
         include_str!("../../../tests/released/280930b/command-fields.txt"),
@@ -24,6 +24,10 @@ const FIELDS: [(Release, &str); 3] = [
     (
         Release::FORMAT_4,
         include_str!("../../../tests/released/56cfeb96/command-fields.txt"),
+    ),
+    (
+        Release::FORMAT_5,
+        include_str!("../../../tests/released/47008b59/command-fields.txt"),
     ),
 ];
 

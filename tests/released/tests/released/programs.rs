@@ -10,6 +10,7 @@ on_each_database!(
     the_second_program_drains_its_database,
     the_third_program_drains_its_database,
     the_fourth_program_drains_its_database,
+    the_fifth_program_drains_its_database,
     only_an_upgraded_database_keeps_everything_by_default,
 );
 
@@ -126,17 +127,43 @@ async fn the_fourth_program_drains_its_database<DB: TestDatabase>() {
     run(env!("CARGO_BIN_EXE_v4_program"), &["read", &fixture.url]).await;
 }
 
-/// MariaDB and MySQL lack each other's collation, so each has its own dump.
+/// The database has an external call in each state. The program counts the requests and the keys of each.
+async fn the_fifth_program_drains_its_database<DB: TestDatabase>() {
+    let fixture = Release::FORMAT_5.restore::<DB>().await;
+    run(env!("CARGO_BIN_EXE_v5_program"), &["read", &fixture.url]).await;
+}
+
+/// Returns the URL of a copy. MariaDB and MySQL lack each other's collation, so each has its own dump.
+async fn restore_on_mysql(of_mysql: &'static str, of_mariadb: &'static str) -> String {
+    let (pool, url) = MySql::create().await;
+    let dump = match MySql::number(&pool, "SELECT instr(version(), 'MariaDB')").await {
+        0 => of_mysql,
+        _ => of_mariadb,
+    };
+    sqlx::raw_sql(dump).execute(&pool).await.unwrap();
+    url
+}
+
 #[tokio::test]
 #[ignore = "needs MySQL"]
 async fn the_fourth_program_drains_its_database_on_mysql() {
-    let (pool, url) = MySql::create().await;
-    let dump = match MySql::number(&pool, "SELECT instr(version(), 'MariaDB')").await {
-        0 => include_str!("../../56cfeb96/mysql.sql"),
-        _ => include_str!("../../56cfeb96/mariadb.sql"),
-    };
-    sqlx::raw_sql(dump).execute(&pool).await.unwrap();
+    let url = restore_on_mysql(
+        include_str!("../../56cfeb96/mysql.sql"),
+        include_str!("../../56cfeb96/mariadb.sql"),
+    )
+    .await;
     run(env!("CARGO_BIN_EXE_v4_program"), &["read", &url]).await;
+}
+
+#[tokio::test]
+#[ignore = "needs MySQL"]
+async fn the_fifth_program_drains_its_database_on_mysql() {
+    let url = restore_on_mysql(
+        include_str!("../../47008b59/mysql.sql"),
+        include_str!("../../47008b59/mariadb.sql"),
+    )
+    .await;
+    run(env!("CARGO_BIN_EXE_v5_program"), &["read", &url]).await;
 }
 
 async fn only_an_upgraded_database_keeps_everything_by_default<DB: TestDatabase>() {

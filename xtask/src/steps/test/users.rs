@@ -24,7 +24,7 @@ const PACKAGES: [&str; 6] = [
 ];
 
 /// The releases, each with the changes to its examples and listings that `UPGRADING.md` requires.
-const RELEASES: [(&str, &[[&str; 3]]); 4] = [
+const RELEASES: [(&str, &[[&str; 3]]); 5] = [
     (
         "35444fc",
         &[[
@@ -36,6 +36,7 @@ const RELEASES: [(&str, &[[&str; 3]]); 4] = [
     ("280930b", &[]),
     ("43c6339b", &[]),
     ("56cfeb96", &[]),
+    ("47008b59", &[]),
 ];
 
 struct User<'a> {
@@ -257,11 +258,21 @@ impl User<'_> {
         // Only our own crates require each other's exact version.
         let settings = settings.replace("version = \"=0.1.", "version = \"0.1.");
         let current = format!("path = \"{}/outbox-", self.folder("repository").display());
-        let members = "[workspace]\nresolver = \"3\"\nmembers = [\"book/listings\", \"examples/*\"]\n[workspace.package]";
+        // The layered example is a workspace of its own.
+        let members = r#"[workspace]
+            resolver = "3"
+            members = ["book/listings", "examples/*"]
+            exclude = ["examples/layered"]
+            [workspace.package]"#;
         fs::write(
             folder.join("Cargo.toml"),
             [members, &settings.replace("path = \"outbox-", &current)].concat(),
         )?;
+        // It only speeds up the build of the tests, and uses hidden items.
+        let generics = folder.join("tests/generics/src/lib.rs");
+        if generics.exists() {
+            fs::write(generics, "//! Empty.\n")?;
+        }
         for [file, old, new] in changes {
             let file = folder.join(file);
             fs::write(&file, fs::read_to_string(&file)?.replace(old, new))?;

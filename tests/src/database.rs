@@ -3,7 +3,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 use outbox_runtime::dead_letters::{Note, ParkedFilter};
 use outbox_runtime::{Backend, Outbox};
-use outbox_test_support::eventually;
+use outbox_test_support::{NumberWait, eventually};
 use sqlx::Pool;
 
 /// A database with queries for tests.
@@ -141,15 +141,21 @@ impl<DB: TestDatabase> Fixture<DB> {
         self.run_sql(&sql).await;
     }
 
-    /// Waits until a query returns this number.
+    /// Waits until a query returns this number. It times out only if the result stops approaching it.
     pub async fn wait_for(&self, sql: &str, expected: i64) {
         let causes = "SELECT DISTINCT cause FROM outbox_parked_attempt LIMIT 20";
-        eventually!(
-            self.number(sql).await == expected,
-            "{sql} is {}, not {expected}; failures: {:?}",
-            self.number(sql).await,
-            self.texts(causes).await
-        );
+        let mut wait = NumberWait::start(expected);
+        loop {
+            let number = self.number(sql).await;
+            if number == expected {
+                return;
+            }
+            assert!(
+                wait.pause(number).await,
+                "{sql} is {number}, not {expected}; failures: {:?}",
+                self.texts(causes).await
+            );
+        }
     }
 
     /// Waits until a lease has been renewed this number of times.

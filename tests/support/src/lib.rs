@@ -7,6 +7,7 @@
 pub mod released;
 mod tiers;
 
+use std::collections::HashSet;
 use std::env;
 use std::sync::{LazyLock, Mutex};
 use std::time::Duration;
@@ -47,22 +48,61 @@ macro_rules! eventually {
 /// The state of [`eventually!`].
 #[doc(hidden)]
 #[derive(Debug)]
-pub struct Wait(Instant);
+pub struct Wait {
+    started: Instant,
+    deadline: Instant,
+}
 
 impl Wait {
     pub fn start() -> Self {
-        Self(Instant::now())
+        let started = Instant::now();
+        let deadline = started + PATIENCE;
+        Self { started, deadline }
     }
 
-    /// Sleeps for a time that grows with the wait. Returns `false` after [`PATIENCE`].
+    /// Sleeps for a time that grows with the wait. Returns `false` after the deadline.
     pub async fn pause(&self) -> bool {
-        let elapsed = self.0.elapsed();
-        if elapsed >= PATIENCE {
+        if Instant::now() >= self.deadline {
             eprintln!("a wait timed out after {PATIENCE:?}");
             return false;
         }
+        let elapsed = self.started.elapsed();
         sleep((elapsed / 10).clamp(Duration::from_millis(1), Duration::from_millis(50))).await;
         true
+    }
+}
+
+/// A wait for a number, which times out after [`PATIENCE`] without progress.
+///
+/// Progress is a step towards the expected number. Each number counts once, so the wait also ends if the number only
+/// goes back and forth.
+#[derive(Debug)]
+pub struct NumberWait {
+    wait: Wait,
+    expected: i64,
+    distance: u64,
+    reached: HashSet<i64>,
+}
+
+impl NumberWait {
+    /// Starts to wait for `expected`.
+    pub fn start(expected: i64) -> Self {
+        Self {
+            wait: Wait::start(),
+            expected,
+            distance: u64::MAX,
+            reached: HashSet::new(),
+        }
+    }
+
+    /// Records the current number, and sleeps. Returns `false` if the wait has timed out.
+    pub async fn pause(&mut self, number: i64) -> bool {
+        let distance = number.abs_diff(self.expected);
+        if distance < self.distance && self.reached.insert(number) {
+            self.wait.deadline = Instant::now() + PATIENCE;
+        }
+        self.distance = distance;
+        self.wait.pause().await
     }
 }
 
@@ -130,5 +170,31 @@ mod tests {
     async fn a_hang_fails_with_its_condition() {
         let start = Instant::now();
         eventually!(start.elapsed() > PATIENCE * 2);
+    }
+
+    /// Whether a wait for 0 outlasts these numbers, of which each takes more than half of the time limit.
+    async fn outlasts(numbers: &[i64]) -> bool {
+        let mut wait = NumberWait::start(0);
+        for number in numbers {
+            if !wait.pause(*number).await {
+                return false;
+            }
+            sleep(PATIENCE * 6 / 10).await;
+        }
+        true
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_wait_for_a_number_continues_while_it_makes_progress() {
+        assert!(outlasts(&[5, 4, 3, 2, 1]).await);
+        assert!(outlasts(&[-5, -4, -4, -3, -2]).await);
+        assert!(outlasts(&[1, 9, 8, 7, 6]).await);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_wait_for_a_number_times_out_without_progress() {
+        assert!(!outlasts(&[5, 4, 4, 4]).await);
+        assert!(!outlasts(&[1, 2, 3]).await);
+        assert!(!outlasts(&[1, 2, 1]).await);
     }
 }

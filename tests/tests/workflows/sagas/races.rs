@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use outbox_runtime::saga::{SagaAction, SagaStatus};
-use outbox_test_support::{eventually, next_rng};
+use outbox_test_support::next_rng;
 use outbox_tests::{Fixture, TestDatabase, on_each_database};
 
 use crate::sagas::service::*;
@@ -93,10 +93,9 @@ async fn a_thousand_payments_one_second_after_the_deadline_are_refunded<DB: Test
     service
         .deliver_all(orders.clone().rev().map(|order| unordered(Paid { order })))
         .await;
-    // In steps, because one time limit for all 5,000 events would test the speed of the machine.
-    for events in (2_000..=5_000).step_by(100) {
-        eventually!(fixture.events().await >= events);
-    }
+    fixture
+        .wait_for("SELECT count(*) FROM outbox_message", 5_000)
+        .await;
     fixture.wait_for(PARKED, 0).await;
     let sql = "SELECT event_type || ' ' || count(*) || ' ' || count(DISTINCT aggregate_id) FROM outbox_message \
                GROUP BY event_type ORDER BY min(id)";

@@ -9,11 +9,12 @@ use outbox_runtime::app::App;
 use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
+use outbox_test_support::eventually;
 use sqlx::migrate::Migrator;
 use sqlx::sqlite::{
     SqliteConnectOptions, SqliteJournalMode, SqlitePool, SqlitePoolOptions, SqliteSynchronous,
 };
-use sqlx::{PgPool, Row};
+use sqlx::{PgPool, Postgres, Row};
 
 #[domain_event(version = 1)]
 pub struct LampSwitched {
@@ -146,10 +147,44 @@ async fn two_services_share_a_database_by_prefix() -> Result<(), Box<dyn StdErro
     Ok(())
 }
 
+#[idempotent_handler(consumer = "record-switch", key = "{message_id}")]
+async fn record_switch(
+    _event: Envelope<LampSwitched>,
+    uow: &mut UnitOfWork<'_, Postgres>,
+) -> Result<()> {
+    let insert = sqlx::query("INSERT INTO switches DEFAULT VALUES");
+    insert.execute(uow.connection().await?).await?;
+    Ok(())
+}
+
+async fn switches(pool: &PgPool) -> Result<i64, sqlx::Error> {
+    let count = sqlx::query_scalar("SELECT count(*) FROM switches");
+    count.fetch_one(pool).await
+}
+
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn a_renamed_service_keeps_its_group() -> Result<(), Box<dyn StdError>> {
-    let pool = postgres("databases", "").await;
+    let pool = postgres("databases", "CREATE TABLE switches (id SERIAL)").await;
+    let app_of =
+        |outbox: &Outbox<Postgres>| App::new(outbox.clone()).broker(DatabaseBroker::new(outbox));
+    let old = Outbox::new("orders", pool.clone());
+    old.migrate().await?;
+    let running = app_of(&old).start().await?;
+    switch(&old).await?;
+    eventually!(switches(&pool).await? == 1);
+    running.shutdown().await?;
+    // This event waits for the renamed service.
+    switch(&old).await?;
+
+    let without_group = app_of(&Outbox::new("ordering", pool.clone()));
+    let refusal = without_group
+        .start()
+        .await
+        .err()
+        .ok_or("a new group has started")?;
+    assert!(format!("{refusal:?}").contains("`orders`"), "{refusal:?}");
+
     // ANCHOR: rename
     let outbox = Outbox::new("ordering", pool); // its name was "orders"
     outbox.migrate().await?;
@@ -157,7 +192,14 @@ async fn a_renamed_service_keeps_its_group() -> Result<(), Box<dyn StdError>> {
         .broker(DatabaseBroker::new(&outbox))
         .consumer_options(ConsumerOptions::new().group("orders"));
     // ANCHOR_END: rename
-    Ok(app.start().await?.shutdown().await?)
+    let running = app.start().await?;
+    eventually!(switches(outbox.pool()).await? >= 2);
+    running.shutdown().await?;
+    assert_eq!(switches(outbox.pool()).await?, 2);
+    let groups = sqlx::query_scalar("SELECT DISTINCT consumer_group FROM outbox_subscription");
+    let groups: Vec<String> = groups.fetch_all(outbox.pool()).await?;
+    assert_eq!(groups, ["orders"]);
+    Ok(())
 }
 
 #[tokio::test]

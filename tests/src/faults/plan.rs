@@ -22,6 +22,8 @@ pub struct Plan {
     pub relays: bool,
     /// Whether it runs the consumers.
     pub consumes: bool,
+    /// How its consumers commit. A [`FaultRun`](super::FaultRun) sets it at each start.
+    pub commits: Commits,
     /// Whether it stands for an old release without the consumer `faults.audit`.
     pub is_old_release: bool,
     /// Whether it runs retention continuously for all finished rows.
@@ -45,6 +47,29 @@ pub struct Plan {
     pub checks_poison: bool,
     /// The guarantee that the worker breaks, to test the counts.
     pub sabotage: Option<Sabotage>,
+}
+
+/// How the consumers of a worker commit their messages.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Commits {
+    /// One transaction handles a batch of messages.
+    Batches,
+    /// Each message has its own transaction.
+    Single,
+    /// Concurrent handlers share a commit.
+    Shared,
+}
+
+impl Commits {
+    /// The choice for a worker after this number of restarts. It rotates, so that a run with a few workers or restarts
+    /// has each kind.
+    pub(super) fn choose(seed: u64, worker: usize, restarts: u64) -> Self {
+        match (seed % 4 + worker as u64 + restarts) % 4 {
+            0 => Self::Batches,
+            2 => Self::Single,
+            _ => Self::Shared,
+        }
+    }
 }
 
 /// The broker of a worker.
@@ -96,6 +121,7 @@ impl Plan {
             max_pause: Duration::from_millis(12),
             relays: true,
             consumes: true,
+            commits: Commits::Shared,
             is_old_release: false,
             cleans: false,
             lease: Duration::from_millis(600),
@@ -136,5 +162,21 @@ impl Plan {
         self.writers = 0;
         self.consumes = false;
         self
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Commits::{self, Batches, Shared, Single};
+
+    #[test]
+    fn the_commits_rotate_with_the_seed_the_worker_and_its_restarts() {
+        let all = [Batches, Shared, Single, Shared];
+        assert_eq!([0, 1, 2, 3].map(|seed| Commits::choose(seed, 0, 0)), all);
+        assert_eq!([0, 1, 2, 3].map(|one| Commits::choose(0, one, 0)), all);
+        assert_eq!(
+            [1, 2, 3, 4].map(|one| Commits::choose(u64::MAX, 0, one)),
+            all
+        );
     }
 }

@@ -8,7 +8,7 @@ use super::broker::Broker;
 use super::counts::{self, Progress};
 use super::database::FaultDb;
 use super::logs::Logs;
-use super::plan::{BrokerAddress, Plan, Sabotage};
+use super::plan::{BrokerAddress, Commits, Plan, Sabotage};
 use super::run_result::RunResult;
 use super::test_env::TestEnv;
 use super::traffic_log::TrafficLog;
@@ -141,7 +141,7 @@ impl<'a, DB: FaultDb> FaultRun<'a, DB> {
     /// Starts a worker and returns its number.
     pub fn start_worker(&mut self, options: impl Into<LaunchOptions>) -> usize {
         let number = self.workers.len();
-        let worker = self.spawn(number, options.into());
+        let worker = self.spawn(number, 0, options.into());
         self.workers.push(worker);
         number
     }
@@ -158,7 +158,8 @@ impl<'a, DB: FaultDb> FaultRun<'a, DB> {
         self.workers[number].kill();
         self.peak_memory = self.peak_memory.max(self.workers[number].peak_memory);
         let options = self.workers[number].options.clone();
-        self.workers[number] = self.spawn(number, options);
+        let restarts = self.workers[number].restarts + 1;
+        self.workers[number] = self.spawn(number, restarts, options);
     }
 
     /// Whether enough messages were written and the fault occurred often enough.
@@ -353,14 +354,17 @@ impl<'a, DB: FaultDb> FaultRun<'a, DB> {
         }
     }
 
-    fn spawn(&self, number: usize, mut options: LaunchOptions) -> Worker {
+    /// The worker's choices don't come from `self.rng`, because the number of its earlier draws depends on timing.
+    fn spawn(&self, number: usize, restarts: u64, mut options: LaunchOptions) -> Worker {
+        let seed = self.settings.seed;
+        options.plan.commits = Commits::choose(seed, number, restarts);
+        let own_seed = Rng::with_seed(seed).u64(..) ^ ((number as u64) << 32) ^ restarts;
         if let BrokerAddress::Real { member, .. } = &mut options.plan.broker {
             *member = member.as_ref().map(|_| format!("worker-{number}"));
         }
-        Worker::spawn(
-            &self.settings.program,
-            options,
-            &self.logs.worker_path(number),
-        )
+        let log = self.logs.worker_path(number);
+        let mut worker = Worker::spawn(&self.settings.program, options, own_seed, &log);
+        worker.restarts = restarts;
+        worker
     }
 }

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use outbox_runtime::fault::VARIABLE;
 use outbox_servers::Process;
-use outbox_test_support::{SEED, next_rng};
+use outbox_test_support::SEED;
 use rustix::process::Signal;
 
 use super::plan::{PLAN, Plan};
@@ -19,6 +19,8 @@ pub struct Worker {
     pub options: LaunchOptions,
     /// Peak memory in KiB.
     pub peak_memory: u64,
+    /// Number of earlier processes of this worker.
+    pub(super) restarts: u64,
 }
 
 #[derive(Debug, Clone)]
@@ -42,7 +44,7 @@ impl From<Plan> for LaunchOptions {
 
 impl Worker {
     /// Starts a worker that appends to this log file.
-    pub fn spawn(program: &Path, options: LaunchOptions, log: &Path) -> Self {
+    pub fn spawn(program: &Path, options: LaunchOptions, seed: u64, log: &Path) -> Self {
         let mut command = Command::new(program);
         command
             .arg("worker")
@@ -51,7 +53,7 @@ impl Worker {
                 serde_json::to_string(&options.plan).expect("the plan is serializable"),
             )
             .env(VARIABLE, &options.faults)
-            .env(SEED, next_rng().u64(..).to_string())
+            .env(SEED, seed.to_string())
             .envs(
                 options
                     .environment
@@ -64,6 +66,7 @@ impl Worker {
             process: Process::spawn(command, log.to_owned()).expect("the worker starts"),
             options,
             peak_memory: 0,
+            restarts: 0,
         }
     }
 

@@ -12,7 +12,7 @@ use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::relay::RelayOptions;
 use outbox_runtime::retention::{Cleaner, Keep, Retention};
 use outbox_runtime::{Clock, Outbox, fault};
-use outbox_tests::faults::{BrokerAddress, BrokerClient, PLAN, Plan, TrafficLog};
+use outbox_tests::faults::{BrokerAddress, BrokerClient, Commits, PLAN, Plan, TrafficLog};
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::task::JoinSet;
 use tracing::Level;
@@ -151,11 +151,12 @@ async fn start<DB: WorkerDb>(plan: &Plan) -> Result<(Outbox<DB>, RunningApp), Ap
         .poll_interval(plan.poll / 10, plan.poll)
         .batch_size(20)
         .backoff(backoff);
-    // Some workers handle messages in batches, some one by one, and the others share their commits.
-    let consumer = match std::process::id() % 4 {
-        0 => ConsumerOptions::new().batch(8),
-        1 => ConsumerOptions::new().batch(1),
-        _ => ConsumerOptions::new().timers(outbox_tests::always_sharing(Default::default())),
+    let consumer = match plan.commits {
+        Commits::Batches => ConsumerOptions::new().batch(8),
+        Commits::Single => ConsumerOptions::new().batch(1),
+        Commits::Shared => {
+            ConsumerOptions::new().timers(outbox_tests::always_sharing(Default::default()))
+        }
     };
     let consumer = consumer
         .poll_interval(plan.poll)

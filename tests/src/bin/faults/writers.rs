@@ -13,7 +13,7 @@ const UNITS_PER_CHECK: u32 = 8;
 
 /// Writes until the writers must stop. Failed units of work are not retried.
 pub(crate) async fn write<DB: WorkerDb>(outbox: Outbox<DB>, plan: Plan, number: usize) {
-    // Not seeded, so that all writers and workers differ.
+    // Each start of a worker has its own seed, so all writers differ.
     let mut rng = next_rng();
     let max_pause = u64::try_from(plan.max_pause.as_micros()).unwrap_or(u64::MAX);
     for unit in 0_u32.. {

@@ -14,7 +14,10 @@ use crate::process;
 /// The changes are counted from the first of these branches that shares a commit with `HEAD`.
 const BASES: [&str; 3] = ["origin/HEAD", "origin/main", "main"];
 
-/// A path needs the parts of each row that has a piece of it. `^` is its start. CONTRIBUTING.md has the rules in words.
+const ON_MYSQL: [Part; 4] = [Mariadb, MariadbFaults, Mysql, MysqlFaults];
+
+/// A path needs the parts of each row that has a piece of it. `^` is its start, and `*` is any text. CONTRIBUTING.md has
+/// the rules in words.
 const RULES: &[(&[&str], &[Part])] = &[
     (
         &["^outbox-", "^examples/", "^deploy/", "^book/listings/"],
@@ -56,16 +59,23 @@ const RULES: &[(&[&str], &[Part])] = &[
         &[Current],
     ),
     // A statement has the SQL of all databases in one file.
+    (&["mysql", "runtime/src/store/*/sql/"], &ON_MYSQL),
     (
-        &["mysql", "/sql/"],
-        &[Mariadb, MariadbFaults, Mysql, MysqlFaults],
+        &["^outbox-*/sql/", "^examples/order-fulfilment/sql/"],
+        &[Mariadb, Mysql],
     ),
     (&["^outbox-macros/", "/__private"], &[Macros, Releases]),
     (&["^tests/compile/"], &[Macros]),
     (&["^benchmarks/", "/migrations/"], &[Benchmarks]),
     (&["Cargo.toml"], &[Features, Users]),
     (
-        &["^examples/shop/", "/assistants", "/tutorial/index.md"],
+        &[
+            "^examples/shop/",
+            "/assistants",
+            "/assistants.md",
+            "/quick-start.md",
+            "/tutorial/index.md",
+        ],
         &[Users],
     ),
     (&["^tests/released/", "/deprecated/"], &[Releases]),
@@ -101,11 +111,14 @@ fn git(root: &Path, arguments: &[&str]) -> Option<String> {
 /// The value of `--part` for these paths.
 fn parts_of<'a>(paths: impl Iterator<Item = &'a str>) -> String {
     let mut needed = Vec::new();
-    for path in paths.filter(|path| !path.ends_with(".md")) {
+    for path in paths {
         let path = format!("^{path}");
+        let is_of = |database| path.contains(database);
+        let spares_mysql = (is_of("postgres") || is_of("sqlite")) && !is_of("mysql");
         for (pieces, parts) in RULES {
-            if pieces.iter().any(|piece| path.contains(piece)) {
-                needed.extend_from_slice(parts);
+            if pieces.iter().any(|piece| has_piece(&path, piece)) {
+                let is_needed = |part: &&Part| !(spares_mysql && ON_MYSQL.contains(part));
+                needed.extend(parts.iter().filter(is_needed).copied());
             }
         }
     }
@@ -113,6 +126,13 @@ fn parts_of<'a>(paths: impl Iterator<Item = &'a str>) -> String {
         .filter(|part| needed.contains(part))
         .filter_map(|part| Some(part.to_possible_value()?.get_name().to_owned()));
     Vec::from_iter(names).join(",")
+}
+
+/// A Markdown file counts only for a piece that names it.
+fn has_piece(path: &str, piece: &str) -> bool {
+    let mut texts = piece.split('*');
+    let rest = texts.try_fold(path, |rest, text| Some(rest.split_once(text)?.1));
+    rest.is_some() && (piece.ends_with(".md") || !path.ends_with(".md"))
 }
 
 #[cfg(test)]
@@ -145,6 +165,7 @@ mod tests {
                 "outbox-runtime/src/store/log/sql/a.sql",
                 "core,faults,mariadb,mariadb-faults,mysql,mysql-faults",
             ),
+            ("book/src/assistants.md outbox-cli/README.md", "users"),
             (
                 "drivers/examples/a.rs drivers/b.rs servers/c.rs",
                 "brokers,drivers",
@@ -155,8 +176,40 @@ mod tests {
     }
 
     #[test]
-    fn each_part_has_a_rule() {
-        for part in Part::value_variants() {
+    fn only_sql_that_runs_on_mysql_needs_its_parts() {
+        let all = "core,faults,mariadb,mariadb-faults,mysql,mysql-faults";
+        for (paths, parts) in [
+            ("outbox-runtime/src/store/postgres/sql/a.sql", "core,faults"),
+            ("outbox-runtime/src/store/sqlite/dialect.rs", "core,faults"),
+            ("outbox-runtime/src/store/mysql/sql/a.sql", all),
+            ("outbox-runtime/src/store/mapping/sql/a.rs", all),
+            (
+                "outbox-runtime/src/store/sqlite/sql/a.sql outbox-runtime/src/store/log/sql/a.sql",
+                all,
+            ),
+            (
+                "outbox-runtime/src/store/log/mod.rs",
+                "core,faults,mariadb,mariadb-faults",
+            ),
+            (
+                "outbox-personal-data/src/store/sql/a.sql",
+                "core,mariadb,mysql",
+            ),
+            ("examples/order-fulfilment/sql/a.sql", "core,mariadb,mysql"),
+            ("examples/order-fulfilment/sql/postgres/a.sql", "core"),
+            ("book/listings/sql/a.sql", "core"),
+        ] {
+            assert_eq!(parts_of(paths.split(' ')), parts, "{paths}");
+        }
+    }
+
+    /// The advice follows a run of the default tests.
+    #[test]
+    fn each_other_part_has_a_rule() {
+        for part in Part::value_variants()
+            .iter()
+            .filter(|part| **part != Part::Default)
+        {
             assert!(
                 RULES.iter().any(|(_, parts)| parts.contains(part)),
                 "{part:?}"

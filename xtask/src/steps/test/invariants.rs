@@ -1,4 +1,4 @@
-//! Checks that the run includes the tests of each invariant of `ARCHITECTURE.md`.
+//! Checks that each invariant of `ARCHITECTURE.md` has tests that run, and has them on each database.
 
 use std::fs;
 use std::process::Command;
@@ -10,66 +10,174 @@ use crate::process;
 use crate::report::Outcome;
 use crate::workspace::Workspace;
 
-/// `list` is the command `nextest list`.
-pub(super) fn check(workspace: &Workspace, list: &mut Command) -> Result<Outcome> {
-    let list: Value =
-        serde_json::from_str(&process::capture(list.args(["--message-format", "json"]))?)?;
-    let programs = list.get("rust-suites").and_then(Value::as_object);
-    let selected: Vec<&str> = (programs.context("nextest lists no programs")?.values())
-        .filter_map(|program| program["testcases"].as_object())
-        .flatten()
-        .filter(|(_, test)| {
-            test.pointer("/filter-match/status")
-                .is_some_and(|status| status == "matches")
-        })
-        .map(|(name, _)| name.as_str())
-        .collect();
-    let page = fs::read_to_string(workspace.root.join("ARCHITECTURE.md"))?;
-    let invariants = count_invariants(&page, &selected)?;
-    Ok(Outcome::Passed(format!("{invariants} invariants")))
+const DATABASES: [&str; 3] = ["sqlite", "postgres", "mysql"];
+
+/// The invariants that need no test on some databases, each by its first test.
+const EXEMPT: [(&str, &[&str]); 6] = [
+    // It counts with triggers of PostgreSQL.
+    ("a_relay_writes_no_row_for_a_message", &DATABASES),
+    // It checks only generated code.
+    ("names_in_scope_have_no_effect", &DATABASES),
+    // These need several writers at once.
+    (
+        "a_position_ends_before_the_first_unfinished_event",
+        &["sqlite"],
+    ),
+    ("each_row_is_read_once_in_any_order_of_commits", &["sqlite"]),
+    (
+        "a_message_that_is_parked_while_its_predecessor_waits_is_woken",
+        &["sqlite"],
+    ),
+    (
+        "a_backlog_behind_an_open_transaction_is_drained_in_bounded_memory",
+        &["sqlite"],
+    ),
+];
+
+/// A row of the table of invariants.
+pub(super) struct Invariant {
+    text: String,
+    tests: Vec<String>,
 }
 
-/// Fails if an invariant names no test, or one that is not selected.
-fn count_invariants(page: &str, selected: &[&str]) -> Result<usize> {
+impl Invariant {
+    /// The names of its tests without a database.
+    pub(super) fn stems(&self) -> impl Iterator<Item = &str> {
+        (self.tests.iter()).map(|name| name.strip_suffix("_on_postgres").unwrap_or(name))
+    }
+
+    fn is_exempt_on(&self, database: &str) -> bool {
+        let first = self.stems().next();
+        (EXEMPT.iter())
+            .any(|(test, databases)| first == Some(test) && databases.contains(&database))
+    }
+}
+
+/// A test that nextest lists.
+pub(super) struct Test {
+    /// Its path in its program.
+    pub(super) name: String,
+    pub(super) is_selected: bool,
+}
+
+impl Test {
+    /// Whether it has this name, with or without a database at the end.
+    fn is(&self, name: &str) -> bool {
+        let function = self.name.rsplit("::").next().unwrap_or(&self.name);
+        (function.strip_prefix(name)).is_some_and(|end| end.is_empty() || end.starts_with("_on_"))
+    }
+
+    fn is_on(&self, database: &str) -> bool {
+        self.name.contains(&format!("on_{database}"))
+    }
+}
+
+pub(super) fn read(workspace: &Workspace) -> Result<Vec<Invariant>> {
+    parse(&fs::read_to_string(workspace.root.join("ARCHITECTURE.md"))?)
+}
+
+fn parse(page: &str) -> Result<Vec<Invariant>> {
     let (_, section) = page
         .split_once("\n## Invariants\n")
         .context("no invariants")?;
     let lines = section.lines().skip_while(|line| !line.starts_with("|-"));
-    let mut count = 0;
+    let mut invariants = Vec::new();
     for row in lines.skip(1).take_while(|line| line.starts_with('|')) {
-        let (invariant, tests) = row.trim_matches('|').rsplit_once('|').unwrap_or((row, ""));
+        let (text, tests) = row.trim_matches('|').rsplit_once('|').unwrap_or((row, ""));
         // Every second part is between backticks.
         let names = tests.split('`').skip(1).step_by(2);
-        let names: Vec<_> = names.filter(|name| !name.ends_with(".rs")).collect();
-        ensure!(!names.is_empty(), "an invariant has no test:{invariant}");
-        for name in names {
-            let is_it = |test: &&str| {
-                let function = test.rsplit("::").next().unwrap_or(test);
-                function == name || function.starts_with(&format!("{name}_on_"))
-            };
-            ensure!(
-                selected.iter().any(is_it),
-                "the test `{name}` of an invariant does not run; check its name and its tier"
-            );
-        }
-        count += 1;
+        let names = names.filter(|name| !name.ends_with(".rs"));
+        let (text, tests) = (
+            text.trim().to_owned(),
+            Vec::from_iter(names.map(str::to_owned)),
+        );
+        ensure!(!tests.is_empty(), "an invariant has no test: {text}");
+        invariants.push(Invariant { text, tests });
     }
-    ensure!(count > 0, "the table of invariants is empty");
-    Ok(count)
+    ensure!(!invariants.is_empty(), "the table of invariants is empty");
+    Ok(invariants)
+}
+
+/// All tests, and whether `filter` selects them. `nextest` is the command `nextest list`.
+pub(super) fn list(mut nextest: Command, filter: &str) -> Result<Vec<Test>> {
+    nextest.args(["--run-ignored", "all", "--message-format", "json"]);
+    let list = process::capture(nextest.args(["--filterset", filter]))?;
+    let list: Value = serde_json::from_str(&list)?;
+    let programs = list.get("rust-suites").and_then(Value::as_object);
+    let tests = (programs.context("nextest lists no programs")?.values())
+        .filter_map(|program| program["testcases"].as_object())
+        .flatten()
+        .map(|(name, test)| Test {
+            name: name.clone(),
+            is_selected: (test.pointer("/filter-match/status"))
+                .is_some_and(|status| status == "matches"),
+        });
+    Ok(tests.collect())
+}
+
+/// Fails if a test of an invariant is not selected, or if no tier tests an invariant on one of the databases.
+pub(super) fn check(invariants: &[Invariant], tests: &[Test]) -> Result<Outcome> {
+    for name in invariants.iter().flat_map(|invariant| &invariant.tests) {
+        ensure!(
+            tests.iter().any(|test| test.is_selected && test.is(name)),
+            "the test `{name}` of an invariant does not run; check its name and its tier"
+        );
+    }
+    for database in DATABASES {
+        check_database(invariants, tests, database)?;
+    }
+    Ok(Outcome::Passed(format!("{} invariants", invariants.len())))
+}
+
+/// Fails if none of `tests` checks an invariant on this database.
+pub(super) fn check_database(
+    invariants: &[Invariant],
+    tests: &[Test],
+    database: &str,
+) -> Result<()> {
+    let tests = Vec::from_iter(tests.iter().filter(|test| test.is_on(database)));
+    for invariant in invariants.iter().filter(|one| !one.is_exempt_on(database)) {
+        ensure!(
+            (invariant.stems()).any(|stem| tests.iter().any(|test| test.is(stem))),
+            "an invariant has no test on {database}; add one, or add the invariant to `EXEMPT` in {}: {}",
+            file!(),
+            invariant.text
+        );
+    }
+    Ok(())
 }
 
 #[cfg(test)]
 mod tests {
-    use super::count_invariants;
+    use super::*;
+
+    const PAGE: &str = "\n## Invariants\n\n| invariant | kept by |\n|---|---|\n\
+                        | `A` holds | `a.rs`: `one`, `two_on_postgres` |\n";
+
+    /// The error for these tests, of which those in a module `slow` are not selected.
+    fn error(page: &str, names: &str) -> Option<String> {
+        let tests = Vec::from_iter(names.split(' ').map(|name| Test {
+            name: name.to_owned(),
+            is_selected: !name.contains("slow::"),
+        }));
+        let result = parse(page).and_then(|invariants| check(&invariants, &tests));
+        result.err().map(|error| error.to_string())
+    }
 
     #[test]
     fn each_invariant_needs_tests_that_run() {
-        let page = "\n## Invariants\n\n| invariant | kept by |\n|---|---|\n| `A` holds | `a.rs`: `one`, `two` |\n";
-        let both = ["a::on_sqlite::one", "two_on_postgres"];
-        assert_eq!(count_invariants(page, &both).unwrap(), 1);
-        let error = count_invariants(page, &["one", "two_more"]).unwrap_err();
-        assert!(error.to_string().contains("`two`"), "{error}");
-        let error = count_invariants(&format!("{page}| B holds | `b.rs` |\n"), &both).unwrap_err();
-        assert!(error.to_string().contains("B holds"), "{error}");
+        let all = "a::on_sqlite::one two_on_postgres slow::two_on_mysql";
+        assert_eq!(error(PAGE, all), None);
+        for names in ["one two_on_postgres_more", "one slow::two_on_postgres"] {
+            assert!(error(PAGE, names).unwrap().contains("`two_on_postgres`"));
+        }
+        let page = format!("{PAGE}| B holds | `b.rs` |\n");
+        assert!(error(&page, all).unwrap().contains("B holds"));
+    }
+
+    #[test]
+    fn each_invariant_needs_a_test_on_each_database() {
+        let error = error(PAGE, "on_sqlite::one two_on_postgres on_mysql::three").unwrap();
+        assert!(error.contains("no test on mysql") && error.ends_with("`A` holds"));
     }
 }

@@ -84,20 +84,17 @@ pub(super) fn steps(
 ) -> Result<()> {
     let (policy, everything) = (options.policy, options.filter.is_empty());
     let seed = seed(options.full)?;
-    let has_core = everything && (!options.full || options.runs(Part::Core));
+    let has_checks = everything && (!options.full || options.runs(Part::Default));
     let has_mysql = mysql::is_needed(options.parts());
     let tests = match options.full {
-        // Without a name, only the parts of MariaDB and MySQL run their tests.
-        true if everything => parts::tests_of(options.parts())
-            .map(|tests| format!("({tests}) and not ({})", mysql::TESTS)),
-        true => parts::tests_of(options.parts()),
+        true => parts::shared_tests(options.parts(), !everything)?,
         false => Some("all()".to_owned()),
     };
     ensure!(
         everything || tests.is_some() || has_mysql,
         "this part can't select tests by name; run it without a name"
     );
-    if has_core {
+    if has_checks {
         tidy::step(workspace, report)?;
     }
     needs::find_build_libraries(policy, report)?;
@@ -105,34 +102,29 @@ pub(super) fn steps(
     if has_tests && !build(workspace, options, report)? {
         return Ok(());
     }
-    if has_core {
+    if has_checks {
         report.step("each invariant has its tests", || {
-            let mut list = nextest(workspace, options, "list")?;
-            invariants::check(workspace, list.args(["--run-ignored", "all"]))
+            let list = nextest(workspace, options, "list")?;
+            let tests = invariants::list(list, &parts::default_tests()?)?;
+            invariants::check(&invariants::read(workspace)?, &tests)
         })?;
     }
     if let Some(tests) = tests {
         run_tests(workspace, options, &tests, seed, report)?;
     }
-    if has_core {
+    if has_checks {
         check_docs_and_api(workspace, options, seed, report)?;
     }
     if has_mysql {
-        let tests = || {
-            let mut tests = nextest(workspace, options, "run")?;
-            tests.env(SEED, seed.to_string()).args(&options.filter);
-            // The name can belong to a test of another part.
-            tests.args((options.parts().len() > 1).then_some("--no-tests=pass"));
-            Ok(tests)
-        };
-        mysql::steps(workspace, options, tests, report)?;
+        mysql::steps(workspace, options, seed, report)?;
     }
     if !everything {
         return Ok(());
     }
     for part in options.parts() {
         match part {
-            Part::Core
+            Part::Default
+            | Part::Core
             | Part::Faults
             | Part::Macros
             | Part::Benchmarks
@@ -167,7 +159,7 @@ fn check_docs_and_api(
 ) -> Result<()> {
     thread::scope(|scope| {
         let api = scope.spawn(|| api::compare(workspace, packages(options), false));
-        if !options.full {
+        if !options.runs(Part::Brokers) {
             demo::steps(workspace, options.policy, &[Kind::Nats], seed, report)?;
         }
         report.step("documentation tests", || {
@@ -252,7 +244,7 @@ fn run_tests(
 
 /// Cargo's arguments for the packages and their features. All steps use the same, so that nothing is built twice.
 fn packages(options: &TestOptions) -> &'static [&'static str] {
-    match options.full {
+    match options.runs(Part::Benchmarks) {
         true => &["--workspace", "--all-features"],
         false => &[
             "--workspace",

@@ -228,8 +228,7 @@ impl Attempts {
                 }
             }
             match row.is_new().then(|| verdicts.next()).flatten() {
-                Some(Verdict::Run) => {}
-                Some(Verdict::RunAs(message)) => row.replacement = Some(message),
+                Some(Verdict::Run(replacement)) => row.replacement = replacement,
                 Some(Verdict::Duplicate) | None => continue,
                 Some(Verdict::Dropped) => {
                     let unclaimed =

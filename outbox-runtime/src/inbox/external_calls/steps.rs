@@ -92,11 +92,9 @@ impl ExternalCalls {
             return Ok(None);
         }
         let mut verdicts = self.attempts.prechecks.run(transaction, &[keyed]).await?;
-        let replacement = match verdicts.pop() {
-            Some(Verdict::Run) => None,
-            Some(Verdict::RunAs(message)) => Some(message),
+        let Some(Verdict::Run(replacement)) = verdicts.pop() else {
             // The attempt gets the same verdict, and finishes the message.
-            Some(Verdict::Duplicate | Verdict::Dropped) | None => return Ok(None),
+            return Ok(None);
         };
         Ok(Some(PendingCall {
             replacement,

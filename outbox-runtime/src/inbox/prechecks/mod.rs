@@ -8,10 +8,9 @@ mod ticks;
 
 use std::sync::Arc;
 
-use futures_util::FutureExt;
+use futures_util::TryFutureExt;
 use futures_util::future::BoxFuture;
 
-use self::republished::check_republished;
 use super::context::Context;
 use super::failure::Failure;
 use super::incidents::{ReplayCheck, replay_of};
@@ -21,54 +20,38 @@ use crate::service::WriteTransaction;
 
 /// What happens to a message. A check that fails makes it a failed attempt or a dead letter.
 pub(super) enum Verdict {
-    Run,
-    /// The user's code gets this message instead.
-    RunAs(Box<Message>),
+    /// The user's code gets it, or this one instead.
+    Run(Option<Box<Message>>),
     /// It is skipped, and its key is stored.
     Duplicate,
     /// It is skipped, and leaves no key.
     Dropped,
 }
 
-struct Check {
-    /// It runs for no other message.
-    applies: fn(&Metadata) -> bool,
-    run: for<'a> fn(
-        &'a Prechecks,
-        &'a mut WriteTransaction,
-        KeyedMessage<'a>,
-    ) -> BoxFuture<'a, Result<Verdict, Failure>>,
-}
+type Checking<'a> = BoxFuture<'a, Result<Verdict, Failure>>;
+type Run = for<'a> fn(&'a Prechecks, &'a mut WriteTransaction, KeyedMessage<'a>) -> Checking<'a>;
+type Applies = fn(&Metadata) -> bool;
 
-const CHECKS: [Check; 4] = [
-    Check {
-        applies: |metadata| replay_of(metadata).is_some(),
-        run: |all, transaction, keyed| {
-            let is_dropped = all.replays.is_dropped(transaction, keyed);
-            Box::pin(is_dropped.map(|is| Ok(Verdict::Dropped.or_run(is?))))
+/// Each check runs only for the messages to which it applies, in this order.
+const CHECKS: [(Applies, Run); 3] = [
+    (
+        |metadata| replay_of(metadata).is_some(),
+        |all, open, keyed| {
+            let verdict = |is_dropped| match is_dropped {
+                true => Verdict::Dropped,
+                false => Verdict::Run(None),
+            };
+            Box::pin(all.replays.is_dropped(open, keyed).map_ok(verdict))
         },
-    },
-    Check {
-        applies: |metadata| metadata.schedule().is_some(),
-        run: |all, transaction, keyed| {
-            let is_foreign = keyed.is_foreign_tick(&all.context, transaction);
-            Box::pin(is_foreign.map(|is| Ok(Verdict::Duplicate.or_run(is?))))
-        },
-    },
-    Check {
-        applies: |metadata| metadata.republished_for().is_some(),
-        run: |all, transaction, keyed| {
-            let checked = check_republished(&all.context, transaction, keyed);
-            Box::pin(checked.map(|checked| checked.map(|()| Verdict::Run)))
-        },
-    },
-    Check {
-        applies: |metadata| metadata.schedule().is_some(),
-        run: |all, transaction, keyed| {
-            let tick = keyed.complete_tick(&all.context, transaction);
-            Box::pin(tick.map(|tick| Ok(tick?.map_or(Verdict::Run, Verdict::RunAs))))
-        },
-    },
+    ),
+    (
+        |metadata| metadata.schedule().is_some(),
+        |all, open, keyed| Box::pin(keyed.check_tick(&all.context, open)),
+    ),
+    (
+        |metadata| metadata.republished_for().is_some(),
+        |all, open, keyed| Box::pin(republished::check(&all.context, open, keyed)),
+    ),
 ];
 
 pub(super) struct Prechecks {
@@ -78,7 +61,7 @@ pub(super) struct Prechecks {
 
 /// Whether a message must not take a fast path.
 pub(super) fn needs_prechecks(metadata: &Metadata) -> bool {
-    CHECKS.iter().any(|check| (check.applies)(metadata))
+    CHECKS.iter().any(|(applies, _)| applies(metadata))
 }
 
 impl Prechecks {
@@ -92,25 +75,21 @@ impl Prechecks {
         let mut verdicts = Vec::with_capacity(messages.len());
         for &keyed in messages {
             let metadata = &keyed.message.metadata;
-            let mut verdict =
-                Verdict::Duplicate.or_run(handled.contains(&metadata.message_id.as_uuid()));
-            for check in &CHECKS {
-                if matches!(verdict, Verdict::Run | Verdict::RunAs(_)) && (check.applies)(metadata)
-                {
-                    match (check.run)(self, transaction, keyed).await? {
-                        Verdict::Run => {}
-                        other => verdict = other,
-                    }
-                }
+            let mut verdict = match handled.contains(&metadata.message_id.as_uuid()) {
+                true => Verdict::Duplicate,
+                false => Verdict::Run(None),
+            };
+            for (_, run) in CHECKS.iter().filter(|(applies, _)| applies(metadata)) {
+                let Verdict::Run(earlier) = verdict else {
+                    break;
+                };
+                verdict = match run(self, transaction, keyed).await? {
+                    Verdict::Run(replacement) => Verdict::Run(replacement.or(earlier)),
+                    skipped => skipped,
+                };
             }
             verdicts.push(verdict);
         }
         Ok(verdicts)
-    }
-}
-
-impl Verdict {
-    fn or_run(self, applies: bool) -> Self {
-        if applies { self } else { Self::Run }
     }
 }

@@ -1,3 +1,4 @@
+use super::Verdict;
 use crate::inbox::context::Context;
 use crate::inbox::failure::Failure;
 use crate::inbox::keys::KeyedMessage;
@@ -14,14 +15,14 @@ const DISCARDED: &str = "an operator has discarded this event; discard it again,
 /// Refuses a republished event that an operator has discarded or whose inbox key may have been removed, unless the
 /// operator allowed a repeated effect. Only the database of the consumer knows this: retention continues while the
 /// event is on its way, and the operator may have republished it in another service.
-pub(super) async fn check_republished(
+pub(super) async fn check(
     context: &Context,
     transaction: &mut WriteTransaction,
     keyed: KeyedMessage<'_>,
-) -> Result<(), Failure> {
+) -> Result<Verdict, Failure> {
     let (consumer, metadata) = (keyed.handler.registration.consumer, &keyed.message.metadata);
     if metadata.allows_repeated_effects() {
-        return Ok(());
+        return Ok(Verdict::Run(None));
     }
     let (connection, store) = (transaction.connection(), context.store());
     let message_id = metadata.message_id.as_uuid();
@@ -34,6 +35,6 @@ pub(super) async fn check_republished(
     }
     match removed_until {
         Some(time) if metadata.occurred_at <= time => Err(Failure::refused(FORGOTTEN)),
-        _ => Ok(()),
+        _ => Ok(Verdict::Run(None)),
     }
 }

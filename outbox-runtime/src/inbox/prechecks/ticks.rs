@@ -1,8 +1,10 @@
 //! The checks for the ticks of schedules.
 
-use crate::domain::{Message, SCHEDULE_HEADER};
+use super::Verdict;
+use crate::domain::SCHEDULE_HEADER;
 use crate::error::error_text;
 use crate::inbox::context::Context;
+use crate::inbox::failure::Failure;
 use crate::inbox::keys::KeyedMessage;
 use crate::service::WriteTransaction;
 use crate::store::Error;
@@ -10,25 +12,43 @@ use crate::store::Error;
 const CHECKING: &str = "reading the schedule of a tick";
 
 impl KeyedMessage<'_> {
-    /// Whether it is another service's tick for a job that has its own schedule in this service.
-    pub(super) async fn is_foreign_tick(
+    /// Skips another service's tick for a job that has its own schedule in this service. Adds the header of its schedule
+    /// to a tick whose producer has left that out.
+    pub(super) async fn check_tick(
         self,
         context: &Context,
         transaction: &mut WriteTransaction,
-    ) -> Result<bool, Error> {
+    ) -> Result<Verdict, Failure> {
+        let (tick, store) = (&self.message.metadata, context.store());
+        let (schedule, connection) = (
+            tick.schedule().unwrap_or_default(),
+            transaction.connection(),
+        );
+        if tick.producer != context.service.name() {
+            let rival = store.rival_schedule(connection, schedule, tick).await;
+            if let Some(is_running) = rival.map_err(Error::database(CHECKING))? {
+                self.report_foreign_tick(context, is_running);
+                if is_running {
+                    return Ok(Verdict::Duplicate);
+                }
+            }
+        }
+        self.report_default_tenant(context, schedule);
+        if tick.headers.contains_key(SCHEDULE_HEADER) {
+            return Ok(Verdict::Run(None));
+        }
+        let calendar = store.calendar_of_tick(connection, schedule, tick).await;
+        let calendar = calendar.map_err(Error::database(CHECKING))?;
+        Ok(Verdict::Run(calendar.map(|(zone, expression)| {
+            let mut completed = Box::new(self.message.clone());
+            let headers = &mut completed.metadata.headers;
+            headers.insert(SCHEDULE_HEADER.to_owned(), format!("{zone} {expression}"));
+            completed
+        })))
+    }
+
+    fn report_foreign_tick(self, context: &Context, is_running: bool) {
         let tick = &self.message.metadata;
-        let Some(schedule) = tick
-            .schedule()
-            .filter(|_| tick.producer != context.service.name())
-        else {
-            return Ok(false);
-        };
-        let found = context
-            .store()
-            .rival_schedule(transaction.connection(), schedule, tick);
-        let Some(is_running) = found.await.map_err(Error::database(CHECKING))? else {
-            return Ok(false);
-        };
         // A stopped schedule may have moved to the other service.
         let (action, remedy) = match is_running {
             true => (
@@ -47,33 +67,6 @@ impl KeyedMessage<'_> {
             tick.event_type
         );
         self.warn(context, "foreign ticks", text);
-        Ok(is_running)
-    }
-
-    /// Prepares the call of a job. Returns the tick with the header of its schedule, if its producer has left that out.
-    pub(super) async fn complete_tick(
-        self,
-        context: &Context,
-        transaction: &mut WriteTransaction,
-    ) -> Result<Option<Box<Message>>, Error> {
-        let tick = &self.message.metadata;
-        let Some(schedule) = tick.schedule() else {
-            return Ok(None);
-        };
-        self.report_default_tenant(context, schedule);
-        if tick.headers.contains_key(SCHEDULE_HEADER) {
-            return Ok(None);
-        }
-        let found = context
-            .store()
-            .calendar_of_tick(transaction.connection(), schedule, tick);
-        let calendar = found.await.map_err(Error::database(CHECKING))?;
-        Ok(calendar.map(|(zone, expression)| {
-            let mut completed = Box::new(self.message.clone());
-            let headers = &mut completed.metadata.headers;
-            headers.insert(SCHEDULE_HEADER.to_owned(), format!("{zone} {expression}"));
-            completed
-        }))
     }
 
     /// The check at startup misses a job whose schedule another program declares.

@@ -9,9 +9,6 @@ use crate::telemetry::metrics::{
     INBOX_PARKED, LATE, Metric, Metrics, UNHANDLED, UNREADABLE,
 };
 
-/// The way of a message that turns out to be handled by an attempt whose response was lost.
-pub(super) const IN_DOUBT: &str = "unknown";
-
 /// Counters of a [`Consumer`](super::Consumer) since its start.
 ///
 /// A message with several handlers is counted for each of them.

@@ -70,6 +70,12 @@ async fn the_start_names_the_setting_that_ends_shared_commits() {
             "`prefetch` is 14, but a backlog begins at 3 times `concurrency`; raise it to at least 15",
         ),
         (
+            options().concurrency(3).prefetch(9),
+            6,
+            "INFO",
+            "handlers share their commits under a backlog",
+        ),
+        (
             options().batch(32),
             10,
             "INFO",
@@ -79,7 +85,7 @@ async fn the_start_names_the_setting_that_ends_shared_commits() {
             options().concurrency(1),
             10,
             "INFO",
-            "a `concurrency` of 3 with a pool of 6 connections",
+            "a `concurrency` of 3, a pool of 6 connections",
         ),
     ] {
         let (log, _guard) = Log::record();

@@ -9,7 +9,6 @@ use super::batching::Batching;
 use super::call::Called;
 use super::claim::{Item, Row};
 use super::record::Attempt;
-use super::way::Way;
 
 type Entry<'a, 'b> = (&'a Row<'a>, &'a mut Attempt<'b>);
 
@@ -75,8 +74,8 @@ impl<'a, 'b> Calls<'a, 'b> {
         }
         let way = match call.first.0.item.handler.registration.is_grouped {
             _ if call.more.is_empty() => return,
-            true => Way::GROUPED,
-            false => Way::SLICE,
+            true => "grouped",
+            false => "slice",
         };
         for (index, entry) in [call.first].into_iter().chain(call.more).enumerate() {
             match called.have_left.get(index) {

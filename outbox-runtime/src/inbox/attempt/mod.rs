@@ -10,7 +10,6 @@
 //!
 //! `batching.rs` decides which messages are in one attempt, and `calls.rs` which are in one call. `loops.rs` finds
 //! handlers that trigger themselves. `early_commit.rs` repairs an attempt whose handler has committed its inbox row.
-//! `way.rs` names all ways in which a handler can run.
 
 mod batching;
 mod call;
@@ -22,7 +21,6 @@ mod record;
 mod running_handlers;
 mod shared;
 mod steps;
-mod way;
 
 pub(crate) use self::claim::Item;
 pub(crate) use self::steps::Attempts;

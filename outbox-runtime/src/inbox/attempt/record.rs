@@ -2,7 +2,6 @@ use tokio::time::Instant;
 use tracing::{Level, Span, debug};
 
 use super::claim::Item;
-use super::way::Way;
 use crate::error::error_text;
 use crate::inbox::admission::Ticket;
 use crate::inbox::context::Context;
@@ -22,18 +21,25 @@ pub(super) struct Attempt<'a> {
     pub(super) effect: Effect,
     /// What its handler has needed, if it was called in its own transaction.
     pub(super) footprint: Option<Footprint>,
-    pub(super) way: Way,
+    /// How its handler has run, for the metrics. Groups, slices and shared commits replace it.
+    pub(super) way: &'static str,
     started_at: Instant,
 }
 
 impl<'a> Attempt<'a> {
-    pub(super) fn begin(item: &'a Item<'a>, way: Way, started_at: Instant) -> Self {
+    pub(super) fn begin(item: &'a Item<'a>, is_batch: bool, started_at: Instant) -> Self {
         Self {
             item,
             span: spans::handle(&item.message.metadata, item.handler.name, item.attempt()),
             effect: Effect::Duplicate,
             footprint: None,
-            way,
+            way: match (item.parked, is_batch) {
+                _ if item.handler.registration.after.is_some() => "external_call",
+                (None, false) => "alone",
+                (None, true) => "batch",
+                (Some(_), false) => "parked_alone",
+                (Some(_), true) => "parked_batch",
+            },
             started_at,
         }
     }
@@ -72,7 +78,7 @@ impl<'a> Attempt<'a> {
             Effect::Duplicate if !item.is_in_doubt => counters.duplicate(consumer),
             // The attempt in doubt was successful.
             Effect::Committed | Effect::Duplicate => {
-                counters.handled(consumer, self.way.0);
+                counters.handled(consumer, self.way);
                 if let Some(published_at) = item.published_at {
                     let event_type = handler.registration.event_type;
                     let labels = [("consumer", handler.name), ("event_type", event_type)];

@@ -14,7 +14,6 @@ use super::claim::Item;
 use super::early_commit::OpenClaims;
 use super::record::Attempt;
 use super::steps::{Attempts, End};
-use super::way::Way;
 use crate::fault::Point;
 use crate::inbox::admission::{Ticket, Work};
 use crate::inbox::context::Context;
@@ -58,14 +57,13 @@ impl Attempts {
         item: &Item<'_>,
         checked: Checked<'_>,
     ) -> Result<bool, Failure> {
-        let mut attempt = Attempt::begin(item, Way::LEFT_SHARED, Instant::now());
+        let mut attempt = Attempt::begin(item, false, Instant::now());
         let (sharing, mut outcome) = (checked.sharing, Outcome::Refused);
         let steps = Box::pin(self.shared_steps(ticket, item, checked, &mut outcome));
         let result = self.guarded(steps, attempt.span.clone()).await;
         let is_in_doubt = outcome == Outcome::Unknown;
-        if outcome == Outcome::Committed || is_in_doubt && result.is_err() {
-            attempt.way = Way::SHARED;
-        }
+        let is_shared = outcome == Outcome::Committed || is_in_doubt && result.is_err();
+        attempt.way = if is_shared { "shared" } else { "left_shared" };
         let result = match result {
             Ok(()) => Ok(()),
             Err(Stop::Unclaimed(ClaimResult::Duplicate)) if is_in_doubt => Ok(()),

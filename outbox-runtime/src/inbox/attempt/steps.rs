@@ -13,7 +13,6 @@ use super::calls::Calls;
 use super::claim::{Item, Row, claim};
 use super::early_commit::OpenClaims;
 use super::record::Attempt;
-use super::way::Way;
 use crate::inbox::admission::{Admission, Ticket};
 use crate::inbox::context::Context;
 use crate::inbox::effect::Effect;
@@ -84,7 +83,7 @@ impl Attempts {
         let items = &*items;
         let mut attempts: Vec<_> = items
             .iter()
-            .map(|item| Attempt::begin(item, Way::of(item, items.len()), start))
+            .map(|item| Attempt::begin(item, items.len() > 1, start))
             .collect();
         let span = match &*attempts {
             [only] => only.span.clone(),

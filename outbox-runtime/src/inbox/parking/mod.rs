@@ -38,12 +38,6 @@ pub(crate) enum StoredFailure {
     MessageGone,
 }
 
-impl StoredFailure {
-    fn is_dead(self, failed: &FailedRetry) -> bool {
-        self == Self::Stored && failed.failure.retry_after.is_none()
-    }
-}
-
 impl Parking {
     pub(crate) fn new(context: &Arc<Context>) -> Self {
         Self {
@@ -249,10 +243,8 @@ impl Parking {
                 .await
                 .map(|()| StoredFailure::MessageGone);
         }
-        let dead = dead_letter(lane, taken, failure, None);
-        self.commit(transaction, stored.is_dead(&failed).then_some(dead))
-            .await?;
-        Ok(self.report_failure(stored, lane, taken, &failed))
+        self.finish_failure(transaction, stored, (lane, taken), (failure, &failed), None)
+            .await
     }
 
     /// Like [`store_failure`](Self::store_failure), as the end of the transaction that has locked the message's call.
@@ -265,10 +257,14 @@ impl Parking {
         call: CallState,
     ) -> Result<StoredFailure, Error> {
         let stored = self.record_failure(&mut transaction, failed).await?;
-        let dead = dead_letter(lane, taken, failure, Some(call));
-        self.commit(transaction, stored.is_dead(failed).then_some(dead))
-            .await?;
-        Ok(self.report_failure(stored, lane, taken, failed))
+        self.finish_failure(
+            transaction,
+            stored,
+            (lane, taken),
+            (failure, failed),
+            Some(call),
+        )
+        .await
     }
 
     pub(crate) async fn record_failure(
@@ -287,17 +283,25 @@ impl Parking {
         })
     }
 
-    /// Counts a committed failure, and wakes the other releases that try the message.
-    fn report_failure(
+    /// Commits and counts a recorded failure, and wakes the other releases that try the message.
+    async fn finish_failure(
         &self,
+        transaction: WriteTransaction,
         stored: StoredFailure,
-        lane: &DueLane,
-        taken: &TakenMessage,
-        failed: &FailedRetry,
-    ) -> StoredFailure {
+        (lane, taken): (&DueLane, &TakenMessage),
+        (failure, failed): (&Failure, &FailedRetry),
+        call: Option<CallState>,
+    ) -> Result<StoredFailure, Error> {
         if stored == StoredFailure::MessageGone {
-            return stored;
+            return transaction.commit().await.map(|()| stored);
         }
+        let dead = failed.failure.retry_after.is_none().then_some(DeadLetter {
+            consumer: &lane.consumer,
+            message: &taken.message,
+            failure,
+            call,
+        });
+        self.commit(transaction, dead).await?;
         // The failure of the other release was already counted as a dead letter.
         if taken.failed_release.is_none() {
             self.count_failure(&lane.consumer, &taken.message, &failed.failure);
@@ -305,7 +309,7 @@ impl Parking {
         if waits_for_release(&failed.failure) {
             self.context.service.signal(Signal::Parked);
         }
-        stored
+        Ok(stored)
     }
 
     pub(crate) fn count_failure(&self, consumer: &str, message: &Message, failure: &ParkedFailure) {
@@ -321,20 +325,6 @@ impl Parking {
         let (cause, id) = (&failure.cause, message.metadata.message_id);
         let text = format!("{topic}: {cause} (message {id}); see `outbox messages list`");
         context.health.log(Level::ERROR, &topic, text);
-    }
-}
-
-fn dead_letter<'a>(
-    lane: &'a DueLane,
-    taken: &'a TakenMessage,
-    failure: &'a Failure,
-    call: Option<CallState>,
-) -> DeadLetter<'a> {
-    DeadLetter {
-        consumer: &lane.consumer,
-        message: &taken.message,
-        failure,
-        call,
     }
 }
 

@@ -12,7 +12,6 @@ use crate::error::error_text;
 use crate::health::Problems;
 use crate::inbox::admission::{Ticket, Work};
 use crate::inbox::attempt::Attempts;
-use crate::inbox::counters::IN_DOUBT;
 use crate::inbox::failure::{Failure, FailureCause};
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::KeyedMessage;
@@ -263,7 +262,7 @@ impl<'a> Dispatch<'a> {
         match Box::pin(self.attempts.parking.park(to_park, failure)).await {
             Ok(ParkResult::First | ParkResult::Behind) => {}
             Ok(ParkResult::AlreadyHandled) if earlier.is_in_doubt => {
-                counters.handled(to_park.consumer, IN_DOUBT)
+                counters.handled(to_park.consumer, "unknown")
             }
             Ok(ParkResult::AlreadyHandled | ParkResult::AlreadyParked) => {
                 counters.duplicate(to_park.consumer);

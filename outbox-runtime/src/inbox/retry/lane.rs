@@ -8,7 +8,6 @@ use crate::domain::Metadata;
 use crate::inbox::admission::{Probe, Ticket, Work};
 use crate::inbox::attempt::{Attempts, Item};
 use crate::inbox::context::Context;
-use crate::inbox::counters::IN_DOUBT;
 use crate::inbox::external_calls::{ExternalCalls, FirstRequest, PendingCall, REMOVING};
 use crate::inbox::failure::{Failure, is_undecoded};
 use crate::inbox::parking::StoredFailure;
@@ -208,7 +207,7 @@ impl LaneRetries {
         let stored = parking.store_failure(lane, taken, &failure).await?;
         if stored == StoredFailure::MessageGone && failure.is_in_doubt {
             // The commit was successful and has removed the message. Only its response was lost.
-            context.counters.handled(&lane.consumer, IN_DOUBT);
+            context.counters.handled(&lane.consumer, "unknown");
         }
         Ok(Next::Stop)
     }

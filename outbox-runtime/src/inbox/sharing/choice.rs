@@ -5,7 +5,7 @@
 //!
 //! A message shares its commit if all of this holds:
 //!
-//! - **Settings and attribute allow it** (`obstacles.rs`), and the database runs at `READ COMMITTED`.
+//! - **Settings and attribute allow it** ([`obstacle`]), and the database runs at `READ COMMITTED`.
 //! - **The message is ordinary, and there is a backlog** ([`Choice::allows`]).
 //! - **The handler's work is simple** ([`Footprint`]), and was so for its earlier messages. For each one that was not, has
 //!   failed or was a duplicate, four more get their own transaction. For each one that a shared commit had to leave out,
@@ -20,7 +20,6 @@ use std::time::Duration;
 use tokio::time::Instant;
 use tracing::{info, warn};
 
-use super::obstacles::{BACKLOG_LANES, Obstacle, Settings, decide};
 use crate::domain::Metadata;
 use crate::inbox::context::Context;
 use crate::inbox::handlers::Handler;
@@ -30,6 +29,10 @@ use crate::lock::lock;
 use crate::telemetry::spans::log_parent;
 use crate::unit_of_work::Footprint;
 
+/// The connections of reader and committer, and one for all other tasks.
+const SPARE_CONNECTIONS: usize = 3;
+/// A backlog has this number of lanes for each permit. With fewer, transactions side by side need fewer round trips.
+const BACKLOG_LANES: usize = 3;
 /// A backlog lasts this much longer, because each shared commit closes many lanes at once.
 const BACKLOG_LINGERS: Duration = Duration::from_millis(100);
 /// The debt for a message that could not share. So a handler stops if that applies to more than a fifth.
@@ -67,46 +70,28 @@ pub(crate) struct Candidate<'a> {
 impl Choice {
     /// Decides for each handler, and logs that. Returns `None` if none may share.
     pub(super) fn new(context: &Context, slots: &AllSlots, combines_writes: bool) -> Option<Self> {
-        let (options, tenants) = (&context.options, context.service.tenants);
-        let settings = Settings {
-            combines_writes,
-            has_test_broker: options.has_test_broker,
-            has_tenant_setting: tenants.is_some_and(|all| all.setting_for(None).is_some()),
-            batch: options.batch,
-            concurrency: context.connections.concurrency,
-            slots: slots.for_each_consumer(),
-            prefetch: options.prefetch,
-            pool: context.store().max_connections() as usize,
-        };
         let (mut debts, mut decided) = (BTreeMap::new(), BTreeMap::<_, BTreeSet<_>>::new());
         for handler in context.handlers.all() {
-            let obstacle = decide(settings, own_obstacle(handler));
-            decided
-                .entry(obstacle)
-                .or_default()
-                .insert(handler.registration.function);
-            debts.extend(
-                obstacle
-                    .is_none()
-                    .then(|| (address(handler), AtomicUsize::new(1))),
-            );
+            let obstacle = obstacle(context, slots, combines_writes, handler);
+            if obstacle.is_none() {
+                debts.insert(address(handler), AtomicUsize::new(1));
+            }
+            let functions = decided.entry(obstacle).or_default();
+            functions.insert(handler.registration.function);
         }
         for (obstacle, functions) in decided {
             let handlers = Vec::from_iter(functions).join(", ");
             match obstacle {
                 None => info!(handlers, "handlers share their commits under a backlog"),
-                // Nobody sets these in order to end sharing.
-                Some(why @ (Obstacle::Pool(..) | Obstacle::Prefetch(..))) => {
-                    warn!(handlers, "{NOT_SHARED}: {why}")
-                }
-                Some(why) => info!(handlers, "{NOT_SHARED}: {why}"),
+                Some(Obstacle::Accident(why)) => warn!(handlers, "{NOT_SHARED}: {why}"),
+                Some(Obstacle::Usual(why)) => info!(handlers, "{NOT_SHARED}: {why}"),
             }
         }
         (!debts.is_empty()).then(|| Self {
             debts,
             logged: Mutex::default(),
-            backlog_lanes: settings.concurrency.saturating_mul(BACKLOG_LANES),
-            backlog_until: Mutex::new(Instant::now() + options.timers.backlog_margin),
+            backlog_lanes: BACKLOG_LANES.saturating_mul(context.connections.concurrency),
+            backlog_until: Mutex::new(Instant::now() + context.options.timers.backlog_margin),
             has_ended: AtomicBool::new(false),
         })
     }
@@ -193,17 +178,58 @@ impl Choice {
     }
 }
 
-/// The obstacle in the attribute of a handler.
-fn own_obstacle(handler: Handler) -> Option<Obstacle> {
-    let registration = handler.registration;
-    let all = [
-        registration.after.map(|_| Obstacle::ExternalCall),
-        registration.saga_key().map(|_| Obstacle::Saga),
-        handler.combines_statements().then_some(Obstacle::Batches),
+/// Why a handler shares no commits.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Obstacle {
+    Usual(String),
+    /// Nobody chooses this setting in order to end sharing.
+    Accident(String),
+}
+
+/// The first obstacle. The options come last, so that one is named only if its change can help.
+fn obstacle(
+    context: &Context,
+    slots: &AllSlots,
+    combines_writes: bool,
+    handler: Handler,
+) -> Option<Obstacle> {
+    let (options, registration) = (&context.options, handler.registration);
+    let (concurrency, prefetch) = (context.connections.concurrency, options.prefetch);
+    let lanes = concurrency.saturating_mul(BACKLOG_LANES);
+    let needed = concurrency.saturating_add(SPARE_CONNECTIONS);
+    let (pool, tenants) = (context.store().max_connections() as usize, handler.tenants);
+    let why = match options.batch {
+        _ if !combines_writes => "this database needs a statement for each change; try `grouped`",
+        _ if options.has_test_broker => "the test kit has no backlog",
+        _ if registration.after.is_some() => "each message waits for its external call",
+        _ if registration.saga_key().is_some() => "each step locks its saga",
+        _ if handler.combines_statements() => "`grouped` and slices have batches instead",
         #[cfg(feature = "sequences")]
-        registration.check().map(|_| Obstacle::Sequence),
-    ];
-    all.into_iter().flatten().next()
+        _ if registration.check().is_some() => "`sequence` and `expires_after` need a transaction",
+        _ if tenants.is_some_and(|all| all.setting_for(None).is_some()) => {
+            "each transaction needs the database setting of its tenant"
+        }
+        Some(size) => &format!("the option `batch({size})` is set; remove it to share commits"),
+        // A program can rely on each handler seeing what the one before it has saved.
+        _ if slots.for_each_consumer() <= 1 => &format!(
+            "each consumer handles one message after another, because `concurrency` is {concurrency} and `prefetch` \
+             {prefetch}; sharing needs a `concurrency` of 3, a pool of 6 connections and a `prefetch` of 9"
+        ),
+        _ if pool < needed => {
+            return Some(Obstacle::Accident(format!(
+                "a `concurrency` of {concurrency} needs a pool of {needed} connections, but it has {pool}; raise \
+                 `max_connections` to {needed}, or lower `concurrency`"
+            )));
+        }
+        _ if prefetch < lanes => {
+            return Some(Obstacle::Accident(format!(
+                "`prefetch` is {prefetch}, but a backlog begins at {BACKLOG_LANES} times `concurrency`; raise it to at \
+                 least {lanes}"
+            )));
+        }
+        None => return None,
+    };
+    Some(Obstacle::Usual(why.to_owned()))
 }
 
 fn address(handler: Handler) -> usize {

@@ -11,7 +11,6 @@
 mod choice;
 mod committer;
 mod keys;
-mod obstacles;
 mod reader;
 
 use std::panic::AssertUnwindSafe;

@@ -94,6 +94,10 @@ pub async fn handled_messages<DB: TestDatabase + Stores<Account>>(fixture: Fixtu
         assert_eq!(duration(consumer, "duplicate"), 5);
         let labels = format!("consumer={consumer}");
         assert_eq!(figures.count("inbox_duplicates_total", &labels), 5);
+        assert_eq!(
+            figures.count("inbox_handled_total", &format!("{labels},way=alone")),
+            20
+        );
         assert_eq!(figures.gauge("inbox_running_handlers", &labels), Some(0.0));
     }
     assert_eq!(figures.counts_of("inbox_handler_duration_seconds").len(), 4);
@@ -321,6 +325,10 @@ pub async fn external_calls<DB: TestDatabase + Stores<Account>>(fixture: Fixture
         ("call=notify,outcome=unknown", 1),
     ];
     assert_eq!(figures.counts_of("call_duration_seconds"), requests.into());
+    assert_eq!(
+        figures.count("inbox_handled_total", "consumer=notify,way=external_call"),
+        1
+    );
     assert_eq!(
         figures.gauge("call_unsettled", "call=notify,state=unknown"),
         Some(1.0)

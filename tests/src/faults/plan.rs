@@ -49,6 +49,9 @@ pub struct Plan {
     pub sabotage: Option<Sabotage>,
 }
 
+/// In the log of a worker, it precedes each way in which a handler has committed.
+pub const WAY_REACHED: &str = "a message has taken the way";
+
 /// How the consumers of a worker commit their messages.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Commits {
@@ -61,6 +64,18 @@ pub enum Commits {
 }
 
 impl Commits {
+    pub(super) const ALL: [Self; 3] = [Self::Batches, Self::Single, Self::Shared];
+
+    /// The ways that its workers must reach, and those that they must not take.
+    pub(super) fn ways(self, can_share: bool) -> [&'static [&'static str]; 2] {
+        match self {
+            Self::Batches => [&["batch", "grouped"], &["shared", "left_shared"]],
+            Self::Single => [&["alone"], &["shared", "left_shared", "batch", "grouped"]],
+            Self::Shared if can_share => [&["shared", "left_shared", "grouped"], &[]],
+            Self::Shared => [&["alone", "grouped"], &["shared", "left_shared"]],
+        }
+    }
+
     /// The choice for a worker after this number of restarts. It rotates, so that a run with a few workers or restarts
     /// has each kind.
     pub(super) fn choose(seed: u64, worker: usize, restarts: u64) -> Self {

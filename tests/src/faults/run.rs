@@ -8,7 +8,7 @@ use super::broker::Broker;
 use super::counts::{self, Progress};
 use super::database::FaultDb;
 use super::logs::Logs;
-use super::plan::{BrokerAddress, Commits, Plan, Sabotage};
+use super::plan::{BrokerAddress, Commits, Plan, Sabotage, WAY_REACHED};
 use super::run_result::RunResult;
 use super::test_env::TestEnv;
 use super::traffic_log::TrafficLog;
@@ -17,6 +17,8 @@ use super::worker::{LaunchOptions, Worker};
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 /// Minimum number of effects between two kills.
 const EFFECTS_PER_KILL: i64 = 10;
+/// The number of events after which a way counts as unreachable.
+const MAX_FOR_WAY: i64 = 20_000;
 
 #[derive(Debug, Clone)]
 pub struct Settings {
@@ -57,6 +59,8 @@ pub struct FaultRun<'a, DB: FaultDb> {
     pub workers: Vec<Worker>,
     pub rng: Rng,
     pub settings: Settings,
+    /// How all workers commit. Default: the seed decides for each.
+    pub commits: Option<Commits>,
     /// Number of times that the fault occurred.
     pub faults_injected: u64,
     /// Minimum number of times that the fault must occur.
@@ -86,6 +90,7 @@ impl<'a, DB: FaultDb> FaultRun<'a, DB> {
             workers: Vec::new(),
             rng: Rng::with_seed(settings.seed),
             env,
+            commits: None,
             faults_injected: 0,
             min_faults: u64::from(settings.messages / 60).clamp(3, 20),
             problems: Vec::new(),
@@ -314,6 +319,26 @@ impl<'a, DB: FaultDb> FaultRun<'a, DB> {
         self.logs.count(text)
     }
 
+    /// The number of processes in which a message has taken this way.
+    pub fn count_way(&self, way: &str) -> u64 {
+        self.count_in_logs(&format!("{WAY_REACHED} `{way}`"))
+    }
+
+    /// Waits until a message has taken a way, while the writers commit up to `MAX_FOR_WAY` events.
+    pub async fn wait_for_way(&mut self, way: &str) {
+        while self.count_way(way) == 0 && self.problems.is_empty() {
+            self.work_between(20, 50).await;
+            if self
+                .progress()
+                .await
+                .is_some_and(|now| now.messages > MAX_FOR_WAY)
+            {
+                let problem = format!("no worker has reached the way `{way}`");
+                self.problems.push(problem + &self.logs.last_lines());
+            }
+        }
+    }
+
     /// Reads the current progress; `None` if the database is unavailable.
     pub async fn progress(&mut self) -> Option<Progress> {
         let progress = counts::progress(&self.env.fixture.pool).await.ok()?;
@@ -325,6 +350,10 @@ impl<'a, DB: FaultDb> FaultRun<'a, DB> {
     pub async fn into_result(mut self) -> RunResult {
         if self.faults_injected == 0 {
             self.problems.push("the fault never occurred".to_owned());
+        }
+        if self.count_in_logs("handlers share no commits") > 0 {
+            self.problems
+                .push("a setting of the workers has ended shared commits".to_owned());
         }
         self.problems
             .extend(counts::dead_letters(&self.env.fixture).await);
@@ -357,7 +386,9 @@ impl<'a, DB: FaultDb> FaultRun<'a, DB> {
     /// The worker's choices don't come from `self.rng`, because the number of its earlier draws depends on timing.
     fn spawn(&self, number: usize, restarts: u64, mut options: LaunchOptions) -> Worker {
         let seed = self.settings.seed;
-        options.plan.commits = Commits::choose(seed, number, restarts);
+        options.plan.commits = self
+            .commits
+            .unwrap_or(Commits::choose(seed, number, restarts));
         let own_seed = Rng::with_seed(seed).u64(..) ^ ((number as u64) << 32) ^ restarts;
         if let BrokerAddress::Real { member, .. } = &mut options.plan.broker {
             *member = member.as_ref().map(|_| format!("worker-{number}"));

@@ -16,6 +16,7 @@ mod handlers;
 mod publisher;
 mod report;
 mod subscriber;
+mod ways;
 mod worker;
 mod writers;
 

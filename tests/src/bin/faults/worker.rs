@@ -20,6 +20,7 @@ use tracing::Level;
 use crate::handlers::{HandlerFaults, WorkerDb};
 use crate::publisher::TestPublisher;
 use crate::subscriber::TestSubscriber;
+use crate::ways::WayLog;
 use crate::writers::write;
 
 /// Runs a worker until SIGTERM.
@@ -30,6 +31,7 @@ pub(crate) async fn run() -> ExitCode {
         .with_writer(std::io::stderr)
         .with_ansi(false)
         .init();
+    metrics::set_global_recorder(WayLog::default()).expect("the first recorder");
     fault::install_from_env().expect("valid fault points");
     let plan = env::var(PLAN).expect("a plan");
     let plan: Plan = serde_json::from_str(&plan).expect("a plan");

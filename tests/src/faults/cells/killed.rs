@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use outbox_runtime::fault::Point;
 
-use crate::faults::{FaultDb, FaultRun, LaunchOptions, Plan};
+use crate::faults::{Commits, FaultDb, FaultRun, LaunchOptions, Plan};
 
 /// Sends SIGKILL at random moments.
 pub(in crate::faults) async fn at_random<DB: FaultDb>(run: &mut FaultRun<'_, DB>) {
@@ -17,6 +17,27 @@ pub(in crate::faults) async fn at_random<DB: FaultDb>(run: &mut FaultRun<'_, DB>
         run.kill_worker(number);
     }
     run.finish().await;
+}
+
+/// Kills a worker whose messages certainly take the ways of `commits`. In other cells, few may do so, because the
+/// attempts after a crash run one by one.
+pub(in crate::faults) async fn in_way<DB: FaultDb>(run: &mut FaultRun<'_, DB>, commits: Commits) {
+    let [reached, avoided] = commits.ways(run.env.fixture.url.starts_with("postgres"));
+    run.commits = Some(commits);
+    let worker = run.start_worker(run.plan());
+    for way in reached {
+        run.wait_for_way(way).await;
+    }
+    run.wait_for_messages(run.settings.messages.into()).await;
+    run.work_between(0, 100).await;
+    run.kill_worker(worker);
+    run.finish().await;
+    for way in avoided {
+        if run.count_way(way) > 0 {
+            run.problems
+                .push(format!("a message has taken the way `{way}`"));
+        }
+    }
 }
 
 /// Kills the process at this fault point, repeatedly.

@@ -13,6 +13,7 @@ use outbox_runtime::fault::Point;
 use super::NotExercised;
 use super::broker::BrokerMode;
 use super::database::FaultDb;
+use super::plan::Commits;
 use super::run::{FaultRun, OnProgress, Settings};
 use super::run_result::RunResult;
 use super::standby::Replication;
@@ -24,6 +25,7 @@ use super::test_env::Requirement;
 pub enum Fault {
     KilledAtRandom,
     KilledAt(Point),
+    KilledIn(Commits),
     StepsFail,
     DatabaseRestarted,
     /// With this number of instances.
@@ -55,6 +57,7 @@ impl Fault {
     pub fn all() -> Vec<Self> {
         let mut all = vec![Self::KilledAtRandom];
         all.extend(Point::ALL.map(Self::KilledAt));
+        all.extend(Commits::ALL.map(Self::KilledIn));
         all.extend([
             Self::StepsFail,
             Self::DatabaseRestarted,
@@ -92,6 +95,7 @@ impl Fault {
         match self {
             Self::KilledAtRandom => "killed-at-random",
             Self::KilledAt(point) => return format!("killed-{point}"),
+            Self::KilledIn(commits) => return format!("killed-in-{commits:?}").to_lowercase(),
             Self::StepsFail => "steps-fail",
             Self::DatabaseRestarted => "database-restarted",
             Self::Failover(replication, instances) => {
@@ -178,6 +182,7 @@ impl Fault {
         match self {
             Self::KilledAtRandom => killed::at_random(run).await,
             Self::KilledAt(point) => killed::at_point(run, run.plan(), point).await,
+            Self::KilledIn(commits) => killed::in_way(run, commits).await,
             Self::StepsFail => database::steps_fail(run, &every_step()).await,
             Self::DatabaseRestarted => database::restarted(run).await,
             Self::Failover(replication, instances) => {

@@ -183,6 +183,12 @@ pub async fn handled_batches<DB: TestDatabase + Stores<Account>>(fixture: Fixtur
     );
     assert_eq!(figures.counts_of("inbox_handler_duration_seconds").len(), 1);
     assert_eq!(figures.count("unit_of_work_events_total", ""), 20);
+    let in_batches = figures.count(
+        "inbox_handled_total",
+        &format!("consumer={CREDIT},way=batch"),
+    );
+    assert_eq!(in_batches as f64, sizes("committed").iter().sum::<f64>());
+    assert_eq!(figures.sum("inbox_handled_total"), 20);
     assert_eq!(figures.sum("inbox_retries_total"), 0);
 }
 
@@ -218,6 +224,13 @@ pub async fn failed_messages<DB: TestDatabase + Stores<Account>>(fixture: Fixtur
     assert_eq!(counter("parked"), 3);
     assert_eq!(counter("dead"), 1);
     assert_eq!(counter("duplicates"), 0);
+    assert_eq!(
+        figures.count(
+            "inbox_handled_total",
+            "consumer=ledger.credit,way=parked_alone"
+        ),
+        1
+    );
 }
 
 pub async fn events_without_a_handler<DB: TestDatabase + Stores<Account>>(fixture: Fixture<DB>) {

@@ -10,7 +10,7 @@ mod run;
 use std::time::Duration;
 
 use outbox_runtime::fault::Point;
-use outbox_tests::faults::{Fault, FaultDb, Replication, soak};
+use outbox_tests::faults::{Commits, Fault, FaultDb, Replication, soak};
 use run::{assert_clean, check_fault, settings};
 
 /// Creates a test for each database from a generic function.
@@ -69,6 +69,11 @@ on_both!(
     killed_before_handle,
     #[slow]
     killed_before_ack,
+    #[slow]
+    killed_in_batches,
+    #[slow]
+    killed_in_single,
+    killed_in_shared,
     #[slow]
     steps_fail,
     #[slow]
@@ -219,6 +224,18 @@ async fn killed_before_handle<DB: FaultDb>() {
 
 async fn killed_before_ack<DB: FaultDb>() {
     check_fault::<DB>(Fault::KilledAt(Point::BeforeAck), 100).await;
+}
+
+async fn killed_in_batches<DB: FaultDb>() {
+    check_fault::<DB>(Fault::KilledIn(Commits::Batches), 200).await;
+}
+
+async fn killed_in_single<DB: FaultDb>() {
+    check_fault::<DB>(Fault::KilledIn(Commits::Single), 200).await;
+}
+
+async fn killed_in_shared<DB: FaultDb>() {
+    check_fault::<DB>(Fault::KilledIn(Commits::Shared), 200).await;
 }
 
 async fn steps_fail<DB: FaultDb>() {

@@ -12,7 +12,7 @@ use uuid::Uuid;
 use super::context::Context;
 use super::failure::Failure;
 use super::handlers::Handler;
-use crate::domain::{Message, Metadata};
+use crate::domain::Message;
 use crate::error::error_text;
 use crate::service::WriteTransaction;
 use crate::store::stored_texts::REUSED_KEY;
@@ -144,11 +144,8 @@ impl<'a> KeyedMessage<'a> {
     ) -> Result<(), Error> {
         let found = context.store().is_key_reused(connection, self.claim(None));
         if found.await.map_err(Error::database(CHECKING))? {
-            let Metadata {
-                event_type,
-                message_id,
-                ..
-            } = &self.message.metadata;
+            let metadata = &self.message.metadata;
+            let (event_type, message_id) = (&metadata.event_type, metadata.message_id);
             let text = format!(
                 "consumer `{}` has dropped a new {event_type} of a recurring job, because an earlier event had its key; put \
                  the day into the event and the key, or add `shared_key` to the handler if you mean it (message {message_id})",

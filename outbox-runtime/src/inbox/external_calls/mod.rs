@@ -1,13 +1,7 @@
 //! The external calls that handlers need before they run. Their messages are parked, and `retry/` takes them up.
 //!
-//! | file | job |
-//! |---|---|
-//! | `steps.rs` | claims a call, and stores its result; it says what a crash after each step leaves |
-//! | `request.rs` | runs the user's function under its timeout, and records the result |
-//! | `new_calls.rs` | the steps of first requests, with one statement for many (`combined_step.rs`) |
-//! | `rate/` | the rate limits |
-//! | `health.rs` | reports calls without an answer |
-//! | `http_errors.rs` | classifies the errors of reqwest |
+//! `steps.rs` claims a call and stores its result, and `request.rs` runs the user's function. First requests have one
+//! statement for many (`new_calls.rs`). `rate/` has the rate limits, and `health.rs` reports calls without an answer.
 
 mod combined_step;
 mod health;

@@ -298,13 +298,9 @@ impl ExternalCalls {
             return Ok(None);
         }
         if let Some(failure) = refusal {
-            let failed = self
-                .attempts
-                .parking
-                .failed_retry(lane, taken, &failure)
-                .await;
-            self.attempts
-                .parking
+            let parking = &self.attempts.parking;
+            let failed = parking.failed_retry(lane, taken, &failure).await;
+            parking
                 .commit_failure(transaction, lane, taken, (&failure, &failed), row.state)
                 .await?;
             return Ok(None);
@@ -417,20 +413,14 @@ impl ExternalCalls {
         claimed: &ClaimedCall,
         request: &FailedRequest,
     ) -> Result<(), Error> {
-        let failed = self
-            .attempts
-            .parking
-            .failed_retry(lane, pending.taken, &request.failure)
-            .await;
+        let (parking, taken) = (&self.attempts.parking, pending.taken);
+        let failed = parking.failed_retry(lane, taken, &request.failure).await;
         let mut transaction = self.context.service.begin_write().await?;
         let (connection, store) = (transaction.connection(), self.context.store());
         let row = store.lock_call(connection, claimed.row.id).await;
-        let Some(mut row) = claimed.own_row(row)? else {
+        let Some(mut row) = claimed.own_row(row)?.filter(|row| claimed.is_current(row)) else {
             return transaction.rollback().await;
         };
-        if !claimed.is_current(&row) {
-            return transaction.rollback().await;
-        }
         row.state = match claimed.was_unknown || request.may_be_sent {
             true => CallState::Unknown,
             false => CallState::NotSent,
@@ -449,17 +439,9 @@ impl ExternalCalls {
             .update_call(connection, &row, None)
             .await
             .map_err(Error::database(STORING))?;
-        self.attempts
-            .parking
-            .commit_failure(
-                transaction,
-                lane,
-                pending.taken,
-                (&request.failure, &failed),
-                row.state,
-            )
-            .await
-            .map(drop)
+        let failure = (&request.failure, &failed);
+        let stored = parking.commit_failure(transaction, lane, taken, failure, row.state);
+        stored.await.map(drop)
     }
 }
 

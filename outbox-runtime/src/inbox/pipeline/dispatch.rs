@@ -17,7 +17,7 @@ use crate::inbox::handlers::Handler;
 use crate::inbox::keys::KeyedMessage;
 use crate::inbox::limits::Permit;
 use crate::inbox::parking::{AfterFailure, EarlierAttempts};
-use crate::inbox::sharing::{Candidate, Checked, Sharing};
+use crate::inbox::sharing::{Checked, Sharing};
 use crate::store::{Error, MessageToPark, ParkResult, own_lane};
 
 pub(super) struct Dispatch<'a> {
@@ -119,15 +119,10 @@ impl<'a> Dispatch<'a> {
         earlier: EarlierAttempts,
     ) -> Option<&'a Sharing> {
         let (sharing, received) = (self.attempts.sharing.as_deref()?, self.received);
-        let candidate = Candidate {
-            metadata: &received.message.metadata,
-            is_first_attempt: earlier.is_empty(),
-            is_near_delivery_limit: received.is_near_delivery_limit,
-            is_watched: self.attempts.admission.crashes.is_watching(),
-        };
-        let shares = sharing
-            .choice
-            .allows(handler()?, &candidate, || self.lanes.len());
+        let (choice, metadata) = (&sharing.choice, &received.message.metadata);
+        let is_watched = self.attempts.admission.crashes.is_watching();
+        let needs_care = !earlier.is_empty() || received.is_near_delivery_limit || is_watched;
+        let shares = choice.allows(handler()?, metadata, needs_care, || self.lanes.len());
         shares.then_some(sharing)
     }
 

@@ -58,15 +58,6 @@ pub(crate) struct Choice {
     has_ended: AtomicBool,
 }
 
-/// A delivered message before an attempt.
-pub(crate) struct Candidate<'a> {
-    pub(crate) metadata: &'a Metadata,
-    pub(crate) is_first_attempt: bool,
-    pub(crate) is_near_delivery_limit: bool,
-    /// Whether attempts are recorded after a crash.
-    pub(crate) is_watched: bool,
-}
-
 impl Choice {
     /// Decides for each handler, and logs that. Returns `None` if none may share.
     pub(super) fn new(context: &Context, slots: &AllSlots, combines_writes: bool) -> Option<Self> {
@@ -83,8 +74,8 @@ impl Choice {
             let handlers = Vec::from_iter(functions).join(", ");
             match obstacle {
                 None => info!(handlers, "handlers share their commits under a backlog"),
-                Some(Obstacle::Accident(why)) => warn!(handlers, "{NOT_SHARED}: {why}"),
-                Some(Obstacle::Usual(why)) => info!(handlers, "{NOT_SHARED}: {why}"),
+                Some((why, true)) => warn!(handlers, "{NOT_SHARED}: {why}"),
+                Some((why, false)) => info!(handlers, "{NOT_SHARED}: {why}"),
             }
         }
         (!debts.is_empty()).then(|| Self {
@@ -96,18 +87,18 @@ impl Choice {
         })
     }
 
+    /// `needs_care` is whether the message has failed before, is near the delivery limit, or is watched after a crash.
     pub(crate) fn allows(
         &self,
         handler: Handler,
-        message: &Candidate<'_>,
+        metadata: &Metadata,
+        needs_care: bool,
         open_lanes: impl FnOnce() -> usize,
     ) -> bool {
         self.trusts(handler)
-            && !needs_prechecks(message.metadata)
+            && !needs_prechecks(metadata)
             && self.has_backlog(open_lanes())
-            && message.is_first_attempt
-            && !message.is_near_delivery_limit
-            && !message.is_watched
+            && !needs_care
     }
 
     pub(super) fn trusts(&self, handler: Handler) -> bool {
@@ -178,30 +169,19 @@ impl Choice {
     }
 }
 
-/// Why a handler shares no commits.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum Obstacle {
-    Usual(String),
-    /// Nobody chooses this setting in order to end sharing.
-    Accident(String),
-}
-
-/// The first obstacle. The options come last, so that one is named only if its change can help.
+/// Why a handler shares no commits, and whether that is probably an accident. The options come last, so that one is named
+/// only if its change can help.
 fn obstacle(
     context: &Context,
     slots: &AllSlots,
     combines_writes: bool,
     handler: Handler,
-) -> Option<Obstacle> {
-    let (options, registration) = (&context.options, handler.registration);
-    let (concurrency, prefetch) = (context.connections.concurrency, options.prefetch);
-    let lanes = concurrency.saturating_mul(BACKLOG_LANES);
-    let needed = concurrency.saturating_add(SPARE_CONNECTIONS);
-    let (pool, tenants) = (context.store().max_connections() as usize, handler.tenants);
-    let why = match options.batch {
+) -> Option<(String, bool)> {
+    let (registration, tenants) = (handler.registration, handler.tenants);
+    let fixed = match registration.after {
         _ if !combines_writes => "this database needs a statement for each change; try `grouped`",
-        _ if options.has_test_broker => "the test kit has no backlog",
-        _ if registration.after.is_some() => "each message waits for its external call",
+        _ if context.options.has_test_broker => "the test kit has no backlog",
+        Some(_) => "each message waits for its external call",
         _ if registration.saga_key().is_some() => "each step locks its saga",
         _ if handler.combines_statements() => "`grouped` and slices have batches instead",
         #[cfg(feature = "sequences")]
@@ -209,27 +189,34 @@ fn obstacle(
         _ if tenants.is_some_and(|all| all.setting_for(None).is_some()) => {
             "each transaction needs the database setting of its tenant"
         }
-        Some(size) => &format!("the option `batch({size})` is set; remove it to share commits"),
+        None => return obstacle_in_options(context, slots),
+    };
+    Some((fixed.to_owned(), false))
+}
+
+fn obstacle_in_options(context: &Context, slots: &AllSlots) -> Option<(String, bool)> {
+    let (concurrency, prefetch) = (context.connections.concurrency, context.options.prefetch);
+    let lanes = concurrency.saturating_mul(BACKLOG_LANES);
+    let needed = concurrency.saturating_add(SPARE_CONNECTIONS);
+    let pool = context.store().max_connections() as usize;
+    let (batch, has_slots) = (context.options.batch, slots.for_each_consumer() > 1);
+    let why = match batch {
+        Some(size) => format!("the option `batch({size})` is set; remove it to share commits"),
         // A program can rely on each handler seeing what the one before it has saved.
-        _ if slots.for_each_consumer() <= 1 => &format!(
+        _ if !has_slots => format!(
             "each consumer handles one message after another, because `concurrency` is {concurrency} and `prefetch` \
              {prefetch}; sharing needs a `concurrency` of 3, a pool of 6 connections and a `prefetch` of 9"
         ),
-        _ if pool < needed => {
-            return Some(Obstacle::Accident(format!(
-                "a `concurrency` of {concurrency} needs a pool of {needed} connections, but it has {pool}; raise \
-                 `max_connections` to {needed}, or lower `concurrency`"
-            )));
-        }
-        _ if prefetch < lanes => {
-            return Some(Obstacle::Accident(format!(
-                "`prefetch` is {prefetch}, but a backlog begins at {BACKLOG_LANES} times `concurrency`; raise it to at \
-                 least {lanes}"
-            )));
-        }
+        _ if pool < needed => format!(
+            "a `concurrency` of {concurrency} needs a pool of {needed} connections, but it has {pool}; raise \
+             `max_connections` to {needed}, or lower `concurrency`"
+        ),
+        _ if prefetch < lanes => format!(
+            "`prefetch` is {prefetch}, but a backlog begins at {BACKLOG_LANES} times `concurrency`; raise it to at least {lanes}"
+        ),
         None => return None,
     };
-    Some(Obstacle::Usual(why.to_owned()))
+    Some((why, batch.is_none() && has_slots))
 }
 
 fn address(handler: Handler) -> usize {

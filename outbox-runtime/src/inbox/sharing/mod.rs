@@ -22,7 +22,6 @@ use tokio::sync::{Notify, oneshot};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, timeout};
 
-pub(crate) use self::choice::Candidate;
 use self::choice::Choice;
 pub(crate) use self::committer::Outcome;
 use self::committer::Ready;

@@ -76,8 +76,7 @@ where
     for number in [1, 2] {
         raise(&fixture, Polled { number }).await;
     }
-    let republished =
-        r#"UPDATE outbox_message SET headers = '{"republishedfor": "poll"}' WHERE id = 2"#;
+    let republished = r#"UPDATE outbox_message SET headers = '{"republishedfor": "poll", "republishedgroup": "test"}' WHERE id = 2"#;
     fixture.run_sql(republished).await;
     tokio::time::sleep(wait).await;
     let running = start(&fixture, &["poll"]).await;

@@ -112,6 +112,7 @@ impl ConsumerOptions {
     ///
     /// Each of them can use a connection of the pool. Messages of the same aggregate are handled one after another. If the
     /// program has several consumers, each of them leaves a quarter of this number, at least one, to the others.
+    /// Handlers share their commits only if the pool has three more connections. Otherwise, the start logs a warning.
     #[must_use]
     pub fn concurrency(mut self, messages: usize) -> Self {
         self.concurrency = Some(messages);

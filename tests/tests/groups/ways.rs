@@ -131,6 +131,7 @@ async fn the_start_names_the_attribute_or_the_database_that_prevents_sharing() {
 async fn work_that_prevents_sharing_is_logged_once_with_its_reason() {
     let trigger = "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN DELETE FROM line; RETURN NEW; END';
                    CREATE TRIGGER t BEFORE UPDATE ON cart FOR EACH ROW EXECUTE FUNCTION f()";
+    let sets_version = trigger.replace("DELETE FROM line", "NEW.version := OLD.version + 1");
     for (sql, steps, reason) in [
         ("SELECT 1", vec![Add], None),
         ("SELECT 1", vec![], Some("saved and raised nothing")),
@@ -139,7 +140,12 @@ async fn work_that_prevents_sharing_is_logged_once_with_its_reason() {
         ("SELECT 1", vec![AddLine], Some("changes children")),
         ("SELECT 1", vec![Remove], Some("removes an aggregate")),
         ("SELECT 1", vec![Read; 51], Some("more than 50 events")),
-        (trigger, vec![Add], Some("trigger")),
+        (trigger, vec![Add], Some("trigger runs a statement")),
+        (
+            &sets_version,
+            vec![Add],
+            Some("`WHEN (NEW.version = OLD.version)`"),
+        ),
     ] {
         let ((log, _guard), fixture) = (Log::record(), database().await);
         fixture.run_sql(sql).await;

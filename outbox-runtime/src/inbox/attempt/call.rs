@@ -64,7 +64,7 @@ impl HandlerCaller {
 
     /// Calls a handler in the transaction that has claimed its messages, unless a message is late, early or expired.
     /// `spans` are those of the messages of a group.
-    #[cfg_attr(not(feature = "sequences"), allow(unused_variables))]
+    #[cfg_attr(not(feature = "sequences"), allow(unused_variables, unused_mut))]
     pub(super) async fn call(
         &self,
         mut transaction: WriteTransaction,

@@ -78,7 +78,8 @@ impl<'a> Attempt<'a> {
             Effect::Duplicate if !item.is_in_doubt => counters.duplicate(consumer),
             // The attempt in doubt was successful.
             Effect::Committed | Effect::Duplicate => {
-                counters.handled(consumer, self.way);
+                let is_own = self.effect == Effect::Committed;
+                counters.handled(consumer, if is_own { self.way } else { "unknown" });
                 if let Some(published_at) = item.published_at {
                     let event_type = handler.registration.event_type;
                     let labels = [("consumer", handler.name), ("event_type", event_type)];

@@ -20,8 +20,8 @@ pub(crate) const RELAY_STOPPED: &str = "the relay has stopped: ";
 
 /// The words with which a remedy begins. You can add words.
 const IMPERATIVES: &str = "add allow apply change check clear connect create delete deploy disable enable end fix give \
-                           grant increase insert install list make publish raise reduce remove republish restart run \
-                           set skip start turn upgrade use ALTER CREATE GRANT SELECT";
+                           grant increase insert install list make publish put raise reduce remove republish restart \
+                           run set skip start turn upgrade use ALTER CREATE GRANT SELECT";
 
 /// The cause of a message that waits for the number before it. `delay_parked.sql` recognises it.
 #[cfg(any(feature = "sequences", test))]

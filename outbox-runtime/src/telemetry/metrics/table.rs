@@ -114,7 +114,7 @@ metrics! {
     INBOX_PAUSED: Gauge of Count, "outbox_inbox_paused" ["consumer"],
         "Whether an operator has paused the consumer: 1 paused, 0 not";
     HANDLE_DELAY: Histogram of Seconds, "outbox_inbox_published_to_handled_seconds" ["consumer" "event_type"],
-        "Time from publishing a message to the commit of its handler, if the broker reports the time of publishing; without messages that were parked";
+        "Time from publishing a message to the commit of its handler, if the broker reports the time of publishing; with DatabaseBroker from occurred_at, without republished events and histories; without messages that were parked";
     BATCH_MESSAGES: Histogram of Count, "outbox_inbox_batch_messages" ["outcome"],
         "Number of messages in a batch, if batches are enabled; outcome: committed, rolled_back (the messages are then handled one by one)";
     DUPLICATES: Counter of Count, "outbox_inbox_duplicates_total" ["consumer"],

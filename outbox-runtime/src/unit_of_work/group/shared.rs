@@ -34,8 +34,9 @@ pub(crate) const LOCKS: &str =
     "it loads with a lock; use `get` instead of `get_for_update`, or add `grouped`";
 pub(crate) const HAS_TRIGGER: &str = "it saves to a table whose trigger runs a statement";
 const LARGE: &str = "it loads more than 50 rows, or raises more than 50 events or 64 KiB";
-const NOT_COMBINABLE: &str =
-    "it changes children, removes an aggregate or saves more than eight; add `grouped`";
+const NOT_COMBINABLE: &str = "it changes children, removes an aggregate, saves more than eight, or adds one whose id has no \
+    immediate unique key; add `grouped`";
+const CHECKS_VERSION: &str = "a trigger sets the version of its table; add `WHEN (NEW.version = OLD.version)` to the trigger";
 
 impl<DB: Backend> Group<DB> {
     pub(crate) fn for_shared_commits(outbox: &Outbox<DB>) -> Arc<Self> {
@@ -94,6 +95,7 @@ impl<DB: Backend> UnitOfWork<'static, DB> {
         match self.access.exclusive {
             Some(reason) => Footprint::Exclusive(reason),
             None if !is_small => Footprint::Exclusive(LARGE),
+            None if !batch.version_checks.is_empty() => Footprint::Exclusive(CHECKS_VERSION),
             None if !batch.is_combinable() => Footprint::Exclusive(NOT_COMBINABLE),
             None if batch.is_empty() => Footprint::ReadOnly,
             None => Footprint::Shareable,

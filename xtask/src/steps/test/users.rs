@@ -76,7 +76,7 @@ pub(super) fn releases(workspace: &Workspace, report: &mut Report) -> Result<()>
     if !report.step("a copy of the repository", || user.copy_repository())? {
         return Ok(());
     }
-    for (commit, changes) in RELEASES {
+    for (commit, changes) in RELEASES.into_iter().rev() {
         let name = format!("the examples and listings of {commit}");
         report.step(&name, || user.check_release(commit, changes))?;
     }
@@ -268,6 +268,8 @@ impl User<'_> {
             folder.join("Cargo.toml"),
             [members, &settings.replace("path = \"outbox-", &current)].concat(),
         )?;
+        // With the same versions, the releases share the builds of their dependencies.
+        fs::copy(root.join("Cargo.lock"), folder.join("Cargo.lock"))?;
         // It only speeds up the build of the tests, and uses hidden items.
         let generics = folder.join("tests/generics/src/lib.rs");
         if generics.exists() {

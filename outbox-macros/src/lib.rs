@@ -298,11 +298,11 @@ pub fn value_object(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `grouped` | The calls for a batch of messages run at the same time, and share the statements of their loads and saves. A call can be cancelled and repeated, so it must have no effect outside of its unit of work. | off |
 /// | `start = beginning` | A new consumer first gets all past events in order, from `DatabaseBroker`. If retention has removed some, the app does not start; `start = oldest` accepts that. On one handler, it applies to the whole consumer. | only new events |
 /// | `versions = 1..=2` | The schema versions that this handler accepts. Another handler can accept the others. | all that the event's type can decode |
-/// | `timeout = "30s"` | The timeout of an attempt, with the unit `ms`, `s`, `m`, `h` or `d`. Then the handler is cancelled, and the message is retried. `timeout = none` turns it off. | 5 minutes |
+/// | `timeout = "30s"` | The timeout of an attempt, with the unit `ms`, `s`, `m`, `h` or `d`. Then the handler is cancelled, and the message is retried. Within a timeout that you set, it is not slow or late. `timeout = none` turns it off. | 5 minutes |
 /// | `sequence(of = "{event.device_id}", late = skip)` | Checks the order of the messages of each stream, see below. Needs the feature `sequences`. | no check |
 /// | `expires_after = "10m"` | Skips a message that is older, by the database's clock. Needs the feature `sequences`. | no limit |
 /// | `after = charge` | An [external call](macro@external_call) that is made first. Its `Answer` can be the third argument. | none |
-/// | `failure_event = failed` | A `fn(Envelope<Event>) -> OtherEvent`. Its event is raised when a message fails without an effect and becomes a dead letter. | none |
+/// | `final_failure = failed` | A `fn(Envelope<Event>) -> OtherEvent`. When a message has failed for good, its event is raised, and the message is finished instead of dead. `failure_event = failed` raises the event only after a failure without an effect, and leaves the dead letter. | none |
 /// | `crate = "::outbox_runtime"` | The path of the runtime, if another crate re-exports it. | its name in `Cargo.toml` |
 ///
 /// Placeholders of the key: `{message_id}`, `{correlation_id}`, `{causation_id}`,
@@ -366,7 +366,7 @@ pub fn idempotent_handler(arguments: TokenStream, item: TokenStream) -> TokenStr
 /// |---|---|---|
 /// | `name = "payment.charge"` | The name under which calls are stored. Do not change it. | required |
 /// | `on_unknown = ..` | What happens after a timeout, a crash or `CallError::Unknown`; see below. | required |
-/// | `timeout = "10s"` | The timeout of a request, with the unit `ms`, `s`, `m`, `h` or `d`. After a crash, the call continues when twice this time has passed. | 20 seconds |
+/// | `timeout = "10s"` | The timeout of a request, with the unit `ms`, `s`, `m`, `h` or `d`. After a crash, the call continues when twice this time has passed, and with `repeat` within 30 s. | 20 seconds |
 /// | `concurrency = 4` | Maximum number of requests at the same time in each instance, from 1 to 1,000. | 16 |
 /// | `rate_limit = "10/s"` | Maximum rate of the requests of all instances, from `1/d` to `10000/s`; also `300/5m`. The burst is two requests and those of half a second. | no limit |
 /// | `handler(key = "{event.order_id}")` | Generates an empty handler for a call whose answer is `()`, such as an e-mail. It takes the arguments of `#[idempotent_handler]`; the default `consumer` is the call's `name`. | you write a handler with `after` |

@@ -203,7 +203,7 @@ fn payment_failed(event: Envelope<Ordered>) -> PaymentFailed {
     consumer = "collection",
     key = "{event.order_id}",
     after = collect,
-    failure_event = payment_failed
+    final_failure = payment_failed
 )]
 async fn collected(
     event: Envelope<Ordered>,
@@ -223,7 +223,7 @@ async fn a_rejected_payment_raises_an_event() -> TestResult {
     let app = TestApp::start(app.select_consumers(|name| name == "collection")).await?;
     let (order_id, cents) = (7, 0);
     app.deliver(&envelope(Ordered { order_id, cents })).await?;
-    assert!(app.handle_all().await.is_err());
+    app.handle_all().await?;
     assert_eq!(app.published::<PaymentFailed>()?[0].order_id, 7);
     Ok(())
 }

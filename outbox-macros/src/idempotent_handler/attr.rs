@@ -13,7 +13,7 @@ use crate::diagnostics::Diagnostics;
 use crate::runtime_path::RuntimePath;
 
 use super::check::Check;
-use super::failure_event;
+use super::failure_event::{self, FailureEvent};
 
 const SYNTAX: Syntax = Syntax {
     attribute: "idempotent_handler",
@@ -23,6 +23,7 @@ const SYNTAX: Syntax = Syntax {
         "versions = 1..=2",
         "timeout = \"30s\"",
         "after = charge",
+        "final_failure = failed",
         "failure_event = failed",
         "renamed_from = \"old-name\"",
         "shared_key",
@@ -41,6 +42,7 @@ const SYNTAX: Syntax = Syntax {
             "write `key = \"{message_id}\"` to handle each message once, or a business key such as `key = \"{event.order_id}\"`",
         ),
         ("start", hints::START),
+        ("final_failure", failure_event::FINAL_REMEDY),
         ("failure_event", failure_event::REMEDY),
         (
             "grouped",
@@ -101,9 +103,10 @@ pub(super) struct HandlerAttribute {
     pub(super) versions: Option<(RangeInclusive<u32>, TokenStream)>,
     /// `None` for no timeout.
     pub(super) timeout: Option<Duration>,
+    pub(super) is_timeout_set: bool,
     pub(super) after: Option<Path>,
     pub(super) is_after_missing: bool,
-    pub(super) failure_event: Option<Path>,
+    pub(super) failure_event: Option<FailureEvent>,
     pub(super) check: Option<Check>,
     pub(super) runtime: RuntimePath,
 }
@@ -112,6 +115,7 @@ impl HandlerAttribute {
     pub(super) fn read(tokens: TokenStream, diagnostics: &Diagnostics) -> Self {
         let arguments = Arguments::parse(tokens, &SYNTAX, diagnostics);
         let string = |key: &str| arguments.get(key)?.string(diagnostics);
+        let check = Check::read(&arguments, diagnostics);
         Self {
             key: string("key"),
             is_key_missing: arguments.is_missing("key"),
@@ -135,14 +139,13 @@ impl HandlerAttribute {
                 Some(argument) => argument.duration(diagnostics),
                 None => Some(DEFAULT_TIMEOUT),
             },
+            is_timeout_set: arguments.get("timeout").is_some(),
             after: arguments.get("after").and_then(|argument| {
                 argument.assigned(diagnostics, "the function of an external call")
             }),
             is_after_missing: arguments.is_missing("after"),
-            failure_event: arguments
-                .get("failure_event")
-                .and_then(|argument| failure_event::read(argument, diagnostics)),
-            check: Check::read(&arguments, diagnostics),
+            failure_event: FailureEvent::read(&arguments, check.as_ref(), diagnostics),
+            check,
             runtime: RuntimePath::resolve(string("crate").as_ref(), diagnostics),
         }
     }

@@ -14,7 +14,6 @@ use crate::template::{Template, access, fill};
 
 use super::after;
 use super::attr::Start;
-use super::failure_event;
 use super::model::{Database, Handler};
 
 pub(super) fn expand(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
@@ -267,7 +266,7 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
         Some(Start(variant)) => quote!(::core::option::Option::Some(#runtime::Start::#variant)),
         None => quote!(::core::option::Option::None),
     };
-    let timeout = optional_duration(handler.timeout);
+    let (timeout, is_timeout_set) = (optional_duration(handler.timeout), handler.is_timeout_set);
     let span = error_span(event.span());
     let at_event = runtime.at(span);
     let event_type = quote_spanned!(span=> <#event as #at_event::DomainEvent>::NAME);
@@ -287,7 +286,7 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
     let failure = handler
         .failure_event
         .iter()
-        .map(|function| failure_event::expand(function, event, runtime));
+        .map(|failure| failure.expand(event, runtime));
     let others = check.chain(failure);
     let entries = match &signature.database {
         Database::Concrete(database) => {
@@ -320,6 +319,7 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
                 event_type: #event_type,
                 versions: #versions,
                 timeout: #timeout,
+                is_timeout_set: #is_timeout_set,
                 after: #after,
                 key: __key,
                 key_has_sequence: #key_has_sequence,

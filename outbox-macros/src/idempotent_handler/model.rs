@@ -10,6 +10,7 @@ use crate::template::Template;
 
 use super::attr::Start;
 use super::check::Check;
+use super::failure_event::FailureEvent;
 
 /// A valid handler.
 pub(super) struct Handler {
@@ -29,10 +30,10 @@ pub(super) struct Handler {
     pub(super) versions: Option<(RangeInclusive<u32>, TokenStream)>,
     /// `None` for no timeout.
     pub(super) timeout: Option<Duration>,
+    pub(super) is_timeout_set: bool,
     /// The external call.
     pub(super) after: Option<Path>,
-    /// The function that builds the failure event.
-    pub(super) failure_event: Option<Path>,
+    pub(super) failure_event: Option<FailureEvent>,
     /// The arguments `sequence` and `expires_after`.
     pub(super) check: Option<Check>,
     pub(super) signature: Signature,

@@ -106,6 +106,7 @@ pub(super) fn validate(
         template,
         versions: attribute.versions.clone(),
         timeout: attribute.timeout,
+        is_timeout_set: attribute.is_timeout_set,
         after: attribute.after.clone(),
         failure_event: attribute.failure_event.clone(),
         check: attribute.check.clone(),

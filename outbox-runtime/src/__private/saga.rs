@@ -23,6 +23,7 @@ pub const fn saga_timeouts<S: Saga>(
         event_type: TIMEOUT_EVENT,
         versions: (1, 1),
         timeout: Some(STEP_TIMEOUT),
+        is_timeout_set: false,
         after: None,
         key: timeout_key,
         key_has_sequence: false,

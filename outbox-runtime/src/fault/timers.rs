@@ -17,6 +17,8 @@ pub struct Timers {
     pub connection_margin: Duration,
     /// For this time after its start, a consumer shares commits even without a backlog. Default: 0.
     pub backlog_margin: Duration,
+    /// How long the renewed claim of a call with `repeat` is valid. Default: 25 s.
+    pub call_claim: Duration,
     /// Maximum time between two probes of an open circuit.
     pub(crate) probe_interval: Duration,
 }
@@ -29,6 +31,7 @@ impl Timers {
         stalled_after: Duration::from_secs(3_600),
         connection_margin: Duration::ZERO,
         backlog_margin: Duration::ZERO,
+        call_claim: Duration::from_secs(3_600),
         probe_interval: Duration::from_secs(3_600),
     };
 }
@@ -40,6 +43,7 @@ impl Default for Timers {
             stalled_after: Duration::from_secs(1),
             connection_margin: Duration::ZERO,
             backlog_margin: Duration::ZERO,
+            call_claim: Duration::from_secs(25),
             probe_interval: Duration::from_secs(5),
         }
     }

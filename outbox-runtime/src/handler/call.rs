@@ -88,9 +88,15 @@ pub struct CallRegistration {
 }
 
 impl CallRegistration {
-    /// How long a claim is valid. The time after the timeout is for storing the answer, and for the provider to finish.
+    /// How long a claim is valid if it is not renewed. The time after the timeout is for storing the answer, and for the
+    /// provider to finish.
     pub(crate) const fn lease(&self) -> Duration {
         self.timeout.saturating_mul(2)
+    }
+
+    /// Whether its effect may happen twice.
+    pub(crate) const fn may_repeat(&self) -> bool {
+        matches!(self.on_unknown, OnUnknown::Repeat)
     }
 }
 

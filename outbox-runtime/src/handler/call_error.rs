@@ -66,7 +66,8 @@ impl CallError {
 
     /// Delays the retry of this message by at least `delay`, as the header `Retry-After` asks. Maximum: 24 hours.
     ///
-    /// The limits of the retry policy still apply.
+    /// The limits of the retry policy still apply. If the call has a `rate_limit`, its other messages wait too, for at
+    /// most five minutes.
     #[must_use]
     pub fn retry_after(self, delay: Duration) -> Self {
         Self::Delayed {

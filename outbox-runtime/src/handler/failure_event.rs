@@ -1,4 +1,4 @@
-//! The argument `failure_event` of a handler.
+//! The arguments `failure_event` and `final_failure` of a handler.
 
 use super::registration::HandlerRegistration;
 use crate::domain::{AnyEvent, DecodeError, DomainEvent, Envelope, Message};
@@ -7,6 +7,8 @@ use crate::domain::{AnyEvent, DecodeError, DomainEvent, Envelope, Message};
 pub struct FailureEntry {
     /// A [`FailureFunction`].
     pub event: &'static dyn FailureEvent,
+    /// Whether the event finishes the message.
+    pub is_final: bool,
 }
 
 /// A [`FailureFunction`] without its types.
@@ -36,7 +38,15 @@ impl<E: DomainEvent, F: DomainEvent> FailureEvent for FailureFunction<E, F> {
 impl HandlerRegistration {
     /// The event for a message that has failed for good.
     pub fn failure_event(&self) -> Option<&'static dyn FailureEvent> {
-        let mut entries = self.entries.iter();
-        entries.find_map(|entry| Some(entry.downcast_ref::<FailureEntry>()?.event))
+        Some(self.failure_entry()?.event)
+    }
+
+    /// Whether the attribute has `final_failure`.
+    pub fn has_final_failure(&self) -> bool {
+        self.failure_entry().is_some_and(|entry| entry.is_final)
+    }
+
+    fn failure_entry(&self) -> Option<&'static FailureEntry> {
+        self.entries.iter().find_map(|entry| entry.downcast_ref())
     }
 }

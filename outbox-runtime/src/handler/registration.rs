@@ -27,6 +27,8 @@ pub struct HandlerRegistration {
     pub versions: (u32, u32),
     /// The timeout of an attempt; `None` for no timeout.
     pub timeout: Option<Duration>,
+    /// Whether the attribute has `timeout`.
+    pub is_timeout_set: bool,
     /// The external call whose answer the handler needs.
     pub after: Option<&'static CallRegistration>,
     /// Fills the template of the idempotency key. The runtime calls it through `key_of`.
@@ -117,6 +119,12 @@ impl HandlerRegistration {
         let tenant = tenants.resolve(&message.metadata.headers, self.needs_tenant);
         let tenant = tenant.map_err(HandlerError::permanent)?;
         Ok(tenants.scope(tenant.filter(|_| !self.is_unique_across_tenants)))
+    }
+
+    /// The timeout that the attribute sets; zero if it has the default or no timeout.
+    pub(crate) fn own_timeout(&self) -> Duration {
+        let own = self.timeout.filter(|_| self.is_timeout_set);
+        own.unwrap_or_default()
     }
 
     pub(crate) fn saga_key(&self) -> Option<&'static SagaKey> {

@@ -5,8 +5,8 @@ use crate::handler::HandlerRegistration;
 use crate::lock::lock;
 use crate::store::ConsumerNames;
 use crate::telemetry::metrics::{
-    BATCH_MESSAGES, DUPLICATES, EXPIRED, HANDLED, HANDLER_DURATION, HANDLER_RETRIES, INBOX_DEAD,
-    INBOX_PARKED, LATE, Metric, Metrics, UNHANDLED, UNREADABLE,
+    BATCH_MESSAGES, DUPLICATES, EXPIRED, FINAL_FAILURES, HANDLED, HANDLER_DURATION,
+    HANDLER_RETRIES, INBOX_DEAD, INBOX_PARKED, LATE, Metric, Metrics, UNHANDLED, UNREADABLE,
 };
 
 /// Counters of a [`Consumer`](super::Consumer) since its start.
@@ -130,6 +130,10 @@ impl Counters {
     pub(super) fn dead(&self, consumer: &str) {
         lock(&self.counts).dead += 1;
         self.add(&INBOX_DEAD, consumer);
+    }
+
+    pub(super) fn final_failure(&self, consumer: &str) {
+        self.add(&FINAL_FAILURES, consumer);
     }
 
     pub(super) fn batch(&self, messages: usize) {

@@ -12,12 +12,13 @@ use tracing::debug;
 
 use super::context::Context;
 use super::pipeline::Pipeline;
+use super::running::Running;
 use super::source::Source;
 use super::subscription::SubscriptionLag;
 use crate::clock::Clock;
 use crate::error::error_text;
 use crate::handler::HandlerRegistration;
-use crate::service::{store_read, store_write};
+use crate::service::{LONG_RUN, store_read, store_write};
 use crate::store::{DELAYS_MIGRATION, Error};
 use crate::task::Task;
 
@@ -43,6 +44,7 @@ pub(super) struct DelayTask {
     /// The consumers whose stored delay at the broker may be above 0.
     late: Vec<String>,
     parked_sampled_at: Instant,
+    running: Running,
 }
 
 impl DelayTask {
@@ -59,6 +61,7 @@ impl DelayTask {
             has_backlog_in_outbox: source.has_backlog_in_outbox(),
             late: Vec::new(),
             parked_sampled_at: Instant::now(),
+            running: Running::default(),
         }
     }
 
@@ -75,11 +78,18 @@ impl DelayTask {
             OffsetDateTime::from(Clock::system().now()),
             self.context.consumers(),
         );
-        for arrival in self.pipeline.arrivals() {
+        let job_of = |id| {
+            let mut jobs = self.running.all.iter();
+            jobs.find(|one| one.message_id == id && one.is_on_time && one.call.is_none())
+        };
+        for (arrival, behind) in self.pipeline.arrivals(job_of) {
             let published_at = arrival.published_at.filter(|_| !self.has_backlog_in_outbox);
             let since = published_at.or(arrival.occurred_at).unwrap_or(now);
             for consumer in consumers.of(&arrival.event_type) {
-                add(consumer, (now - since).try_into().unwrap_or_default());
+                // A job may delay the next ones of its own consumer.
+                if behind.is_none_or(|job| job.consumer != *consumer) {
+                    add(consumer, (now - since).try_into().unwrap_or_default());
+                }
             }
         }
         let without_progress = self.lag.failing_for();
@@ -101,10 +111,11 @@ impl DelayTask {
                 return Ok(());
             }
             let list = store.consumer_list(&mut *connection).await?;
+            let running = store.running_messages(&mut *connection).await?;
             for consumer in parked.into_iter().filter_map(|one| one.consumer) {
                 let may_have_rate = HandlerRegistration::may_have_rate_limit(&list, &consumer);
                 let delay = store
-                    .parked_delay(&mut *connection, &list, &consumer, may_have_rate)
+                    .parked_delay(&mut *connection, &list, &consumer, may_have_rate, &running)
                     .await?;
                 if delay >= INTERVAL {
                     samples.entry(consumer).or_default().1 = delay;
@@ -153,6 +164,20 @@ impl Task for DelayTask {
 
     /// Handlers don't need the samples, so a failure matters only if it hides a long delay.
     async fn tick(&mut self) -> Result<Duration, Error> {
+        self.running.all.clear();
+        // After a handover, this instance waits for a job of another one.
+        let is_late = self
+            .sample_broker()
+            .values()
+            .any(|delays| delays.0 >= LONG_RUN);
+        if let Some(instance) = self.lag.owner()
+            && let Err(error) = self.running.update(&self.context, instance, is_late).await
+        {
+            debug!(
+                reason = error_text::of_error(&error),
+                "can't store the running messages"
+            );
+        }
         let samples = self.sample_broker();
         let very_late = samples.iter().find(|(_, delays)| delays.0 > MAX_UNSTORED);
         let very_late = very_late.map(|(consumer, _)| consumer.clone());

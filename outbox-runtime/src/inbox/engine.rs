@@ -8,14 +8,14 @@ use std::time::Duration;
 use futures_util::StreamExt;
 use futures_util::stream::FuturesUnordered;
 use tokio::sync::{Mutex, Notify, mpsc};
-use tokio::time::{Instant, timeout, timeout_at};
+use tokio::time::{Instant, sleep, timeout, timeout_at};
 
 use super::admission::Admission;
 use super::attempt::Attempts;
 use super::context::Context;
 use super::delays::DelayTask;
 use super::error::ConsumerError;
-use super::external_calls::TurnTask;
+use super::external_calls::{Claims, TurnTask};
 use super::incidents::{AckCheck, CommitCheckTask, ReplayTask};
 use super::pipeline::Pipeline;
 use super::retry::{ParkedCountTask, RetryTask};
@@ -24,6 +24,7 @@ use super::source::Source;
 use super::subscription::{
     InstanceLease, ListCheckTask, OwnedPartition, Registration, SubscriptionLag, Subscriptions,
 };
+use crate::service::LONG_RUN;
 use crate::store::ConsumerList;
 use crate::task::Runner;
 
@@ -36,6 +37,7 @@ pub(super) struct Engine {
     subscriptions: Subscriptions,
     pipeline: Arc<Pipeline>,
     attempts: Arc<Attempts>,
+    claims: Arc<Claims>,
     replays: ReplayTask,
     commit_check: Arc<Mutex<CommitCheckTask>>,
     tasks: Runner,
@@ -74,7 +76,8 @@ impl Engine {
             subscriptions.filter.observe(),
             ParkedCountTask::new(&context),
         );
-        tasks.start(RetryTask::new(&attempts, filter, &count));
+        let claims = Arc::new(Claims::new(&context));
+        tasks.start(RetryTask::new(&attempts, &claims, filter, &count));
         tasks.start(count);
         tasks.start(ListCheckTask::new(&context));
         tasks.start(replays.clone());
@@ -91,6 +94,7 @@ impl Engine {
         }
         Self {
             attempts,
+            claims,
             context,
             subscriptions,
             pipeline,
@@ -120,9 +124,15 @@ impl Engine {
         let partitions = subscriptions.source.subscriber.leased_partitions();
         let all = partitions.map_or(0, NonZeroU16::get);
         let lease = InstanceLease::new(context, &subscriptions.lag, registration, all);
-        match partitions {
-            None => self.run_assigned(lease).await,
-            Some(_) => self.run_leased(lease).await,
+        let read = async {
+            match partitions {
+                None => self.run_assigned(lease).await,
+                Some(_) => self.run_leased(lease).await,
+            }
+        };
+        tokio::select! {
+            result = read => result,
+            never = Box::pin(self.claims.renew()) => match never {},
         }
     }
 
@@ -136,11 +146,15 @@ impl Engine {
         // There are no partitions to begin or to finish.
         let (begin, finished) = (mpsc::channel(1).0, Notify::new());
         let (subscription, ()) = tokio::join!(reader.run(), lease.run(&begin, &finished));
-        let open = async move {
-            let _subscription = subscription;
-            pending().await
+        let reading = async {
+            // No other instance can read an in-process broker.
+            if self.subscriptions.source.positions().in_process().is_some() {
+                pending::<()>().await;
+            }
+            self.wait_for_long_run().await;
+            self.unless_long(reader.finish(subscription)).await;
         };
-        let result = self.shut_down(open, lease.expires_at()).await;
+        let result = self.shut_down(reading, &mut lease).await;
         lease.end().await;
         result
     }
@@ -163,14 +177,12 @@ impl Engine {
         // Other instances read the partitions after the end of the lease. Before, the readers must drop their
         // prefetched messages.
         // They keep running, because one that is subscribing can hold a connection of the database.
-        let readers = async move {
+        let reading = async {
             readers.count().await;
-            pending().await
+            self.wait_for_long_run().await;
         };
-        let result = self.shut_down(readers, lease.expires_at()).await;
-        // Otherwise, the next owners would get the last messages again.
-        let _ = timeout(CANCEL_TIMEOUT, self.subscriptions.source.finish()).await;
-        lease.end().await;
+        let result = self.shut_down(reading, &mut lease).await;
+        self.hand_over(&mut lease).await;
         result
     }
 
@@ -179,19 +191,57 @@ impl Engine {
         let partition = Some(owned.partition);
         let reader = self.subscriptions.reader(partition, owned.stop, owned.lag);
         let subscription = reader.run().await;
-        reader.finish(subscription).await;
+        self.unless_long(reader.finish(subscription)).await;
         owned.finished.cancel();
         finished.notify_one();
     }
 
+    /// Waits for the messages in progress, but not for a long handler, because nobody would read the other messages. The
+    /// next reader receives that message too, as after an expired lease.
+    async fn unless_long(&self, finishing: impl Future<Output = ()>) {
+        let has_long_handler = async {
+            loop {
+                sleep(LONG_RUN).await;
+                let runs = self.context.service.long_runs.list();
+                if runs.iter().any(|(_, run)| run.call.is_none()) {
+                    break;
+                }
+            }
+        };
+        tokio::select! {
+            () = finishing => {}
+            () = has_long_handler => {}
+        }
+    }
+
+    async fn wait_for_long_run(&self) {
+        while self.context.service.long_runs.list().is_empty() {
+            sleep(LONG_RUN / 10).await;
+        }
+    }
+
+    /// Lets the other instances read what this one has read.
+    async fn hand_over(&self, lease: &mut InstanceLease<'_>) {
+        // Otherwise, the next owners would get the last messages again.
+        let _ = timeout(CANCEL_TIMEOUT, self.subscriptions.source.finish()).await;
+        lease.end().await;
+    }
+
     /// Finishes the messages in progress. The subscriptions stay open for their acknowledgements, but not longer than
     /// the lease, because other instances then assume that this one reads nothing.
+    ///
+    /// `reading` owns the subscriptions, and ends only beside a long job. The others then take over before that job ends.
     async fn shut_down(
         &self,
-        subscriptions: impl Future<Output = Infallible>,
-        lease_until: Instant,
+        reading: impl Future<Output = ()>,
+        lease: &mut InstanceLease<'_>,
     ) -> Result<(), ConsumerError> {
-        let mut finishing = pin!(self.finish_tasks());
+        let (mut finishing, lease_until) = (pin!(self.finish_tasks()), lease.expires_at());
+        let subscriptions = async {
+            reading.await;
+            self.hand_over(lease).await;
+            pending::<Infallible>().await
+        };
         let in_time = tokio::select! {
             in_time = timeout_at(lease_until, finishing.as_mut()) => in_time,
             never = subscriptions => match never {},
@@ -217,9 +267,11 @@ impl Engine {
         self.tasks.cancel();
         let cancelled = async {
             self.tasks.finish().await;
+            self.claims.wait_until_dropped().await;
             crashes.end_cancelled_attempts().await;
         };
         let _ = timeout(CANCEL_TIMEOUT, cancelled).await;
+        self.claims.release_cancelled().await;
         Err(ConsumerError::Deadline {
             deadline,
             unfinished,

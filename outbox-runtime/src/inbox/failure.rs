@@ -43,6 +43,8 @@ pub(crate) struct Failure {
     pub(super) early: Option<Box<EarlyMessage>>,
     /// The retry waits at least this long, whatever the backoff.
     pub(super) min_delay: Duration,
+    /// It may have had its effect, and each retry may have it again.
+    pub(super) repeats_effect: bool,
     /// The error with its causes.
     pub(super) reason: String,
 }
@@ -192,6 +194,7 @@ impl Failure {
             #[cfg(feature = "sequences")]
             early: None,
             min_delay: Duration::ZERO,
+            repeats_effect: false,
             reason: with_causes(error),
         }
     }

@@ -59,6 +59,7 @@ mod pause_gates;
 mod pipeline;
 mod prechecks;
 mod retry;
+mod running;
 mod sagas;
 #[cfg(feature = "sequences")]
 mod sequence;
@@ -73,7 +74,6 @@ pub use crate::store::WaitOutcome;
 pub use consumer::Consumer;
 pub use counters::ConsumerCounts;
 pub use error::ConsumerError;
-pub(crate) use external_calls::check_rate_tables;
 pub(crate) use handlers::{Handlers, Selection};
 pub use options::{ConsumerOptions, OnUnhandled};
 pub(crate) use part::ConsumerPart;

@@ -116,7 +116,7 @@ impl ConsumerPart {
                 service.store.check_migrations().await?;
                 #[cfg(feature = "sequences")]
                 super::sequence::check_sequence_table(service, handlers).await?;
-                super::check_rate_tables(service, handlers).await?;
+                handlers.check_migrations(service).await?;
                 announce(service, handlers, &self.source, &self.options).await
             };
             let registered = service.unless_lost("registering the consumers", registered);

@@ -273,7 +273,8 @@ impl Service {
         if calls.is_empty() {
             return Ok(calls);
         }
-        for (id, is_retried, aggregate_id) in self.store.messages_of_calls(connection, &ids).await?
+        for (id, is_retried, aggregate_id, _) in
+            self.store.messages_of_calls(connection, &ids).await?
         {
             if let Some(call) = calls.iter_mut().find(|call| call.id == id) {
                 (call.is_retried, call.aggregate_id) =

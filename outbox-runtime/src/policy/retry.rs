@@ -139,6 +139,14 @@ impl RetryPolicy {
         }
         Some(self.backoff.unwrap_or(default_backoff).delay(attempt))
     }
+
+    /// What the default backoff adds if each retry may repeat an effect: a quarter of `age`, up to the maximum age.
+    pub(crate) fn delay_of_repetition(&self, age: Duration, default_backoff: Backoff) -> Duration {
+        if self.backoff.is_some() || default_backoff != Backoff::default() {
+            return Duration::ZERO;
+        }
+        (age / 4).min(self.max_age.unwrap_or(Duration::MAX).saturating_sub(age))
+    }
 }
 
 impl Default for RetryPolicy {

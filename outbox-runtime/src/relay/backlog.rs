@@ -3,7 +3,7 @@ use tokio::time::sleep;
 use super::context::Context;
 use crate::error::error_text;
 use crate::lock::lock;
-use crate::service::store_read;
+use crate::service::{LONG_RUN, store_read};
 use crate::store::{Backlog, Error, ReaderName, from_millis};
 
 /// The health key of the backlog.
@@ -43,13 +43,29 @@ async fn measure(context: &Context) -> Result<(), Error> {
             backlog(ceiling.rows_to_count())
         )
     };
-    let backlog = context.in_time("querying the backlog", query).await?;
-    match ceiling.exceeded(&backlog) {
+    let mut backlog = context.in_time("querying the backlog", query).await?;
+    let waits_for_job = waits_for_job(context, &backlog).await?;
+    backlog.oldest.take_if(|_| waits_for_job);
+    match ceiling.exceeded(&backlog).filter(|_| !waits_for_job) {
         Some(exceeded) if is_own(context).await? => report(context, &backlog, &exceeded),
         _ => context.health.recover(BACKLOG),
     }
     context.counters.backlog(backlog);
     Ok(())
+}
+
+/// Whether the positions only wait for a handler that is on time. The events behind it are handled.
+async fn waits_for_job(context: &Context, backlog: &Backlog) -> Result<bool, Error> {
+    const READING: &str = "querying the running messages";
+    let oldest = backlog
+        .oldest
+        .filter(|one| one.age > LONG_RUN && context.follows_readers());
+    let Some(oldest) = oldest else {
+        return Ok(false);
+    };
+    let query = async { store_read!(context.service, READING, running_messages()) };
+    let running = context.in_time(READING, query).await?;
+    Ok(running.iter().any(|one| one.holds_back(oldest.age)))
 }
 
 /// Whether a backlog above the ceiling is a problem of this service, and not only of other readers of its outbox.

@@ -12,7 +12,7 @@ use crate::coordination::lease::Lease;
 use crate::health::HealthHandle;
 use crate::lock::lock;
 use crate::policy::backoff::Backoff;
-use crate::service::{Service, store_read};
+use crate::service::{Service, store_read, store_write};
 use crate::store::{Error, RemovalRequest, RemovalResult, RetentionTable, Role};
 use crate::task::{Runner, Task};
 use crate::telemetry::metrics::REMOVED;
@@ -187,6 +187,10 @@ impl CleanerPart {
             if table == RetentionTable::Outbox && removed.outbox > 0 {
                 // The role may lack the privilege. Then the next stored position has the id.
                 let _ = self.service.store_lowest_id().await;
+            }
+            if table == RetentionTable::Discarded && removed.discarded > 0 {
+                // The role may lack the privilege. Nothing reads these rows.
+                let _ = store_write!(self.service, "removing failures", remove_failures());
             }
         }
         refusal.map_or(Ok(Some(removed)), Err)

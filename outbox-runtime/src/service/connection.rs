@@ -9,6 +9,7 @@
 //!   the round trips, and a setting of the session would apply to the user's statements, too.
 //! - When `connection_watch.rs` finds that open connections are dead, operations that wait for them are cancelled.
 
+use std::collections::BTreeSet;
 use std::fmt;
 use std::io::{self, ErrorKind};
 use std::ops::{Deref, DerefMut};
@@ -187,7 +188,29 @@ impl Service {
             result = operation => result,
             () = self.connections_lost() => Err(Error::database(doing)(dead_connection())),
         };
-        result.inspect_err(|error| self.notice(error))
+        let result = result.inspect_err(|error| self.notice(error));
+        result.map_err(|error| self.name_full_pool(error))
+    }
+
+    /// Replaces a timeout by its likely cause, if the pool is full while external calls run.
+    fn name_full_pool(&self, error: Error) -> Error {
+        let Error::Database { operation, source } = &error else {
+            return error;
+        };
+        let is_timeout = matches!(source, sqlx::Error::PoolTimedOut)
+            || matches!(source, sqlx::Error::Io(error) if error.kind() == ErrorKind::TimedOut);
+        let runs = self.long_runs.list();
+        let calls = BTreeSet::from_iter(runs.iter().filter_map(|(_, run)| run.call));
+        if !is_timeout || calls.is_empty() || self.store.has_free_connection() {
+            return error;
+        }
+        let text = format!(
+            "all {} connections of the pool are in use while external calls run ({}); increase the pool, or reduce the \
+             `concurrency` of the calls that use it",
+            self.store.max_connections(),
+            Vec::from_iter(calls).join(", ")
+        );
+        Error::database(operation)(sqlx::Error::Io(io::Error::new(ErrorKind::TimedOut, text)))
     }
 
     /// Like [`unless_lost`](Self::unless_lost), with a time limit.

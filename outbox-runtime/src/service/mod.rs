@@ -7,6 +7,7 @@
 
 mod connection;
 mod connection_watch;
+mod long_runs;
 mod notifier;
 mod operation;
 mod pool_state;
@@ -27,6 +28,8 @@ use std::time::Instant;
 use tokio::sync::{Mutex, Semaphore};
 
 pub(crate) use self::connection::{Connection, dead_connection, fault_point};
+use self::long_runs::LongRuns;
+pub(crate) use self::long_runs::{LONG_RUN, LongRun};
 use self::notifier::Notifier;
 pub(crate) use self::operation::{store_read, store_write};
 use self::pool_state::PoolState;
@@ -60,6 +63,7 @@ pub(crate) struct ServiceState {
     pub(crate) fault_plan: crate::fault::ServicePlan,
     metrics: Metrics,
     pub(crate) signals: Signals,
+    pub(crate) long_runs: LongRuns,
     pub(crate) unannounced: Unannounced,
     pub(crate) waiters: std::sync::Mutex<Waiters>,
     /// Held by the task that receives the signals of other processes.
@@ -98,6 +102,7 @@ impl Service {
             #[cfg(feature = "testing")]
             fault_plan: crate::fault::ServicePlan::default(),
             signals: Signals::default(),
+            long_runs: LongRuns::default(),
             unannounced: Unannounced::default(),
             waiters: std::sync::Mutex::default(),
             listening: Mutex::default(),

@@ -73,6 +73,7 @@ pub(crate) use inbox::outcomes::AwaitedMessage;
 pub use inbox::outcomes::WaitOutcome;
 pub use inbox::pauses::PauseRow;
 pub(crate) use inbox::pauses::{FOLLOWS_PAUSES, PauseInstance};
+pub use inbox::running::RunningMessage;
 #[cfg(feature = "sequences")]
 pub(crate) use inbox::sequences::{NumberedMessage, StreamKey, StreamRequest, StreamRow};
 pub(crate) use inspect::activity::{JournalInterval, Probe};
@@ -120,6 +121,7 @@ pub(crate) use mapping::{TableDump, dump_tables};
 pub use parking::ParkingStore;
 pub use parking::cause_id::CauseId;
 pub use parking::dead_letters::{DeadLetterStore, ParkedRequest};
+pub(crate) use parking::failures::FailureRow;
 pub use parking::lookup::{Criteria, ParkedLookup};
 pub(crate) use parking::message::OpenCall;
 pub use parking::message::{
@@ -144,7 +146,7 @@ pub(crate) use upkeep::migration::RECURRING_MIGRATION;
 pub(crate) use upkeep::migration::SEQUENCES_MIGRATION;
 pub use upkeep::migration::{Applied, Migration, MigrationStore};
 pub(crate) use upkeep::migration::{
-    DELAYS_MIGRATION, RATES_MIGRATION, REQUESTS_MIGRATION, SUBSCRIPTIONS_MIGRATION,
+    DELAYS_MIGRATION, JOBS_MIGRATION, RATES_MIGRATION, REQUESTS_MIGRATION, SUBSCRIPTIONS_MIGRATION,
     missing_migrations,
 };
 pub use upkeep::retention::{RemovalRequest, RemovalResult, RetentionStore, RetentionTable};

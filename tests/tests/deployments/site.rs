@@ -49,7 +49,7 @@ pub struct Site<DB: SiteDb> {
 pub struct Process<DB: Backend> {
     pub outboxes: [Outbox<DB>; 2],
     pub release: u8,
-    broker: Arc<dyn Broker>,
+    pub broker: Arc<dyn Broker>,
     trouble: Arc<Trouble>,
 }
 

@@ -1,4 +1,4 @@
-//! Time: recurring events, the clock of the test kit, the processes of a job, and what waits for days.
+//! Time: recurring events, the clock of the test kit, the processes of a job, long jobs, and what waits for days.
 #![allow(
     missing_docs,
     clippy::unwrap_used,
@@ -12,6 +12,7 @@ mod clock;
 mod days;
 mod expiry;
 mod layers;
+mod long;
 mod processes;
 mod recurring;
 mod waiting;

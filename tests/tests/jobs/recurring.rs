@@ -377,7 +377,7 @@ async fn mistakes_are_refused<DB: TestDatabase>(fixture: Fixture<DB>) {
     fixture
         .run_sql("DROP TABLE outbox_recurring; DROP TABLE inbox_delay;
          DROP TABLE outbox_retention; DROP TABLE outbox_broker; DROP TABLE inbox_source; DROP TABLE outbox_tenancy;
-         DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn; DELETE FROM outbox_migration WHERE version >= 16")
+         DROP TABLE inbox_running; DROP TABLE inbox_failure; DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn; DELETE FROM outbox_migration WHERE version >= 16")
         .await;
     let outbox = &Outbox::new("test", fixture.pool.clone());
     instance(app(outbox, "none"))

@@ -33,7 +33,7 @@ async fn only_begin_once_needs_its_migration<DB: BankDb>(fixture: Fixture<DB>) {
     let forget =
         "DROP TABLE inbox_sequence; DROP TABLE outbox_start; DROP TABLE outbox_subscription; DROP TABLE outbox_recurring; DROP TABLE inbox_delay;
          DROP TABLE outbox_retention; DROP TABLE outbox_broker; DROP TABLE inbox_source; DROP TABLE outbox_tenancy;
-         DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn;
+         DROP TABLE inbox_running; DROP TABLE inbox_failure; DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn;
         DELETE FROM outbox_migration WHERE version >= 13";
     fixture.run_sql(forget).await;
     assert!(!lacks_tables().await);

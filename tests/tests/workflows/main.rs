@@ -11,4 +11,5 @@
 mod external_calls;
 mod failover;
 mod failure_events;
+mod final_failures;
 mod sagas;

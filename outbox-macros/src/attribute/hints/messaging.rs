@@ -65,7 +65,7 @@ pub(crate) const EVENT: Hints = &[
 pub(crate) const HANDLER: Hints = &[
     (
         "on_failure on_fail on_failed on_error on_dead on_dead_letter dead_letter dlq fault fallback",
-        "write `failure_event` with a function that builds the event for a dead letter",
+        "write `final_failure` with a function that builds the event for a message that has failed for good",
     ),
     (
         "rate_limit rate throttle per_second rps",
@@ -151,8 +151,12 @@ pub(crate) const SEQUENCE: Hints = &[
 
 pub(crate) const CALL: Hints = &[
     (
-        "failure_event on_failure on_fail on_failed on_error on_dead on_dead_letter dead_letter dlq fault fallback",
+        "failure_event",
         "write `failure_event` in the handler's `#[idempotent_handler]`, or in `handler(..)`",
+    ),
+    (
+        "final_failure on_failure on_fail on_failed on_error on_dead on_dead_letter dead_letter dlq fault fallback",
+        "write `final_failure` in the handler's `#[idempotent_handler]`, or in `handler(..)`",
     ),
     (
         "rate max_rate limit limiter throttle quota per_second per_minute requests_per_second rps",

@@ -94,6 +94,10 @@ impl Check {
         })
     }
 
+    pub(super) fn waits_for_gaps(&self) -> bool {
+        self.sequence.as_ref().is_some_and(|one| one.waits_for_gaps)
+    }
+
     /// Reports an idempotency key that two numbers can have. The second one would be a duplicate, and leave a gap.
     pub(super) fn validate_key(&self, literal: &LitStr, key: &Template, diagnostics: &Diagnostics) {
         let waiting = self.sequence.as_ref().filter(|one| one.waits_for_gaps);

@@ -60,7 +60,7 @@ pub(super) async fn check_tables_of_outbox(
         };
         #[cfg(feature = "sequences")]
         crate::inbox::check_sequence_table(service, handlers).await?;
-        crate::inbox::check_rate_tables(service, handlers).await?;
+        handlers.check_migrations(service).await?;
         read_consumer_list(service, &handlers.group).await.map(drop)
     };
     match checked.await {

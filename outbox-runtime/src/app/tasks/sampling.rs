@@ -16,8 +16,8 @@ use crate::service::{Service, store_read};
 use crate::store::Error;
 use crate::task::{Runner, Task};
 use crate::telemetry::metrics::{
-    CONSUMER_DELAY, FINDINGS, INBOX_PARKED_ROWS, OLDEST_DEAD, READER_DELAY, RELAY_PARKED_ROWS,
-    SAMPLE_SUCCESS, UNREAD,
+    CONSUMER_DELAY, FINDINGS, INBOX_PARKED_ROWS, Metric, OLDEST_DEAD, RATE_QUEUE, READER_DELAY,
+    RELAY_PARKED_ROWS, SAMPLE_SUCCESS, UNREAD,
 };
 
 /// The default interval.
@@ -58,6 +58,7 @@ struct DatabaseSamples {
     known: Arc<Mutex<Known>>,
     findings: BTreeMap<String, u32>,
     readers: BTreeMap<String, Duration>,
+    queues: BTreeMap<String, Duration>,
 }
 
 struct BrokerSamples {
@@ -86,7 +87,10 @@ impl Task for DatabaseSamples {
             let metrics = sampler.service.metrics();
             metrics.set(&OLDEST_DEAD, &[], oldest_dead.as_secs_f64());
             sampler.report_findings(&status, &mut self.findings);
-            sampler.report_readers(&status, &mut self.readers);
+            let readers = status.readers.iter().map(|one| (one.name(), one.delay()));
+            sampler.report_times((&READER_DELAY, "reader"), readers, &mut self.readers);
+            let queues = status.rate_queues.iter().map(|one| (&*one.call, one.wait));
+            sampler.report_times((&RATE_QUEUE, "call"), queues, &mut self.queues);
             sampler.report_messages(&status);
             let is_needed = sampler.runs_consumers || !status.has_running_consumers();
             lock(&self.known).subscription = status.subscription().filter(|_| is_needed);
@@ -141,6 +145,7 @@ impl Sampler {
             known,
             findings: BTreeMap::new(),
             readers: BTreeMap::new(),
+            queues: BTreeMap::new(),
         });
     }
 
@@ -187,22 +192,23 @@ impl Sampler {
         }
     }
 
-    /// `delays` keeps the readers of earlier samples, so that their gauges return to 0.
-    fn report_readers(&self, status: &Status, delays: &mut BTreeMap<String, Duration>) {
-        delays
-            .values_mut()
-            .for_each(|delay| *delay = Duration::ZERO);
-        for reader in &status.readers {
-            let delay = delays.entry(reader.name().to_owned()).or_default();
-            *delay = reader.delay().max(*delay);
+    /// Sets a gauge to the longest time of each name. `known` keeps the names of earlier samples, so that they return to 0.
+    fn report_times<'a>(
+        &self,
+        (gauge, label): (&'static Metric, &'static str),
+        times: impl Iterator<Item = (&'a str, Duration)>,
+        known: &mut BTreeMap<String, Duration>,
+    ) {
+        known.values_mut().for_each(|time| *time = Duration::ZERO);
+        for (name, time) in times {
+            let longest = known.entry(name.to_owned()).or_default();
+            *longest = time.max(*longest);
         }
-        let metrics = self.service.metrics();
-        for (reader, delay) in delays.iter() {
-            metrics.set(
-                &READER_DELAY,
-                &[("reader", reader.as_str())],
-                delay.as_secs_f64(),
-            );
+        for (name, time) in known.iter() {
+            let labels = [(label, name.as_str())];
+            self.service
+                .metrics()
+                .set(gauge, &labels, time.as_secs_f64());
         }
     }
 

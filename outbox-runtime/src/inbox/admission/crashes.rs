@@ -17,6 +17,7 @@ use tracing::{Level, warn};
 
 use crate::domain::MessageId;
 use crate::error::error_text;
+use crate::health::Problems;
 use crate::inbox::context::Context;
 use crate::inbox::failure::{Failure, FailureCause};
 use crate::inbox::limits::count_down;
@@ -55,7 +56,8 @@ pub(crate) struct CrashWatch {
 /// The right to run the user's code. End it with [`CrashWatch::end`].
 pub(crate) struct RunGuard<'a> {
     unwatched: Option<RwLockReadGuard<'a, ()>>,
-    alone: Option<RwLockWriteGuard<'a, ()>>,
+    /// With the problem that names the message.
+    alone: Option<(RwLockWriteGuard<'a, ()>, Box<Problems>)>,
     /// The attempt, if it has a row.
     pub(crate) watched: Option<AttemptId>,
     /// How often the message has begun to run alone, including this time.
@@ -221,7 +223,15 @@ impl CrashWatch {
             sleep(BUSY_DELAY).await;
             return Ok(self.begin_unwatched().await);
         }
-        guard.alone = Some(self.running.write().await);
+        let (name, id) = (self.context.handlers.names.shown(&attempt.0), attempt.1);
+        let problem = Box::new(Problems::new(&self.context.health));
+        let name = name.trim_start_matches('@');
+        let reason = format!(
+            "message {id} of {name} runs alone, and the other messages of this instance wait, because its process has \
+             crashed or was killed; give a deployment a grace period above `shutdown_deadline`"
+        );
+        problem.set(&format!("runs alone#{id} of {name}"), Some(reason));
+        guard.alone = Some((self.running.write().await, problem));
         let runs = self.store_step(AttemptStep::BeginAlone, &attempt).await?;
         guard.runs_alone = runs.unwrap_or_default();
         warn!(

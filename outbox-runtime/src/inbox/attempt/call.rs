@@ -18,7 +18,7 @@ use crate::inbox::failure::{Failure, FailureCause};
 #[cfg(feature = "sequences")]
 use crate::inbox::sequence;
 use crate::inbox::typed::{Arguments, Function, TypedWork};
-use crate::service::{WriteTransaction, fault_point};
+use crate::service::{LongRun, WriteTransaction, fault_point};
 use crate::store::Error;
 use crate::unit_of_work::{
     CommitProgress, GroupCall, Notes, PendingCommits, WrittenChanges, in_handler, scoped,
@@ -215,9 +215,29 @@ impl HandlerCaller {
     ) -> Result<T, E> {
         let (handler, id) = (first.handler, first.message.metadata.message_id);
         let registration = handler.registration;
-        let attempt = self
-            .running
-            .observe(registration.function, handler.name, id, attempt);
+        let own_timeout = registration.own_timeout();
+        let run = LongRun {
+            consumer: registration.consumer,
+            event_type: registration.event_type,
+            call: None,
+            message_id: id,
+            on_time_for: if first.attempt() == 1 {
+                own_timeout
+            } else {
+                Duration::ZERO
+            },
+            occurred_at: first
+                .parked
+                .is_none()
+                .then_some(first.message.metadata.occurred_at),
+        };
+        let attempt = self.context.service.long_runs.observe(run, attempt);
+        let attempt = self.running.observe(
+            (registration.function, own_timeout),
+            handler.name,
+            id,
+            attempt,
+        );
         let Some(limit) = registration.timeout else {
             return attempt.await;
         };

@@ -4,9 +4,10 @@
 use std::borrow::Cow;
 use std::hash::{BuildHasher, RandomState};
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
 
 use time::OffsetDateTime;
-use tokio::time::Instant;
+use tokio::time::{Instant, sleep};
 
 use crate::domain::Message;
 use crate::inbox::context::Context;
@@ -14,11 +15,12 @@ use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::{KeyedMessage, key_of_parked, reused_key};
 use crate::inbox::sharing::{HeldKey, KeysInUse};
-use crate::service::WriteTransaction;
+use crate::service::{WriteTransaction, store_read};
 use crate::store::{Cause, Claim, ClaimResult, Error, TakenMessage};
 
 /// The number of deadlocks of a claim that do not count as a failed attempt.
 const MAX_DEADLOCKS: u32 = 5;
+const WAIT_BEFORE_NEXT_CLAIM: Duration = Duration::from_millis(200);
 
 /// A message of an attempt.
 #[derive(Clone, Copy)]
@@ -176,6 +178,16 @@ pub(super) async fn claim<'a>(
                 deadlocks += 1;
                 open = context.connections.replace(open).await?;
             }
+            // A partition was handed over while the handler runs. A failed attempt could end in a failure event.
+            Err(error) if may_have_waited(&error) => {
+                open.transaction.abandon();
+                if !Box::pin(is_running(context, items)).await {
+                    context.service.notice(&error);
+                    return Err(error.into());
+                }
+                sleep(WAIT_BEFORE_NEXT_CLAIM).await;
+                open = context.connections.begin().await?;
+            }
             result => break result.inspect_err(|error| context.service.notice(error))?,
         }
     };
@@ -201,6 +213,26 @@ pub(super) async fn claim<'a>(
         false => open.transaction.abandon(),
     }
     Ok(None)
+}
+
+/// Whether the server may have ended a wait for a lock. A statement timeout has no cause of its own.
+fn may_have_waited(error: &Error) -> bool {
+    error.has_cause(Cause::LockTimeout) || error.has_cause(Cause::Other) && error.is_transient()
+}
+
+/// Whether an instance has been running the handler of one of the messages for some seconds.
+async fn is_running(context: &Context, items: &[Item<'_>]) -> bool {
+    let running = store_read!(
+        context.service,
+        "reading the running messages",
+        running_messages()
+    );
+    running.iter().flatten().any(|run| {
+        let mut own = items
+            .iter()
+            .filter(|item| item.handler.registration.consumer == run.consumer);
+        own.any(|item| item.message.metadata.message_id == run.message_id)
+    })
 }
 
 /// Sets the results of the rows. Returns whether the next message can use the transaction, because it has only read,

@@ -10,7 +10,7 @@ use crate::health::HealthHandle;
 use crate::lock::lock;
 use crate::telemetry::metrics::{Metrics, RUNNING_HANDLERS};
 
-/// The duration after which a running handler degrades the health.
+/// The duration after which a running handler degrades the health. It follows a longer timeout that the user has set.
 const SLOW_AFTER: Duration = Duration::from_secs(30);
 
 /// Counts the running handlers of each consumer, and reports slow ones to the health.
@@ -40,7 +40,7 @@ impl RunningHandlers {
     /// Runs a handler, and reports it until it ends or is cancelled.
     pub(super) async fn observe<T>(
         &self,
-        function: &str,
+        (function, own_timeout): (&str, Duration),
         consumer: &'static str,
         message_id: MessageId,
         handler: impl Future<Output = T>,
@@ -52,7 +52,11 @@ impl RunningHandlers {
         };
         self.update(consumer, |count| count.saturating_add(1));
         let mut handler = pin!(handler);
-        if let Ok(result) = timeout(SLOW_AFTER, handler.as_mut()).await {
+        let limit = match own_timeout < SLOW_AFTER {
+            true => SLOW_AFTER,
+            false => own_timeout.saturating_add(SLOW_AFTER),
+        };
+        if let Ok(result) = timeout(limit, handler.as_mut()).await {
             return result;
         }
         let part = running
@@ -60,7 +64,7 @@ impl RunningHandlers {
             .insert(format!("slow handler of {consumer}#{message_id}"));
         // Without the message's id, the health counts handlers with the same reason.
         let reason = format!(
-            "the handler {function} of consumer {consumer} has been running for more than {SLOW_AFTER:?}"
+            "the handler {function} of consumer {consumer} has been running for more than {limit:?}"
         );
         self.health.degrade(part, reason);
         handler.await
@@ -104,7 +108,12 @@ mod tests {
         let handlers = RunningHandlers::new(health.clone(), metrics);
         let hang = |id| {
             let id = MessageId::from_uuid(Uuid::from_u128(id));
-            handlers.observe("shop::ship", "shipping", id, pending::<()>())
+            handlers.observe(
+                ("shop::ship", Duration::ZERO),
+                "shipping",
+                id,
+                pending::<()>(),
+            )
         };
         {
             let mut one = pin!(hang(1));
@@ -128,5 +137,18 @@ mod tests {
         }
         assert!(health.get().is_healthy());
         assert_eq!(lock(&handlers.counts).get("shipping"), Some(&0));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_handler_is_not_slow_within_its_own_timeout() {
+        let (health, hour) = (HealthHandle::new(), Duration::from_hours(1));
+        let handlers = RunningHandlers::new(health.clone(), Metrics::new("test", &Clock::system()));
+        let id = MessageId::from_uuid(Uuid::nil());
+        let mut import =
+            pin!(handlers.observe(("shop::import", hour), "import", id, pending::<()>()));
+        timeout(hour, import.as_mut()).await.unwrap_err();
+        assert!(health.get().is_healthy());
+        timeout(hour, import.as_mut()).await.unwrap_err();
+        assert!(!health.get().is_healthy());
     }
 }

@@ -1,44 +1,127 @@
+//! Reports the calls without an answer, and ends those with `repeat` whose messages were discarded.
+
 use std::time::Duration;
 
 use crate::health::Problems;
 use crate::inbox::context::Context;
 use crate::service::store_read;
-use crate::store::{CallState, Error};
+use crate::store::{CallRow, CallState, Error};
 use crate::telemetry::metrics::{OLDEST_CALL, UNSETTLED_CALLS};
 
 /// Maximum number of unsettled calls to count.
-const MAX_COUNTED: i64 = 1_000;
+const MAX_COUNTED: usize = 1_000;
 /// The age at which an unsettled call degrades the health.
 const MAX_HEALTHY_AGE: Duration = Duration::from_secs(300);
 
-/// Reports the unsettled external calls of all instances to the metrics and the health.
-pub(crate) async fn report_calls(context: &Context, problems: &Problems) -> Result<(), Error> {
-    if context.handlers.calls().next().is_none() {
-        return Ok(());
+const ENDING: &str = "ending the external calls of discarded messages";
+
+/// The unsettled external calls of all instances.
+pub(crate) struct UnsettledCalls {
+    problems: Problems,
+    /// The id after which the search for calls to end continues.
+    after: i64,
+}
+
+impl UnsettledCalls {
+    pub(crate) fn new(context: &Context) -> Self {
+        Self {
+            problems: Problems::new(&context.health),
+            after: 0,
+        }
     }
-    let all = store_read!(
+
+    pub(crate) async fn review(&mut self, context: &Context) -> Result<(), Error> {
+        if context.handlers.calls().next().is_none() {
+            return Ok(());
+        }
+        let mut page = read(context, 0).await?;
+        self.report(context, &page);
+        if self.after != 0 {
+            page = read(context, self.after).await?;
+        }
+        self.after = page.get(MAX_COUNTED - 1).map_or(0, |last| last.id);
+        end_discarded(context, &page).await
+    }
+
+    /// Reports to the metrics and the health.
+    fn report(&self, context: &Context, all: &[CallRow]) {
+        let metrics = context.service.metrics();
+        for call in context.handlers.calls() {
+            let name = call.name;
+            let rows = || all.iter().filter(|row| row.name == name);
+            let count = |state| rows().filter(|row| row.state == state).count();
+            let (running, unknown) = (count(CallState::Running), count(CallState::Unknown));
+            for (state, count) in [("running", running), ("unknown", unknown)] {
+                let labels = [("call", name), ("state", state)];
+                metrics.set(&UNSETTLED_CALLS, &labels, count as f64);
+            }
+            let oldest = rows().map(|row| row.age).max().unwrap_or_default();
+            metrics.set(&OLDEST_CALL, &[("call", name)], oldest.as_secs_f64());
+            // The age includes the requests that a deployment has cancelled.
+            let is_on_time = |row: &CallRow| {
+                let is_running = row.state == CallState::Running
+                    && (row.attempts > 1 || row.age <= call.timeout);
+                row.last_cause.is_none() && (is_running || call.may_repeat())
+            };
+            let late = rows()
+                .filter(|row| !is_on_time(row))
+                .map(|row| row.age)
+                .max();
+            let reason = late.filter(|&age| age >= MAX_HEALTHY_AGE).map(|age| {
+                format!(
+                    "external call {name}: {running} running, {unknown} with an unknown result; the oldest was sent \
+                     {} minutes ago",
+                    age.as_secs() / 60
+                )
+            });
+            self.problems
+                .set(&format!("unsettled external call {name}"), reason);
+        }
+    }
+}
+
+async fn read(context: &Context, after: i64) -> Result<Vec<CallRow>, Error> {
+    store_read!(
         context.service,
         "counting external calls",
-        unsettled_calls(0, MAX_COUNTED)
-    )?;
-    let metrics = context.service.metrics();
-    for name in context.handlers.calls().map(|call| call.name) {
-        let calls = || all.iter().filter(|call| call.name == name);
-        let count = |state| calls().filter(|call| call.state == state).count();
-        let (running, unknown) = (count(CallState::Running), count(CallState::Unknown));
-        for (state, count) in [("running", running), ("unknown", unknown)] {
-            let labels = [("call", name), ("state", state)];
-            metrics.set(&UNSETTLED_CALLS, &labels, count as f64);
-        }
-        let oldest = calls().map(|call| call.age).max().unwrap_or_default();
-        metrics.set(&OLDEST_CALL, &[("call", name)], oldest.as_secs_f64());
-        let minutes = oldest.as_secs() / 60;
-        let reason = format!(
-            "external call {name}: {running} running, {unknown} with an unknown result; the oldest was sent \
-             {minutes} minutes ago"
-        );
-        let part = format!("unsettled external call {name}");
-        problems.set(&part, (oldest >= MAX_HEALTHY_AGE).then_some(reason));
+        unsettled_calls(after, MAX_COUNTED as i64)
+    )
+}
+
+/// Only the program with a call knows that it may be repeated. So this also follows the discards of other releases.
+async fn end_discarded(context: &Context, calls: &[CallRow]) -> Result<(), Error> {
+    let may_repeat = |name: &str| {
+        context
+            .handlers
+            .calls()
+            .any(|call| call.name == name && call.may_repeat())
+    };
+    let unknown = calls
+        .iter()
+        .filter(|row| row.state == CallState::Unknown && may_repeat(&row.name));
+    let mut ids = Vec::from_iter(unknown.map(|row| row.id));
+    if ids.is_empty() {
+        return Ok(());
     }
-    Ok(())
+    let messages = store_read!(context.service, ENDING, messages_of_calls(&ids))?;
+    ids.retain(|id| {
+        !messages
+            .iter()
+            .any(|&(call, _, _, is_parked)| call == *id && is_parked)
+    });
+    if ids.is_empty() {
+        return Ok(());
+    }
+    let mut transaction = context.service.begin_own().await?;
+    let (connection, store) = (transaction.connection(), context.store());
+    for id in ids {
+        let ended = match store.lock_call(connection, id).await {
+            Ok(row) if row.state == CallState::Unknown => store.end_call(connection, id).await,
+            // Another instance was faster.
+            Ok(_) | Err(sqlx::Error::RowNotFound) => Ok(()),
+            Err(error) => Err(error),
+        };
+        ended.map_err(Error::database(ENDING))?;
+    }
+    transaction.commit().await
 }

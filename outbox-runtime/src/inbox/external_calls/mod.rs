@@ -1,8 +1,10 @@
 //! The external calls that handlers need before they run. Their messages are parked, and `retry/` takes them up.
 //!
 //! `steps.rs` claims a call and stores its result, and `request.rs` runs the user's function. First requests have one
-//! statement for many (`new_calls.rs`). `rate/` has the rate limits, and `health.rs` reports calls without an answer.
+//! statement for many (`new_calls.rs`). `claims.rs` renews and releases claims, `rate/` has the rate limits, and
+//! `health.rs` reports calls without an answer.
 
+mod claims;
 mod combined_step;
 mod health;
 #[cfg(feature = "reqwest")]
@@ -12,8 +14,9 @@ mod rate;
 mod request;
 mod steps;
 
-pub(super) use self::health::report_calls;
+pub(super) use self::claims::Claims;
+pub(super) use self::health::UnsettledCalls;
 pub(super) use self::new_calls::REMOVING;
-pub(crate) use self::rate::{TurnTask, check_rate_tables};
+pub(super) use self::rate::TurnTask;
 pub(super) use self::request::PendingCall;
 pub(super) use self::steps::{ExternalCalls, FirstRequest};

@@ -57,6 +57,7 @@ impl NewCalls {
         &self,
         group: &str,
         pending: &PendingCall<'_>,
+        lease: Duration,
     ) -> Option<ClaimedCall> {
         let PendingCall {
             call,
@@ -75,7 +76,7 @@ impl NewCalls {
             state: CallState::Running,
             attempts: 1,
             age: Duration::ZERO,
-            lease: call.lease(),
+            lease,
             last_cause: None,
         };
         let new = NewCall {

@@ -5,6 +5,7 @@ use futures_util::FutureExt;
 use tokio::time::{Instant, timeout};
 use tracing::{Instrument, Level, debug, warn};
 
+use super::claims::HeldClaim;
 use crate::domain::Message;
 use crate::error::error_text;
 use crate::fault;
@@ -13,8 +14,9 @@ use crate::handler::{
 };
 use crate::inbox::admission::Ticket;
 use crate::inbox::context::Context;
-use crate::inbox::failure::Failure;
+use crate::inbox::failure::{Failure, FailureCause};
 use crate::inbox::handlers::Handler;
+use crate::service::LongRun;
 use crate::store::{CallRow, CallState, Error, TakenMessage};
 use crate::telemetry::metrics::CALL_DURATION;
 use crate::telemetry::spans;
@@ -54,17 +56,25 @@ impl PendingCall<'_> {
         context: &Context,
         ticket: &Ticket<'_>,
         claimed: &ClaimedCall,
+        held: &HeldClaim<'_>,
     ) -> Result<Lookup<String>, FailedRequest> {
         let (name, message, row) = (self.call.name, &self.taken.message, &claimed.row);
         let (span, start) = (
             spans::call(&message.metadata, name, row.id, row.attempts),
             Instant::now(),
         );
-        let result = self
-            .run_function(context, claimed)
-            .instrument(span.clone())
-            .await;
-        let result = result.map_err(|error| FailedRequest::new(error, &message.payload));
+        let request = Box::pin(self.run_function(context, claimed).instrument(span.clone()));
+        let result = tokio::select! {
+            biased;
+            () = held.lost() => Err(FailedRequest::lost_claim()),
+            result = context.service.long_runs.observe(self.as_long_run(), request) => {
+                result.map_err(|error| FailedRequest::new(error, &message.payload))
+            }
+        };
+        let result = result.map_err(|mut failed| {
+            failed.failure.repeats_effect = failed.may_be_sent && self.call.may_repeat();
+            failed
+        });
         let outcome = match &result {
             Ok(Lookup::Found(_)) => "answered",
             Ok(Lookup::NotFound | Lookup::Failed) => "no_effect",
@@ -93,6 +103,20 @@ impl PendingCall<'_> {
             }
         }
         result
+    }
+
+    fn as_long_run(&self) -> LongRun {
+        LongRun {
+            consumer: self.handler.registration.consumer,
+            event_type: self.handler.registration.event_type,
+            call: Some(self.call.name),
+            message_id: self.taken.message.metadata.message_id,
+            on_time_for: match self.taken.attempts {
+                0 => self.call.timeout,
+                _ => Duration::ZERO,
+            },
+            occurred_at: None,
+        }
     }
 
     /// Runs the user's function: the call, or the one that asks for its result.
@@ -129,7 +153,9 @@ impl PendingCall<'_> {
                 fault::SimulatedCrash.to_string()
             }
             Ok(Err(panic)) => format!("the function panicked: {}", error_text::of_panic(&*panic)),
-            Err(_) => format!("it timed out after {limit:?}"),
+            Err(_) => format!(
+                "it timed out after {limit:?}; if it needs more time, increase its `timeout`"
+            ),
         };
         Err(RequestError::Failed(CallError::unknown(reason)))
     }
@@ -167,8 +193,20 @@ impl FailedRequest {
         }
     }
 
+    fn lost_claim() -> Self {
+        let reason = "it was cancelled, because its claim could not be renewed, and another instance may repeat it";
+        Self {
+            failure: Failure {
+                cause: FailureCause::Runtime,
+                ..Failure::of_handler(&HandlerError::transient(reason))
+            },
+            may_be_sent: true,
+        }
+    }
+
     fn new(error: RequestError, payload: &str) -> Self {
         let mut min_delay = Duration::ZERO;
+        let has_happened = matches!(error, RequestError::InvalidAnswer(_));
         let (may_be_sent, error) = match error {
             RequestError::NotCalled(error) => (false, error),
             RequestError::Failed(mut error) => {
@@ -189,6 +227,7 @@ impl FailedRequest {
         };
         let mut failure = Failure::of_handler(&error);
         failure.min_delay = min_delay;
+        failure.raises_event &= !has_happened;
         failure.reason = error_text::cause(&failure.reason, Some(payload));
         Self {
             failure,

@@ -16,6 +16,7 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep};
 use tracing::{Level, error};
 
+use super::claims::Claims;
 use super::new_calls::NewCalls;
 use super::rate::RateLimits;
 use super::request::{CLAIMING, ClaimedCall, FailedRequest, PendingCall, STORING};
@@ -43,6 +44,7 @@ pub(crate) struct ExternalCalls {
     context: Arc<Context>,
     attempts: Arc<Attempts>,
     pub(crate) new_calls: NewCalls,
+    claims: Arc<Claims>,
     rates: RateLimits,
 }
 
@@ -57,11 +59,12 @@ pub(crate) enum FirstRequest {
 }
 
 impl ExternalCalls {
-    pub(crate) fn new(attempts: &Arc<Attempts>) -> Self {
+    pub(crate) fn new(attempts: &Arc<Attempts>, claims: &Arc<Claims>) -> Self {
         Self {
             context: Arc::clone(&attempts.context),
             attempts: Arc::clone(attempts),
             new_calls: NewCalls::new(&attempts.context.service),
+            claims: Arc::clone(claims),
             rates: RateLimits::new(&attempts.context),
         }
     }
@@ -146,7 +149,8 @@ impl ExternalCalls {
         let Some(ticket) = ticket.await.filter(Ticket::may_run) else {
             return Some(FirstRequest::Stopped);
         };
-        let Some(claimed) = self.new_calls.claim(&handlers.group, &pending).await else {
+        let lease = self.claims.lease(call);
+        let Some(claimed) = self.new_calls.claim(&handlers.group, &pending, lease).await else {
             drop(ticket);
             // Instances find the same lanes, so this is frequent, and must not cost a transaction.
             return self
@@ -199,12 +203,13 @@ impl ExternalCalls {
         mut ticket: Ticket<'a>,
     ) -> bool {
         let (context, service, name) = (&self.context, &self.context.service, pending.call.name);
+        let mut held = self.claims.hold(pending.call, &claimed);
         let begun = self.begin_request(&pending, &claimed).await;
         let result = match begun.map(|guard| ticket.guard = Some(guard)) {
             // The guard must last until the dead letter is stored.
             Ok(()) if ticket.is_crashing() => Err(FailedRequest::not_sent(ticket.crashed())),
             Ok(()) => {
-                let result = pending.request(context, &ticket, &claimed).await;
+                let result = pending.request(context, &ticket, &claimed, &held).await;
                 // Building a failure event can crash too.
                 if result.is_ok() || pending.handler.registration.failure_event().is_none() {
                     ticket.end_guard().await;
@@ -234,6 +239,8 @@ impl ExternalCalls {
             );
             sleep(context.options.database_backoff(failures)).await;
         }
+        held.is_releasable = false;
+        drop(held);
         ticket.finish().await;
         result.is_ok()
     }
@@ -279,7 +286,7 @@ impl ExternalCalls {
         let is_claimed = is_due && refusal.is_none();
         let unclaimed = row.clone();
         if is_claimed {
-            (row.state, row.lease) = (CallState::Running, call.lease());
+            (row.state, row.lease) = (CallState::Running, self.claims.lease(call));
             row.attempts = row.attempts.saturating_add(1);
         }
         // The change shows a concurrent `call_answer_new.sql` that the call has another message.
@@ -301,7 +308,7 @@ impl ExternalCalls {
             let parking = &self.attempts.parking;
             let failed = parking.failed_retry(lane, taken, &failure).await;
             parking
-                .commit_failure(transaction, lane, taken, (&failure, &failed), row.state)
+                .commit_failure(transaction, lane, taken, (&failure, &failed), &row)
                 .await?;
             return Ok(None);
         }
@@ -414,6 +421,9 @@ impl ExternalCalls {
         request: &FailedRequest,
     ) -> Result<(), Error> {
         let (parking, taken) = (&self.attempts.parking, pending.taken);
+        self.rates
+            .hold(pending.call.name, request.failure.min_delay)
+            .await?;
         let failed = parking.failed_retry(lane, taken, &request.failure).await;
         let mut transaction = self.context.service.begin_write().await?;
         let (connection, store) = (transaction.connection(), self.context.store());
@@ -440,7 +450,7 @@ impl ExternalCalls {
             .await
             .map_err(Error::database(STORING))?;
         let failure = (&request.failure, &failed);
-        let stored = parking.commit_failure(transaction, lane, taken, failure, row.state);
+        let stored = parking.commit_failure(transaction, lane, taken, failure, &row);
         stored.await.map(drop)
     }
 }

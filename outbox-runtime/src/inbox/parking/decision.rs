@@ -79,6 +79,10 @@ pub(super) fn verdict(
     };
     let was_tried = taken.is_some_and(|taken| taken.failed_release.is_some());
     match retry_after {
+        Some(delay) if failure.repeats_effect => {
+            let delay = delay.saturating_add(policy.delay_of_repetition(failing_for, backoff));
+            Verdict::RetryAfter(delay.max(failure.min_delay))
+        }
         Some(delay) => Verdict::RetryAfter(delay.max(failure.min_delay)),
         None if failure.cause.is_undecodable() && !was_tried => Verdict::WaitForRelease,
         None => Verdict::Dead,
@@ -181,6 +185,41 @@ mod tests {
     fn a_message_is_retried_until_its_attempts_are_used_up() {
         assert!(matches!(decide(&transient(), None), Verdict::RetryAfter(_)));
         assert_eq!(decide(&transient(), Some(&taken(1, None))), Verdict::Dead);
+    }
+
+    /// The times of the requests for a message whose results stay unknown, until it is dead.
+    fn requests(policy: RetryPolicy, repeats_effect: bool) -> Vec<Duration> {
+        let failure = Failure {
+            repeats_effect,
+            ..transient()
+        };
+        let (mut message, mut times) = (taken(0, None), vec![Duration::ZERO]);
+        while let Verdict::RetryAfter(delay) =
+            verdict(policy, Backoff::default(), &failure, Some(&message))
+        {
+            message.attempts += 1;
+            message.failing_for += delay;
+            times.push(message.failing_for);
+        }
+        times
+    }
+
+    #[test]
+    fn an_effect_is_repeated_at_most_60_times_in_a_day() {
+        let day = Duration::from_hours(24);
+        for _ in 0..1_000 {
+            let times = requests(RetryPolicy::new(), true);
+            assert!(times.len() <= 60, "{times:?}");
+            assert!(times[1] <= Duration::from_secs(1));
+            assert!((day..day + Backoff::default().max()).contains(times.last().unwrap()));
+        }
+    }
+
+    #[test]
+    fn other_failures_and_a_chosen_backoff_keep_their_delays() {
+        assert!(requests(RetryPolicy::new(), false).len() > 2_880);
+        let chosen = RetryPolicy::new().backoff(Backoff::default());
+        assert!(requests(chosen, true).len() > 2_880);
     }
 
     #[test]

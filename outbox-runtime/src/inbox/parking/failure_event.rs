@@ -1,7 +1,10 @@
-//! Raises the `failure_event` of a handler in the transaction that makes its message a dead letter.
+//! Raises the failure event of a handler in the transaction that makes its message a dead letter.
 //!
 //! Others compensate on the event, so the message must have had no effect. The event has no aggregate, so it waits in no
 //! lane behind the dead letter. If it can't be built or stored, the dead letter commits without it.
+//!
+//! With `final_failure`, that transaction also discards the message. Its inbox row makes a redelivery a duplicate in each
+//! release.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
@@ -13,8 +16,9 @@ use crate::error::error_text;
 use crate::handler::FailureEvent;
 use crate::inbox::failure::Failure;
 use crate::inbox::handlers::Handler;
+use crate::inbox::keys::KeyedMessage;
 use crate::service::WriteTransaction;
-use crate::store::{CallState, EncodedEvent, Error, Signal};
+use crate::store::{CallRow, CallState, ClaimResult, EncodedEvent, Error, FailureRow, Signal};
 use crate::telemetry::metrics::EVENTS;
 
 /// The number of failure events of one handler in a chain of causes. A saga may try a second card, but a loop ends.
@@ -22,56 +26,148 @@ const MAX_ROUNDS: u32 = 3;
 /// The number of further writes after a transient error, such as a lock timeout.
 const RETRIES: u32 = 2;
 
+const RECORDING: &str = "recording the failure of a dead letter";
+
 /// A message that a transaction makes a dead letter.
 pub(super) struct DeadLetter<'a> {
     pub(super) consumer: &'a str,
     pub(super) message: &'a Message,
     pub(super) failure: &'a Failure,
-    /// The state of its external call, if the transaction has locked one.
-    pub(super) call: Option<CallState>,
+    /// Its external call, if the transaction has locked one.
+    pub(super) call: Option<&'a CallRow>,
+}
+
+impl DeadLetter<'_> {
+    fn has_unknown_result(&self) -> bool {
+        self.call.is_some_and(|row| row.state == CallState::Unknown)
+    }
+
+    /// Whether its call has an unknown result, and may be repeated.
+    fn may_repeat(&self, handler: Handler) -> bool {
+        self.has_unknown_result()
+            && self.failure.raises_event
+            && handler
+                .registration
+                .after
+                .is_some_and(|call| call.may_repeat())
+    }
 }
 
 impl Parking {
-    /// Commits, with the failure event of the dead letter if its handler has one.
+    /// Commits, with the failure event of the dead letter if its handler has one. Returns whether that has finished the
+    /// message.
     pub(super) async fn commit(
         &self,
         mut transaction: WriteTransaction,
         dead: Option<DeadLetter<'_>>,
-    ) -> Result<(), Error> {
-        let context = &self.context;
-        let wanted = dead.and_then(|dead| {
-            let handler = context
-                .handlers
-                .find(dead.consumer, &dead.message.metadata)?;
-            Some((dead, handler, handler.registration.failure_event()?))
+    ) -> Result<bool, Error> {
+        let (context, store) = (&self.context, self.context.store());
+        let found = dead.and_then(|dead| {
+            Some((
+                context
+                    .handlers
+                    .find(dead.consumer, &dead.message.metadata)?,
+                dead,
+            ))
         });
-        let Some((dead, handler, event)) = wanted else {
-            return transaction.commit().await;
+        let Some((handler, dead)) = found else {
+            return transaction.commit().await.map(|()| false);
         };
-        let written = match self.build_event(&dead, handler, event) {
-            Ok((event, cause)) => self.write_event(&mut transaction, &cause, &*event).await?,
-            Err(reason) => Err(reason),
+        let (id, mut written) = (dead.message.metadata.message_id, None);
+        if let Some(event) = handler.registration.failure_event() {
+            written = Some((
+                event.name(),
+                Box::pin(self.raise(&mut transaction, &dead, handler, event)).await?,
+            ));
+        }
+        let raised = written.as_ref().filter(|(_, events)| events.is_ok());
+        let row = FailureRow {
+            event_type: raised.map(|&(name, _)| name.to_owned()),
+            is_final: raised.is_some() && handler.registration.has_final_failure(),
+            may_repeat: dead.may_repeat(handler),
         };
+        // The row of an earlier failure may say that the call may be repeated.
+        if raised.is_some() || dead.has_unknown_result() {
+            let added = store.add_failure(
+                transaction.connection(),
+                (dead.consumer, id.as_uuid()),
+                &row,
+            );
+            added.await.map_err(Error::database(RECORDING))?;
+        }
+        if let Some(call) = dead.call.filter(|_| row.is_final && row.may_repeat) {
+            let ended = store.end_call(transaction.connection(), call.id);
+            ended.await.map_err(Error::database(RECORDING))?;
+        }
         transaction.commit().await?;
         match written {
-            Ok(events) => {
+            Some((name, Ok(events))) => {
                 context.service.signal(Signal::Events);
                 context.service.metrics().add(&EVENTS, &[], events);
+                if row.is_final {
+                    self.count_final_failure(&dead, handler, name);
+                }
             }
-            Err(reason) => {
+            Some((name, Err(reason))) => {
                 let topic = format!(
-                    "consumer {} has not raised its failure event {}",
-                    handler.name,
-                    event.name()
+                    "consumer {} has not raised its failure event {name}",
+                    handler.name
                 );
                 let reason = error_text::cause(&reason, Some(&dead.message.payload));
-                let id = dead.message.metadata.message_id;
                 let text =
                     format!("{topic}: {reason} (message {id}); resolve the dead letter by hand");
                 context.health.log(Level::ERROR, &topic, text);
             }
+            None => {}
         }
-        Ok(())
+        Ok(row.is_final)
+    }
+
+    fn count_final_failure(&self, dead: &DeadLetter<'_>, handler: Handler, event: &str) {
+        let context = &self.context;
+        context.counters.final_failure(dead.consumer);
+        context.parked.notify_one();
+        let topic = format!(
+            "consumer {} has finished a failed message with {event}",
+            handler.name
+        );
+        let reason = error_text::cause(&dead.failure.reason, Some(&dead.message.payload));
+        let text = format!(
+            "{topic}: {reason} (message {})",
+            dead.message.metadata.message_id
+        );
+        context.health.log(Level::WARN, &topic, text);
+    }
+
+    /// Writes the event, and the inbox row of a final failure. Returns the number of new events, or why there is none.
+    async fn raise(
+        &self,
+        transaction: &mut WriteTransaction,
+        dead: &DeadLetter<'_>,
+        handler: Handler,
+        event: &dyn FailureEvent,
+    ) -> Result<Result<u64, String>, Error> {
+        let (event, cause) = match self.build_event(dead, handler, event) {
+            Ok(built) => built,
+            Err(reason) => return Ok(Err(reason)),
+        };
+        if !handler.registration.has_final_failure() {
+            return self.write_event(transaction, &cause, &*event).await;
+        }
+        let (store, key) = (self.context.store(), handler.key(dead.message));
+        let Ok(key) = key else {
+            return Ok(Err("the message has no idempotency key".to_owned()));
+        };
+        let claim = KeyedMessage::new(handler, dead.message, &key).claim(None);
+        if store.claim(transaction.connection(), claim).await? == ClaimResult::Duplicate {
+            return Ok(Err("its idempotency key is already in the inbox".to_owned()));
+        }
+        let written = self.write_event(transaction, &cause, &*event).await?;
+        if written.is_err() {
+            let unclaimed = store.unclaim(transaction.connection(), claim.consumer, &key);
+            unclaimed.await.map_err(Error::database(RECORDING))?;
+        }
+        Ok(written)
     }
 
     /// Returns the event and its context, or why there is none.
@@ -82,7 +178,9 @@ impl Parking {
         event: &dyn FailureEvent,
     ) -> Result<(Box<dyn AnyEvent>, MessageContext), String> {
         let (message, registration) = (dead.message, handler.registration);
-        if registration.after.is_some() && dead.call != Some(CallState::NotSent) {
+        let is_over = dead.call.is_some_and(|row| row.state == CallState::NotSent)
+            || dead.may_repeat(handler) && registration.has_final_failure();
+        if registration.after.is_some() && !is_over {
             return Err("its external call may have had its effect".to_owned());
         }
         if !dead.failure.raises_event || registration.scope_of(message, handler.tenants).is_err() {

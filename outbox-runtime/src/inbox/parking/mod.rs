@@ -18,7 +18,7 @@ use crate::domain::Message;
 use crate::fault::Point;
 use crate::service::{WriteTransaction, fault_point, store_write};
 use crate::store::{
-    CallState, DueLane, Error, FailedRetry, MessageToPark, ParkResult, ParkedFailure, Signal,
+    CallRow, DueLane, Error, FailedRetry, MessageToPark, ParkResult, ParkedFailure, Signal,
     TakenMessage, own_lane,
 };
 
@@ -56,7 +56,7 @@ impl Parking {
         fault_point(Point::BeforePark, Error::database(PARKING)).await?;
         let park = async {
             if let Some(parked) = self.park_for_call(to_park).await? {
-                return Ok(parked);
+                return Ok((parked, false));
             }
             let mut transaction = self.context.connections.begin_checked().await?;
             let parked = self.park_in(&mut transaction, to_park).await?;
@@ -69,10 +69,9 @@ impl Parking {
                 failure,
                 call: None,
             });
-            self.commit(transaction, dead).await?;
-            Ok(parked)
+            Ok((parked, self.commit(transaction, dead).await?))
         };
-        let parked = context.service.unless_lost(PARKING, Box::pin(park)).await?;
+        let (parked, is_finished) = context.service.unless_lost(PARKING, Box::pin(park)).await?;
         let (consumer, failure) = (to_park.consumer, to_park.failure);
         let is_for_others = failure.map_or(to_park.waits_for_program, waits_for_release);
         if let ParkResult::First | ParkResult::Behind = parked {
@@ -86,7 +85,7 @@ impl Parking {
                 context.parked.notify_one();
             }
         }
-        if parked == ParkResult::First {
+        if parked == ParkResult::First && !is_finished {
             if let Some(failure) = failure {
                 self.count_failure(consumer, to_park.message, failure);
             }
@@ -254,7 +253,7 @@ impl Parking {
         lane: &DueLane,
         taken: &TakenMessage,
         (failure, failed): (&Failure, &FailedRetry),
-        call: CallState,
+        call: &CallRow,
     ) -> Result<StoredFailure, Error> {
         let stored = self.record_failure(&mut transaction, failed).await?;
         self.finish_failure(
@@ -290,7 +289,7 @@ impl Parking {
         stored: StoredFailure,
         (lane, taken): (&DueLane, &TakenMessage),
         (failure, failed): (&Failure, &FailedRetry),
-        call: Option<CallState>,
+        call: Option<&CallRow>,
     ) -> Result<StoredFailure, Error> {
         if stored == StoredFailure::MessageGone {
             return transaction.commit().await.map(|()| stored);
@@ -301,9 +300,9 @@ impl Parking {
             failure,
             call,
         });
-        self.commit(transaction, dead).await?;
+        let is_finished = self.commit(transaction, dead).await?;
         // The failure of the other release was already counted as a dead letter.
-        if taken.failed_release.is_none() {
+        if taken.failed_release.is_none() && !is_finished {
             self.count_failure(&lane.consumer, &taken.message, &failed.failure);
         }
         if waits_for_release(&failed.failure) {

@@ -20,6 +20,9 @@ use crate::inbox::parking::{AfterFailure, EarlierAttempts};
 use crate::inbox::sharing::{Checked, Sharing};
 use crate::store::{Error, MessageToPark, ParkResult, own_lane};
 
+/// Handlers with a timeout of up to this time keep their order.
+const USUAL_TIMEOUT: Duration = Duration::from_secs(30);
+
 pub(super) struct Dispatch<'a> {
     pub(super) attempts: &'a Attempts,
     pub(super) received: &'a ReceivedMessage,
@@ -126,15 +129,26 @@ impl<'a> Dispatch<'a> {
         shares.then_some(sharing)
     }
 
-    /// Prefers a recipient that need not wait, so that a busy consumer does not delay the others.
+    /// Prefers a recipient that need not wait, so that a busy consumer does not delay the others. Those that only park the
+    /// message come first, and handlers that have set a long timeout last.
     fn take_next(&self, pending: &mut VecDeque<Pending>) -> Option<Pending> {
-        let is_ready = |one: &Pending| {
+        let is_ready = |(_, one): &(_, &Pending)| {
             let (consumer, work) = self.work(one);
             pending.len() == 1
                 || one.not_before.is_none() && !self.attempts.admission.must_wait(consumer, work)
         };
-        let index = pending.iter().position(is_ready);
-        pending.remove(index.unwrap_or(0))
+        let duration = |(_, one): &(_, &Pending)| match (&one.recipient, self.work(one).1) {
+            (Recipient::Own(handler), Work::Ordinary) => {
+                Some(handler.registration.own_timeout().max(USUAL_TIMEOUT))
+            }
+            _ => None,
+        };
+        let next = pending
+            .iter()
+            .enumerate()
+            .filter(is_ready)
+            .min_by_key(duration);
+        pending.remove(next.map_or(0, |(index, _)| index))
     }
 
     const fn work(&self, pending: &Pending) -> (&'static str, Work) {

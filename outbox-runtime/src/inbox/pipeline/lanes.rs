@@ -211,12 +211,21 @@ impl Lanes {
         })
     }
 
-    /// The first message of each lane.
-    pub(super) fn arrivals(&self) -> Vec<Arrival> {
-        let open = lock(&self.open);
-        open.values()
-            .filter_map(|lane| lane.arrival.clone())
-            .collect()
+    /// The first message of each lane. If that is a job, the messages behind it instead, each with the job.
+    pub(super) fn arrivals<J: Copy>(
+        &self,
+        job_of: impl Fn(MessageId) -> Option<J>,
+    ) -> Vec<(Arrival, Option<J>)> {
+        let mut all = Vec::new();
+        for lane in lock(&self.open).values() {
+            match job_of(lane.current.0) {
+                None => all.extend(lane.arrival.clone().map(|first| (first, None))),
+                job => {
+                    all.extend((lane.waiting.iter()).filter_map(|one| Some((one.arrival()?, job))))
+                }
+            }
+        }
+        all
     }
 
     /// The number of lanes with messages.

@@ -35,6 +35,7 @@ use super::limits::{Permit, PrefetchSlot};
 use super::parking::EarlierAttempts;
 use crate::broker::Delivery;
 use crate::cooperative::Cooperative;
+use crate::domain::MessageId;
 use crate::error::error_text;
 use crate::fault::{self, Point};
 use crate::task::Runner;
@@ -74,9 +75,12 @@ impl Pipeline {
         self.lanes.len()
     }
 
-    /// The oldest unfinished message of each lane.
-    pub(crate) fn arrivals(&self) -> Vec<Arrival> {
-        self.lanes.arrivals()
+    /// See [`Lanes::arrivals`].
+    pub(crate) fn arrivals<J: Copy>(
+        &self,
+        job_of: impl Fn(MessageId) -> Option<J>,
+    ) -> Vec<(Arrival, Option<J>)> {
+        self.lanes.arrivals(job_of)
     }
 
     /// Receives a delivery. `in_progress` is dropped when the delivery is acknowledged or redelivered.

@@ -6,9 +6,8 @@ use tokio::sync::Notify;
 use tokio::time::sleep;
 
 use super::parked_health::ParkedHealth;
-use crate::health::Problems;
 use crate::inbox::context::Context;
-use crate::inbox::external_calls::report_calls;
+use crate::inbox::external_calls::UnsettledCalls;
 use crate::inbox::handlers::linked_consumer_names;
 use crate::store::Error;
 use crate::task::{REPORT_TIMEOUT, Task};
@@ -24,7 +23,7 @@ const RECOUNT: u32 = 3;
 pub(crate) struct ParkedCountTask {
     context: Arc<Context>,
     health: ParkedHealth,
-    calls: Problems,
+    calls: UnsettledCalls,
     pub(super) changed: Arc<Notify>,
 }
 
@@ -40,7 +39,7 @@ impl ParkedCountTask {
         Self {
             context: Arc::clone(context),
             health,
-            calls: Problems::new(&context.health),
+            calls: UnsettledCalls::new(context),
             changed: Arc::default(),
         }
     }
@@ -78,7 +77,7 @@ impl Task for ParkedCountTask {
                 (parked.overdue, parked.unread) = (0, 0);
             }
         }
-        report_calls(&self.context, &self.calls).await?;
+        self.calls.review(&self.context).await?;
         self.health.update(&summary);
         Ok(self.context.options.poll_interval.saturating_mul(RECOUNT))
     }

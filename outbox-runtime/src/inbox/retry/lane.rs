@@ -8,7 +8,7 @@ use crate::domain::Metadata;
 use crate::inbox::admission::{Probe, Ticket, Work};
 use crate::inbox::attempt::{Attempts, Item};
 use crate::inbox::context::Context;
-use crate::inbox::external_calls::{ExternalCalls, FirstRequest, PendingCall, REMOVING};
+use crate::inbox::external_calls::{Claims, ExternalCalls, FirstRequest, PendingCall, REMOVING};
 use crate::inbox::failure::{Failure, is_undecoded};
 use crate::inbox::parking::StoredFailure;
 use crate::service::WriteTransaction;
@@ -41,11 +41,11 @@ enum Next<'a> {
 }
 
 impl LaneRetries {
-    pub(super) fn new(attempts: &Arc<Attempts>) -> Self {
+    pub(super) fn new(attempts: &Arc<Attempts>, claims: &Arc<Claims>) -> Self {
         Self {
             context: Arc::clone(&attempts.context),
             attempts: Arc::clone(attempts),
-            calls: ExternalCalls::new(attempts),
+            calls: ExternalCalls::new(attempts, claims),
         }
     }
 

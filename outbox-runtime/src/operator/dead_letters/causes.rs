@@ -47,6 +47,8 @@ pub struct Cause {
     pub example: String,
     #[serde(skip)]
     call: Option<OpenCall>,
+    #[serde(skip)]
+    has_failure_event: bool,
 }
 
 impl Cause {
@@ -61,7 +63,12 @@ impl Cause {
     pub fn next_step(&self) -> NextStep {
         match self.dead {
             0 => NextStep::Retrying,
-            _ => NextStep::of_dead(self.consumer.as_deref(), &self.example, self.call),
+            _ => NextStep::of_dead(
+                self.consumer.as_deref(),
+                &self.example,
+                self.call,
+                self.has_failure_event,
+            ),
         }
     }
 }
@@ -114,6 +121,7 @@ impl Service {
                 example_id: ParkedId::new(example_id),
                 example: example.unwrap_or_default(),
                 call,
+                has_failure_event: false,
             });
             let times = store.cause_times(&mut *connection, &after).await;
             let (first_at, last_at) = times.map_err(Error::database(READING))?;
@@ -132,7 +140,15 @@ impl Service {
         let mut causes: Vec<_> = causes.into_values().collect();
         let list = store.consumer_list(&mut *connection).await;
         let names = list.map_err(Error::database(READING))?.names;
+        let examples = Vec::from_iter(causes.iter().map(|cause| cause.example_id.number()));
+        let failures = store.failures(&mut *connection, &examples).await;
+        let mut failures = failures.map_err(Error::database(READING))?;
         for cause in &mut causes {
+            let failure = failures
+                .remove(&cause.example_id.number())
+                .unwrap_or_default();
+            cause.call = cause.call.filter(|call| call.needs_operator(&failure));
+            cause.has_failure_event = failure.event_type.is_some();
             names.show(&mut cause.consumer);
         }
         causes.sort_by_key(|cause| Reverse(cause.dead + cause.retrying));

@@ -1,3 +1,5 @@
+use time::OffsetDateTime;
+
 use crate::store::{OpenCall, ParkedId, ParkedMessage, ParkedState, stored_texts};
 
 /// What an operator should do about a parked message.
@@ -24,12 +26,22 @@ pub enum NextStep {
     Retrying,
     /// It is discarded, or is tried next.
     Nothing,
+    /// Its failure event was raised. Discard it when the service has reacted. A requeue would run it in spite of that.
+    DiscardAfterFailureEvent,
+    /// It waits for the rate limit of its external call until this time. If the limit was removed, requeue it.
+    WaitsForRate(OffsetDateTime),
 }
 
 impl NextStep {
-    pub(super) fn of_dead(consumer: Option<&str>, cause: &str, call: Option<OpenCall>) -> Self {
+    pub(super) fn of_dead(
+        consumer: Option<&str>,
+        cause: &str,
+        call: Option<OpenCall>,
+        has_event: bool,
+    ) -> Self {
         match call {
             Some(OpenCall::Unknown(id)) => Self::SettleCall(id),
+            _ if has_event => Self::DiscardAfterFailureEvent,
             Some(OpenCall::Settled(id)) if stored_texts::is_undecodable_answer(cause) => {
                 Self::ReplaceAnswer(id)
             }
@@ -44,11 +56,19 @@ impl ParkedMessage {
     /// What an operator should do about it.
     pub fn next_step(&self) -> NextStep {
         let cause = self.last_cause.as_deref().unwrap_or_default();
+        if let Some(turn) = self.next_attempt_at.filter(|_| self.waits_for_rate) {
+            return NextStep::WaitsForRate(turn);
+        }
         match (self.state, self.waits_behind) {
             (ParkedState::Discarded, _) => NextStep::Nothing,
             (_, Some(first)) => NextStep::WaitsBehind(first),
             _ if self.waits_for_program => NextStep::DeployHandler,
-            (ParkedState::Dead, _) => NextStep::of_dead(self.consumer.as_deref(), cause, self.call),
+            (ParkedState::Dead, _) => NextStep::of_dead(
+                self.consumer.as_deref(),
+                cause,
+                self.call,
+                self.failure_event.is_some(),
+            ),
             (ParkedState::Retrying, _) => NextStep::Retrying,
             (ParkedState::Waiting, _) => NextStep::Nothing,
         }

@@ -11,7 +11,7 @@ use super::run::{RunState, Selection};
 use super::search::{LastError, Search};
 use crate::operator::mode::Mode;
 use crate::service::{Service, store_read};
-use crate::store::{Backend, Error, OperatorAction, ParkedId, ParkedRequest};
+use crate::store::{Backend, Error, FailureRow, OperatorAction, ParkedId, ParkedRequest};
 
 const SAMPLE: u32 = 20;
 const MAX_ERRORS: usize = 20;
@@ -107,7 +107,12 @@ impl Service {
         messages.retain(|(_, is_discarded, _)| !is_discarded);
         let mut errors =
             distinct_errors(messages.iter().filter_map(|(.., error)| error.as_deref()));
-        let mut warnings = self.call_warnings(action, &messages).await?;
+        let ids = Vec::from_iter(messages.iter().map(|(id, ..)| *id));
+        let failures = store_read!(self, READING, failures(&ids))?;
+        let mut warnings = self.call_warnings(action, &ids, &failures).await?;
+        if action == OperatorAction::Requeue {
+            warnings.extend(failure_warnings(&failures));
+        }
         if errors.len() > MAX_ERRORS {
             warnings.push(format!(
                 "Only {MAX_ERRORS} of {} different errors are shown.",
@@ -155,22 +160,29 @@ impl Service {
     async fn call_warnings(
         &self,
         action: OperatorAction,
-        messages: &[LastError],
+        ids: &[i64],
+        failures: &BTreeMap<i64, FailureRow>,
     ) -> Result<Vec<String>, Error> {
-        let ids = Vec::from_iter(messages.iter().map(|(id, ..)| *id));
         let calls = self
             .store
-            .calls_of_parked(&mut *self.connection().await?, &ids)
+            .calls_of_parked(&mut *self.connection().await?, ids)
             .await;
         let mut groups = BTreeMap::new();
         for (message, call, name, has_happened) in calls.map_err(Error::database(READING))? {
+            let may_repeat =
+                !has_happened && failures.get(&message).is_some_and(|one| one.may_repeat);
             groups
-                .entry((name, has_happened))
+                .entry((name, has_happened, may_repeat))
                 .or_insert((0, message, call))
                 .0 += 1;
         }
-        let describe = |((name, has_happened), (count, message, call)): (_, (u64, _, _))| {
+        let describe = |((name, has_happened, may_repeat), (count, message, call)): (
+            _,
+            (u64, _, _),
+        )| {
             let effect = match (has_happened, action) {
+                (_, OperatorAction::Discard) if may_repeat => "A discard ends it",
+                (_, OperatorAction::Requeue) if may_repeat => "A requeue can repeat its effect",
                 (true, OperatorAction::Discard) => {
                     "A discard does not undo it, and no handler records its answer"
                 }
@@ -195,4 +207,21 @@ impl Service {
         };
         Ok(groups.into_iter().map(describe).collect())
     }
+}
+
+/// One sentence for each type of failure event.
+fn failure_warnings(failures: &BTreeMap<i64, FailureRow>) -> impl Iterator<Item = String> {
+    let mut groups = BTreeMap::new();
+    for (message, event) in failures
+        .iter()
+        .filter_map(|(id, one)| Some((id, one.event_type.as_ref()?)))
+    {
+        groups.entry(event).or_insert((0_u64, message)).0 += 1;
+    }
+    groups.into_iter().map(|(event, (count, message))| {
+        format!(
+            "The failure event {event} was raised for {count} message(s), such as message {message}. The service may have \
+             reacted, for example by cancelling an order. A requeue runs them in spite of that; discard them instead."
+        )
+    })
 }

@@ -229,7 +229,11 @@ pub(super) fn find_refusal(
         OperatorAction::Requeue if message.is_invalid() => Some(Refusal::Invalid),
         OperatorAction::Requeue => match (message.state, message.waits_behind) {
             (ParkedState::Waiting, Some(head)) => Some(Refusal::Behind { head }),
-            (ParkedState::Waiting, None) if !message.waits_for_program => Some(Refusal::NotFailed),
+            (ParkedState::Waiting, None)
+                if !message.waits_for_program && !message.waits_for_rate =>
+            {
+                Some(Refusal::NotFailed)
+            }
             _ => None,
         },
         OperatorAction::Discard => (!message.is_settled).then_some(Refusal::NotSettled),

@@ -23,8 +23,8 @@ pub struct ConsumerStatus {
     pub per_second: f64,
     /// How long its oldest unhandled message has waited, at the broker or parked.
     ///
-    /// It leaves out dead letters and what waits behind them, pauses, and early messages of sagas and streams. If the
-    /// consumer can't receive its messages, it is the time without progress.
+    /// It leaves out dead letters and what waits behind them, pauses, jobs that are on time, and early messages of sagas
+    /// and streams. If the consumer can't receive its messages, it is the time without progress.
     pub delay: Duration,
     /// The same without its parked messages.
     #[serde(skip)]

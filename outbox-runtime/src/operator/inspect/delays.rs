@@ -5,8 +5,8 @@ use std::time::Duration;
 use super::{ConsumerStatus, HandlerState, Status};
 use crate::handler::HandlerRegistration;
 use crate::store::{
-    ConsumerList, Driver, Probe, Role, Session, SqlResult, delay_millis, from_millis,
-    millis_of_time,
+    ConsumerList, Driver, Probe, Role, RunningMessage, Session, SqlResult, delay_millis,
+    from_millis, millis_of_time,
 };
 
 /// Most of the 5,000 events that `delay_absent.sql` checks around a stop are later ones.
@@ -68,6 +68,7 @@ impl Status {
         store: &dyn Driver,
         connection: &mut dyn Session,
         list: &ConsumerList,
+        running: &[RunningMessage],
     ) -> SqlResult<()> {
         let at_broker = store.broker_delays(connection).await?;
         let (is_running, now) = (self.has_running_consumers(), millis_of_time(self.read_at));
@@ -80,7 +81,7 @@ impl Status {
             consumer.delay_at_broker = delay;
             if consumer.parked.total > 0 {
                 let may_have_rate = HandlerRegistration::may_have_rate_limit(list, name);
-                let parked = store.parked_delay(connection, list, name, may_have_rate);
+                let parked = store.parked_delay(connection, list, name, may_have_rate, running);
                 delay = delay.max(parked.await?);
             }
             if !is_running && consumer.state() == Some(HandlerState::Missing) {

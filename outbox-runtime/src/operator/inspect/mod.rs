@@ -10,6 +10,7 @@ mod consumers;
 mod delays;
 mod events;
 mod finding;
+mod jobs;
 mod known_names;
 mod pause;
 mod readers;
@@ -27,6 +28,7 @@ pub use consumers::{ConsumerStatus, HandlerState, HandlerStatus, ParkedCounts};
 pub use events::{EventCursor, EventDetails, EventFilter, EventPage, EventSummary, SearchLimit};
 pub(super) use events::{EventSearch, FoundEvents};
 pub use finding::Finding;
+pub use jobs::RateQueue;
 pub use known_names::{KnownNames, NameKind};
 pub use pause::Pause;
 pub(super) use pause::{ignored_warning, older_releases};
@@ -40,3 +42,5 @@ pub use services::{
 pub use services::{ContractCheck, ContractCheckError, PayloadCounts};
 pub use status::{CallCounts, InstanceStatus, RelayStatus, ShardStatus, Status};
 pub use subscribers::SubscriberStatus;
+
+pub use crate::store::RunningMessage;

@@ -20,6 +20,9 @@ pub struct ReaderStatus {
     pub behind: u64,
     /// The age of the first of them.
     pub oldest_age: Option<Duration>,
+    /// Whether that event is that of a handler that is on time.
+    #[serde(skip)]
+    pub(super) waits_for_job: bool,
 }
 
 impl ReaderStatus {
@@ -30,6 +33,7 @@ impl ReaderStatus {
             is_running,
             behind: behind.unsigned_abs(),
             oldest_age: age.map(from_millis),
+            waits_for_job: false,
         }
     }
 
@@ -39,8 +43,9 @@ impl ReaderStatus {
     }
 
     /// How long it has held events back. A history that is being read is expected to have old events, and holds none back.
+    /// Neither does a handler of this service that [is on time](super::RunningMessage::is_on_time).
     pub fn delay(&self) -> Duration {
-        let is_expected = self.is_running && self.history_of.is_some();
+        let is_expected = self.waits_for_job || self.is_running && self.history_of.is_some();
         self.oldest_age.filter(|_| !is_expected).unwrap_or_default()
     }
 }

@@ -6,7 +6,7 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::consumers::{ConsumerStatus, HandlerState, ParkedCounts, consumers, parked_of, rate_of};
-use super::{Pause, ReaderStatus, SubscriberStatus};
+use super::{Pause, RateQueue, ReaderStatus, RunningMessage, SubscriberStatus};
 use crate::broker::Subscription;
 use crate::operator::external_calls::UnsettledCall;
 use crate::operator::incidents::Incident;
@@ -51,6 +51,13 @@ pub struct Status {
     pub readers: Vec<ReaderStatus>,
     /// The unsettled external calls.
     pub calls: CallCounts,
+    /// The messages whose handler or call has been running for more than 5 seconds, the oldest first. Each instance
+    /// reports up to 100 calls.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub running: Vec<RunningMessage>,
+    /// The calls whose messages wait for a rate limit, ordered by name.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub rate_queues: Vec<RateQueue>,
     /// The running sagas, by name.
     pub sagas: Vec<SagaCount>,
     /// The [schedules](crate::schedules) that are overdue or invalid. A stopped one counts while a handler for its event
@@ -71,7 +78,8 @@ pub struct RelayStatus {
     pub pending: u64,
     /// An upper limit for the pending events. It equals `pending` if that is exact.
     pub max_pending: u64,
-    /// The age of the oldest pending event.
+    /// The age of the oldest pending event. `None` while it only waits for a handler that
+    /// [is on time](RunningMessage::is_on_time).
     pub oldest_age: Option<Duration>,
     /// Published events per second, over the last minute at most.
     pub per_second: f64,
@@ -235,12 +243,19 @@ impl Service {
                 unknown: calls(|call| !call.is_running),
                 retried: calls(|call| call.is_retried),
             },
+            running: Vec::new(),
+            rate_queues: Vec::new(),
             sagas: sagas.into_iter().map(SagaCount::new).collect(),
             overdue_schedules: overdue_schedules.len() as u64,
             stopped_schedules: overdue_schedules.into_iter().flatten().collect(),
             incidents: Vec::new(),
         };
-        status.read_delays(store, connection, &list).await?;
+        let running = store.running_messages(connection).await?;
+        status
+            .read_delays(store, connection, &list, &running)
+            .await?;
+        status.read_rate_queues(store, connection, &list).await?;
+        status.add_running(running, &list);
         Ok(status)
     }
 }

@@ -122,6 +122,8 @@ impl Status {
             self.command("messages causes")
         } else if is_degraded && consumer.per_second == 0.0 {
             "solve the problems of the instances".to_owned()
+        } else if let Some(remedy) = self.more_concurrency(&consumer.name) {
+            remedy
         } else {
             "if the delay does not fall, start more instances or speed up the handlers".to_owned()
         };
@@ -266,6 +268,11 @@ impl Status {
             ParkedCounts { dead: 1.., .. } => ("dead_letters", parked.dead, "are dead"),
             ParkedCounts { failing: 1.., .. } => ("failing", parked.failing, "fail repeatedly"),
             ParkedCounts { stalled: 1.., .. } => {
+                if let Some(remedy) = self.more_concurrency(whose) {
+                    let messages = count(parked.stalled);
+                    let problem = format!("{whose}: {messages} message(s) wait behind long calls");
+                    return Some(Finding::warning("stalled", problem, remedy));
+                }
                 ("stalled", parked.stalled, "wait for an instance")
             }
             _ => return None,

@@ -55,6 +55,8 @@ pub trait Driver: Steps + Deref<Target = Store> + Send + Sync {
     fn is_closed(&self) -> bool;
     fn close_idle(&self);
     async fn acquire(&self) -> SqlResult<Box<dyn PooledSession>>;
+    /// Opens a connection with the pool's options and hooks, which does not count for its size.
+    async fn acquire_apart(&self) -> SqlResult<Box<dyn PooledSession>>;
     /// Opens a connection outside of the pool.
     async fn connect(&self) -> SqlResult<Box<dyn Session>>;
     async fn close(&self, connection: Box<dyn Session>);
@@ -130,6 +132,14 @@ impl<DB: Backend<Connection: Sync>> Driver for TypedDriver<DB> {
 
     async fn acquire(&self) -> SqlResult<Box<dyn PooledSession>> {
         Ok(DB::erase_connection(self.pool.acquire().await?))
+    }
+
+    async fn acquire_apart(&self) -> SqlResult<Box<dyn PooledSession>> {
+        let options = self.pool.options().clone().min_connections(0);
+        let pool = options.connect_lazy_with((*self.pool.connect_options()).clone());
+        let mut connection = pool.acquire().await?;
+        connection.close_on_drop();
+        Ok(DB::erase_connection(connection))
     }
 
     async fn connect(&self) -> SqlResult<Box<dyn Session>> {

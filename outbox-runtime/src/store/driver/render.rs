@@ -1,5 +1,5 @@
 /// The tables and other objects of an outbox. SQL files contain these names without schema and prefix.
-const OBJECTS: [&str; 50] = [
+const OBJECTS: [&str; 52] = [
     "outbox_migration",
     "outbox_lease",
     "outbox_lease_ended",
@@ -28,6 +28,8 @@ const OBJECTS: [&str; 50] = [
     "inbox_call",
     "inbox_rate",
     "inbox_rate_turn",
+    "inbox_running",
+    "inbox_failure",
     "inbox_saga",
     "inbox_sequence",
     "inbox_group",

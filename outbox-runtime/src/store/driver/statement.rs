@@ -35,7 +35,7 @@ statements! {
     attempt_alone attempt_begin attempt_end consumers_change consumers_end consumers_read consumers_register
     consumers_rename delay_absent delay_current delay_expire delay_history delay_parked delay_store history_begin
     history_end inbox_done inbox_key_owner inbox_key_use inbox_outcomes inbox_traces inbox_unclaim incident_see_all
-    pause_add pause_end pause_instances replay_held replay_release replay_state
+    pause_add pause_end pause_instances replay_held replay_release replay_state running_add running_clear running_read
     #[cfg(feature = "sequences")] sequence_advance
     #[cfg(feature = "sequences")] sequence_early
     #[cfg(feature = "sequences")] sequence_list
@@ -61,6 +61,7 @@ statements! {
     audit_calls audit_runs audit_subjects count_rows note_add now park_events parked_attempts parked_candidates
     parked_cause_times parked_content parked_errors parked_gone_lanes parked_lanes parked_list parked_next_cause
     parked_notes parked_of_event parked_published parked_remove_lanes parked_summary parked_wait recent_names
+    failure_add failure_final failure_read failure_remove parked_finish
     #[cfg(feature = "metrics")] parked_oldest_dead
     // upkeep/sql/
     broker_forget broker_read broker_relays broker_store format_1_causes format_1_leases format_1_set_causes
@@ -72,13 +73,15 @@ statements! {
     testing_advance_calls testing_advance_parked testing_advance_retries testing_advance_sagas
     testing_advance_scheduled testing_calls_due testing_end_declarations testing_pending_events testing_retries_due
     // workflows/sql/
-    call_add call_answers call_find call_list call_lock call_messages call_note call_update call_wait call_wake
+    call_add call_answers call_end call_find call_list call_lock call_messages call_note call_renew call_update
+    call_wait call_wake
     parked_calls recurring_advance recurring_calendar recurring_due recurring_expire recurring_foreign recurring_list
     recurring_lock recurring_next recurring_overdue recurring_put recurring_raise recurring_remove recurring_renew
     recurring_unmark request_claim request_read saga_add saga_count saga_due saga_find saga_history saga_hold
     saga_instances saga_key_taken saga_kinds saga_lane saga_list saga_lock saga_note saga_parked saga_ready
     saga_try_lock saga_undos saga_unpublished saga_wake scheduled_exists scheduled_next
-    rate_lock rate_update rate_wait turn_add turn_exists turn_find turn_gap turn_last turn_next turn_remove turn_wake
+    rate_lock rate_update rate_wait turn_add turn_exists turn_find turn_gap turn_last turn_next turn_queues
+    turn_remove turn_waiting turn_wake
 }
 
 pub(in crate::store) use {include_statements, statements};

@@ -7,7 +7,9 @@ use uuid::Uuid;
 
 use crate::store::driver::millis::{delay_millis, from_millis};
 use crate::store::upkeep::migration::DELAYS_MIGRATION;
-use crate::store::{ConsumerList, RATES_MIGRATION, Session, SqlResult, Store, Value, own_lane};
+use crate::store::{
+    ConsumerList, RATES_MIGRATION, RunningMessage, Session, SqlResult, Store, Value, own_lane,
+};
 
 /// A longer delay is checked for a rate limit. So a consumer that keeps up costs no further statements.
 const RATE_CHECK_MILLIS: i64 = 10_000;
@@ -69,33 +71,41 @@ impl Store {
             .await
     }
 
-    /// How long the oldest parked message of a consumer has waited, without intended waits and those for an operator.
+    /// How long the oldest parked message of a consumer has waited, without intended waits, those for an operator, and jobs
+    /// that are on time.
     pub(crate) async fn parked_delay(
         &self,
         connection: &mut dyn Session,
         list: &ConsumerList,
         consumer: &str,
         may_have_rate: bool,
+        running: &[RunningMessage],
     ) -> SqlResult<Duration> {
         if list.pause_of(consumer).is_some() {
             return Ok(Duration::ZERO);
         }
         let (name, lane_prefix) = (list.names.shown(consumer), own_lane(""));
-        let query = || {
+        let jobs = running
+            .iter()
+            .filter(|one| one.is_on_time && one.consumer == consumer);
+        let jobs = Vec::from_iter(jobs.map(|one| one.message_id.as_uuid()));
+        let query = |has_rate: bool| {
             self.sql
                 .delay_parked
                 .query()
                 .bind(consumer)
                 .bind(name)
                 .bind(&lane_prefix)
+                .bind(has_rate)
+                .bind(jobs.as_slice())
         };
-        let mut millis: Option<i64> = query().bind(false).one(connection).await?;
+        let mut millis: Option<i64> = query(false).one(connection).await?;
         if may_have_rate
             && millis > Some(RATE_CHECK_MILLIS)
             && self.newest_migration(connection).await? >= RATES_MIGRATION
             && self.has_turns(connection, consumer).await?
         {
-            millis = query().bind(true).one(connection).await?;
+            millis = query(true).one(connection).await?;
         }
         Ok(from_millis(millis.unwrap_or_default()))
     }

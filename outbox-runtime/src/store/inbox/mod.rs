@@ -7,5 +7,6 @@ mod delays;
 pub(super) mod outcomes;
 pub(super) mod pauses;
 mod replays;
+pub(super) mod running;
 #[cfg(feature = "sequences")]
 pub(super) mod sequences;

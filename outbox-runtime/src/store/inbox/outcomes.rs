@@ -12,7 +12,8 @@ use crate::store::{Session, SqlResult, Store, Value};
 pub enum WaitOutcome {
     /// The consumer has handled each event, or skips it as a duplicate, as late or as expired.
     Handled,
-    /// An event is a dead letter, waits behind one, or was discarded. It can still be handled after a requeue.
+    /// An event is a dead letter, waits behind one, was discarded, or has had its final failure. A dead letter can still be
+    /// handled after a requeue.
     Failed,
     /// The timeout has passed first.
     Pending,
@@ -49,11 +50,19 @@ impl Store {
             ("key", Value::texts(keys)),
         ]));
         let rows: Vec<(bool, bool)> = query.all(connection).await?;
-        let outcome = |row| match row {
+        let rows = rows
+            .into_iter()
+            .zip(messages.iter().map(|(name, one)| (*name, one.id)));
+        // A final failure has an inbox row too.
+        let both = rows.clone().filter(|(row, _)| *row == (true, true));
+        let both = Vec::from_iter(both.map(|(_, (_, id))| id));
+        let failed = self.final_failures(connection, &both).await?;
+        let outcome = |(row, message)| match row {
+            _ if failed.iter().any(|one| (&*one.0, one.1) == message) => WaitOutcome::Failed,
             (true, _) => WaitOutcome::Handled,
             (false, true) => WaitOutcome::Failed,
             (false, false) => WaitOutcome::Pending,
         };
-        Ok(rows.into_iter().map(outcome).collect())
+        Ok(rows.map(outcome).collect())
     }
 }

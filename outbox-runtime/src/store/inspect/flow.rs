@@ -1,3 +1,4 @@
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use time::OffsetDateTime;
@@ -116,14 +117,21 @@ impl Store {
         query.all(connection).await
     }
 
-    /// Returns what the consumers have stored about these messages.
+    /// Returns what the consumers have stored about these messages, without the inbox rows of final failures.
     pub(crate) async fn receipts(
         &self,
         connection: &mut dyn Session,
         ids: &[Uuid],
     ) -> SqlResult<Vec<Receipt>> {
         let query = self.sql.flow_receipts.query().bind(ids);
-        query.all(connection).await
+        let mut all: Vec<Receipt> = query.all(connection).await?;
+        let discarded = all.iter().filter(|one| one.is_discarded == Some(true));
+        let discarded = Vec::from_iter(discarded.map(|one| one.message_id.as_uuid()));
+        let failed = BTreeSet::from_iter(self.final_failures(connection, &discarded).await?);
+        let has_failed =
+            |one: &Receipt| failed.contains(&(one.consumer.clone(), one.message_id.as_uuid()));
+        all.retain(|one| one.is_discarded.is_some() || !has_failed(one));
+        Ok(all)
     }
 
     /// Returns those of the correlation ids that have a parked or a discarded message.

@@ -29,6 +29,7 @@ impl MigrationStore for MySql {
         (18, "settings", include_str!("migrations/0018_settings.sql")),
         (19, "tenancy", include_str!("migrations/0019_tenancy.sql")),
         (21, "rates", include_str!("migrations/0021_rates.sql")),
+        (22, "jobs", include_str!("migrations/0022_jobs.sql")),
     ];
 
     /// That format never existed here.

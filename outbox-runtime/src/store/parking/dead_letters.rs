@@ -193,7 +193,27 @@ impl Store {
         connection: &mut dyn Session,
         request: &ParkedRequest<'_>,
     ) -> SqlResult<Vec<ParkedMessage>> {
-        request.query(&self.sql.parked_list).all(connection).await
+        let query = request.query(&self.sql.parked_list);
+        let mut all: Vec<ParkedMessage> = query.all(connection).await?;
+        let ids = |is_wanted: fn(&ParkedMessage) -> bool| {
+            let wanted = all
+                .iter()
+                .filter(|one| one.consumer.is_some() && is_wanted(one));
+            Vec::from_iter(wanted.map(|one| one.id.number()))
+        };
+        let (failed, due) = (
+            ids(|one| one.last_cause.is_some()),
+            ids(|one| one.next_attempt_at.is_some()),
+        );
+        let mut failures = self.failures(connection, &failed).await?;
+        let queued = self.waiting_for_rate(connection, &due).await?;
+        for message in &mut all {
+            let failure = failures.remove(&message.id.number()).unwrap_or_default();
+            message.call = message.call.filter(|call| call.needs_operator(&failure));
+            message.failure_event = failure.event_type;
+            message.waits_for_rate = queued.contains(&message.id.number());
+        }
+        Ok(all)
     }
 
     /// The id of each listed message, whether it is discarded, and its last error.
@@ -316,6 +336,8 @@ impl FromRow for ParkedMessage {
             payload_bytes: row.read::<i64>()?.unsigned_abs(),
             waits_behind: row.read::<Option<_>>()?.map(ParkedId::new),
             behind: row.read::<i64>()?.unsigned_abs(),
+            failure_event: None,
+            waits_for_rate: false,
             is_settled: row.read()?,
             waits_for_program: row.read()?,
             cause_id: row.read::<Option<_>>()?.map(CauseId),

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
 use crate::domain::MessageId;
-use crate::store::{CauseId, stored_texts};
+use crate::store::{CauseId, FailureRow, stored_texts};
 
 /// The id of a parked message.
 ///
@@ -72,7 +72,7 @@ pub enum ParkedState {
     Retrying,
     /// It was not tried since it was parked or requeued.
     Waiting,
-    /// An operator discarded it.
+    /// An operator discarded it, or its handler's `final_failure` has finished it.
     Discarded,
 }
 
@@ -155,6 +155,12 @@ pub struct ParkedMessage {
     pub waits_for_program: bool,
     /// The number of messages that wait behind it, if it is the first of its lane. At most 10,000 are counted.
     pub behind: u64,
+    /// The type of the failure event that was raised for it. The service may have reacted, so a requeue can do harm.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub failure_event: Option<String>,
+    /// Whether it waits for the rate limit of its external call, until its next attempt.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub waits_for_rate: bool,
     /// Whether the position of its shard has passed it, so that no relay reads it from the outbox again.
     #[serde(skip)]
     pub(crate) is_settled: bool,
@@ -170,6 +176,13 @@ pub(crate) enum OpenCall {
     Unknown(i64),
     /// An operator has answered it.
     Settled(i64),
+}
+
+impl OpenCall {
+    /// The unknown result of a call with `repeat` needs none.
+    pub(crate) const fn needs_operator(self, failure: &FailureRow) -> bool {
+        !failure.may_repeat || matches!(self, Self::Settled(_))
+    }
 }
 
 impl ParkedMessage {

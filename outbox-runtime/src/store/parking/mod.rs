@@ -9,6 +9,7 @@
 pub(super) mod cause_id;
 pub(super) mod columns;
 pub(super) mod dead_letters;
+pub(super) mod failures;
 pub(super) mod lookup;
 pub(super) mod message;
 pub(super) mod note;

@@ -33,6 +33,7 @@ impl MigrationStore for Sqlite {
         (18, "settings", include_str!("migrations/0018_settings.sql")),
         (19, "tenancy", include_str!("migrations/0019_tenancy.sql")),
         (21, "rates", include_str!("migrations/0021_rates.sql")),
+        (22, "jobs", include_str!("migrations/0022_jobs.sql")),
     ];
 
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade_format_1.sql");

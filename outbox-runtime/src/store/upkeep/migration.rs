@@ -34,6 +34,9 @@ pub(crate) const TENANCY_MIGRATION: i64 = 19;
 /// The migration that only external calls with `rate_limit` need.
 pub(crate) const RATES_MIGRATION: i64 = 21;
 
+/// The migration that only `final_failure` needs. With it, operators see running jobs and failure events.
+pub(crate) const JOBS_MIGRATION: i64 = 22;
+
 /// A migration of the outbox tables.
 ///
 /// Apply migrations with `Outbox::migrate`, or add their SQL to your own migrations. Each one records itself in
@@ -226,7 +229,8 @@ impl<DB: MigrationStore> TypedStore<DB> {
             | DELAYS_MIGRATION
             | SETTINGS_MIGRATION
             | TENANCY_MIGRATION
-            | RATES_MIGRATION => false,
+            | RATES_MIGRATION
+            | JOBS_MIGRATION => false,
             _ => true,
         };
         let mut versions = DB::MIGRATIONS.iter().map(|one| one.0);

@@ -104,7 +104,7 @@ impl Store {
         &self,
         connection: &mut dyn Session,
         ids: &[i64],
-    ) -> SqlResult<Vec<(i64, bool, Option<String>)>> {
+    ) -> SqlResult<Vec<(i64, bool, Option<String>, bool)>> {
         self.sql
             .call_messages
             .query()
@@ -175,6 +175,23 @@ impl Store {
             .bind(&call.last_cause)
             .bind(answer);
         query.run(connection).await
+    }
+
+    /// Lets a claim and the wait of its messages end after `lease`. Returns `false` if the claim is lost.
+    pub(crate) async fn renew_call(
+        &self,
+        connection: &mut dyn Session,
+        call: &CallRow,
+        lease: Duration,
+    ) -> SqlResult<bool> {
+        let query = self.sql.call_renew.query().bind(call.id);
+        let query = query.bind(call.attempts).bind(call.key);
+        query.bind(delay_millis(lease)).has_rows(connection).await
+    }
+
+    /// Deletes a locked call, unless a parked message needs it.
+    pub(crate) async fn end_call(&self, connection: &mut dyn Session, id: i64) -> SqlResult<()> {
+        self.sql.call_end.query().bind(id).run(connection).await
     }
 
     /// Links a parked message to its call, and delays it until the call's lease ends. Returns `false` if the message

@@ -1,6 +1,7 @@
+use std::collections::BTreeSet;
 use std::ops::Range;
 
-use crate::store::{DueLane, Session, SqlResult, Store};
+use crate::store::{CallRow, DueLane, RATES_MIGRATION, Session, SqlResult, Store};
 
 /// A parked message whose call has a rate limit.
 #[derive(Debug, Clone, Copy)]
@@ -38,19 +39,38 @@ impl Store {
         query.run(connection).await
     }
 
-    /// Whether the message has waited for this claim.
-    pub(crate) async fn has_turn(
+    /// The turn for the next claim of a call: the parked message that has it, and its time.
+    pub(crate) async fn turn_of(
         &self,
         connection: &mut dyn Session,
-        request: RateRequest<'_>,
-    ) -> SqlResult<bool> {
-        let query = self
-            .sql
-            .turn_find
-            .query()
-            .bind(request.parked_id)
-            .bind(request.attempts);
-        query.has_rows(connection).await
+        call: &CallRow,
+    ) -> SqlResult<Option<(i64, i64)>> {
+        let query = self.sql.turn_find.query().bind(call.id).bind(call.attempts);
+        query.optional(connection).await
+    }
+
+    /// Those of the parked messages that wait for a turn. Empty without the tables.
+    pub(in crate::store) async fn waiting_for_rate(
+        &self,
+        connection: &mut dyn Session,
+        ids: &[i64],
+    ) -> SqlResult<BTreeSet<i64>> {
+        if ids.is_empty() || self.newest_migration(connection).await? < RATES_MIGRATION {
+            return Ok(BTreeSet::new());
+        }
+        let waiting = self.sql.turn_waiting.query().bind(ids).all(connection);
+        Ok(BTreeSet::from_iter(waiting.await?))
+    }
+
+    /// The rows of `turn_queues.sql`. Empty without the tables.
+    pub(crate) async fn last_turns(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<Vec<(String, Option<i64>)>> {
+        if self.newest_migration(connection).await? < RATES_MIGRATION {
+            return Ok(Vec::new());
+        }
+        self.sql.turn_queues.query().all(connection).await
     }
 
     /// The last turn that was given at this rate.
@@ -123,7 +143,7 @@ impl Store {
         Ok(next.map(|(turn_at, now)| now..turn_at))
     }
 
-    /// Stores the length of a gap as the spacing of the turns behind it. It locks the bucket, so that no claim adds a
+    /// Stores the length of a gap as the spacing of the turns behind it. Lock the bucket before, so that no claim adds a
     /// turn behind them.
     pub(crate) async fn record_gap(
         &self,
@@ -132,7 +152,6 @@ impl Store {
         spacing: i64,
         gap: &Range<i64>,
     ) -> SqlResult<()> {
-        self.lock_rate(connection, name).await?;
         let query = self.sql.turn_gap.query().bind(name).bind(spacing);
         let query = query.bind(gap.end).bind(gap.end - gap.start);
         query.run(connection).await

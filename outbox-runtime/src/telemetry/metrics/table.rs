@@ -129,6 +129,8 @@ metrics! {
         "Messages that were parked for a consumer: failed ones and those behind them, those that arrived while it was paused, stalled or behind an open circuit, those for another program, early ones, and those that need an external call";
     INBOX_DEAD: Counter of Count, "outbox_inbox_dead_total" ["consumer"],
         "Messages that became dead letters in the inbox";
+    FINAL_FAILURES: Counter of Count, "outbox_inbox_final_failures_total" ["consumer"],
+        "Messages that their handler's `final_failure` has finished";
     LOOP_MESSAGES: Counter of Count, "outbox_inbox_loop_messages_total" ["consumer" "event_type"],
         "Attempts of a handler that its own events have triggered again and again; the health names the chain";
     UNHANDLED: Counter of Count, "outbox_inbox_unhandled_total" [],
@@ -147,6 +149,8 @@ metrics! {
         "External calls of all instances that may have been sent and have no answer, counted up to 1,000 in total; state: running, unknown";
     OLDEST_CALL: Gauge of Seconds, "outbox_call_oldest_unsettled_age_seconds" ["call"],
         "Time since the first request of the oldest unsettled external call; 0 if all are settled";
+    RATE_QUEUE: Gauge of Seconds, "outbox_call_rate_queue_seconds" ["call"],
+        "Sampled: time until the last turn of the messages that wait for the rate limit of a call; 0 if none waits. A call appears with its first queue";
     RUNNING_SAGAS: Gauge of Count, "outbox_saga_running" ["saga"],
         "Running sagas of all instances, counted up to 10,000";
     OVERDUE_SAGAS: Gauge of Count, "outbox_saga_overdue" ["saga"],

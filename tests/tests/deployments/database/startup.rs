@@ -38,7 +38,7 @@ async fn an_outbox_without_the_migration_is_refused_and_works_with_other_brokers
     let undo =
         "DROP TABLE outbox_start; DROP TABLE outbox_subscription; DROP TABLE outbox_recurring; DROP TABLE inbox_delay;
          DROP TABLE outbox_retention; DROP TABLE outbox_broker; DROP TABLE inbox_source; DROP TABLE outbox_tenancy;
-         DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn;
+         DROP TABLE inbox_running; DROP TABLE inbox_failure; DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn;
         DELETE FROM outbox_migration WHERE version >= 15";
     site.fixture.run_sql(undo).await;
     let process = site.on_database(0);

@@ -177,7 +177,7 @@ async fn a_lifetime_that_would_not_apply_is_refused_and_a_shorter_cleaner_warns(
 async fn an_app_starts_and_cleans_without_the_migration<DB: SiteDb>(fixture: Fixture<DB>) {
     let mut site = Site::new(fixture).await;
     let undo = "DROP TABLE outbox_retention; DROP TABLE outbox_broker; DROP TABLE inbox_source; DROP TABLE outbox_tenancy;
-         DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn;
+         DROP TABLE inbox_running; DROP TABLE inbox_failure; DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn;
                 DELETE FROM outbox_migration WHERE version >= 18";
     site.fixture.run_sql(undo).await;
     history(&mut site, month()).await;
@@ -202,7 +202,7 @@ async fn the_outbox_is_vacuumed_early_unless_an_operator_has_tuned_it() {
     );
     let tune = "ALTER TABLE outbox_message RESET (autovacuum_vacuum_scale_factor), SET (autovacuum_vacuum_threshold = 9);
                 DROP TABLE outbox_retention, outbox_broker, inbox_source, outbox_tenancy;
-         DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn; DELETE FROM outbox_migration WHERE version >= 18";
+         DROP TABLE inbox_running; DROP TABLE inbox_failure; DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn; DELETE FROM outbox_migration WHERE version >= 18";
     fixture.run_sql(tune).await;
     fixture.outbox.migrate().await.unwrap();
     assert_eq!(

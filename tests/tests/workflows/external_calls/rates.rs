@@ -5,7 +5,8 @@ use std::time::Duration;
 use outbox_runtime::Tenants;
 use outbox_runtime::app::RunningApp;
 use outbox_runtime::backoff::Backoff;
-use outbox_runtime::dead_letters::{Note, ParkedFilter, ParkedMessage};
+use outbox_runtime::dead_letters::{NextStep, Note, ParkedFilter, ParkedMessage};
+use outbox_runtime::inspect::RateQueue;
 use outbox_runtime::prelude::*;
 use outbox_runtime::retry::RetryPolicy;
 use outbox_test_support::eventually;
@@ -22,6 +23,14 @@ on_each_database!(
     #[ci(all)]
     no_call_waits_for_the_turns_of_discarded_messages,
     retries_and_lookups_need_a_token,
+    #[ci(all)]
+    an_unknown_result_goes_first_only_if_its_key_would_expire,
+    #[ci(all)]
+    duplicates_share_the_turn_of_their_call,
+    #[ci(all)]
+    retry_after_holds_back_the_whole_call_for_at_most_five_minutes,
+    #[ci(all)]
+    operators_see_a_queue_and_release_it_without_its_limit,
     the_test_kit_does_not_wait,
     only_a_rate_needs_the_migration,
     a_late_consumer_reads_turns_only_if_it_may_have_a_rate,
@@ -49,15 +58,38 @@ async fn greet(_: &Greeted, _: &Call) -> Result<(), CallError> {
     Ok(())
 }
 
+macro_rules! calls {
+    ($($function:ident($($argument:tt)*);)*) => {$(
+        #[external_call($($argument)*, handler(key = "{event.order}"))]
+        async fn $function(_: &ChargeWanted, call: &Call, provider: State<Provider>) -> Result<(), CallError> {
+            provider.charge(call.key(), true).await.map(drop)
+        }
+    )*};
+}
+
+calls! {
+    enduring(name = "enduring", on_unknown = retry(within = "24h"), rate_limit = "1/h");
+    forgetful(name = "forgetful", on_unknown = retry(within = "2h"), rate_limit = "1/h");
+    fast(name = "fast", on_unknown = repeat, rate_limit = "100/s");
+}
+
 const HANDLED: &str = "SELECT count(*) FROM inbox_message";
 const TURNS: &str = "SELECT count(*) FROM inbox_rate_turn";
 
 async fn instance<DB: TestDatabase>(fixture: &Fixture<DB>, provider: &Provider) -> RunningApp {
+    instance_of(fixture, "limited", provider).await
+}
+
+async fn instance_of<DB: TestDatabase>(
+    fixture: &Fixture<DB>,
+    consumer: &'static str,
+    provider: &Provider,
+) -> RunningApp {
     let outbox = Outbox::builder("test", fixture.pool.clone()).tenants(Tenants::header("tenant"));
     let app = App::new(outbox.build().unwrap())
         .state(provider.clone())
         .without_table_check::<outbox_tests::bank::Account>()
-        .select_consumers(|name| name == "limited")
+        .select_consumers(move |name| name == consumer)
         .broker(InProcessBroker::new())
         .relay_options(quick())
         .consumer_options(consumer_options().retry(RetryPolicy::new().max_age(HOUR / 2)));
@@ -237,6 +269,121 @@ async fn retries_and_lookups_need_a_token<DB: TestDatabase>(fixture: Fixture<DB>
     assert_eq!(provider.counts(), (2, 1));
 }
 
+async fn an_unknown_result_goes_first_only_if_its_key_would_expire<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    for (consumer, place) in [("enduring", 3), ("forgetful", 0)] {
+        let provider = Provider::with([LoseAnswer]);
+        let gate = provider.gate.write().await;
+        let running = instance_of(&fixture, consumer, &provider).await;
+        order(&fixture, 4).await;
+        fixture.wait_for(TURNS, 3).await;
+        drop(gate);
+        eventually!({
+            let all = queue(&fixture).await;
+            let failed = all.iter().find(|one| one.attempts == 1);
+            // Without a turn, it takes the token that the bucket has left.
+            failed.map_or(all.len() == 3, |one| one.waits_for_rate)
+        });
+        let all = queue(&fixture).await;
+        assert_eq!(
+            all.iter().position(|one| one.attempts == 1).unwrap_or(0),
+            place
+        );
+        running.shutdown().await.unwrap();
+        discard(&fixture, &all).await;
+        let note = Note::new("ada", "the next round").unwrap();
+        fixture
+            .outbox
+            .forget_consumer(consumer, note)
+            .await
+            .unwrap();
+        fixture.run_sql("DELETE FROM inbox_rate_turn").await;
+    }
+}
+
+async fn duplicates_share_the_turn_of_their_call<DB: TestDatabase>(fixture: Fixture<DB>) {
+    let provider = Provider::default();
+    let _running = instance_of(&fixture, "enduring", &provider).await;
+    order(&fixture, 1).await;
+    fixture.wait_for(HANDLED, 1).await;
+    for _ in 0..5 {
+        raise(&fixture, "t0", ChargeWanted { order: 7 }).await;
+    }
+    wait_for_queue(&fixture, 5).await;
+    assert_eq!(fixture.number(TURNS).await, 1);
+    assert!(queue(&fixture).await.iter().all(|one| one.waits_for_rate));
+
+    fixture.make_due().await;
+    fixture
+        .wait_for("SELECT count(*) FROM outbox_parked_message", 0)
+        .await;
+    assert_eq!(
+        (provider.counts(), fixture.number(HANDLED).await),
+        ((2, 2), 2)
+    );
+}
+
+async fn retry_after_holds_back_the_whole_call_for_at_most_five_minutes<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let provider = Provider::with([Throttle]);
+    let first = instance_of(&fixture, "fast", &provider).await;
+    raise(&fixture, "t0", ChargeWanted { order: 9 }).await;
+    fixture
+        .wait_for("SELECT count(*) FROM outbox_parked_attempt", 1)
+        .await;
+    first.shutdown().await.unwrap();
+    let _second = instance_of(&fixture, "fast", &provider).await;
+    order(&fixture, 5).await;
+    fixture.wait_for(TURNS, 5).await;
+    assert_eq!(provider.counts(), (1, 0));
+    let (all, now) = (queue(&fixture).await, fixture.outbox.now());
+    let minutes = Vec::from_iter(
+        all.iter()
+            .map(|one| (one.next_attempt_at.unwrap() - now).whole_minutes()),
+    );
+    assert!(
+        matches!(*minutes, [1..=5, _, _, _, 1..=5, 50..=60]),
+        "{minutes:?}"
+    );
+}
+
+async fn operators_see_a_queue_and_release_it_without_its_limit<DB: TestDatabase>(
+    fixture: Fixture<DB>,
+) {
+    let provider = Provider::default();
+    let old = instance_of(&fixture, "enduring", &provider).await;
+    order(&fixture, 4).await;
+    wait_for_queue(&fixture, 3).await;
+    let last = queue(&fixture).await.remove(2);
+    assert_eq!(
+        last.next_step(),
+        NextStep::WaitsForRate(last.next_attempt_at.unwrap())
+    );
+    let status = fixture.outbox.status().await.unwrap();
+    let [RateQueue { call, wait, .. }] = &*status.rate_queues else {
+        panic!("{status:?}")
+    };
+    let error = status.read_at + *wait - last.next_attempt_at.unwrap();
+    assert_eq!((&**call, error.whole_minutes()), ("enduring", 0));
+    old.shutdown().await.unwrap();
+
+    // The consumer `repeat` stands for a release without the limit.
+    fixture
+        .run_sql(
+            "INSERT INTO outbox_parked_lane (consumer, lane, waits_for, next_attempt_at) \
+             SELECT 'repeat', lane, waits_for, next_attempt_at FROM outbox_parked_lane; \
+             UPDATE outbox_parked_message SET consumer = 'repeat'",
+        )
+        .await;
+    let _new = instance_of(&fixture, "repeat", &provider).await;
+    assert_eq!(fixture.requeue(ParkedFilter::new().parked()).await, 3);
+    fixture.wait_for(HANDLED, 4).await;
+    assert_eq!(provider.counts(), (4, 4));
+    assert_eq!(fixture.outbox.status().await.unwrap().rate_queues, []);
+}
+
 async fn the_test_kit_does_not_wait<DB: TestDatabase>(fixture: Fixture<DB>) {
     let provider = Provider::default();
     let app = start(&fixture, &["limited"], &provider).await;
@@ -246,7 +393,7 @@ async fn the_test_kit_does_not_wait<DB: TestDatabase>(fixture: Fixture<DB>) {
 }
 
 async fn only_a_rate_needs_the_migration<DB: TestDatabase>(fixture: Fixture<DB>) {
-    let undo = "DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn; DELETE FROM outbox_migration WHERE version >= 21";
+    let undo = "DROP TABLE inbox_running; DROP TABLE inbox_failure; DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn; DELETE FROM outbox_migration WHERE version >= 21";
     fixture.run_sql(undo).await;
     let start = |consumers| {
         app(&fixture, consumers, &Provider::default())

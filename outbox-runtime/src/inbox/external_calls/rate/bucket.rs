@@ -6,6 +6,9 @@
 /// How late a message can be for its turn, without a loss of throughput.
 const TOLERANCE: i64 = 250_000;
 
+/// Maximum time for which a provider's `Retry-After` holds back all messages of a call.
+pub(super) const MAX_HOLD: i64 = 300_000_000;
+
 pub(super) struct Bucket {
     /// The time between two tokens.
     spacing: i64,
@@ -16,9 +19,10 @@ pub(super) struct Bucket {
 impl Bucket {
     /// Limits the stored time at both ends, because the clock can go back, and a release can increase the rate.
     pub(super) fn new(spacing: i64, token_at: i64, now: i64) -> Self {
-        let token_at = token_at
-            .max(now - spacing - 2 * TOLERANCE)
-            .min(now + spacing);
+        let token_at = match token_at > now + spacing + MAX_HOLD {
+            true => now + spacing,
+            false => token_at.max(now - spacing - 2 * TOLERANCE),
+        };
         Self { spacing, token_at }
     }
 
@@ -85,6 +89,15 @@ mod tests {
             }
             assert!(sent[299] - sent[0] <= 330 * spacing + outage.end - outage.start);
         }
+    }
+
+    #[test]
+    fn a_hold_lasts_until_its_end() {
+        let takes = |now| Bucket::new(100, START + MAX_HOLD, now).take(true, now);
+        assert_eq!(
+            [START, START + MAX_HOLD - 1, START + MAX_HOLD].map(takes),
+            [false, false, true]
+        );
     }
 
     #[test]

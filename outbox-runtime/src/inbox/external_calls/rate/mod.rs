@@ -13,13 +13,12 @@ use std::time::Duration;
 use async_trait::async_trait;
 use tokio::sync::{Semaphore, SemaphorePermit};
 
-use self::bucket::Bucket;
-use super::request::PendingCall;
-use crate::handler::CallRegistration;
+use self::bucket::{Bucket, MAX_HOLD};
+use super::request::{PendingCall, STORING};
+use crate::handler::{CallRegistration, OnUnknown};
 use crate::inbox::context::Context;
-use crate::inbox::handlers::Handlers;
-use crate::service::{Service, store_read, store_write};
-use crate::store::{CallRow, CallState, DueLane, Error, RATES_MIGRATION, RateRequest, Session};
+use crate::service::{store_read, store_write};
+use crate::store::{CallRow, CallState, DueLane, Error, RateRequest, Session};
 use crate::task::Task;
 use crate::unit_of_work::retry;
 
@@ -82,27 +81,84 @@ impl RateLimits {
             parked_id: pending.taken.id,
             attempts: unclaimed.attempts,
         };
-        // An unknown result does not queue, because the provider may forget its key.
-        let is_urgent = unclaimed.state == CallState::Unknown;
-        let has_turn = is_urgent || store.has_turn(connection, request).await?;
+        let turn = store.turn_of(connection, unclaimed).await?;
         let (token_at, now) = store.lock_rate(connection, name).await?;
         let mut bucket = Bucket::new(spacing, token_at, now);
-        let is_admitted = bucket.take(has_turn, now);
+        let at = match turn {
+            // A duplicate waits for the turn of its call.
+            Some((holder, at)) if holder != request.parked_id && at > now => Some(at),
+            _ => {
+                let is_urgent =
+                    self.is_urgent(connection, pending, unclaimed, (request, &bucket, now));
+                let is_urgent = is_urgent.await?;
+                if bucket.take(is_urgent || turn.is_some(), now) {
+                    None
+                } else if is_urgent {
+                    Some(bucket.token_at)
+                } else {
+                    let at = bucket.turn_after(store.last_turn(connection, request).await?);
+                    store.add_turn(connection, request, at).await?;
+                    Some(at)
+                }
+            }
+        };
         if bucket.token_at != token_at {
             store.update_rate(connection, name, bucket.token_at).await?;
         }
-        if !is_admitted {
-            let mut at = bucket.token_at;
-            if !is_urgent {
-                at = bucket.turn_after(store.last_turn(connection, request).await?);
-                store.add_turn(connection, request, at).await?;
-            }
+        if let Some(at) = at {
             store
                 .wait_for_rate(connection, lane, at.saturating_sub(now))
                 .await?;
             store.update_call(connection, unclaimed, None).await?;
         }
-        Ok(is_admitted)
+        Ok(at.is_none())
+    }
+
+    /// Whether a call with an unknown result goes before the queue. Each message does so only a few times.
+    async fn is_urgent(
+        &self,
+        connection: &mut dyn Session,
+        pending: &PendingCall<'_>,
+        row: &CallRow,
+        (request, bucket, now): (RateRequest<'_>, &Bucket, i64),
+    ) -> Result<bool, sqlx::Error> {
+        let within = match pending.call.on_unknown {
+            _ if row.state != CallState::Unknown => return Ok(false),
+            // A shutdown or a crash has interrupted it.
+            _ if row.last_cause.is_none() => return Ok(true),
+            OnUnknown::Ask(_) => return Ok(row.attempts <= 1),
+            OnUnknown::Retry(within) => within,
+            OnUnknown::Repeat | OnUnknown::Operator => return Ok(false),
+        };
+        // The provider could forget the key before the end of the queue.
+        let turn = bucket.turn_after(self.context.store().last_turn(connection, request).await?);
+        let wait = Duration::from_micros(
+            turn.saturating_sub(now)
+                .saturating_add(MAX_HOLD)
+                .unsigned_abs(),
+        );
+        Ok(within
+            .saturating_sub(row.age)
+            .saturating_sub(pending.call.lease())
+            <= wait)
+    }
+
+    /// Gives out no token for the delay that a provider has asked for, up to [`MAX_HOLD`].
+    pub(super) async fn hold(&self, name: &str, delay: Duration) -> Result<(), Error> {
+        if delay.is_zero() || !self.calls.contains_key(name) {
+            return Ok(());
+        }
+        let delay = i64::try_from(delay.as_micros()).map_or(MAX_HOLD, |delay| delay.min(MAX_HOLD));
+        let mut transaction = self.context.service.begin_own().await?;
+        let (connection, store) = (transaction.connection(), self.context.store());
+        let hold = async {
+            let (token_at, now) = store.lock_rate(connection, name).await?;
+            store
+                .update_rate(connection, name, token_at.max(now + delay))
+                .await
+        };
+        hold.await.map_err(Error::database(STORING))?;
+        transaction.commit().await
     }
 }
 
@@ -126,8 +182,15 @@ impl TurnTask {
         };
         let mut transaction = service.begin_own().await?;
         let (connection, store) = (transaction.connection(), self.0.store());
-        let recorded = store.record_gap(connection, name, spacing, &gap).await;
-        recorded.map_err(Error::database(REVIEWING))?;
+        let record = async {
+            let (token_at, now) = store.lock_rate(connection, name).await?;
+            // While the call is held back, its messages would get the same turns again.
+            match token_at > now + spacing {
+                true => Ok(()),
+                false => store.record_gap(connection, name, spacing, &gap).await,
+            }
+        };
+        record.await.map_err(Error::database(REVIEWING))?;
         transaction.commit().await
     }
 }
@@ -158,15 +221,4 @@ fn limits(context: &Context) -> impl Iterator<Item = (&'static str, i64)> {
         .calls()
         .filter(|_| !context.options.has_test_broker);
     calls.filter_map(|call| Some((call.name, call.spacing?)))
-}
-
-/// Checks that the tables exist, if a call needs them.
-///
-/// # Errors
-/// [`Error::NotMigrated`], or an error of the database.
-pub(crate) async fn check_rate_tables(service: &Service, handlers: &Handlers) -> Result<(), Error> {
-    if handlers.calls().all(|call| call.spacing.is_none()) {
-        return Ok(());
-    }
-    service.store.require_migration(RATES_MIGRATION).await
 }

@@ -1,7 +1,8 @@
 -- $1 the stored name of a consumer, $2 its current name, $3 the prefix of a saga's own lane. Returns how many
 -- milliseconds its oldest parked message has waited, or NULL. It reads up to 1,000 lanes of each kind: those that are due
 -- first, that have failed first, and that wait for a program. With $4, the time before a lane was due counts only if it
--- has failed, because it was the wait for a rate limit.
+-- has failed, because it was the wait for a rate limit. The same holds after the first claim of a call. The messages $5 are
+-- left out.
 
 -- on postgres
 WITH candidate AS (
@@ -30,18 +31,21 @@ operator AS MATERIALIZED (
 SELECT (extract(epoch FROM statement_timestamp() - min(least(
     coalesce(lane.failing_since, statement_timestamp()),
     greatest(coalesce(lane.next_attempt_at, head.parked_at), operator.resumed_at),
-    CASE WHEN $4 THEN statement_timestamp() ELSE greatest(head.parked_at, operator.acted_at) END
+    CASE
+        WHEN $4 OR lane.attempts = 0 AND head.call_id IS NOT NULL THEN statement_timestamp()
+        ELSE greatest(head.parked_at, operator.acted_at)
+    END
 ))) * 1000)::bigint
 FROM operator
 CROSS JOIN candidate AS lane
 CROSS JOIN LATERAL (
-    SELECT id, parked_at, call_id FROM outbox_parked_message AS own
+    SELECT id, message_id, parked_at, call_id FROM outbox_parked_message AS own
     WHERE own.consumer = lane.consumer AND own.lane = lane.lane ORDER BY id LIMIT 1
 ) AS head
 WHERE NOT CASE
-    -- A saga holds its lane until a timeout is ready.
-    WHEN lane.attempts = 0 THEN head.call_id IS NULL
-        AND coalesce(lane.next_attempt_at > clock_timestamp(), false)
+    WHEN head.message_id = ANY ($5::uuid[]) THEN true
+    -- A call runs, or a saga holds its lane until a timeout is ready.
+    WHEN lane.attempts = 0 THEN coalesce(lane.next_attempt_at > clock_timestamp(), false)
     -- An early message waits for the start of its saga,
     ELSE substr(lane.lane, 1, length($3)) = $3 AND coalesce(
         (SELECT status = 'not_started' FROM inbox_saga WHERE key = substr(lane.lane, length($3) + 1)), false
@@ -79,7 +83,10 @@ operator AS MATERIALIZED (
 SELECT CAST(unixepoch('subsec') * 1000 AS INTEGER) - min(min(
     coalesce(lane.failing_since, CAST(unixepoch('subsec') * 1000 AS INTEGER)),
     max(coalesce(lane.next_attempt_at, head.parked_at), operator.resumed_at),
-    CASE WHEN ?4 THEN CAST(unixepoch('subsec') * 1000 AS INTEGER) ELSE max(head.parked_at, operator.acted_at) END
+    CASE
+        WHEN ?4 OR lane.attempts = 0 AND head.call_id IS NOT NULL THEN CAST(unixepoch('subsec') * 1000 AS INTEGER)
+        ELSE max(head.parked_at, operator.acted_at)
+    END
 ))
 FROM operator
 CROSS JOIN candidate AS lane
@@ -87,9 +94,9 @@ CROSS JOIN outbox_parked_message AS head ON head.id = (
     SELECT min(id) FROM outbox_parked_message AS own WHERE own.consumer = lane.consumer AND own.lane = lane.lane
 )
 WHERE NOT CASE
-    -- A saga holds its lane until a timeout is ready.
-    WHEN lane.attempts = 0 THEN head.call_id IS NULL
-        AND coalesce(lane.next_attempt_at > CAST(unixepoch('subsec') * 1000 AS INTEGER), false)
+    WHEN head.message_id IN (SELECT unhex(value, '-') FROM json_each(?5)) THEN true
+    -- A call runs, or a saga holds its lane until a timeout is ready.
+    WHEN lane.attempts = 0 THEN coalesce(lane.next_attempt_at > CAST(unixepoch('subsec') * 1000 AS INTEGER), false)
     -- An early message waits for the start of its saga,
     ELSE substr(lane.lane, 1, length(?3)) = ?3 AND coalesce(
         (SELECT status = 'not_started' FROM inbox_saga WHERE key = substr(lane.lane, length(?3) + 1)), false
@@ -129,7 +136,10 @@ operator AS (
 SELECT timestampdiff(MICROSECOND, min(least(
     coalesce(lane.failing_since, utc_timestamp(6)),
     greatest(coalesce(lane.next_attempt_at, head.parked_at), operator.resumed_at),
-    CASE WHEN ?4 THEN utc_timestamp(6) ELSE greatest(head.parked_at, operator.acted_at) END
+    CASE
+        WHEN ?4 OR lane.attempts = 0 AND head.call_id IS NOT NULL THEN utc_timestamp(6)
+        ELSE greatest(head.parked_at, operator.acted_at)
+    END
 )), utc_timestamp(6)) DIV 1000
 FROM operator
 CROSS JOIN candidate AS lane
@@ -138,9 +148,9 @@ CROSS JOIN outbox_parked_message AS head ON head.id = (
     WHERE head.consumer = lane.consumer AND head.lane = lane.lane ORDER BY head.id LIMIT 1
 )
 WHERE NOT CASE
-    -- A saga holds its lane until a timeout is ready.
-    WHEN lane.attempts = 0 THEN head.call_id IS NULL
-        AND coalesce(lane.next_attempt_at > utc_timestamp(6), false)
+    WHEN head.message_id IN (?5) THEN true
+    -- A call runs, or a saga holds its lane until a timeout is ready.
+    WHEN lane.attempts = 0 THEN coalesce(lane.next_attempt_at > utc_timestamp(6), false)
     -- An early message waits for the start of its saga,
     ELSE substr(lane.lane, 1, char_length(?3)) = ?3 AND coalesce(
         (SELECT status = 'not_started' FROM inbox_saga WHERE `key` = substr(lane.lane, char_length(?3) + 1)), false

@@ -1,4 +1,7 @@
--- $1 id of a parked message, $2 number of claims of its call.
+-- $1 id of a call, $2 its number of claims. Returns the last turn of its messages: the message's id, and the time.
 
 -- on postgres, sqlite, mysql
-SELECT true FROM inbox_rate_turn WHERE parked_id = $1 AND attempts = $2
+SELECT turn.parked_id, turn.turn_at
+FROM outbox_parked_message AS parked JOIN inbox_rate_turn AS turn ON turn.parked_id = parked.id
+WHERE parked.call_id = $1 AND parked.lane IS NOT NULL AND turn.attempts = $2
+ORDER BY turn.turn_at DESC LIMIT 1

@@ -39,4 +39,19 @@ async fn result(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> R
     Ok(())
 }
 
+#[idempotent_handler(key = "{message_id}", final_failure = Failed)]
+async fn a_final_type(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
+    Ok(())
+}
+
+#[idempotent_handler(key = "{message_id}", final_failure = text, failure_event = text)]
+async fn both(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
+    Ok(())
+}
+
+#[idempotent_handler(key = "{message_id}", sequence(of = "{aggregate_id}", late = skip, number = event.number, gap = wait), final_failure = text)]
+async fn stream(_: Envelope<Ordered>, _: &mut UnitOfWork<'_, sqlx::Sqlite>) -> Result<()> {
+    Ok(())
+}
+
 fn main() {}

@@ -1,0 +1,251 @@
+//! Keeps the claims of running calls, and releases those that a shutdown has cancelled. See `docs/decisions/jobs.md`.
+//!
+//! A call with `repeat` has a short claim, which the instance renews. In fifths of its duration: it is renewed after one,
+//! its request is cancelled after four without a renewal, and another instance can claim the call after five.
+
+use std::collections::{BTreeSet, HashMap};
+use std::convert::Infallible;
+use std::future::pending;
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use tokio::sync::watch;
+use tokio::time::{Instant, sleep, timeout_at};
+use tokio_util::task::TaskTracker;
+use tokio_util::task::task_tracker::TaskTrackerToken;
+use tracing::{Level, info};
+
+use super::request::ClaimedCall;
+use crate::error::error_text;
+use crate::handler::{CallRegistration, OnUnknown};
+use crate::inbox::context::Context;
+use crate::lock::lock;
+use crate::store::{Begin, CallRow, Error, Role, Session, SqlResult};
+
+const RENEWING: &str = "renewing the claims of external calls";
+const RELEASING: &str = "releasing the external calls that the shutdown has cancelled";
+
+struct ShortClaim {
+    row: CallRow,
+    /// When its request is cancelled.
+    ends: watch::Sender<Instant>,
+    claimed_at: Instant,
+    /// When the renewals end. A request that blocks its thread ignores its timeout.
+    renewed_for: Duration,
+}
+
+/// The claims of this instance.
+pub(crate) struct Claims {
+    context: Arc<Context>,
+    /// The duration of a short claim.
+    duration: Duration,
+    /// The short claims by call and attempt.
+    short: Mutex<HashMap<(i64, i64), ShortClaim>>,
+    cancelled: Mutex<Vec<CallRow>>,
+    held: TaskTracker,
+}
+
+/// A claim whose result is not stored. Drop it after its request.
+pub(super) struct HeldClaim<'a> {
+    claims: &'a Claims,
+    row: &'a CallRow,
+    /// Whether the next request may follow a cancelled one at once.
+    pub(super) is_releasable: bool,
+    ends: Option<watch::Sender<Instant>>,
+    _held: TaskTrackerToken,
+}
+
+impl Claims {
+    pub(crate) fn new(context: &Arc<Context>) -> Self {
+        Self {
+            context: Arc::clone(context),
+            duration: context.options.timers.call_claim,
+            short: Mutex::default(),
+            cancelled: Mutex::default(),
+            held: TaskTracker::new(),
+        }
+    }
+
+    /// How long a new claim is valid.
+    pub(super) fn lease(&self, call: &CallRegistration) -> Duration {
+        match call.may_repeat() {
+            true => call.lease().min(self.duration),
+            false => call.lease(),
+        }
+    }
+
+    pub(super) fn hold<'a>(
+        &'a self,
+        call: &CallRegistration,
+        claimed: &'a ClaimedCall,
+    ) -> HeldClaim<'a> {
+        let row = &claimed.row;
+        let ends = (row.lease < call.lease()).then(|| {
+            let ends = watch::Sender::new(self.end_after(claimed.claimed_at));
+            let short = ShortClaim {
+                row: row.clone(),
+                ends: ends.clone(),
+                claimed_at: claimed.claimed_at,
+                renewed_for: call.lease(),
+            };
+            lock(&self.short).insert((row.id, row.attempts), short);
+            ends
+        });
+        HeldClaim {
+            claims: self,
+            row,
+            is_releasable: matches!(call.on_unknown, OnUnknown::Repeat | OnUnknown::Retry(_)),
+            ends,
+            _held: self.held.token(),
+        }
+    }
+
+    /// Renews the short claims, also during a shutdown. It runs in another task than the requests, which may block theirs.
+    pub(crate) async fn renew(&self) -> Infallible {
+        let (service, fifth) = (&self.context.service, self.duration / 5);
+        loop {
+            sleep(fifth / 2).await;
+            let start = Instant::now();
+            let due: (Vec<_>, Vec<_>) = (lock(&self.short).values())
+                .filter(|one| one.claimed_at.elapsed() < one.renewed_for)
+                .filter(|one| *one.ends.borrow() < start + fifth * 3)
+                .map(|one| (one.row.clone(), one.ends.clone()))
+                .unzip();
+            if due.0.is_empty() {
+                continue;
+            }
+            let kept = match self.store(RENEWING, &due.0, self.duration).await {
+                Some(kept) => kept,
+                // A job can hold the only write lock. Without another instance, nobody can take its claim.
+                None if service.database.has_single_writer && self.is_alone().await => {
+                    vec![true; due.0.len()]
+                }
+                None => continue,
+            };
+            for (ends, is_kept) in due.1.iter().zip(kept) {
+                ends.send_replace(if is_kept {
+                    self.end_after(start)
+                } else {
+                    start
+                });
+            }
+        }
+    }
+
+    /// Waits until the requests of cancelled tasks are dropped.
+    pub(crate) async fn wait_until_dropped(&self) {
+        self.held.close();
+        self.held.wait().await;
+    }
+
+    /// Ends the claims of cancelled requests, without a failed attempt. Their results are unknown.
+    pub(crate) async fn release_cancelled(&self) {
+        let cancelled = std::mem::take(&mut *lock(&self.cancelled));
+        if !cancelled.is_empty() {
+            let names = BTreeSet::from_iter(cancelled.iter().map(|row| &row.name));
+            info!(calls = ?names, "the shutdown has cancelled external calls; the next instance repeats them");
+            self.store(RELEASING, &cancelled, Duration::ZERO).await;
+        }
+    }
+
+    /// `renewed_at` is measured before the statement, so that the claim ends here before it ends in the database.
+    fn end_after(&self, renewed_at: Instant) -> Instant {
+        renewed_at + self.duration / 5 * 4
+    }
+
+    /// Lets claims end after `lease`. Returns for each whether this instance still had it, or `None` after an error.
+    async fn store(
+        &self,
+        doing: &'static str,
+        claims: &[CallRow],
+        lease: Duration,
+    ) -> Option<Vec<bool>> {
+        let service = &self.context.service;
+        let store = async {
+            // The calls can hold all connections of the pool.
+            if !service.store.has_free_connection() {
+                let kept = self.store_apart(claims, lease).await;
+                return kept.map_err(Error::database(doing));
+            }
+            let mut writing = service.write_connection().await?;
+            let kept = self.store_each(writing.connection(), claims, lease).await;
+            let kept = kept.map_err(Error::database(doing))?;
+            writing.finish().await.map(|()| kept)
+        };
+        let log = |error| {
+            self.context
+                .health
+                .log(Level::WARN, doing, error_text::of_error(&error))
+        };
+        service
+            .in_time(self.duration / 5, doing, store)
+            .await
+            .map_err(log)
+            .ok()
+    }
+
+    async fn store_apart(&self, claims: &[CallRow], lease: Duration) -> SqlResult<Vec<bool>> {
+        let store = self.context.store();
+        let mut apart = store.acquire_apart().await?;
+        apart.begin(store.begin_statement(Begin::Own)).await?;
+        let kept = self.store_each(apart.session_mut(), claims, lease).await?;
+        apart.commit().await.map(|()| kept)
+    }
+
+    async fn store_each(
+        &self,
+        connection: &mut dyn Session,
+        claims: &[CallRow],
+        lease: Duration,
+    ) -> SqlResult<Vec<bool>> {
+        let mut kept = Vec::with_capacity(claims.len());
+        for claim in claims {
+            kept.push(
+                self.context
+                    .store()
+                    .renew_call(connection, claim, lease)
+                    .await?,
+            );
+        }
+        Ok(kept)
+    }
+
+    async fn is_alone(&self) -> bool {
+        let store = self.context.store();
+        let read = async {
+            store
+                .list_instances(store.acquire_apart().await?.session_mut())
+                .await
+        };
+        let Ok(Ok(leases)) = timeout_at(Instant::now() + self.duration / 5, read).await else {
+            return false;
+        };
+        leases
+            .iter()
+            .filter(|one| one.1 == Role::Consumer.as_str())
+            .count()
+            <= 1
+    }
+}
+
+impl HeldClaim<'_> {
+    /// Waits until the request must be cancelled.
+    pub(super) async fn lost(&self) {
+        let Some(mut ends) = self.ends.as_ref().map(watch::Sender::subscribe) else {
+            return pending().await;
+        };
+        while *ends.borrow() > Instant::now() {
+            let end = *ends.borrow_and_update();
+            let _ = timeout_at(end, ends.changed()).await;
+        }
+    }
+}
+
+impl Drop for HeldClaim<'_> {
+    fn drop(&mut self) {
+        lock(&self.claims.short).remove(&(self.row.id, self.row.attempts));
+        if self.is_releasable && self.claims.context.stop.is_cancelled() {
+            lock(&self.claims.cancelled).push(self.row.clone());
+        }
+    }
+}

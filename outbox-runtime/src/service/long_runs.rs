@@ -1,0 +1,64 @@
+//! The handlers and external calls that have been running in this process for some seconds.
+
+use std::collections::BTreeMap;
+use std::pin::pin;
+use std::sync::Mutex;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
+
+use time::OffsetDateTime;
+use tokio::time::{Instant, timeout};
+
+use crate::domain::MessageId;
+use crate::lock::lock;
+
+/// The time after which a run is long.
+pub(crate) const LONG_RUN: Duration = Duration::from_secs(5);
+
+#[derive(Default)]
+pub(crate) struct LongRuns {
+    next: AtomicU64,
+    /// Each with its start, the oldest first.
+    all: Mutex<BTreeMap<u64, (Instant, LongRun)>>,
+}
+
+/// A handler or the request of an external call.
+#[derive(Clone, Copy)]
+pub(crate) struct LongRun {
+    /// The stored name.
+    pub(crate) consumer: &'static str,
+    pub(crate) event_type: &'static str,
+    pub(crate) call: Option<&'static str>,
+    pub(crate) message_id: MessageId,
+    /// For this time, it is not late. Zero after a failure, and if a handler has not set its timeout.
+    pub(crate) on_time_for: Duration,
+    /// The time of its event, unless the message is parked.
+    pub(crate) occurred_at: Option<OffsetDateTime>,
+}
+
+struct Listed<'a>(&'a LongRuns, u64);
+
+impl LongRuns {
+    /// Runs `work`, and lists it from [`LONG_RUN`] on, until it ends or is cancelled.
+    pub(crate) async fn observe<T>(&self, run: LongRun, work: impl Future<Output = T>) -> T {
+        let (start, mut work) = (Instant::now(), pin!(work));
+        if let Ok(result) = timeout(LONG_RUN, work.as_mut()).await {
+            return result;
+        }
+        let listed = Listed(self, self.next.fetch_add(1, Ordering::Relaxed));
+        lock(&self.all).insert(listed.1, (start, run));
+        work.await
+    }
+
+    /// Each with the time since its start, the oldest first.
+    pub(crate) fn list(&self) -> Vec<(Duration, LongRun)> {
+        let all = lock(&self.all);
+        Vec::from_iter(all.values().map(|(start, run)| (start.elapsed(), *run)))
+    }
+}
+
+impl Drop for Listed<'_> {
+    fn drop(&mut self) {
+        lock(&self.0.all).remove(&self.1);
+    }
+}

@@ -1,0 +1,102 @@
+//! The handlers and external calls that have been running for some seconds. See `docs/decisions/jobs.md`.
+
+use std::time::Duration;
+
+use serde::Serialize;
+use time::OffsetDateTime;
+use uuid::Uuid;
+
+use crate::domain::MessageId;
+use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::{JOBS_MIGRATION, Session, SqlResult, Store, from_millis};
+
+/// A message whose handler or external call has been running for more than 5 seconds, in the
+/// [`Status`](crate::inspect::Status).
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct RunningMessage {
+    /// The consumer.
+    pub consumer: String,
+    /// The message id.
+    pub message_id: MessageId,
+    /// The event type.
+    pub event_type: String,
+    /// The name of the external call; `None` if the handler runs.
+    pub call: Option<String>,
+    /// The host name and the process id.
+    pub process: String,
+    /// The time since this attempt began.
+    pub running_for: Duration,
+    /// Whether it is the first attempt, and runs within the timeout of a call or one that the handler has set. It does not
+    /// count for a delay then.
+    pub is_on_time: bool,
+    #[serde(skip)]
+    pub(crate) instance: Uuid,
+    /// The age of its event, if the message is not parked.
+    #[serde(skip)]
+    pub(crate) event_age: Option<Duration>,
+}
+
+impl RunningMessage {
+    /// Whether it explains why a reader of the outbox has not passed an event whose age was read before.
+    pub(crate) fn holds_back(&self, age: Duration) -> bool {
+        // The databases round the two ages differently.
+        let own = self.event_age.map(|own| own + Duration::from_millis(10));
+        self.is_on_time && own >= Some(age)
+    }
+}
+
+/// Running messages. Consumers have their stored names.
+impl Store {
+    /// Empty without the table.
+    pub(crate) async fn running_messages(
+        &self,
+        connection: &mut dyn Session,
+    ) -> SqlResult<Vec<RunningMessage>> {
+        if self.newest_migration(connection).await? < JOBS_MIGRATION {
+            return Ok(Vec::new());
+        }
+        self.sql.running_read.query().all(connection).await
+    }
+
+    /// Replaces the rows of an instance. Each message has the time of its event, unless it is parked.
+    pub(crate) async fn store_running(
+        &self,
+        connection: &mut dyn Session,
+        instance: Uuid,
+        messages: &[(RunningMessage, Option<OffsetDateTime>)],
+    ) -> SqlResult<()> {
+        let clear = self.sql.running_clear.query().bind(instance);
+        clear.run(connection).await?;
+        for (one, occurred_at) in messages {
+            let add = self.sql.running_add.query().bind(instance);
+            add.bind(&one.consumer)
+                .bind(one.message_id.as_uuid())
+                .bind(&one.event_type)
+                .bind(&one.call)
+                .bind(one.is_on_time)
+                .bind(*occurred_at)
+                .bind(one.running_for)
+                .run(connection)
+                .await?;
+        }
+        Ok(())
+    }
+}
+
+/// A row of `running_read.sql`.
+impl FromRow for RunningMessage {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        Ok(Self {
+            instance: row.read()?,
+            process: row.read()?,
+            consumer: row.read()?,
+            message_id: MessageId::from_uuid(row.read()?),
+            event_type: row.read()?,
+            call: row.read()?,
+            is_on_time: row.read()?,
+            event_age: row.read::<Option<_>>()?.map(from_millis),
+            running_for: from_millis(row.read()?),
+        })
+    }
+}

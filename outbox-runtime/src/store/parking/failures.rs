@@ -1,0 +1,90 @@
+//! What is known about parked messages that have failed for good: the table `inbox_failure`.
+
+use std::collections::BTreeMap;
+
+use uuid::Uuid;
+
+use crate::store::driver::row::{FromRow, RowReader};
+use crate::store::{JOBS_MIGRATION, Session, SqlResult, Store};
+
+/// A row of `inbox_failure`.
+#[derive(Debug, Default)]
+pub(crate) struct FailureRow {
+    /// The failure event that was raised.
+    pub(crate) event_type: Option<String>,
+    /// Whether the message was finished with that event.
+    pub(crate) is_final: bool,
+    /// Whether the result of its external call is unknown, and needs no settlement.
+    pub(crate) may_repeat: bool,
+}
+
+/// Failures. Without the table, nothing is stored or found.
+impl Store {
+    /// Records the failure of a dead letter whose lane is locked, and discards it if the failure is final.
+    pub(crate) async fn add_failure(
+        &self,
+        connection: &mut dyn Session,
+        (consumer, message_id): (&str, Uuid),
+        failure: &FailureRow,
+    ) -> SqlResult<()> {
+        if self.has_failures(connection).await? {
+            let add = self.sql.failure_add.query().bind(consumer).bind(message_id);
+            let add = add.bind(&failure.event_type).bind(failure.is_final);
+            add.bind(failure.may_repeat).run(connection).await?;
+        }
+        if failure.is_final {
+            let finish = self.sql.parked_finish.query().bind(consumer);
+            finish.bind(message_id).run(connection).await?;
+        }
+        Ok(())
+    }
+
+    /// The failures of these parked messages, by their ids.
+    pub(crate) async fn failures(
+        &self,
+        connection: &mut dyn Session,
+        ids: &[i64],
+    ) -> SqlResult<BTreeMap<i64, FailureRow>> {
+        if ids.is_empty() || !self.has_failures(connection).await? {
+            return Ok(BTreeMap::new());
+        }
+        let rows = self.sql.failure_read.query().bind(ids).all(connection);
+        Ok(BTreeMap::from_iter(rows.await?))
+    }
+
+    /// Those of the messages whose inbox row is that of a final failure, each after its consumer.
+    pub(in crate::store) async fn final_failures(
+        &self,
+        connection: &mut dyn Session,
+        ids: &[Uuid],
+    ) -> SqlResult<Vec<(String, Uuid)>> {
+        if ids.is_empty() || !self.has_failures(connection).await? {
+            return Ok(Vec::new());
+        }
+        let query = self.sql.failure_final.query().bind(ids);
+        query.all(connection).await
+    }
+
+    /// Removes the failures of messages that no longer exist.
+    pub(crate) async fn remove_failures(&self, connection: &mut dyn Session) -> SqlResult<()> {
+        if self.has_failures(connection).await? {
+            self.sql.failure_remove.query().run(connection).await?;
+        }
+        Ok(())
+    }
+
+    async fn has_failures(&self, connection: &mut dyn Session) -> SqlResult<bool> {
+        Ok(self.newest_migration(connection).await? >= JOBS_MIGRATION)
+    }
+}
+
+impl FromRow for FailureRow {
+    fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
+        let (event_type, is_final, may_repeat) = row.read()?;
+        Ok(Self {
+            event_type,
+            is_final,
+            may_repeat,
+        })
+    }
+}

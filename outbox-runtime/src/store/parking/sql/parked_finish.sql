@@ -1,0 +1,23 @@
+-- $1 consumer, $2 id of a message that is the first of its locked lane. Discards it. The next message is then due.
+
+-- on postgres
+UPDATE outbox_parked_lane
+SET waits_for = 'retry', next_attempt_at = clock_timestamp(), attempts = 0, failing_since = NULL
+WHERE consumer = $1 AND lane IN (SELECT lane FROM outbox_parked_message WHERE message_id = $2 AND consumer = $1);
+UPDATE outbox_parked_message SET lane = NULL, discarded_at = clock_timestamp()
+WHERE message_id = $2 AND consumer = $1 AND lane IS NOT NULL
+
+-- on sqlite
+UPDATE outbox_parked_lane
+SET waits_for = 'retry', next_attempt_at = CAST(unixepoch('subsec') * 1000 AS INTEGER), attempts = 0, failing_since = NULL
+WHERE consumer = ?1 AND lane IN (SELECT lane FROM outbox_parked_message WHERE message_id = ?2 AND consumer = ?1);
+UPDATE outbox_parked_message SET lane = NULL, discarded_at = CAST(unixepoch('subsec') * 1000 AS INTEGER)
+WHERE message_id = ?2 AND consumer = ?1 AND lane IS NOT NULL
+
+-- on mysql
+SELECT id, lane FROM outbox_parked_message FORCE INDEX (outbox_parked_message_id)
+WHERE message_id = ?2 AND consumer = ?1 AND lane IS NOT NULL;
+UPDATE outbox_parked_lane FORCE INDEX (PRIMARY)
+SET waits_for = 'retry', next_attempt_at = utc_timestamp(6), attempts = 0, failing_since = NULL
+WHERE consumer = ?1 AND lane = ?found.lane;
+UPDATE outbox_parked_message SET lane = NULL, discarded_at = utc_timestamp(6) WHERE id = ?found.id

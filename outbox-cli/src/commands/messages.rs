@@ -147,10 +147,14 @@ impl Report for OfService<'_, Causes> {
             text.line("There are more, possibly more frequent ones; increase --limit.");
         }
         if let Some(first) = result.causes.first() {
-            let (filter, of_service) = (
+            let (mut filter, of_service) = (
                 format!("--cause {}", first.id),
                 option("--service", service),
             );
+            // Other consumers can have the same cause, and need another repair.
+            if let Some(consumer) = first.consumer.as_ref().filter(|name| !name.is_empty()) {
+                filter = format!("{filter} {}", option("--consumer", consumer));
+            }
             text.line(format!(
                 "Example: outbox messages show {} {of_service}",
                 first.example_id
@@ -195,6 +199,14 @@ impl Report for OfService<'_, Page> {
             ],
             result.messages.iter().map(row),
         );
+        let queued = result.messages.iter().filter(|one| one.waits_for_rate);
+        if let Some(last) = queued.clone().filter_map(|one| one.next_attempt_at).max() {
+            text.line(format!(
+                "{} of them wait for a rate limit, the last until {}.",
+                queued.count(),
+                time(last)
+            ));
+        }
         if let Some(next) = result.next {
             text.line(format!("There are more; pass --after {next} {service}"));
         }

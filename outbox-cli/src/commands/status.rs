@@ -3,7 +3,7 @@ use std::time::Duration;
 use anyhow::Result;
 use indicatif::HumanCount;
 use outbox_runtime::inspect::{
-    ConsumerStatus, Finding, HandlerState, InstanceStatus, ParkedCounts, Status,
+    ConsumerStatus, Finding, HandlerState, InstanceStatus, ParkedCounts, RunningMessage, Status,
 };
 use serde::Serialize;
 
@@ -13,6 +13,9 @@ use crate::database::Database;
 use crate::errors::{broker_failed, in_time};
 use crate::output::{self, Report, Severity, Text, duration, or_dash, redraw, time};
 use crate::session::Session;
+
+/// Maximum number of running messages in the text.
+const MAX_RUNNING: usize = 20;
 
 #[derive(clap::Args)]
 #[command(after_help = "Exit codes:
@@ -114,6 +117,7 @@ impl Report for Overview {
             text.line("");
             text.table(["consumer", "state", "handled", "parked", "delay"], rows);
         }
+        self.write_running(text);
         write_readers(&self.status.readers, text);
         if !instances.is_empty() {
             text.line("");
@@ -173,6 +177,13 @@ impl Overview {
                 format!("{running} running, {unknown} unknown{retried}"),
             ));
         }
+        for queue in &self.status.rate_queues {
+            let until = time(self.status.read_at + queue.wait);
+            fields.push((
+                "queue",
+                format!("{} waits for the rate limit until {until}", queue.call),
+            ));
+        }
         for saga in &self.status.sagas {
             let (name, running, overdue) = (&saga.saga, count(saga.running), count(saga.overdue));
             fields.push((
@@ -181,6 +192,39 @@ impl Overview {
             ));
         }
         fields
+    }
+
+    fn write_running(&self, text: &mut Text) {
+        let Status {
+            running, read_at, ..
+        } = &self.status;
+        if running.is_empty() {
+            return;
+        }
+        let row = |one: &RunningMessage| {
+            [
+                one.consumer.clone(),
+                one.event_type.clone(),
+                one.message_id.to_string(),
+                one.process.clone(),
+                format!(
+                    "{} ({})",
+                    time(*read_at - one.running_for),
+                    duration(one.running_for)
+                ),
+            ]
+        };
+        text.line("");
+        text.table(
+            ["running", "event", "message id", "host:pid", "since"],
+            running.iter().take(MAX_RUNNING).map(row),
+        );
+        if running.len() > MAX_RUNNING {
+            text.line(format!(
+                "These are the oldest of {}; --json has all.",
+                running.len()
+            ));
+        }
     }
 
     fn instance_row(&self, instance: &InstanceStatus) -> [String; 4] {

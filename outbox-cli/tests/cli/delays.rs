@@ -244,7 +244,7 @@ mod slow {
                 fixture
                     .run_sql("DROP TABLE inbox_delay;
              DROP TABLE outbox_retention; DROP TABLE outbox_broker; DROP TABLE inbox_source; DROP TABLE outbox_tenancy;
-         DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn; DELETE FROM outbox_migration WHERE version >= 17")
+         DROP TABLE inbox_running; DROP TABLE inbox_failure; DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn; DELETE FROM outbox_migration WHERE version >= 17")
                     .await;
             }
             send(&fixture, "p-1", "wait:").await;

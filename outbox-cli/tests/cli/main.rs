@@ -18,6 +18,7 @@ mod flags;
 mod flow;
 mod hints;
 mod input;
+mod jobs;
 mod large_tables;
 mod messages;
 #[cfg(all(feature = "mysql", feature = "console"))]

@@ -42,7 +42,8 @@ pub(crate) fn flow(trace: &Trace, problems: &[TraceProblem]) -> Markup {
 
 /// Whether a message only waits for its turn, as after a requeue or before its external call.
 pub(crate) fn is_tried_next(problem: &TraceProblem) -> bool {
-    matches!(&problem.kind, ProblemKind::Parked(message) if message.next_step() == NextStep::Nothing)
+    matches!(&problem.kind, ProblemKind::Parked(message) if message.next_step() == NextStep::Nothing
+        || message.waits_for_rate && message.attempts == 0)
 }
 
 fn is_stuck(problem: Option<&TraceProblem>) -> bool {

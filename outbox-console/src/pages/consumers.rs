@@ -1,6 +1,7 @@
 use maud::{Markup, html};
 use outbox_runtime::inspect::{
-    ActivityPoint, ConsumerStatus, HandlerState, HandlerStatus, ReaderStatus, Status, text,
+    ActivityPoint, ConsumerStatus, HandlerState, HandlerStatus, ReaderStatus, RunningMessage,
+    Status, text,
 };
 
 use super::messages::of_consumer;
@@ -9,7 +10,7 @@ use crate::failure::Result;
 use crate::html::chart::{WINDOWS, chart, delay_chart};
 use crate::html::layout::View;
 use crate::html::parts::{self, Tone, action, badge, table};
-use crate::html::values::{consumer, number, or_dash, rate, short, status_count, time};
+use crate::html::values::{consumer, number, or_dash, process, rate, short, status_count, time};
 use crate::link::Page;
 use crate::request::Request;
 
@@ -23,6 +24,13 @@ pub(crate) async fn show(request: &Request) -> Result<View> {
         ];
         html! {
             (table(columns, rows, "No consumer has started."))
+            @for queue in &status.rate_queues {
+                p { strong { (short(&queue.call)) } " waits for the rate limit until " (time(status.read_at + queue.wait)) "." }
+            }
+            @if !status.running.is_empty() {
+                h3 { "Running for more than 5 seconds" }
+                (table(["Consumer", "Message", "Instance", "Since"], status.running.iter().map(|it| running(status, it)), ""))
+            }
             @if !status.readers.is_empty() {
                 h3 { "Readers of the outbox" }
                 (table(["Reader", "State", "Events behind", "Oldest"], status.readers.iter().map(reader), ""))
@@ -111,6 +119,15 @@ fn row(request: &Request, service: &str, status: &ConsumerStatus) -> [Markup; 7]
                 }
             }
         },
+    ]
+}
+
+fn running(status: &Status, one: &RunningMessage) -> [Markup; 4] {
+    [
+        html! { strong { (short(&one.consumer)) } small { (short(&one.event_type)) } },
+        process(&one.message_id.to_string()),
+        html! { (short(&one.process)) },
+        html! { (time(status.read_at - one.running_for)) small { (text::duration(one.running_for)) } },
     ]
 }
 

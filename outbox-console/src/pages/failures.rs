@@ -1,5 +1,5 @@
 use maud::{Markup, html};
-use outbox_runtime::dead_letters::{Cause, Causes};
+use outbox_runtime::dead_letters::{Cause, Causes, NextStep};
 use outbox_runtime::inspect::text::option;
 
 use super::ROWS;
@@ -71,6 +71,7 @@ fn row(request: &Request, service: &str, cause: &Cause) -> [Markup; 6] {
         html! { small { (or_dash(cause.first_at.map(time))) } small { (or_dash(cause.last_at.map(time))) } },
         html! {
             @if cause.dead > 0 {
+                @if cause.next_step() == NextStep::DiscardAfterFailureEvent { p.muted { "A failure event was raised. Discard them when the service has reacted." } }
                 div.actions { (super::message::repairs(request, service, cause.next_step(), repair)) }
             }
         },

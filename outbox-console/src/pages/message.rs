@@ -119,6 +119,8 @@ pub(super) fn next_step(
             div {
                 (heading)
                 @if let Some(cause) = &message.last_cause { p { (error(cause)) } }
+                @if let Some(event) = &message.failure_event { p { "Its failure event " (short(event)) " was raised." } }
+                @if let NextStep::WaitsForRate(turn) = step { p { "It waits for the rate limit until " (time(turn)) "." } }
                 p.muted { (advice(step, message)) }
             }
             div.actions {
@@ -126,6 +128,7 @@ pub(super) fn next_step(
                 @match step {
                     NextStep::WaitsBehind(first) => { a.button href=(message_link(service, first)) { "See message " (first) } },
                     NextStep::Nothing | NextStep::DeployHandler => {},
+                    NextStep::WaitsForRate(_) => (change("Requeue", "requeue")),
                     step => (repairs(request, service, step, change)),
                 }
             }
@@ -144,7 +147,7 @@ pub(super) fn repairs(
         @match step {
             NextStep::SettleCall(_) => { a.button href=(Page::Calls.of(service)) { "See the calls" } },
             NextStep::ReplaceAnswer(id) => (action(request, "Replace the answer", &parts::change(service, "happened").with("id", id))),
-            NextStep::ResendAndDiscard => (change("Discard", "discard")),
+            NextStep::ResendAndDiscard | NextStep::DiscardAfterFailureEvent => (change("Discard", "discard")),
             _ => { (change("Requeue", "requeue")) (change("Discard", "discard")) },
         }
     }
@@ -164,6 +167,10 @@ fn advice(step: NextStep, message: &ParkedMessage) -> &'static str {
             "It waits for a program with a handler for its type and version."
         }
         NextStep::Retrying => "It is retried without an operator.",
+        NextStep::DiscardAfterFailureEvent => {
+            "Discard it when the service has reacted to that event."
+        }
+        NextStep::WaitsForRate(_) => "Requeue it only if the limit was removed.",
         _ if message.state == ParkedState::Discarded => "It is not tried again.",
         _ => "It is tried next, unless its consumer is paused.",
     }

@@ -146,6 +146,8 @@ pub(super) fn list<'a>(
             },
             html! {
                 (parked_state(message.state))
+                @if message.failure_event.is_some() { small { "failure event raised" } }
+                @if message.waits_for_rate { small { "for the rate limit" } }
                 @if message.behind > 0 { small { (count(message.behind)) " behind it" } }
             },
             html! { (short(consumer(message.consumer.as_deref()))) small { (time(message.parked_at)) } },

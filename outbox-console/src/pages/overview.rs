@@ -134,6 +134,7 @@ fn numbers(status: &Status) -> Markup {
             div { dt { "Handled" } dd { (rate(handled.fold(0.0, |sum, one| sum + one))) } }
             div { dt { "Retrying" } dd { (retrying) } }
             div { dt { "Dead letters" } dd.bad[dead != "0"] { (dead) } }
+            @if !status.running.is_empty() { div { dt { "Running jobs" } dd { (number(status.running.len() as u64)) } } }
             @if !status.sagas.is_empty() {
                 div { dt { "Running sagas" } dd { (total(status.sagas.iter().map(|it| it.running))) } }
             }

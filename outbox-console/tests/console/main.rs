@@ -8,6 +8,7 @@
 
 mod access;
 mod changes;
+mod jobs;
 mod local;
 mod mount;
 mod pages;

@@ -1,6 +1,8 @@
 use outbox_runtime::dead_letters::NextStep;
 use outbox_runtime::inspect::text::option;
 
+use crate::output::time;
+
 /// The lines that explain a next step. `messages` are the arguments that select the messages: an id or a filter.
 pub(in crate::commands) fn advice(step: NextStep, messages: &str, service: &str) -> Vec<String> {
     let service = option("--service", service);
@@ -44,6 +46,14 @@ pub(in crate::commands) fn advice(step: NextStep, messages: &str, service: &str)
             ]
         }
         NextStep::Retrying => vec!["Retries continue, so fixing the cause is enough.".to_owned()],
+        NextStep::DiscardAfterFailureEvent => vec![
+            "A failure event was raised, and the service may have reacted, for example by cancelling an order.".to_owned(),
+            format!("When it has: {}", change("discard")),
+        ],
+        NextStep::WaitsForRate(turn) => vec![
+            format!("It waits for the rate limit until {}.", time(turn)),
+            format!("If the limit was removed: outbox messages requeue --state waiting,retrying --consumer NAME {service} --dry-run"),
+        ],
         _ => Vec::new(),
     }
 }

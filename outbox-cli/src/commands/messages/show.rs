@@ -118,6 +118,11 @@ impl Shown<'_> {
             ("cause", or_dash(message.cause_id)),
             ("waiting behind it", count(message.behind)),
         ];
+        let raised = message
+            .failure_event
+            .as_ref()
+            .map(|event| format!("{event} was raised"));
+        fields.extend(raised.map(|text| ("failure event", text)));
         fields.extend(message.tenant.clone().map(|tenant| ("tenant", tenant)));
         fields.extend(payload_fields(
             content.headers.as_deref(),

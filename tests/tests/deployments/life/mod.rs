@@ -5,14 +5,18 @@
 //!
 //! To add a feature, give it a consumer in `program.rs`, or a step in `steps.rs`.
 
+mod jobs;
+mod old_release;
 mod steps;
 
+use std::path::Path;
 use std::sync::Arc;
 
 use outbox_runtime::broker::Broker;
 use outbox_runtime::prelude::*;
 use outbox_tests::Fixture;
 
+use self::old_release::OldWorker;
 use self::steps::Life;
 use crate::site::{Site, SiteDb};
 
@@ -39,8 +43,9 @@ fn real<B: outbox_tests::brokers::TestBroker + 'static>() -> Brokers {
     Box::new(move || Some(env.broker()))
 }
 
-/// Each third life has no fault.
-async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64) {
+/// Each third life has no fault. On the database broker, a long job runs through a deployment. The program `old` or a
+/// worker of this release continues it, and stays until the end.
+async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64, old: Option<&Path>) {
     let seed = outbox_test_support::seed()
         .wrapping_mul(1_000)
         .wrapping_add(number);
@@ -50,6 +55,7 @@ async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64) {
         outbox: fixture.outbox.clone(),
         url: fixture.url.clone(),
     };
+    let (has_jobs, mut successor, mut old_worker) = (brokers().is_none(), None, None);
     let mut life = Life::new(
         Site::new(fixture).await,
         brokers,
@@ -57,12 +63,31 @@ async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64) {
         !number.is_multiple_of(3),
     );
     for release in 0..3 {
+        let job = match has_jobs && release == 1 {
+            true => Some(jobs::begin(&life.site).await),
+            false => None,
+        };
         life.deploy(release).await;
+        if let Some(job) = job {
+            old_worker = old.map(|program| OldWorker::start(program, &observer.url));
+            successor = old
+                .is_none()
+                .then(|| jobs::worker(&life.site, &Arc::default()));
+            jobs::deploy(&life.site, job).await;
+        }
         life.run_without_broker().await;
         for _ in 0..4 {
             life.step().await;
             assert_eq!(observer.number(MISSING_FAILURE_EVENTS).await, 0);
         }
+    }
+    life.settle().await;
+    if has_jobs {
+        jobs::check(&life.site).await;
+    }
+    old_worker.into_iter().for_each(OldWorker::stop);
+    if let Some(successor) = successor {
+        successor.crash().await;
     }
     life.end().await;
 }
@@ -73,7 +98,7 @@ macro_rules! lives {
         #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
         async fn $name() {
             for number in $numbers {
-                Box::pin(play(outbox_tests::$database().await, $brokers, number)).await;
+                Box::pin(play(outbox_tests::$database().await, $brokers, number, None)).await;
             }
         }
     )*};
@@ -99,6 +124,21 @@ lives! {
 
 mod slow {
     use super::*;
+
+    #[ignore = "needs PostgreSQL"]
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn beside_version_0_1_19_on_postgres() {
+        let old = old_release::build();
+        for number in 110..112 {
+            Box::pin(play(
+                outbox_tests::postgres().await,
+                database(),
+                number,
+                Some(&old),
+            ))
+            .await;
+        }
+    }
 
     lives! {
         #[ignore = "slow"]

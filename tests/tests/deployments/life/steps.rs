@@ -35,7 +35,7 @@ struct Instance<DB: SiteDb> {
 }
 
 pub struct Life<DB: SiteDb> {
-    site: Site<DB>,
+    pub site: Site<DB>,
     brokers: Brokers,
     seed: u64,
     rng: Rng,
@@ -130,7 +130,8 @@ impl<DB: SiteDb> Life<DB> {
         }
     }
 
-    pub async fn end(mut self) {
+    /// Repairs all faults, and waits until all effects exist.
+    pub async fn settle(&mut self) {
         eventually!(
             self.unreported().await.is_empty(),
             "the status does not name {:?}:\n{}",
@@ -150,6 +151,9 @@ impl<DB: SiteDb> Life<DB> {
         for app in self.instances.iter().flat_map(|one| &one.apps) {
             eventually!(app.health().get().is_healthy(), "{}", app.health().get());
         }
+    }
+
+    pub async fn end(mut self) {
         self.stop_oldest(self.instances.len()).await;
         assert_eq!(self.site.behind().await, BTreeSet::new());
         let removals = "SELECT count(*) FROM inbox_retention";

@@ -47,13 +47,14 @@ async fn end_trial(event: Envelope<TrialEnded>, uow: &mut UnitOfWork<'_, Postgre
 // ANCHOR_END: handle
 
 // ANCHOR: call
-#[external_call(name = "mail.welcome", on_unknown = repeat, handler(key = "{message_id}"))]
+#[external_call(name = "mail.welcome", on_unknown = repeat, timeout = "1m", handler(key = "{message_id}"))]
 async fn welcome(
     event: &SignedUp,
     _: &Call,
     State(mailer): State<Mailer>,
 ) -> Result<(), CallError> {
-    mailer.welcome(event.member).map_err(CallError::unknown)
+    let sent = mailer.welcome(event.member).await;
+    sent.map_err(CallError::unknown)
 }
 // ANCHOR_END: call
 
@@ -62,9 +63,10 @@ async fn welcome(
 pub struct Mailer;
 
 impl Mailer {
-    fn welcome(&self, member: i64) -> std::io::Result<()> {
+    async fn welcome(&self, member: i64) -> std::io::Result<()> {
         use std::io::Write;
-        writeln!(std::io::stdout(), "Welcome, member {member}!")
+        let write = move || writeln!(std::io::stdout(), "Welcome, member {member}!");
+        tokio::task::spawn_blocking(write).await?
     }
 }
 

@@ -3,5 +3,7 @@
 pub mod adapter;
 pub mod application;
 pub mod domain;
+pub mod import;
 pub mod jobs;
+pub mod recipes;
 pub mod web;

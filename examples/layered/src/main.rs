@@ -17,11 +17,14 @@ async fn main() -> anyhow::Result<()> {
     let outbox = Outbox::new("club", pool.clone());
     outbox.migrate().await?;
     // ANCHOR_END: outbox
-    match std::env::args().nth(1).as_deref() {
-        None => {}
+    let has_worker = match std::env::args().nth(1).as_deref() {
+        None => true,
+        Some("web") => false,
         Some("move-jobs") => return move_jobs(&outbox).await,
-        Some(other) => bail!("unknown command {other:?}; pass `move-jobs` or nothing"),
-    }
+        Some(other) => bail!("unknown command {other:?}; pass `web`, `move-jobs` or nothing"),
+    };
+    // Otherwise, a worker of the last release would acknowledge the events of a new kind of job.
+    outbox.announce_handlers(|_| true).await?;
     let data = Data::new(outbox.clone());
     let web = move || {
         actix_web::App::new()
@@ -30,8 +33,10 @@ async fn main() -> anyhow::Result<()> {
     };
     let server = HttpServer::new(web).bind(var("WEB").unwrap_or("127.0.0.1:3000".into()))?;
     let server = tokio::spawn(server.run());
-    let app = App::new(outbox.clone()).broker(DatabaseBroker::new(&outbox));
-    app.state(Mailer).run().await?; // until Ctrl-C or SIGTERM
+    if has_worker {
+        let app = App::new(outbox.clone()).broker(DatabaseBroker::new(&outbox));
+        app.state(Mailer).state(pool).run().await?; // until Ctrl-C or SIGTERM
+    }
     server.await??;
     Ok(())
 }

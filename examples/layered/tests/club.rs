@@ -14,7 +14,7 @@ const DAY: Duration = Duration::from_secs(24 * 3600);
 
 async fn start(pool: &PgPool) -> Result<TestApp<Postgres>> {
     let app = App::new(Outbox::new("club", pool.clone())).state(Mailer);
-    Ok(TestApp::start(app).await?)
+    Ok(TestApp::start(app.state(pool.clone())).await?)
 }
 
 /// The points of each member after some days, and whether they are on trial.

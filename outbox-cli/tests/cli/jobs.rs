@@ -106,7 +106,7 @@ async fn a_failure_event_is_named_and_no_requeue_is_advised<DB: TestDatabase>(
         assert!(!output.stdout.contains("requeue"), "{}", output.stdout);
     }
     let causes = outbox(url, "messages causes").await;
-    causes.check(0, &["--consumer job.refused --service test --dry-run"]);
+    causes.check(0, &["--consumer job.refused --service default --dry-run"]);
     let dry_run = outbox(url, "messages requeue --all --dry-run").await;
     dry_run.check(
         0,

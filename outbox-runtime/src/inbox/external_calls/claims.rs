@@ -30,7 +30,7 @@ struct ShortClaim {
     /// When its request is cancelled.
     ends: watch::Sender<Instant>,
     claimed_at: Instant,
-    /// When the renewals end. A request that blocks its thread ignores its timeout.
+    /// How long it is renewed at most, because a request that blocks its thread ignores its timeout.
     renewed_for: Duration,
 }
 

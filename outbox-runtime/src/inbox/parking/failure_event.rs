@@ -139,7 +139,7 @@ impl Parking {
         context.health.log(Level::WARN, &topic, text);
     }
 
-    /// Writes the event, and the inbox row of a final failure. Returns the number of new events, or why there is none.
+    /// Writes the event, and the inbox row of a final failure. Returns the number of new events.
     async fn raise(
         &self,
         transaction: &mut WriteTransaction,
@@ -170,7 +170,7 @@ impl Parking {
         Ok(written)
     }
 
-    /// Returns the event and its context, or why there is none.
+    /// Returns the event and its context. The error says why it can't be built.
     fn build_event(
         &self,
         dead: &DeadLetter<'_>,

@@ -160,7 +160,7 @@ impl<DB: Backend> DeadLetters<DB> {
     ///
     /// Use it for dead messages. A retrying message is retried now instead of at its next attempt. One that waits
     /// behind others is refused, because it is tried after them. The order within a lane stays the same. One that waits
-    /// for a program that reads it continues to wait if there is none. One that waits for a rate limit asks for a token
+    /// for another release stays parked until a program can read it. One that waits for a rate limit asks for a token
     /// again, so a requeue releases the queue of a limit that was removed.
     ///
     /// Relays and consumers in this process start immediately, others at their next poll. Messages

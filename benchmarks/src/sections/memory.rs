@@ -73,6 +73,13 @@ pub(crate) async fn relay(bench: &Bench, arguments: &str) -> Result<()> {
     let broker = NoopBroker::default();
     let slow = Slow(broker.clone(), Duration::from_millis(millis));
     let part = next()?;
+    if part == "backlog" {
+        println!(
+            "{}",
+            super::backlog::used_memory(bench, database, rows).await?
+        );
+        return Ok(());
+    }
     if part == "mysql" {
         let (outbox, idle) = (super::mysql::connect(database).await?, memory("VmRSS:")?);
         publish(&outbox, slow, rows).await?;
@@ -99,7 +106,7 @@ pub(crate) async fn relay(bench: &Bench, arguments: &str) -> Result<()> {
 }
 
 /// A value of `/proc/self/status` in KiB: `VmRSS` is the current memory, `VmHWM` the peak.
-fn memory(name: &str) -> Result<f64> {
+pub(super) fn memory(name: &str) -> Result<f64> {
     let status = std::fs::read_to_string("/proc/self/status").context("this needs Linux")?;
     let value = status.lines().find_map(|line| line.strip_prefix(name));
     let value = value.and_then(|value| value.split_whitespace().next());

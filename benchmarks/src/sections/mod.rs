@@ -1,3 +1,4 @@
+mod backlog;
 mod brokers;
 mod children;
 mod commit;
@@ -58,6 +59,7 @@ const ALL: &[Section] = sections! {
     "slices", "slices beside other consumers", slices::run;
     "storage", "the bytes of an event that is stored and handled", storage::run;
     "mails", "external calls, beside job queues", mails::run;
+    "backlog", "the delay of events beside the backlog of another consumer", backlog::run;
     "saga", "the steps of sagas", saga::run;
     "console", "the pages of the web console on large tables", console::run;
     "sqlite", "commit, publish and handle on SQLite", sqlite::run;

@@ -88,6 +88,7 @@ impl Report for List<'_> {
             text.table(["in-process group", "events", "state"], rows);
         }
         write_readers(&self.readers, text);
+        write_backlogs(&self.consumers, text);
         for ConsumerStatus {
             name,
             stored_name,
@@ -117,6 +118,14 @@ impl Report for List<'_> {
                 "  outbox consumers forget CONSUMER {} --dry-run",
                 option("--service", self.service)
             ));
+        }
+    }
+}
+
+pub(super) fn write_backlogs(consumers: &[ConsumerStatus], text: &mut Text) {
+    for consumer in consumers {
+        if let Some(backlog) = &consumer.backlog {
+            text.line(format!("{} is {backlog}.", consumer.name));
         }
     }
 }

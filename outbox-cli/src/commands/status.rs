@@ -7,7 +7,7 @@ use outbox_runtime::inspect::{
 };
 use serde::Serialize;
 
-use super::consumers::write_readers;
+use super::consumers::{write_backlogs, write_readers};
 use crate::args::BrokerArgs;
 use crate::database::Database;
 use crate::errors::{broker_failed, in_time};
@@ -117,6 +117,7 @@ impl Report for Overview {
             text.line("");
             text.table(["consumer", "state", "handled", "parked", "delay"], rows);
         }
+        write_backlogs(consumers, text);
         self.write_running(text);
         write_readers(&self.status.readers, text);
         if !instances.is_empty() {

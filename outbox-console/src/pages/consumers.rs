@@ -103,9 +103,10 @@ fn row(request: &Request, service: &str, status: &ConsumerStatus) -> [Markup; 7]
                 (badge(tone(state), state.as_str()))
             }
         },
-        match text::duration(status.delay) {
-            delay if status.delay > MAX_AGE => badge(Tone::Bad, &delay),
-            delay => html! { (delay) },
+        html! {
+            @let delay = text::duration(status.delay);
+            @if status.delay > MAX_AGE { (badge(Tone::Bad, &delay)) } @else { (delay) }
+            @if let Some(backlog) = &status.backlog { small { (backlog) } }
         },
         html! { (rate(status.per_second)) },
         list("parked", status.parked.total),

@@ -1,4 +1,4 @@
-//! The subscription of one partition. It has a feed for each outbox, and one more for each history in it.
+//! The subscription of one partition. It has a feed for each outbox, and one more for each consumer that reads on its own.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -10,14 +10,17 @@ use futures_util::stream::FuturesUnordered;
 use futures_util::{FutureExt, StreamExt};
 use tokio::sync::Notify;
 use tokio::time::sleep;
+use tokio_util::task::task_tracker::TaskTrackerToken;
 
-use super::feed::{Feed, OpenFeed, Phase, Wanted};
+use super::feed::{Feed, OpenFeed, Phase, Role, Wanted};
 use super::reader::Reader;
 use super::return_gate::{CLOSED, ReturnGate};
+use super::separation::Separation;
 use super::source::Source;
-use crate::broker::group::Audience;
+use crate::broker::group::{Audience, Members};
 use crate::broker::{BrokerError, Deliveries, Delivery, Gap, Subscription};
 use crate::error::error_text;
+use crate::lock::lock;
 use crate::store::{PARTITIONS, ReaderName};
 
 /// Maximum number of unacknowledged messages of a history in a partition. New events wait behind these at most.
@@ -37,11 +40,12 @@ pub(crate) struct Request {
     /// Identifies the database of the group.
     pub(crate) inbox: Option<i64>,
     pub(crate) histories: Histories,
+    pub(crate) separation: Option<Arc<Separation>>,
 }
 
 pub(super) struct PartitionDeliveries {
     opener: Arc<Opener>,
-    /// Those of the group take turns, and so do those of the histories.
+    /// Those of the group and of the consumers that are behind take turns, and so do those of the histories.
     live: Vec<Stream>,
     histories: Vec<Stream>,
     /// The outboxes of other services must not stop the others, so they are retried here.
@@ -54,9 +58,11 @@ struct Stream {
     feed: OpenFeed,
     audience: Arc<Audience>,
     service: String,
+    /// See [`Separation::room`].
+    _share: Option<TaskTrackerToken>,
 }
 
-/// The streams of an outbox, with that of the group last.
+/// The streams of an outbox.
 type Opened = (Arc<Source>, Result<Vec<Stream>, String>);
 
 struct Opener {
@@ -122,8 +128,9 @@ impl PartitionDeliveries {
         match streams {
             Ok(mut streams) => {
                 self.refusals.remove(service);
-                self.live.extend(streams.pop());
-                self.histories.append(&mut streams);
+                self.histories
+                    .extend(streams.extract_if(.., |one| one.audience.is_history()));
+                self.live.append(&mut streams);
             }
             Err(reason) => {
                 self.refusals.insert(service.to_owned(), reason);
@@ -202,46 +209,87 @@ impl Opener {
         if !is_open.map_err(|error| error_text::of_error(&error))? {
             return Err(CLOSED.to_owned());
         }
-        let stream = |feed, audience| Stream {
+        let stream = |feed, members, is_withdrawn| Stream {
             feed,
-            audience: Arc::new(audience),
+            audience: Arc::new(Audience {
+                members,
+                is_withdrawn,
+            }),
             service: source.service.name().to_owned(),
+            _share: None,
         };
-        let group = self
-            .feed(source, "", &self.request.subscription.event_types, None)
-            .await?;
+        let Subscription {
+            group: name,
+            event_types: all_types,
+            ..
+        } = &self.request.subscription;
+        let group = self.feed(source, "", all_types, Role::Group).await?;
+        lock(&source.fronts).insert((name.clone(), self.partition), Arc::downgrade(&group.0));
+        let is_withdrawn = Arc::clone(&group.0.is_withdrawn);
+        // A regrouping ends the group's feed, so this list stays true while that is open.
+        let behind = Vec::from_iter(group.0.state().ahead.behind.keys().cloned());
         let (mut streams, mut has_joined) = (Vec::new(), BTreeMap::new());
         for (consumer, event_types) in &self.request.histories {
             let feed = self
-                .feed(source, consumer, event_types, Some(Arc::clone(&group.0)))
+                .feed(
+                    source,
+                    consumer,
+                    event_types,
+                    Role::History(Arc::clone(&group.0)),
+                )
                 .await?;
             let is_over = feed.0.state().phase == Phase::Joined;
             has_joined.insert(consumer.clone(), is_over);
             if !is_over {
-                streams.push(stream(feed, Audience::History(consumer.clone())));
+                streams.push(stream(
+                    feed,
+                    Members::History(consumer.clone()),
+                    Arc::default(),
+                ));
             }
         }
-        streams.push(stream(group, Audience::Group { has_joined }));
+        for consumer in behind {
+            let role = Role::Behind(Arc::clone(&group.0), consumer.clone());
+            let feed = self.feed(source, "", all_types, role).await?;
+            has_joined.insert(consumer.clone(), false);
+            let separation = self.request.separation.as_deref();
+            let is_saga = separation.is_some_and(|all| all.consumers.is_saga(&consumer));
+            let members = Members::Behind {
+                consumer,
+                delays_timeouts: is_saga && source.is_foreign(),
+            };
+            streams.push(Stream {
+                _share: separation.map(|all| all.feeds.token()),
+                ..stream(feed, members, Arc::clone(&is_withdrawn))
+            });
+        }
+        streams.push(stream(group, Members::Group { has_joined }, is_withdrawn));
         Ok(streams)
     }
 
-    /// Waits until the reader has claimed the partition.
+    /// Waits until the reader has claimed the partition. `history` is empty for the rows of the group.
     async fn feed(
         &self,
         source: &Arc<Source>,
-        consumer: &str,
+        history: &str,
         event_types: &BTreeSet<String>,
-        group: Option<Arc<Feed>>,
+        role: Role,
     ) -> Result<OpenFeed, String> {
+        let (prefetch, behind) = match &role {
+            Role::Group => (self.prefetch, None),
+            Role::History(_) => (HISTORY_PREFETCH, None),
+            Role::Behind(_, consumer) => (self.prefetch, Some(consumer.clone())),
+        };
         let wanted = Wanted {
             partition: self.partition,
             event_types: event_types.clone(),
             inbox: self.request.inbox,
-            prefetch: group.as_ref().map_or(self.prefetch, |_| HISTORY_PREFETCH),
-            group,
+            prefetch,
+            role,
+            separation: self.request.separation.clone(),
         };
-        let name = ReaderName::new(&self.request.subscription.group, consumer);
-        let feed = OpenFeed(Reader::attach(source, &name, |reader| {
+        let name = ReaderName::new(&self.request.subscription.group, history);
+        let feed = OpenFeed(Reader::attach(source, &(name, behind), |reader| {
             Feed::new(wanted, Arc::clone(&self.ready), reader)
         }));
         feed.0.claimed().await?;

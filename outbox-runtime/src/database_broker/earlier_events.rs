@@ -11,7 +11,7 @@ use std::time::Duration;
 use time::OffsetDateTime;
 use tracing::{info, warn};
 
-use crate::broker::group::Audience;
+use crate::broker::group::{Audience, Members};
 use crate::domain::Metadata;
 use crate::service::Service;
 use crate::store::{ConsumerList, Error};
@@ -97,17 +97,28 @@ impl EarlierEvents {
 
     /// The consumers of the group that get an event, if they can be fewer than `all`.
     pub(super) fn audience(&self, id: i64, event: &Metadata, all: &Audience) -> Option<Audience> {
-        let Audience::Group { has_joined } = all else {
+        let Members::Group { has_joined } = &all.members else {
             return None;
         };
-        if id > self.last_id || event.republished_for().is_some() {
-            return None;
-        }
-        let starts = self.starts.get(&event.event_type)?.iter();
-        let later = starts.filter(|(_, start)| event.occurred_at < **start);
+        let mut later = self.skipped_by(id, event).peekable();
+        later.peek()?;
         let mut has_joined = has_joined.clone();
-        has_joined.extend(later.map(|(consumer, _)| (consumer.clone(), false)));
-        Some(Audience::Group { has_joined })
+        has_joined.extend(later.map(|consumer| (consumer.clone(), false)));
+        Some(Audience {
+            members: Members::Group { has_joined },
+            is_withdrawn: Arc::clone(&all.is_withdrawn),
+        })
+    }
+
+    /// The consumers that have started after an event.
+    pub(super) fn skipped_by(&self, id: i64, event: &Metadata) -> impl Iterator<Item = &String> {
+        let is_earlier = id <= self.last_id && event.republished_for().is_none();
+        let starts = self.starts.get(&event.event_type).filter(|_| is_earlier);
+        let later = starts
+            .into_iter()
+            .flatten()
+            .filter(|(_, start)| event.occurred_at < **start);
+        later.map(|(consumer, _)| consumer)
     }
 }
 

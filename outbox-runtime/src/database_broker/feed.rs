@@ -1,6 +1,7 @@
 //! Passes the events of one partition from a reader to a subscription, and the acknowledgements back. It has no I/O.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, HashMap, VecDeque};
+use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use async_trait::async_trait;
@@ -9,13 +10,14 @@ use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
 use super::earlier_events::EarlierEvents;
+use super::separation::Separation;
 use crate::broker::group::Audience;
 use crate::broker::{Acknowledge, BrokerError, Delivery, POSITION_HEADER, StreamOffset};
 use crate::domain::{Message, MessageId, Metadata, Shard};
 use crate::lock::lock;
 use crate::log_reader::Memory;
 use crate::service::Service;
-use crate::store::{LogContent, LogRow, Unreadable};
+use crate::store::{Ahead, LogContent, LogRow, PartitionRow, Unreadable};
 
 pub(super) struct Feed {
     pub(super) wanted: Wanted,
@@ -25,6 +27,8 @@ pub(super) struct Feed {
     claimed: CancellationToken,
     /// Wakes the reader.
     reader: Arc<Notify>,
+    /// For the group: see [`Audience::is_withdrawn`].
+    pub(super) is_withdrawn: Arc<AtomicBool>,
     state: Mutex<State>,
 }
 
@@ -36,8 +40,17 @@ pub(super) struct Wanted {
     pub(super) inbox: Option<i64>,
     /// Maximum number of unacknowledged messages.
     pub(super) prefetch: usize,
-    /// For a history: the feed of its group, with which it must catch up.
-    pub(super) group: Option<Arc<Feed>>,
+    pub(super) role: Role,
+    /// `None` for a subscription without an inbox. Its consumers are unknown, so it ignores their positions.
+    pub(super) separation: Option<Arc<Separation>>,
+}
+
+/// For whom a feed is. The others have the feed of their group, with which they must catch up.
+pub(super) enum Role {
+    Group,
+    History(Arc<Feed>),
+    /// A consumer with a backlog. The group's reader stores its position.
+    Behind(Arc<Feed>, String),
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -64,12 +77,17 @@ pub(super) struct State {
     pub(super) epoch: i64,
     /// All events up to it are acknowledged.
     pub(super) position: i64,
+    /// For the group: the positions of all consumers. The readers of those that are behind update theirs.
+    pub(super) ahead: Ahead,
     /// The events that the reader has not yet taken as finished.
     pub(super) acknowledged: Vec<(Shard, i64)>,
     queue: VecDeque<Event>,
     unacknowledged: usize,
     /// The size of the queued and the unacknowledged events.
     bytes: usize,
+    unacknowledged_bytes: usize,
+    /// For a consumer that is behind: the number of unacknowledged events of each ordering key.
+    lanes: HashMap<(String, String), usize>,
 }
 
 struct Event {
@@ -95,6 +113,7 @@ impl Feed {
             ready,
             claimed: CancellationToken::new(),
             reader,
+            is_withdrawn: Arc::default(),
             state: Mutex::default(),
         }
     }
@@ -121,10 +140,16 @@ impl Feed {
     /// Queues a row of the outbox of `service`. Returns `false` if the subscription does not want it.
     pub(super) fn push(&self, row: LogRow, service: &Service) -> bool {
         let wants = |event_type: &String| self.wanted.event_types.contains(event_type);
+        let is_behind = matches!(self.wanted.role, Role::Behind(..));
         let (message, decode_error) = match row.content {
-            LogContent::Message(message) if wants(&message.metadata.event_type) => (message, None),
+            LogContent::Message(message)
+                if wants(&message.metadata.event_type)
+                    && self.is_for_it(row.id, &message.metadata) =>
+            {
+                (message, None)
+            }
             LogContent::Unreadable(unreadable)
-                if unreadable.event_type.as_ref().is_none_or(wants) =>
+                if !is_behind && unreadable.event_type.as_ref().is_none_or(wants) =>
             {
                 let reason = format!(
                     "row {} of the outbox of `{}`: {}",
@@ -153,28 +178,102 @@ impl Feed {
         true
     }
 
+    /// Whether an event has a consumer here. A consumer can be newer than the subscription, so the list is asked each time.
+    fn is_for_it(&self, id: i64, event: &Metadata) -> bool {
+        let (Some(separation), state) = (&self.wanted.separation, self.state()) else {
+            return true;
+        };
+        let any = |condition: &dyn Fn(&str) -> bool| {
+            separation.consumers.any_of(&event.event_type, condition)
+        };
+        match &self.wanted.role {
+            Role::Group if state.ahead.is_apart() => {
+                any(&|one| !state.ahead.behind.contains_key(one))
+            }
+            Role::Behind(_, consumer) => {
+                let mut skipping = state
+                    .earlier
+                    .iter()
+                    .flat_map(|all| all.skipped_by(id, event));
+                any(&|one| one == consumer) && !skipping.any(|one| one == consumer)
+            }
+            _ => true,
+        }
+    }
+
+    /// For a consumer that is behind: takes over what the claim of its group has found.
+    pub(super) fn row_behind(&self) -> Option<PartitionRow> {
+        let Role::Behind(group, consumer) = &self.wanted.role else {
+            return None;
+        };
+        let (ahead, earlier) = {
+            let group = group.state();
+            (group.ahead.clone(), group.earlier.clone())
+        };
+        self.state().earlier = earlier;
+        let position = ahead.position_of(consumer);
+        let mut own = Ahead::together(ahead.epoch, position);
+        own.raise_anchor(ahead.anchor());
+        Some(PartitionRow {
+            partition: self.wanted.partition,
+            epoch: ahead.epoch,
+            position,
+            ahead: own,
+            ..PartitionRow::default()
+        })
+    }
+
+    /// The position up to which the timeouts of sagas have no event to wait for, if consumers are apart. Timeouts read
+    /// the position of their saga only in the own outbox.
+    pub(super) fn position_for_timeouts(&self, is_foreign: bool) -> Option<i64> {
+        let (consumers, ahead) = (
+            &self.wanted.separation.as_ref()?.consumers,
+            &self.state().ahead,
+        );
+        let sagas = ahead
+            .behind
+            .iter()
+            .filter(|one| is_foreign && consumers.is_saga(one.0));
+        (ahead.is_apart()).then(|| sagas.map(|one| *one.1).fold(ahead.front, i64::min))
+    }
+
     /// Takes the next event, unless too many are unacknowledged.
     pub(super) fn pop(self: &Arc<Self>, audience: &Arc<Audience>) -> Option<Delivery> {
         let mut state = self.state();
         if state.phase != Phase::Open || state.unacknowledged >= self.wanted.prefetch {
             return None;
         }
+        // The subscription would wait for room with the event in hand, and delay those of the other consumers.
+        let mut lane = None;
+        if let (Role::Behind(..), Some(separation)) = (&self.wanted.role, &self.wanted.separation) {
+            let (key, room) = (
+                state.queue.front()?.message.metadata.ordering_key(),
+                separation.room(),
+            );
+            let has_lane = state.lanes.len() < room.messages || state.lanes.contains_key(&key);
+            if !has_lane || state.unacknowledged_bytes >= room.bytes {
+                return None;
+            }
+            *state.lanes.entry(lane.insert(key).clone()).or_default() += 1;
+        }
         let event = state.queue.pop_front()?;
+        let bytes = event.message.bytes();
         state.unacknowledged += 1;
+        state.unacknowledged_bytes += bytes;
         let earlier = state.earlier.as_ref();
         let fewer =
             earlier.and_then(|one| one.audience(event.id, &event.message.metadata, audience));
         let answer = Answer {
             feed: Arc::clone(self),
             row: Some((event.shard, event.id)),
-            bytes: event.message.bytes(),
+            bytes,
+            lane,
             audience: fewer.map_or_else(|| Arc::clone(audience), Arc::new),
         };
         let mut delivery = Delivery::new(*event.message, answer);
         // The commit publishes an event. Old events that are read on purpose would count as delayed.
         let metadata = &delivery.message.metadata;
-        let is_old =
-            matches!(**audience, Audience::History(_)) || metadata.republished_for().is_some();
+        let is_old = audience.is_history() || metadata.republished_for().is_some();
         delivery.published_at =
             (!is_old && event.decode_error.is_none()).then_some(metadata.occurred_at);
         delivery.decode_error = event.decode_error;
@@ -197,6 +296,8 @@ struct Answer {
     /// `None` once it is acknowledged.
     row: Option<(Shard, i64)>,
     bytes: usize,
+    /// Its key in [`State::lanes`].
+    lane: Option<(String, String)>,
     audience: Arc<Audience>,
 }
 
@@ -208,9 +309,18 @@ impl Acknowledge for Answer {
         if state.acknowledged.is_empty() {
             feed.reader.notify_one();
         }
-        if state.unacknowledged >= feed.wanted.prefetch {
+        if state.unacknowledged >= feed.wanted.prefetch || self.lane.is_some() {
             feed.ready.notify_one();
         }
+        if let Some(key) = &self.lane
+            && let Some(events) = state.lanes.get_mut(key)
+        {
+            *events -= 1;
+            if *events == 0 {
+                state.lanes.remove(key);
+            }
+        }
+        state.unacknowledged_bytes -= self.bytes;
         state.acknowledged.extend(row);
         state.unacknowledged -= 1;
         state.bytes -= self.bytes;

@@ -7,6 +7,7 @@
 //! | `return_gate.rs` | whether a service that has moved to another broker may read |
 //! | `reader.rs` | the task that reads an outbox for a group, with `log_reader/` |
 //! | `partition.rs`, `positions.rs` | the progress of its partitions, and the statement that stores it |
+//! | `separation.rs` | which consumers read on their own, because they have a backlog |
 //! | `feed.rs` | passes the events of a partition from a reader to a subscription, and the acknowledgements back |
 //! | `deliveries.rs` | a subscription: the feeds of one partition in all outboxes |
 //! | `limits.rs` | the time limits that these files share |
@@ -22,6 +23,7 @@ mod partition;
 mod positions;
 mod reader;
 mod return_gate;
+mod separation;
 mod source;
 
 use std::collections::BTreeSet;
@@ -35,6 +37,7 @@ use tokio_util::task::TaskTracker;
 use self::deliveries::PartitionDeliveries;
 pub(crate) use self::deliveries::{Histories, Request};
 use self::return_gate::ReturnGate;
+pub(crate) use self::separation::{BusyTimes, Consumers, Separation};
 pub(crate) use self::source::Source;
 use crate::broker::group::GroupStorage;
 use crate::broker::{BrokerError, Deliveries, PublishError, Publisher, Subscriber, Subscription};
@@ -48,7 +51,8 @@ const DEFAULT_PREFETCH: usize = 256;
 /// Delivers events with only the database. Consumers read the outbox, and no row is copied.
 ///
 /// It serves any number of processes of a service, and services that read each other's outboxes. Each consumer group has
-/// its own positions, so a slow one delays no other. Retention keeps the events that a group has not handled.
+/// its own positions, so a slow one delays no other. Within a group, the others pass a consumer that has a backlog.
+/// Retention keeps the events that a group has not handled.
 ///
 /// A new group gets all events that the outbox has, except those that were published through another broker.
 ///
@@ -250,6 +254,7 @@ impl Subscriber for DatabaseBroker {
             subscription,
             inbox: None,
             histories: Histories::new(),
+            separation: None,
         };
         self.open(request).await
     }

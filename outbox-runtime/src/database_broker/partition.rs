@@ -1,56 +1,85 @@
 //! The progress of a reader in one partition. It has no I/O.
 
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use tokio::time::Instant;
 
-use super::feed::{Feed, Phase};
+use super::feed::{Feed, Phase, Role};
 use super::limits::ACTIVE_FOR;
+use super::separation::{BusyTimes, leaving};
 use crate::log_reader::{Cursor, Cursors, Memory, Shards};
 use crate::store::{PartitionRow, Progress, shards_of};
 
-/// A history ends when it has reached the position that its group had at most this long ago. The group repeats the
-/// events since then.
+/// A consumer joins its group when it has reached a position that is at most this old. The group repeats the events since
+/// then.
 const MAX_OVERLAP: Duration = Duration::from_secs(1);
 
 /// Dropping it ends the subscription.
 pub(super) struct Partition {
     pub(super) feed: Arc<Feed>,
     pub(super) progress: Progress,
+    /// The [`total`] of the stored progress.
+    stored_total: i64,
     /// Its cursor, while it has too many events in memory.
     suspended: Option<Cursor>,
-    /// For a history: the position of its group, and when it had it.
+    /// The position that a consumer must reach to join its group, and since when.
     target: Option<(i64, Instant)>,
+    /// When it was opened. `None` if its consumers must stay together.
+    separable_since: Option<Instant>,
+}
+
+/// The consumers that have left the front of a partition, or have returned.
+pub(super) enum Regrouped {
+    Left(Vec<String>),
+    Returned(Vec<String>),
+}
+
+/// The sum of all positions.
+fn total(progress: &Progress) -> i64 {
+    let ahead = progress.ahead.as_ref();
+    ahead.map_or(progress.position, |ahead| {
+        ahead.positions().fold(0, i64::saturating_add)
+    })
 }
 
 impl Partition {
     pub(super) fn open(feed: Arc<Feed>, row: &PartitionRow, shards: &mut Shards) -> Self {
         for shard in shards_of(row.partition).iter() {
-            shards.add((shard, row.epoch, row.position).into());
+            shards.add((shard, row.epoch, row.ahead.front).into());
         }
         {
             let mut state = feed.state();
-            (state.epoch, state.position, state.has_gap) = (row.epoch, row.position, row.has_gap);
+            (state.epoch, state.position, state.has_gap) =
+                (row.epoch, row.ahead.front, row.has_gap);
+            state.ahead = row.ahead.clone();
         }
         feed.enter(Phase::Open);
+        let progress = Progress {
+            partition: row.partition,
+            epoch: row.epoch,
+            stored: row.position,
+            position: row.position,
+            ahead: row.ahead.is_apart().then(|| row.ahead.clone()),
+            active_for: ACTIVE_FOR,
+        };
+        let is_group = matches!(feed.wanted.role, Role::Group);
         Self {
             feed,
-            progress: Progress {
-                partition: row.partition,
-                epoch: row.epoch,
-                stored: row.position,
-                position: row.position,
-                active_for: ACTIVE_FOR,
-            },
+            stored_total: total(&progress),
+            progress,
             suspended: None,
             target: None,
+            separable_since: (is_group && row.can_separate).then(Instant::now),
         }
     }
 
-    /// Moves the position up to the first gap or unacknowledged event. Returns whether the subscription is gone.
-    pub(super) fn advance(&mut self, shards: &mut Shards, cursors: &Cursors) -> bool {
+    /// Moves the position up to the first gap or unacknowledged event. Returns the number of finished events, and whether
+    /// the subscription is gone.
+    pub(super) fn advance(&mut self, shards: &mut Shards, cursors: &Cursors) -> (usize, bool) {
         let mut state = self.feed.state();
+        let result = (state.acknowledged.len(), state.is_closed);
         for (shard, id) in state.acknowledged.drain(..) {
             shards.finished(shard, self.progress.epoch, id);
         }
@@ -65,9 +94,31 @@ impl Partition {
             .iter()
             .map(position)
             .min();
-        state.position = state.position.max(lowest.flatten().unwrap_or_default());
-        self.progress.position = state.position;
-        state.is_closed
+        let position = state.position.max(lowest.flatten().unwrap_or_default());
+        (state.position, state.ahead.front) = (position, position);
+        state.ahead.raise_anchor(cursors.anchor());
+        self.progress.position = state.ahead.lowest();
+        if let Some(ahead) = &mut self.progress.ahead {
+            ahead.clone_from(&state.ahead);
+        }
+        drop(state);
+        if let Role::Behind(group, consumer) = &self.feed.wanted.role {
+            let ahead = &mut group.state().ahead;
+            ahead.raise_anchor(cursors.anchor());
+            if let Some(own) = ahead.behind.get_mut(consumer) {
+                *own = position;
+            }
+        }
+        result
+    }
+
+    /// The number of ids by which the positions have moved since they were stored.
+    pub(super) fn unstored(&self) -> i64 {
+        total(&self.progress) - self.stored_total
+    }
+
+    pub(super) fn stored(&mut self, progress: &Progress) {
+        (self.progress.stored, self.stored_total) = (progress.position, total(progress));
     }
 
     /// Leaves the shared cursor while it holds half of the memory, so that the other partitions continue. It must not be
@@ -90,13 +141,54 @@ impl Partition {
         false
     }
 
-    /// Returns the epoch of its group if it is a history that has caught up.
+    /// Returns the epoch of its group if it is a history that has caught up. That raises the epoch, so it waits while the
+    /// group has positions that would be lost.
     pub(super) fn catches_up(&mut self) -> Option<i64> {
-        let group = self.feed.wanted.group.as_ref()?.state();
-        self.target.take_if(|(_, at)| at.elapsed() > MAX_OVERLAP);
-        let (target, _) = *self.target.get_or_insert((group.position, Instant::now()));
-        (self.progress.position >= target).then_some(group.epoch)
+        let Role::History(group) = &self.feed.wanted.role else {
+            return None;
+        };
+        let group = group.state();
+        let target = recent(&mut self.target, group.position);
+        (self.progress.position >= target && !group.ahead.is_apart()).then_some(group.epoch)
     }
+
+    /// Changes who reads on their own. `busy` is given if the reader has a backlog. After a change, the partition must be
+    /// left: that stores the progress, and the next subscription opens the feeds that it describes.
+    pub(super) fn regroup(&mut self, busy: Option<&BusyTimes>) -> Option<Regrouped> {
+        let (since, separation) = (self.separable_since?, self.feed.wanted.separation.as_ref()?);
+        let mut state = self.feed.state();
+        let busy = busy.filter(|_| state.held().messages > 0 && !state.is_closed);
+        let ahead = &mut state.ahead;
+        let left = Vec::from_iter(busy.iter().flat_map(|busy| leaving(busy, ahead)).cloned());
+        let regrouped = if !left.is_empty() {
+            let front = ahead.front;
+            ahead
+                .behind
+                .extend(left.iter().map(|one| (one.clone(), front)));
+            Regrouped::Left(left)
+        } else if ahead.is_apart() && since.elapsed() >= separation.stay() {
+            // Both must be at the end of the outbox. Otherwise, one that a long job holds back would take the other back.
+            let end = ahead.positions().fold(ahead.anchor().up_to, i64::max);
+            let (target, front) = (recent(&mut self.target, end), ahead.front);
+            let back = ahead
+                .behind
+                .extract_if(.., |_, own| front.min(*own) >= target);
+            let (back, positions): (Vec<_>, Vec<_>) = back.unzip();
+            ahead.front = front.min(positions.into_iter().min()?);
+            Regrouped::Returned(back)
+        } else {
+            return None;
+        };
+        (self.progress.position, self.progress.ahead) = (ahead.lowest(), Some(ahead.clone()));
+        self.feed.is_withdrawn.store(true, Ordering::SeqCst);
+        Some(regrouped)
+    }
+}
+
+/// Returns a position that was current at most [`MAX_OVERLAP`] ago.
+fn recent(target: &mut Option<(i64, Instant)>, current: i64) -> i64 {
+    target.take_if(|(_, at)| at.elapsed() > MAX_OVERLAP);
+    target.get_or_insert((current, Instant::now())).0
 }
 
 impl Drop for Partition {

@@ -85,15 +85,23 @@ impl Positions {
         self.statement.spawn(async move {
             let store = async {
                 fault_point(Point::BeforeSettle, Error::database(STORING)).await?;
+                let (store, failed) = (&service.store, Error::database(STORING));
+                if all.iter().any(|one| one.ahead.is_some()) {
+                    let mut transaction = service.begin_with_lock_timeout().await?;
+                    let stored = store.store_progress(
+                        transaction.connection(),
+                        &name,
+                        anchor,
+                        &server,
+                        &all,
+                    );
+                    let stored = stored.await.map_err(failed)?;
+                    return transaction.commit().await.map(|()| stored);
+                }
                 let mut writing = service.write_connection().await?;
-                let stored = service.store.store_progress(
-                    writing.connection(),
-                    &name,
-                    anchor,
-                    &server,
-                    &all,
-                );
-                let stored = stored.await.map_err(Error::database(STORING))?;
+                let stored =
+                    store.store_progress(writing.connection(), &name, anchor, &server, &all);
+                let stored = stored.await.map_err(failed)?;
                 writing.finish().await.map(|()| stored)
             };
             service.in_time(TIMEOUT, STORING, store).await
@@ -105,7 +113,7 @@ impl Positions {
     ///
     /// # Cancel safety
     /// Cancelling it has no effect.
-    pub(super) async fn finish(&mut self, context: &Context) -> Option<Vec<(Progress, bool)>> {
+    pub(super) async fn finish(&mut self, context: &Context) -> Option<Vec<(bool, Progress)>> {
         let result = result_of_task(STORING, self.statement.join_next().await?);
         let request = std::mem::take(&mut self.request).into_iter();
         let stored = match result {
@@ -119,7 +127,7 @@ impl Positions {
         self.task.succeeded(self.stored_at + PAUSE, context);
         Some(
             request
-                .map(|one| (one, stored.contains(&one.partition)))
+                .map(|one| (stored.contains(&one.partition), one))
                 .collect(),
         )
     }
@@ -130,7 +138,7 @@ pub(super) async fn join_group(
     service: &Service,
     name: &ReaderName,
     group_epoch: i64,
-    history: Progress,
+    history: &Progress,
 ) -> Result<(), Error> {
     let mut transaction = service.begin_with_lock_timeout().await?;
     let joined = service

@@ -1,26 +1,27 @@
-//! Reads one outbox for the partitions that an instance has of a group, or of a history.
+//! Reads one outbox for the partitions that an instance has of a group, of a history, or of a consumer that is behind.
 //!
 //! Whenever its state may be wrong, it ends the subscriptions, and their successors start at the stored positions. That is
 //! always safe. It runs while it has a partition.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use tokio::sync::{Notify, watch};
 use tokio::time::{Instant, sleep, sleep_until};
-use tracing::debug;
+use tracing::{debug, info};
 
 use super::feed::{Feed, Phase};
 use super::limits::TIMEOUT;
-use super::partition::Partition;
+use super::partition::{Partition, Regrouped};
 use super::positions::{Positions, join_group};
-use super::source::Source;
+use super::separation::Congestion;
+use super::source::{Claim, ReaderKey, Source};
 use crate::error::error_text;
 use crate::log_reader::{Context, Limits, LogReader, Memory, Shards};
 use crate::policy::backoff::Backoff;
-use crate::store::{Error, Progress, ReaderName, ShardSet, Signal, partition_of, shards_of};
+use crate::store::{Error, Progress, ShardSet, Signal, partition_of, shards_of};
 
 const LIMITS: Limits = Limits {
     held: Memory {
@@ -42,7 +43,7 @@ const WATCH_INTERVAL: Duration = Duration::from_secs(2);
 
 pub(super) struct Reader {
     source: Arc<Source>,
-    name: ReaderName,
+    key: ReaderKey,
     /// Signals acknowledgements, and new and closed feeds.
     wake: Arc<Notify>,
     context: Context,
@@ -52,6 +53,7 @@ pub(super) struct Reader {
     /// The feeds whose partitions are being claimed.
     claiming: Vec<Arc<Feed>>,
     positions: Positions,
+    congestion: Congestion,
     /// Signals that another task waits for the stored positions.
     awaited: watch::Receiver<u64>,
     /// What the feeds report.
@@ -60,33 +62,34 @@ pub(super) struct Reader {
 }
 
 impl Reader {
-    /// Gives a feed to the reader with this name, which is started if necessary. `feed` gets the signal that wakes it.
+    /// Gives a feed to the reader with this key, which is started if necessary. `feed` gets the signal that wakes it.
     pub(super) fn attach(
         source: &Arc<Source>,
-        name: &ReaderName,
+        key: &ReaderKey,
         feed: impl FnOnce(Arc<Notify>) -> Feed,
     ) -> Arc<Feed> {
-        let (feed, to_start) = source.add_feed(name, feed);
+        let (feed, to_start) = source.add_feed(key, feed);
         if let Some(wake) = to_start {
-            let reader = Self::new(Arc::clone(source), name.clone(), wake);
+            let reader = Self::new(Arc::clone(source), key.clone(), wake);
             source.tasks.spawn(reader.run());
         }
         feed
     }
 
-    fn new(source: Arc<Source>, name: ReaderName, wake: Arc<Notify>) -> Self {
+    fn new(source: Arc<Source>, key: ReaderKey, wake: Arc<Notify>) -> Self {
         let context = Context::new(source.service.clone(), LIMITS, None);
         Self {
             log: LogReader::new(&context, "can't read new events"),
             awaited: context.service.signals.subscribe(Signal::Positions),
             source,
-            name,
+            key,
             wake,
             context,
             shards: Shards::default(),
             partitions: BTreeMap::new(),
             claiming: Vec::new(),
             positions: Positions::new(),
+            congestion: Congestion::default(),
             problem: None,
             is_retired: false,
         }
@@ -101,7 +104,7 @@ impl Reader {
                 match self.partitions.is_empty() {
                     true => {
                         self.flush().await;
-                        self.is_retired = self.source.retire(&self.name);
+                        self.is_retired = self.source.retire(&self.key);
                     }
                     false => self.wait().await,
                 }
@@ -117,7 +120,7 @@ impl Reader {
     /// Does the work that is due.
     async fn work(&mut self) {
         self.advance();
-        self.claiming = self.source.take_feeds(&self.name);
+        self.claiming = self.source.take_feeds(&self.key);
         if !self.claiming.is_empty() {
             self.open_partitions().await;
         }
@@ -127,6 +130,7 @@ impl Reader {
             self.forget();
         }
         self.advance();
+        self.regroup();
         if self
             .positions_due()
             .is_some_and(|due| due <= Instant::now())
@@ -199,11 +203,50 @@ impl Reader {
     fn advance(&mut self) {
         let mut closed = Vec::new();
         for (&number, partition) in &mut self.partitions {
-            if partition.advance(&mut self.shards, &self.log.cursors) {
-                closed.push(number);
-            }
+            let (finished, is_closed) = partition.advance(&mut self.shards, &self.log.cursors);
+            self.congestion.finished(finished);
+            closed.extend(is_closed.then_some(number));
         }
         closed.into_iter().for_each(|number| self.leave(number));
+    }
+
+    /// Renews the subscriptions in which consumers leave the front or return to it.
+    fn regroup(&mut self) {
+        let first = self.partitions.values().next();
+        let Some(separation) = first.and_then(|one| one.feed.wanted.separation.as_ref()) else {
+            return;
+        };
+        let busy = self.congestion.check(self.held().messages, separation);
+        let all = self.partitions.iter_mut();
+        let changes = Vec::from_iter(
+            all.filter_map(|(&number, one)| Some((number, one.regroup(busy.as_ref())?))),
+        );
+        let (mut left, mut returned) = (BTreeSet::new(), BTreeSet::new());
+        for (number, change) in changes {
+            match change {
+                Regrouped::Left(consumers) => left.extend(consumers),
+                Regrouped::Returned(consumers) => returned.extend(consumers),
+            }
+            self.leave(number);
+        }
+        let outbox = self.context.service.name();
+        for consumer in left {
+            info!(
+                consumer,
+                outbox, "the consumer has a backlog; the others pass it"
+            );
+        }
+        for consumer in returned {
+            debug!(
+                consumer,
+                outbox, "the consumer has caught up in some partitions"
+            );
+        }
+    }
+
+    /// Whether it claims and stores rows. The position of a consumer that is behind is in those of its group.
+    const fn has_rows(&self) -> bool {
+        self.key.1.is_none()
     }
 
     /// Ends a subscription. The next statement stores its position.
@@ -212,6 +255,7 @@ impl Reader {
             active_for: Duration::ZERO,
             ..progress
         });
+        let left = left.filter(|_| self.has_rows());
         self.positions.left.extend(left);
     }
 
@@ -219,7 +263,7 @@ impl Reader {
         let partition = self.partitions.remove(&number)?;
         self.shards.remove(shards_of(number));
         self.log.cursors.drop_shards(shards_of(number));
-        Some(partition.progress)
+        Some(partition.progress.clone())
     }
 
     /// Ends all subscriptions without storing their positions, whose ids can belong to other events.
@@ -245,10 +289,26 @@ impl Reader {
 
     /// Removes the feeds that it has opened from `claiming`. The others must subscribe again.
     async fn claim(&mut self, numbers: &[i16]) -> Result<(), Error> {
-        let Some(inbox) = self.claiming.first().map(|feed| feed.wanted.inbox) else {
+        let Some(first) = self.claiming.first() else {
             return Ok(());
         };
-        let claim = self.source.claim(&self.name, inbox, numbers).await?;
+        let claim = match self.has_rows() {
+            true => {
+                self.source
+                    .claim(&self.key.0, Some(&first.wanted), numbers)
+                    .await?
+            }
+            false => Claim {
+                partitions: self
+                    .claiming
+                    .iter()
+                    .rev()
+                    .filter_map(|feed| feed.row_behind())
+                    .collect(),
+                server: String::new(),
+                earlier: None,
+            },
+        };
         let check = self.source.check(self.log.cursors.anchor()).await?;
         if !check.state.has_anchor || self.positions.server != claim.server {
             self.forget();
@@ -264,7 +324,7 @@ impl Reader {
             };
             let mut states = check.state.subscriptions.iter();
             let state = states.find(|(name, one)| {
-                (name, one.shard, one.epoch) == (&self.name, number, row.epoch)
+                (name, one.shard, one.epoch) == (&self.key.0, number, row.epoch)
             });
             match state.filter(|_| !self.partitions.contains_key(&number)) {
                 Some((_, state)) => self.log.cursors.raise_anchor(state.anchor),
@@ -274,10 +334,13 @@ impl Reader {
                 }
             }
             feed.state().problem.clone_from(&self.problem);
-            feed.state().earlier.clone_from(&claim.earlier);
+            if self.has_rows() {
+                feed.state().earlier.clone_from(&claim.earlier);
+            }
+            self.log.cursors.raise_anchor(row.ahead.anchor());
             self.partitions
                 .insert(number, Partition::open(feed, row, &mut self.shards));
-            (new, after) = (new.with(shards_of(number)), after.min(row.position));
+            (new, after) = (new.with(shards_of(number)), after.min(row.ahead.front));
         }
         self.log.cursors.add(new, after);
         self.log.read_soon();
@@ -285,17 +348,17 @@ impl Reader {
     }
 
     fn positions_due(&self) -> Option<Instant> {
-        let all = self.partitions.values().map(|one| one.progress);
-        let ids = all.map(|one| one.position - one.stored).max();
-        (!self.positions.is_storing()).then(|| self.positions.due(ids.unwrap_or_default()))
+        let ids = self.partitions.values().map(Partition::unstored).max();
+        (self.has_rows() && !self.positions.is_storing())
+            .then(|| self.positions.due(ids.unwrap_or_default()))
     }
 
     fn store(&mut self) {
-        let open = Vec::from_iter(self.partitions.values().map(|one| one.progress));
+        let open = Vec::from_iter(self.partitions.values().map(|one| one.progress.clone()));
         if !open.is_empty() || !self.positions.left.is_empty() {
             let anchor = self.log.cursors.anchor();
             self.positions
-                .start(&self.context.service, &self.name, anchor, open);
+                .start(&self.context.service, &self.key.0, anchor, open);
         }
     }
 
@@ -311,11 +374,11 @@ impl Reader {
     }
 
     /// Takes the result of a statement. A partition that was not stored has another reader or another server.
-    fn adopt(&mut self, stored: Vec<(Progress, bool)>) {
-        for (progress, is_stored) in stored {
+    fn adopt(&mut self, stored: Vec<(bool, Progress)>) {
+        for (is_stored, progress) in stored {
             let partition = self.partitions.get_mut(&progress.partition);
             match partition.filter(|one| one.progress.epoch == progress.epoch) {
-                Some(partition) if is_stored => partition.progress.stored = progress.position,
+                Some(partition) if is_stored => partition.stored(&progress),
                 Some(_) => drop(self.remove(progress.partition)),
                 None => {}
             }
@@ -326,9 +389,9 @@ impl Reader {
     async fn end_histories(&mut self) {
         let all = self.partitions.values_mut();
         let caught_up =
-            Vec::from_iter(all.filter_map(|one| Some((one.catches_up()?, one.progress))));
+            Vec::from_iter(all.filter_map(|one| Some((one.catches_up()?, one.progress.clone()))));
         for (group_epoch, progress) in caught_up {
-            let join = join_group(&self.context.service, &self.name, group_epoch, progress);
+            let join = join_group(&self.context.service, &self.key.0, group_epoch, &progress);
             if let Err(error) = self.context.in_time("ending a history", join).await {
                 self.positions.task.failed(&error, &self.context);
             }
@@ -353,8 +416,8 @@ impl Reader {
 impl Drop for Reader {
     fn drop(&mut self) {
         while !self.is_retired {
-            self.claiming.extend(self.source.take_feeds(&self.name));
-            self.is_retired = self.source.retire(&self.name);
+            self.claiming.extend(self.source.take_feeds(&self.key));
+            self.is_retired = self.source.retire(&self.key);
         }
         self.claiming
             .iter()

@@ -1,24 +1,24 @@
 //! An outbox that groups read.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, Weak};
 
 use tokio::sync::Notify;
 use tokio_util::task::TaskTracker;
 
 use super::earlier_events::EarlierEvents;
-use super::feed::Feed;
+use super::feed::{Feed, Wanted};
 use super::limits::{ACTIVE_FOR, TIMEOUT};
 use crate::broker::Subscription;
 use crate::coordination::incidents::LogCheck;
 use crate::coordination::incidents::log_check::{Verdict, verdict};
 use crate::lock::lock;
 use crate::service::{Service, store_read};
-use crate::store::{Anchor, Error, PartitionRow, ReaderName, SUBSCRIPTIONS_MIGRATION, Signal};
+use crate::store::{
+    Ahead, Anchor, Error, MAX_COUNTED_EVENTS, PartitionRow, ReaderName, SUBSCRIPTIONS_MIGRATION,
+    Session, Signal,
+};
 use crate::unit_of_work::retry;
-
-/// Maximum number of rows in which unread events are counted.
-const MAX_COUNTED: i64 = 100_000;
 
 const SUBSCRIBING: &str = "subscribing to the outbox";
 
@@ -27,9 +27,14 @@ pub(crate) struct Source {
     /// The service that reads it, if that is another one.
     inbox: Option<Service>,
     /// The running readers.
-    readers: Mutex<HashMap<ReaderName, Mailbox>>,
+    readers: Mutex<HashMap<ReaderKey, Mailbox>>,
+    /// The last feed of each group and partition.
+    pub(super) fronts: Mutex<HashMap<(String, i16), Weak<Feed>>>,
     pub(super) tasks: TaskTracker,
 }
+
+/// Identifies a running reader: whose positions it has, and the consumer if it reads for one that is behind.
+pub(super) type ReaderKey = (ReaderName, Option<String>);
 
 /// The feeds that wait for the claim of their partitions.
 struct Mailbox {
@@ -51,8 +56,14 @@ impl Source {
             service,
             inbox,
             readers: Mutex::default(),
+            fronts: Mutex::default(),
             tasks,
         }
+    }
+
+    /// Whether another service reads it.
+    pub(super) const fn is_foreign(&self) -> bool {
+        self.inbox.is_some()
     }
 
     /// Adds a feed to the mailbox of a reader. `feed` gets the signal that wakes the reader.
@@ -60,7 +71,7 @@ impl Source {
     /// Also returns that signal if the reader is not running. Then the caller must start it.
     pub(super) fn add_feed(
         &self,
-        name: &ReaderName,
+        name: &ReaderKey,
         feed: impl FnOnce(Arc<Notify>) -> Feed,
     ) -> (Arc<Feed>, Option<Arc<Notify>>) {
         let mut readers = lock(&self.readers);
@@ -79,7 +90,7 @@ impl Source {
         (feed, is_new.then_some(wake))
     }
 
-    pub(super) fn take_feeds(&self, name: &ReaderName) -> Vec<Arc<Feed>> {
+    pub(super) fn take_feeds(&self, name: &ReaderKey) -> Vec<Arc<Feed>> {
         let mut readers = lock(&self.readers);
         let mailbox = readers.get_mut(name);
         mailbox
@@ -88,7 +99,7 @@ impl Source {
     }
 
     /// Removes a reader, unless a feed waits for it. Returns whether it was removed.
-    pub(super) fn retire(&self, name: &ReaderName) -> bool {
+    pub(super) fn retire(&self, name: &ReaderKey) -> bool {
         let mut readers = lock(&self.readers);
         let is_idle = readers.get(name).is_none_or(|one| one.feeds.is_empty());
         if is_idle {
@@ -112,9 +123,11 @@ impl Source {
     pub(super) async fn claim(
         &self,
         name: &ReaderName,
-        inbox: Option<i64>,
+        wanted: Option<&Wanted>,
         partitions: &[i16],
     ) -> Result<Claim, Error> {
+        let inbox = wanted.and_then(|one| one.inbox);
+        let knows_consumers = wanted.is_some_and(|one| one.separation.is_some());
         let (store, failed) = (&*self.service.store, || Error::database(SUBSCRIBING));
         let claim = async {
             if !self.service.database.has_schemas && store.names.schema().is_some() {
@@ -136,8 +149,18 @@ impl Source {
             let rows = store.lock_partitions(connection, name, partitions).await;
             let mut rows = rows.map_err(failed())?;
             rows.retain(|row| !row.has_joined);
+            let mut valid = Anchor::default();
             for row in &mut rows {
                 self.take_over(name, inbox, row)?;
+                let is_apart = knows_consumers && row.ahead.is_apart();
+                if is_apart
+                    && (row.ahead.anchor() == valid
+                        || self.has_anchor(connection, row.ahead.anchor()).await?)
+                {
+                    (valid, row.ahead.epoch) = (row.ahead.anchor(), row.epoch);
+                } else {
+                    row.ahead = Ahead::together(row.epoch, row.position);
+                }
             }
             let claimed = store.claim_subscription(connection, name, inbox, ACTIVE_FOR, &rows);
             claimed.await.map_err(failed())?;
@@ -149,6 +172,16 @@ impl Source {
             })
         };
         self.in_time(claim).await
+    }
+
+    /// Whether the outbox still has the events that consumers have passed. The other checks cover only the group's position.
+    async fn has_anchor(
+        &self,
+        connection: &mut dyn Session,
+        anchor: Anchor,
+    ) -> Result<bool, Error> {
+        let state = self.service.store.log_state(connection, Some(anchor)).await;
+        Ok(state.map_err(Error::database(SUBSCRIBING))?.has_anchor)
     }
 
     /// Gives a locked partition its next epoch, and the position at which it continues.
@@ -206,12 +239,26 @@ impl Source {
             event_types,
             partition,
         } = subscription;
+        // Timeouts of sagas ask for a partition, and don't wait for the backlogs of others.
+        let front = partition.map(u16::cast_signed).and_then(|number| {
+            let feed = lock(&self.fronts)
+                .get(&(group.clone(), number))?
+                .upgrade()?;
+            Some((number, feed.position_for_timeouts(self.is_foreign())?))
+        });
         let count = async {
-            store_read!(
-                self.service,
-                "counting unread events",
-                count_unread(group, *partition, event_types, MAX_COUNTED)
-            )
+            const COUNTING: &str = "counting unread events";
+            let Some(front) = front else {
+                return store_read!(
+                    self.service,
+                    COUNTING,
+                    count_unread(group, *partition, event_types, MAX_COUNTED_EVENTS)
+                );
+            };
+            let event_types = Vec::from_iter(event_types.iter().map(String::as_str));
+            let (events, has_more) =
+                store_read!(self.service, COUNTING, count_above(&[front], &event_types))?;
+            Ok(Some(events.max(has_more.into())))
         };
         let unread = self.in_time(count).await?;
         if unread > Some(0) && partition.is_some() {

@@ -19,19 +19,23 @@ pub struct Timers {
     pub backlog_margin: Duration,
     /// How long the renewed claim of a call with `repeat` is valid. Default: 25 s.
     pub call_claim: Duration,
+    /// The time for which events must wait before a consumer with a backlog reads on its own. It returns after 20 times
+    /// this at the earliest. Default: 500 ms.
+    pub separate_after: Duration,
     /// Maximum time between two probes of an open circuit.
     pub(crate) probe_interval: Duration,
 }
 
 #[cfg(feature = "fault-points")]
 impl Timers {
-    /// For an hour, no lease expires, no consumer is stalled, and only the backoff makes a probe due.
+    /// For an hour, no lease expires, no consumer is stalled or separated, and only the backoff makes a probe due.
     pub const STOPPED: Self = Self {
         lease_margin: Duration::from_secs(3_600),
         stalled_after: Duration::from_secs(3_600),
         connection_margin: Duration::ZERO,
         backlog_margin: Duration::ZERO,
         call_claim: Duration::from_secs(3_600),
+        separate_after: Duration::from_secs(3_600),
         probe_interval: Duration::from_secs(3_600),
     };
 }
@@ -44,6 +48,7 @@ impl Default for Timers {
             connection_margin: Duration::ZERO,
             backlog_margin: Duration::ZERO,
             call_claim: Duration::from_secs(25),
+            separate_after: Duration::from_millis(500),
             probe_interval: Duration::from_secs(5),
         }
     }

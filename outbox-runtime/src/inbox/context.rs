@@ -6,6 +6,7 @@ use tokio_util::sync::CancellationToken;
 use super::counters::Counters;
 use super::handlers::{Handler, Handlers, KnownConsumers, hash_executable};
 use super::limits::Connections;
+use super::load::Load;
 use super::options::ConsumerOptions;
 use super::pause_gates::PauseGates;
 use super::typed::TypedOutbox;
@@ -28,6 +29,7 @@ pub(super) struct Context {
     pub(super) states: Arc<States>,
     pub(super) consumers: Mutex<Arc<KnownConsumers>>,
     pub(super) gates: PauseGates,
+    pub(super) load: Load,
     /// Identifies the release of this program.
     pub(super) release: OnceCell<String>,
     /// Notifies the retry task of parked messages.

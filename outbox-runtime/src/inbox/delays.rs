@@ -87,7 +87,9 @@ impl DelayTask {
             let since = published_at.or(arrival.occurred_at).unwrap_or(now);
             for consumer in consumers.of(&arrival.event_type) {
                 // A job may delay the next ones of its own consumer.
-                if behind.is_none_or(|job| job.consumer != *consumer) {
+                if behind.is_none_or(|job| job.consumer != *consumer)
+                    && (arrival.audience.as_ref()).is_none_or(|to| to.includes(consumer, false))
+                {
                     add(consumer, (now - since).try_into().unwrap_or_default());
                 }
             }

@@ -26,6 +26,7 @@
 //! | `incidents/` | notices that the database or the broker has lost something |
 //! | `limits/` | counts the messages, handlers and connections in use |
 //! | `handlers/` | the handlers of this program, and the consumers of all programs |
+//! | `load.rs` | measures which consumers are busy, for the broker |
 //! | `source.rs` | answers all questions that depend on the kind of broker |
 //!
 //! To follow a message, read `pipeline/dispatch.rs` and `attempt/steps.rs`. To find out why one waits, read
@@ -51,6 +52,7 @@ mod handlers;
 mod incidents;
 mod keys;
 mod limits;
+mod load;
 mod observed_ack;
 mod options;
 mod parking;

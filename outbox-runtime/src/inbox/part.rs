@@ -12,6 +12,7 @@ use super::engine::Engine;
 use super::error::ConsumerError;
 use super::handlers::{Handlers, KnownConsumers, Selection};
 use super::limits::Connections;
+use super::load::Load;
 use super::options::ConsumerOptions;
 use super::pause_gates::PauseGates;
 use super::source::Source;
@@ -156,6 +157,7 @@ impl ConsumerPart {
             states: Arc::clone(&self.states),
             consumers: Mutex::new(Arc::new(KnownConsumers::new(list, &handlers.keys()))),
             gates: PauseGates::new(&handlers.consumer_names(), list),
+            load: Load::default(),
             handlers,
             release: OnceCell::new_with(self.release.clone()),
             parked: Notify::new(),

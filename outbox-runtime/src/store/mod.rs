@@ -83,6 +83,7 @@ pub use inspect::republish::{EventCriteria, EventRequest, EventsToCopy, FoundEve
 pub use inspect::status::FindingRow;
 pub(crate) use inspect::status::{InstanceRow, RateRow, created_objects};
 pub(crate) use inspect::waiting::{HeaderRows, SAGA_PLACE, Sample};
+pub(crate) use log::ahead::{Ahead, MAX_COUNTED_EVENTS, PartitionPositions};
 #[cfg(any(feature = "sqlx-sqlite", feature = "sqlx-postgres"))]
 pub(crate) use log::relay::RowCollector;
 pub use log::relay::{

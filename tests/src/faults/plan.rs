@@ -37,6 +37,8 @@ pub struct Plan {
     pub handler_delay: Duration,
     /// Slow handler attempts, per mille.
     pub slow_per_mille: u32,
+    /// Whether `faults.audit` takes long for each message, and soon reads on its own.
+    pub has_slow_consumer: bool,
     /// Offset of the wall clock in seconds.
     pub clock_offset: i64,
     /// Handler attempts that fail, per mille. Half of them fail after they wrote their effect.
@@ -144,6 +146,7 @@ impl Plan {
             poll: Duration::from_millis(50),
             handler_delay: Duration::ZERO,
             slow_per_mille: 0,
+            has_slow_consumer: false,
             clock_offset: 0,
             failures_per_mille: 0,
             panics_per_mille: 0,

@@ -19,6 +19,8 @@ const POLL_INTERVAL: Duration = Duration::from_millis(50);
 const EFFECTS_PER_KILL: i64 = 10;
 /// The number of events after which a way counts as unreachable.
 const MAX_FOR_WAY: i64 = 20_000;
+/// In the log of a worker that has separated a consumer.
+const SEPARATED: &str = "the others pass it consumer=\"faults.audit\"";
 
 #[derive(Debug, Clone)]
 pub struct Settings {
@@ -56,6 +58,8 @@ pub struct FaultRun<'a, DB: FaultDb> {
     /// The harness's own broker. It is idle if the workers use a real one.
     pub broker: Broker,
     address: BrokerAddress,
+    /// See [`Plan::has_slow_consumer`]. Faults count only after its separation.
+    pub(super) has_slow_consumer: bool,
     pub workers: Vec<Worker>,
     pub rng: Rng,
     pub settings: Settings,
@@ -87,6 +91,7 @@ impl<'a, DB: FaultDb> FaultRun<'a, DB> {
         Self {
             address: BrokerAddress::Harness(broker.address()),
             broker,
+            has_slow_consumer: false,
             workers: Vec::new(),
             rng: Rng::with_seed(settings.seed),
             env,
@@ -127,6 +132,7 @@ impl<'a, DB: FaultDb> FaultRun<'a, DB> {
         let plan = Plan::all(&self.env.fixture.url, self.address.clone());
         Plan {
             sabotage: self.settings.sabotage,
+            has_slow_consumer: self.has_slow_consumer,
             lease: plan.lease * DB::LEASE_FACTOR,
             ..plan
         }
@@ -177,10 +183,17 @@ impl<'a, DB: FaultDb> FaultRun<'a, DB> {
             self.problems.push(problem + &self.logs.last_lines());
             return true;
         }
+        if self.lacks_separation() {
+            self.faults_injected = 0;
+        }
         let progress = self.progress().await;
         let enough = i64::from(self.settings.messages);
         progress.is_some_and(|progress| progress.messages >= enough)
             && self.faults_injected >= self.min_faults
+    }
+
+    fn lacks_separation(&self) -> bool {
+        self.has_slow_consumer && self.count_in_logs(SEPARATED) == 0
     }
 
     /// Sleeps for a random time.
@@ -350,6 +363,10 @@ impl<'a, DB: FaultDb> FaultRun<'a, DB> {
     pub async fn into_result(mut self) -> RunResult {
         if self.faults_injected == 0 {
             self.problems.push("the fault never occurred".to_owned());
+        }
+        if self.lacks_separation() {
+            self.problems
+                .push("the slow consumer was never separated".to_owned());
         }
         if self.count_in_logs("handlers share no commits") > 0 {
             self.problems

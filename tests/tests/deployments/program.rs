@@ -1,7 +1,8 @@
 //! A program with two modules and three releases. The effect of each handler is an event.
 
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
 
 use outbox_runtime::prelude::*;
 use tokio::sync::RwLock;
@@ -31,7 +32,7 @@ pub fn selection(module: usize, release: u8) -> impl Fn(&str) -> bool + Send + S
     }
 }
 
-/// What a test does to the consumer `orders`.
+/// What a test does to the consumer `orders`, unless it names another one.
 #[derive(Default)]
 pub struct Trouble {
     /// The events of the order 0 fail permanently.
@@ -40,6 +41,16 @@ pub struct Trouble {
     pub fails_once: AtomicBool,
     /// The handler waits while it is locked for writing.
     pub gate: RwLock<()>,
+    /// `orders` or `sums`, if it takes long for each event.
+    pub slow: Mutex<&'static str>,
+}
+
+impl Trouble {
+    async fn delay(&self, consumer: &str) {
+        if *self.slow.lock().unwrap() == consumer {
+            tokio::time::sleep(Duration::from_millis(100)).await;
+        }
+    }
 }
 
 #[domain_event(version = 1)]
@@ -125,6 +136,7 @@ async fn orders<DB: Backend>(
     trouble: State<Arc<Trouble>>,
 ) -> Result<(), HandlerError> {
     drop(trouble.gate.read().await);
+    trouble.delay("orders").await;
     let effect = effect("orders", &event);
     if effect.order == 0 && trouble.has_bug.load(Ordering::SeqCst) {
         return Err(HandlerError::permanent("a bug"));
@@ -139,10 +151,13 @@ async fn orders<DB: Backend>(
 async fn sums<DB: Backend>(
     events: &[Envelope<Placed>],
     uow: &mut UnitOfWork<'_, DB>,
+    trouble: State<Arc<Trouble>>,
 ) -> Result<()> {
-    events
-        .iter()
-        .try_for_each(|event| uow.raise(effect("sums", event)))
+    for event in events {
+        trouble.delay("sums").await;
+        uow.raise(effect("sums", event))?;
+    }
+    Ok(())
 }
 
 #[idempotent_handler(key = "{message_id}", grouped)]

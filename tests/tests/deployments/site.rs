@@ -50,6 +50,8 @@ pub struct Process<DB: Backend> {
     pub outboxes: [Outbox<DB>; 2],
     pub release: u8,
     pub broker: Arc<dyn Broker>,
+    /// Default: consumers are never separated.
+    pub separate_after: Duration,
     trouble: Arc<Trouble>,
 }
 
@@ -104,6 +106,7 @@ impl<DB: SiteDb> Site<DB> {
             outboxes: outboxes(&pool),
             release,
             broker,
+            separate_after: Timers::STOPPED.separate_after,
             trouble: Arc::clone(&self.trouble),
         }
     }
@@ -201,13 +204,15 @@ impl<DB: SiteDb> Site<DB> {
 impl<DB: Backend> Process<DB> {
     /// An app without a selection and without the state of the handlers.
     pub fn plain_app(&self, module: usize) -> App<DB> {
+        let mut timers = always_sharing(Timers::STOPPED);
+        timers.separate_after = self.separate_after;
         App::new(self.outboxes[module].clone())
             .broker(Arc::clone(&self.broker))
             .relay_options(quick())
             .consumer_options(
                 consumer_options()
                     .lease(Duration::from_secs(1))
-                    .timers(always_sharing(Timers::STOPPED)),
+                    .timers(timers),
             )
     }
 

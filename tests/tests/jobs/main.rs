@@ -1,4 +1,4 @@
-//! Time: recurring events, the clock of the test kit, the processes of a job, long jobs, and what waits for days.
+//! Time: recurring events, the clock of the test kit, the processes of a job, long jobs, backlogs, and what waits for days.
 #![allow(
     missing_docs,
     clippy::unwrap_used,
@@ -8,6 +8,7 @@
     unreachable_pub
 )]
 
+mod backlogs;
 mod clock;
 mod days;
 mod expiry;

@@ -38,10 +38,10 @@ async fn start_renewals(
     let day = tick.metadata.local_time()?.date();
     let query = sqlx::query_scalar("SELECT id FROM subscriptions WHERE renews_on = $1").bind(day);
     let due: Vec<i64> = query.fetch_all(uow.connection().await?).await?;
-    for (number, subscription) in (0..).zip(due) {
-        let (day, delay) = (day.to_string(), number * Duration::from_millis(50));
+    for subscription in due {
+        let day = day.to_string();
         uow.set_correlation_id(format!("renewal-{day}-{subscription}"))?;
-        uow.raise_after(RenewalDue { subscription, day }, delay)?;
+        uow.raise(RenewalDue { subscription, day })?;
     }
     Ok(())
 }

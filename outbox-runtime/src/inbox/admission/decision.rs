@@ -6,6 +6,7 @@
 //! | a message waits | for | see |
 //! |---|---|---|
 //! | at the broker | the instance's lease, or room in its prefetch | `subscription/reader.rs` |
+//! | in the outbox | its own consumer's backlog | `database_broker/separation.rs` |
 //! | in memory | an earlier message of its aggregate | `pipeline/lanes.rs` |
 //! | in memory | a message that runs alone after a crash | `admission/crashes.rs` |
 //! | in memory | the check of its key, or a commit that it shares | `sharing/` |

@@ -85,6 +85,11 @@ impl KnownConsumers {
         sagas.any(|saga| self.of(event_type).any(|consumer| consumer == saga))
     }
 
+    /// All consumers, once for each of their event types.
+    pub(crate) fn all(&self) -> impl Iterator<Item = &String> {
+        self.by_event.values().flatten()
+    }
+
     /// The consumers of an event type.
     pub(crate) fn of(&self, event_type: &str) -> impl Iterator<Item = &String> {
         self.by_event.get(event_type).into_iter().flatten()

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use tokio::sync::{Notify, Semaphore, SemaphorePermit};
+use tokio::sync::{Mutex, Notify, Semaphore, SemaphorePermit};
 use tokio::time::timeout;
 
 use super::connections::Connections;
@@ -46,6 +46,8 @@ pub(crate) struct Slots {
     ended: AtomicUsize,
     /// The value of `ended` when the consumer was last found to be stalled. It is stalled until another handler ends.
     stalled_at: AtomicUsize,
+    /// Only the message of a backlog that holds it waits for a permit. So those of other consumers wait behind few.
+    pub(crate) backlog: Mutex<()>,
     recovered: Arc<Notify>,
 }
 
@@ -74,6 +76,7 @@ impl AllSlots {
             stalled_after,
             ended: AtomicUsize::new(0),
             stalled_at: AtomicUsize::new(usize::MAX),
+            backlog: Mutex::default(),
             recovered: Arc::clone(&recovered),
         };
         let named = consumers.iter().filter(|consumer| !consumer.is_empty());

@@ -60,7 +60,7 @@ impl Pending {
 }
 
 impl<'a> Dispatch<'a> {
-    /// Returns `None` if the consumer stops before all recipients have finished.
+    /// Returns `None` if the consumer stops before all recipients have finished. Ends early if the message is withdrawn.
     pub(super) async fn run(
         self,
         mut pending: VecDeque<Pending>,
@@ -88,7 +88,15 @@ impl<'a> Dispatch<'a> {
                     .await?;
             }
             let mut ticket = admission.admit(consumer, None, work, permit).await?;
+            if self.received.is_withdrawn() {
+                break;
+            }
+            let since = Instant::now();
             let outcome = self.handle_or_park(&mut ticket, &mut next, checked).await;
+            match &next.recipient {
+                Recipient::OfOtherProgram(consumer) => context.load.add(consumer, since),
+                _ => context.load.add(consumer, since),
+            }
             permit = ticket.finish().await;
             if work == Work::NearDeliveryLimit {
                 admission.delay.extend();

@@ -14,16 +14,27 @@ use crate::inbox::handlers::Handler;
 use crate::inbox::limits::PrefetchSlot;
 use crate::lock::lock;
 
-/// The ordering key of a lane.
-type Key = (String, String);
+/// The ordering key of a lane, and its consumer if that is behind. Otherwise, the others would wait in its lanes.
+type Key = ((String, String), Option<String>);
 
 /// Identifies a message in a lane. A republished event has the id of the original but other consumers, so it also
 /// has its run. For the same reason, it has its audience.
-type Identity = (MessageId, Option<String>, Option<Arc<Audience>>);
+struct Identity(MessageId, Option<String>, Option<Arc<Audience>>);
 
 fn identity(metadata: &Metadata, audience: Option<&Arc<Audience>>) -> Identity {
     let run = metadata.republish_run().map(str::to_owned);
-    (metadata.message_id, run, audience.cloned())
+    Identity(metadata.message_id, run, audience.cloned())
+}
+
+impl Identity {
+    /// Whether its message stands for a new delivery. A withdrawn one does not, because it is skipped.
+    fn covers(&self, new: &Self) -> bool {
+        let has_audience = match (&self.2, &new.2) {
+            (Some(own), Some(new)) => own.members == new.members && !own.is_withdrawn(),
+            (own, new) => own.is_none() && new.is_none(),
+        };
+        (self.0, &self.1) == (new.0, &new.1) && has_audience
+    }
 }
 
 /// Keeps the order of messages with the same ordering key.
@@ -53,6 +64,7 @@ pub(crate) struct Arrival {
     /// `None` for a republished event, which has the time of its original.
     pub(crate) occurred_at: Option<OffsetDateTime>,
     pub(crate) published_at: Option<OffsetDateTime>,
+    pub(crate) audience: Option<Arc<Audience>>,
 }
 
 /// A message that is not acknowledged yet.
@@ -77,10 +89,15 @@ impl ReceivedMessage {
         identity(&self.message.metadata, self.audience.as_ref())
     }
 
+    /// Whether the next subscription delivers it again, and all later messages of its lane too.
+    pub(super) fn is_withdrawn(&self) -> bool {
+        self.audience.as_deref().is_some_and(Audience::is_withdrawn)
+    }
+
     /// Returns `None` for an event of the history, which is expected to be old.
     fn arrival(&self) -> Option<Arrival> {
         let metadata = &self.message.metadata;
-        let is_history = matches!(self.audience.as_deref(), Some(Audience::History(_)));
+        let is_history = self.audience.as_deref().is_some_and(Audience::is_history);
         (!is_history).then(|| Arrival {
             event_type: metadata.event_type.clone(),
             occurred_at: metadata
@@ -88,6 +105,7 @@ impl ReceivedMessage {
                 .is_none()
                 .then_some(metadata.occurred_at),
             published_at: self.published_at,
+            audience: self.audience.clone(),
         })
     }
 
@@ -173,7 +191,8 @@ impl Lanes {
             _size: size,
             _in_progress: in_progress,
         };
-        let key = message.metadata.ordering_key();
+        let behind = audience.as_deref().and_then(Audience::behind);
+        let key = (message.metadata.ordering_key(), behind.map(str::to_owned));
         let id = identity(&message.metadata, audience.as_ref());
         let mut open = lock(&self.open);
         let lane = open.get_mut(&key);
@@ -253,11 +272,11 @@ impl Lanes {
 impl Lane {
     /// Records a redelivery if the message is in this lane, and returns its deliveries.
     fn redeliver(&mut self, id: &Identity, is_near_limit: bool) -> Option<&mut Vec<PendingAck>> {
-        if self.current == *id {
+        if self.current.covers(id) {
             return Some(&mut self.redelivered);
         }
         let mut waiting = self.waiting.iter_mut();
-        let waiting = waiting.find(|waiting| waiting.identity() == *id)?;
+        let waiting = waiting.find(|waiting| waiting.identity().covers(id))?;
         waiting.is_near_delivery_limit |= is_near_limit;
         Some(&mut waiting.deliveries)
     }

@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
 use futures_util::future::join_all;
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 use tokio_util::task::task_tracker::TaskTrackerToken;
 use tracing::Level;
 
@@ -34,6 +34,7 @@ use super::handlers::Handler;
 use super::limits::{Permit, PrefetchSlot};
 use super::parking::EarlierAttempts;
 use crate::broker::Delivery;
+use crate::broker::group::Audience;
 use crate::cooperative::Cooperative;
 use crate::domain::MessageId;
 use crate::error::error_text;
@@ -130,7 +131,9 @@ impl Pipeline {
 
     /// The next handler of a message that has not finished with it. Returns `None` if the message can't be in a batch.
     fn batch_handler(&self, received: &ReceivedMessage) -> Option<Handler> {
-        let is_alone = received.decode_error.is_some() || received.is_near_delivery_limit;
+        let is_alone = received.decode_error.is_some()
+            || received.is_near_delivery_limit
+            || received.is_withdrawn();
         if self.queues.is_empty() || is_alone || self.attempts.admission.crashes.is_watching() {
             return None;
         }
@@ -144,29 +147,53 @@ impl Pipeline {
     /// stops before, the lane is dropped, and its messages are redelivered.
     async fn process(
         self: Arc<Self>,
-        lane: OpenLane,
-        mut permit: Option<Permit>,
+        mut lane: OpenLane,
+        permit: Option<Permit>,
         earlier: EarlierAttempts,
     ) {
-        let (context, attempts, received) = (&self.context, &*self.attempts, &lane.current);
+        if self
+            .dispatch(&lane.current, permit, earlier)
+            .await
+            .is_none()
+        {
+            return;
+        }
+        if lane.current.is_withdrawn() {
+            lane.current.deliveries.clear();
+        }
+        self.finish_lanes(vec![lane]).await;
+    }
+
+    async fn dispatch(
+        &self,
+        received: &ReceivedMessage,
+        mut permit: Option<Permit>,
+        earlier: EarlierAttempts,
+    ) -> Option<()> {
+        let (context, attempts) = (&self.context, &*self.attempts);
         let dispatch = Dispatch {
             attempts,
             received,
             lanes: &self.lanes,
         };
         let next = || received.handlers(context).nth(received.finished_handlers);
-        if permit.is_none() && dispatch.sharing(next, earlier).is_none() {
-            permit = context.connections.acquire(&context.stop).await;
-            if permit.is_none() {
-                return;
-            }
+        if permit.is_none() && !received.is_withdrawn() && dispatch.sharing(next, earlier).is_none()
+        {
+            let _first = match received.audience.as_deref().and_then(Audience::behind) {
+                Some(consumer) => {
+                    let _waiting = context.connections.register_waiting();
+                    Some(Box::pin(attempts.admission.slots.of(consumer).backlog.lock()).await)
+                }
+                None => None,
+            };
+            permit = Some(context.connections.acquire(&context.stop).await?);
+        }
+        if received.is_withdrawn() {
+            return Some(());
         }
         let pending = Pending::all(self.recipients.find(received), earlier);
         // The future is large. Lanes that wait for their first permit don't need the memory.
-        let handled = Box::pin(dispatch.run(pending, permit));
-        if handled.await.is_some() {
-            self.finish_lanes(vec![lane]).await;
-        }
+        Box::pin(dispatch.run(pending, permit)).await
     }
 
     /// Acknowledges the current messages of these lanes, and starts the next ones.
@@ -250,7 +277,9 @@ impl Pipeline {
                 .iter()
                 .map(|(lane, handler, key)| lane.current.item(*handler, Some(key), false))
                 .collect();
+            let since = Instant::now();
             let result = attempts.run(&ticket, &mut items, None).await;
+            self.context.load.add(consumer, since);
             // Others can use the permit during the acknowledgements.
             drop(ticket);
             let lanes = together.into_iter().map(|(lane, ..)| lane);

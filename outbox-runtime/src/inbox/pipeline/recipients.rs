@@ -54,7 +54,10 @@ impl Recipients {
         let mut routes = routes(received, own, others, &handlers.group, options);
         // Its consumers can be outside of its audience.
         routes.retain(|route| {
-            !matches!(route, Route::Unhandled(_)) || !context.has_recipients(metadata)
+            !matches!(
+                route,
+                Route::Unhandled(_) | Route::RepublishedWithoutHandler(_)
+            ) || !context.has_recipients(metadata)
         });
         routes
             .into_iter()

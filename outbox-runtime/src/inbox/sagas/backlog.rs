@@ -142,8 +142,9 @@ impl SagaBacklog {
         let mut wait = self.waits.remove(saga).unwrap_or_default();
         // While a checkpoint is open, only the time is needed.
         let most = wait.checkpoint.as_ref().map_or(MAX_CHECKED, |_| 1);
+        let reader = self.reader.as_deref().map(|group| (group, saga));
         let (now, until) = store
-            .published_until(&mut *connection, event_types, most, self.reader.as_deref())
+            .published_until(&mut *connection, event_types, most, reader)
             .await
             .map_err(Error::database(QUERYING))?;
         if self.options.has_test_broker {

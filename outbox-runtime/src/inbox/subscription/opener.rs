@@ -15,11 +15,12 @@ use super::history;
 use super::ownership::GroupOwnership;
 use crate::broker::group::GroupStorage;
 use crate::broker::{BrokerError, DatabaseBroker, Deliveries, Subscription};
-use crate::database_broker::{Histories, Request};
+use crate::database_broker::{Histories, Request, Separation};
 use crate::error::error_text::of_error;
 use crate::inbox::context::Context;
 use crate::inbox::incidents::{AckCheck, AckCheckError};
 use crate::inbox::source::Source;
+use crate::log_reader::Memory;
 use crate::service::store_read;
 
 /// How long the check of acknowledged messages is retried after errors of the broker, and the delay of a retry.
@@ -36,12 +37,23 @@ pub(super) struct Opener {
     limit: Duration,
     /// The result of `inbox_times`.
     inbox: OnceCell<(i64, i64)>,
+    separation: Arc<Separation>,
     context: Arc<Context>,
 }
 
 impl Opener {
     pub(super) fn new(context: &Arc<Context>, source: &Source, acks: Arc<AckCheck>) -> Self {
+        let (options, consumers) = (&context.options, Arc::clone(context));
+        let prefetch = Memory {
+            messages: options.prefetch,
+            bytes: options.prefetch_bytes,
+        };
         Self {
+            separation: Arc::new(Separation::new(
+                consumers,
+                options.timers.separate_after,
+                prefetch,
+            )),
             source: source.clone(),
             ownership: GroupOwnership::new(context),
             acks,
@@ -113,6 +125,7 @@ impl Opener {
             subscription,
             inbox: Some(*inbox),
             histories,
+            separation: Some(Arc::clone(&self.separation)),
         };
         broker.open(request).await
     }

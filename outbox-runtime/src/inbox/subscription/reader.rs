@@ -11,7 +11,6 @@ use tokio_util::task::task_tracker::TaskTrackerToken;
 use super::event_filter::{EventFilter, FilterObserver, Wanted};
 use super::lag::{ReaderLag, SubscriptionLag};
 use super::opener::Opener;
-use crate::broker::group::Audience;
 use crate::broker::{BrokerError, Deliveries, Delivery, Subscription};
 use crate::error::error_text;
 use crate::health::{HealthHandle, Milestone};
@@ -270,15 +269,15 @@ impl SubscriptionReader<'_> {
         let mut ticks = interval(HEALTH_INTERVAL);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         report_subscribed(&self.context.health);
-        // The history does not count for the lag, so that it delays no timeout of a saga.
-        let mut is_history = false;
+        // Histories and backlogs don't count for the lag, so that they delay no timeout of a saga.
+        let mut counts = true;
         loop {
             let slot = match self.partition {
                 None => prefetch.acquire().await,
                 // A partition without messages must not occupy a slot that others need.
                 Some(_) => None,
             };
-            if !is_history {
+            if counts {
                 self.lag.wait();
             }
             let next = self.next(deliveries, part, &mut ticks).await;
@@ -296,10 +295,10 @@ impl SubscriptionReader<'_> {
             let event_type = &delivery.message.metadata.event_type;
             let is_for_saga = self.context.consumers().is_for_saga(event_type);
             let audience = delivery.answer.__audience();
-            is_history = audience.is_some_and(|one| matches!(**one, Audience::History(_)));
-            let delivery = match is_history {
-                true => delivery,
-                false => self.lag.receive(delivery, is_for_saga),
+            counts = audience.is_none_or(|one| one.delays_timeouts());
+            let delivery = match counts {
+                true => self.lag.receive(delivery, is_for_saga),
+                false => delivery,
             };
             let slot = async {
                 let slot = match slot {

@@ -3,8 +3,8 @@ use std::time::Duration;
 
 use serde::Serialize;
 
-use super::Pause;
 use super::delays::Absence;
+use super::{ConsumerBacklog, Pause};
 use crate::store::{ConsumerList, ParkedSummary, RateRow, RegisteredHandler};
 
 /// A consumer in the [`Status`](super::Status).
@@ -26,7 +26,11 @@ pub struct ConsumerStatus {
     /// It leaves out dead letters and what waits behind them, pauses, jobs that are on time, and early messages of sagas
     /// and streams. If the consumer can't receive its messages, it is the time without progress.
     pub delay: Duration,
-    /// The same without its parked messages.
+    /// Its events that wait in the service's own outbox, if it is behind with a
+    /// [`DatabaseBroker`](crate::broker::DatabaseBroker).
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub backlog: Option<ConsumerBacklog>,
+    /// `delay` without its parked messages.
     #[serde(skip)]
     pub(super) delay_at_broker: Duration,
     /// Set if no instance reads for the group.
@@ -130,6 +134,7 @@ pub(super) fn consumers(
             paused,
             per_second: rate_of(Some(name), rates),
             delay: Duration::ZERO,
+            backlog: None,
             delay_at_broker: Duration::ZERO,
             absence: None,
             parked,
@@ -144,7 +149,7 @@ pub(super) fn consumers(
 /// `consumer` is `None` for the relay.
 pub(super) fn rate_of(consumer: Option<&str>, rates: &[RateRow]) -> f64 {
     let own = rates.iter().find(|(name, ..)| name.as_deref() == consumer);
-    own.map_or(0.0, |&(_, messages, millis)| {
+    own.map_or(0.0, |&(_, messages, millis, _)| {
         messages as f64 * 1000.0 / millis.max(1) as f64
     })
 }

@@ -4,6 +4,7 @@
 //! [`Outbox::check_database`](crate::Outbox::check_database) checks the setup.
 
 mod activity;
+mod backlogs;
 mod check;
 mod consumer_activity;
 mod consumers;
@@ -21,6 +22,7 @@ mod subscribers;
 pub mod text;
 
 pub use activity::ActivityPoint;
+pub use backlogs::ConsumerBacklog;
 pub(super) use check::supports_operators;
 pub use check::{DatabaseCheck, TableSize};
 pub use consumer_activity::ConsumerActivity;

@@ -254,6 +254,9 @@ impl Service {
         status
             .read_delays(store, connection, &list, &running)
             .await?;
+        status
+            .read_backlogs(store, connection, &list, &rates)
+            .await?;
         status.read_rate_queues(store, connection, &list).await?;
         status.add_running(running, &list);
         Ok(status)

@@ -135,6 +135,9 @@ impl Status {
                       instances or speed up the handlers"
                 .to_owned();
         }
+        if let Some(backlog) = &consumer.backlog {
+            problem = format!("{problem}; it is {backlog}");
+        }
         Finding::critical("late_consumer", problem, remedy)
     }
 
@@ -155,7 +158,15 @@ impl Status {
         let highest = rates.fold(0.0, f64::max);
         let is_busy = |one: &ConsumerStatus| is_late(one) && one.per_second > highest / 2.0;
         let (busy, others): (Vec<_>, Vec<_>) = active.partition(|one| is_busy(one));
-        if !is_late(consumer) || !is_active(consumer) || busy.is_empty() || others.is_empty() {
+        // In the outbox of another service, it is not known.
+        let is_separated =
+            (consumer.backlog.as_ref()).map_or(self.follows_readers, |one| one.is_separated);
+        if is_separated
+            || !is_late(consumer)
+            || !is_active(consumer)
+            || busy.is_empty()
+            || others.is_empty()
+        {
             return None;
         }
         if is_busy(consumer) {

@@ -53,10 +53,10 @@ statements! {
     // log/sql/
     backlog event_last_id inbox_missing inbox_times incident_close incident_open incident_read incident_see
     log_doubtful log_rewind log_state log_trimmed subscribers_end subscribers_read subscribers_record
-    subscribers_relays subscription_add subscription_advance subscription_claim subscription_complete
-    subscription_consumers subscription_exists subscription_first subscription_forget subscription_join
-    subscription_joined subscription_list subscription_lock subscription_lowest subscription_rewind subscription_start
-    subscription_state subscription_unread
+    subscribers_relays subscription_above subscription_add subscription_advance subscription_ahead subscription_claim
+    subscription_complete subscription_consumers subscription_exists subscription_first subscription_forget
+    subscription_join subscription_joined subscription_list subscription_lock subscription_lowest
+    subscription_positions subscription_rewind subscription_start subscription_state subscription_unread
     // parking/sql/
     audit_calls audit_runs audit_subjects count_rows note_add now park_events parked_attempts parked_candidates
     parked_cause_times parked_content parked_errors parked_gone_lanes parked_lanes parked_list parked_next_cause

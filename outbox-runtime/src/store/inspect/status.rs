@@ -9,7 +9,7 @@ pub(crate) type InstanceRow = (Uuid, String, String, String, i64, i64);
 /// A shard, its position and its owner.
 pub(crate) type ShardRow = (i16, i64, Option<Uuid>);
 /// A consumer or `None` for the relay, a number of messages, and the milliseconds in which they were finished.
-pub(crate) type RateRow = (Option<String>, i64, i64);
+pub(crate) type RateRow = (Option<String>, i64, i64, i64);
 /// A table, view or index: its name, and for a table its estimated rows and bytes if they are known.
 pub(crate) type ObjectRow = (String, Option<i64>, Option<i64>);
 

@@ -1,5 +1,6 @@
 //! Reading the outbox in commit order, and the positions of relays and consumer groups.
 
+pub(super) mod ahead;
 pub(super) mod relay;
 pub(super) mod restore;
 pub(super) mod stored_message;

@@ -5,7 +5,9 @@ use std::time::Duration;
 
 use crate::domain::{SHARDS, Shard};
 use crate::store::driver::row::{FromRow, RowReader};
-use crate::store::{Anchor, Session, ShardSet, ShardState, SqlResult, Store, Value};
+use crate::store::{
+    Ahead, Anchor, PartitionPositions, Session, ShardSet, ShardState, SqlResult, Store, Value,
+};
 
 /// The number of partitions. `subscription_*.sql` have their number of shards too.
 pub(crate) const PARTITIONS: u16 = 16;
@@ -44,11 +46,14 @@ impl FromRow for ReaderName {
 }
 
 /// A row of `subscription_lock.sql`.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct PartitionRow {
     pub(crate) partition: i16,
     pub(crate) epoch: i64,
     pub(crate) position: i64,
+    pub(crate) ahead: Ahead,
+    /// Whether the table can store `ahead`.
+    pub(crate) can_separate: bool,
     pub(crate) has_joined: bool,
     pub(crate) is_forgotten: bool,
     /// Identifies the database of the group.
@@ -60,12 +65,18 @@ pub(crate) struct PartitionRow {
 
 impl FromRow for PartitionRow {
     fn from_row(row: &mut RowReader<'_>) -> SqlResult<Self> {
-        let (partition, epoch, position) = row.read()?;
+        let PartitionPositions {
+            partition,
+            ahead,
+            can_separate,
+        } = row.read()?;
         let (state, inbox, relay_position, has_gap): (String, _, _, _) = row.read()?;
         Ok(Self {
             partition,
-            epoch,
-            position,
+            epoch: ahead.epoch,
+            position: ahead.lowest(),
+            ahead,
+            can_separate,
             has_joined: state == "joined",
             is_forgotten: state == "forgotten",
             inbox,
@@ -76,13 +87,15 @@ impl FromRow for PartitionRow {
 }
 
 /// How far an instance has got in a partition.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone)]
 pub(crate) struct Progress {
     pub(crate) partition: i16,
     pub(crate) epoch: i64,
     /// The position in the database. If that has a lower one, it has lost a commit.
     pub(crate) stored: i64,
     pub(crate) position: i64,
+    /// `None` while all consumers read together.
+    pub(crate) ahead: Option<Ahead>,
     /// How long the reader counts as running.
     pub(crate) active_for: Duration,
 }
@@ -171,7 +184,7 @@ impl Store {
         rows: &[PartitionRow],
     ) -> SqlResult<()> {
         let column = |of: fn(&PartitionRow) -> i64| Value::integers(rows.iter().map(of));
-        let rows = Value::Rows(vec![
+        let given = Value::Rows(vec![
             ("partition", column(|row| row.partition.into())),
             ("position", column(|row| row.position)),
         ]);
@@ -184,13 +197,16 @@ impl Store {
         query
             .bind(inbox)
             .bind(active_for)
-            .bind(rows)
+            .bind(given)
             .run(connection)
-            .await
+            .await?;
+        let apart = rows.iter().filter(|row| row.ahead.is_apart());
+        let apart = Vec::from_iter(apart.map(|row| (row.partition, &row.ahead)));
+        self.store_ahead(connection, &name.group, &apart).await
     }
 
     /// Stores positions, and returns the partitions that the instance still has. `server` is the
-    /// [`started_at`](crate::store::ServerState::started_at) of their claim.
+    /// [`started_at`](crate::store::ServerState::started_at) of their claim. With an `ahead`, it needs a transaction.
     pub(crate) async fn store_progress(
         &self,
         connection: &mut dyn Session,
@@ -221,7 +237,12 @@ impl Store {
             .bind(anchor.up_to)
             .bind(anchor.id)
             .bind(anchor.message_id);
-        query.bind(server).bind(rows).all(connection).await
+        let stored: Vec<i16> = query.bind(server).bind(rows).all(connection).await?;
+        let apart = all.iter().filter(|one| stored.contains(&one.partition));
+        let apart = apart.filter_map(|one| Some((one.partition, one.ahead.as_ref()?)));
+        self.store_ahead(connection, &name.group, &Vec::from_iter(apart))
+            .await?;
+        Ok(stored)
     }
 
     /// Ends the history of a consumer in a partition. If it returns `false`, the transaction must be rolled back.
@@ -230,7 +251,7 @@ impl Store {
         connection: &mut dyn Session,
         name: &ReaderName,
         group_epoch: i64,
-        history: Progress,
+        history: &Progress,
     ) -> SqlResult<bool> {
         let query = self
             .sql

@@ -44,6 +44,7 @@ impl MigrationStore for Postgres {
         (19, "tenancy", include_str!("migrations/0019_tenancy.sql")),
         (21, "rates", include_str!("migrations/0021_rates.sql")),
         (22, "jobs", include_str!("migrations/0022_jobs.sql")),
+        (23, "backlogs", include_str!("migrations/0023_backlogs.sql")),
     ];
 
     const UPGRADE_OF_FORMAT_1: &'static str = include_str!("migrations/0008_upgrade.sql");

@@ -37,6 +37,9 @@ pub(crate) const RATES_MIGRATION: i64 = 21;
 /// The migration that only `final_failure` needs. With it, operators see running jobs and failure events.
 pub(crate) const JOBS_MIGRATION: i64 = 22;
 
+/// The migration with which consumers pass the backlog of another one.
+const BACKLOGS_MIGRATION: i64 = 23;
+
 /// A migration of the outbox tables.
 ///
 /// Apply migrations with `Outbox::migrate`, or add their SQL to your own migrations. Each one records itself in
@@ -124,7 +127,10 @@ pub(crate) fn missing_migrations<DB: MigrationStore>(
             UPGRADE if applied.is_format_1 => DB::UPGRADE_OF_FORMAT_1,
             _ => sql,
         };
-        let sql = names.render_quoted(DB::QUOTE, sql).into();
+        // For a statement in a string, which rendering does not change.
+        let table = names.qualified_quoted(DB::QUOTE, "outbox_subscription");
+        let sql = names.render_quoted(DB::QUOTE, sql);
+        let sql = sql.replace("{outbox_subscription}", &table).into();
         Migration { version, name, sql }
     });
     missing.collect()
@@ -230,7 +236,8 @@ impl<DB: MigrationStore> TypedStore<DB> {
             | SETTINGS_MIGRATION
             | TENANCY_MIGRATION
             | RATES_MIGRATION
-            | JOBS_MIGRATION => false,
+            | JOBS_MIGRATION
+            | BACKLOGS_MIGRATION => false,
             _ => true,
         };
         let mut versions = DB::MIGRATIONS.iter().map(|one| one.0);

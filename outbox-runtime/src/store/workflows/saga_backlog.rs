@@ -27,19 +27,20 @@ pub struct ReadyRequest<'a> {
 /// Finds the messages that must precede a timeout.
 impl Store {
     /// Returns the current time, and the time before which all events of these types are published. It checks up to
-    /// `most` rows. If a group is given that reads the outbox, the events that it has handled count as published.
+    /// `most` rows. If a group that reads the outbox is given with a saga, the events that the saga has handled count as
+    /// published.
     pub(crate) async fn published_until(
         &self,
         connection: &mut dyn Session,
         event_types: &[&str],
         most: i64,
-        reader: Option<&str>,
+        reader: Option<(&str, &str)>,
     ) -> SqlResult<(i64, i64)> {
-        let positions = match reader {
-            Some(_) => self.lowest_positions(connection, reader).await?,
-            None => Vec::new(),
-        };
-        let after = positions.iter().filter_map(|one| one.1).min();
+        let mut after = None;
+        if let Some((group, saga)) = reader {
+            let all = self.consumer_positions(connection, group).await?;
+            after = all.iter().map(|one| one.ahead.position_of(saga)).min();
+        }
         let query = self
             .sql
             .saga_unpublished

@@ -45,6 +45,7 @@ pub(crate) struct HandlerFaults {
     failures_per_mille: u32,
     panics_per_mille: u32,
     checks_poison: bool,
+    has_slow_consumer: bool,
     sabotage: Option<Sabotage>,
 }
 
@@ -95,6 +96,9 @@ async fn audit<DB: WorkerDb>(
     State(faults): State<HandlerFaults>,
 ) -> Result<(), HandlerError> {
     faults.before(&event.metadata, uow).await?;
+    if faults.has_slow_consumer {
+        tokio::time::sleep(Duration::from_millis(100)).await;
+    }
     // Few enough for the others to share their commits.
     store_effect(uow, "faults.audit", &event.metadata, 12).await?;
     // For every message, because a run has only few duplicates. This handler raises no event, so a late duplicate
@@ -138,6 +142,7 @@ impl HandlerFaults {
             failures_per_mille: plan.failures_per_mille,
             panics_per_mille: plan.panics_per_mille,
             checks_poison: plan.checks_poison,
+            has_slow_consumer: plan.has_slow_consumer,
             sabotage: plan.sabotage,
         }
     }

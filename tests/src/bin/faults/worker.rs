@@ -16,6 +16,8 @@ use outbox_tests::faults::{BrokerAddress, BrokerClient, Commits, PLAN, Plan, Tra
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::task::JoinSet;
 use tracing::Level;
+use tracing_subscriber::filter::Targets;
+use tracing_subscriber::prelude::*;
 
 use crate::handlers::{HandlerFaults, WorkerDb};
 use crate::publisher::TestPublisher;
@@ -27,9 +29,14 @@ use crate::writers::write;
 pub(crate) async fn run() -> ExitCode {
     end_with_parent();
     tracing_subscriber::fmt()
-        .with_max_level(Level::WARN)
         .with_writer(std::io::stderr)
         .with_ansi(false)
+        .finish()
+        .with(
+            Targets::new()
+                .with_default(Level::WARN)
+                .with_target("outbox_runtime::database_broker", Level::INFO),
+        )
         .init();
     metrics::set_global_recorder(WayLog::default()).expect("the first recorder");
     fault::install_from_env().expect("valid fault points");
@@ -153,12 +160,15 @@ async fn start<DB: WorkerDb>(plan: &Plan) -> Result<(Outbox<DB>, RunningApp), Ap
         .poll_interval(plan.poll / 10, plan.poll)
         .batch_size(20)
         .backoff(backoff);
+    let mut timers = fault::Timers::default();
+    if plan.has_slow_consumer {
+        timers.separate_after = Duration::from_millis(100);
+    }
+    let consumer = ConsumerOptions::new().timers(timers);
     let consumer = match plan.commits {
-        Commits::Batches => ConsumerOptions::new().batch(8),
-        Commits::Single => ConsumerOptions::new().batch(1),
-        Commits::Shared => {
-            ConsumerOptions::new().timers(outbox_tests::always_sharing(Default::default()))
-        }
+        Commits::Batches => consumer.batch(8),
+        Commits::Single => consumer.batch(1),
+        Commits::Shared => consumer.timers(outbox_tests::always_sharing(timers)),
     };
     let consumer = consumer
         .poll_interval(plan.poll)

@@ -171,9 +171,11 @@ impl Fault {
     pub async fn run_on_database<DB: FaultDb>(
         self,
         settings: Settings,
+        has_slow_consumer: bool,
     ) -> Result<RunResult, NotExercised> {
         let env = DB::create_env(self.requirement()).await?;
         let mut run = FaultRun::new(env, settings, &|_| {}).await.on_database();
+        run.has_slow_consumer = has_slow_consumer;
         self.inject(&mut run).await;
         Ok(run.into_result().await)
     }

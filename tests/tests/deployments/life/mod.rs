@@ -43,8 +43,8 @@ fn real<B: outbox_tests::brokers::TestBroker + 'static>() -> Brokers {
     Box::new(move || Some(env.broker()))
 }
 
-/// Each third life has no fault. On the database broker, a long job runs through a deployment. The program `old` or a
-/// worker of this release continues it, and stays until the end.
+/// Each third life has no fault. On the database broker, a backlog and a long job each last through a deployment. The program `old` or a
+/// worker of this release continues the job, and stays until the end.
 async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64, old: Option<&Path>) {
     let seed = outbox_test_support::seed()
         .wrapping_mul(1_000)
@@ -74,6 +74,9 @@ async fn play<DB: SiteDb>(fixture: Fixture<DB>, brokers: Brokers, number: u64, o
                 .is_none()
                 .then(|| jobs::worker(&life.site, &Arc::default()));
             jobs::deploy(&life.site, job).await;
+        }
+        if has_jobs && release == 0 {
+            life.work_off_backlog().await;
         }
         life.run_without_broker().await;
         for _ in 0..4 {
@@ -123,7 +126,14 @@ lives! {
 }
 
 mod slow {
+    use std::sync::atomic::Ordering;
+
+    use outbox_runtime::dead_letters::ParkedFilter;
+    use outbox_test_support::eventually;
+
     use super::*;
+    use crate::program::{BILLING, SHOP};
+    use crate::site::{note, start};
 
     #[ignore = "needs PostgreSQL"]
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -138,6 +148,45 @@ mod slow {
             ))
             .await;
         }
+    }
+
+    /// `UPGRADING.md` has the result.
+    #[ignore = "needs PostgreSQL"]
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn version_0_1_19_takes_over_a_backlog_and_repeats_a_discarded_message_on_postgres() {
+        let (old, fixture) = (old_release::build(), outbox_tests::postgres().await);
+        let mut life = Life::new(Site::new(fixture).await, database(), 1, true);
+        life.deploy(0).await;
+        life.site.settle().await;
+        life.fall_behind("sums").await;
+        life.fall_behind("sums").await;
+        life.site.trouble.has_bug.store(true, Ordering::SeqCst);
+        let process = life.site.on_database(0);
+        life.site.commit(&process, 0, 0..1).await;
+        let dead = "SELECT count(*) FROM outbox_parked WHERE state = 'dead'";
+        life.site.fixture.wait_for(dead, 1).await;
+        let (shop, filter) = (
+            &life.site.operator[SHOP],
+            ParkedFilter::new().consumer("orders"),
+        );
+        shop.dead_letters().discard(filter, note()).await.unwrap();
+        life.stop_all().await;
+        assert!(
+            life.site
+                .behind()
+                .await
+                .is_superset(&["orders", "sums"].into())
+        );
+
+        let worker = OldWorker::start(&old, &life.site.fixture.url);
+        let billing = start(process.worker(BILLING)).await;
+        eventually!(
+            life.site.behind().await.is_empty(),
+            "{:?}",
+            life.site.behind().await
+        );
+        billing.shutdown().await.unwrap();
+        worker.stop();
     }
 
     lives! {

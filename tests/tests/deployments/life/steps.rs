@@ -68,7 +68,7 @@ impl<DB: SiteDb> Life<DB> {
     pub async fn deploy(&mut self, release: u8) {
         self.release = release;
         if self.has_faults && self.rng.u8(0..4) == 0 {
-            self.stop_oldest(self.instances.len()).await;
+            self.stop_all().await;
         }
         let old = self.instances.len();
         // Only the first process must announce the handlers, so the roles take turns.
@@ -96,6 +96,23 @@ impl<DB: SiteDb> Life<DB> {
         self.stop_oldest(old).await;
     }
 
+    /// Makes a consumer slow until it reads on its own, which needs the database broker.
+    pub async fn fall_behind(&mut self, consumer: &'static str) {
+        println!("{consumer} has a backlog");
+        *self.site.trouble.slow.lock().unwrap() = consumer;
+        self.burst(0, 150).await;
+        let apart =
+            format!("SELECT count(*) FROM outbox_subscription WHERE ahead LIKE '%{consumer}%'");
+        eventually!(self.site.fixture.number(&apart).await > 0);
+    }
+
+    /// Replaces the worker during a backlog.
+    pub async fn work_off_backlog(&mut self) {
+        self.fall_behind("orders").await;
+        self.deploy(self.release).await;
+        *self.site.trouble.slow.lock().unwrap() = "";
+    }
+
     pub async fn step(&mut self) {
         let chosen = self.rng.usize(0..self.instances.len());
         let role = self.instances[chosen].role;
@@ -114,7 +131,7 @@ impl<DB: SiteDb> Life<DB> {
                 self.start(role).await;
             }
             5 => {
-                self.stop_oldest(self.instances.len()).await;
+                self.stop_all().await;
                 self.run_job().await;
                 self.start(Role::SlowWorker).await;
             }
@@ -154,7 +171,7 @@ impl<DB: SiteDb> Life<DB> {
     }
 
     pub async fn end(mut self) {
-        self.stop_oldest(self.instances.len()).await;
+        self.stop_all().await;
         assert_eq!(self.site.behind().await, BTreeSet::new());
         let removals = "SELECT count(*) FROM inbox_retention";
         assert_eq!(self.site.fixture.number(removals).await, 0);
@@ -173,10 +190,11 @@ impl<DB: SiteDb> Life<DB> {
     async fn start(&mut self, role: Role) {
         println!("{role:?} of release {} starts", self.release);
         let before = self.leases().await;
-        let process = match (self.brokers)() {
+        let mut process = match (self.brokers)() {
             Some(broker) => self.site.process_on(self.release, broker),
             None => self.site.on_database(self.release),
         };
+        process.separate_after = Duration::from_millis(100);
         let apps = match role {
             Role::Web => [
                 start(self.web_with_other_retention(&process).await).await,
@@ -272,6 +290,10 @@ impl<DB: SiteDb> Life<DB> {
         for release in 0..=process.release {
             self.site.commit(process, release, 0..orders).await;
         }
+    }
+
+    pub async fn stop_all(&mut self) {
+        self.stop_oldest(self.instances.len()).await;
     }
 
     async fn stop_oldest(&mut self, count: usize) {

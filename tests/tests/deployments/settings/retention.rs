@@ -178,7 +178,7 @@ async fn an_app_starts_and_cleans_without_the_migration<DB: SiteDb>(fixture: Fix
     let mut site = Site::new(fixture).await;
     let undo = "DROP TABLE outbox_retention; DROP TABLE outbox_broker; DROP TABLE inbox_source; DROP TABLE outbox_tenancy;
          DROP TABLE inbox_running; DROP TABLE inbox_failure; DROP TABLE inbox_rate; DROP TABLE inbox_rate_turn;
-                DELETE FROM outbox_migration WHERE version >= 18";
+                ALTER TABLE outbox_subscription DROP COLUMN ahead; DELETE FROM outbox_migration WHERE version >= 18";
     site.fixture.run_sql(undo).await;
     history(&mut site, month()).await;
     let shop = &site.operator[SHOP];

@@ -8,7 +8,7 @@ use super::run::{assert_clean, settings};
 async fn check<DB: FaultDb>(fault: Fault, messages: u32) {
     assert_clean(
         &fault.name(),
-        fault.run_on_database::<DB>(settings(messages)).await,
+        fault.run_on_database::<DB>(settings(messages), false).await,
     );
 }
 
@@ -50,6 +50,32 @@ cells! {
 
 mod slow {
     use super::*;
+
+    /// On SQLite, a slow handler stops the writers, so no backlog forms.
+    macro_rules! during_a_backlog {
+        ($($(#[$attribute:meta])* $name:ident: $database:ident, $fault:expr;)*) => {$(
+            $(#[$attribute])*
+            #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+            async fn $name() {
+                let ended = $fault.run_on_database::<sqlx::$database>(settings(600), true);
+                assert_clean(stringify!($name), ended.await);
+            }
+        )*};
+    }
+
+    during_a_backlog! {
+        #[ignore = "needs PostgreSQL"]
+        killed_in_backlog_on_postgres: Postgres, Fault::KilledAtRandom;
+        #[ignore = "needs PostgreSQL"]
+        steps_fail_in_backlog_on_postgres: Postgres, Fault::StepsFail;
+        #[ignore = "needs PostgreSQL"]
+        restore_in_backlog_on_postgres: Postgres, Fault::Restore;
+        #[ignore = "needs PostgreSQL"]
+        failover_in_backlog_on_postgres: Postgres, Fault::Failover(Replication::Asynchronous, 3);
+        #[cfg(feature = "mysql")]
+        #[ignore = "needs MySQL"]
+        killed_in_backlog_on_mysql: MySql, Fault::KilledAtRandom;
+    }
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     #[ignore = "needs PostgreSQL"]

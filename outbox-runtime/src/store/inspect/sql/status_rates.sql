@@ -1,5 +1,5 @@
 -- Returns each consumer or NULL for the relay, its recent messages, and the milliseconds that they cover. That is the
--- last minute, or less if it has 10,000 rows or more.
+-- last minute, or less if it has 10,000 rows or more. The last column is the age of the oldest of them.
 
 -- on postgres
 WITH published AS MATERIALIZED (
@@ -14,11 +14,11 @@ handled AS MATERIALIZED (
     ORDER BY processed_at DESC
     LIMIT 10000
 )
-SELECT consumer, count(*), (SELECT CASE WHEN count(*) < 10000 THEN 60000 ELSE max(age) END FROM handled)
+SELECT consumer, count(*), (SELECT CASE WHEN count(*) < 10000 THEN 60000 ELSE max(age) END FROM handled), max(age)
 FROM handled
 GROUP BY consumer
 UNION ALL
-SELECT NULL, coalesce(sum(messages), 0), CASE WHEN count(*) < 10000 THEN 60000 ELSE max(age) END
+SELECT NULL, coalesce(sum(messages), 0), CASE WHEN count(*) < 10000 THEN 60000 ELSE max(age) END, 0
 FROM published
 
 -- on sqlite
@@ -34,11 +34,11 @@ handled AS MATERIALIZED (
     ORDER BY processed_at DESC
     LIMIT 10000
 )
-SELECT consumer, count(*), (SELECT CASE WHEN count(*) < 10000 THEN 60000 ELSE max(age) END FROM handled)
+SELECT consumer, count(*), (SELECT CASE WHEN count(*) < 10000 THEN 60000 ELSE max(age) END FROM handled), max(age)
 FROM handled
 GROUP BY consumer
 UNION ALL
-SELECT NULL, coalesce(sum(messages), 0), CASE WHEN count(*) < 10000 THEN 60000 ELSE max(age) END
+SELECT NULL, coalesce(sum(messages), 0), CASE WHEN count(*) < 10000 THEN 60000 ELSE max(age) END, 0
 FROM published
 
 -- on mysql
@@ -54,9 +54,9 @@ handled AS (
     ORDER BY processed_at DESC
     LIMIT 10000
 )
-SELECT consumer, count(*), (SELECT CASE WHEN count(*) < 10000 THEN 60000 ELSE max(age) END FROM handled)
+SELECT consumer, count(*), (SELECT CASE WHEN count(*) < 10000 THEN 60000 ELSE max(age) END FROM handled), max(age)
 FROM handled
 GROUP BY consumer
 UNION ALL
-SELECT NULL, coalesce(sum(messages), 0), CASE WHEN count(*) < 10000 THEN 60000 ELSE max(age) END
+SELECT NULL, coalesce(sum(messages), 0), CASE WHEN count(*) < 10000 THEN 60000 ELSE max(age) END, 0
 FROM published

@@ -1,12 +1,13 @@
--- $1 group, $2 consumer or empty, $3 partitions.
+-- $1 group, $2 consumer or empty, $3 partitions. Locks and returns them: the number, epoch, position and `ahead`, the
+-- state and inbox, the relay's position, and whether retention has passed a position that was stored. Without migration
+-- 23, the join supplies NULL for `ahead`.
 
 -- on postgres
--- Locks and returns them: the number, epoch, position, state and inbox, the relay's position, and whether retention has
--- passed a position that was stored.
 SELECT
     own.partition,
     own.epoch,
     own.position,
+    ahead,
     own.state,
     own.inbox,
     (SELECT min(position) FROM outbox_shard WHERE shard / 4 = own.partition),
@@ -14,17 +15,17 @@ SELECT
         AND own.position < (SELECT min(position) FROM outbox_shard)
         AND NOT EXISTS (SELECT 1 FROM outbox_message WHERE id <= own.position + 1)
 FROM outbox_subscription AS own
+NATURAL LEFT JOIN (SELECT NULL::text AS ahead) AS missing
 WHERE own.consumer_group = $1 AND own.consumer = $2 AND own.partition = ANY ($3)
 ORDER BY own.partition
 FOR UPDATE OF own
 
 -- on sqlite
--- Returns them: the number, epoch, position, state and inbox, the relay's position, and whether retention has passed a
--- position that was stored.
 SELECT
     own.partition,
     own.epoch,
     own.position,
+    ahead,
     own.state,
     own.inbox,
     (SELECT min(position) FROM outbox_shard WHERE shard / 4 = own.partition),
@@ -32,16 +33,16 @@ SELECT
         AND own.position < (SELECT min(position) FROM outbox_shard)
         AND NOT EXISTS (SELECT 1 FROM outbox_message WHERE id <= own.position + 1)
 FROM outbox_subscription AS own
+NATURAL LEFT JOIN (SELECT NULL AS ahead) AS missing
 WHERE own.consumer_group = ?1 AND own.consumer = ?2 AND own.partition IN (SELECT value FROM json_each(?3))
 ORDER BY own.partition
 
 -- on mysql
--- Returns them: the number, epoch, position, state and inbox, the relay's position, and whether retention has passed a
--- position that was stored.
 SELECT
     own.partition,
     own.epoch,
     own.position,
+    ahead,
     own.state,
     own.inbox,
     (SELECT min(position) FROM outbox_shard WHERE shard DIV 4 = own.partition),
@@ -49,6 +50,7 @@ SELECT
         AND own.position < (SELECT min(position) FROM outbox_shard)
         AND coalesce((SELECT min(id) FROM outbox_message) > own.position + 1, true)
 FROM outbox_subscription AS own
+NATURAL LEFT JOIN (SELECT NULL AS ahead) AS missing
 WHERE own.consumer_group = ?1 AND own.consumer = ?2 AND own.partition IN (?3)
 ORDER BY own.partition
 FOR UPDATE

@@ -57,7 +57,7 @@ mod slow {
             $(#[$attribute])*
             #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
             async fn $name() {
-                let ended = $fault.run_on_database::<sqlx::$database>(settings(600), true);
+                let ended = $fault.run_on_database::<sqlx::$database>(settings(200), true);
                 assert_clean(stringify!($name), ended.await);
             }
         )*};

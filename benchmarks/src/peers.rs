@@ -24,8 +24,18 @@ pub(crate) async fn run(
     postgres: &str,
     rows: i64,
 ) -> Result<[f64; 1]> {
+    run_with(Command::new(program), task, peer, postgres, rows).await
+}
+
+/// Like [`run`], with the environment of `command`.
+pub(crate) async fn run_with(
+    mut command: Command,
+    task: &str,
+    peer: String,
+    postgres: &str,
+    rows: i64,
+) -> Result<[f64; 1]> {
     let name = peer.split(' ').next().unwrap_or_default();
-    let mut command = Command::new(program);
     command.args([task, name, postgres, &rows.to_string()]);
     let rate = output(&mut command).await?;
     Ok([rate

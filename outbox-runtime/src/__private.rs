@@ -46,7 +46,7 @@ pub use crate::handler::{
     Lookup, OnUnknown, Request, RequestError, RequestResult, Start, State, StateRequirement,
     States,
 };
-pub use crate::handler::{EventDecoder, FailureEntry, FailureFunction};
+pub use crate::handler::{EmptyHandler, EventDecoder, FailureEntry, FailureFunction};
 pub use crate::saga::SagaContext;
 pub use crate::saga::definition::{
     AfterEndMethod, Method, Next, On, RaisedBySaga, Saga, SagaRaises, SagaRegistration, SagaState,

@@ -1,71 +1,159 @@
-//! A backlog of mails, as external calls and as jobs. The provider answers at once, so only the bookkeeping counts.
+//! A backlog of mails, as external calls and as jobs. If the provider answers at once, only the bookkeeping counts.
 
 use std::hint::black_box;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicI64, Ordering};
+use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
+use std::time::Duration;
 
 use anyhow::{Result, ensure};
 use outbox_runtime::broker::DatabaseBroker;
 use outbox_runtime::inbox::ConsumerOptions;
 use outbox_runtime::prelude::*;
+use sqlx::Postgres;
 use sqlx::postgres::PgPool;
+use tokio::process::Command;
 use tokio::task::JoinSet;
-use tokio::time::Instant;
+use tokio::time::{Instant, sleep};
 
-use super::end_to_end::{CONNECTIONS, start, wait_for};
+use super::end_to_end::{CONNECTIONS, drain, start};
 use super::relay::{Ids, insert_with};
 use crate::domain::Deposited;
 use crate::measure::{Bench, Comparison, Goal, side};
 use crate::peers;
 use crate::postgres::{create_accounts, script};
 
-const CONSUMER: &str = "bench.mail";
 /// The default `concurrency` of a call.
 const WORKERS: usize = 16;
 /// The job crate with the highest rate in the section `relay`.
 const PEER: &str = "graphile_worker ";
+const BY_HAND: &str = "a SKIP LOCKED worker by hand";
+/// The milliseconds that a slow provider takes.
+const SLOW: u64 = 100;
 
 const CREATE_JOBS: &str = "CREATE TABLE jobs AS SELECT id, payload::text FROM outbox_message;
     ALTER TABLE jobs ADD PRIMARY KEY (id); ANALYZE jobs";
 const NEXT_JOB: &str = "SELECT id, payload FROM jobs ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED";
 
 static SENT: AtomicI64 = AtomicI64::new(0);
+static MILLIS: AtomicU64 = AtomicU64::new(0);
 
-fn send(event: &Deposited) {
+async fn send(event: &Deposited) {
     black_box(event);
+    if let millis @ 1.. = MILLIS.load(Ordering::Relaxed) {
+        sleep(Duration::from_millis(millis)).await;
+    }
     SENT.fetch_add(1, Ordering::Relaxed);
 }
 
 #[external_call(name = "bench.mail", on_unknown = repeat, handler(key = "{message_id}"))]
 async fn mail(event: &Deposited, _: &Call) -> Result<(), CallError> {
-    send(event);
+    send(event).await;
     Ok(())
 }
 
+#[external_call(name = "bench.mail.wide", on_unknown = repeat, concurrency = 500, handler(key = "{message_id}"))]
+async fn wide_mail(event: &Deposited, _: &Call) -> Result<(), CallError> {
+    send(event).await;
+    Ok(())
+}
+
+#[domain_event(version = 1, name = "bench.paid")]
+struct Paid {
+    receipt: i64,
+}
+
+#[external_call(name = "bench.charge", on_unknown = operator)]
+async fn charge(event: &Deposited, _: &Call) -> Result<i64, CallError> {
+    send(event).await;
+    Ok(event.amount_cents)
+}
+
+#[idempotent_handler(consumer = "bench.payment", key = "{message_id}", after = charge)]
+async fn pay(
+    _: Envelope<Deposited>,
+    uow: &mut UnitOfWork<'_, Postgres>,
+    Answer(receipt): Answer<i64>,
+) -> Result<(), Error> {
+    uow.raise(Paid { receipt })
+}
+
 pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
-    let rows = bench.fixed_rows(3_000);
+    let rows = bench.fixed_rows(20_000);
     let mut sides = vec![
-        side("ours", || ours(bench, rows)),
-        side("a SKIP LOCKED worker by hand", || by_hand(bench, rows)),
+        side("ours", || ours(bench, "bench.mail", rows)),
+        side(BY_HAND, || by_hand(bench, rows)),
     ];
-    if let Some(program) = &bench.peers {
-        let all = peers::list(program).await?;
-        sides.extend(
-            all.into_iter()
-                .filter(|peer| peer.starts_with(PEER))
-                .map(|peer| {
-                    side(peer.clone(), move || {
-                        peers::run(program, "run", peer.clone(), &bench.server.url, rows)
-                    })
-                }),
-        );
+    let all = match &bench.peers {
+        Some(program) => peers::list(program)
+            .await?
+            .into_iter()
+            .find(|peer| peer.starts_with(PEER))
+            .zip(Some(program)),
+        None => None,
+    };
+    if let Some((peer, program)) = &all {
+        let url = &bench.server.url;
+        sides.push(side(format!("{peer}, {WORKERS} at a time"), move || {
+            let mut command = Command::new(program);
+            command.env("AT_A_TIME", WORKERS.to_string());
+            peers::run_with(command, "run", peer.clone(), url, rows)
+        }));
+        sides.push(side(format!("{peer} at its best"), move || {
+            peers::run(program, "run", peer.clone(), url, rows)
+        }));
     }
-    let measured = bench.measure_slow(sides).await?;
-    measured.compare("send a backlog of mails", "mails/s", &[Goal::More; 2])
+    let (mails, goals) = (
+        bench.measure_slow(sides).await?,
+        [Goal::AtLeast(1.4), Goal::AtLeast(0.7), Goal::More],
+    );
+    let mut results = mails.compare("send a backlog of mails", "mails/s", &goals)?;
+    let payments = side("ours", || ours(bench, "bench.payment", rows));
+    let payments = bench.measure_slow(vec![payments]).await?;
+    for (measured, what, most) in [
+        (mails, "mail", 0.2),
+        (payments, "payment with an event", 0.4),
+    ] {
+        let what = format!("commits for each {what} under a backlog");
+        results.push(measured.compare_figures(
+            what,
+            "one commit",
+            "commits",
+            Goal::AtMost(most),
+            [(0, 1), (0, 2)],
+        )?);
+    }
+    MILLIS.store(SLOW, Ordering::Relaxed);
+    let slow = with_slow_provider(bench).await;
+    MILLIS.store(0, Ordering::Relaxed);
+    results.extend(slow?);
+    Ok(results)
+}
+
+async fn with_slow_provider(bench: &Bench) -> Result<Vec<Comparison>> {
+    let (few, many) = (bench.rows(800, 800), bench.fixed_rows(20_000));
+    let what = format!("send mails that take {SLOW} ms");
+    let sides = vec![
+        side("ours", || ours(bench, "bench.mail", few)),
+        side(BY_HAND, || by_hand(bench, few)),
+    ];
+    let mut results =
+        bench
+            .measure_slow(sides)
+            .await?
+            .compare(&what, "mails/s", &[Goal::AtLeast(0.9)])?;
+    let sides = vec![
+        side("ours", || ours(bench, "bench.mail.wide", many)),
+        side("500 requests at all times", async || {
+            Ok([500_000.0 / SLOW as f64])
+        }),
+    ];
+    let wide = bench.measure_slow(sides).await?;
+    results.extend(wide.compare(format!("{what}, concurrency 500"), "mails/s", &[Goal::More])?);
+    Ok(results)
 }
 
 /// A new database with one event for each of `rows` aggregates.
-async fn backlog(bench: &Bench, rows: i64) -> Result<Outbox<sqlx::Postgres>> {
+async fn backlog(bench: &Bench, rows: i64) -> Result<Outbox<Postgres>> {
     let outbox = bench
         .server
         .database("mails")
@@ -79,22 +167,27 @@ async fn backlog(bench: &Bench, rows: i64) -> Result<Outbox<sqlx::Postgres>> {
     Ok(outbox)
 }
 
-async fn ours(bench: &Bench, rows: i64) -> Result<[f64; 1]> {
+/// Returns the messages per second, the commits for each, and 1.
+async fn ours(bench: &Bench, consumer: &'static str, rows: i64) -> Result<[f64; 3]> {
     let outbox = backlog(bench, rows).await?;
     let (pool, broker) = (
         outbox.pool().clone(),
         Arc::new(DatabaseBroker::new(&outbox)),
     );
-    let started = Instant::now();
-    let app = start(outbox, broker, &ConsumerOptions::new(), |name| {
-        name == CONSUMER
+    let commits = async || {
+        sqlx::query_scalar::<_, i64>("SELECT txid_current()")
+            .fetch_one(&pool)
+            .await
+    };
+    let before = commits().await?;
+    let app = start(outbox, broker, &ConsumerOptions::new(), move |name| {
+        name == consumer
     })
     .await?;
-    wait_for(|| app.counts().consumers.handled, rows.unsigned_abs()).await?;
-    let seconds = started.elapsed().as_secs_f64();
-    app.shutdown().await?;
+    let rate = drain(app, rows).await?;
+    let each = (commits().await? - before) as f64 / rows as f64;
     pool.close().await;
-    checked_rate(rows, seconds)
+    check(rows).map(|()| [rate, each, 1.0])
 }
 
 async fn by_hand(bench: &Bench, rows: i64) -> Result<[f64; 1]> {
@@ -109,7 +202,7 @@ async fn by_hand(bench: &Bench, rows: i64) -> Result<[f64; 1]> {
         .collect::<Result<()>>()?;
     let seconds = started.elapsed().as_secs_f64();
     pool.close().await;
-    checked_rate(rows, seconds)
+    check(rows).map(|()| [rows as f64 / seconds])
 }
 
 /// Sends each mail in the transaction that locks its job.
@@ -120,15 +213,15 @@ async fn work(pool: PgPool) -> Result<()> {
         let Some((id, payload)) = job.fetch_optional(&mut *transaction).await? else {
             return Ok(());
         };
-        send(&serde_json::from_str(&payload)?);
+        send(&serde_json::from_str(&payload)?).await;
         let delete = sqlx::query("DELETE FROM jobs WHERE id = $1").bind(id);
         delete.execute(&mut *transaction).await?;
         transaction.commit().await?;
     }
 }
 
-fn checked_rate(rows: i64, seconds: f64) -> Result<[f64; 1]> {
+fn check(rows: i64) -> Result<()> {
     let sent = SENT.swap(0, Ordering::Relaxed);
     ensure!(sent == rows, "{sent} mails were sent for {rows} events");
-    Ok([rows as f64 / seconds])
+    Ok(())
 }

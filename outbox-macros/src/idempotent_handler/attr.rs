@@ -92,6 +92,8 @@ impl Parse for Start {
 pub(super) struct HandlerAttribute {
     pub(super) key: Option<LitStr>,
     pub(super) is_key_missing: bool,
+    /// Whether it is the `handler(..)` of an external call.
+    pub(super) is_empty: bool,
     pub(super) is_key_shared: bool,
     pub(super) is_unique_across_tenants: bool,
     pub(super) needs_tenant: bool,
@@ -119,6 +121,7 @@ impl HandlerAttribute {
         Self {
             key: string("key"),
             is_key_missing: arguments.is_missing("key"),
+            is_empty: false,
             is_key_shared: arguments.flag("shared_key").is_some(),
             is_unique_across_tenants: arguments.flag("unique_across_tenants").is_some(),
             needs_tenant: arguments.flag("without_tenant").is_none(),

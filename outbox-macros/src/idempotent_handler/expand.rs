@@ -287,7 +287,8 @@ fn registration(handler: &Handler, runtime: &RuntimePath) -> TokenStream {
         .failure_event
         .iter()
         .map(|failure| failure.expand(event, runtime));
-    let others = check.chain(failure);
+    let empty = handler.is_empty.then(|| quote!(&#runtime::EmptyHandler));
+    let others = check.chain(failure).chain(empty);
     let entries = match &signature.database {
         Database::Concrete(database) => {
             let span = error_span(database.span());

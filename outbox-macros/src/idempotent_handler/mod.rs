@@ -74,7 +74,7 @@ pub(crate) fn empty_handler(
         let runtime = runtime.at(span);
         quote::quote_spanned!(span=> const _: () = #runtime::CALL_IS_NOT_SKIPPED;)
     });
-    attribute.runtime = runtime;
+    (attribute.runtime, attribute.is_empty) = (runtime, true);
     let handler = generate(function, &attribute, diagnostics);
     quote!(const _: () = { #warning #handler };)
 }

@@ -27,6 +27,8 @@ pub(super) struct Handler {
     pub(super) is_unique_across_tenants: bool,
     pub(super) needs_tenant: bool,
     pub(super) is_grouped: bool,
+    /// Whether it is the `handler(..)` of an external call.
+    pub(super) is_empty: bool,
     pub(super) versions: Option<(RangeInclusive<u32>, TokenStream)>,
     /// `None` for no timeout.
     pub(super) timeout: Option<Duration>,

@@ -101,6 +101,7 @@ pub(super) fn validate(
         is_unique_across_tenants: attribute.is_unique_across_tenants,
         needs_tenant: attribute.needs_tenant,
         is_grouped: attribute.grouped.is_some(),
+        is_empty: attribute.is_empty,
         is_named: attribute.consumer.is_some(),
         literal,
         template,

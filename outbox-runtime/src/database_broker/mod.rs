@@ -37,7 +37,9 @@ use tokio_util::task::TaskTracker;
 use self::deliveries::PartitionDeliveries;
 pub(crate) use self::deliveries::{Histories, Request};
 use self::return_gate::ReturnGate;
-pub(crate) use self::separation::{BusyTimes, Consumers, Separation};
+pub(crate) use self::separation::{
+    BusyTimes, Congestion, Consumers, Separation, WINDOWS_APART, leaving,
+};
 pub(crate) use self::source::Source;
 use crate::broker::group::GroupStorage;
 use crate::broker::{BrokerError, Deliveries, PublishError, Publisher, Subscriber, Subscription};

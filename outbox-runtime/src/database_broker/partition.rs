@@ -159,7 +159,11 @@ impl Partition {
         let mut state = self.feed.state();
         let busy = busy.filter(|_| state.held().messages > 0 && !state.is_closed);
         let ahead = &mut state.ahead;
-        let left = Vec::from_iter(busy.iter().flat_map(|busy| leaving(busy, ahead)).cloned());
+        let left = Vec::from_iter(
+            busy.iter()
+                .flat_map(|busy| leaving(busy, &ahead.behind))
+                .cloned(),
+        );
         let regrouped = if !left.is_empty() {
             let front = ahead.front;
             ahead

@@ -216,7 +216,11 @@ impl Reader {
         let Some(separation) = first.and_then(|one| one.feed.wanted.separation.as_ref()) else {
             return;
         };
-        let busy = self.congestion.check(self.held().messages, separation);
+        let busy = self.congestion.check(
+            self.held().messages,
+            separation.window,
+            &*separation.consumers,
+        );
         let all = self.partitions.iter_mut();
         let changes = Vec::from_iter(
             all.filter_map(|(&number, one)| Some((number, one.regroup(busy.as_ref())?))),

@@ -9,14 +9,13 @@ use tokio::time::Instant;
 use tokio_util::task::TaskTracker;
 
 use crate::log_reader::Memory;
-use crate::store::Ahead;
 
 /// A reader has a backlog if more events than these have waited for a whole window.
 const MAX_WAITING: usize = 64;
 /// Maximum number of consumers that read a partition on their own. Each has a reader with its own memory.
 const MAX_APART: usize = 12;
 /// A subscription lasts this number of windows before a consumer returns, so that a steady load does not renew it often.
-const WINDOWS_APART: u32 = 20;
+pub(crate) const WINDOWS_APART: u32 = 20;
 
 /// For each consumer, the time that its deliveries have taken.
 pub(crate) type BusyTimes = BTreeMap<String, Duration>;
@@ -36,18 +35,23 @@ pub(crate) trait Consumers: Send + Sync {
 pub(crate) struct Separation {
     pub(super) consumers: Arc<dyn Consumers>,
     /// The time over which a backlog is measured.
-    window: Duration,
+    pub(super) window: Duration,
     prefetch: Memory,
     /// Has a token for each open feed of a consumer that is behind.
     pub(super) feeds: TaskTracker,
 }
 
 impl Separation {
-    pub(crate) fn new(consumers: Arc<dyn Consumers>, window: Duration, prefetch: Memory) -> Self {
+    /// The numbers are `prefetch` and `prefetch_bytes`.
+    pub(crate) fn new(
+        consumers: Arc<dyn Consumers>,
+        window: Duration,
+        (messages, bytes): (usize, usize),
+    ) -> Self {
         Self {
             consumers,
             window,
-            prefetch,
+            prefetch: Memory { messages, bytes },
             feeds: TaskTracker::new(),
         }
     }
@@ -69,7 +73,7 @@ impl Separation {
 
 /// Finds a backlog among the events that a reader holds.
 #[derive(Default)]
-pub(super) struct Congestion(Option<Window>);
+pub(crate) struct Congestion(Option<Window>);
 
 struct Window {
     since: Instant,
@@ -79,14 +83,19 @@ struct Window {
 }
 
 impl Congestion {
-    pub(super) fn finished(&mut self, events: usize) {
+    pub(crate) fn finished(&mut self, events: usize) {
         if let Some(window) = &mut self.0 {
             window.waiting = window.waiting.saturating_sub(events);
         }
     }
 
     /// If a window with a backlog has ended, returns the time that each consumer has taken in it.
-    pub(super) fn check(&mut self, held: usize, of: &Separation) -> Option<BusyTimes> {
+    pub(crate) fn check(
+        &mut self,
+        held: usize,
+        time: Duration,
+        consumers: &dyn Consumers,
+    ) -> Option<BusyTimes> {
         self.0
             .take_if(|window| window.waiting.min(held) <= MAX_WAITING);
         if held <= MAX_WAITING {
@@ -95,12 +104,10 @@ impl Congestion {
         self.0.get_or_insert_with(|| Window {
             since: Instant::now(),
             waiting: held,
-            busy: of.consumers.busy_times(),
+            busy: consumers.busy_times(),
         });
-        let window = self
-            .0
-            .take_if(|window| window.since.elapsed() >= of.window)?;
-        let mut busy = of.consumers.busy_times();
+        let window = self.0.take_if(|window| window.since.elapsed() >= time)?;
+        let mut busy = consumers.busy_times();
         for (consumer, time) in &mut busy {
             *time = time.saturating_sub(window.busy.get(consumer).copied().unwrap_or_default());
         }
@@ -111,14 +118,14 @@ impl Congestion {
 /// The consumers that leave the front of a partition, the busiest first: those with a tenth of the highest time.
 ///
 /// If all are about equally busy, nobody gains. But once one has left, the front must stay free for its return.
-pub(super) fn leaving<'a>(busy: &'a BusyTimes, ahead: &Ahead) -> Vec<&'a String> {
-    let front = busy.iter().filter(|one| !ahead.behind.contains_key(one.0));
+pub(crate) fn leaving<'a, T>(busy: &'a BusyTimes, behind: &BTreeMap<String, T>) -> Vec<&'a String> {
+    let front = busy.iter().filter(|one| !behind.contains_key(one.0));
     let mut front = Vec::from_iter(front.map(|(consumer, &time)| (time, consumer)));
     front.sort_unstable_by(|one, other| other.cmp(one));
     let most = front.first().map(|one| one.0).unwrap_or_default();
-    let least = front.last().map(|one| one.0).filter(|_| !ahead.is_apart());
+    let least = front.last().map(|one| one.0).filter(|_| behind.is_empty());
     front.retain(|&(time, _)| time >= most / 10 && time / 2 > least.unwrap_or_default());
-    front.truncate(MAX_APART.saturating_sub(ahead.behind.len()));
+    front.truncate(MAX_APART.saturating_sub(behind.len()));
     front.into_iter().map(|one| one.1).collect()
 }
 

@@ -19,6 +19,8 @@ pub struct Timers {
     pub backlog_margin: Duration,
     /// How long the renewed claim of a call with `repeat` is valid. Default: 25 s.
     pub call_claim: Duration,
+    /// How long a delivered message waits for its external call before it is parked. Default: 1 s.
+    pub call_hold: Duration,
     /// The time for which events must wait before a consumer with a backlog reads on its own. It returns after 20 times
     /// this at the earliest. Default: 500 ms.
     pub separate_after: Duration,
@@ -35,6 +37,7 @@ impl Timers {
         connection_margin: Duration::ZERO,
         backlog_margin: Duration::ZERO,
         call_claim: Duration::from_secs(3_600),
+        call_hold: Duration::from_secs(1),
         separate_after: Duration::from_secs(3_600),
         probe_interval: Duration::from_secs(3_600),
     };
@@ -48,6 +51,7 @@ impl Default for Timers {
             connection_margin: Duration::ZERO,
             backlog_margin: Duration::ZERO,
             call_claim: Duration::from_secs(25),
+            call_hold: Duration::from_secs(1),
             separate_after: Duration::from_millis(500),
             probe_interval: Duration::from_secs(5),
         }

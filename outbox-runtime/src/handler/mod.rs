@@ -24,7 +24,8 @@ pub use failure::{Classify, FailureKind, HandlerError};
 pub use failure_event::{FailureEntry, FailureEvent, FailureFunction};
 pub(crate) use registration::SagaKey;
 pub use registration::{
-    EventRegistration, HandlerCall, HandlerEntry, HandlerRegistration, KeyTemplate, Start,
+    EmptyHandler, EventRegistration, HandlerCall, HandlerEntry, HandlerRegistration, KeyTemplate,
+    Start,
 };
 #[cfg(feature = "sequences")]
 pub use sequence::{MessageCheck, SequenceRule, StreamNumber, StreamPosition};

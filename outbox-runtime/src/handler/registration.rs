@@ -131,6 +131,15 @@ impl HandlerRegistration {
         self.entries.iter().find_map(|entry| entry.downcast_ref())
     }
 
+    /// Whether its message needs nothing but its key in the inbox, after its external call.
+    pub(crate) fn is_empty(&self) -> bool {
+        #[cfg(feature = "sequences")]
+        if self.check().is_some() {
+            return false;
+        }
+        self.entries.iter().any(|entry| entry.is::<EmptyHandler>())
+    }
+
     /// Whether the attribute has `sequence`.
     pub(crate) fn has_stream(&self) -> bool {
         #[cfg(feature = "sequences")]
@@ -183,6 +192,10 @@ inventory::collect!(HandlerRegistration);
 
 /// The entry of a saga's handler for its inbox key with a tenant, which is part of the saga's id.
 pub(crate) struct SagaKey(pub(crate) fn(&Message, &KeyScope) -> Result<String, HandlerError>);
+
+/// The entry of a handler that has no code, because it is the `handler(..)` of an external call.
+#[derive(Debug)]
+pub struct EmptyHandler;
 
 /// Calls a handler on one database.
 pub struct HandlerEntry<DB: Backend> {

@@ -15,7 +15,7 @@ use super::attempt::Attempts;
 use super::context::Context;
 use super::delays::DelayTask;
 use super::error::ConsumerError;
-use super::external_calls::{Claims, TurnTask};
+use super::external_calls::{Claims, ExternalCalls, TurnTask};
 use super::incidents::{AckCheck, CommitCheckTask, ReplayTask};
 use super::pipeline::Pipeline;
 use super::retry::{ParkedCountTask, RetryTask};
@@ -65,7 +65,9 @@ impl Engine {
             source.subscriber.has_delivery_limit(),
         );
         let attempts = Arc::new(Attempts::new(&context, admission));
-        let pipeline = Arc::new(Pipeline::new(&attempts, &tasks));
+        let claims = Arc::new(Claims::new(&context));
+        let calls = Arc::new(ExternalCalls::new(&attempts, &claims));
+        let pipeline = Arc::new(Pipeline::new(&attempts, &calls, &tasks));
         let replays = ReplayTask::new(&context, &attempts.prechecks.replays);
         let commits = Arc::clone(&attempts.parking.commits);
         let acks = Arc::new(AckCheck::new(&context));
@@ -76,8 +78,7 @@ impl Engine {
             subscriptions.filter.observe(),
             ParkedCountTask::new(&context),
         );
-        let claims = Arc::new(Claims::new(&context));
-        tasks.start(RetryTask::new(&attempts, &claims, filter, &count));
+        tasks.start(RetryTask::new(&attempts, &calls, filter, &count));
         tasks.start(count);
         tasks.start(ListCheckTask::new(&context));
         tasks.start(replays.clone());
@@ -124,6 +125,8 @@ impl Engine {
         let partitions = subscriptions.source.subscriber.leased_partitions();
         let all = partitions.map_or(0, NonZeroU16::get);
         let lease = InstanceLease::new(context, &subscriptions.lag, registration, all);
+        let parks_backlogs =
+            !subscriptions.source.reads_outbox() && !context.options.has_test_broker;
         let read = async {
             match partitions {
                 None => self.run_assigned(lease).await,
@@ -133,6 +136,7 @@ impl Engine {
         tokio::select! {
             result = read => result,
             never = Box::pin(self.claims.renew()) => match never {},
+            never = Box::pin(context.find_backlogs(|| self.pipeline.count())), if parks_backlogs => match never {},
         }
     }
 

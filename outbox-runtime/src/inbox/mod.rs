@@ -14,9 +14,9 @@
 //! | `delays.rs` | stores how long messages wait, for operators |
 //! | `sagas/` | parks a message for each timeout of a saga that is due |
 //! | `retry/` | retries parked messages |
-//! | `external_calls/` | makes the call that a handler needs before it runs |
 //! | `subscription/` | receives messages while the instance has its lease |
 //! | `pipeline/` | takes a message from its delivery to its acknowledgement |
+//! | `external_calls/` | makes the call that a handler needs before it runs |
 //! | `attempt/` | one transaction: claim the message, call the handler, commit, record the result |
 //! | `sharing/` | loads and commits for many attempts together |
 //! | `prechecks/` | all checks between a new key and the user's code |
@@ -26,7 +26,8 @@
 //! | `incidents/` | notices that the database or the broker has lost something |
 //! | `limits/` | counts the messages, handlers and connections in use |
 //! | `handlers/` | the handlers of this program, and the consumers of all programs |
-//! | `load.rs` | measures which consumers are busy, for the broker |
+//! | `load.rs` | measures which consumers are busy, and which have a backlog |
+//! | `combined_step.rs` | lets tasks share a statement |
 //! | `source.rs` | answers all questions that depend on the kind of broker |
 //!
 //! To follow a message, read `pipeline/dispatch.rs` and `attempt/steps.rs`. To find out why one waits, read
@@ -37,6 +38,7 @@
 
 mod admission;
 mod attempt;
+mod combined_step;
 mod consumer;
 mod context;
 mod counters;

@@ -13,7 +13,7 @@ use crate::domain::{AnyEvent, HandledMessage, Message, MessageContext};
 use crate::handler::{BatchCall, HandlerCall, HandlerError, HandlerRegistration, States};
 use crate::saga::handlers::fire_timeouts;
 use crate::service::{AfterCommit, Service, WriteTransaction};
-use crate::store::{Backend, Error, TakenMessage};
+use crate::store::{Backend, Error};
 use crate::unit_of_work::{
     CommitProgress, Footprint, Group, GroupCall, GroupHandler, Leaving, Outbox, PendingCommits,
     UnitOfWork, WrittenChanges,
@@ -31,7 +31,7 @@ pub(crate) trait TypedOutbox: Send + Sync {
         transaction: WriteTransaction,
         cause: MessageContext,
     ) -> Box<dyn TypedWork>;
-    fn fire_timeouts<'a>(&'a self, saga: &'a str, until: i64) -> Step<'a, bool>;
+    fn fire_timeouts<'a>(&'a self, all: &'a [(&'a str, i64)]) -> Step<'a, Vec<bool>>;
     /// After the inner error, the transaction can continue without the event.
     fn write_event<'a>(
         &'a self,
@@ -64,7 +64,8 @@ pub(crate) struct Arguments<'a> {
     /// Several only if the handler takes slices.
     pub(super) messages: Vec<&'a Message>,
     /// The lane and the row of a single parked message.
-    pub(super) parked: Option<(&'a str, &'a TakenMessage)>,
+    pub(super) parked_in: Option<&'a str>,
+    pub(super) answer: Option<&'a str>,
     pub(super) states: &'a States,
     pub(super) pending: Option<Arc<PendingCommits>>,
 }
@@ -81,7 +82,8 @@ impl<DB: Backend> GroupHandler<DB, Failure> for Function<'_> {
         let called = unit.call(Arguments {
             handler: self.0,
             messages: vec![message],
-            parked: None,
+            parked_in: None,
+            answer: None,
             states: self.1,
             pending: None,
         });
@@ -135,8 +137,8 @@ impl<DB: Backend> TypedOutbox for Outbox<DB> {
         Box::new(self.begin_within(transaction, cause))
     }
 
-    fn fire_timeouts<'a>(&'a self, saga: &'a str, until: i64) -> Step<'a, bool> {
-        Box::pin(fire_timeouts(self, saga, until))
+    fn fire_timeouts<'a>(&'a self, all: &'a [(&'a str, i64)]) -> Step<'a, Vec<bool>> {
+        Box::pin(fire_timeouts(self, all))
     }
 
     fn write_event<'a>(
@@ -204,8 +206,8 @@ impl<DB: Backend> TypedWork for UnitOfWork<'static, DB> {
             self.handled = Some(HandledMessage { consumer, id });
             return (entry.call)(HandlerCall {
                 message,
-                answer: call.parked.and_then(|(_, taken)| taken.answer.as_deref()),
-                parked_in: call.parked.map(|(lane, _)| lane),
+                answer: call.answer,
+                parked_in: call.parked_in,
                 unit_of_work: self,
                 states: call.states,
             });

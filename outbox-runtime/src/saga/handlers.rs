@@ -22,9 +22,10 @@ use super::step::{Step, on_event, on_timeout};
 use crate::domain::{DomainEvent, Envelope, MessageContext};
 use crate::error::error_text;
 use crate::handler::{HandlerCall, HandlerError, Refusal};
+use crate::service::AfterCommit;
 use crate::store::{Backend, Error, ParkedFailure, SagaRow, SagaStatus, millis_of_time, own_lane};
 use crate::telemetry::spans::{self, log_parent};
-use crate::unit_of_work::Outbox;
+use crate::unit_of_work::{CommitProgress, Outbox, WrittenChanges};
 
 /// The time after which an early message is retried without the start. With the default policy, it is then dead.
 const MAX_EARLY: Duration = Duration::from_secs(24 * 60 * 60);
@@ -165,22 +166,39 @@ pub(crate) fn handle_timeout<S: Saga, DB: Backend>(call: HandlerCall<'_, DB>) ->
     })
 }
 
-/// Fires the timeouts of a saga whose deadline is not after `until`, unless the saga is locked. Returns whether there
-/// was one. Any release can do it.
+/// Fires the timeouts of sagas in one transaction. Each key has the latest deadline that fires. Returns for each whether
+/// there was one, which is not so for a locked saga. Any release can do it.
 pub(crate) async fn fire_timeouts<DB: Backend>(
     outbox: &Outbox<DB>,
-    key: &str,
-    until: i64,
-) -> Result<bool, Error> {
-    let mut unit_of_work = outbox.begin(MessageContext::new().without_tenant()).await?;
-    let (connection, store) = unit_of_work.store().await?;
-    let row = store.try_lock_saga(connection, key).await;
-    if let Some(row) = row.map_err(Error::database("firing a timeout of a saga"))? {
-        let mut saga = LockedSaga::new(&mut unit_of_work, row);
-        if saga.fire_timeouts(until).await? {
-            saga.save(Vec::new())?;
-            return unit_of_work.commit().await.map(|()| true);
+    all: &[(&str, i64)],
+) -> Result<Vec<bool>, Error> {
+    let context = || MessageContext::new().without_tenant();
+    let (mut unit_of_work, mut written) =
+        (outbox.begin(context()).await?, WrittenChanges::default());
+    let mut have_fired = Vec::new();
+    for &(key, until) in all {
+        // A unit of work saves one saga.
+        if have_fired.last() == Some(&true) {
+            let (transaction, changes) = unit_of_work.into_transaction().await?;
+            written.add(changes);
+            unit_of_work = outbox.begin_within(transaction, context());
         }
+        let (connection, store) = unit_of_work.store().await?;
+        let row = store.try_lock_saga(connection, key).await;
+        let mut has_fired = false;
+        if let Some(row) = row.map_err(Error::database("firing a timeout of a saga"))? {
+            let mut saga = LockedSaga::new(&mut unit_of_work, row);
+            has_fired = saga.fire_timeouts(until).await?;
+            if has_fired {
+                saga.save(Vec::new())?;
+            }
+        }
+        have_fired.push(has_fired);
     }
-    unit_of_work.rollback().await.map(|()| false)
+    if !have_fired.contains(&true) {
+        return unit_of_work.rollback().await.map(|()| have_fired);
+    }
+    let progress = CommitProgress::default();
+    let committed = unit_of_work.commit_then(written, AfterCommit::ReturnConnection, &progress);
+    committed.await.map(|_| have_fired)
 }

@@ -18,7 +18,7 @@ use outbox_bench_harness::{About, Database, Done, Drain, Message, Seen, System};
 const SCHEMA: &str = "graphile_worker";
 const CONNECTIONS: u32 = 20;
 
-/// Jobs in parallel, and the size of the local queue, as in its own benchmark.
+/// Jobs in parallel, and the size of the local queue, as in its own benchmark. `AT_A_TIME` replaces both.
 const WORKERS: usize = 500;
 const BATCH: usize = 5_000;
 
@@ -59,12 +59,14 @@ impl System for GraphileWorker {
     }
 
     async fn drain(&self, database: &Database, seen: Arc<Seen>) -> Result<Box<dyn Drain>> {
+        let limit = std::env::var("AT_A_TIME").ok().map(|text| text.parse());
+        let limit = limit.transpose().context("AT_A_TIME must be a number")?;
         let worker = WorkerOptions::default()
             .pg_pool(database.pool(CONNECTIONS).await?)
             .schema(SCHEMA)
-            .concurrency(WORKERS)
+            .concurrency(limit.unwrap_or(WORKERS))
             .poll_interval(Duration::from_millis(5))
-            .local_queue(LocalQueueConfig::default().with_size(BATCH))
+            .local_queue(LocalQueueConfig::default().with_size(limit.unwrap_or(BATCH)))
             // Its documentation recommends to delete completed jobs together.
             .complete_job_batch_delay(Duration::from_millis(5))
             .add_extension(Publish(seen))

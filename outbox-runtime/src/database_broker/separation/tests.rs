@@ -4,6 +4,7 @@ use tokio::time::advance;
 
 use super::*;
 use crate::lock::lock;
+use crate::store::Ahead;
 
 const WINDOW: Duration = Duration::from_millis(500);
 
@@ -25,11 +26,7 @@ impl Consumers for Totals {
 }
 
 fn separation(totals: &Arc<Totals>) -> Separation {
-    let prefetch = Memory {
-        messages: 256,
-        bytes: 6_400,
-    };
-    Separation::new(Arc::<Totals>::clone(totals), WINDOW, prefetch)
+    Separation::new(Arc::<Totals>::clone(totals), WINDOW, (256, 6_400))
 }
 
 /// The consumers are named by their indexes.
@@ -46,7 +43,7 @@ fn the_busy_consumers_leave_unless_nobody_gains() {
         ahead
             .behind
             .extend(behind.iter().map(|&one| (one.to_owned(), 0)));
-        Vec::from_iter(leaving(&busy(millis), &ahead).into_iter().cloned()).join(" ")
+        Vec::from_iter(leaving(&busy(millis), &ahead.behind).into_iter().cloned()).join(" ")
     };
     assert_eq!(leave(&[2_000], &[]), "");
     assert_eq!(leave(&[0, 0], &[]), "");
@@ -63,20 +60,26 @@ fn the_busy_consumers_leave_unless_nobody_gains() {
 #[tokio::test(start_paused = true)]
 async fn only_events_that_wait_for_a_whole_window_are_a_backlog() {
     let totals = Arc::new(Totals(Mutex::new(busy(&[7_000, 5]))));
-    let (of, mut congestion) = (separation(&totals), Congestion::default());
+    let mut congestion = Congestion::default();
     // Many pass quickly, beside some that a long job holds back.
     for _ in 0..20 {
-        assert_eq!(congestion.check(5_000 + MAX_WAITING, &of), None);
+        assert_eq!(
+            congestion.check(5_000 + MAX_WAITING, WINDOW, &*totals),
+            None
+        );
         advance(WINDOW / 2).await;
         congestion.finished(5_000);
     }
-    assert_eq!(congestion.check(200, &of), None);
+    assert_eq!(congestion.check(200, WINDOW, &*totals), None);
     *lock(&totals.0) = busy(&[7_000, 2_005]);
     congestion.finished(200 - MAX_WAITING - 1);
     advance(WINDOW / 2).await;
-    assert_eq!(congestion.check(200, &of), None);
+    assert_eq!(congestion.check(200, WINDOW, &*totals), None);
     advance(WINDOW / 2).await;
-    assert_eq!(congestion.check(200, &of), Some(busy(&[0, 2_000])));
+    assert_eq!(
+        congestion.check(200, WINDOW, &*totals),
+        Some(busy(&[0, 2_000]))
+    );
 }
 
 #[test]

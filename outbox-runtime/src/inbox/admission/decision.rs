@@ -9,6 +9,7 @@
 //! | in the outbox | its own consumer's backlog | `database_broker/separation.rs` |
 //! | in memory | an earlier message of its aggregate | `pipeline/lanes.rs` |
 //! | in memory | a message that runs alone after a crash | `admission/crashes.rs` |
+//! | in memory | a slot of its external call, and its request | `external_calls/direct.rs` |
 //! | in memory | the check of its key, or a commit that it shares | `sharing/` |
 //! | parked | an earlier parked message of its aggregate | `attempt/steps.rs` |
 //! | parked | its retry, another release, or an operator | `parking/decision.rs` |
@@ -27,8 +28,10 @@ pub(crate) enum Work {
     WithoutHandler,
     /// A delivered message that the broker may drop after another crash.
     NearDeliveryLimit,
-    /// A delivered message whose handler needs the answer to an external call.
+    /// A delivered message whose handler needs the answer to an external call, which it has not got directly.
     BeforeCall,
+    /// A delivered message of a consumer whose backlog at the broker would delay the others.
+    InBacklog,
 }
 
 /// The state of the consumer, and what the work already has. [`Wait`] and [`Park`] describe the fields.
@@ -70,6 +73,8 @@ pub(super) enum Park {
     DeliveryLimit,
     /// Its retry makes the call.
     NeedsCall,
+    /// The group has one position at the broker, so the others can pass only parked messages.
+    Backlog,
     /// An operator has paused the consumer.
     Paused,
     /// New messages of several aggregates have failed with transient errors, and no probe has succeeded since.
@@ -85,6 +90,7 @@ pub(super) const fn decide(work: Work, state: State) -> Decision {
         Work::NearDeliveryLimit => Decision::Park(Park::DeliveryLimit),
         _ if state.is_delayed => return Decision::Wait(Wait::Delay),
         Work::BeforeCall => Decision::Park(Park::NeedsCall),
+        Work::InBacklog => Decision::Park(Park::Backlog),
         _ if state.is_paused => Decision::Park(Park::Paused),
         Work::Ordinary if state.is_circuit_open => Decision::Park(Park::CircuitOpen),
         _ if state.is_out_of_permits => Decision::Park(Park::Stalled),

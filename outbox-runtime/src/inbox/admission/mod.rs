@@ -144,6 +144,12 @@ impl Admission {
         matches!(decide(work, state), Decision::Wait(_))
     }
 
+    /// Whether a delivered message would be parked instead of its handler's attempt, apart from a pause.
+    pub(crate) fn would_park(&self, consumer: &str) -> bool {
+        let state = self.state(consumer, None, false);
+        matches!(decide(Work::Ordinary, state), Decision::Park(_))
+    }
+
     /// Whether all parked messages of a consumer would stay, even a probe.
     pub(crate) fn parks_all(&self, consumer: &str) -> bool {
         let is_paused = self.context.consumers().paused.contains(consumer);
@@ -232,7 +238,7 @@ impl Ticket<'_> {
         }
     }
 
-    /// Lets the next handler run while the message waits for a shared commit. A pause still waits for the message.
+    /// Lets the next message run while this one waits for a shared commit. A pause still waits for the message.
     pub(crate) fn free_slot(&mut self) {
         (self.slot, self.permit) = (None, None);
     }

@@ -11,7 +11,7 @@ use crate::policy::backoff::Backoff;
 
 #[test]
 fn the_rules_hold_in_each_state() {
-    use Work::{BeforeCall, NearDeliveryLimit, Ordinary, Probe, WithoutHandler};
+    use Work::{BeforeCall, InBacklog, NearDeliveryLimit, Ordinary, Probe, WithoutHandler};
     for bits in 0..128 {
         let bit = |n: u8| bits >> n & 1 == 1;
         let state = State {
@@ -30,6 +30,7 @@ fn the_rules_hold_in_each_state() {
             WithoutHandler,
             NearDeliveryLimit,
             BeforeCall,
+            InBacklog,
         ] {
             let passes =
                 !is_stopped && (work == Probe || work == Ordinary && !state.is_circuit_open);

@@ -147,7 +147,8 @@ impl HandlerCaller {
         let handler = work.call(Arguments {
             handler: item.handler.registration,
             messages,
-            parked: item.parked,
+            parked_in: item.parked.map(|(lane, _)| lane),
+            answer: item.answer,
             states: &context.states,
             pending: self.pending.clone(),
         });

@@ -31,6 +31,8 @@ pub(crate) struct Item<'a> {
     pub(crate) key: Option<&'a str>,
     /// The lane from which the transaction has taken it, and its row.
     pub(crate) parked: Option<(&'a str, &'a TakenMessage)>,
+    /// The answer to its external call as JSON.
+    pub(crate) answer: Option<&'a str>,
     /// When it was published, if the broker stores that.
     pub(crate) published_at: Option<OffsetDateTime>,
     /// Whether an earlier attempt may have been successful.
@@ -38,7 +40,7 @@ pub(crate) struct Item<'a> {
 }
 
 impl<'a> Item<'a> {
-    pub(crate) const fn parked(
+    pub(crate) fn parked(
         handler: Handler,
         lane: &'a str,
         taken: &'a TakenMessage,
@@ -49,6 +51,19 @@ impl<'a> Item<'a> {
             message: &taken.message,
             key,
             parked: Some((lane, taken)),
+            answer: taken.answer.as_deref(),
+            published_at: None,
+            is_in_doubt: false,
+        }
+    }
+
+    pub(crate) const fn delivered(handler: Handler, message: &'a Message) -> Self {
+        Self {
+            handler,
+            message,
+            key: None,
+            parked: None,
+            answer: None,
             published_at: None,
             is_in_doubt: false,
         }

@@ -63,7 +63,9 @@ impl Attempts {
         let result = self.guarded(steps, attempt.span.clone()).await;
         let is_in_doubt = outcome == Outcome::Unknown;
         let is_shared = outcome == Outcome::Committed || is_in_doubt && result.is_err();
-        attempt.way = if is_shared { "shared" } else { "left_shared" };
+        if item.answer.is_none() {
+            attempt.way = if is_shared { "shared" } else { "left_shared" };
+        }
         let result = match result {
             Ok(()) => Ok(()),
             Err(Stop::Unclaimed(ClaimResult::Duplicate)) if is_in_doubt => Ok(()),

@@ -13,10 +13,12 @@ use super::calls::Calls;
 use super::claim::{Item, Row, claim};
 use super::early_commit::OpenClaims;
 use super::record::Attempt;
+use crate::domain::Message;
 use crate::inbox::admission::{Admission, Ticket};
 use crate::inbox::context::Context;
 use crate::inbox::effect::Effect;
 use crate::inbox::failure::Failure;
+use crate::inbox::handlers::Handler;
 use crate::inbox::incidents::ReplayCheck;
 use crate::inbox::parking::Parking;
 use crate::inbox::prechecks::{Prechecks, Verdict};
@@ -100,6 +102,14 @@ impl Attempts {
             result = Ok(());
         }
         self.record(ticket, &attempts, result)
+    }
+
+    /// Records that a message with an empty handler is handled, because its key was stored with its answer.
+    pub(crate) fn record_empty(&self, ticket: &Ticket<'_>, handler: Handler, message: &Message) {
+        let item = Item::delivered(handler, message);
+        let mut attempt = Attempt::begin(&item, false, Instant::now());
+        attempt.effect = Effect::Committed;
+        let _ = self.record(ticket, &[attempt], Ok(()));
     }
 
     /// Turns a panic and a dead connection into failures. Both drop the transaction, which rolls it back.

@@ -104,10 +104,15 @@ async fn end_discarded(context: &Context, calls: &[CallRow]) -> Result<(), Error
         return Ok(());
     }
     let messages = store_read!(context.service, ENDING, messages_of_calls(&ids))?;
-    ids.retain(|id| {
-        !messages
+    // A call without a message and without a failure waits for its redelivery.
+    let has_failed = |id: i64| {
+        calls
             .iter()
-            .any(|&(call, _, _, is_parked)| call == *id && is_parked)
+            .any(|row| row.id == id && row.last_cause.is_some())
+    };
+    ids.retain(|&id| match messages.iter().find(|one| one.0 == id) {
+        Some(&(.., is_parked)) => !is_parked,
+        None => has_failed(id),
     });
     if ids.is_empty() {
         return Ok(());

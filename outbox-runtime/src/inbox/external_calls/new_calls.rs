@@ -1,22 +1,22 @@
 //! The steps of an external call in the usual case: the first request for a message that has not failed.
 //!
-//! Lanes that wait for the same step have one statement. It skips locked rows and runs no code of the user. A lane that
-//! it leaves out, or whose statement fails, does the step in a transaction of its own, which covers all cases.
+//! Messages that wait for the same step have one statement. It skips locked rows and runs no code of the user. A message
+//! that it leaves out, or whose statement fails, is parked and does the step in a transaction, which covers all cases.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
 
 use tokio::time::Instant;
 
-use super::combined_step::CombinedStep;
 use super::request::{CLAIMING, ClaimedCall, PendingCall, STORING};
+use crate::inbox::combined_step::CombinedStep;
 use crate::inbox::keys::KeyedMessage;
 use crate::service::{Service, store_read, store_write};
 use crate::store::{
     CallRow, CallState, DueLane, Error, NewAnswer, NewCall, PeekedMessage, first_call_key,
 };
 
-/// Maximum time for which an empty lane waits for others, while its call runs as often as it may.
+/// Maximum time for which an empty lane waits for others, during a backlog.
 const REMOVAL_DELAY: Duration = Duration::from_millis(100);
 
 const READING: &str = "reading parked messages";
@@ -26,7 +26,7 @@ pub(crate) struct NewCalls {
     service: Service,
     reads: CombinedStep<DueLane, PeekedMessage>,
     claims: CombinedStep<NewCall, (i64, Instant)>,
-    answers: CombinedStep<NewAnswer, ()>,
+    answers: CombinedStep<NewAnswer, bool>,
     removals: CombinedStep<DueLane, ()>,
 }
 
@@ -56,6 +56,7 @@ impl NewCalls {
     pub(super) async fn claim(
         &self,
         group: &str,
+        lane: &DueLane,
         pending: &PendingCall<'_>,
         lease: Duration,
     ) -> Option<ClaimedCall> {
@@ -81,7 +82,9 @@ impl NewCalls {
         };
         let new = NewCall {
             row: row.clone(),
-            parked_id: taken.id,
+            parked_id: pending.parked_id(),
+            lane: lane.lane.clone(),
+            event_type: handler.registration.event_type,
             former_key: KeyedMessage::new(handler, &taken.message, &row.idempotency_key)
                 .former_key(),
         };
@@ -103,24 +106,15 @@ impl NewCalls {
         })
     }
 
-    /// Stores an answer, and makes its message due. Returns whether that is certainly done.
-    pub(super) async fn store_answer(&self, call: &CallRow, answer: &str) -> bool {
+    /// Stores an answer. If that is certainly done, returns whether its message is finished.
+    pub(super) async fn store_answer(&self, answer: NewAnswer) -> Option<bool> {
         let service = &self.service;
-        let answer = NewAnswer {
-            call_id: call.id,
-            key: call.key,
-            answer: answer.to_owned(),
-        };
         let store = |answers: Vec<_>| {
             service.unless_lost(STORING, async move {
-                let stored = store_write!(service, STORING, answer_new_calls(&answers))?;
-                Ok(stored.into_iter().map(|index| (index, ())).collect())
+                store_write!(service, STORING, answer_new_calls(&answers))
             })
         };
-        self.answers
-            .run(answer, Duration::ZERO, store)
-            .await
-            .is_some()
+        self.answers.run(answer, Duration::ZERO, store).await
     }
 
     /// Removes a lane if it is empty. Returns whether it is certainly gone.

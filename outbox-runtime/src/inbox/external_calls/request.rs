@@ -24,7 +24,7 @@ use crate::telemetry::spans;
 pub(super) const CLAIMING: &str = "claiming an external call";
 pub(super) const STORING: &str = "storing the result of an external call";
 
-/// A parked message whose handler needs an answer.
+/// A message whose handler needs an answer.
 pub(crate) struct PendingCall<'a> {
     pub(super) call: &'static CallRegistration,
     pub(super) handler: Handler,
@@ -50,6 +50,11 @@ pub(super) struct FailedRequest {
 }
 
 impl PendingCall<'_> {
+    /// `None` for a delivered message.
+    pub(super) fn parked_id(&self) -> Option<i64> {
+        Some(self.taken.id).filter(|&id| id != 0)
+    }
+
     /// Makes a request in a span, and records its result in the span, the log, the metrics and the circuit breaker.
     pub(super) async fn request(
         &self,

@@ -1,25 +1,28 @@
-//! Makes the external call of a parked message. Each step is one commit:
+//! Makes the external call of a message. Each step is one commit:
 //!
 //! | step | after a crash here |
 //! |---|---|
-//! | 1. Park the message (`pipeline/dispatch.rs`). | The call was not sent. |
-//! | 2. [`claim_call`](ExternalCalls::claim_call) stores the key and a lease. | The result is unknown: `on_unknown` applies. |
+//! | 1. Park the message (`pipeline/dispatch.rs`), unless `direct.rs` takes it. | The call was not sent. |
+//! | 2. The claim stores the key and a lease. | The result is unknown: `on_unknown` applies. |
 //! | 3. [`request`](PendingCall::request) runs without a connection. Its result is stored. | The handler runs. |
-//! | 4. Run the handler, as a retry of the parked message (`retry/lane.rs`). | The message is a duplicate. |
+//! | 4. Run the handler. An empty one is part of step 3. | The message is a duplicate. |
 //!
-//! During the lease, the message is not due. So any instance continues after a crash, as with other retries.
-//! [`make_new`](ExternalCalls::make_new) makes the same commits with fewer statements (`new_calls.rs`).
+//! During the lease, a parked message is not due, and a redelivered one is parked. So any instance continues after a
+//! crash, as with other retries.
 
 use std::sync::Arc;
-use std::time::Duration;
 
-use tokio::time::{Instant, sleep};
-use tracing::{Level, error};
+use futures_util::future::join;
+use tokio::time::sleep;
+use tokio_util::sync::CancellationToken;
+use tracing::Level;
 
 use super::claims::Claims;
+use super::direct::{Direct, DirectLimits, HeldDelivery};
 use super::new_calls::NewCalls;
 use super::rate::RateLimits;
 use super::request::{CLAIMING, ClaimedCall, FailedRequest, PendingCall, STORING};
+use crate::domain::Metadata;
 use crate::error::error_text;
 use crate::handler::{CallRegistration, HandlerError, Lookup, OnUnknown};
 use crate::inbox::admission::{RunGuard, Ticket, Work};
@@ -30,10 +33,7 @@ use crate::inbox::handlers::Handler;
 use crate::inbox::keys::{KeyedMessage, key_of_parked};
 use crate::inbox::prechecks::{Verdict, needs_prechecks};
 use crate::service::WriteTransaction;
-use crate::store::{
-    CallRow, CallState, DueLane, Error, Session, Signal, TakenMessage, first_call_key,
-    next_call_key,
-};
+use crate::store::{DueLane, Error, NewAnswer, TakenMessage};
 use crate::unit_of_work::retry;
 
 const WITHOUT_CALL: &str = "another release has started an external call for this message, but the handler of this \
@@ -41,17 +41,33 @@ const WITHOUT_CALL: &str = "another release has started an external call for thi
 
 /// Claims external calls, and stores their results.
 pub(crate) struct ExternalCalls {
-    context: Arc<Context>,
-    attempts: Arc<Attempts>,
+    pub(super) context: Arc<Context>,
+    pub(super) attempts: Arc<Attempts>,
     pub(crate) new_calls: NewCalls,
-    claims: Arc<Claims>,
-    rates: RateLimits,
+    pub(super) claims: Arc<Claims>,
+    pub(super) rates: RateLimits,
+    pub(super) limits: DirectLimits,
+}
+
+/// The stored result of a request.
+pub(super) enum Sent {
+    /// The message is handled.
+    Finished,
+    /// Its handler can run with this answer.
+    Answered(String),
+    /// The provider has responded. The call's row shows what follows.
+    Responded,
+    Failed,
 }
 
 /// The result of [`ExternalCalls::make_new`].
 pub(crate) enum FirstRequest {
-    /// The handler can run.
-    Answered { call: &'static str, is_last: bool },
+    /// The handler can run, unless the message is finished.
+    Answered {
+        call: &'static str,
+        is_last: bool,
+        is_finished: bool,
+    },
     /// It was not admitted, or has failed.
     Stopped,
     /// Another instance was faster.
@@ -66,6 +82,7 @@ impl ExternalCalls {
             new_calls: NewCalls::new(&attempts.context.service),
             claims: Arc::clone(claims),
             rates: RateLimits::new(&attempts.context),
+            limits: DirectLimits::new(&attempts.context),
         }
     }
 
@@ -119,6 +136,34 @@ impl ExternalCalls {
                 .is_some_and(|call| call.spacing.is_none())
     }
 
+    /// Returns the call of a message, if its first request can share its statements.
+    pub(super) fn plain_call(
+        &self,
+        handler: Handler,
+        metadata: &Metadata,
+    ) -> Option<&'static CallRegistration> {
+        let is_plain =
+            self.context.service.database.has_atomic_operations && !needs_prechecks(metadata);
+        (handler.registration.after).filter(|call| is_plain && call.spacing.is_none())
+    }
+
+    /// Computes the key of a message for its first request.
+    pub(super) async fn first_call<'a>(
+        &self,
+        handler: Handler,
+        taken: &'a TakenMessage,
+    ) -> Option<PendingCall<'a>> {
+        let call = self.plain_call(handler, &taken.message.metadata)?;
+        let _guard = self.attempts.admission.crashes.begin_unwatched().await;
+        Some(PendingCall {
+            call,
+            handler,
+            taken,
+            idempotency_key: handler.key(&taken.message).ok()?,
+            replacement: None,
+        })
+    }
+
     /// Makes the first request for the first message of a lane. Returns `None`, without a request, if the message must
     /// be taken to find its next step.
     pub(crate) async fn make_new(&self, lane: &DueLane) -> Option<FirstRequest> {
@@ -126,31 +171,21 @@ impl ExternalCalls {
         let peeked = self.new_calls.peek(lane).await?;
         let (taken, metadata) = (&*peeked.first, &peeked.first.message.metadata);
         let handler = handlers.find(&lane.consumer, metadata)?;
-        let call = handler
-            .registration
-            .after
-            .filter(|call| call.spacing.is_none())?;
-        if needs_prechecks(metadata) {
-            return None;
-        }
+        let call = self.plain_call(handler, metadata)?;
         // No request starts while its handler could not run.
         let ticket = admission.admit(&lane.consumer, None, Work::Ordinary, None);
-        let mut ticket = ticket.await.filter(Ticket::may_run)?;
-        ticket.guard = Some(admission.crashes.begin_unwatched().await);
-        let pending = PendingCall {
-            call,
-            handler,
-            taken,
-            idempotency_key: handler.key(&taken.message).ok()?,
-            replacement: None,
-        };
-        drop(ticket);
+        drop(ticket.await.filter(Ticket::may_run)?);
+        let pending = self.first_call(handler, taken).await?;
         let ticket = admission.admit(&lane.consumer, Some(call.name), Work::Ordinary, None);
         let Some(ticket) = ticket.await.filter(Ticket::may_run) else {
             return Some(FirstRequest::Stopped);
         };
         let lease = self.claims.lease(call);
-        let Some(claimed) = self.new_calls.claim(&handlers.group, &pending, lease).await else {
+        let Some(claimed) = self
+            .new_calls
+            .claim(&handlers.group, lane, &pending, lease)
+            .await
+        else {
             drop(ticket);
             // Instances find the same lanes, so this is frequent, and must not cost a transaction.
             return self
@@ -160,13 +195,16 @@ impl ExternalCalls {
                 .is_none()
                 .then_some(FirstRequest::Busy);
         };
-        Some(match self.send(lane, pending, claimed, ticket).await {
-            true => FirstRequest::Answered {
-                call: call.name,
-                is_last: peeked.is_last,
+        Some(
+            match self.send(lane, pending, claimed, ticket, None).await {
+                Sent::Failed => FirstRequest::Stopped,
+                sent => FirstRequest::Answered {
+                    call: call.name,
+                    is_last: peeked.is_last,
+                    is_finished: matches!(sent, Sent::Finished),
+                },
             },
-            false => FirstRequest::Stopped,
-        })
+        )
     }
 
     /// Makes one request and stores its result. Returns whether the provider has responded, so that the message can
@@ -190,59 +228,152 @@ impl ExternalCalls {
         let Some(claimed) = service.unless_lost(CLAIMING, claim).await? else {
             return Ok(false);
         };
-        Ok(self.send(lane, pending, claimed, ticket).await)
+        let sent = self.send(lane, pending, claimed, ticket, None).await;
+        Ok(!matches!(sent, Sent::Failed))
     }
 
     /// Makes the request of a claimed call. Its ticket lasts until the result is stored, so a crash leaves at most the
     /// call's `concurrency` results unknown.
-    async fn send<'a>(
+    pub(super) async fn send<'a>(
         &'a self,
         lane: &DueLane,
         pending: PendingCall<'_>,
         claimed: ClaimedCall,
         mut ticket: Ticket<'a>,
-    ) -> bool {
-        let (context, service, name) = (&self.context, &self.context.service, pending.call.name);
+        mut delivery: Option<HeldDelivery<'_>>,
+    ) -> Sent {
+        let context = &self.context;
         let mut held = self.claims.hold(pending.call, &claimed);
-        let begun = self.begin_request(&pending, &claimed).await;
-        let result = match begun.map(|guard| ticket.guard = Some(guard)) {
+        let ended = CancellationToken::new();
+        let request = async {
+            let _ended = ended.drop_guard_ref();
+            ticket.guard = Some(match self.begin_request(&pending, &claimed).await {
+                Ok(guard) => guard,
+                Err(error) => return Err(FailedRequest::not_sent(error.into())),
+            });
             // The guard must last until the dead letter is stored.
-            Ok(()) if ticket.is_crashing() => Err(FailedRequest::not_sent(ticket.crashed())),
-            Ok(()) => {
-                let result = pending.request(context, &ticket, &claimed, &held).await;
-                // Building a failure event can crash too.
-                if result.is_ok() || pending.handler.registration.failure_event().is_none() {
-                    ticket.end_guard().await;
-                }
-                result
+            if ticket.is_crashing() {
+                return Err(FailedRequest::not_sent(ticket.crashed()));
             }
-            Err(error) => Err(FailedRequest::not_sent(error.into())),
+            let result = pending.request(context, &ticket, &claimed, &held).await;
+            // Building a failure event can crash too.
+            if result.is_ok() || pending.handler.registration.failure_event().is_none() {
+                ticket.end_guard().await;
+            }
+            result
         };
-        // Only this task knows the result, so it tries until the shutdown deadline.
-        let mut failures = 0_u32;
-        loop {
-            let store = async {
-                match &result {
-                    Ok(lookup) => self.store_answer(&claimed, lookup).await,
-                    Err(failed) => self.store_failure(lane, &pending, &claimed, failed).await,
-                }
-            };
-            let Err(error) = service.unless_lost(STORING, store).await else {
-                break;
-            };
-            failures = failures.saturating_add(1);
-            let reason = error_text::of_error(&error);
-            context.health.log(
-                Level::WARN,
-                STORING,
-                format!("external call {name}: {reason}; retrying"),
-            );
-            sleep(context.options.database_backoff(failures)).await;
+        let (result, parked_id) = join(
+            request,
+            self.watch(&pending, &claimed, &ended, &mut delivery),
+        )
+        .await;
+        let mut parked_id = parked_id.or(pending.parked_id());
+        if let (Err(_), None) = (&result, parked_id) {
+            parked_id = self.park_claimed(&pending, &claimed).await;
+        }
+        let mut sent = Sent::Failed;
+        if let Ok(lookup) = &result {
+            sent = self
+                .store_first_answer(&pending, &claimed, lookup, parked_id)
+                .await;
+        }
+        if matches!(sent, Sent::Failed | Sent::Responded) {
+            Box::pin(self.store_result(lane, &pending, &claimed, &result, parked_id)).await;
         }
         held.is_releasable = false;
         drop(held);
+        if matches!(sent, Sent::Finished) {
+            self.attempts
+                .record_empty(&ticket, pending.handler, &pending.taken.message);
+        }
         ticket.finish().await;
-        result.is_ok()
+        if parked_id != pending.parked_id() {
+            context.parked.notify_one();
+        }
+        if let Some(delivery) = delivery {
+            delivery.end(match &sent {
+                _ if parked_id.is_some() => Direct::Finished,
+                Sent::Finished => Direct::Finished,
+                Sent::Answered(answer) => Direct::Answered(answer.clone()),
+                Sent::Responded | Sent::Failed => Direct::Declined,
+            });
+        }
+        sent
+    }
+
+    /// Only this task knows the result, so it tries until the shutdown deadline.
+    async fn store_result(
+        &self,
+        lane: &DueLane,
+        pending: &PendingCall<'_>,
+        claimed: &ClaimedCall,
+        result: &Result<Lookup<String>, FailedRequest>,
+        parked_id: Option<i64>,
+    ) {
+        let (context, name) = (&self.context, pending.call.name);
+        let new_id = parked_id.filter(|&id| result.is_err() && id != pending.taken.id);
+        let parked = new_id.map(|id| TakenMessage::untried(id, pending.taken.message.clone()));
+        let message = (pending.call, parked.as_ref().unwrap_or(pending.taken));
+        let mut failures = 0_u32;
+        loop {
+            let store = async {
+                match result {
+                    Ok(lookup) => {
+                        self.store_answer(claimed, lookup, parked_id.is_some())
+                            .await
+                    }
+                    Err(failed) => self.store_failure(lane, message, claimed, failed).await,
+                }
+            };
+            let Err(error) = context.service.unless_lost(STORING, store).await else {
+                return;
+            };
+            failures = failures.saturating_add(1);
+            let text = format!(
+                "external call {name}: {}; retrying",
+                error_text::of_error(&error)
+            );
+            context.health.log(Level::WARN, STORING, text);
+            sleep(context.options.database_backoff(failures)).await;
+        }
+    }
+
+    /// Tries the statement that the answers to first requests share.
+    async fn store_first_answer(
+        &self,
+        pending: &PendingCall<'_>,
+        claimed: &ClaimedCall,
+        lookup: &Lookup<String>,
+        parked_id: Option<i64>,
+    ) -> Sent {
+        let (row, context) = (&claimed.row, &self.context);
+        let (Lookup::Found(answer), 1, true) = (
+            lookup,
+            row.attempts,
+            context.service.database.has_atomic_operations,
+        ) else {
+            return Sent::Responded;
+        };
+        let registration = pending.handler.registration;
+        // The row has the key of the first message that needed the call.
+        let is_own = row.consumer == registration.consumer
+            && row.idempotency_key == pending.idempotency_key
+            && row.message_id == pending.taken.message.metadata.message_id.as_uuid();
+        let is_plain = is_own
+            && !needs_prechecks(&pending.taken.message.metadata)
+            && !context.options.has_test_broker;
+        let new = NewAnswer {
+            call_id: row.id,
+            key: row.key,
+            answer: answer.clone(),
+            finishes: registration.is_empty() && is_plain,
+            parked_id,
+        };
+        match self.new_calls.store_answer(new).await {
+            Some(true) => Sent::Finished,
+            Some(false) => Sent::Answered(answer.clone()),
+            None => Sent::Responded,
+        }
     }
 
     /// Waits until a request may run.
@@ -264,210 +395,4 @@ impl ExternalCalls {
             .begin_exclusive((function, id))
             .await
     }
-
-    /// Links the message to its call, and claims the call. Returns `None` if no request is needed or allowed now.
-    async fn claim_call(
-        &self,
-        lane: &DueLane,
-        pending: &PendingCall<'_>,
-    ) -> Result<Option<ClaimedCall>, Error> {
-        let PendingCall { call, taken, .. } = *pending;
-        let Some(_permit) = self.rates.permit(call).await else {
-            return Ok(None);
-        };
-        let mut transaction = self.context.service.begin_own().await?;
-        let (connection, store) = (transaction.connection(), self.context.store());
-        let claimed_at = Instant::now();
-        let row = self.lock_call_of(connection, pending).await;
-        let mut row = row.map_err(Error::database(CLAIMING))?;
-        let was_unknown = row.state == CallState::Unknown;
-        let is_due = (was_unknown || row.state == CallState::NotSent) && row.lease.is_zero();
-        let refusal = needs_operator(call, &row).filter(|_| is_due);
-        let is_claimed = is_due && refusal.is_none();
-        let unclaimed = row.clone();
-        if is_claimed {
-            (row.state, row.lease) = (CallState::Running, self.claims.lease(call));
-            row.attempts = row.attempts.saturating_add(1);
-        }
-        // The change shows a concurrent `call_answer_new.sql` that the call has another message.
-        let is_joined =
-            row.state == CallState::Running && self.context.service.database.has_atomic_operations;
-        if is_claimed || is_joined {
-            store
-                .update_call(connection, &row, None)
-                .await
-                .map_err(Error::database(CLAIMING))?;
-        }
-        let is_linked = store.wait_for_call(connection, taken, &row).await;
-        if !is_linked.map_err(Error::database(CLAIMING))? {
-            // Another instance or an operator was faster.
-            transaction.rollback().await?;
-            return Ok(None);
-        }
-        if let Some(failure) = refusal {
-            let parking = &self.attempts.parking;
-            let failed = parking.failed_retry(lane, taken, &failure).await;
-            parking
-                .commit_failure(transaction, lane, taken, (&failure, &failed), &row)
-                .await?;
-            return Ok(None);
-        }
-        // It comes last, because all instances wait for its lock.
-        let is_claimed = is_claimed
-            && self
-                .rates
-                .admit(connection, lane, pending, &unclaimed)
-                .await
-                .map_err(Error::database(CLAIMING))?;
-        transaction.commit().await?;
-        Ok(is_claimed.then_some(ClaimedCall {
-            row,
-            was_unknown,
-            claimed_at,
-        }))
-    }
-
-    /// Finds or adds the call of a message. A message keeps its call, even if a release changes names or keys.
-    async fn lock_call_of(
-        &self,
-        connection: &mut dyn Session,
-        pending: &PendingCall<'_>,
-    ) -> Result<CallRow, sqlx::Error> {
-        let (taken, store) = (pending.taken, self.context.store());
-        let keyed = KeyedMessage::new(pending.handler, &taken.message, &pending.idempotency_key);
-        let claim = keyed.claim(None);
-        let message_id = taken.message.metadata.message_id.as_uuid();
-        let key = first_call_key(&self.context.handlers.group, pending.call.name, message_id);
-        let id = match taken.call_id {
-            Some(id) => id,
-            None => {
-                store
-                    .add_call(connection, pending.call.name, claim, key)
-                    .await?
-            }
-        };
-        store.lock_call(connection, id).await
-    }
-
-    /// Stores what the provider has answered, and makes the messages that wait for it due.
-    async fn store_answer(
-        &self,
-        claimed: &ClaimedCall,
-        lookup: &Lookup<String>,
-    ) -> Result<(), Error> {
-        if let (Lookup::Found(answer), 1) = (lookup, claimed.row.attempts)
-            && self.context.service.database.has_atomic_operations
-            && self.new_calls.store_answer(&claimed.row, answer).await
-        {
-            return Ok(());
-        }
-        let mut transaction = self.context.service.begin_write().await?;
-        let (connection, store) = (transaction.connection(), self.context.store());
-        let row = store.lock_call(connection, claimed.row.id).await;
-        let Some(mut row) = claimed.own_row(row)? else {
-            return transaction.rollback().await;
-        };
-        let answer = match lookup {
-            Lookup::Found(answer) => Some(answer.as_str()),
-            Lookup::NotFound | Lookup::Failed => None,
-        };
-        // An answer is true even after the lease has ended.
-        let is_wanted = match row.state {
-            _ if answer.is_none() => claimed.is_current(&row),
-            CallState::NotSent => true,
-            _ if row.key != claimed.row.key => {
-                error!(
-                    call = row.name, id = row.id, old_key = %claimed.row.key, new_key = %row.key,
-                    "an external call was answered after it was sent with a new key; check at the provider whether it \
-                     happened twice"
-                );
-                false
-            }
-            CallState::Running | CallState::Unknown => true,
-            CallState::Answered | CallState::Settled => false,
-        };
-        if !is_wanted {
-            return transaction.rollback().await;
-        }
-        row.lease = Duration::ZERO;
-        (row.state, row.key) = match lookup {
-            Lookup::Found(_) => (CallState::Answered, claimed.row.key),
-            Lookup::NotFound => (CallState::NotSent, claimed.row.key),
-            Lookup::Failed => (CallState::NotSent, next_call_key(claimed.row.key)),
-        };
-        store
-            .update_call(connection, &row, answer)
-            .await
-            .map_err(Error::database(STORING))?;
-        let woken = store
-            .wake_messages(connection, row.id, answer.is_some())
-            .await
-            .map_err(Error::database(STORING))?;
-        transaction.commit().await?;
-        if woken > 1 {
-            self.context.service.signal(Signal::Parked);
-        } else if woken == 0 && answer.is_some() {
-            error!(call = row.name, key = %row.key, "an external call happened, but its message is no longer parked; no handler receives the answer");
-        }
-        Ok(())
-    }
-
-    /// Stores a failed request, as a failed attempt of its message.
-    async fn store_failure(
-        &self,
-        lane: &DueLane,
-        pending: &PendingCall<'_>,
-        claimed: &ClaimedCall,
-        request: &FailedRequest,
-    ) -> Result<(), Error> {
-        let (parking, taken) = (&self.attempts.parking, pending.taken);
-        self.rates
-            .hold(pending.call.name, request.failure.min_delay)
-            .await?;
-        let failed = parking.failed_retry(lane, taken, &request.failure).await;
-        let mut transaction = self.context.service.begin_write().await?;
-        let (connection, store) = (transaction.connection(), self.context.store());
-        let row = store.lock_call(connection, claimed.row.id).await;
-        let Some(mut row) = claimed.own_row(row)?.filter(|row| claimed.is_current(row)) else {
-            return transaction.rollback().await;
-        };
-        row.state = match claimed.was_unknown || request.may_be_sent {
-            true => CallState::Unknown,
-            false => CallState::NotSent,
-        };
-        // The provider may still work on the request. A lookup or an operator would not find its result yet.
-        let is_looked_up = matches!(
-            pending.call.on_unknown,
-            OnUnknown::Ask(_) | OnUnknown::Operator
-        );
-        let keeps_lease = is_looked_up && request.may_be_sent && !claimed.was_unknown;
-        if !keeps_lease {
-            row.lease = Duration::ZERO;
-        }
-        row.last_cause = Some(request.failure.reason.clone());
-        store
-            .update_call(connection, &row, None)
-            .await
-            .map_err(Error::database(STORING))?;
-        let failure = (&request.failure, &failed);
-        let stored = parking.commit_failure(transaction, lane, taken, failure, &row);
-        stored.await.map(drop)
-    }
-}
-
-/// Returns a permanent failure if a further request could repeat the effect of a call.
-fn needs_operator(call: &CallRegistration, row: &CallRow) -> Option<Failure> {
-    let why = match call.on_unknown {
-        _ if row.state != CallState::Unknown => return None,
-        OnUnknown::Ask(_) | OnUnknown::Repeat => return None,
-        // The request must end while the provider still knows the key.
-        OnUnknown::Retry(within) if row.age.saturating_add(call.lease()) < within => return None,
-        OnUnknown::Retry(_) => ", and the provider may have forgotten its key",
-        OnUnknown::Operator => "",
-    };
-    let CallRow { id, name, key, .. } = row;
-    Some(Failure::refused(format!(
-        "the result of external call {id} ({name}) is unknown{why}; search for the key {key} at the provider, and \
-         settle the call"
-    )))
 }

@@ -4,14 +4,17 @@ mod decision;
 mod failure_event;
 
 use std::sync::Arc;
+use std::time::Duration;
 
 pub(crate) use self::decision::{AfterFailure, EarlierAttempts, dead};
 use tracing::Level;
 
 use self::decision::{Verdict, needs_own_lane, next_lane, verdict};
 use self::failure_event::DeadLetter;
+use super::combined_step::CombinedStep;
 use super::context::Context;
 use super::failure::Failure;
+use super::handlers::Handler;
 use super::incidents::RecentCommits;
 use super::keys::KeyedMessage;
 use crate::domain::Message;
@@ -23,11 +26,15 @@ use crate::store::{
 };
 
 const PARKING: &str = "parking a message";
+/// The time limit of a shared commit, in which one message can make all others wait for a lock.
+const MAX_TOGETHER: Duration = Duration::from_secs(2);
 
 /// Parks messages, and stores the failures of parked ones.
 pub(crate) struct Parking {
     context: Arc<Context>,
     pub(crate) commits: Arc<RecentCommits>,
+    /// Each member has its key.
+    together: CombinedStep<(Handler, String, Message), ParkResult>,
 }
 
 /// The result of storing the failure of a parked message.
@@ -43,6 +50,7 @@ impl Parking {
         Self {
             context: Arc::clone(context),
             commits: Arc::default(),
+            together: CombinedStep::new(),
         }
     }
 
@@ -55,9 +63,6 @@ impl Parking {
         let context = &self.context;
         fault_point(Point::BeforePark, Error::database(PARKING)).await?;
         let park = async {
-            if let Some(parked) = self.park_for_call(to_park).await? {
-                return Ok((parked, false));
-            }
             let mut transaction = self.context.connections.begin_checked().await?;
             let parked = self.park_in(&mut transaction, to_park).await?;
             // Behind other messages, it is tried again.
@@ -73,42 +78,74 @@ impl Parking {
         };
         let (parked, is_finished) = context.service.unless_lost(PARKING, Box::pin(park)).await?;
         let (consumer, failure) = (to_park.consumer, to_park.failure);
-        let is_for_others = failure.map_or(to_park.waits_for_program, waits_for_release);
-        if let ParkResult::First | ParkResult::Behind = parked {
-            context.counters.parked(consumer);
-            // A message without a key is left out: it leaves no trace if it is a duplicate.
-            if let Some(keyed) = self.keyed(to_park) {
-                self.commits
-                    .add_parked(keyed.handler, keyed.message, keyed.key.to_owned());
-            }
-            if !is_for_others {
-                context.parked.notify_one();
-            }
-        }
+        self.count_parked(to_park, parked);
         if parked == ParkResult::First && !is_finished {
             if let Some(failure) = failure {
                 self.count_failure(consumer, to_park.message, failure);
             }
-            if is_for_others {
+            if is_for_others(to_park) {
                 context.service.signal(Signal::Parked);
             }
         }
         Ok(parked)
     }
 
-    /// Parks a message for its external call with one statement. Returns `None` if it needs a transaction.
-    async fn park_for_call(&self, to_park: MessageToPark<'_>) -> Result<Option<ParkResult>, Error> {
-        let service = &self.context.service;
-        let call = self
-            .keyed(to_park)
-            .and_then(|one| one.handler.registration.after);
-        if call.is_none() || to_park.failure.is_some() || !service.database.has_atomic_operations {
-            return Ok(None);
+    /// Parks an untried message in a commit that it shares. Returns `false` if it needs [`park`](Self::park), as a duplicate
+    /// does for the checks of its key. The caller must have no permit.
+    pub(crate) async fn park_together(
+        &self,
+        handler: Handler,
+        key: &str,
+        message: &Message,
+    ) -> bool {
+        let (service, connections) = (&self.context.service, &self.context.connections);
+        let park = |all: Vec<(Handler, String, Message)>| async move {
+            fault_point(Point::BeforePark, Error::database(PARKING)).await?;
+            let all = Vec::from_iter(
+                all.iter()
+                    .map(|(handler, key, message)| untried(*handler, key, message)),
+            );
+            let Some(_permit) = connections.acquire(&self.context.stop).await else {
+                return Ok(Vec::new());
+            };
+            let park = async {
+                if service.database.has_atomic_operations {
+                    connections.return_one();
+                    return store_write!(service, PARKING, park_messages(&all));
+                }
+                let mut transaction = connections.begin_checked().await?;
+                let parked = service
+                    .store
+                    .park_messages(transaction.connection(), &all)
+                    .await;
+                let parked = parked.map_err(Error::database(PARKING))?;
+                transaction.commit().await.map(|()| parked)
+            };
+            let parked = service
+                .in_time(MAX_TOGETHER, PARKING, Box::pin(park))
+                .await?;
+            Ok((0..).zip(parked).collect())
+        };
+        let member = (handler, key.to_owned(), message.clone());
+        let parked = self.together.run(member, Duration::ZERO, park).await;
+        parked.is_some_and(|parked| self.count_parked(untried(handler, key, message), parked))
+    }
+
+    /// Counts a message and wakes the retries, if it was parked. Returns whether it was.
+    pub(crate) fn count_parked(&self, to_park: MessageToPark<'_>, parked: ParkResult) -> bool {
+        let is_new = matches!(parked, ParkResult::First | ParkResult::Behind);
+        if is_new {
+            self.context.counters.parked(to_park.consumer);
+            // A message without a key is left out: it leaves no trace if it is a duplicate.
+            if let Some(keyed) = self.keyed(to_park) {
+                self.commits
+                    .add_parked(keyed.handler, keyed.message, keyed.key.to_owned());
+            }
+            if !is_for_others(to_park) {
+                self.context.parked.notify_one();
+            }
         }
-        self.context.connections.return_one();
-        let parked = store_write!(service, PARKING, park_message(to_park))?;
-        // A duplicate needs the checks of its key.
-        Ok((parked != ParkResult::AlreadyHandled).then_some(parked))
+        is_new
     }
 
     /// Parks a message that had no consumer for each of its current consumers, and commits.
@@ -146,6 +183,7 @@ impl Parking {
         let lane = is_alone.then(|| own_lane(metadata.message_id));
         let to_park = MessageToPark {
             lane: to_park.lane.or(lane.as_deref()),
+            call: self.keyed(to_park).and_then(|one| call_of(one.handler)),
             ..to_park
         };
         let store = context.store();
@@ -325,6 +363,23 @@ impl Parking {
         let text = format!("{topic}: {cause} (message {id}); see `outbox messages list`");
         context.health.log(Level::ERROR, &topic, text);
     }
+}
+
+fn call_of(handler: Handler) -> Option<&'static str> {
+    handler.registration.after.map(|call| call.name)
+}
+
+fn untried<'a>(handler: Handler, key: &'a str, message: &'a Message) -> MessageToPark<'a> {
+    MessageToPark {
+        call: call_of(handler),
+        ..MessageToPark::untried(handler.registration.consumer, Some(key), message)
+    }
+}
+
+fn is_for_others(to_park: MessageToPark<'_>) -> bool {
+    to_park
+        .failure
+        .map_or(to_park.waits_for_program, waits_for_release)
 }
 
 /// Whether another release tries the message once more.

@@ -1,8 +1,11 @@
 //! Lets each recipient either handle or park a delivered message.
 
 use std::collections::VecDeque;
+use std::sync::Arc;
 use std::time::Duration;
 
+use futures_util::future::{join, join_all};
+use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep_until};
 
 use super::lanes::{Lanes, ReceivedMessage};
@@ -12,6 +15,7 @@ use crate::error::error_text;
 use crate::health::Problems;
 use crate::inbox::admission::{Ticket, Work};
 use crate::inbox::attempt::Attempts;
+use crate::inbox::external_calls::{Delivered, Direct, ExternalCalls};
 use crate::inbox::failure::{Failure, FailureCause};
 use crate::inbox::handlers::Handler;
 use crate::inbox::keys::KeyedMessage;
@@ -19,6 +23,7 @@ use crate::inbox::limits::Permit;
 use crate::inbox::parking::{AfterFailure, EarlierAttempts};
 use crate::inbox::sharing::{Checked, Sharing};
 use crate::store::{Error, MessageToPark, ParkResult, own_lane};
+use crate::task::Runner;
 
 /// Handlers with a timeout of up to this time keep their order.
 const USUAL_TIMEOUT: Duration = Duration::from_secs(30);
@@ -26,7 +31,9 @@ const USUAL_TIMEOUT: Duration = Duration::from_secs(30);
 pub(super) struct Dispatch<'a> {
     pub(super) attempts: &'a Attempts,
     pub(super) received: &'a ReceivedMessage,
-    pub(super) lanes: &'a Lanes,
+    pub(super) lanes: &'a Arc<Lanes>,
+    pub(super) calls: &'a Arc<ExternalCalls>,
+    pub(super) tasks: &'a Runner,
 }
 
 /// A recipient that has neither handled nor parked the message.
@@ -34,6 +41,10 @@ pub(super) struct Pending {
     recipient: Recipient,
     earlier: EarlierAttempts,
     not_before: Option<Instant>,
+    /// The answer to its external call.
+    answer: Option<String>,
+    /// Whether a shared commit has failed to park it.
+    parks_alone: bool,
 }
 
 enum Outcome {
@@ -54,6 +65,8 @@ impl Pending {
             recipient,
             earlier,
             not_before: None,
+            answer: None,
+            parks_alone: false,
         };
         recipients.map(pending).collect()
     }
@@ -63,6 +76,64 @@ impl<'a> Dispatch<'a> {
     /// Returns `None` if the consumer stops before all recipients have finished. Ends early if the message is withdrawn.
     pub(super) async fn run(
         self,
+        pending: VecDeque<Pending>,
+        permit: Option<Permit>,
+    ) -> Option<()> {
+        if !pending.iter().any(|one| self.direct(one).is_some()) {
+            return self.run_each(pending, permit).await;
+        }
+        // Calls and handlers don't wait for each other.
+        let (calls, others) = pending
+            .into_iter()
+            .partition::<VecDeque<_>, _>(|one| self.direct(one).is_some());
+        let calls = join_all(calls.into_iter().map(|one| self.call(one)));
+        let (calls, others) = join(calls, Box::pin(self.run_each(others, permit))).await;
+        calls.into_iter().chain([others]).collect()
+    }
+
+    /// Returns the handler of a recipient whose external call needs no parked message.
+    fn direct(&self, pending: &Pending) -> Option<Handler> {
+        let (&Recipient::Own(handler), Work::BeforeCall) =
+            (&pending.recipient, self.work(pending).1)
+        else {
+            return None;
+        };
+        let can_be_direct = self
+            .calls
+            .can_be_direct(handler, &self.received.message.metadata);
+        can_be_direct.then_some(handler)
+    }
+
+    async fn call(&self, mut pending: Pending) -> Option<()> {
+        if let Some(handler) = self.direct(&pending) {
+            let (calls, (reply, next)) = (Arc::clone(self.calls), oneshot::channel());
+            let delivered = Delivered {
+                handler,
+                message: self.received.message.clone(),
+                audience: self.received.audience.clone(),
+                has_follower: Box::new(self.lanes.has_follower(self.received)),
+                reply,
+            };
+            let since = Instant::now();
+            self.tasks
+                .spawn(async move { calls.make_direct(delivered).await });
+            let next = next.await.unwrap_or(Direct::Declined);
+            self.attempts
+                .context
+                .load
+                .add(handler.registration.consumer, since);
+            match next {
+                Direct::Finished => return Some(()),
+                Direct::Answered(answer) => pending.answer = Some(answer),
+                Direct::Declined => {}
+            }
+        }
+        Box::pin(self.run_each([pending].into(), None)).await
+    }
+
+    /// Lets the recipients finish one after another.
+    async fn run_each(
+        &self,
         mut pending: VecDeque<Pending>,
         mut permit: Option<Permit>,
     ) -> Option<()> {
@@ -78,7 +149,7 @@ impl<'a> Dispatch<'a> {
             }
             let (consumer, work) = self.work(&next);
             let mut checked = None;
-            if let Recipient::Own(handler) = next.recipient
+            if let (&Recipient::Own(handler), Work::Ordinary) = (&next.recipient, work)
                 && let Some(sharing) = self.sharing(|| Some(handler), next.earlier)
             {
                 permit = None;
@@ -159,14 +230,22 @@ impl<'a> Dispatch<'a> {
         pending.remove(next.map_or(0, |(index, _)| index))
     }
 
-    const fn work(&self, pending: &Pending) -> (&'static str, Work) {
+    fn work(&self, pending: &Pending) -> (&'static str, Work) {
         let Recipient::Own(handler) = &pending.recipient else {
             return ("", Work::WithoutHandler);
         };
         let work = match handler.registration.after {
             _ if self.received.is_near_delivery_limit => Work::NearDeliveryLimit,
-            Some(_) => Work::BeforeCall,
-            None => Work::Ordinary,
+            Some(_) if pending.answer.is_none() => Work::BeforeCall,
+            None if self
+                .attempts
+                .context
+                .load
+                .has_backlog(handler.registration.consumer) =>
+            {
+                Work::InBacklog
+            }
+            _ => Work::Ordinary,
         };
         (handler.registration.consumer, work)
     }
@@ -216,10 +295,20 @@ impl<'a> Dispatch<'a> {
         }
         if !ticket.may_run() {
             let key = handler.key(message).ok();
+            let is_usual = ticket.guard.is_none() && earlier.is_empty() && !pending.parks_alone;
+            if let Some(key) = key.as_ref().filter(|_| is_usual) {
+                ticket.free_slot();
+                pending.parks_alone = true;
+                return match Box::pin(attempts.parking.park_together(handler, key, message)).await {
+                    true => Outcome::Finished,
+                    false => Outcome::RepeatAfter(Duration::ZERO),
+                };
+            }
             let to_park = MessageToPark::untried(consumer, key.as_deref(), message);
             return self.park(to_park, None, *earlier).await;
         }
-        let item = self.received.item(handler, None, earlier.is_in_doubt);
+        let mut item = self.received.item(handler, None, earlier.is_in_doubt);
+        item.answer = pending.answer.as_deref();
         let is_watched = ticket
             .guard
             .as_ref()

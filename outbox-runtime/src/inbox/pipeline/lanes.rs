@@ -1,4 +1,5 @@
 use std::collections::{HashMap, VecDeque};
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use time::OffsetDateTime;
@@ -16,6 +17,11 @@ use crate::lock::lock;
 
 /// The ordering key of a lane, and its consumer if that is behind. Otherwise, the others would wait in its lanes.
 type Key = ((String, String), Option<String>);
+
+fn key(metadata: &Metadata, audience: Option<&Audience>) -> Key {
+    let behind = audience.and_then(Audience::behind);
+    (metadata.ordering_key(), behind.map(str::to_owned))
+}
 
 /// Identifies a message in a lane. A republished event has the id of the original but other consumers, so it also
 /// has its run. For the same reason, it has its audience.
@@ -47,6 +53,8 @@ impl Identity {
 #[derive(Default)]
 pub(super) struct Lanes {
     open: Mutex<HashMap<Key, Lane>>,
+    /// The messages that have left since the last [`count`](Self::count).
+    finished: AtomicUsize,
 }
 
 struct Lane {
@@ -135,12 +143,10 @@ impl ReceivedMessage {
         is_in_doubt: bool,
     ) -> Item<'a> {
         Item {
-            handler,
-            message: &self.message,
             key,
-            parked: None,
             published_at: self.published_at,
             is_in_doubt,
+            ..Item::delivered(handler, &self.message)
         }
     }
 }
@@ -191,8 +197,7 @@ impl Lanes {
             _size: size,
             _in_progress: in_progress,
         };
-        let behind = audience.as_deref().and_then(Audience::behind);
-        let key = (message.metadata.ordering_key(), behind.map(str::to_owned));
+        let key = key(&message.metadata, audience.as_deref());
         let id = identity(&message.metadata, audience.as_ref());
         let mut open = lock(&self.open);
         let lane = open.get_mut(&key);
@@ -252,6 +257,31 @@ impl Lanes {
         lock(&self.open).len()
     }
 
+    /// The number of messages, and of those that were finished since the last call.
+    pub(super) fn count(&self) -> (usize, usize) {
+        let held = lock(&self.open)
+            .values()
+            .map(|lane| 1 + lane.waiting.len())
+            .sum();
+        (held, self.finished.swap(0, Ordering::Relaxed))
+    }
+
+    /// Returns a function that reports whether another message waits behind this one.
+    pub(super) fn has_follower(
+        self: &Arc<Self>,
+        received: &ReceivedMessage,
+    ) -> impl Fn() -> bool + use<> {
+        let (lanes, key) = (
+            Arc::clone(self),
+            key(&received.message.metadata, received.audience.as_deref()),
+        );
+        move || {
+            lock(&lanes.open)
+                .get(&key)
+                .is_some_and(|lane| !lane.waiting.is_empty())
+        }
+    }
+
     /// Removes the current message of a lane. Returns its redeliveries and the next message. Without a next message,
     /// the lane is closed.
     fn advance(&self, key: &Key) -> (Vec<PendingAck>, Option<ReceivedMessage>) {
@@ -259,6 +289,7 @@ impl Lanes {
         let Some(lane) = open.get_mut(key) else {
             return (Vec::new(), None);
         };
+        self.finished.fetch_add(1, Ordering::Relaxed);
         let redelivered = std::mem::take(&mut lane.redelivered);
         let next = lane.waiting.pop_front();
         match &next {

@@ -30,6 +30,7 @@ use self::recipients::Recipients;
 use super::admission::{Ticket, Work};
 use super::attempt::Attempts;
 use super::context::Context;
+use super::external_calls::ExternalCalls;
 use super::handlers::Handler;
 use super::limits::{Permit, PrefetchSlot};
 use super::parking::EarlierAttempts;
@@ -45,6 +46,7 @@ use crate::task::Runner;
 pub(crate) struct Pipeline {
     context: Arc<Context>,
     attempts: Arc<Attempts>,
+    calls: Arc<ExternalCalls>,
     lanes: Arc<Lanes>,
     recipients: Recipients,
     /// A queue for each consumer with batches.
@@ -53,7 +55,11 @@ pub(crate) struct Pipeline {
 }
 
 impl Pipeline {
-    pub(crate) fn new(attempts: &Arc<Attempts>, tasks: &Runner) -> Self {
+    pub(crate) fn new(
+        attempts: &Arc<Attempts>,
+        calls: &Arc<ExternalCalls>,
+        tasks: &Runner,
+    ) -> Self {
         let context = &attempts.context;
         let queue = |name| {
             (
@@ -64,6 +70,7 @@ impl Pipeline {
         Self {
             context: Arc::clone(context),
             attempts: Arc::clone(attempts),
+            calls: Arc::clone(calls),
             lanes: Arc::default(),
             recipients: Recipients::new(context),
             queues: attempts.batching.consumers().map(queue).collect(),
@@ -74,6 +81,11 @@ impl Pipeline {
     /// The number of lanes with messages.
     pub(crate) fn open_lanes(&self) -> usize {
         self.lanes.len()
+    }
+
+    /// See [`Lanes::count`].
+    pub(crate) fn count(&self) -> (usize, usize) {
+        self.lanes.count()
     }
 
     /// See [`Lanes::arrivals`].
@@ -140,6 +152,7 @@ impl Pipeline {
         let next = received
             .handlers(&self.context)
             .nth(received.finished_handlers);
+        let next = next.filter(|one| !self.context.load.has_backlog(one.registration.consumer));
         next.filter(|&handler| self.attempts.batching.applies_to(handler))
     }
 
@@ -175,6 +188,8 @@ impl Pipeline {
             attempts,
             received,
             lanes: &self.lanes,
+            calls: &self.calls,
+            tasks: &self.tasks,
         };
         let next = || received.handlers(context).nth(received.finished_handlers);
         if permit.is_none() && !received.is_withdrawn() && dispatch.sharing(next, earlier).is_none()

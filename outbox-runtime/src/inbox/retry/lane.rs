@@ -8,7 +8,7 @@ use crate::domain::Metadata;
 use crate::inbox::admission::{Probe, Ticket, Work};
 use crate::inbox::attempt::{Attempts, Item};
 use crate::inbox::context::Context;
-use crate::inbox::external_calls::{Claims, ExternalCalls, FirstRequest, PendingCall, REMOVING};
+use crate::inbox::external_calls::{ExternalCalls, FirstRequest, PendingCall, REMOVING};
 use crate::inbox::failure::{Failure, is_undecoded};
 use crate::inbox::parking::StoredFailure;
 use crate::service::WriteTransaction;
@@ -23,7 +23,7 @@ pub(super) const RETRYING: &str = "retrying parked messages";
 pub(super) struct LaneRetries {
     pub(super) context: Arc<Context>,
     pub(super) attempts: Arc<Attempts>,
-    calls: ExternalCalls,
+    calls: Arc<ExternalCalls>,
 }
 
 /// What the task of a lane does after it has finished its ticket.
@@ -41,11 +41,11 @@ enum Next<'a> {
 }
 
 impl LaneRetries {
-    pub(super) fn new(attempts: &Arc<Attempts>, claims: &Arc<Claims>) -> Self {
+    pub(super) fn new(attempts: &Arc<Attempts>, calls: &Arc<ExternalCalls>) -> Self {
         Self {
             context: Arc::clone(&attempts.context),
             attempts: Arc::clone(attempts),
-            calls: ExternalCalls::new(attempts, claims),
+            calls: Arc::clone(calls),
         }
     }
 
@@ -66,6 +66,8 @@ impl LaneRetries {
         let (mut conflicts, mut is_successor) = (0, false);
         let (mut expects_new, mut request) =
             (probe.is_none() && self.calls.expects_new(&lane), None);
+        // Most lanes of a burst have one message.
+        let mut is_last = lane.is_untried && lane_after(&lane.lane).is_none();
         loop {
             if std::mem::take(&mut expects_new) {
                 #[cfg(feature = "testing")]
@@ -75,6 +77,15 @@ impl LaneRetries {
             match request {
                 Some(FirstRequest::Stopped) => return Ok(()),
                 Some(FirstRequest::Busy) => break,
+                Some(FirstRequest::Answered {
+                    is_finished: true, ..
+                }) => {
+                    if self.remove_together(&lane, request.take(), false).await {
+                        return Ok(());
+                    }
+                    (expects_new, is_last) = (true, false);
+                    continue;
+                }
                 _ => {}
             }
             let work = probe.as_ref().map_or(Work::Ordinary, |_| Work::Probe);
@@ -114,15 +125,11 @@ impl LaneRetries {
             match next? {
                 Next::Continue if rejoins && is_of_aggregate() => return Ok(()),
                 Next::Continue => {
-                    if let Some(FirstRequest::Answered {
-                        call,
-                        is_last: true,
-                    }) = request.take()
+                    if self
+                        .remove_together(&lane, request.take(), std::mem::take(&mut is_last))
+                        .await
                     {
-                        let has_backlog = !admission.slots.of_call(call).has_free_slot();
-                        if Box::pin(self.calls.new_calls.remove_lane(&lane, has_backlog)).await {
-                            return Ok(());
-                        }
+                        return Ok(());
                     }
                     expects_new = service.database.has_atomic_operations
                         && matches!(&taken, TakeResult::Message(one) if one.call_id.is_some());
@@ -143,6 +150,27 @@ impl LaneRetries {
         }
         self.wait_for_others().await;
         Ok(())
+    }
+
+    /// Removes a lane that is probably empty, in a commit that it shares. Returns whether it is gone.
+    async fn remove_together(
+        &self,
+        lane: &DueLane,
+        request: Option<FirstRequest>,
+        is_last: bool,
+    ) -> bool {
+        let slots = &self.attempts.admission.slots;
+        let (is_last, has_backlog) = match request {
+            Some(FirstRequest::Answered { call, is_last, .. }) => {
+                (is_last, !slots.of_call(call).has_free_slot())
+            }
+            _ => {
+                let has_backlog = self.context.connections.is_awaited()
+                    || !slots.of(&lane.consumer).has_free_slot();
+                (is_last && has_backlog, has_backlog)
+            }
+        };
+        is_last && Box::pin(self.calls.new_calls.remove_lane(lane, has_backlog)).await
     }
 
     /// Retries the first message of a lane, in the transaction that has taken it.

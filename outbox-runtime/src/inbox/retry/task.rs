@@ -11,7 +11,7 @@ use super::running_lanes::RunningLanes;
 use crate::inbox::admission::{Candidate, Search};
 use crate::inbox::attempt::Attempts;
 use crate::inbox::context::Context;
-use crate::inbox::external_calls::Claims;
+use crate::inbox::external_calls::ExternalCalls;
 use crate::inbox::subscription::FilterObserver;
 use crate::service::store_read;
 use crate::store::{DueLane, Error, LaneRequest, Signal};
@@ -104,7 +104,7 @@ impl Task for RetryTask {
 impl RetryTask {
     pub(crate) fn new(
         attempts: &Arc<Attempts>,
-        claims: &Arc<Claims>,
+        external: &Arc<ExternalCalls>,
         filter: FilterObserver,
         count: &ParkedCountTask,
     ) -> Self {
@@ -122,7 +122,7 @@ impl RetryTask {
             consumers: handlers.consumer_names(),
             recount: Arc::clone(&count.changed),
             readable: handlers.readable(),
-            running: RunningLanes::new(LaneRetries::new(attempts, claims)),
+            running: RunningLanes::new(LaneRetries::new(attempts, external)),
             max_lanes: in_batches.clamp(MIN_LANES, MANY_LANES).max(alone),
             last_query: (Instant::now(), Vec::new()),
         }

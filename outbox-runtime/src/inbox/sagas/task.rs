@@ -14,6 +14,9 @@ use crate::task::Task;
 /// Delay before the next attempt at a timeout that waits for the backlog, or whose saga is locked.
 const BUSY_DELAY: Duration = Duration::from_millis(100);
 
+/// Maximum number of sagas whose timeouts fire in one transaction. Their events wait for its end.
+const MAX_TOGETHER: usize = 25;
+
 const FORCED: &str = "a timeout fires although events from before its deadline may still wait; clear the backlog, or \
                       increase `max_timeout_delay`";
 
@@ -77,23 +80,24 @@ impl Task for SagaTask {
                 wait.saturating_neg(),
                 context.gates.resumed_at(saga),
             );
-            for ready in ready.await? {
+            let ready = ready.await?;
+            let mut batches = Vec::from_iter(ready.chunks(MAX_TOGETHER).rev());
+            while let Some(batch) = batches.pop() {
                 let _running = context.health.track_task("a timeout of a saga");
-                match context
-                    .typed
-                    .fire_timeouts(&ready.key, ready.deadline)
-                    .await
-                {
-                    Ok(true) => {
-                        delay = Duration::ZERO;
-                        if ready.is_forced {
-                            let text = format!("{FORCED} (saga '{}')", ready.key);
-                            context.health.log(Level::WARN, "forced timeouts", text);
+                let keys = Vec::from_iter(batch.iter().map(|one| (&*one.key, one.deadline)));
+                match context.typed.fire_timeouts(&keys).await {
+                    Ok(have_fired) => {
+                        for (ready, _) in batch.iter().zip(have_fired).filter(|one| one.1) {
+                            delay = Duration::ZERO;
+                            if ready.is_forced {
+                                let text = format!("{FORCED} (saga '{}')", ready.key);
+                                context.health.log(Level::WARN, "forced timeouts", text);
+                            }
                         }
                     }
-                    Ok(false) => {}
-                    Err(error) if error.is_transient() => return Err(error),
                     // An invalid row must not stop the other sagas.
+                    Err(_) if batch.len() > 1 => batches.extend(batch.chunks(1).rev()),
+                    Err(error) if error.is_transient() => return Err(error),
                     Err(error) => result = Err(error),
                 }
             }

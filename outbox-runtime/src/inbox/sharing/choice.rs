@@ -181,7 +181,8 @@ fn obstacle(
     let fixed = match registration.after {
         _ if !combines_writes => "this database needs a statement for each change; try `grouped`",
         _ if context.options.has_test_broker => "the test kit has no backlog",
-        Some(_) => "each message waits for its external call",
+        Some(call) if call.spacing.is_some() => "each message waits for its external call",
+        _ if registration.is_empty() => "its key is stored with the answer to its external call",
         _ if registration.saga_key().is_some() => "each step locks its saga",
         _ if handler.combines_statements() => "`grouped` and slices have batches instead",
         #[cfg(feature = "sequences")]
@@ -189,7 +190,7 @@ fn obstacle(
         _ if tenants.is_some_and(|all| all.setting_for(None).is_some()) => {
             "each transaction needs the database setting of its tenant"
         }
-        None => return obstacle_in_options(context, slots),
+        _ => return obstacle_in_options(context, slots),
     };
     Some((fixed.to_owned(), false))
 }

@@ -20,7 +20,6 @@ use crate::error::error_text::of_error;
 use crate::inbox::context::Context;
 use crate::inbox::incidents::{AckCheck, AckCheckError};
 use crate::inbox::source::Source;
-use crate::log_reader::Memory;
 use crate::service::store_read;
 
 /// How long the check of acknowledged messages is retried after errors of the broker, and the delay of a retry.
@@ -44,10 +43,7 @@ pub(super) struct Opener {
 impl Opener {
     pub(super) fn new(context: &Arc<Context>, source: &Source, acks: Arc<AckCheck>) -> Self {
         let (options, consumers) = (&context.options, Arc::clone(context));
-        let prefetch = Memory {
-            messages: options.prefetch,
-            bytes: options.prefetch_bytes,
-        };
+        let prefetch = (options.prefetch, options.prefetch_bytes);
         Self {
             separation: Arc::new(Separation::new(
                 consumers,

@@ -259,11 +259,12 @@ steps! { |connection, store|
     fn lock_shards(instance: Uuid, shards: &'a [ShardLease], anchor: Anchor) -> SqlResult<Vec<(Shard, i64)>>;
     fn due_events(request: DueRequest) -> SqlResult<Vec<DueEvent>>;
     fn park_message(message: MessageToPark<'a>) -> SqlResult<ParkResult>;
+    fn park_messages(all: &'a [MessageToPark<'a>]) -> SqlResult<Vec<ParkResult>>;
     fn due_lanes(request: LaneRequest<'a>) -> SqlResult<Vec<DueLane>>;
     fn take_message(consumer: &'a str, lane: &'a str) -> SqlResult<TakeResult>;
     fn peek_messages(lanes: &'a [DueLane]) -> SqlResult<Vec<(i64, PeekedMessage)>>;
     fn claim_new_calls(calls: &'a [NewCall]) -> SqlResult<Vec<(i64, i64)>>;
-    fn answer_new_calls(answers: &'a [NewAnswer]) -> SqlResult<Vec<i64>>;
+    fn answer_new_calls(answers: &'a [NewAnswer]) -> SqlResult<Vec<(i64, bool)>>;
     fn record_failed_retries(failed: &'a [&'a FailedRetry]) -> SqlResult<usize>;
     fn wait_for_program(consumer: &'a str, lane: &'a str) -> SqlResult<()>
         = store.wait_for_program(connection, consumer, lane);

@@ -73,8 +73,8 @@ statements! {
     testing_advance_calls testing_advance_parked testing_advance_retries testing_advance_sagas
     testing_advance_scheduled testing_calls_due testing_end_declarations testing_pending_events testing_retries_due
     // workflows/sql/
-    call_add call_answers call_end call_find call_list call_lock call_messages call_note call_renew call_update
-    call_wait call_wake
+    call_add call_answers call_end call_find call_list call_lock call_messages call_note call_parked call_renew
+    call_update call_wait call_wake
     parked_calls recurring_advance recurring_calendar recurring_due recurring_expire recurring_foreign recurring_list
     recurring_lock recurring_next recurring_overdue recurring_put recurring_raise recurring_remove recurring_renew
     recurring_unmark request_claim request_read saga_add saga_count saga_due saga_find saga_history saga_hold

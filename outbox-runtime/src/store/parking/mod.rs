@@ -60,6 +60,21 @@ pub trait ParkingStore: Dialect {
         message: MessageToPark<'_>,
     ) -> impl Future<Output = SqlResult<ParkResult>> + Send;
 
+    /// Like [`park_message`](Self::park_message) for each. Only a database with atomic operations needs no transaction.
+    fn park_messages(
+        connection: &mut Self::Connection,
+        store: &TypedStore<Self>,
+        all: &[MessageToPark<'_>],
+    ) -> impl Future<Output = SqlResult<Vec<ParkResult>>> + Send {
+        async move {
+            let mut results = Vec::new();
+            for &one in all {
+                results.push(Self::park_message(connection, store, one).await?);
+            }
+            Ok(results)
+        }
+    }
+
     /// Returns the lanes that the program can continue next: first those that waited for it or for a handler that was
     /// ended, then the others in the order in which they are due.
     fn due_lanes(
@@ -87,7 +102,7 @@ pub trait ParkingStore: Dialect {
         async { Ok(Vec::new()) }
     }
 
-    /// Adds and claims calls, and links their messages. Returns the index and the id of each one that it has claimed.
+    /// Adds and claims calls, and links their parked messages. Returns the index and the id of each one that it has claimed.
     fn claim_new_calls(
         _connection: &mut Self::Connection,
         _store: &TypedStore<Self>,
@@ -96,12 +111,13 @@ pub trait ParkingStore: Dialect {
         async { Ok(Vec::new()) }
     }
 
-    /// Stores answers, and makes their messages due. Returns the index of each one that it has stored.
+    /// Stores answers, and makes their parked messages due. Returns the index of each one that it has stored, and whether
+    /// it has finished its message.
     fn answer_new_calls(
         _connection: &mut Self::Connection,
         _store: &TypedStore<Self>,
         _answers: &[NewAnswer],
-    ) -> impl Future<Output = SqlResult<Vec<i64>>> + Send {
+    ) -> impl Future<Output = SqlResult<Vec<(i64, bool)>>> + Send {
         async { Ok(Vec::new()) }
     }
 

@@ -116,6 +116,8 @@ pub struct MessageToPark<'a> {
     /// Whether a message that was not tried waits for another program, if it is the first of its lane. Otherwise, it is
     /// due.
     pub waits_for_program: bool,
+    /// The name of its external call, which it may have made before it is parked.
+    pub call: Option<&'a str>,
 }
 
 impl<'a> MessageToPark<'a> {
@@ -132,6 +134,7 @@ impl<'a> MessageToPark<'a> {
             lane: None,
             failure: None,
             waits_for_program: false,
+            call: None,
         }
     }
 
@@ -197,7 +200,7 @@ impl LaneRequest<'_> {
 }
 
 /// A lane that a program can continue now or later.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct DueLane {
     /// The consumer's name.
     pub consumer: String,
@@ -268,6 +271,22 @@ pub struct TakenMessage {
     pub may_reuse_key: bool,
     /// The message as it was received.
     pub message: Message,
+}
+
+impl TakenMessage {
+    /// A message without a failed attempt. Its id is 0 if it is not parked.
+    pub(crate) const fn untried(id: i64, message: Message) -> Self {
+        Self {
+            id,
+            attempts: 0,
+            failing_for: Duration::ZERO,
+            failed_release: None,
+            call_id: None,
+            answer: None,
+            may_reuse_key: false,
+            message,
+        }
+    }
 }
 
 /// Leaves out the answer.

@@ -63,44 +63,67 @@ impl ParkingStore for Postgres {
         store: &TypedStore<Self>,
         to_park: MessageToPark<'_>,
     ) -> SqlResult<ParkResult> {
-        let metadata = &to_park.message.metadata;
-        let aggregate = metadata.aggregate.as_ref();
-        let columns = ParkedColumns::of(&to_park);
-        let query = store
-            .own
-            .sql
-            .park_message
-            .query()
-            .bind(to_park.consumer)
-            .bind(&columns.lane)
-            .bind(to_park.idempotency_key)
-            .bind(to_park.failure.map(|failure| &*failure.cause))
-            .bind(to_park.failure.and_then(ParkedFailure::delay))
-            .bind(metadata.message_id.as_uuid())
-            .bind(&metadata.event_type)
-            .bind(metadata.schema_version)
-            .bind(aggregate.map(|of| &*of.aggregate_type))
-            .bind(aggregate.map(|of| &*of.aggregate_id))
-            .bind(aggregate.map(|of| of.sequence))
-            .bind(&metadata.correlation_id)
-            .bind(&metadata.causation_id)
-            .bind(&metadata.producer)
-            .bind(columns.occurred_at)
-            .bind(columns.occurred_nanos)
-            .bind(&metadata.traceparent)
-            .bind(&metadata.tracestate)
-            .bind(&columns.headers)
-            .bind(&to_park.message.payload)
-            .bind(columns.waits_for)
-            .bind(columns.failed_release)
-            .bind(to_park.failure.map(ParkedFailure::cause_id));
-        let found: (bool, bool, bool) = query.one(connection).await?;
-        Ok(match found {
-            (true, ..) => ParkResult::AlreadyHandled,
-            (false, false, _) => ParkResult::AlreadyParked,
-            (false, true, true) => ParkResult::First,
-            (false, true, false) => ParkResult::Behind,
-        })
+        let parked = Self::park_messages(connection, store, &[to_park]).await;
+        parked?.pop().ok_or(sqlx::Error::RowNotFound)
+    }
+
+    async fn park_messages(
+        connection: &mut PgConnection,
+        store: &TypedStore<Self>,
+        all: &[MessageToPark<'_>],
+    ) -> SqlResult<Vec<ParkResult>> {
+        let all = Vec::from_iter(
+            all.iter()
+                .map(|one| (one, &one.message.metadata, ParkedColumns::of(one))),
+        );
+        let mut query = sqlx::query(store.own.sql.park_message.sql());
+        macro_rules! bind {
+            (|$row:pat_param| $($column:expr,)*) => {
+                $(query = query.bind(Vec::from_iter(all.iter().map(#[allow(unused_variables)] |$row| $column)));)*
+            };
+        }
+        bind!(
+            |(one, metadata, columns)| one.consumer,
+            &*columns.lane,
+            one.idempotency_key,
+            one.failure.map(|failure| &*failure.cause),
+            one.failure
+                .and_then(ParkedFailure::delay)
+                .map(|delay| delay.as_secs_f64()),
+            metadata.message_id.as_uuid(),
+            &*metadata.event_type,
+            i64::from(metadata.schema_version),
+            metadata.aggregate.as_ref().map(|of| &*of.aggregate_type),
+            metadata.aggregate.as_ref().map(|of| &*of.aggregate_id),
+            metadata.aggregate.as_ref().map(|of| of.sequence),
+            &*metadata.correlation_id,
+            metadata.causation_id.as_deref(),
+            &*metadata.producer,
+            columns.occurred_at,
+            columns.occurred_nanos,
+            metadata.traceparent.as_deref(),
+            metadata.tracestate.as_deref(),
+            columns.headers.as_deref(),
+            &*one.message.payload,
+            columns.waits_for,
+            columns.failed_release,
+            one.failure.map(ParkedFailure::cause_id),
+            one.call,
+        );
+        let result = |row: &PgRow| {
+            Ok(match decode(row)? {
+                (true, _, _) => ParkResult::AlreadyHandled,
+                (false, false, _) => ParkResult::AlreadyParked,
+                (false, true, true) => ParkResult::First,
+                (false, true, false) => ParkResult::Behind,
+            })
+        };
+        query
+            .fetch_all(connection)
+            .await?
+            .iter()
+            .map(result)
+            .collect()
     }
 
     async fn due_lanes(
@@ -184,7 +207,10 @@ impl ParkingStore for Postgres {
                 calls.iter().map(|one| one.former_key.as_deref()),
             ))
             .bind(Value::Uuids(rows().map(|row| row.key).collect()))
-            .bind(Value::integers(rows().map(|row| delay_millis(row.lease))));
+            .bind(Value::integers(rows().map(|row| delay_millis(row.lease))))
+            .bind(Value::texts(rows().map(|row| &*row.consumer)))
+            .bind(Value::texts(calls.iter().map(|one| &*one.lane)))
+            .bind(Value::texts(calls.iter().map(|one| one.event_type)));
         query.all(connection).await
     }
 
@@ -192,7 +218,7 @@ impl ParkingStore for Postgres {
         connection: &mut PgConnection,
         store: &TypedStore<Self>,
         answers: &[NewAnswer],
-    ) -> SqlResult<Vec<i64>> {
+    ) -> SqlResult<Vec<(i64, bool)>> {
         let query = store
             .own
             .sql
@@ -200,7 +226,11 @@ impl ParkingStore for Postgres {
             .query()
             .bind(Value::integers(answers.iter().map(|one| one.call_id)))
             .bind(Value::Uuids(answers.iter().map(|one| one.key).collect()))
-            .bind(Value::texts(answers.iter().map(|one| &*one.answer)));
+            .bind(Value::texts(answers.iter().map(|one| &*one.answer)))
+            .bind(Value::Booleans(
+                answers.iter().map(|one| one.finishes).collect(),
+            ))
+            .bind(Value::integers(answers.iter().map(|one| one.parked_id)));
         query.all(connection).await
     }
 

@@ -194,6 +194,17 @@ impl Store {
         self.sql.call_end.query().bind(id).run(connection).await
     }
 
+    /// The id of a consumer's message among the parked ones.
+    pub(crate) async fn parked_id(
+        &self,
+        connection: &mut dyn Session,
+        consumer: &str,
+        message_id: Uuid,
+    ) -> SqlResult<Option<i64>> {
+        let query = self.sql.call_parked.query().bind(consumer);
+        query.bind(message_id).optional(connection).await
+    }
+
     /// Links a parked message to its call, and delays it until the call's lease ends. Returns `false` if the message
     /// was changed or is no longer due. The caller must then roll back.
     pub(crate) async fn wait_for_call(

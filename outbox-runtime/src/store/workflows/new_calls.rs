@@ -16,7 +16,10 @@ pub struct PeekedMessage {
 pub struct NewCall {
     /// Its row after the claim, without the id.
     pub(crate) row: CallRow,
-    pub(crate) parked_id: i64,
+    /// `None` for a delivered message.
+    pub(crate) parked_id: Option<i64>,
+    pub(crate) lane: String,
+    pub(crate) event_type: &'static str,
     /// The key under which another release may have handled the message.
     pub(crate) former_key: Option<String>,
 }
@@ -27,4 +30,8 @@ pub struct NewAnswer {
     /// The idempotency key for the provider. After a restore, the id can belong to another call.
     pub(crate) key: Uuid,
     pub(crate) answer: String,
+    /// Whether its handler is empty, so that the statement can finish its message.
+    pub(crate) finishes: bool,
+    /// `None` for a delivered message.
+    pub(crate) parked_id: Option<i64>,
 }

@@ -169,7 +169,11 @@ mod slow {
             &life.site.operator[SHOP],
             ParkedFilter::new().consumer("orders"),
         );
-        shop.dead_letters().discard(filter, note()).finish().await.unwrap();
+        shop.dead_letters()
+            .discard(filter, note())
+            .finish()
+            .await
+            .unwrap();
         life.stop_all().await;
         assert!(
             life.site

@@ -1,5 +1,6 @@
 //! A consumer with a backlog delays no other one. The effect of each handler is an event.
 
+mod parking;
 mod passing;
 mod positions;
 mod sagas;

@@ -37,12 +37,11 @@ struct Checkout {}
 
 #[saga(consumer = "backlog.checkout", correlate = order, after_end = ignore)]
 impl Checkout {
-    /// Orders above 2 only take time.
+    /// Orders above 2 have an hour.
     fn begun(event: &CheckoutBegun, saga: &mut SagaContext<Self>) -> Self {
         std::thread::sleep(Duration::from_millis(event.millis));
-        if event.order <= 2 {
-            saga.schedule(Self::NOT_PAID, Duration::from_millis(200));
-        }
+        let millis = if event.order <= 2 { 200 } else { 3_600_000 };
+        saga.schedule(Self::NOT_PAID, Duration::from_millis(millis));
         Self {}
     }
 
@@ -95,6 +94,35 @@ async fn a_timeout_passes_the_backlog_of_another_consumer<DB: TestDatabase>(fixt
     let instance = check_out(&mut shop, rows, 0).await;
     shop.wait_for_others().await;
     shop.finish().await;
+    instance.stop().await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL"]
+async fn timeouts_that_are_due_together_are_parked_together() {
+    let shop = Shop::new(outbox_tests::postgres().await);
+    let mut uow = shop.source.begin(MessageContext::new()).await.unwrap();
+    for order in 3..53 {
+        uow.raise(CheckoutBegun { order, millis: 0 }).unwrap();
+    }
+    uow.commit().await.unwrap();
+    let instance = shop.start(&CONSUMERS);
+    instance.wait_for_handled(50).await;
+    instance.stop().await.unwrap();
+    let record = "CREATE TABLE commits (id bigint);
+        CREATE FUNCTION record() RETURNS trigger LANGUAGE plpgsql
+            AS $$ BEGIN INSERT INTO commits VALUES (txid_current()); RETURN NULL; END $$;
+        CREATE TRIGGER recorded AFTER INSERT ON outbox_parked_message FOR EACH ROW EXECUTE FUNCTION record();
+        UPDATE inbox_saga SET started_at = started_at - interval '2 hours', due_at = due_at - interval '2 hours'";
+    shop.fixture.run_sql(record).await;
+    let instance = shop.start(&CONSUMERS);
+    eventually!(shop.fixture.texts(ENDS).await.len() == 50);
+    assert_eq!(
+        shop.fixture
+            .number("SELECT count(DISTINCT id) FROM commits")
+            .await,
+        2
+    );
     instance.stop().await.unwrap();
 }
 

@@ -85,6 +85,7 @@ async fn a_short_claim_is_renewed_and_ends_after_a_crash<DB: TestDatabase>(fixtu
     for worker in workers {
         worker.crash().await;
     }
+    fixture.end_leases().await;
     eventually!(jobs.running() == 0);
     let starts = jobs.starts();
     drop(gate);

@@ -28,6 +28,7 @@ on_each_database!(
 const URL: &str = "OUTBOX_TEST_WORKER_URL";
 const BANK: &str = "OUTBOX_TEST_WORKER_BANK";
 const ABORT: &str = "OUTBOX_TEST_WORKER_ABORT";
+const VALID_LEASES: &str = "SELECT count(*) FROM outbox_lease WHERE ends_at > now()";
 const BOOKED: &str = "SELECT count(*) FROM inbox_message";
 
 /// Each payment has another amount.
@@ -193,7 +194,17 @@ async fn a_crash_between_any_two_steps_charges_once<DB: TestDatabase>(fixture: F
         (fault::VARIABLE, "before-commit:kill:1"),
         (fault::VARIABLE, "after-commit:kill:1"),
     ];
-    for (cents, crash) in (1..).zip(crashes) {
+    // On PostgreSQL, a message is parked only after a crash, which the leases show.
+    let direct = match DB::NAME {
+        "PostgreSQL" => &crashes[1..],
+        _ => &[],
+    };
+    for (cents, &crash) in (1..).zip(direct.iter().chain(&crashes)) {
+        if cents as usize <= direct.len() {
+            fixture.end_leases().await;
+        } else if !direct.is_empty() {
+            fixture.wait_for(VALID_LEASES, 0).await;
+        }
         raise(&fixture.outbox, [cents]).await;
         let status = bank.worker(&fixture.url, Some(crash)).wait().await.unwrap();
         assert_eq!(

@@ -1,6 +1,7 @@
 //! External calls happen once, whatever the provider, the process and the operator do.
 
 mod deployments;
+mod direct;
 mod kills;
 mod limits;
 mod operators;

@@ -11,12 +11,12 @@ const HANDLED: &str = "SELECT count(*) FROM inbox_message";
 const LANES: &str = "SELECT count(*) FROM outbox_parked_lane";
 const WRITES: &str = "SELECT last_value FROM writes";
 
-/// Counts the statements that write a call or a parked message, also those that are rolled back.
+/// Counts the writes of calls and parked messages, also those that are rolled back.
 const COUNT_WRITES: &str = "CREATE SEQUENCE writes;
     CREATE FUNCTION count_write() RETURNS trigger LANGUAGE plpgsql
         AS $$ BEGIN PERFORM nextval('writes'); RETURN NULL; END $$;
-    CREATE TRIGGER counted AFTER INSERT OR UPDATE ON inbox_call EXECUTE FUNCTION count_write();
-    CREATE TRIGGER counted AFTER INSERT OR DELETE ON outbox_parked_message EXECUTE FUNCTION count_write()";
+    CREATE TRIGGER counted AFTER INSERT OR UPDATE ON inbox_call FOR EACH ROW EXECUTE FUNCTION count_write();
+    CREATE TRIGGER counted AFTER INSERT OR DELETE ON outbox_parked_message FOR EACH ROW EXECUTE FUNCTION count_write()";
 
 /// Delivers orders, and waits for as many requests as the call's `concurrency` allows.
 async fn start_requests(

@@ -1,35 +1,55 @@
--- Parks a message of a consumer. Has no effect if it was already handled or parked. $1 consumer, $2 lane, $3
--- idempotency key, $4 cause, $5 seconds until the retry, $21 what a new lane waits for, $22 the release that could not
--- decode the message, $23 cause id. A message without a cause has not failed. Returns whether it was already handled,
--- whether it was parked, and whether it is the first of its lane.
-WITH before AS MATERIALIZED (
+-- Parks messages of consumers, unless they were already handled or parked. The arrays have one element for each: $1
+-- consumers, $2 lanes, $3 idempotency keys, $4 causes, $5 seconds until the retries, $21 what a new lane waits for, $22
+-- the releases that could not decode them, $23 cause ids, $24 the names of their external calls. A message without a
+-- cause has not failed. Returns for each whether it was already handled, whether it was parked, and whether it is the
+-- first of its lane.
+WITH given AS MATERIALIZED (
     SELECT
-        EXISTS (
-            SELECT FROM inbox_message WHERE consumer = $1 AND idempotency_key = $3
-        ) AS is_handled,
-        EXISTS (
-            SELECT FROM outbox_parked_message
-            WHERE message_id = $6 AND consumer = $1 AND lane IS NOT NULL
+        given.*,
+        (SELECT true FROM inbox_message WHERE consumer = given.consumer AND idempotency_key = given.key) AS is_handled,
+        (
+            SELECT true FROM outbox_parked_message
+            WHERE message_id = given.message_id AND consumer = given.consumer AND lane IS NOT NULL
+            LIMIT 1
         ) AS is_parked
-),
-known AS MATERIALIZED (
-    -- Waits for an instance that is deleting the lane.
-    SELECT lane.lane
-    FROM outbox_parked_lane AS lane
-    WHERE lane.consumer = $1 AND lane.lane = $2
-    FOR KEY SHARE
+    FROM unnest(
+        (SELECT $1::text[]), (SELECT $2::text[]), (SELECT $3::text[]), (SELECT $4::text[]), (SELECT $5::float8[]),
+        (SELECT $6::uuid[]), (SELECT $7::text[]), (SELECT $8::bigint[]), (SELECT $9::text[]), (SELECT $10::text[]),
+        (SELECT $11::bigint[]), (SELECT $12::text[]), (SELECT $13::text[]), (SELECT $14::text[]),
+        (SELECT $15::timestamptz[]), (SELECT $16::bigint[]), (SELECT $17::text[]), (SELECT $18::text[]),
+        (SELECT $19::text[]), (SELECT $20::text[]), (SELECT $21::text[]), (SELECT $22::text[]), (SELECT $23::bigint[]),
+        (SELECT $24::text[])
+    ) WITH ORDINALITY AS given (
+        consumer, lane, key, cause, delay, message_id, event_type, schema_version, aggregate_type, aggregate_id,
+        sequence, correlation_id, causation_id, producer, occurred_at, occurred_nanos, traceparent, tracestate,
+        headers, payload, waits_for, failed_release, cause_id, call_name, place
+    )
+    -- The planner then expects one row, and uses the indexes even while the tables are small.
+    LIMIT (SELECT cardinality($1::text[]))
 ),
 parked AS (
     INSERT INTO outbox_parked_message (
         consumer, lane, idempotency_key, message_id, event_type, schema_version, aggregate_type,
         aggregate_id, sequence, correlation_id, causation_id, producer, occurred_at, occurred_nanos,
-        traceparent, tracestate, headers, payload
+        traceparent, tracestate, headers, payload, call_id
     )
-    SELECT $1, $2, $3, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20
-    FROM before
-    WHERE NOT is_handled AND NOT is_parked
+    SELECT
+        consumer, lane, key, message_id, event_type, schema_version, aggregate_type, aggregate_id, sequence,
+        correlation_id, causation_id, producer, occurred_at, occurred_nanos, traceparent, tracestate, headers, payload,
+        -- The link keeps an answer from retention. A running call gets it under its lock.
+        (SELECT id FROM inbox_call WHERE message_id = given.message_id AND name = given.call_name AND state <> 'running')
+    FROM given
+    WHERE is_handled IS NULL AND is_parked IS NULL
+    ORDER BY place
     ON CONFLICT DO NOTHING
-    RETURNING id
+    RETURNING id, consumer, message_id
+),
+added AS MATERIALIZED (
+    SELECT DISTINCT ON (parked.id)
+        parked.id, given.place, given.consumer, given.lane, given.waits_for, given.delay, given.cause, given.cause_id,
+        given.event_type, given.schema_version, given.failed_release
+    FROM given
+    JOIN parked ON parked.consumer = given.consumer AND parked.message_id = given.message_id
 ),
 lane AS (
     INSERT INTO outbox_parked_lane (
@@ -37,26 +57,32 @@ lane AS (
         failed_release, failed_id, cause_id
     )
     SELECT
-        $1,
-        $2,
-        $21::text,
-        CASE
-            WHEN $21::text = 'retry' THEN clock_timestamp() + coalesce($5::float8, 0) * interval '1 second'
-        END,
-        CASE WHEN $4::text IS NULL THEN 0 ELSE 1 END,
-        CASE WHEN $4::text IS NOT NULL THEN clock_timestamp() END,
-        $7,
-        $8,
-        $22::text,
-        (SELECT id FROM parked),
-        $23::bigint
-    FROM before
-    WHERE NOT is_handled AND NOT is_parked AND NOT EXISTS (SELECT FROM known)
+        consumer,
+        lane,
+        waits_for,
+        CASE WHEN waits_for = 'retry' THEN clock_timestamp() + coalesce(delay, 0) * interval '1 second' END,
+        CASE WHEN cause IS NULL THEN 0 ELSE 1 END,
+        CASE WHEN cause IS NOT NULL THEN clock_timestamp() END,
+        event_type,
+        schema_version,
+        failed_release,
+        id,
+        cause_id
+    FROM added
+    -- Waits for an instance that is deleting the lane.
+    WHERE (SELECT true FROM outbox_parked_lane WHERE consumer = added.consumer AND lane = added.lane FOR KEY SHARE) IS NULL
+    ORDER BY id
     ON CONFLICT DO NOTHING
-    RETURNING lane
+    RETURNING failed_id
 ),
 attempt AS (
     INSERT INTO outbox_parked_attempt (parked_id, attempt, cause)
-    SELECT parked.id, 1, $4::text FROM parked WHERE $4::text IS NOT NULL
+    SELECT id, 1, cause FROM added WHERE cause IS NOT NULL
 )
-SELECT is_handled, EXISTS (SELECT FROM parked), EXISTS (SELECT FROM lane) FROM before
+SELECT
+    given.is_handled IS NOT NULL,
+    added.id IS NOT NULL,
+    coalesce(added.id IN (SELECT failed_id FROM lane), false)
+FROM given
+LEFT JOIN added ON added.place = given.place
+ORDER BY given.place

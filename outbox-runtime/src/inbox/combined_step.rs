@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 use std::sync::Mutex;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use tokio::sync::{Semaphore, mpsc, oneshot};
@@ -15,6 +16,9 @@ use crate::store::Error;
 const MAX_MEMBERS: usize = 100;
 /// A batch that can wait starts with this number of members.
 const ENOUGH_MEMBERS: usize = 16;
+/// Maximum time for which a batch waits for as many members as the last one had. Tasks that have left a batch together
+/// then stay together.
+const GATHER: Duration = Duration::from_millis(1);
 /// Maximum time for which a batch waits for the one before it, whose connection may hang.
 const MAX_WAIT: Duration = Duration::from_millis(200);
 
@@ -25,6 +29,7 @@ type Others<I, O> = mpsc::Receiver<Member<I, O>>;
 pub(super) struct CombinedStep<I, O> {
     open: Mutex<mpsc::Sender<Member<I, O>>>,
     running: Semaphore,
+    last_size: AtomicUsize,
 }
 
 impl<I, O> CombinedStep<I, O> {
@@ -32,6 +37,7 @@ impl<I, O> CombinedStep<I, O> {
         Self {
             open: Mutex::new(mpsc::channel(1).0),
             running: Semaphore::new(1),
+            last_size: AtomicUsize::new(0),
         }
     }
 
@@ -46,21 +52,24 @@ impl<I, O> CombinedStep<I, O> {
         let (sender, output) = oneshot::channel();
         if let Some((first, mut others)) = self.join((input, sender)) {
             let mut members = vec![first];
-            if !linger.is_zero() {
-                let fill = async {
-                    while members.len() < ENOUGH_MEMBERS
-                        && let Some(member) = others.recv().await
-                    {
-                        members.push(member);
-                    }
-                };
-                let _ = timeout(linger, fill).await;
-            }
+            let (linger, enough) = match linger {
+                Duration::ZERO => (GATHER, self.last_size.load(Ordering::Relaxed)),
+                _ => (linger, ENOUGH_MEMBERS),
+            };
+            let fill = async {
+                while members.len() < enough
+                    && let Some(member) = others.recv().await
+                {
+                    members.push(member);
+                }
+            };
+            let _ = timeout(linger, fill).await;
             let _running = timeout(MAX_WAIT, self.running.acquire()).await;
             others.close();
             while let Some(member) = others.recv().await {
                 members.push(member);
             }
+            self.last_size.store(members.len(), Ordering::Relaxed);
             let (inputs, senders): (Vec<_>, Vec<_>) = members.into_iter().unzip();
             let mut senders: HashMap<_, _> = (0..).zip(senders).collect();
             let outputs = Box::pin(step(inputs)).await.inspect_err(|error| {

@@ -1,0 +1,216 @@
+//! The steps of an external call in transactions that lock its row. They cover all cases.
+
+use std::time::Duration;
+
+use tokio::time::Instant;
+use tracing::error;
+
+use super::request::{CLAIMING, ClaimedCall, FailedRequest, PendingCall, STORING};
+use super::steps::ExternalCalls;
+use crate::handler::{CallRegistration, Lookup, OnUnknown};
+use crate::inbox::failure::Failure;
+use crate::inbox::keys::KeyedMessage;
+use crate::store::{
+    CallRow, CallState, DueLane, Error, Session, Signal, TakenMessage, first_call_key,
+    next_call_key,
+};
+
+impl ExternalCalls {
+    /// Links the message to its call, and claims the call. Returns `None` if no request is needed or allowed now.
+    pub(super) async fn claim_call(
+        &self,
+        lane: &DueLane,
+        pending: &PendingCall<'_>,
+    ) -> Result<Option<ClaimedCall>, Error> {
+        let PendingCall { call, taken, .. } = *pending;
+        let Some(_permit) = self.rates.permit(call).await else {
+            return Ok(None);
+        };
+        let mut transaction = self.context.service.begin_own().await?;
+        let (connection, store) = (transaction.connection(), self.context.store());
+        let claimed_at = Instant::now();
+        let row = self.lock_call_of(connection, pending).await;
+        let mut row = row.map_err(Error::database(CLAIMING))?;
+        let was_unknown = row.state == CallState::Unknown;
+        let is_due = (was_unknown || row.state == CallState::NotSent) && row.lease.is_zero();
+        let refusal = needs_operator(call, &row).filter(|_| is_due);
+        let is_claimed = is_due && refusal.is_none();
+        let unclaimed = row.clone();
+        if is_claimed {
+            (row.state, row.lease) = (CallState::Running, self.claims.lease(call));
+            row.attempts = row.attempts.saturating_add(1);
+        }
+        // The change shows a concurrent `call_answer_new.sql` that the call has another message.
+        let is_joined =
+            row.state == CallState::Running && self.context.service.database.has_atomic_operations;
+        if is_claimed || is_joined {
+            store
+                .update_call(connection, &row, None)
+                .await
+                .map_err(Error::database(CLAIMING))?;
+        }
+        let is_linked = store.wait_for_call(connection, taken, &row).await;
+        if !is_linked.map_err(Error::database(CLAIMING))? {
+            // Another instance or an operator was faster.
+            transaction.rollback().await?;
+            return Ok(None);
+        }
+        if let Some(failure) = refusal {
+            let parking = &self.attempts.parking;
+            let failed = parking.failed_retry(lane, taken, &failure).await;
+            parking
+                .commit_failure(transaction, lane, taken, (&failure, &failed), &row)
+                .await?;
+            return Ok(None);
+        }
+        // It comes last, because all instances wait for its lock.
+        let is_claimed = is_claimed
+            && self
+                .rates
+                .admit(connection, lane, pending, &unclaimed)
+                .await
+                .map_err(Error::database(CLAIMING))?;
+        transaction.commit().await?;
+        Ok(is_claimed.then_some(ClaimedCall {
+            row,
+            was_unknown,
+            claimed_at,
+        }))
+    }
+
+    /// Finds or adds the call of a message. A message keeps its call, even if a release changes names or keys.
+    async fn lock_call_of(
+        &self,
+        connection: &mut dyn Session,
+        pending: &PendingCall<'_>,
+    ) -> Result<CallRow, sqlx::Error> {
+        let (taken, store) = (pending.taken, self.context.store());
+        let keyed = KeyedMessage::new(pending.handler, &taken.message, &pending.idempotency_key);
+        let claim = keyed.claim(None);
+        let message_id = taken.message.metadata.message_id.as_uuid();
+        let key = first_call_key(&self.context.handlers.group, pending.call.name, message_id);
+        let id = match taken.call_id {
+            Some(id) => id,
+            None => {
+                store
+                    .add_call(connection, pending.call.name, claim, key)
+                    .await?
+            }
+        };
+        store.lock_call(connection, id).await
+    }
+
+    /// Stores what the provider has answered, and makes the messages that wait for it due.
+    pub(super) async fn store_answer(
+        &self,
+        claimed: &ClaimedCall,
+        lookup: &Lookup<String>,
+        is_parked: bool,
+    ) -> Result<(), Error> {
+        let mut transaction = self.context.service.begin_write().await?;
+        let (connection, store) = (transaction.connection(), self.context.store());
+        let row = store.lock_call(connection, claimed.row.id).await;
+        let Some(mut row) = claimed.own_row(row)? else {
+            return transaction.rollback().await;
+        };
+        let answer = match lookup {
+            Lookup::Found(answer) => Some(answer.as_str()),
+            Lookup::NotFound | Lookup::Failed => None,
+        };
+        // An answer is true even after the lease has ended.
+        let is_wanted = match row.state {
+            _ if answer.is_none() => claimed.is_current(&row),
+            CallState::NotSent => true,
+            _ if row.key != claimed.row.key => {
+                error!(
+                    call = row.name, id = row.id, old_key = %claimed.row.key, new_key = %row.key,
+                    "an external call was answered after it was sent with a new key; check at the provider whether it \
+                     happened twice"
+                );
+                false
+            }
+            CallState::Running | CallState::Unknown => true,
+            CallState::Answered | CallState::Settled => false,
+        };
+        if !is_wanted {
+            return transaction.rollback().await;
+        }
+        row.lease = Duration::ZERO;
+        (row.state, row.key) = match lookup {
+            Lookup::Found(_) => (CallState::Answered, claimed.row.key),
+            Lookup::NotFound => (CallState::NotSent, claimed.row.key),
+            Lookup::Failed => (CallState::NotSent, next_call_key(claimed.row.key)),
+        };
+        store
+            .update_call(connection, &row, answer)
+            .await
+            .map_err(Error::database(STORING))?;
+        let woken = store
+            .wake_messages(connection, row.id, answer.is_some())
+            .await
+            .map_err(Error::database(STORING))?;
+        transaction.commit().await?;
+        if woken > 1 {
+            self.context.service.signal(Signal::Parked);
+        } else if woken == 0 && answer.is_some() && is_parked {
+            error!(call = row.name, key = %row.key, "an external call happened, but its message is no longer parked; no handler receives the answer");
+        }
+        Ok(())
+    }
+
+    /// Stores a failed request, as a failed attempt of its message.
+    pub(super) async fn store_failure(
+        &self,
+        lane: &DueLane,
+        (call, taken): (&CallRegistration, &TakenMessage),
+        claimed: &ClaimedCall,
+        request: &FailedRequest,
+    ) -> Result<(), Error> {
+        let parking = &self.attempts.parking;
+        self.rates
+            .hold(call.name, request.failure.min_delay)
+            .await?;
+        let failed = parking.failed_retry(lane, taken, &request.failure).await;
+        let mut transaction = self.context.service.begin_write().await?;
+        let (connection, store) = (transaction.connection(), self.context.store());
+        let row = store.lock_call(connection, claimed.row.id).await;
+        let Some(mut row) = claimed.own_row(row)?.filter(|row| claimed.is_current(row)) else {
+            return transaction.rollback().await;
+        };
+        row.state = match claimed.was_unknown || request.may_be_sent {
+            true => CallState::Unknown,
+            false => CallState::NotSent,
+        };
+        // The provider may still work on the request. A lookup or an operator would not find its result yet.
+        let is_looked_up = matches!(call.on_unknown, OnUnknown::Ask(_) | OnUnknown::Operator);
+        let keeps_lease = is_looked_up && request.may_be_sent && !claimed.was_unknown;
+        if !keeps_lease {
+            row.lease = Duration::ZERO;
+        }
+        row.last_cause = Some(request.failure.reason.clone());
+        store
+            .update_call(connection, &row, None)
+            .await
+            .map_err(Error::database(STORING))?;
+        let failure = (&request.failure, &failed);
+        let stored = parking.commit_failure(transaction, lane, taken, failure, &row);
+        stored.await.map(drop)
+    }
+}
+
+/// Returns a permanent failure if a further request could repeat the effect of a call.
+fn needs_operator(call: &CallRegistration, row: &CallRow) -> Option<Failure> {
+    let why = match call.on_unknown {
+        _ if row.state != CallState::Unknown => return None,
+        OnUnknown::Ask(_) | OnUnknown::Repeat => return None,
+        // The request must end while the provider still knows the key.
+        OnUnknown::Retry(within) if row.age.saturating_add(call.lease()) < within => return None,
+        OnUnknown::Retry(_) => ", and the provider may have forgotten its key",
+        OnUnknown::Operator => "",
+    };
+    let CallRow { id, name, key, .. } = row;
+    Some(Failure::refused(format!(
+        "the result of external call {id} ({name}) is unknown{why}; search for the key {key} at the provider, and \
+         settle the call"
+    )))
+}

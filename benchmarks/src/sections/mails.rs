@@ -79,10 +79,6 @@ async fn pay(
 
 pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
     let rows = bench.fixed_rows(20_000);
-    let mut sides = vec![
-        side("ours", || ours(bench, "bench.mail", rows)),
-        side(BY_HAND, || by_hand(bench, rows)),
-    ];
     let all = match &bench.peers {
         Some(program) => peers::list(program)
             .await?
@@ -91,6 +87,10 @@ pub(crate) async fn run(bench: &Bench) -> Result<Vec<Comparison>> {
             .zip(Some(program)),
         None => None,
     };
+    let mut sides = vec![
+        side("ours", || ours(bench, "bench.mail", rows)),
+        side(BY_HAND, || by_hand(bench, rows)),
+    ];
     if let Some((peer, program)) = &all {
         let url = &bench.server.url;
         sides.push(side(format!("{peer}, {WORKERS} at a time"), move || {

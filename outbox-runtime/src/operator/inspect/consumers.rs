@@ -7,6 +7,9 @@ use super::delays::Absence;
 use super::{ConsumerBacklog, Pause};
 use crate::store::{ConsumerList, ParkedSummary, RateRow, RegisteredHandler};
 
+/// At this number of messages a second, due messages are a backlog that shows as the delay. They don't lack an instance.
+const WORKING_RATE: f64 = 1.0;
+
 /// A consumer in the [`Status`](super::Status).
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[non_exhaustive]
@@ -55,7 +58,7 @@ pub struct ParkedCounts {
     /// Retrying messages with at least three failed attempts.
     pub failing: u64,
     /// Messages that have been due, or have waited for a program that reads them, for more than a minute. 0 while
-    /// the consumer is paused.
+    /// the consumer is paused. Due ones don't count while it handles a message a second.
     pub stalled: u64,
 }
 
@@ -124,15 +127,20 @@ pub(super) fn consumers(
     let consumer = |name: &String| {
         let own = list.handlers.iter().filter(|one| one.key.consumer == *name);
         let paused = pauses.get(name.as_str()).cloned();
-        let mut parked = parked_of(Some(name), parked);
+        let summary = parked
+            .iter()
+            .find(|one| one.consumer.as_ref() == Some(name));
+        let (mut parked, per_second) = (parked_of(Some(name), parked), rate_of(Some(name), rates));
         if paused.is_some() {
             parked.stalled = 0;
+        } else if per_second >= WORKING_RATE {
+            parked.stalled = summary.map_or(0, |one| one.unread.min(one.parked));
         }
         ConsumerStatus {
             name: list.names.shown(name).to_owned(),
             stored_name: (list.names.shown(name) != name).then(|| name.clone()),
             paused,
-            per_second: rate_of(Some(name), rates),
+            per_second,
             delay: Duration::ZERO,
             backlog: None,
             delay_at_broker: Duration::ZERO,

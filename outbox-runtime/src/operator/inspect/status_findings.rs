@@ -284,15 +284,6 @@ impl Status {
                     let problem = format!("{whose}: {messages} message(s) wait behind long calls");
                     return Some(Finding::warning("stalled", problem, remedy));
                 }
-                // A backlog that is being worked off shows as the consumer's delay.
-                let is_working = |one: &ConsumerStatus| {
-                    one.name == whose
-                        && one.per_second > 0.0
-                        && one.state() == Some(HandlerState::Running)
-                };
-                if self.consumers.iter().any(is_working) {
-                    return None;
-                }
                 ("stalled", parked.stalled, "wait for an instance")
             }
             _ => return None,

@@ -1,4 +1,4 @@
-//! Parked messages: those that failed, wait behind one that failed, or need an external call, a saga or another
+//! Parked messages: those that failed, wait behind one that failed, or wait for an external call, a saga or another
 //! program, and those whose consumer is busy or paused.
 //!
 //! Relay and inbox share the tables and most statements. A lane is the messages of one ordering key for one

@@ -126,7 +126,7 @@ metrics! {
     HANDLER_RETRIES: Counter of Count, "outbox_inbox_retries_total" ["consumer"],
         "Failed attempts after which the message will be retried";
     INBOX_PARKED: Counter of Count, "outbox_inbox_parked_total" ["consumer"],
-        "Messages that were parked for a consumer: failed ones and those behind them, those that arrived while it was paused, stalled or behind an open circuit, those for another program, early ones, and those that need an external call";
+        "Messages that were parked for a consumer: failed ones and those behind them, those that arrived while it was paused, stalled or behind an open circuit, its backlog at a broker, and those that wait for a program, an earlier message or an external call";
     INBOX_DEAD: Counter of Count, "outbox_inbox_dead_total" ["consumer"],
         "Messages that became dead letters in the inbox";
     FINAL_FAILURES: Counter of Count, "outbox_inbox_final_failures_total" ["consumer"],

@@ -18,14 +18,17 @@ async fn others_pass_a_backlog_that_is_parked<DB: TestDatabase>(fixture: Fixture
         .state(Arc::clone(&shop.paces));
     let app = app.start().await.unwrap();
     shop.wait_for_others().await;
+    // Only the first half may finish, and it gives the consumer a rate.
+    shop.paces.millis[0].store(0, SeqCst);
+    let (outbox, max_age) = (&shop.fixture.outbox, Duration::from_mins(1));
+    eventually!(shop.lacking(IMPORTS).await == ROWS as usize / 2);
+    eventually!({
+        let status = outbox.status().await.unwrap();
+        let mut all = status.consumers.iter();
+        all.any(|one| one.name == IMPORTS && one.per_second >= 2.0)
+    });
     shop.fixture.age_parked(Duration::from_mins(2)).await;
-    let findings = shop
-        .fixture
-        .outbox
-        .status()
-        .await
-        .unwrap()
-        .findings(Duration::from_mins(1));
+    let findings = outbox.status().await.unwrap().findings(max_age);
     let late = findings
         .iter()
         .find(|one| one.code == "late_consumer")

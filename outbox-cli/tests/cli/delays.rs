@@ -76,7 +76,10 @@ async fn the_consumer_behind_which_others_wait_is_named() {
     ];
     eventually!(late(&fixture).await == [0, 1]);
     outbox(&fixture.url, "status").await.check(2, &parts[..1]);
-    // The sample after a message of the other consumer has arrived.
+    // A message of the other consumer, and the sample after it has arrived.
+    let label = "INSERT INTO outbox_message (event_type, aggregate_type, aggregate_id, sequence, correlation_id, payload)
+                 VALUES ('LabelWanted', 'Parcel', 'p-1', 3, 'request', '{}')";
+    fixture.run_sql(label).await;
     let sample = "INSERT INTO inbox_delay SELECT minute, 'parcel.label', instance, sampled_at, at_broker, longest FROM inbox_delay";
     fixture.run_sql(sample).await;
     outbox(&fixture.url, "status").await.check(2, &parts);

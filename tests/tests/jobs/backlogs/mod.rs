@@ -127,6 +127,7 @@ struct Shop<DB: TestDatabase> {
     /// The sequences of each consumer and account.
     expected: BTreeMap<(String, String), Vec<i64>>,
     events: i64,
+    accounts: i64,
 }
 
 impl<DB: TestDatabase> Shop<DB> {
@@ -143,6 +144,7 @@ impl<DB: TestDatabase> Shop<DB> {
             options: separating_after(100),
             expected: BTreeMap::new(),
             events: 0,
+            accounts: ACCOUNTS,
         }
     }
 
@@ -166,7 +168,7 @@ impl<DB: TestDatabase> Shop<DB> {
         let mut uow = self.source.begin(MessageContext::new()).await.unwrap();
         for index in 0..rows + orders {
             self.events += 1;
-            let (account, sequence) = (self.events % ACCOUNTS, self.events);
+            let (account, sequence) = (self.events % self.accounts, self.events);
             let (raised, consumers) = match index < rows {
                 true => (
                     uow.raise_for("Account", account, sequence, Imported {}),

@@ -20,6 +20,9 @@ pub(crate) struct Args {
 
 #[derive(Serialize)]
 struct Migrated {
+    /// The first migration for which the user lacks a privilege.
+    #[serde(skip)]
+    left_out: Option<i64>,
     dry_run: bool,
     migrations: Vec<Migration>,
 }
@@ -68,7 +71,7 @@ async fn confirm(session: &Session) -> Result<()> {
 async fn run_on(database: &Database, dry_run: bool) -> Result<Migrated> {
     let outbox = database.connect().await?;
     let missing = outbox.missing_migrations().await?.into_iter();
-    let migrations: Vec<_> = missing
+    let mut migrations: Vec<_> = missing
         .map(|one| Migration {
             version: one.version,
             name: one.name,
@@ -81,11 +84,16 @@ async fn run_on(database: &Database, dry_run: bool) -> Result<Migrated> {
     {
         database.refuse_second_outbox().await?;
     }
+    let mut left_out = None;
     if !dry_run && !migrations.is_empty() {
         outbox.migrate().await?;
+        let missing = outbox.missing_migrations().await?;
+        left_out = missing.first().map(|one| one.version);
+        migrations.retain(|one| left_out.is_none_or(|first| one.version < first));
     }
     Ok(Migrated {
         dry_run,
+        left_out,
         migrations,
     })
 }
@@ -93,7 +101,11 @@ async fn run_on(database: &Database, dry_run: bool) -> Result<Migrated> {
 /// A plan is valid SQL.
 impl Report for Migrated {
     fn write(&self, text: &mut Text) {
-        if self.migrations.is_empty() {
+        if let Some(version) = self.left_out {
+            text.line(format!(
+                "The optional migration {version} was not applied; grant ALTER, and migrate again."
+            ));
+        } else if self.migrations.is_empty() {
             let comment = if self.dry_run { "-- " } else { "" };
             text.line(format!("{comment}The tables are up to date."));
         }

@@ -128,7 +128,8 @@ impl<DB: Backend> Outbox<DB> {
     }
 
     /// Creates the outbox tables, or migrates them to the version of this program. Several processes can
-    /// call it at the same time.
+    /// call it at the same time. On MySQL without the privilege `ALTER`, it warns and leaves out migration 23, which is
+    /// optional.
     ///
     /// # Errors
     /// [`Error::DatabaseTooOld`] or [`Error::UnsupportedDatabase`] for such a server, [`Error::MigrationsTooNew`] if

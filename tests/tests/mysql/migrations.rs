@@ -63,3 +63,27 @@ async fn instances_can_migrate_at_once() {
     }
     assert_eq!(contents(&pool).await, contents(&mysql().await.pool).await);
 }
+
+#[tokio::test]
+#[ignore = "needs MySQL"]
+async fn migration_23_waits_for_the_privilege_alter() {
+    let (pool, _) = MySql::create().await;
+    let name = format!("user_{}", &uuid::Uuid::new_v4().simple().to_string()[..16]);
+    let users = format!("{name}@'%', {name}@localhost");
+    let create = AssertSqlSafe(format!("CREATE USER {users}"));
+    pool.execute(create).await.unwrap();
+    let earlier = "SELECT, INSERT, UPDATE, CREATE, REFERENCES, CREATE VIEW, DROP";
+    for (privileges, expected) in [(earlier, &[23][..]), ("ALTER", &[])] {
+        let grant = AssertSqlSafe(format!("GRANT {privileges} ON * TO {users}"));
+        pool.execute(grant).await.unwrap();
+        let options = (*pool.connect_options()).clone().username(&name);
+        let outbox = Outbox::new("test", MySqlPool::connect_lazy_with(options));
+        outbox.migrate().await.unwrap();
+        outbox.check_migrations().await.unwrap();
+        let missing = outbox.missing_migrations().await.unwrap();
+        assert_eq!(
+            Vec::from_iter(missing.iter().map(|one| one.version)),
+            expected
+        );
+    }
+}

@@ -4,7 +4,7 @@ use std::future::Future;
 use sqlx::{Connection, Pool};
 
 use crate::store::{
-    CauseId, Dialect, Error, Names, SqlResult, TransactionStore, TypedStore, Value,
+    Cause, CauseId, Dialect, Error, Names, SqlResult, TransactionStore, TypedStore, Value, classify,
 };
 
 /// The migration that converts tables of format 1, which has used the numbers 1 to 7. It changes no other tables.
@@ -164,6 +164,18 @@ impl<DB: MigrationStore> TypedStore<DB> {
         }
         for migration in missing_migrations::<DB>(&self.names, applied) {
             let done = DB::run(&mut transaction, migration.sql.into_owned()).await;
+            // On MySQL, the earlier migrations need no `ALTER`, so a user may lack it.
+            let is_denied = |error| classify(error).cause == Cause::NoPrivilege;
+            if migration.version == BACKLOGS_MIGRATION
+                && !DB::CAPABILITIES.has_atomic_migrations
+                && done.as_ref().is_err_and(is_denied)
+            {
+                tracing::warn!(
+                    "migration 23 was not applied, so consumers wait for each other's backlogs; grant ALTER, and \
+                     migrate again"
+                );
+                break;
+            }
             done.map_err(failed)?;
         }
         transaction.commit().await.map_err(failed)

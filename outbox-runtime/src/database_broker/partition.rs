@@ -152,8 +152,8 @@ impl Partition {
         (self.progress.position >= target && !group.ahead.is_apart()).then_some(group.epoch)
     }
 
-    /// Changes who reads on their own. `busy` is given if the reader has a backlog. After a change, the partition must be
-    /// left: that stores the progress, and the next subscription opens the feeds that it describes.
+    /// Separates consumers from the front, or returns them to it. `busy` is set if the reader has a backlog. After a
+    /// change, the caller must leave the partition. That stores the positions, from which the next subscription reads.
     pub(super) fn regroup(&mut self, busy: Option<&BusyTimes>) -> Option<Regrouped> {
         let (since, separation) = (self.separable_since?, self.feed.wanted.separation.as_ref()?);
         let mut state = self.feed.state();

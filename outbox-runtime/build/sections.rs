@@ -13,6 +13,9 @@
 //! For SQLite and MySQL, each `$1` becomes `?1`, also in quotes. They get a list as JSON, and a duration in
 //! milliseconds. PostgreSQL gets an array, and seconds.
 //!
+//! If the databases of a section differ in few lines, each such line ends with their names, as in
+//! `FOR UPDATE -- only postgres, mysql`.
+//!
 //! If a database does not need the statement, a line such as `-- not on postgres` stands in the place of its section.
 
 pub(crate) const DATABASES: [&str; 3] = ["postgres", "sqlite", "mysql"];
@@ -32,10 +35,12 @@ pub(crate) fn statement_for(database: &str, file: &str) -> Result<Option<String>
             return Err(format!(
                 "SQL before the first section; add a line such as `-- on {database}`"
             ));
-        } else if section
-            .as_ref()
-            .is_none_or(|names| names.contains(&database))
-        {
+        } else if let Some(names) = &section {
+            let (line, names) = restricted(line, names)?;
+            if names.contains(&database) {
+                statement.extend([line, "\n"]);
+            }
+        } else {
             statement.extend([line, "\n"]);
         }
     }
@@ -58,6 +63,19 @@ pub(crate) fn statement_for(database: &str, file: &str) -> Result<Option<String>
         }
     }
     Ok(Some(statement))
+}
+
+/// The line without its `-- only`, and the databases that get it.
+fn restricted<'a>(line: &'a str, section: &[&'a str]) -> Result<(&'a str, Vec<&'a str>), String> {
+    let Some((sql, names)) = line.rsplit_once(" -- only ").filter(|_| is_sql(line)) else {
+        return Ok((line, section.to_vec()));
+    };
+    match heading("", names) {
+        Some(names) if names.iter().all(|name| section.contains(name)) => Ok((sql, names)),
+        _ => Err(format!(
+            "`-- only {names}` must name databases of its section"
+        )),
+    }
 }
 
 fn heading<'a>(start: &str, line: &'a str) -> Option<Vec<&'a str>> {

@@ -51,6 +51,24 @@ fn each_database_gets_its_section_in_any_order_and_with_any_line_ends() {
 }
 
 #[test]
+fn a_line_can_be_for_some_databases_of_its_section() {
+    let file =
+        "-- on postgres, sqlite, mysql\r\nSELECT $1\r\nFOR UPDATE -- only postgres, mysql\r\n";
+    assert_eq!(
+        DATABASES.map(|database| statement_for(database, file).unwrap().unwrap()),
+        [
+            "SELECT $1\nFOR UPDATE\n",
+            "SELECT ?1\n",
+            "SELECT ?1\nFOR UPDATE\n"
+        ]
+    );
+    for names in ["postgre", "mysql"] {
+        let file = format!("-- on postgres, sqlite\nSELECT 1 -- only {names}\n");
+        assert!(statement_for("sqlite", &file).unwrap_err().contains(names));
+    }
+}
+
+#[test]
 fn a_database_that_does_not_need_a_statement_gets_none() {
     let file = "-- $1 id.\n\n-- not on postgres\n\n-- on sqlite, mysql\nSELECT ?1\n";
     let sql = Some("-- ?1 id.\nSELECT ?1\n".to_owned());

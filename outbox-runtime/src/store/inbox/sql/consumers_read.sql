@@ -31,14 +31,15 @@ FROM (SELECT consumer_group, consumer_list FROM inbox_group LIMIT 1) AS service
 LEFT JOIN inbox_consumer AS handler ON true
 ORDER BY handler.id
 
--- on sqlite
+-- on sqlite, mysql
 SELECT
     service.consumer_group,
     service.consumer_list,
     (
         SELECT min(lease.consumer_list)
         FROM outbox_lease AS lease
-        WHERE lease.role = 'consumer' AND lease.ends_at > CAST(unixepoch('subsec') * 1000 AS INTEGER)
+        WHERE lease.role = 'consumer' AND lease.ends_at > CAST(unixepoch('subsec') * 1000 AS INTEGER) -- only sqlite
+        WHERE lease.role = 'consumer' AND lease.ends_at > utc_timestamp(6) -- only mysql
     ),
     handler.id,
     handler.consumer,
@@ -49,38 +50,13 @@ SELECT
     EXISTS (
         SELECT 1
         FROM outbox_lease AS lease
-        JOIN json_each(lease.handlers) AS own ON own.value = handler.id
-        WHERE lease.role = 'consumer' AND lease.ends_at > CAST(unixepoch('subsec') * 1000 AS INTEGER)
+        JOIN json_each(lease.handlers) AS own ON own.value = handler.id -- only sqlite
+        WHERE lease.role = 'consumer' AND lease.ends_at > CAST(unixepoch('subsec') * 1000 AS INTEGER) -- only sqlite
+        WHERE json_contains(lease.handlers, concat(handler.id)) AND lease.role = 'consumer' -- only mysql
+            AND lease.ends_at > utc_timestamp(6) -- only mysql
     ),
-    coalesce(max(CAST(unixepoch('subsec') * 1000 AS INTEGER) - handler.seen_at, 0), 0),
-    EXISTS (SELECT 1 FROM outbox_lease AS lease WHERE lease.role = 'consumer'),
-    handler.registered_at
-FROM inbox_group AS service
-LEFT JOIN inbox_consumer AS handler ON true
-ORDER BY handler.id
-
--- on mysql
-SELECT
-    service.consumer_group,
-    service.consumer_list,
-    (
-        SELECT min(lease.consumer_list)
-        FROM outbox_lease AS lease
-        WHERE lease.role = 'consumer' AND lease.ends_at > utc_timestamp(6)
-    ),
-    handler.id,
-    handler.consumer,
-    handler.event_type,
-    handler.oldest_version,
-    handler.newest_version,
-    handler.ended_at IS NOT NULL,
-    EXISTS (
-        SELECT 1
-        FROM outbox_lease AS lease
-        WHERE json_contains(lease.handlers, concat(handler.id)) AND lease.role = 'consumer'
-            AND lease.ends_at > utc_timestamp(6)
-    ),
-    coalesce(greatest(timestampdiff(MICROSECOND, handler.seen_at, utc_timestamp(6)) DIV 1000, 0), 0),
+    coalesce(max(CAST(unixepoch('subsec') * 1000 AS INTEGER) - handler.seen_at, 0), 0), -- only sqlite
+    coalesce(greatest(timestampdiff(MICROSECOND, handler.seen_at, utc_timestamp(6)) DIV 1000, 0), 0), -- only mysql
     EXISTS (SELECT 1 FROM outbox_lease AS lease WHERE lease.role = 'consumer'),
     handler.registered_at
 FROM inbox_group AS service

@@ -1,31 +1,21 @@
 -- Returns each consumer's delay at the broker in milliseconds, from the last samples of the running instances. Those of
 -- other instances count for 15 seconds, so that a restart does not hide a backlog.
 
--- on postgres
+-- on postgres, sqlite
 SELECT consumer, max(at_broker)
 FROM (
     SELECT *, row_number() OVER (PARTITION BY consumer, instance ORDER BY minute DESC) AS place
     FROM inbox_delay
-    WHERE minute BETWEEN (extract(epoch FROM statement_timestamp()) / 60)::bigint - 2
-        AND (extract(epoch FROM statement_timestamp()) / 60)::bigint
+    WHERE minute BETWEEN (extract(epoch FROM statement_timestamp()) / 60)::bigint - 2 -- only postgres
+        AND (extract(epoch FROM statement_timestamp()) / 60)::bigint -- only postgres
+    WHERE minute BETWEEN unixepoch() / 60 - 2 -- only sqlite
+        AND unixepoch() / 60 -- only sqlite
 ) AS sample
 WHERE place = 1 AND (
-    sampled_at > statement_timestamp() - interval '15 seconds'
-    OR instance IN (SELECT owner FROM outbox_lease WHERE ends_at > statement_timestamp())
-)
-GROUP BY consumer
-
--- on sqlite
-SELECT consumer, max(at_broker)
-FROM (
-    SELECT *, row_number() OVER (PARTITION BY consumer, instance ORDER BY minute DESC) AS place
-    FROM inbox_delay
-    WHERE minute BETWEEN unixepoch() / 60 - 2
-        AND unixepoch() / 60
-) AS sample
-WHERE place = 1 AND (
-    sampled_at > CAST(unixepoch('subsec') * 1000 AS INTEGER) - 15000
-    OR instance IN (SELECT owner FROM outbox_lease WHERE ends_at > CAST(unixepoch('subsec') * 1000 AS INTEGER))
+    sampled_at > statement_timestamp() - interval '15 seconds' -- only postgres
+    OR instance IN (SELECT owner FROM outbox_lease WHERE ends_at > statement_timestamp()) -- only postgres
+    sampled_at > CAST(unixepoch('subsec') * 1000 AS INTEGER) - 15000 -- only sqlite
+    OR instance IN (SELECT owner FROM outbox_lease WHERE ends_at > CAST(unixepoch('subsec') * 1000 AS INTEGER)) -- only sqlite
 )
 GROUP BY consumer
 

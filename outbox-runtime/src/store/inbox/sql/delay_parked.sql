@@ -4,7 +4,7 @@
 -- has failed, because it was the wait for a rate limit. The same holds after the first claim of a call. The messages $5 are
 -- left out.
 
--- on postgres
+-- on postgres, sqlite
 WITH candidate AS (
     SELECT * FROM (
         SELECT * FROM outbox_parked_lane WHERE consumer = $1 AND waits_for = 'retry' ORDER BY next_attempt_at LIMIT 1000
@@ -23,83 +23,45 @@ WITH candidate AS (
 -- The wait for an operator does not count.
 operator AS MATERIALIZED (
     SELECT
-        coalesce(max(noted_at) FILTER (WHERE action = 'resume_consumer'), 'epoch') AS resumed_at,
-        coalesce(max(noted_at), 'epoch') AS acted_at
+        coalesce(max(noted_at) FILTER (WHERE action = 'resume_consumer'), 'epoch') AS resumed_at, -- only postgres
+        coalesce(max(noted_at), 'epoch') AS acted_at -- only postgres
+        coalesce(max(noted_at) FILTER (WHERE action = 'resume_consumer'), 0) AS resumed_at, -- only sqlite
+        coalesce(max(noted_at), 0) AS acted_at -- only sqlite
     FROM (SELECT * FROM outbox_operator_note ORDER BY id DESC LIMIT 10000) AS newest
     WHERE consumer IN ($1, $2)
 )
-SELECT (extract(epoch FROM statement_timestamp() - min(least(
-    coalesce(lane.failing_since, statement_timestamp()),
-    greatest(coalesce(lane.next_attempt_at, head.parked_at), operator.resumed_at),
+SELECT (extract(epoch FROM statement_timestamp() - min(least( -- only postgres
+    coalesce(lane.failing_since, statement_timestamp()), -- only postgres
+    greatest(coalesce(lane.next_attempt_at, head.parked_at), operator.resumed_at), -- only postgres
+SELECT CAST(unixepoch('subsec') * 1000 AS INTEGER) - min(min( -- only sqlite
+    coalesce(lane.failing_since, CAST(unixepoch('subsec') * 1000 AS INTEGER)), -- only sqlite
+    max(coalesce(lane.next_attempt_at, head.parked_at), operator.resumed_at), -- only sqlite
     CASE
-        WHEN $4 OR lane.attempts = 0 AND head.call_id IS NOT NULL THEN statement_timestamp()
-        ELSE greatest(head.parked_at, operator.acted_at)
+        WHEN $4 OR lane.attempts = 0 AND head.call_id IS NOT NULL THEN statement_timestamp() -- only postgres
+        ELSE greatest(head.parked_at, operator.acted_at) -- only postgres
+        WHEN ?4 OR lane.attempts = 0 AND head.call_id IS NOT NULL THEN CAST(unixepoch('subsec') * 1000 AS INTEGER) -- only sqlite
+        ELSE max(head.parked_at, operator.acted_at) -- only sqlite
     END
-))) * 1000)::bigint
+))) * 1000)::bigint -- only postgres
+)) -- only sqlite
 FROM operator
 CROSS JOIN candidate AS lane
-CROSS JOIN LATERAL (
-    SELECT id, message_id, parked_at, call_id FROM outbox_parked_message AS own
-    WHERE own.consumer = lane.consumer AND own.lane = lane.lane ORDER BY id LIMIT 1
-) AS head
+CROSS JOIN LATERAL ( -- only postgres
+    SELECT id, message_id, parked_at, call_id FROM outbox_parked_message AS own -- only postgres
+    WHERE own.consumer = lane.consumer AND own.lane = lane.lane ORDER BY id LIMIT 1 -- only postgres
+) AS head -- only postgres
+CROSS JOIN outbox_parked_message AS head ON head.id = ( -- only sqlite
+    SELECT min(id) FROM outbox_parked_message AS own WHERE own.consumer = lane.consumer AND own.lane = lane.lane -- only sqlite
+) -- only sqlite
 WHERE NOT CASE
-    WHEN head.message_id = ANY ($5::uuid[]) THEN true
+    WHEN head.message_id = ANY ($5::uuid[]) THEN true -- only postgres
+    WHEN head.message_id IN (SELECT unhex(value, '-') FROM json_each(?5)) THEN true -- only sqlite
     -- A call runs, or a saga holds its lane until a timeout is ready.
-    WHEN lane.attempts = 0 THEN coalesce(lane.next_attempt_at > clock_timestamp(), false)
+    WHEN lane.attempts = 0 THEN coalesce(lane.next_attempt_at > clock_timestamp(), false) -- only postgres
+    WHEN lane.attempts = 0 THEN coalesce(lane.next_attempt_at > CAST(unixepoch('subsec') * 1000 AS INTEGER), false) -- only sqlite
     -- An early message waits for the start of its saga,
     ELSE substr(lane.lane, 1, length($3)) = $3 AND coalesce(
         (SELECT status = 'not_started' FROM inbox_saga WHERE key = substr(lane.lane, length($3) + 1)), false
-    )
-    -- or for the number before it.
-    OR coalesce((
-        SELECT cause LIKE 'number % is early, %' FROM outbox_parked_attempt WHERE parked_id = head.id ORDER BY id DESC LIMIT 1
-    ), false)
-END
-
--- on sqlite
-WITH candidate AS (
-    SELECT * FROM (
-        SELECT * FROM outbox_parked_lane WHERE consumer = ?1 AND waits_for = 'retry' ORDER BY next_attempt_at LIMIT 1000
-    ) AS due
-    UNION
-    SELECT * FROM (
-        SELECT * FROM outbox_parked_lane WHERE failed_id IS NOT NULL AND waits_for = 'retry' AND attempts > 0
-        ORDER BY failed_id LIMIT 1000
-    ) AS failed
-    WHERE consumer = ?1
-    UNION
-    SELECT * FROM (
-        SELECT * FROM outbox_parked_lane WHERE consumer = ?1 AND waits_for = 'program' ORDER BY next_attempt_at LIMIT 1000
-    ) AS unread
-),
--- The wait for an operator does not count.
-operator AS MATERIALIZED (
-    SELECT
-        coalesce(max(noted_at) FILTER (WHERE action = 'resume_consumer'), 0) AS resumed_at,
-        coalesce(max(noted_at), 0) AS acted_at
-    FROM (SELECT * FROM outbox_operator_note ORDER BY id DESC LIMIT 10000) AS newest
-    WHERE consumer IN (?1, ?2)
-)
-SELECT CAST(unixepoch('subsec') * 1000 AS INTEGER) - min(min(
-    coalesce(lane.failing_since, CAST(unixepoch('subsec') * 1000 AS INTEGER)),
-    max(coalesce(lane.next_attempt_at, head.parked_at), operator.resumed_at),
-    CASE
-        WHEN ?4 OR lane.attempts = 0 AND head.call_id IS NOT NULL THEN CAST(unixepoch('subsec') * 1000 AS INTEGER)
-        ELSE max(head.parked_at, operator.acted_at)
-    END
-))
-FROM operator
-CROSS JOIN candidate AS lane
-CROSS JOIN outbox_parked_message AS head ON head.id = (
-    SELECT min(id) FROM outbox_parked_message AS own WHERE own.consumer = lane.consumer AND own.lane = lane.lane
-)
-WHERE NOT CASE
-    WHEN head.message_id IN (SELECT unhex(value, '-') FROM json_each(?5)) THEN true
-    -- A call runs, or a saga holds its lane until a timeout is ready.
-    WHEN lane.attempts = 0 THEN coalesce(lane.next_attempt_at > CAST(unixepoch('subsec') * 1000 AS INTEGER), false)
-    -- An early message waits for the start of its saga,
-    ELSE substr(lane.lane, 1, length(?3)) = ?3 AND coalesce(
-        (SELECT status = 'not_started' FROM inbox_saga WHERE key = substr(lane.lane, length(?3) + 1)), false
     )
     -- or for the number before it.
     OR coalesce((

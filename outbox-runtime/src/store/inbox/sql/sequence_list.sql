@@ -2,9 +2,10 @@
 -- which to begin, $6 maximum number of streams, $7 maximum number of messages to count. The lanes of a stream begin
 -- with $8, its name and $9, and end in hexadecimal digits. Returns the first of them too.
 
--- on postgres
+-- on postgres, sqlite
 WITH stream AS NOT MATERIALIZED (
-    SELECT own.*, $8::text || own.stream || $9::text AS lanes FROM inbox_sequence AS own
+    SELECT own.*, $8::text || own.stream || $9::text AS lanes FROM inbox_sequence AS own -- only postgres
+    SELECT own.*, ?8 || own.stream || ?9 AS lanes FROM inbox_sequence AS own -- only sqlite
 )
 SELECT
     stream.consumer,
@@ -15,7 +16,8 @@ SELECT
         SELECT count(*) FROM (
             SELECT 1 FROM outbox_parked_message AS parked
             WHERE parked.consumer = stream.consumer AND parked.lane BETWEEN stream.lanes AND stream.lanes || 'g'
-            LIMIT $7::bigint
+            LIMIT $7::bigint -- only postgres
+            LIMIT ?7 -- only sqlite
         ) AS counted
     ),
     (
@@ -23,46 +25,20 @@ SELECT
         WHERE parked.consumer = stream.consumer AND parked.lane BETWEEN stream.lanes AND stream.lanes || 'g'
     )
 FROM stream
-WHERE ($1::text IS NULL OR stream.consumer = $1)
-    AND ($2::text IS NULL OR stream.stream = $2)
-    AND (stream.consumer, stream.stream) > ($4::text, $5::text)
-    AND (NOT $3::boolean OR EXISTS (
+WHERE ($1::text IS NULL OR stream.consumer = $1) -- only postgres
+    AND ($2::text IS NULL OR stream.stream = $2) -- only postgres
+    AND (stream.consumer, stream.stream) > ($4::text, $5::text) -- only postgres
+    AND (NOT $3::boolean OR EXISTS ( -- only postgres
+WHERE (?1 IS NULL OR stream.consumer = ?1) -- only sqlite
+    AND (?2 IS NULL OR stream.stream = ?2) -- only sqlite
+    AND (stream.consumer, stream.stream) > (?4, ?5) -- only sqlite
+    AND (NOT ?3 OR EXISTS ( -- only sqlite
         SELECT 1 FROM outbox_parked_message AS parked
         WHERE parked.consumer = stream.consumer AND parked.lane BETWEEN stream.lanes AND stream.lanes || 'g'
     ))
 ORDER BY stream.consumer, stream.stream
-LIMIT $6::bigint
-
--- on sqlite
-WITH stream AS NOT MATERIALIZED (
-    SELECT own.*, ?8 || own.stream || ?9 AS lanes FROM inbox_sequence AS own
-)
-SELECT
-    stream.consumer,
-    stream.stream,
-    stream.number,
-    stream.changed_at,
-    (
-        SELECT count(*) FROM (
-            SELECT 1 FROM outbox_parked_message AS parked
-            WHERE parked.consumer = stream.consumer AND parked.lane BETWEEN stream.lanes AND stream.lanes || 'g'
-            LIMIT ?7
-        ) AS counted
-    ),
-    (
-        SELECT min(parked.lane) FROM outbox_parked_message AS parked
-        WHERE parked.consumer = stream.consumer AND parked.lane BETWEEN stream.lanes AND stream.lanes || 'g'
-    )
-FROM stream
-WHERE (?1 IS NULL OR stream.consumer = ?1)
-    AND (?2 IS NULL OR stream.stream = ?2)
-    AND (stream.consumer, stream.stream) > (?4, ?5)
-    AND (NOT ?3 OR EXISTS (
-        SELECT 1 FROM outbox_parked_message AS parked
-        WHERE parked.consumer = stream.consumer AND parked.lane BETWEEN stream.lanes AND stream.lanes || 'g'
-    ))
-ORDER BY stream.consumer, stream.stream
-LIMIT ?6
+LIMIT $6::bigint -- only postgres
+LIMIT ?6 -- only sqlite
 
 -- on mysql
 SELECT consumer, stream FROM inbox_sequence AS own

@@ -12,24 +12,15 @@ SELECT
 FROM outbox_parked_message
 WHERE message_id = ANY ($1::uuid[]) AND consumer <> '@relay'
 
--- on sqlite
+-- on sqlite, mysql
 SELECT message_id, consumer, event_type, idempotency_key, processed_at, NULL
 FROM inbox_message
-WHERE message_id IN (SELECT unhex(value, '-') FROM json_each(?1))
+WHERE message_id IN (SELECT unhex(value, '-') FROM json_each(?1)) -- only sqlite
+WHERE message_id IN (?1) -- only mysql
 UNION ALL
 SELECT
     message_id, consumer, event_type, idempotency_key,
     coalesce(discarded_at, parked_at), lane IS NULL
 FROM outbox_parked_message
-WHERE message_id IN (SELECT unhex(value, '-') FROM json_each(?1)) AND consumer <> '@relay'
-
--- on mysql
-SELECT message_id, consumer, event_type, idempotency_key, processed_at, NULL
-FROM inbox_message
-WHERE message_id IN (?1)
-UNION ALL
-SELECT
-    message_id, consumer, event_type, idempotency_key,
-    coalesce(discarded_at, parked_at), lane IS NULL
-FROM outbox_parked_message
-WHERE message_id IN (?1) AND consumer <> '@relay'
+WHERE message_id IN (SELECT unhex(value, '-') FROM json_each(?1)) AND consumer <> '@relay' -- only sqlite
+WHERE message_id IN (?1) AND consumer <> '@relay' -- only mysql

@@ -13,19 +13,8 @@ FROM inbox_consumer
 GROUP BY consumer, event_type
 HAVING count(ended_at) < count(*)
 
--- on sqlite
--- Times are Unix milliseconds.
-SELECT
-    consumer,
-    event_type,
-    min(registered_at),
-    (SELECT consumer_group FROM inbox_group),
-    (SELECT removed_until FROM inbox_retention)
-FROM inbox_consumer
-GROUP BY consumer, event_type
-HAVING count(ended_at) < count(*)
-
--- on mysql
+-- on sqlite, mysql
+-- On SQLite, times are Unix milliseconds.
 SELECT
     consumer,
     event_type,

@@ -32,7 +32,7 @@ WHERE event.id > $1
 ORDER BY event.id
 LIMIT $3
 
--- on sqlite
+-- on sqlite, mysql
 SELECT
     event.id,
     EXISTS (
@@ -48,38 +48,15 @@ SELECT
 FROM outbox_message AS event
 WHERE event.id > ?1
     AND event.id <= ?2
-    AND (event.headers ->> '$.republishedfor') IS NULL
-    AND (?5 IS NULL OR event.event_type IN (SELECT value FROM json_each(?5)))
+    AND (event.headers ->> '$.republishedfor') IS NULL -- only sqlite
+    AND (?5 IS NULL OR event.event_type IN (SELECT value FROM json_each(?5))) -- only sqlite
+    AND (json_value(event.headers, '$.republishedfor')) IS NULL -- only mysql
+    AND (?5 IS NULL OR event.event_type IN (?5)) -- only mysql
     AND (?6 IS NULL OR event.aggregate_type = ?6)
     AND (?7 IS NULL OR event.aggregate_id = ?7)
     AND (?8 IS NULL OR event.occurred_at >= ?8)
     AND (?9 IS NULL OR event.occurred_at < ?9)
-    AND (?10 IS NULL OR event.aggregate_id IN (SELECT value FROM json_each(?10)))
-ORDER BY event.id
-LIMIT ?3
-
--- on mysql
-SELECT
-    event.id,
-    EXISTS (
-        SELECT 1 FROM outbox_parked_message AS parked
-        WHERE parked.message_id = event.message_id
-            AND parked.discarded_at IS NOT NULL
-            AND parked.consumer IN ('@relay', ?4)
-    )
-    OR EXISTS (
-        SELECT 1 FROM inbox_retention AS known WHERE ?4 IS NOT NULL AND event.occurred_at <= known.removed_until
-    ) AS is_refused,
-    event.message_id, event.aggregate_type, event.aggregate_id
-FROM outbox_message AS event
-WHERE event.id > ?1
-    AND event.id <= ?2
-    AND (json_value(event.headers, '$.republishedfor')) IS NULL
-    AND (?5 IS NULL OR event.event_type IN (?5))
-    AND (?6 IS NULL OR event.aggregate_type = ?6)
-    AND (?7 IS NULL OR event.aggregate_id = ?7)
-    AND (?8 IS NULL OR event.occurred_at >= ?8)
-    AND (?9 IS NULL OR event.occurred_at < ?9)
-    AND (?10 IS NULL OR event.aggregate_id IN (?10))
+    AND (?10 IS NULL OR event.aggregate_id IN (SELECT value FROM json_each(?10))) -- only sqlite
+    AND (?10 IS NULL OR event.aggregate_id IN (?10)) -- only mysql
 ORDER BY event.id
 LIMIT ?3

@@ -1,15 +1,9 @@
 -- $1 kind, $2 detail.
 
--- on postgres
+-- on postgres, sqlite
 INSERT INTO outbox_incident AS known (kind, detected_at, detail, position)
-VALUES ($1, clock_timestamp(), $2, coalesce((SELECT min(position) FROM outbox_shard), 0))
-ON CONFLICT (kind) DO UPDATE
-SET detected_at = excluded.detected_at, detail = excluded.detail, position = excluded.position
-WHERE known.detected_at IS NULL
-
--- on sqlite
-INSERT INTO outbox_incident AS known (kind, detected_at, detail, position)
-VALUES (?1, CAST(unixepoch('subsec') * 1000 AS INTEGER), ?2, coalesce((SELECT min(position) FROM outbox_shard), 0))
+VALUES ($1, clock_timestamp(), $2, coalesce((SELECT min(position) FROM outbox_shard), 0)) -- only postgres
+VALUES (?1, CAST(unixepoch('subsec') * 1000 AS INTEGER), ?2, coalesce((SELECT min(position) FROM outbox_shard), 0)) -- only sqlite
 ON CONFLICT (kind) DO UPDATE
 SET detected_at = excluded.detected_at, detail = excluded.detail, position = excluded.position
 WHERE known.detected_at IS NULL

@@ -2,7 +2,7 @@
 -- state and inbox, the relay's position, and whether retention has passed a position that was stored. Without migration
 -- 23, the join supplies NULL for `ahead`.
 
--- on postgres
+-- on postgres, sqlite
 SELECT
     own.partition,
     own.epoch,
@@ -15,27 +15,12 @@ SELECT
         AND own.position < (SELECT min(position) FROM outbox_shard)
         AND NOT EXISTS (SELECT 1 FROM outbox_message WHERE id <= own.position + 1)
 FROM outbox_subscription AS own
-NATURAL LEFT JOIN (SELECT NULL::text AS ahead) AS missing
-WHERE own.consumer_group = $1 AND own.consumer = $2 AND own.partition = ANY ($3)
+NATURAL LEFT JOIN (SELECT NULL::text AS ahead) AS missing -- only postgres
+WHERE own.consumer_group = $1 AND own.consumer = $2 AND own.partition = ANY ($3) -- only postgres
+NATURAL LEFT JOIN (SELECT NULL AS ahead) AS missing -- only sqlite
+WHERE own.consumer_group = ?1 AND own.consumer = ?2 AND own.partition IN (SELECT value FROM json_each(?3)) -- only sqlite
 ORDER BY own.partition
-FOR UPDATE OF own
-
--- on sqlite
-SELECT
-    own.partition,
-    own.epoch,
-    own.position,
-    ahead,
-    own.state,
-    own.inbox,
-    (SELECT min(position) FROM outbox_shard WHERE shard / 4 = own.partition),
-    own.anchor_id IS NOT NULL
-        AND own.position < (SELECT min(position) FROM outbox_shard)
-        AND NOT EXISTS (SELECT 1 FROM outbox_message WHERE id <= own.position + 1)
-FROM outbox_subscription AS own
-NATURAL LEFT JOIN (SELECT NULL AS ahead) AS missing
-WHERE own.consumer_group = ?1 AND own.consumer = ?2 AND own.partition IN (SELECT value FROM json_each(?3))
-ORDER BY own.partition
+FOR UPDATE OF own -- only postgres
 
 -- on mysql
 SELECT

@@ -1,6 +1,6 @@
 -- Returns the group and the consumer of each partition that is read, and the first columns of `log_state.sql`.
 
--- on postgres
+-- on postgres, mysql
 SELECT
     own.consumer_group,
     own.consumer,
@@ -13,9 +13,15 @@ SELECT
     (SELECT coalesce(message_id = own.anchor_message_id, true) FROM outbox_message WHERE id = own.anchor_id),
     0
 FROM outbox_subscription AS own
-LEFT JOIN LATERAL (
-    SELECT id, message_id FROM outbox_message WHERE id <= own.position ORDER BY id DESC LIMIT 1
-) AS top ON true
+LEFT JOIN LATERAL ( -- only postgres
+    SELECT id, message_id FROM outbox_message WHERE id <= own.position ORDER BY id DESC LIMIT 1 -- only postgres
+) AS top ON true -- only postgres
+-- The last subquery can read the whole backlog. It is needed only if the position is the id of a rollback.
+LEFT JOIN outbox_message AS top ON top.id = CASE WHEN own.position >= (SELECT min(id) FROM outbox_message) -- only mysql
+    THEN coalesce( -- only mysql
+    (SELECT id FROM outbox_message WHERE id = own.position), -- only mysql
+    (SELECT id FROM outbox_message WHERE id <= own.position ORDER BY id DESC LIMIT 1) -- only mysql
+) END -- only mysql
 WHERE own.state = 'reading'
 
 -- on sqlite
@@ -32,25 +38,4 @@ SELECT
     0
 FROM outbox_subscription AS own
 LEFT JOIN outbox_message AS top ON top.id = (SELECT max(id) FROM outbox_message WHERE id <= own.position)
-WHERE own.state = 'reading'
-
--- on mysql
-SELECT
-    own.consumer_group,
-    own.consumer,
-    own.partition,
-    own.epoch,
-    own.position,
-    top.id,
-    top.message_id,
-    own.anchor_id,
-    (SELECT coalesce(message_id = own.anchor_message_id, true) FROM outbox_message WHERE id = own.anchor_id),
-    0
-FROM outbox_subscription AS own
--- The last subquery can read the whole backlog. It is needed only if the position is the id of a rollback.
-LEFT JOIN outbox_message AS top ON top.id = CASE WHEN own.position >= (SELECT min(id) FROM outbox_message)
-    THEN coalesce(
-    (SELECT id FROM outbox_message WHERE id = own.position),
-    (SELECT id FROM outbox_message WHERE id <= own.position ORDER BY id DESC LIMIT 1)
-) END
 WHERE own.state = 'reading'

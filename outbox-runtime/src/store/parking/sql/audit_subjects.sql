@@ -10,17 +10,9 @@ FROM (
 ) AS note
 GROUP BY consumer, event_type
 
--- on sqlite
-SELECT consumer, CAST(event_type AS TEXT), count(*)
-FROM (
-    SELECT consumer, event_type FROM outbox_operator_note
-    WHERE run = ?1
-    ORDER BY run, id LIMIT ?2
-) AS note
-GROUP BY consumer, event_type
-
--- on mysql
-SELECT consumer, event_type, count(*)
+-- on sqlite, mysql
+SELECT consumer, CAST(event_type AS TEXT), count(*) -- only sqlite
+SELECT consumer, event_type, count(*) -- only mysql
 FROM (
     SELECT consumer, event_type FROM outbox_operator_note
     WHERE run = ?1

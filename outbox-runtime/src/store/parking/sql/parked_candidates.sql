@@ -96,38 +96,44 @@ SELECT id, id FROM (
 ORDER BY 1
 LIMIT $3
 
--- on sqlite
+-- on sqlite, mysql
 -- Its values: ?4 text, ?5 message id, ?6 cause id, ?7 minimum age and ?8 maximum age in milliseconds, ?9 whether they
 -- are discarded. Conditions without an index end at the id ?10.
-SELECT id, id FROM outbox_parked_message WHERE ?1 = 'message_id' AND message_id = ?5 AND id > ?2
+SELECT id, id FROM outbox_parked_message WHERE ?1 = 'message_id' AND message_id = ?5 AND id > ?2 -- only sqlite
+SELECT id AS place, id FROM outbox_parked_message WHERE ?1 = 'message_id' AND message_id = ?5 AND id > ?2 -- only mysql
 UNION ALL
 SELECT id, id FROM (
     SELECT id FROM outbox_parked_message
-    WHERE ?1 = 'consumer' AND substr(consumer, 1, 200) = substr(?4, 1, 200) AND id > ?2
+    WHERE ?1 = 'consumer' AND substr(consumer, 1, 200) = substr(?4, 1, 200) AND id > ?2 -- only sqlite
+    WHERE ?1 = 'consumer' AND consumer = ?4 AND id > ?2 -- only mysql
     ORDER BY id LIMIT ?3
 ) AS found
 UNION ALL
 SELECT id, id FROM (
     SELECT id FROM outbox_parked_message
-    WHERE ?1 = 'event_type' AND substr(event_type, 1, 200) = substr(?4, 1, 200) AND id > ?2
+    WHERE ?1 = 'event_type' AND substr(event_type, 1, 200) = substr(?4, 1, 200) AND id > ?2 -- only sqlite
+    WHERE ?1 = 'event_type' AND event_type = ?4 AND id > ?2 -- only mysql
     ORDER BY id LIMIT ?3
 ) AS found
 UNION ALL
 SELECT id, id FROM (
     SELECT id FROM outbox_parked_message
-    WHERE ?1 = 'aggregate_id' AND substr(aggregate_id, 1, 200) = substr(?4, 1, 200) AND id > ?2
+    WHERE ?1 = 'aggregate_id' AND substr(aggregate_id, 1, 200) = substr(?4, 1, 200) AND id > ?2 -- only sqlite
+    WHERE ?1 = 'aggregate_id' AND aggregate_id = ?4 AND id > ?2 -- only mysql
     ORDER BY id LIMIT ?3
 ) AS found
 UNION ALL
 SELECT id, id FROM (
     SELECT id FROM outbox_parked_message
-    WHERE ?1 = 'correlation_id' AND substr(correlation_id, 1, 200) = substr(?4, 1, 200) AND id > ?2
+    WHERE ?1 = 'correlation_id' AND substr(correlation_id, 1, 200) = substr(?4, 1, 200) AND id > ?2 -- only sqlite
+    WHERE ?1 = 'correlation_id' AND correlation_id = ?4 AND id > ?2 -- only mysql
     ORDER BY id LIMIT ?3
 ) AS found
 UNION ALL
 -- The first message of a lane is `failed_id`, unless two instances parked messages at the same moment.
 SELECT failed.failed_id, (
-    SELECT parked.id FROM outbox_parked_message AS parked
+    SELECT parked.id FROM outbox_parked_message AS parked -- only sqlite
+    SELECT parked.id FROM outbox_parked_message AS parked FORCE INDEX (outbox_parked_message_lane) -- only mysql
     WHERE parked.consumer = failed.consumer AND parked.lane = failed.lane
     ORDER BY parked.id LIMIT 1
 )
@@ -161,8 +167,10 @@ SELECT id, id FROM (
     SELECT id FROM outbox_parked_message
     WHERE ?1 = 'scan' AND id > ?2 AND id <= ?10
         AND (?4 IS NULL OR aggregate_type = ?4)
-        AND (?7 IS NULL OR parked_at <= CAST(unixepoch('subsec') * 1000 AS INTEGER) - ?7)
-        AND (?8 IS NULL OR parked_at >= CAST(unixepoch('subsec') * 1000 AS INTEGER) - ?8)
+        AND (?7 IS NULL OR parked_at <= CAST(unixepoch('subsec') * 1000 AS INTEGER) - ?7) -- only sqlite
+        AND (?8 IS NULL OR parked_at >= CAST(unixepoch('subsec') * 1000 AS INTEGER) - ?8) -- only sqlite
+        AND (?7 IS NULL OR parked_at <= utc_timestamp(6) - INTERVAL ?7 * 1000 MICROSECOND) -- only mysql
+        AND (?8 IS NULL OR parked_at >= utc_timestamp(6) - INTERVAL ?8 * 1000 MICROSECOND) -- only mysql
         AND (?9 IS NULL OR ?9 = (discarded_at IS NOT NULL))
     ORDER BY id LIMIT ?3
 ) AS found
@@ -176,94 +184,11 @@ SELECT id, id FROM (
     ORDER BY id LIMIT ?3
 ) AS found
 UNION ALL
-SELECT id, id FROM (
-    SELECT id FROM outbox_parked_message WHERE ?1 = 'window' AND id > ?2 ORDER BY id LIMIT 1 OFFSET ?3 - 1
-) AS found
-ORDER BY 1
-LIMIT ?3
-
--- on mysql
--- Its values: ?4 text, ?5 message id, ?6 cause id, ?7 minimum age and ?8 maximum age in milliseconds, ?9 whether they
--- are discarded. Conditions without an index end at the id ?10.
-SELECT id AS place, id FROM outbox_parked_message WHERE ?1 = 'message_id' AND message_id = ?5 AND id > ?2
-UNION ALL
-SELECT id, id FROM (
-    SELECT id FROM outbox_parked_message
-    WHERE ?1 = 'consumer' AND consumer = ?4 AND id > ?2
-    ORDER BY id LIMIT ?3
-) AS found
-UNION ALL
-SELECT id, id FROM (
-    SELECT id FROM outbox_parked_message
-    WHERE ?1 = 'event_type' AND event_type = ?4 AND id > ?2
-    ORDER BY id LIMIT ?3
-) AS found
-UNION ALL
-SELECT id, id FROM (
-    SELECT id FROM outbox_parked_message
-    WHERE ?1 = 'aggregate_id' AND aggregate_id = ?4 AND id > ?2
-    ORDER BY id LIMIT ?3
-) AS found
-UNION ALL
-SELECT id, id FROM (
-    SELECT id FROM outbox_parked_message
-    WHERE ?1 = 'correlation_id' AND correlation_id = ?4 AND id > ?2
-    ORDER BY id LIMIT ?3
-) AS found
-UNION ALL
--- The first message of a lane is `failed_id`, unless two instances parked messages at the same moment.
-SELECT failed.failed_id, (
-    SELECT parked.id FROM outbox_parked_message AS parked FORCE INDEX (outbox_parked_message_lane)
-    WHERE parked.consumer = failed.consumer AND parked.lane = failed.lane
-    ORDER BY parked.id LIMIT 1
-)
-FROM (
-    SELECT failed_id, consumer, lane FROM (
-        SELECT failed_id, consumer, lane FROM outbox_parked_lane
-        WHERE ?1 = 'cause_id' AND attempts > 0 AND cause_id = ?6 AND failed_id > ?2
-        ORDER BY failed_id LIMIT ?3
-    ) AS found
-    UNION ALL
-    SELECT * FROM (
-        SELECT failed_id, consumer, lane FROM outbox_parked_lane
-        WHERE ?1 IN ('dead', 'failed') AND waits_for IN ('operator', 'other_release') AND failed_id > ?2
-        ORDER BY failed_id LIMIT ?3
-    ) AS found
-    UNION ALL
-    SELECT * FROM (
-        SELECT failed_id, consumer, lane FROM outbox_parked_lane
-        WHERE ?1 IN ('retrying', 'failed') AND waits_for = 'retry' AND attempts > 0 AND failed_id > ?2
-        ORDER BY failed_id LIMIT ?3
-    ) AS found
-) AS failed
-UNION ALL
-SELECT parked_id, parked_id FROM (
-    SELECT parked_id FROM outbox_parked_attempt
-    WHERE ?1 = 'cause' AND parked_id > ?2 AND parked_id <= ?10 AND instr(cause, ?4) > 0
-    ORDER BY parked_id LIMIT ?3
-) AS found
-UNION ALL
-SELECT id, id FROM (
-    SELECT id FROM outbox_parked_message
-    WHERE ?1 = 'scan' AND id > ?2 AND id <= ?10
-        AND (?4 IS NULL OR aggregate_type = ?4)
-        AND (?7 IS NULL OR parked_at <= utc_timestamp(6) - INTERVAL ?7 * 1000 MICROSECOND)
-        AND (?8 IS NULL OR parked_at >= utc_timestamp(6) - INTERVAL ?8 * 1000 MICROSECOND)
-        AND (?9 IS NULL OR ?9 = (discarded_at IS NOT NULL))
-    ORDER BY id LIMIT ?3
-) AS found
-UNION ALL
-SELECT id, id FROM (
-    SELECT id FROM outbox_parked_message AS parked
-    WHERE ?1 = 'not_dead' AND id > ?2 AND id <= ?10 AND NOT EXISTS (
-        SELECT 1 FROM outbox_parked_lane
-        WHERE failed_id = parked.id AND waits_for IN ('operator', 'other_release')
-    )
-    ORDER BY id LIMIT ?3
-) AS found
-UNION ALL
-SELECT max(id), max(id) FROM (
-    SELECT id FROM outbox_parked_message WHERE ?1 = 'window' AND id > ?2 ORDER BY id LIMIT ?3
-) AS found HAVING count(*) = ?3
+SELECT id, id FROM ( -- only sqlite
+    SELECT id FROM outbox_parked_message WHERE ?1 = 'window' AND id > ?2 ORDER BY id LIMIT 1 OFFSET ?3 - 1 -- only sqlite
+) AS found -- only sqlite
+SELECT max(id), max(id) FROM ( -- only mysql
+    SELECT id FROM outbox_parked_message WHERE ?1 = 'window' AND id > ?2 ORDER BY id LIMIT ?3 -- only mysql
+) AS found HAVING count(*) = ?3 -- only mysql
 ORDER BY 1
 LIMIT ?3

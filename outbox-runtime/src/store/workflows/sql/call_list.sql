@@ -1,26 +1,17 @@
 -- $1 only ids above, $2 maximum number. Returns unsettled calls, with the columns of call_lock.sql.
 
--- on postgres
+-- on postgres, sqlite
 SELECT
     id, name, consumer, idempotency_key, message_id, call_key, state, attempts,
-    coalesce(ceil(extract(epoch FROM clock_timestamp() - first_sent_at) * 1000)::bigint, 0),
-    coalesce(ceil(extract(epoch FROM lease_until - clock_timestamp()) * 1000)::bigint, 0),
+    coalesce(ceil(extract(epoch FROM clock_timestamp() - first_sent_at) * 1000)::bigint, 0), -- only postgres
+    coalesce(ceil(extract(epoch FROM lease_until - clock_timestamp()) * 1000)::bigint, 0), -- only postgres
+    coalesce(CAST(unixepoch('subsec') * 1000 AS INTEGER) - first_sent_at, 0), -- only sqlite
+    coalesce(lease_until - CAST(unixepoch('subsec') * 1000 AS INTEGER), 0), -- only sqlite
     last_cause
 FROM inbox_call
 WHERE state IN ('running', 'unknown') AND id > $1
 ORDER BY id
 LIMIT $2
-
--- on sqlite
-SELECT
-    id, name, consumer, idempotency_key, message_id, call_key, state, attempts,
-    coalesce(CAST(unixepoch('subsec') * 1000 AS INTEGER) - first_sent_at, 0),
-    coalesce(lease_until - CAST(unixepoch('subsec') * 1000 AS INTEGER), 0),
-    last_cause
-FROM inbox_call
-WHERE state IN ('running', 'unknown') AND id > ?1
-ORDER BY id
-LIMIT ?2
 
 -- on mysql
 SELECT

@@ -1,25 +1,15 @@
 -- $1 id of a call, $2 whether to reset the failed attempts. Makes the messages that wait for the call due.
 
--- on postgres
+-- on postgres, sqlite
 UPDATE outbox_parked_lane
 SET waits_for = 'retry',
-    next_attempt_at = clock_timestamp(),
+    next_attempt_at = clock_timestamp(), -- only postgres
+    next_attempt_at = CAST(unixepoch('subsec') * 1000 AS INTEGER), -- only sqlite
     attempts = CASE WHEN $2 THEN 0 ELSE attempts END,
     failing_since = CASE WHEN NOT $2 THEN failing_since END,
     failed_release = NULL
 WHERE (consumer, lane) IN (
     SELECT parked.consumer, parked.lane FROM outbox_parked_message AS parked WHERE parked.call_id = $1
-)
-
--- on sqlite
-UPDATE outbox_parked_lane
-SET waits_for = 'retry',
-    next_attempt_at = CAST(unixepoch('subsec') * 1000 AS INTEGER),
-    attempts = CASE WHEN ?2 THEN 0 ELSE attempts END,
-    failing_since = CASE WHEN NOT ?2 THEN failing_since END,
-    failed_release = NULL
-WHERE (consumer, lane) IN (
-    SELECT parked.consumer, parked.lane FROM outbox_parked_message AS parked WHERE parked.call_id = ?1
 )
 
 -- on mysql

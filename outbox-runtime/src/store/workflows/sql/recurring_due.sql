@@ -1,11 +1,12 @@
 -- $1 current time, $2 fingerprints of the instance's declarations, $3 maximum number of schedules. Returns the columns
 -- of recurring_list.sql.
 
--- on postgres
--- Skips a schedule that another transaction is raising or changing.
+-- on postgres, mysql
+-- It skips a schedule that another transaction is raising or changing.
 SELECT name, expression, time_zone, raises_missed, event_type, producer, next_at, last_at, declared_until, problem
 FROM outbox_recurring
-WHERE problem IS NULL AND next_at <= $1 AND (fingerprint IS NULL OR fingerprint = ANY ($2))
+WHERE problem IS NULL AND next_at <= $1 AND (fingerprint IS NULL OR fingerprint = ANY ($2)) -- only postgres
+WHERE problem IS NULL AND next_at <= ?1 AND (fingerprint IS NULL OR fingerprint IN (?2)) -- only mysql
 ORDER BY next_at
 LIMIT $3
 FOR UPDATE SKIP LOCKED
@@ -16,11 +17,3 @@ FROM outbox_recurring
 WHERE problem IS NULL AND next_at <= ?1 AND (fingerprint IS NULL OR fingerprint IN (SELECT value FROM json_each(?2)))
 ORDER BY next_at
 LIMIT ?3
-
--- on mysql
-SELECT name, expression, time_zone, raises_missed, event_type, producer, next_at, last_at, declared_until, problem
-FROM outbox_recurring
-WHERE problem IS NULL AND next_at <= ?1 AND (fingerprint IS NULL OR fingerprint IN (?2))
-ORDER BY next_at
-LIMIT ?3
-FOR UPDATE SKIP LOCKED
